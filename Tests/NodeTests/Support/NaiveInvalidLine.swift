@@ -24,7 +24,7 @@ struct NaiveInvalidLine {
   func hasWholeMessageID(_ digits: String) -> Bool {
     // A name may be written with escapes; here one of its letters is.
     let names = [#""msg_id""#, #""msg\u005fid""#]
-    let text = String(decoding: line, as: UTF8.self).filter { !" \t\r\n".contains($0) }
+    let text = String(decoding: line.filter { !" \t\r\n".utf8.contains($0) }, as: UTF8.self)
     return names.contains { name in
       ["{", ","].contains { before in
         [",", "}"].contains { after in
