@@ -19,7 +19,7 @@ let package = Package(
   platforms: [.macOS(.v26)],
   products: [
     .executable(name: "maelstrom-kafka", targets: ["Node"]),
-    .executable(name: "stress", targets: ["StressProgram"]),
+    .executable(name: "stress", targets: ["Stress"]),
     .executable(name: "maelstrom-challenges", targets: ["Challenges"]),
     .library(name: "FastJSON", targets: ["FastJSON"]),
     .library(name: "FastJSONCoding", targets: ["FastJSONCoding"]),
@@ -61,21 +61,21 @@ let package = Package(
       name: "Checking", dependencies: ["FastJSON", "NodeServices", "Platform"],
       swiftSettings: strict),
     .target(
-      name: "MaelstromStore", dependencies: ["Checking", "FastJSON", "Libc", "Platform"],
+      name: "MaelstromStore",
+      dependencies: ["Checking", "Cluster", "FastJSON", "Libc", "NodeServices", "Platform"],
       swiftSettings: strict),
     .target(
-      name: "Stress",
-      dependencies: [
-        "Checking", "Cluster", "CommandOptions", "FastJSON", "NodeServices", "Platform",
-      ],
+      name: "Driving",
+      dependencies: ["Checking", "Cluster", "FastJSON", "NodeServices", "Platform"],
       swiftSettings: strict),
     .executableTarget(
-      name: "StressProgram",
+      name: "Stress",
       dependencies: [
-        "Checking", "Cluster", "CommandOptions", "MaelstromStore", "Node", "NodeServices",
-        "Platform", "Stress",
+        "Checking", "Cluster", "CommandOptions", "Driving", "FastJSON", "MaelstromStore", "Node",
+        "Platform",
       ],
-      swiftSettings: strict),
+      // Command lines and reports take milliseconds to run, and four times as long to compile if optimised.
+      swiftSettings: strict + [.unsafeFlags(["-Onone"])]),
 
     .target(
       name: "TestSupport", dependencies: ["Platform"], path: "Tests/TestSupport",
@@ -132,7 +132,7 @@ let package = Package(
     .testTarget(
       name: "StressTests",
       dependencies: [
-        "Stress", "StressProgram", "Checking", "Cluster", "CommandOptions", "FaultyNode",
+        "Stress", "Checking", "Cluster", "CommandOptions", "Driving", "FaultyNode",
         "Platform", "TestSupport",
       ],
       swiftSettings: plain),

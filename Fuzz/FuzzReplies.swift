@@ -1,4 +1,4 @@
-@testable import Stress
+@testable import Driving
 
 /// Both serve all runs: to make them takes longer than a run.
 nonisolated(unsafe) private let spools = try? (Spool(), Spool())

@@ -89,3 +89,14 @@ package struct Exchange: Sendable {
     self.reply = reply
   }
 }
+
+extension Outcome {
+  /// Jepsen's name of it.
+  package var name: String {
+    switch self {
+    case .ok: "ok"
+    case .fail: "fail"
+    case .info: "info"
+    }
+  }
+}

@@ -50,3 +50,14 @@ package struct EndpointNumbers: Equatable, Sendable {
     number < nodeCount ? .node(number) : .service(Services.Name.allCases[number - nodeCount])
   }
 }
+
+extension Endpoint {
+  /// Its name on the wire.
+  package var name: String {
+    switch self {
+    case .node(let node): "n\(node)"
+    case .service(let service): service.rawValue
+    case .client(let client): "c\(client)"
+    }
+  }
+}

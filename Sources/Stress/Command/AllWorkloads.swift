@@ -1,4 +1,5 @@
 import CommandOptions
+import Driving
 import Foundation
 import Platform
 

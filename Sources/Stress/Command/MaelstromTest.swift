@@ -1,4 +1,5 @@
 import CommandOptions
+import Driving
 import Foundation
 
 // Maelstrom's command line as it stands in its documents and on Fly.io's pages, with `maelstrom` replaced by

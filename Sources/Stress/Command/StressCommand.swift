@@ -1,28 +1,25 @@
 import Checking
 import Cluster
 import CommandOptions
+import Driving
 import Foundation
 import Platform
 
 /// The command: options in, exit status out.
-package enum StressCommand {
+enum StressCommand {
   /// Exit statuses: those of sysexits.h for a command line that makes no sense, Maelstrom's
   /// otherwise.
-  package enum Status {
-    package static let valid: Int32 = 0
-    package static let invalid: Int32 = 1
-    package static let unknown: Int32 = 2
-    package static let usage: Int32 = 64
+  enum Status {
+    static let valid: Int32 = 0
+    static let invalid: Int32 = 1
+    static let unknown: Int32 = 2
+    static let usage: Int32 = 64
   }
 
-  package static func run(_ words: [String]) -> Int32 {
-    status { try perform(words) }
-  }
-
-  /// Does what a command line asks for, and tells what is thrown.
-  package static func status(_ perform: () throws -> Int32) -> Int32 {
+  /// Does what the command line asks for, and tells what is thrown.
+  static func run() -> Int32 {
     do {
-      return try perform()
+      return try perform(CommandLineWords.read())
     } catch let error as UsageError {
       ErrorStream.tell(error.message)
       return Status.usage
@@ -39,6 +36,7 @@ package enum StressCommand {
     let rest = Array(words.dropFirst())
     switch words.first {
     case CompareCommand.name: return CompareCommand.run(rest)
+    case ExplainCommand.name: return try ExplainCommand.run(rest)
     case "all":
       if !rest.contains("--help") { return try AllWorkloads(rest).run() }
       print(Options.table.help)
@@ -173,10 +171,5 @@ extension Options {
       return program
     }
     return try OwnProgram.path(of: workload.program.name)
-  }
-
-  /// What the node's program is given on its command line.
-  var nodeArguments: [String] {
-    (program == nil ? workload.program.arguments : []) + programArguments
   }
 }

@@ -1,3 +1,4 @@
+import Driving
 import Platform
 
 /// `stress compare A.json B.json`.

@@ -1,3 +1,4 @@
+import Driving
 import FastJSON
 
 /// What a comparison needs of a run's result, as `--json` has written it.

@@ -1,4 +1,5 @@
 import Checking
+import Driving
 
 // Two runs are never alike to the last digit, so a difference says something only beside the spread
 // that each run has in itself. A run's seconds show that spread: the mean of n of them is uncertain by

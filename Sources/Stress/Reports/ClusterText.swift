@@ -1,17 +1,7 @@
 import Cluster
+import Driving
 
 // What there was between the nodes and what struck them, in words.
-
-extension Endpoint {
-  /// Its name on the wire.
-  var name: String {
-    switch self {
-    case .node(let node): "n\(node)"
-    case .service(let service): service.rawValue
-    case .client(let client): "c\(client)"
-    }
-  }
-}
 
 extension FaultEvent {
   /// What it does, in a few words: `majority: n0 and n2 apart from n1`.

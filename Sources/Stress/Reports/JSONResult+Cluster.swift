@@ -1,4 +1,5 @@
 import Cluster
+import Driving
 import FastJSON
 
 // What there was between the nodes, and what struck them.

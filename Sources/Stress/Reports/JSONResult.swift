@@ -1,6 +1,7 @@
 import Checking
 import Cluster
 import CommandOptions
+import Driving
 import FastJSON
 
 /// The whole result of a run as one JSON document.

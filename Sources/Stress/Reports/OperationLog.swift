@@ -1,4 +1,5 @@
 import Checking
+import Driving
 import FastJSON
 
 /// All operations of a run as NDJSON, one line each, in the order in which they ended.
@@ -38,16 +39,5 @@ struct OperationLog: ~Copyable {
     }
     try file.drain(&emitter, isLast: true)
     try file.finish()
-  }
-}
-
-extension Outcome {
-  /// Jepsen's name of it.
-  var name: String {
-    switch self {
-    case .ok: "ok"
-    case .fail: "fail"
-    case .info: "info"
-    }
   }
 }

@@ -1,5 +1,6 @@
-import Libc
+import Driving
 import FastJSON
+import Libc
 import Platform
 
 /// A file that is written from start to end, in large blocks, and that is there when it is whole.
@@ -8,7 +9,7 @@ import Platform
 /// stood there before stays until there is something better. There are targets that cannot be
 /// replaced like this and are written to directly: devices, pipes, what is open already
 /// (`/dev/stdout`), and a file in a directory that nothing can be added to.
-package struct OutputFile: ~Copyable {
+struct OutputFile: ~Copyable {
   private static let blockByteCount = 1 << 20
 
   private let path: String
@@ -19,7 +20,7 @@ package struct OutputFile: ~Copyable {
   /// Opens the file.
   ///
   /// - Throws: `BenchFailure` that names the file and says why it cannot be written.
-  package init(path: String) throws(BenchFailure) {
+  init(path: String) throws(BenchFailure) {
     self.path = path
     if let open = Self.openDescriptor(path) {
       descriptor = dup(open)
@@ -39,7 +40,7 @@ package struct OutputFile: ~Copyable {
   /// Says before a run whether the file can be written after it, and changes nothing.
   ///
   /// - Throws: `BenchFailure` that names the file and says why it cannot be written.
-  package static func check(_ path: String) throws(BenchFailure) {
+  static func check(_ path: String) throws(BenchFailure) {
     if let status = Paths.status(path) {
       if status.st_mode & S_IFMT == S_IFDIR { throw failure(path, EISDIR) }
       if !Paths.allow(path, W_OK) { throw failure(path) }
@@ -63,14 +64,14 @@ package struct OutputFile: ~Copyable {
   /// Writes a text.
   ///
   /// - Throws: `BenchFailure`, as when the disk is full.
-  package func write(_ text: String) throws(BenchFailure) {
+  func write(_ text: String) throws(BenchFailure) {
     try writeAll(Array(text.utf8).bytes)
   }
 
   /// Puts the file where it was asked for: the last thing to do with it.
   ///
   /// - Throws: `BenchFailure`; what stood there before is then still there.
-  package mutating func finish() throws(BenchFailure) {
+  mutating func finish() throws(BenchFailure) {
     // Some file systems tell only here that the disk is full.
     let isClosed = close(descriptor) == 0
     descriptor = -1

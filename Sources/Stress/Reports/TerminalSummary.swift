@@ -1,5 +1,6 @@
 import Checking
 import Cluster
+import Driving
 import Platform
 
 /// The summary of a run: what fits a screen.

@@ -1,5 +1,7 @@
+import Checking
 import Cluster
 import CommandOptions
+import Driving
 import FastJSON
 import Platform
 
@@ -111,6 +113,7 @@ extension WrittenRun {
     parsing lines: [ArraySlice<UInt8>], nodeCount: Int, _ operationLines: inout [Int],
     _ failure: (Int, String) -> BenchFailure
   ) throws(BenchFailure) {
+    self.init()
     let nodes = NodeNames(count: nodeCount)
     var slots = ClientSlots(nodeCount: nodeCount)
     var nodesOfClients: [Int: Int] = [:]
@@ -227,5 +230,23 @@ extension Options {
       emitter.newline()
     }
     return emitter.bytes.copy
+  }
+}
+
+extension WrittenBody {
+  /// What may be sent only once in a run, since checkers know values by their names.
+  var singularValues: [String] {
+    func text(_ value: [UInt8]?) -> String { String(decoding: value ?? [], as: UTF8.self) }
+    switch type {
+    case "send": return ["\(text(self["key"])) \(text(self["msg"]))"]
+    case "broadcast": return [text(self["message"])]
+    case "add": return self["element"].map { [text($0)] } ?? []
+    case "txn":
+      return elements("txn").compactMap { step in
+        let parts = ObjectMember.elements(of: step.bytes).map(text)
+        return parts.first == "\"r\"" ? nil : parts.dropFirst().joined(separator: " ")
+      }
+    default: return []
+    }
   }
 }

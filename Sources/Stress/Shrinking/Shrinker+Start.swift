@@ -1,4 +1,5 @@
 import Checking
+import Driving
 import Platform
 
 // Where the search begins: the shortest run that fails and can be written down.
@@ -15,7 +16,7 @@ extension Shrinker {
     options.seed = original.seed
     options.isQuiet = true
     options.standardError = .keptForFailures
-    options.trace = MessageTrace()
+    options.trace = Options().trace
     options.assertions = []
     options.availability = nil
     options.recoverySeconds = options.nodeCount > 1 ? restSeconds : 0
@@ -133,5 +134,16 @@ extension Shrinker {
     restSeconds *= 2
     smallest?.options.recoverySeconds = restSeconds
     return true
+  }
+}
+
+extension RunResult {
+  /// How long clients wait for nodes that do nothing when their replies came as fast as here, in nanoseconds:
+  /// several times the longest that one waited for a reply, a second at least.
+  var patience: UInt64 {
+    let latencies = figures.latencies
+    let silentCount = min(figures.timeoutCount, figures.counts.info)
+    let answeredShare = 1 - Double(silentCount) / Double(max(latencies.count, 1))
+    return min(max(5 * latencies.value(at: answeredShare), 1_000_000_000), 5_000_000_000)
   }
 }

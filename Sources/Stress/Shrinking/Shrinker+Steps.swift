@@ -1,4 +1,5 @@
 import Cluster
+import Driving
 import Platform
 
 // The steps by which a written run is made smaller. Each takes what still fails.

@@ -1,4 +1,5 @@
 import Checking
+import Driving
 import Platform
 
 // The search, as QuickCheck and delta debugging do it (Zeller and Hildebrandt, "Simplifying and Isolating

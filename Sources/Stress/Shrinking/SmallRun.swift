@@ -1,5 +1,6 @@
 import Checking
 import Cluster
+import Driving
 import FastJSON
 import Platform
 
@@ -187,5 +188,17 @@ extension RunJudgement {
       unwrittenFiles.append(error.description)
       ErrorStream.tell("\(error)")
     }
+  }
+}
+
+extension WrittenRun {
+  /// What happens before an operation, in words.
+  func events(before number: Int) -> [String] {
+    let ended = faults.filter { $0.operations.upperBound == number }
+    let begun = faults.filter { $0.operations.lowerBound == number }
+    let pause = operations.indices.contains(number) ? operations[number].pause : 0
+    return ended.map { "end of \($0.kind.rawValue)" }
+      + begun.map { "\($0.kind.rawValue) of \($0.targets.joined(separator: ", "))" }
+      + (pause > 0 ? ["\(pause) ms pass"] : [])
   }
 }

@@ -1,5 +1,6 @@
 import Checking
 import Cluster
+import Driving
 import Foundation
 import Platform
 

@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Platform
+@testable import Driving
 @testable import Stress
 
 @Suite(.waiting) struct AllWorkloadsTests {

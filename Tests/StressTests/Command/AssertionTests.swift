@@ -1,6 +1,7 @@
 import CommandOptions
 import Testing
 
+@testable import Driving
 @testable import Stress
 
 @Suite struct AssertionTests {

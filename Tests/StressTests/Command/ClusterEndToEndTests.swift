@@ -4,6 +4,7 @@ import Testing
 
 @testable import Checking
 @testable import Cluster
+@testable import Driving
 @testable import Stress
 
 /// Whole runs with several nodes, at small counts.

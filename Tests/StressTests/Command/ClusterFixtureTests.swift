@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Checking
+@testable import Driving
 @testable import Stress
 
 /// Nodes of another language, which agree by a service of the bench, right and wrong: each mistake gets the

@@ -4,6 +4,7 @@ import Testing
 
 @testable import Checking
 @testable import Cluster
+@testable import Driving
 @testable import Stress
 
 /// Whole runs at small counts: a node with a fault must get the verdict that Maelstrom's documents

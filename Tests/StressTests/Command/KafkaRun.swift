@@ -2,6 +2,7 @@ import Foundation
 
 @testable import Checking
 @testable import Cluster
+@testable import Driving
 @testable import Stress
 
 /// A whole run of the kafka workload on real processes, and what came of it.

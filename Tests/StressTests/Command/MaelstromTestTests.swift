@@ -2,6 +2,7 @@ import CommandOptions
 import Foundation
 import Testing
 
+@testable import Driving
 @testable import Stress
 
 /// Command lines of Maelstrom's documents and of Fly.io's pages, as they stand.

@@ -5,6 +5,7 @@ import Testing
 
 @testable import Cluster
 @testable import Platform
+@testable import Driving
 @testable import Stress
 
 /// The command that repeats a run, held against the parser: no option can be left out of it.

@@ -2,6 +2,7 @@ import Checking
 import CommandOptions
 import Testing
 
+@testable import Driving
 @testable import Stress
 
 @Suite struct OptionsTests {

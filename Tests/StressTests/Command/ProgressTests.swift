@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Cluster
+@testable import Driving
 @testable import Stress
 
 @Suite struct ProgressTests {

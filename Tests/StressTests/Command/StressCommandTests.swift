@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Platform
+@testable import Driving
 @testable import Stress
 
 /// The command itself, as a user runs it: exit statuses and files.

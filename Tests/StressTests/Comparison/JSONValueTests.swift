@@ -1,5 +1,6 @@
 import Testing
 
+@testable import Driving
 @testable import Stress
 
 /// Files that other programs have written again.

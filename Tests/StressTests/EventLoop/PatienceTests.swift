@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 @Suite struct PatienceTests {
   private static let millisecond: UInt64 = 1_000_000

@@ -1,7 +1,7 @@
 import CommandOptions
 import Testing
 
-@testable import StressProgram
+@testable import Stress
 
 @Suite struct ExplainOptionsTests {
   @Test func oneWordIsTheFolder() throws {

@@ -3,6 +3,7 @@ import Testing
 @testable import Checking
 @testable import Cluster
 @testable import FastJSON
+@testable import Driving
 @testable import Stress
 
 struct FailedRequestsTests {

@@ -4,6 +4,7 @@ import Testing
 
 @testable import Checking
 @testable import Cluster
+@testable import Driving
 @testable import Stress
 
 /// Lines in the order in which they were said, at positions that count them.

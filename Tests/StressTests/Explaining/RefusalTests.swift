@@ -2,7 +2,7 @@ import Checking
 import Testing
 
 @testable import Cluster
-@testable import Stress
+@testable import Driving
 
 /// Every refusal says what stands in the reply, and what should.
 struct RefusalTests {

@@ -3,6 +3,7 @@ import Testing
 
 @testable import Checking
 @testable import Cluster
+@testable import Driving
 @testable import Stress
 
 /// Who is in the picture, what is drawn, and which faults lie behind it.

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// Figures at the edges of time: whatever happens when, the timeline, the figures and the recorder
 /// give numbers that can be printed, and nothing that ended is counted twice or lost.

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 @Suite struct LatencyRecorderTests {
   @Test func nothingRecordedIsZero() {

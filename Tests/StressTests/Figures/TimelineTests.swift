@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 @Suite struct TimelineTests {
   private static let second: UInt64 = 1_000_000_000

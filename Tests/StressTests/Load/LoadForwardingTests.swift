@@ -2,7 +2,7 @@ import Testing
 
 @testable import Cluster
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// What nodes say to each other and to services, without processes.
 @Suite struct LoadForwardingTests {

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Cluster
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// A load at a rate, without pipes: which client does what is a matter of the seed, not of the node.
 @Suite struct LoadOpenLoopTests {

@@ -3,7 +3,7 @@ import Testing
 @testable import Checking
 @testable import Cluster
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// The load without pipes: a test hands it lines and looks at what it asks and remembers.
 @Suite struct LoadTests {

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Checking
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// What goes into a spool comes out again, byte for byte, wherever blocks and lines begin and end.
 struct SpoolTests {

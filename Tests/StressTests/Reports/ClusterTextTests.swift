@@ -2,6 +2,7 @@ import Testing
 
 @testable import Cluster
 @testable import Platform
+@testable import Driving
 @testable import Stress
 
 @Suite struct ClusterTextTests {

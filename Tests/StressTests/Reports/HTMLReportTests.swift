@@ -3,6 +3,7 @@ import Testing
 
 @testable import Checking
 @testable import Cluster
+@testable import Driving
 @testable import Stress
 
 @Suite struct HTMLReportTests {

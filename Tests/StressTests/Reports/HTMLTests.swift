@@ -1,5 +1,6 @@
 import Testing
 
+@testable import Driving
 @testable import Stress
 
 @Suite struct HTMLTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Checking
+@testable import Driving
 @testable import Stress
 
 @Suite struct IntervalDrawingTests {

@@ -1,6 +1,7 @@
 import Foundation
 import Testing
 
+@testable import Driving
 @testable import Stress
 
 @Suite struct JSONResultTests {

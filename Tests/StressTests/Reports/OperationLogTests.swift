@@ -2,6 +2,7 @@ import Foundation
 import Testing
 
 @testable import Checking
+@testable import Driving
 @testable import Stress
 
 /// The reply at position 5 is an error.

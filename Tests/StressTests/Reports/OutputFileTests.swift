@@ -1,6 +1,7 @@
 import Foundation
 import Testing
 
+@testable import Driving
 @testable import Stress
 
 /// Where a text goes that is written to a path of any kind.

@@ -2,6 +2,7 @@ import Testing
 
 @testable import Checking
 @testable import Cluster
+@testable import Driving
 @testable import Stress
 
 @Suite struct RunJudgementTests {

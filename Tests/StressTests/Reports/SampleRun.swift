@@ -1,6 +1,7 @@
 @testable import Checking
 @testable import Cluster
 @testable import Platform
+@testable import Driving
 @testable import Stress
 
 /// A result such as a run could have had, for the tests of what is printed and written of it.

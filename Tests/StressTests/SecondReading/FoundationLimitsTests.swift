@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Stress
+@testable import Driving
 
 @Suite struct FoundationLimitsTests {
   private func mended(_ text: String) -> String {

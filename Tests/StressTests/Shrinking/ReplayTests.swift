@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Checking
+@testable import Driving
 @testable import Stress
 
 /// Runs that are played from a list.

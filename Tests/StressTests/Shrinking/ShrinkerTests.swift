@@ -4,6 +4,7 @@ import Testing
 
 @testable import Checking
 @testable import Cluster
+@testable import Driving
 @testable import Stress
 
 /// The smallest runs that show known faults are found.

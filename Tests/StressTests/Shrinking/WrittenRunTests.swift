@@ -2,6 +2,7 @@ import Foundation
 import Testing
 
 @testable import Checking
+@testable import Driving
 @testable import Stress
 
 /// Runs that are written down, and the files that they stand in.

@@ -1,6 +1,6 @@
 import FastJSON
 
-@testable import Stress
+@testable import Driving
 
 /// What stands in a reply, for all workloads and for one.
 @dynamicMemberLookup

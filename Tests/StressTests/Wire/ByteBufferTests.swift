@@ -2,7 +2,7 @@ import Libc
 import Testing
 
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 @Suite struct ByteBufferTests {
   @Test(arguments: [0, 1, 9, 10, 99, 100, 12_345, .max, -1, .min])

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Stress
+@testable import Driving
 
 @Suite struct PerNodeTests {
   /// Counts the values that live.

@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Cluster
-@testable import Stress
+@testable import Driving
 
 /// What Maelstrom takes and what it stumbles over, line by line.
 @Suite struct ReplyReaderTests {

@@ -4,7 +4,7 @@ import Testing
 @testable import Cluster
 @testable import FastJSON
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// One operation of a workload without a load: what it asks, and what is made of the reply.
 struct OneOperation {

@@ -4,7 +4,7 @@ import Testing
 @testable import Cluster
 @testable import FastJSON
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// A workload without a load: single operations, and what comes of them.
 extension Workload where Self: ~Copyable {

@@ -2,7 +2,7 @@ import Foundation
 
 @testable import Checking
 @testable import Cluster
-@testable import Stress
+@testable import Driving
 
 /// A whole run of a workload on faulty nodes, so that its history can be judged in more than one way.
 struct WorkloadRun<History: ExplainedHistory> {

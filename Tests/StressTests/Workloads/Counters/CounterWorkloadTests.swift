@@ -4,7 +4,7 @@ import Testing
 @testable import Cluster
 @testable import FastJSON
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// The workloads about a counter without a load: what they draw and ask, and what the log says.
 @Suite struct CounterWorkloadTests {

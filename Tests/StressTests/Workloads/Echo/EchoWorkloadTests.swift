@@ -4,7 +4,7 @@ import Testing
 @testable import Cluster
 @testable import FastJSON
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// The echo workload without a load: what it asks, what it makes of replies, and what the log says.
 @Suite struct EchoWorkloadTests {

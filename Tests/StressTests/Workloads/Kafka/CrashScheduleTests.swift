@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Stress
+@testable import Driving
 
 @Suite struct CrashScheduleTests {
   private func crashCount(secondsPerClient: Double, clientCount: Int) -> Int {

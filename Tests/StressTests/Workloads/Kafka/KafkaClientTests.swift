@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Stress
+@testable import Driving
 
 @Suite struct KafkaClientTests {
   private func reader(_ positions: [(Int, Int64)]) -> KafkaClient {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Stress
+@testable import Driving
 
 @Suite struct KafkaGeneratorTests {
   private static let count = 200_000

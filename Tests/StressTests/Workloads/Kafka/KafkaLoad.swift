@@ -1,7 +1,7 @@
 @testable import Checking
 @testable import Cluster
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 typealias KafkaLoad = Load
 

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Stress
+@testable import Driving
 
 @Suite struct KafkaRequestTests {
   /// The bodies are compared whole: their form is what a node sees of Maelstrom.

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Checking
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 @Suite struct PolledValueReaderTests {
   private func payload(_ shape: PayloadShape, _ value: Int, byteCount: Int = 64) -> [UInt8] {

@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 @Suite struct LiveKeysTests {
   @Test func eachPlaceIsDrawnHalfAsOftenAsTheOneBefore() {

@@ -2,6 +2,7 @@ import TestSupport
 import Testing
 
 @testable import Checking
+@testable import Driving
 @testable import Stress
 
 /// Nodes of lin-kv with known faults, through the whole bench.

@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Checking
-@testable import Stress
+@testable import Driving
 
 /// The lin-kv workload without a load: who does what on which key, and what is made of replies.
 @Suite struct LinKVWorkloadTests {

@@ -4,7 +4,7 @@ import Testing
 @testable import Cluster
 @testable import FastJSON
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// The workloads about a growing set without a load: what they ask, what they make of replies, and what
 /// the log says.

@@ -2,6 +2,7 @@ import TestSupport
 import Testing
 
 @testable import Checking
+@testable import Driving
 @testable import Stress
 
 /// Nodes with known faults, through the whole bench: Maelstrom's verdict on each, and what it lets pass.

@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Checking
-@testable import Stress
+@testable import Driving
 
 /// The transaction workloads without a load: what they ask, and what they make of replies.
 @Suite struct TransactionWorkloadTests {

@@ -4,7 +4,7 @@ import Testing
 @testable import Cluster
 @testable import FastJSON
 @testable import Platform
-@testable import Stress
+@testable import Driving
 
 /// The unique-ids workload without a load: what it asks, what it keeps of replies, what the log says.
 @Suite struct UniqueIDsWorkloadTests {

@@ -1,0 +1,36 @@
+import Cluster
+import Foundation
+import Platform
+
+/// Why a file cannot be run as a node, in words that say what to do.
+package enum ProgramFault {
+  /// What is wrong with a program before it is started; `nil` when nothing is to be seen.
+  package static func text(of path: String) -> String? {
+    guard FileManager.default.fileExists(atPath: path) else { return "there is no such file" }
+    let isFolder = (try? FileManager.default.contentsOfDirectory(atPath: path)) != nil
+    if isFolder { return "that is a folder" }
+    return FileManager.default.isExecutableFile(atPath: path)
+      ? nil : "it may not be run; chmod +x \(path) allows it"
+  }
+
+  /// Why a program that is there could not be started.
+  package static func text(of error: SystemError, _ path: String) -> String {
+    switch error.number {
+    case ENOENT:
+      // The file is there, so what is missing is what its first line names.
+      guard let interpreter = Script.interpreter(of: path) else { return error.description }
+      let remark = interpreter.hasSuffix("\\r") ? ": its lines end as on Windows, with \\r\\n" : ""
+      return "its first line names \(interpreter), and there is no such program\(remark)"
+    case ENOEXEC: return "\(path) is no program for this machine"
+    default: return error.description
+    }
+  }
+
+  /// What explains that a program ended at once; `nil` where nothing is to be seen.
+  static func textOfEnding(_ path: String) -> String? {
+    Script.isText(at: path) && Script.interpreter(of: path) == nil
+      ? "its first line names no interpreter, such as #!/usr/bin/env python3, so that /bin/sh ran "
+        + "it"
+      : nil
+  }
+}

@@ -1,0 +1,47 @@
+import Cluster
+
+/// What came of a run, before it has been judged.
+package struct RunResult: Sendable {
+  package let options: Options
+  package let workload: WorkloadFacts
+  package let program: String
+  package let seed: UInt64
+  package let figures: LoadFigures
+  package let timeline: [Timeline.Interval]
+  package let faults: ProtocolFaults
+  package var failures = FailedRequests()
+  package let secondReading: SecondReading
+  package let final: FinalPhaseFigures
+  /// How many messages there were, final phase and all.
+  package var network = NetworkCounts(nodeCount: 1)
+  /// The kinds of messages between nodes, by their numbers.
+  package var messageKinds: [String] = []
+  package var injectedFaults: [InjectedFault] = []
+  /// What became of each node, by its number.
+  package let nodes: [NodeOutcome]
+  package let isInterrupted: Bool
+  /// Whether the bench was asked to end before everything had been read.
+  package var isCutShort = false
+  /// How the bench crashed, if it did: what was recorded until then is all there is.
+  package var crash: String?
+}
+
+/// What became of a node.
+package struct NodeOutcome: Sendable {
+  package let name: String
+  package let ending: NodeProcess.Ending
+  /// How often it was started.
+  package var startCount = 1
+  /// The last lines of its standard error, when it ended before the bench ended it.
+  package let lastWords: [String]
+}
+
+package struct FinalPhaseFigures: Equatable, Sendable {
+  package var seconds = 0.0
+  /// How much there was to read, of what the workload says (`FinalSubject`).
+  package var subjectCount = 0
+  /// How many clients read it.
+  package var readerCount = 0
+  /// How many of these read all of it.
+  package var finishedReaderCount = 0
+}

@@ -1,0 +1,115 @@
+import Checking
+import Cluster
+import Platform
+
+// How a node's life begins: a client of its own sends `init`, which tells it its name and those of all
+// nodes, and must get `init_ok` within 10 s. Some workloads have another client send a request more
+// (`Workload.setup`), when all nodes know their names.
+
+/// How a node has taken the `init`, or the request behind it, that it was sent last.
+struct Initialization: Equatable {
+  enum Standing: Equatable {
+    /// It was sent none.
+    case none
+    case underWay
+    case done
+    /// The client got something else.
+    case failed(answer: String)
+  }
+
+  /// The number in the name of the client that sent it.
+  var client = 0
+  /// Whether it was the request behind `init`.
+  var isSetup = false
+  var standing = Standing.none
+}
+
+extension Load {
+  /// How long Maelstrom waits for `init_ok`.
+  static let initTimeoutNanoseconds: UInt64 = 10_000_000_000
+
+  /// Appends the `init` request for a node: of the client with its number when it is started first, of
+  /// one with a new name later.
+  mutating func requestInitialization(of node: Int) {
+    let client = phase == .initial ? node : clients.nameOfPassingClient()
+    initializations[node] = Initialization(client: client, standing: .underWay)
+    let names = nodes.all.map { "\"\($0)\"" }
+    let members = "\"node_id\":\(names[node]),\"node_ids\":[\(names.joined(separator: ","))]"
+    ask(node, "init", members, from: client)
+  }
+
+  /// Appends what the workload asks every node before the load; returns whether it asks anything.
+  mutating func requestSetup() -> Bool {
+    guard let request = workload.setup(nodes) else { return false }
+    for node in 0..<nodes.count {
+      let client = nodes.count + node
+      initializations[node] = Initialization(client: client, isSetup: true, standing: .underWay)
+      ask(node, request.type, request.members, from: client)
+    }
+    return true
+  }
+
+  /// Writes the only request that a client makes.
+  private mutating func ask(
+    _ node: Int, _ type: StaticString, _ members: String, from client: Int
+  ) {
+    let sender = RequestSender(name: client, node: node, messageID: 1)
+    sendAtOnce(type, sender) { $0.append(Array(members.utf8).bytes) }
+  }
+
+  /// Whether every node has answered what it was sent last.
+  var areNodesInitialized: Bool { initializations.allSatisfy { $0.standing == .done } }
+
+  /// The first node whose client got something else than it waits for.
+  var nodeOfFailedInitialization: Int? {
+    initializations.firstIndex {
+      if case .failed = $0.standing { true } else { false }
+    }
+  }
+
+  /// Takes the line that is being dealt with as an answer to `init`, or to what came behind it; returns
+  /// whether this client waits for one.
+  mutating func takeInitialization(_ line: InputBuffer.Line, to client: Int) -> Bool {
+    guard
+      let node = initializations.firstIndex(where: {
+        $0.client == client && $0.standing == .underWay
+      })
+    else { return false }
+    let awaited =
+      initializations[node].isSetup ? workload.setup(nodes)?.reply ?? .initOK : .initOK
+    let reason = refusal(of: line, from: node, awaited)
+    initializations[node].standing =
+      reason.map { .failed(answer: "\($0)\n\(text(of: line))") } ?? .done
+    return true
+  }
+
+  /// Takes note of an answer that a node sends to a node, where a client waits for it.
+  mutating func noteStrayAnswer(_ line: InputBuffer.Line, of node: Int) {
+    guard [.initOK, .topologyOK].contains(reply.kind), initializations[node].standing == .underWay
+    else { return }
+    let reason = "dest must be the src of the request, c\(initializations[node].client)"
+    initializations[node].standing = .failed(answer: "\(reason)\n\(text(of: line))")
+  }
+
+  /// Why a line is not the answer that was awaited from a node; `nil` where it is.
+  private func refusal(
+    of line: InputBuffer.Line, from node: Int, _ awaited: ReplyKind
+  ) -> String? {
+    let refusal = Refusal(line.bytes)
+    guard reply.source == .node(node) else { return "src must be \(nodes.name(of: node))" }
+    if let reason = refusal.reason(answering: 1) { return reason }
+    if reply.kind == .error { return refusal.error }
+    return reply.hasForm(of: awaited) ? nil : refusal.reason(reply, expecting: awaited)
+  }
+
+  private func text(of line: InputBuffer.Line) -> String {
+    String(decoding: line.bytes.extracting(first: 2000).copy, as: UTF8.self)
+  }
+}
+
+/// Why the bench could not do its work; no verdict on the node.
+package struct BenchFailure: Error, Equatable, CustomStringConvertible {
+  package let description: String
+
+  package init(_ description: String) { self.description = description }
+}

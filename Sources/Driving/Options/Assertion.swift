@@ -1,0 +1,56 @@
+/// A condition on a run's figures, such as `p99<5ms`, that fails the run when it does not hold.
+package struct Assertion: Equatable, Sendable {
+  /// What is compared.
+  package enum Metric: Equatable, Sendable {
+    /// The latency, in nanoseconds, below which this share of operations stayed, of this kind or of
+    /// all.
+    case latency(kind: String?, quantile: Double)
+    /// Operations completed each second.
+    case rate
+    /// The share of operations that succeeded.
+    case availability
+    /// Operations that did not succeed.
+    case errors
+    /// Messages of nodes and services for each operation: Maelstrom's `:net :servers :msgs-per-op`.
+    case messagesPerOperation
+    /// How long values took, in nanoseconds, until every read found them: `:stable-latencies`.
+    case stableLatency(quantile: Double)
+    /// The node's peak resident memory in bytes.
+    case memory
+  }
+
+  package enum Comparison: String, Sendable {
+    case less = "<"
+    case lessOrEqual = "<="
+    case greater = ">"
+    case greaterOrEqual = ">="
+    case equal = "=="
+
+    func holds(_ left: Double, _ right: Double) -> Bool {
+      switch self {
+      case .less: left < right
+      case .lessOrEqual: left <= right
+      case .greater: left > right
+      case .greaterOrEqual: left >= right
+      case .equal: left == right
+      }
+    }
+  }
+
+  /// The condition as it was written.
+  package let text: String
+  package let metric: Metric
+  let comparison: Comparison
+  /// In nanoseconds, bytes, or plain.
+  let bound: Double
+
+  package init(text: String, metric: Metric, comparison: Comparison, bound: Double) {
+    self.text = text
+    self.metric = metric
+    self.comparison = comparison
+    self.bound = bound
+  }
+
+  /// Whether the condition holds for a figure in the metric's own unit.
+  package func holds(for value: Double) -> Bool { comparison.holds(value, bound) }
+}

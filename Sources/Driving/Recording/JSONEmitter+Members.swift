@@ -1,0 +1,54 @@
+import FastJSON
+
+/// Members of the object that is open, name and value in one call; `nil` is written as null.
+extension JSONEmitter {
+  package mutating func member(_ name: StaticString, _ value: String?) {
+    self.name(name)
+    if let value { string(value) } else { null() }
+  }
+
+  package mutating func member(_ name: StaticString, _ value: Bool) {
+    self.name(name)
+    boolean(value)
+  }
+
+  package mutating func member<T: FixedWidthInteger>(_ name: StaticString, _ value: T?) {
+    self.name(name)
+    if let value { integer(value) } else { null() }
+  }
+
+  package mutating func member(_ name: StaticString, _ value: Double?) {
+    self.name(name)
+    if let value { double(value) } else { null() }
+  }
+
+  package mutating func member(_ name: StaticString, _ values: [String]) {
+    self.name(name)
+    beginArray()
+    for value in values { string(value) }
+    endArray()
+  }
+
+  /// A member that is an object.
+  package mutating func object(_ name: StaticString, _ members: (inout JSONEmitter) -> Void) {
+    self.name(name)
+    beginObject()
+    members(&self)
+    endObject()
+  }
+
+  /// A member that is a list of objects, one for each element.
+  package mutating func objects<Element>(
+    _ name: StaticString, _ elements: some Sequence<Element>,
+    _ members: (inout JSONEmitter, Element) -> Void
+  ) {
+    self.name(name)
+    beginArray()
+    for element in elements {
+      beginObject()
+      members(&self, element)
+      endObject()
+    }
+    endArray()
+  }
+}

@@ -1,0 +1,58 @@
+import Libc
+import Cluster
+import Platform
+
+/// How a run is played that is one of many: it tells nothing while it goes on, and may wait no longer than
+/// the replies of earlier runs suggest.
+///
+/// So a node may seem wrong that is only slow. What is found in haste is played again with more patience.
+package struct Haste: Equatable, Sendable {
+  /// How long a client waits for a reply while the nodes do nothing; `nil` where a run takes its time, as any
+  /// run does.
+  ///
+  /// While they work, or wait for a processor, it waits as long as in any run: how busy the machine is must not
+  /// matter.
+  package var replyTimeoutNanoseconds: UInt64?
+  /// Whether the final phase goes on while something is missing; else it is over when nothing is under way.
+  var waitsForMissing: Bool
+  /// The first of the places at which the nodes' processes are guarded (`Interrupt`).
+  package var firstPlace = 0
+
+  package init(replyTimeoutNanoseconds: UInt64? = nil, waitsForMissing: Bool = false) {
+    self.replyTimeoutNanoseconds = replyTimeoutNanoseconds
+    self.waitsForMissing = waitsForMissing
+  }
+}
+
+extension Load {
+  /// Whether a client has waited too long for a reply.
+  func isOverdue(_ slot: Int, drainedAt: Instant) -> Bool {
+    guard clients[slot].request != nil else { return false }
+    let requestedAt = clients[slot].requestedAt
+    if drainedAt.since(requestedAt) > workload.replyTimeoutNanoseconds { return true }
+    guard let timeout = options.haste?.replyTimeoutNanoseconds else { return false }
+    return drainedAt.since(max(requestedAt, nodesWorkedAt)) > timeout
+  }
+}
+
+extension Bench {
+  /// Names the process group of a node that must not outlive the bench.
+  func guardGroup(_ group: pid_t, of node: Int) {
+    Interrupt.guardGroup(group, of: (options.haste?.firstPlace ?? 0) + node)
+  }
+
+  /// Takes note that nodes are at work, if a client is about to give up on them in haste.
+  mutating func noteWorkInHaste() {
+    guard options.haste?.replyTimeoutNanoseconds != nil else { return }
+    let isAnyOverdue = (0..<load.clients.count).contains { slot in
+      load.isOverdue(slot, drainedAt: drainedAt(load.clients[slot].node))
+    }
+    let areWorking =
+      isAnyOverdue
+      && (0..<nodes.count).contains { node in
+        nodes[node].isRunning && !nodes[node].isGone
+          && ProcessGroup.isWorking(nodes[node].process.processID)
+      }
+    if areWorking { load.nodesWorkedAt = patience.now }
+  }
+}

@@ -1,0 +1,143 @@
+import Cluster
+import NodeServices
+import Platform
+
+// Whether nodes go wrong may depend on which of two messages comes first. So the network can hold messages
+// back: each goes on when nothing else happens any more. Whatever else was to happen has happened before it
+// arrives, and it does so each time.
+
+/// A message between nodes, or to a service, by its place among all that went the same way.
+package struct HeldMessage: Hashable, Sendable {
+  package let way: Way
+  /// 0 for the first.
+  package var number: Int
+
+  package struct Way: Hashable, Sendable {
+    package let source: Endpoint
+    package let destination: Endpoint
+  }
+
+  /// As a file has it: `n0 lin-kv 3` is the third message of n0 to lin-kv.
+  package var text: String { "\(way.source.name) \(way.destination.name) \(number + 1)" }
+
+  package init(way: Way, number: Int) {
+    self.way = way
+    self.number = number
+  }
+
+  /// Reads such a text; `nil` where it names no message between these nodes.
+  package init?(_ text: String, between nodes: NodeNames) {
+    let words = text.split(separator: " ").map(String.init)
+    guard words.count == 3, let source = nodes.node(named: Array(words[0].utf8).bytes),
+      let number = Int(words[2]), number > 0
+    else { return nil }
+    let node = nodes.node(named: Array(words[1].utf8).bytes).map(Endpoint.node)
+    guard let destination = node ?? Services.Name(rawValue: words[1]).map(Endpoint.service) else {
+      return nil
+    }
+    self.init(way: Way(source: .node(source), destination: destination), number: number - 1)
+  }
+}
+
+/// Which messages are held back.
+package enum HeldMessages: Equatable, Sendable {
+  /// Such a share, by chance.
+  case some(Chance, seed: UInt64)
+  case these([HeldMessage])
+}
+
+/// What has been held back in a run.
+package struct Holding {
+  /// A message that waits, with all that the network wants to know of it.
+  fileprivate struct Waiting {
+    let message: HeldMessage
+    let line: [UInt8]
+    let kind: MessageKind
+    let tag: UInt64
+  }
+
+  /// For how long nothing must have happened before one goes on.
+  fileprivate static let quietNanoseconds = 30_000_000
+
+  fileprivate var random: SplitMix64
+  fileprivate var waiting: [Waiting] = []
+  fileprivate var latestAt: Instant = 0
+  fileprivate var counts: [HeldMessage.Way: Int] = [:]
+  /// All messages so far, each with how many operations had begun.
+  fileprivate var sent: [(way: HeldMessage.Way, begunCount: Int)] = []
+  /// Those that were held back, by their place in `sent`.
+  fileprivate var held: [Int] = []
+
+  init(_ messages: HeldMessages?) {
+    if case .some(_, let seed)? = messages {
+      random = SplitMix64(seed: seed)
+    } else {
+      random = SplitMix64(seed: 0)
+    }
+  }
+
+  /// Whether some message waits.
+  var isUnderWay: Bool { !waiting.isEmpty }
+
+  /// All messages that were sent.
+  package var all: [HeldMessage] {
+    counts.flatMap { way, count in (0..<count).map { HeldMessage(way: way, number: $0) } }
+      .sorted { $0.text < $1.text }
+  }
+
+  /// The messages that were held back, as they are numbered in a run that has only some of the operations.
+  package func messages(keeping isKept: (Int) -> Bool) -> [HeldMessage] {
+    var counts: [HeldMessage.Way: Int] = [:]
+    var kept: [HeldMessage] = []
+    let held = Set(held)
+    for (place, message) in sent.enumerated()
+    where message.begunCount == 0 || isKept(message.begunCount - 1) {
+      let number = counts[message.way, default: 0]
+      counts[message.way] = number + 1
+      if held.contains(place) { kept.append(HeldMessage(way: message.way, number: number)) }
+    }
+    return kept
+  }
+}
+
+extension Load {
+  /// Holds the message of a node back, if it is one of those.
+  mutating func hold(
+    _ text: RawSpan, from source: Endpoint, to destination: Endpoint, _ kind: MessageKind,
+    tag: UInt64
+  ) -> Bool {
+    guard let messages = options.held, !phase.isFinal else { return false }
+    let way = HeldMessage.Way(source: source, destination: destination)
+    let message = HeldMessage(way: way, number: holding.counts[way, default: 0])
+    holding.counts[way] = message.number + 1
+    holding.sent.append((way, begunCount))
+    holding.latestAt = now
+    let isHeld =
+      switch messages {
+      case .some(let chance, _): phase == .main && holding.random.chance(chance)
+      case .these(let messages): messages.contains(message)
+      }
+    guard isHeld else { return false }
+    holding.held.append(holding.sent.count - 1)
+    scratch.removeAll()
+    writer.append(text, isPlain: reply.isPlain, to: &scratch)
+    holding.waiting.append(
+      Holding.Waiting(message: message, line: scratch.bytes.copy, kind: kind, tag: tag))
+    return true
+  }
+
+  /// Lets the first message go on that is held back, if nothing else happens.
+  mutating func releaseHeld() {
+    guard let first = holding.waiting.first, network.inFlightCount == 0,
+      Int64(clamping: now.nanoseconds) - latestStamp > Holding.quietNanoseconds,
+      now.since(holding.latestAt) > Holding.quietNanoseconds
+    else { return }
+    holding.waiting.removeFirst()
+    holding.latestAt = now
+    scratch.removeAll()
+    scratch.append(first.line.bytes)
+    network.send(
+      &scratch, from: first.message.way.source, to: first.message.way.destination, at: now,
+      kind: first.kind, tag: first.tag)
+  }
+}

@@ -1,0 +1,64 @@
+import Checking
+import FastJSON
+import Platform
+
+/// The body of a request that begins an operation, without what depends on the run: the number of the
+/// message, and the offsets of a poll.
+package struct WrittenBody: Equatable, Sendable {
+  /// One JSON object, `type` first.
+  package let text: [UInt8]
+  package let type: String
+
+  /// - Parameter text: a JSON object; `nil` where it is none, or has no type.
+  package init?(_ text: [UInt8]) {
+    var members = ObjectMember.all(of: text.bytes)
+    guard let place = members.firstIndex(where: { $0.name == "type" }),
+      let document = try? JSONDocument(text.bytes), let type = try? document["type"].string()
+    else { return nil }
+    members.insert(members.remove(at: place), at: 0)
+    var emitter = JSONEmitter(capacity: text.count)
+    emitter.beginObject()
+    for (name, value) in members where name != "msg_id" && name != "offsets" {
+      emitter.name(name)
+      emitter.raw(value.bytes)
+    }
+    emitter.endObject()
+    self.text = emitter.bytes.copy
+    self.type = type
+  }
+
+  /// The body of a message.
+  package init?(inLine line: [UInt8]) {
+    guard let body = ObjectMember.value("body", of: line.bytes) else { return nil }
+    self.init(body)
+  }
+
+  /// The value of a member, as it stands there.
+  package subscript(name: StaticString) -> [UInt8]? { ObjectMember.value(name, of: text.bytes) }
+
+  /// The elements of a member that is an array; none where it is not.
+  package func elements(_ name: StaticString) -> [[UInt8]] {
+    guard let array = self[name] else { return [] }
+    return ObjectMember.elements(of: array.bytes)
+  }
+
+  /// A member that is an integer in a range.
+  package func integer(_ name: StaticString, in range: ClosedRange<Int> = Self.numbers) -> Int? {
+    self[name].flatMap { Self.integer($0, in: range) }
+  }
+
+  /// Keys and values are numbers that count up from 0 or 1, and tables are as long as the highest.
+  static let numbers = 0...1_000_000
+
+  package static func integer(_ text: [UInt8], in range: ClosedRange<Int> = numbers) -> Int? {
+    Int(String(decoding: text, as: UTF8.self)).flatMap { range.contains($0) ? $0 : nil }
+  }
+
+  /// A key's name in quotes, which is its number.
+  static func key(_ text: [UInt8]) -> Int? {
+    guard text.count > 2, text.first == UInt8(ascii: "\""), text.last == UInt8(ascii: "\"") else {
+      return nil
+    }
+    return integer(Array(text.dropFirst().dropLast()))
+  }
+}

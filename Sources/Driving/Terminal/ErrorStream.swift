@@ -1,0 +1,75 @@
+import Libc
+import Checking
+import Dispatch
+import Platform
+import Synchronization
+
+/// The bench's own standard error.
+///
+/// Its reader may be slow, or may have stopped: a pager, a terminal with Ctrl-S. The bench has
+/// replies to read meanwhile. So another thread writes, in order, and of what the node says no more
+/// waits for it than a bound; what is beyond is left out, and how much that was is said.
+package enum ErrorStream {
+  /// Bytes of the node's that may wait to be written.
+  private static let passedByteCountMax = 1 << 20
+
+  private static let writer = DispatchQueue(label: "standard error")
+  private static let passedByteCount = Atomic(0)
+  private static let omittedLineCount = Atomic(0)
+
+  /// Writes what the bench itself has to say.
+  package static func write(_ text: String) {
+    writer.async { put(text) }
+  }
+
+  /// Writes a sentence of the bench's, perhaps with lines of a node's below it.
+  ///
+  /// On a terminal the first line is broken at spaces, and so is what ends with a full stop.
+  package static func tell(_ text: String) {
+    let columnCount = TerminalColumns.ofTerminal(STDERR_FILENO)
+    let lines = "stress: \(text)".split(separator: "\n", omittingEmptySubsequences: false)
+    let told = lines.enumerated().map { place, line in
+      guard let columnCount, place == 0 || line.hasSuffix(".") else { return String(line) }
+      return TerminalColumns.wrapped(
+        String(line), head: "", indent: 0,
+        columnCount: TerminalColumns.sentence(within: columnCount))
+    }
+    write(told.joined(separator: "\n") + "\n")
+  }
+
+  /// Passes on a line of the node's, with its newline, unless too much waits already.
+  static func pass(_ line: String) {
+    let byteCount = line.utf8.count
+    guard passedByteCount.load(ordering: .relaxed) + byteCount <= passedByteCountMax else {
+      omittedLineCount.wrappingAdd(1, ordering: .relaxed)
+      return
+    }
+    passedByteCount.wrappingAdd(byteCount, ordering: .relaxed)
+    writer.async {
+      put(line)
+      passedByteCount.wrappingSubtract(byteCount, ordering: .relaxed)
+      let omitted = omittedLineCount.exchange(0, ordering: .relaxed)
+      if omitted > 0 { put("stress: \(omitted) lines of the node's stderr were left out\n") }
+    }
+  }
+
+  /// Waits until everything has been written.
+  package static func flush() { writer.sync {} }
+
+  /// Runs on `writer` only.
+  private static func put(_ text: String) {
+    var rest = Array(text.utf8)[...]
+    while !rest.isEmpty {
+      do throws(SystemError) {
+        rest = rest.dropFirst(try Descriptor.writeSome(rest.bytes, to: STDERR_FILENO))
+      } catch {
+        switch error.number {
+        case EINTR: break
+        // Another program has set the terminal, which is shared, not to block.
+        case EAGAIN: Descriptor.wait(STDERR_FILENO, for: POLLOUT, timeout: -1)
+        default: return
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,13 @@
+extension String {
+  /// Spaces before it, up to a width in characters.
+  package func leftPadded(to width: Int) -> String {
+    String(repeating: " ", count: max(width - count, 0)) + self
+  }
+
+  /// Spaces behind it, up to a width in characters.
+  package func rightPadded(to width: Int) -> String {
+    self + String(repeating: " ", count: max(width - count, 0))
+  }
+
+  package var withoutTrailingSpaces: String { String(reversed().drop { $0 == " " }.reversed()) }
+}

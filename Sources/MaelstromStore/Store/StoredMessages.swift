@@ -1,0 +1,65 @@
+import Cluster
+import NodeServices
+import Platform
+
+/// What went between the nodes in a run of Maelstrom, and the partitions that struck, as an explanation of a
+/// run of our own has them.
+package struct StoredMessages {
+  package let endpoints: EndpointNumbers
+  package let log: DeliveryLog
+  package let faults: [InjectedFault]
+  /// Whether there were none at all.
+  package let areNone: Bool
+  /// Whether a message never arrived.
+  package let hasLosses: Bool
+
+  package init(_ run: StoredRun) {
+    let messages = run.messages
+    let partitions = run.partitions
+    areNone = messages.isEmpty
+    hasLosses = messages.contains { $0.receivedAt == nil }
+    let nodes = messages.flatMap { [$0.source, $0.destination] }.compactMap(Self.node)
+    let endpoints = EndpointNumbers(nodeCount: (nodes.max() ?? 0) + 1)
+    var log = DeliveryLog()
+    for message in messages {
+      guard let source = Self.endpoint(message.source),
+        let destination = Self.endpoint(message.destination),
+        let from = endpoints.number(of: source), let to = endpoints.number(of: destination)
+      else { continue }
+      let sent = Instant(nanoseconds: UInt64(max(0, message.sentAt)))
+      // What never arrived was cut off, or was still on its way when the run ended.
+      log.append(
+        message.receivedAt == nil ? .lostToCut : .arrived, link: from * endpoints.count + to,
+        tag: UInt64(message.line), sentAt: sent,
+        endedAt: message.receivedAt.map { Instant(nanoseconds: UInt64(max(0, $0))) } ?? sent)
+    }
+    self.endpoints = endpoints
+    self.log = log
+    faults = partitions.map { partition in
+      var links = Links(endpointCount: endpoints.nodeCount)
+      for (node, others) in partition.unheard {
+        for other in others {
+          if let to = Self.node(node), let from = Self.node(other),
+            max(to, from) < endpoints.nodeCount
+          {
+            links.insert(from: from, to: to)
+          }
+        }
+      }
+      let shape = Grudge.Shape(rawValue: partition.shape) ?? .one
+      return InjectedFault(
+        .partition(Grudge(shape, cutting: links)), start: UInt64(partition.start),
+        end: partition.end.map { UInt64($0) })
+    }
+  }
+
+  private static func node(_ name: String) -> Int? {
+    guard name.first == "n" else { return nil }
+    return Int(name.dropFirst()).flatMap { $0 >= 0 && $0 < 1000 ? $0 : nil }
+  }
+
+  private static func endpoint(_ name: String) -> Endpoint? {
+    if let node = node(name) { return .node(node) }
+    return Services.Name(rawValue: name).map { .service($0) }
+  }
+}

@@ -1,0 +1,107 @@
+import Checking
+import Cluster
+import Driving
+import MaelstromStore
+import Platform
+
+/// A run of Maelstrom, judged and explained.
+struct StoreExplanation {
+  /// Nodes whose last lines on stderr are told, at most, and how many lines of each.
+  private static let nodeCountTold = 5
+  private static let lineCountTold = 10
+
+  let run: StoredRun
+  /// What went wrong whatever the workload asks for.
+  let troubles: [Anomaly]
+  /// What breaks a rule of the workload.
+  let judgement: Judgement
+  let comparison: VerdictComparison
+  let faults: [InjectedFault]
+  /// By node, the last lines on stderr.
+  let lastWords: [(node: String, lines: [String])]
+
+  init(_ run: StoredRun) {
+    self.run = run
+    troubles = run.troubles
+    var judgement = run.judge()
+    let messages = StoredMessages(run)
+    faults = messages.faults
+    MessageTeller(
+      messages.log, between: messages.endpoints, requests: run.journal, replies: run.journal
+    ).tell(in: &judgement.anomalies)
+    if !messages.hasLosses { judgement.exclude(.lostMessages) }
+    if messages.areNone, !run.isUnfinished, run.workload != .uniqueIDs {
+      judgement.noteSilenceBetweenNodes()
+    }
+    self.judgement = judgement
+    comparison = VerdictComparison(judgement, run)
+    lastWords = run.nodesToHear.prefix(Self.nodeCountTold).compactMap { node in
+      let lines = run.lastLines(of: node, countMax: Self.lineCountTold)
+      return lines.isEmpty ? nil : (node: node, lines: lines)
+    }
+  }
+
+  /// What is to be shown: nothing that is held against nobody, nor twice that a request had no good reply.
+  var anomalies: [Anomaly] {
+    let isTold = !troubles.isEmpty
+    return troubles
+      + judgement.anomalies.filter {
+        $0.consequence != .none
+          && !(isTold && $0.consequence == .beyond
+            && $0.kind.rawValue == EchoAnomaly.noEcho.rawValue)
+      }
+  }
+
+  var exitStatus: Int32 {
+    switch comparison.verdict {
+    case .valid: StressCommand.Status.valid
+    case .invalid: StressCommand.Status.invalid
+    case .unknown: StressCommand.Status.unknown
+    }
+  }
+
+  // MARK: Text
+
+  func text(columnCount: Int?) -> String {
+    var sections = lastWords.map { node, lines in
+      "\(node)'s last lines on stderr:\n" + lines.joined(separator: "\n") + "\n"
+    }
+    sections += anomalies.map { $0.text(columnCount: columnCount) }
+    let width = TerminalColumns.sentence(within: columnCount)
+    let told = sentences.map {
+      TerminalColumns.wrapped($0, head: "", indent: 2, columnCount: width)
+    }
+    sections.append(([heading, "", headline] + told).joined(separator: "\n"))
+    return sections.joined(separator: "\n")
+  }
+
+  var workloadName: String { run.workload?.rawValue ?? "a run of Maelstrom" }
+
+  var heading: String {
+    let count = run.operationCount
+    return
+      "\(workloadName), \(count == 1 ? "1 operation" : "\(Quantity.grouped(count)) operations")"
+      + (run.isUnfinished ? ", unfinished" : "")
+  }
+
+  var headline: String {
+    let verdict = comparison.verdict.rawValue
+    return comparison.areEqual ? "\(verdict), as Maelstrom says" : verdict
+  }
+
+  /// Why the verdict is as it is, and what Maelstrom says where that is something else.
+  var sentences: [String] {
+    var sentences = comparison.reasons
+    if !comparison.areEqual { sentences.append(comparison.maelstrom) }
+    let beyond = judgement.beyond.map { "\($0.kind.rawValue) (\($0.count))" }
+    if !beyond.isEmpty {
+      sentences.append(
+        "Maelstrom lets this pass, and no correct node does it: \(beyond.joined(separator: ", ")).")
+    }
+    if run.unreadableCount > 0 {
+      let lines = run.unreadableCount == 1 ? "One line" : "\(run.unreadableCount) lines"
+      sentences.append("\(lines) of the history could not be read, and counted for nothing.")
+    }
+    return sentences
+  }
+}

@@ -1,0 +1,72 @@
+import Checking
+import Cluster
+import Driving
+import Foundation
+
+// What the run did wrong: the rules, how often each was broken, and the first few times with the
+// lines that went over the pipes.
+
+extension HTMLReport {
+  var findings: String {
+    let anomalies = judgement.check.anomalies.map {
+      AnomalySection($0, result.injectedFaults).html
+    }
+    let faults = result.faults.kinds.map(section)
+    let failures = judgement.failures.map(section)
+    guard !anomalies.isEmpty || !faults.isEmpty || !failures.isEmpty else {
+      return """
+        <section><h2>Anomalies</h2><p class="note">None. \
+        \(HTML.escape(result.workload.soundness))</p></section>
+        """
+    }
+    return "<section><h2>What went wrong</h2>\n"
+      + (faults + failures + anomalies).joined(separator: "\n") + "\n\(nodeLog)</section>"
+  }
+
+  private func section(_ kind: ProtocolFaultKind) -> String {
+    let count = result.faults.count(of: kind)
+    let tone = kind.consequence == .isIgnored ? "open" : "bad"
+    let kept = result.faults.kept.filter { $0.kind == kind }.map { fault in
+      let detail = fault.detail.isEmpty ? "" : "<p>\(HTML.escape(fault.detail))</p>"
+      let line =
+        fault.line.isEmpty
+        ? ""
+        : """
+        <div class="lines"><div class="wire"><span class="when">\(Quantity.duration(fault.time))\
+        </span><span class="who">\(HTML.escape(fault.node))</span><code>\(HTML.escape(fault.line))</code></div></div>
+        """
+      return "<li>\(detail)\(line)</li>"
+    }
+    return """
+      <details open>
+      <summary><b class="\(tone)">\(kind.name)</b> \(Quantity.times(count))</summary>
+      <p>\(HTML.escape(kind.rule))</p>
+      <p class="note">\(HTML.escape(kind.verdictOfMaelstrom))</p>
+      <ol>\(kept.joined(separator: "\n"))</ol>
+      </details>
+      """
+  }
+
+  private var nodeLog: String {
+    result.nodes.filter { !$0.lastWords.isEmpty }.map { node in
+      """
+      <details open><summary><b>stderr</b> the last lines of \(node.name)</summary>
+      <pre>\(HTML.escape(node.lastWords.joined(separator: "\n")))</pre></details>
+      """
+    }.joined(separator: "\n")
+  }
+}
+
+extension HTMLReport {
+  /// One kind of failed requests, with the lines of the first.
+  func section(_ failure: FailureReport) -> String {
+    """
+    <details open>
+    <summary><b class="\(failure.isOrdinary ? "open" : "bad")">\(HTML.escape(failure.title))</b> \
+    \(Quantity.times(failure.count))</summary>
+    <p>\(HTML.escape(failure.explanation.summary))</p>
+    <div class="lines">\(failure.explanation.lines.map(AnomalySection.line).joined(separator: "\n"))</div>
+    </details>
+    """
+  }
+}

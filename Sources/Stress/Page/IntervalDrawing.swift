@@ -1,0 +1,61 @@
+import Checking
+import Driving
+import Platform
+
+/// Operations as bars, one below the other, drawn as inline SVG in the page's own colours.
+///
+/// What matters is which operation had ended before which began, so the beginnings and ends stand in
+/// their order at equal distances, and not at their times. All that is measured across is a share of the
+/// width, and the text is not: so it has its size on a telephone, too.
+struct IntervalDrawing {
+  private static let rowHeight = 42
+  private static let barHeight = 12
+
+  let intervals: [ExplainedInterval]
+
+  /// The drawing; empty where there is nothing to draw.
+  var svg: String {
+    guard !intervals.isEmpty else { return "" }
+    let times = Set(intervals.flatMap { [$0.start, $0.end] }).sorted(on: \.self)
+    let places = Dictionary(uniqueKeysWithValues: times.enumerated().map { ($1, $0) })
+    func share(_ time: Int64) -> Double {
+      1 + 98 * Double(places[time] ?? 0) / Double(max(times.count - 1, 1))
+    }
+    let last = intervals.map(\.end).max()
+    let sorted = intervals.sorted(on: \.end).sorted(on: \.start)
+    let rows = sorted.enumerated().map { row, interval in
+      bar(
+        interval, from: share(interval.start), to: share(interval.end), row: row,
+        isLast: interval.end == last)
+    }
+    let height = intervals.count * Self.rowHeight + 4
+    let told = sorted.map { "c\($0.client) on n\($0.node): \($0.text)" }.joined(separator: "; ")
+    return """
+      <svg class="intervals" style="height:\(height)px" role="img" \
+      aria-label="Operations in the order of their beginnings: \(HTML.escape(told))">
+      \(rows.joined(separator: "\n"))
+      </svg>
+      <p class="note">From beginning to end, in their order; the lengths say nothing of the time.</p>
+      """
+  }
+
+  private func bar(
+    _ interval: ExplainedInterval, from start: Double, to end: Double, row: Int, isLast: Bool
+  ) -> String {
+    let top = row * Self.rowHeight
+    // A text begins, ends or is centred with its bar, so that it stays within the drawing.
+    let middle = (start + end) / 2
+    let (anchor, place) =
+      middle < 35 ? ("start", start) : middle > 65 ? ("end", end) : ("middle", middle)
+    let style = isLast ? " class=\"last\"" : ""
+    return """
+      <g\(style)><text text-anchor="\(anchor)" x="\(percent(place))" y="\(top + 18)">\
+      <tspan class="who">c\(interval.client) on n\(interval.node)</tspan> \
+      \(HTML.escape(interval.text))</text>\
+      <rect x="\(percent(start))" y="\(top + 24)" width="\(percent(end - start))" \
+      height="\(Self.barHeight)" rx="3"/></g>
+      """
+  }
+
+  private func percent(_ value: Double) -> String { "\(Quantity.fixed(value, digits: 2))%" }
+}

@@ -1,0 +1,91 @@
+import Checking
+import Driving
+import Platform
+
+/// Failed requests of one kind as reports have them.
+struct FailureReport: Sendable {
+  /// The error's code; `nil` for a request without a reply, and for a code that is no integer.
+  let code: Int64?
+  /// What the code means, or `no reply`.
+  let name: String
+  /// The error's own words.
+  let text: String?
+  let count: Int
+  /// The first of them.
+  let explanation: Explanation
+
+  /// Whether a right node may well give such an error: it says that something cannot be, or not now.
+  var isOrdinary: Bool { [11, 14, 20, 21, 22, 30].contains(code) }
+
+  /// How it is called: `error 13 (crash): "no handler for send"`.
+  var title: String {
+    guard name != Self.noReply else { return name }
+    let code = code.map { String($0) } ?? "without a code"
+    return "error \(code) (\(name))\(text.map { ": \($0)" } ?? "")"
+  }
+
+  static let noReply = "no reply"
+
+  /// The failure for a terminal: its name, how often it was, and the lines of the first.
+  func text(columnCount: Int?) -> String {
+    let sentence = explanation.summary.isEmpty ? "" : " \(explanation.summary)"
+    let width = columnCount.map { min($0, 100) } ?? TerminalColumns.usual
+    return TerminalColumns.wrapped(
+      "\(title), \(Quantity.times(count)).\(sentence)", head: "", indent: 0, columnCount: width)
+      + "\n"
+      + explanation.lines.map { $0.text(columnCount: columnCount) }.joined()
+  }
+}
+
+extension FailedRequests {
+  /// All kinds of failures, the most frequent first, but those without a reply before all.
+  ///
+  /// - Parameters:
+  ///   - timeoutCount: how many requests were not answered in time.
+  ///   - teller: knows what the nodes said meanwhile.
+  func reports(
+    requests: any RecordedLines, replies: any RecordedLines, timeoutCount: Int,
+    _ teller: @autoclosure () -> MessageTeller
+  ) -> [FailureReport] {
+    func line(
+      _ request: Request, _ direction: ExplainedLine.Direction, marking path: [JSONStep] = []
+    ) -> ExplainedLine? {
+      let isRequest = direction == .request
+      let bytes =
+        isRequest
+        ? requests.line(at: request.lines.request) : replies.line(at: request.lines.reply)
+      guard let bytes else { return nil }
+      var line = ExplainedLine(
+        time: isRequest ? request.begun : request.ended, client: UInt32(request.client),
+        direction: direction, text: "")
+      line.node = request.node
+      line.show(bytes, around: path.isEmpty ? nil : JSONStep.find(path, in: bytes))
+      return line
+    }
+    let errors = self.errors.sorted { -$0.count }.map { kind in
+      FailureReport(
+        code: kind.code, name: kind.code.flatMap(ErrorName.of) ?? "unknown",
+        text: kind.text.isEmpty ? nil : PrintableText.of(kind.text, byteCountMax: 400),
+        count: kind.count,
+        explanation: Explanation(
+          summary: "",
+          lines: [
+            line(kind.first, .request),
+            line(kind.first, .reply, marking: [.member("body"), .member("text")]),
+          ].compactMap(\.self)))
+    }
+    guard let unanswered else { return errors }
+    let messages = teller().messages(
+      of: unanswered.node, from: unanswered.begun, until: unanswered.ended)
+    let summary =
+      "The first was made by c\(unanswered.client); n\(unanswered.node) "
+      + (messages.isEmpty
+        ? "sent nothing to other nodes or services after it."
+        : "and the nodes and services that it spoke with then said this.")
+    let report = FailureReport(
+      code: nil, name: FailureReport.noReply, text: nil, count: max(timeoutCount, 1),
+      explanation: Explanation(
+        summary: summary, lines: [line(unanswered, .request)].compactMap(\.self) + messages))
+    return [report] + errors
+  }
+}

@@ -1,0 +1,17 @@
+/// Gives clients their slots, as few as there can be: a slot belongs to one node.
+struct ClientSlots {
+  let nodeCount: Int
+  private var slots: [Int: Int] = [:]
+  private var counts: [Int: Int] = [:]
+
+  init(nodeCount: Int) { self.nodeCount = nodeCount }
+
+  /// The slot of a client that asks a node.
+  mutating func slot(of client: Int, node: Int) -> Int {
+    if let slot = slots[client] { return slot }
+    let slot = node + counts[node, default: 0] * nodeCount
+    counts[node, default: 0] += 1
+    slots[client] = slot
+    return slot
+  }
+}

@@ -1,0 +1,155 @@
+import Checking
+import Driving
+import FastJSON
+
+// The ways to make a written run simpler: fewer operations, milder faults, one key, shorter transactions.
+
+extension WrittenRun {
+  /// Of so many pauses each is looked at by itself.
+  private static let singlePauseCountMax = 10
+
+  /// The operations that are chosen, by number; clients that have nothing more to do go, too.
+  func keeping(nodeCount: Int, _ isKept: (Int, Operation) -> Bool) -> WrittenRun {
+    var keptBefore = [0]
+    for (number, operation) in operations.enumerated() {
+      keptBefore.append(keptBefore[number] + (isKept(number, operation) ? 1 : 0))
+    }
+    var slots = ClientSlots(nodeCount: nodeCount)
+    var kept = WrittenRun()
+    kept.faults = faults.compactMap {
+      $0.during(keptBefore[$0.operations.lowerBound]..<keptBefore[$0.operations.upperBound])
+    }
+    // As much time passes as before.
+    var pause = 0
+    for (number, operation) in operations.enumerated() {
+      pause += operation.pause
+      guard keptBefore[number + 1] > keptBefore[number] else { continue }
+      var operation = operation
+      operation.pause = pause
+      pause = 0
+      let last = min(number + 1 + operation.overlap, operations.count)
+      operation.overlap = keptBefore[last] - keptBefore[number + 1]
+      operation.client = slots.slot(of: operation.client, node: operation.client % nodeCount)
+      kept.operations.append(operation)
+    }
+    return kept
+  }
+
+  /// The same run with less of a fault, or less time, each.
+  var milder: [WrittenRun] {
+    var runs: [WrittenRun] = []
+    func add(_ change: (inout WrittenRun) -> Void) {
+      var run = self
+      change(&run)
+      if run != self { runs.append(run) }
+    }
+    add { $0.faults = [] }
+    for divisor in [Int.max, 8, 2] {
+      add { run in
+        for place in run.operations.indices { run.operations[place].pause /= divisor }
+      }
+    }
+    let waiting = operations.indices.filter { operations[$0].pause > 0 }
+    if (2...Self.singlePauseCountMax).contains(waiting.count) {
+      for place in waiting { add { $0.operations[place].pause = 0 } }
+    }
+    for (place, fault) in faults.enumerated() {
+      add { $0.faults = [fault] }
+      add { $0.faults.remove(at: place) }
+      for target in fault.targets.indices where fault.targets.count > 1 {
+        add { $0.faults[place].targets.remove(at: target) }
+      }
+      let (first, end) = (fault.operations.lowerBound, fault.operations.upperBound)
+      for part in [first..<(first + end) / 2, (first + end) / 2..<end] where !part.isEmpty {
+        add { $0.faults[place].operations = part }
+      }
+    }
+    return runs
+  }
+
+  /// The same run with one key for all, and values from 1 on; `nil` where it is that already, or has no keys.
+  ///
+  /// Such a run is easier to read, and a node that counts for each key goes on counting whatever is left out.
+  var ofOneKey: WrittenRun? {
+    var run = self
+    var valueCount = 0
+    for place in operations.indices {
+      guard let body = operations[place].body.ofOneKey(&valueCount) else { return nil }
+      run.operations[place].body = body
+    }
+    return run == self ? nil : run
+  }
+}
+
+extension WrittenRun.Operation {
+  /// What it may have in common with others.
+  func traits(nodeCount: Int) -> [String] {
+    let key = body["key"].map { "key " + String(decoding: $0, as: UTF8.self) }
+    return [body.type, "client \(client)", "node \(client % nodeCount)"] + [key].compactMap(\.self)
+  }
+}
+
+extension WrittenFault {
+  /// The same fault of fewer nodes; `nil` where it strikes none of them.
+  func between(_ nodes: NodeNames) -> WrittenFault? {
+    var fault = self
+    fault.targets = targets.filter { target in
+      target.split(separator: " ").allSatisfy { nodes.node(named: Array($0.utf8).bytes) != nil }
+    }
+    return fault.targets.isEmpty ? nil : fault
+  }
+
+  /// The same fault while other operations run; `nil` where none begins meanwhile.
+  func during(_ operations: Range<Int>) -> WrittenFault? {
+    operations.isEmpty ? nil : WrittenFault(kind: kind, targets: targets, operations: operations)
+  }
+}
+
+extension WrittenBody {
+  /// The same request with one thing less each: a transaction without one of its steps.
+  var lighter: [WrittenBody] {
+    let steps = elements("txn")
+    guard steps.count > 1 else { return [] }
+    return steps.indices.compactMap { left in
+      let rest = steps.indices.filter { $0 != left }.map { steps[$0] }
+      return WrittenBody(
+        Array("{\"type\":\"txn\",\"txn\":[".utf8) + Array(rest.joined(separator: [0x2C]))
+          + Array("]}".utf8))
+    }
+  }
+
+  /// The same request of key 0, with the next value; `nil` where values are no numbers.
+  fileprivate func ofOneKey(_ valueCount: inout Int) -> WrittenBody? {
+    switch type {
+    case "send":
+      guard integer("msg") != nil else { return nil }
+      valueCount += 1
+      return WrittenBody(type, [("key", "\"0\""), ("msg", "\(valueCount)")])
+    case "list_committed_offsets": return WrittenBody(type, [("keys", "[\"0\"]")])
+    case "txn":
+      let steps = elements("txn").map { step in
+        let parts = ObjectMember.elements(of: step.bytes).map {
+          String(decoding: $0, as: UTF8.self)
+        }
+        if parts.first == "\"r\"" { return "[\"r\",0,null]" }
+        valueCount += 1
+        return "[\(parts.first ?? "null"),0,\(valueCount)]"
+      }
+      return WrittenBody(type, [("txn", "[\(steps.joined(separator: ","))]")])
+    default:
+      guard self["key"] != nil else { return self }
+      let members = ObjectMember.all(of: text.bytes).filter { $0.name != "type" }
+      return WrittenBody(
+        type,
+        members.map {
+          ($0.name, $0.name == "key" ? "0" : String(decoding: $0.value, as: UTF8.self))
+        }
+      )
+    }
+  }
+
+  private init?(_ type: String, _ members: [(name: String, value: String)]) {
+    let texts = members.map { "\"\($0.name)\":\($0.value)" }
+    self.init(Array("{\"type\":\"\(type)\",\(texts.joined(separator: ","))}".utf8))
+  }
+}
