@@ -27,7 +27,8 @@ let package = Package(
     .library(name: "Maelstrom", targets: ["Maelstrom"]),
   ],
   targets: [
-    .target(name: "FastJSON", swiftSettings: strict),
+    .target(
+      name: "FastJSON", swiftSettings: strict + [.enableExperimentalFeature("BuiltinModule")]),
     .target(name: "FastJSONCoding", dependencies: ["FastJSON"], swiftSettings: strict),
     .target(name: "Libc"),
     .target(name: "LogStore", dependencies: ["Platform"], swiftSettings: strict),

@@ -205,7 +205,7 @@ extension RawSpan {
     while true {
       while let vector = vector(at: place, within: bounds) {
         let marks =
-          (vector.equal(to: ASCII.quote).marks | vector.equal(to: ASCII.backslash).marks).topBits
+          (vector.equal(to: ASCII.quote) | vector.equal(to: ASCII.backslash)).topBits
         guard marks == 0 else {
           place &+= marks.trailingZeroBitCount
           break

@@ -165,7 +165,7 @@ extension SIMD16<UInt8> {
   /// Which bytes a string must escape: bit 7 says so.
   @inline(__always)
   fileprivate var escapedInString: SIMD16<UInt8> {
-    equal(to: ASCII.quote).marks | equal(to: ASCII.backslash).marks | below(ASCII.space).marks
+    equal(to: ASCII.quote) | equal(to: ASCII.backslash) | below(ASCII.space)
   }
 }
 

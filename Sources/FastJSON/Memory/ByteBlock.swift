@@ -30,15 +30,15 @@ struct ByteBlock {
   @inline(__always)
   func equal(to byte: UInt8) -> ByteMarks {
     ByteMarks(
-      v0.equal(to: byte).marks, v1.equal(to: byte).marks, v2.equal(to: byte).marks,
-      v3.equal(to: byte).marks)
+      v0.equal(to: byte), v1.equal(to: byte), v2.equal(to: byte),
+      v3.equal(to: byte))
   }
 
   /// Which bytes are below `byte`.
   @inline(__always)
   func below(_ byte: UInt8) -> ByteMarks {
     ByteMarks(
-      v0.below(byte).marks, v1.below(byte).marks, v2.below(byte).marks, v3.below(byte).marks)
+      v0.below(byte), v1.below(byte), v2.below(byte), v3.below(byte))
   }
 
   /// Which bytes are `byte` or above, for a byte from 0x80 up.

@@ -34,10 +34,10 @@ struct NumberVector {
   @inline(__always)
   init?(_ bytes: RawSpan, at start: Int, first: UInt8, within bounds: WordBounds) {
     guard let vector = bytes.vector(at: start, within: bounds) else { return nil }
-    var others = ~UInt64(vector.digits.bits) & 0xFFFE
+    var others = ~UInt64(vector.digits.topBits) & 0xFFFE
     // Where at most one of these sixteen bytes is no digit, the number may go on behind them.
     if others & (others &- 1) == 0, let second = bytes.vector(at: start &+ 16, within: bounds) {
-      others |= ~UInt64(second.digits.bits) &<< 16
+      others |= ~UInt64(second.digits.topBits) &<< 16
     }
     // SAFETY: each bit stands for a byte of a vector that lies in the text, but for those from 32 up, which the guards
     // refuse, and so does 64, the count where there is no bit.

@@ -54,7 +54,7 @@ extension RawSpan {
     var place = start
     while let vector = vector(at: place, within: bounds) {
       let count =
-        (vector.equal(to: ASCII.space).marks | vector.equal(to: ASCII.lineFeed).marks)
+        (vector.equal(to: ASCII.space) | vector.equal(to: ASCII.lineFeed))
         .leadingMarkCount
       guard count == 16 else {
         place &+= count
@@ -73,8 +73,8 @@ extension RawSpan {
     var place = start
     while let vector = vector(at: place, within: bounds) {
       let whitespace =
-        vector.equal(to: ASCII.space).marks | vector.equal(to: ASCII.lineFeed).marks
-        | (vector.equal(to: ASCII.carriageReturn).marks | vector.equal(to: ASCII.tab).marks)
+        vector.equal(to: ASCII.space) | vector.equal(to: ASCII.lineFeed)
+        | (vector.equal(to: ASCII.carriageReturn) | vector.equal(to: ASCII.tab))
       let count = whitespace.leadingMarkCount
       guard count == 16 else { return place &+ count }
       place &+= 16

@@ -74,7 +74,7 @@ extension RawSpan {
   @inline(__always)
   private func whitespaceCount(at start: Int, within bounds: WordBounds) -> Int {
     guard let vector = vector(at: start, within: bounds) else { return 32 }
-    let spaces = vector.equal(to: ASCII.space).marks | vector.equal(to: ASCII.lineFeed).marks
+    let spaces = vector.equal(to: ASCII.space) | vector.equal(to: ASCII.lineFeed)
     return spaces.leadingMarkCount
   }
 }

@@ -76,13 +76,12 @@ extension SIMD16<UInt8> {
   /// As signed numbers, 80…BF are all the numbers below C0.
   @inline(__always)
   fileprivate var continuations: SIMD16<UInt8> {
-    let mask: ByteMask = signed .< SIMD16<Int8>(repeating: Int8(bitPattern: 0xC0))
-    return mask.marks
+    below(signed: SIMD16(repeating: 0xC0))
   }
 
   @inline(__always)
   fileprivate var rareLeads: SIMD16<UInt8> {
-    (self & SIMD16(repeating: 0xDE)).equal(to: 0xC0).marks | equal(to: 0xED).marks
+    (self & SIMD16(repeating: 0xDE)).equal(to: 0xC0) | equal(to: 0xED)
   }
 
   /// Marks bytes that may not follow the byte before them, where that is a rare first one.
@@ -95,13 +94,11 @@ extension SIMD16<UInt8> {
   fileprivate func misplaced(afterRareLeads before: SIMD16<UInt8>) -> SIMD16<UInt8> {
     @inline(__always)
     func only(_ value: UInt8, after lead: UInt8) -> SIMD16<UInt8> {
-      before.equal(to: lead).marks & SIMD16(repeating: value)
+      before.equal(to: lead) & SIMD16(repeating: value)
     }
     let least = SIMD16(repeating: 0x80) | only(0x20, after: 0xE0) | only(0x10, after: 0xF0)
     let most = SIMD16(repeating: 0x7F) ^ only(0xE0, after: 0xED) ^ only(0xF0, after: 0xF4)
-    let below: ByteMask = signed .< least.signed
-    let above: ByteMask = signed .> most.signed
-    let overlong = (before & SIMD16(repeating: 0xFE)).equal(to: 0xC0).marks
-    return below.marks | above.marks | overlong | before.reaching(0xF5)
+    let overlong = (before & SIMD16(repeating: 0xFE)).equal(to: 0xC0)
+    return below(signed: least) | most.below(signed: self) | overlong | before.reaching(0xF5)
   }
 }

@@ -24,10 +24,6 @@ import Testing
     #expect(block.notASCII.bits == mask(bytes) { $0 >= 0x80 })
     if byte >= 0x80 {
       #expect(block.reaching(byte).bits == mask(bytes) { $0 >= byte })
-      let byComparison = ByteMarks(
-        block.v0.reachingByComparison(byte), block.v1.reachingByComparison(byte),
-        block.v2.reachingByComparison(byte), block.v3.reachingByComparison(byte))
-      #expect(byComparison.bits == mask(bytes) { $0 >= byte })
     }
     let none = ByteMarks.none
     #expect(none.bits == 0 && !none.isAnySet)
@@ -42,7 +38,7 @@ import Testing
   }
 
   @Test func everyPlaceHasItsOwnBit() throws {
-    for byte in UInt8.min...UInt8.max {
+    for byte: UInt8 in Effort.isExhaustive ? Array(0...255) : [0, 0x22, 0x7F, 0x80, 0xFF] {
       for place in 0..<64 {
         var text = [UInt8](repeating: 0x61, count: 100)
         text[20 + place] = byte
@@ -79,17 +75,19 @@ import Testing
     }
   }
 
-  @Test func topBitsAreTheSameByWords() {
+  @Test func vectorsAgreeWithTheirBytesOneByOne() {
     var generator = SeededGenerator()
-    for _ in 0..<10_000 {
-      let vector = SIMD16<UInt8>.random(in: 0...255, using: &generator)
-      #expect(vector.topBitsByWords == vector.topBits)
-    }
-    for place in 0..<16 {
-      var vector = SIMD16<UInt8>(repeating: 0x7F)
-      vector[place] = 0x80
-      #expect(vector.topBitsByWords == 1 << UInt16(place))
-      #expect(vector.topBits == 1 << UInt16(place))
+    for _ in 0..<Effort.rounds(300) {
+      let a = SIMD16<UInt8>.random(in: 0...255, using: &generator)
+      let b = SIMD16<UInt8>.random(in: 0...255, using: &generator)
+      for place in 0..<16 {
+        let (x, y) = (a[place], b[place])
+        let vectors = [a | b, a & b, a ^ b, ~a, a.adding(y), a.reduced(by: y), a.below(signed: b)]
+        let mark: UInt8 = Int8(bitPattern: x) < Int8(bitPattern: y) ? 0xFF : 0
+        let bytes: [UInt8] = [x | y, x & y, x ^ y, ~x, x &+ y, x - min(x, y), mark]
+        #expect(vectors.map { $0[place] } == bytes)
+        #expect((a.topBits >> place).isMultiple(of: 2) == (x < 0x80))
+      }
     }
   }
 
