@@ -39,7 +39,7 @@ enum FuzzStrings: FuzzTarget {
 
 /// The pass that checks and decodes at once says the same, where there is room for it before and behind the string.
 private func inOnePass(_ bytes: [UInt8], decoded: [UInt8]) throws(JSONError) -> String? {
-  let text = [0x20, 0x20] + bytes + [UInt8](repeating: 0x20, count: 64)
+  let text = [0x20, 0x20] + bytes + [UInt8](repeating: 0x20, count: 128)
   var memory = [UInt8](repeating: 0, count: text.count + 100)
   var scanner = JSONScanner(text.span.bytes, from: 2)
   let string = try scanner.string(decodedIn: &memory).withUnsafeBytes { Array($0) }

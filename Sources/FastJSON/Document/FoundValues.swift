@@ -6,21 +6,22 @@
 //     0    1    2         3      4      "a" is at 1, and the next one that is not in it at 4
 
 /// A value of a text that has been checked, and its name if it is a member.
+@usableFromInline
 struct FoundValue {
   /// Byte offset of the name's first letter; of an unusual name, the offset from which it is looked for.
-  var name: Int
+  @usableFromInline var name: Int
   /// Byte offset of the value.
-  var start: Int
+  @usableFromInline var start: Int
   /// Byte offset behind an object or array that is not empty; while it is open, where the one around it is in the list.
   var end = 0
   /// How many bytes the name has.
-  var nameByteCount: UInt32
+  @usableFromInline var nameByteCount: UInt32
   /// Where the next value is in the list that is not in this one; while this one is open, whether an object is around it.
-  var next: UInt32
+  @usableFromInline var next: UInt32
 
   /// In the place of a number of bytes: the name has escapes or letters beyond ASCII, has other whitespace around it
   /// than most, or is none.
-  static var unusualName: UInt32 { .max }
+  @inlinable static var unusualName: UInt32 { .max }
 }
 
 /// The list of these values, and where it grows.
@@ -28,11 +29,12 @@ struct FoundValue {
 /// Invariant: `0 ≤ valueCount ≤ capacity`; `base` is where `memory` has room for so many, and the first `valueCount` are
 /// initialised.
 @safe
+@usableFromInline
 struct FoundValues {
   private var memory: ManagedBuffer<Void, FoundValue>
-  private var base: UnsafeMutablePointer<FoundValue>
+  @usableFromInline var base: UnsafeMutablePointer<FoundValue>
   private var capacity: Int
-  private var valueCount = 0
+  @usableFromInline var valueCount = 0
   /// How many containers are open.
   private(set) var count = 0
   /// Whether the innermost is an object.
@@ -49,6 +51,7 @@ struct FoundValues {
   }
 
   /// The values, when all containers are closed.
+  @inlinable
   var span: Span<FoundValue> {
     @_lifetime(borrow self)
     get {
@@ -127,6 +130,27 @@ extension FoundValues: ContainerStack {
 
 extension Span<FoundValue> {
   /// Where the member with this name is, in the object that is at `index`.
+  ///
+  /// The name's length and bytes become constants in the caller's code.
+  @inlinable
+  @inline(__always)
+  func index(of name: StaticString, inObjectAt object: Int, of text: RawSpan) -> Int? {
+    let endIndex = Int(self[object].next)
+    var index = object &+ 1
+    while index < endIndex {
+      let member = self[index]
+      if Int(member.nameByteCount) == name.utf8CodeUnitCount {
+        if text.matches(name, at: member.name) { return index }
+      } else if member.nameByteCount == FoundValue.unusualName {
+        return self.index(of: name.utf8Span, inObjectAt: object, of: text)
+      }
+      index = Int(member.next)
+    }
+    return nil
+  }
+
+  /// The same for a name that is not written in the program, and among members with unusual names.
+  @usableFromInline
   @inline(never)
   func index(of name: RawSpan, inObjectAt index: Int, of text: RawSpan) -> Int? {
     let bounds = WordBounds(byteCount: text.byteCount)
@@ -155,6 +179,7 @@ extension Span<FoundValue> {
 
 extension StaticString {
   /// The bytes of a literal.
+  @inlinable
   var utf8Span: RawSpan {
     @_lifetime(borrow self)
     get {

@@ -11,7 +11,9 @@
 public struct JSONDocument: ~Escapable {
   /// The text.
   public let bytes: RawSpan
-  private let values: FoundValues
+  @usableFromInline let values: FoundValues
+  /// Byte offset of the first byte that is no whitespace.
+  @usableFromInline let start: Int
 
   /// Checks a text.
   ///
@@ -19,6 +21,8 @@ public struct JSONDocument: ~Escapable {
   @_lifetime(copy bytes)
   public init(_ bytes: RawSpan) throws(JSONError) {
     var scanner = JSONScanner(bytes)
+    _ = scanner.skipWhitespace()
+    start = scanner.position
     let values = try scanner.skipListingValues()
     try scanner.end()
     self.bytes = bytes
@@ -26,16 +30,16 @@ public struct JSONDocument: ~Escapable {
   }
 
   /// The one value that the text is.
+  @inlinable
   public var root: JSONView {
     @_lifetime(borrow self)
-    get {
-      let start = bytes.firstToken(from: 0, within: WordBounds(byteCount: bytes.byteCount)).place
-      return JSONView(bytes, values.span, from: start, at: 0)
-    }
+    get { JSONView(bytes, values.span, from: start, at: 0) }
   }
 
   /// The member of the outermost object that has this name, as `JSONView` gives it.
+  @inlinable
   public subscript(name: StaticString) -> JSONView {
+    @inline(__always)
     @_lifetime(borrow self)
     get throws(JSONViewError) { try root[name] }
   }

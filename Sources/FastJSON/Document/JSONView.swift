@@ -9,12 +9,13 @@
 /// members or elements, which is quicker if you need most of them.
 public struct JSONView: ~Escapable {
   @usableFromInline let bytes: RawSpan
-  let found: Span<FoundValue>
+  @usableFromInline let found: Span<FoundValue>
   /// Byte offset of the first byte.
   @usableFromInline let start: Int
   /// Where this value is in `found`, if it is there.
-  let index: Int
+  @usableFromInline let index: Int
 
+  @inlinable
   @_lifetime(copy bytes, copy found)
   init(_ bytes: RawSpan, _ found: Span<FoundValue>, from start: Int, at index: Int) {
     self.bytes = bytes
@@ -28,10 +29,14 @@ public struct JSONView: ~Escapable {
   /// The member with this name.
   ///
   /// - Throws: an error that names the path, if this is no object or has no such member.
+  @inlinable
   public subscript(name: StaticString) -> JSONView {
+    @inline(__always)
     @_lifetime(copy self)
     get throws(JSONViewError) {
-      guard let index = try index(of: name.utf8Span) else { throw missing(name.description) }
+      guard bytes.byteOrZero(at: start) == ASCII.openBrace, isListed,
+        let index = found.index(of: name, inObjectAt: index, of: bytes)
+      else { throw missing(name.description) }
       return self[at: index]
     }
   }
@@ -54,8 +59,11 @@ public struct JSONView: ~Escapable {
     return self[at: index]
   }
 
-  private func missing(_ name: String) -> JSONViewError {
-    JSONViewError(path + JSONViewError.step(to: name), .missing, at: start)
+  /// The error of a name that was not found.
+  @usableFromInline
+  func missing(_ name: String) -> JSONViewError {
+    guard kind == .object else { return failure(JSONError(.expectedObject, at: start)) }
+    return JSONViewError(path + JSONViewError.step(to: name), .missing, at: start)
   }
 
   /// The element at this index, the first being at 0.
@@ -95,7 +103,8 @@ public struct JSONView: ~Escapable {
   }
 
   /// The value that is at `index` in the list.
-  private subscript(at index: Int) -> JSONView {
+  @inlinable
+  subscript(at index: Int) -> JSONView {
     @_lifetime(copy self)
     get { JSONView(bytes, found, from: found[index].start, at: index) }
   }
@@ -110,7 +119,8 @@ public struct JSONView: ~Escapable {
   }
 
   /// Whether this value is in `found`; an element of an array is only if it is an object or array that is not empty.
-  private var isListed: Bool { index < found.count && found[index].start == start }
+  @inlinable
+  var isListed: Bool { index < found.count && found[index].start == start }
 
   /// The members of this object or the elements of this array, one after the other.
   ///
@@ -144,10 +154,17 @@ public struct JSONView: ~Escapable {
 
   /// This number as an integer; see `JSONScanner.integer(as:)`.
   @inlinable
+  @inline(__always)
   public func integer<T: FixedWidthInteger>(as type: T.Type = Int.self) throws(JSONViewError) -> T {
     let bounds = WordBounds(byteCount: bytes.byteCount)
     let short = bytes.shortInteger(at: start, within: bounds)
     if let value = short.flatMap({ T(exactly: $0.value) }) { return value }
+    return try anyInteger(as: type)
+  }
+
+  @inlinable
+  @inline(never)
+  func anyInteger<T: FixedWidthInteger>(as type: T.Type) throws(JSONViewError) -> T {
     var scanner = JSONScanner(bytes, from: start)
     do {
       return try scanner.integer(as: type)

@@ -38,7 +38,6 @@ enum ASCII {
   // The first four bytes of literals, RFC 8259 §3, the first in the lowest.
   static var null: UInt32 { 0x6C6C_756E }
   static var `true`: UInt32 { 0x6575_7274 }
-  static var fals: UInt32 { 0x736C_6166 }
 
   // Letters that begin a literal or follow a backslash.
   @inlinable static var b: UInt8 { 0x62 }

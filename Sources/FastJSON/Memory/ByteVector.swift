@@ -5,16 +5,17 @@
 //     swift test -Xswiftc -DPORTABLE --filter FastJSONTests
 
 extension SIMD16<UInt8> {
-  /// Which bytes are decimal digits.
+  /// Marks the bytes that are no decimal digits.
   ///
-  /// Adding 0x46 makes 0x76…0x7F of the digits, which are the largest signed numbers.
+  /// Adding 0x50 makes 0x80…0x89 of the digits, which are the least signed numbers.
   @inline(__always)
-  var digits: Self { Self(repeating: 0x75).below(signed: adding(0x46)) }
+  var nonDigits: Self { Self(repeating: 0x89).below(signed: adding(0x50)) }
 
   /// Marks the bytes that a string does not simply contain: a quote, a backslash, a control character, and
   /// bytes from 0x80 up, which as signed numbers are below all others.
   ///
   /// Changing bit 1 puts the quote next to the control characters, and nothing between them.
+  @inlinable
   @inline(__always)
   var specialInString: SIMD16<UInt8> {
     equal(to: ASCII.backslash)
@@ -30,6 +31,7 @@ extension SIMD16<UInt8> {
   /// The index of the first marked byte; nil where none is.
   ///
   /// Here and below, a byte is marked by all of its bits, as comparisons do it, or by none.
+  @inlinable
   @inline(__always)
   var firstMark: Int? {
     #if arch(x86_64) && !PORTABLE
@@ -42,6 +44,7 @@ extension SIMD16<UInt8> {
   }
 
   /// The same for what stands behind the first `count` bytes, from where the index counts; `count` is in 0...16.
+  @inlinable
   @inline(__always)
   func firstMark(behind count: Int) -> Int? {
     #if arch(x86_64) && !PORTABLE

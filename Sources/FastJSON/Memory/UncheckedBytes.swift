@@ -32,7 +32,7 @@ extension RawSpan {
   /// The byte at `position`, or 0 at and beyond the end (and before the start).
   @inlinable
   func byteOrZero(at position: Int) -> UInt8 {
-    guard UInt(bitPattern: position) < UInt(bitPattern: byteCount) else { return 0 }
+    guard _fastPath(UInt(bitPattern: position) < UInt(bitPattern: byteCount)) else { return 0 }
     // SAFETY: the guard shows 0 ≤ position < byteCount (a negative position is huge as an unsigned
     // number), and every byte of a RawSpan is initialised.
     return unsafe unsafeLoad(fromUncheckedByteOffset: position, as: UInt8.self)
@@ -137,7 +137,7 @@ extension RawSpan {
   @inline(__always)
   func quad(at position: Int) -> UInt32? {
     assert(position >= 0, "a cursor never lies before the text")
-    guard position &+ 4 <= byteCount else { return nil }
+    guard _fastPath(position &+ 4 <= byteCount) else { return nil }
     // SAFETY: 0 ≤ position ≤ byteCount - 4.
     return UInt32(
       littleEndian: unsafe unsafeLoadUnaligned(
@@ -198,7 +198,7 @@ extension RawSpan {
   /// Sixteen bytes from `position` on, or nil where fewer follow.
   @inlinable
   func vector(at position: Int, within bounds: WordBounds) -> SIMD16<UInt8>? {
-    guard UInt(bitPattern: position) < bounds.vectorPositions else { return nil }
+    guard _fastPath(UInt(bitPattern: position) < bounds.vectorPositions) else { return nil }
     // SAFETY: as for `word`, with 16 in the place of 8.
     return unsafe vector(unchecked: position)
   }

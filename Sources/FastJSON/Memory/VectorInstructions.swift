@@ -1,4 +1,4 @@
-internal import Builtin
+import Builtin
 
 // Operations on sixteen bytes that are one instruction each.
 //
@@ -6,49 +6,59 @@ internal import Builtin
 // instruction. That takes long to compile, and a debug build runs the loops. Here the compiler is told directly.
 
 extension SIMD16<UInt8> {
+  @inlinable
   @inline(__always)
   static func | (a: Self, b: Self) -> Self { Self(Builtin.or_Vec16xInt8(a.lanes, b.lanes)) }
 
+  @inlinable
   @inline(__always)
   static func & (a: Self, b: Self) -> Self { Self(Builtin.and_Vec16xInt8(a.lanes, b.lanes)) }
 
+  @inlinable
   @inline(__always)
   static func ^ (a: Self, b: Self) -> Self { Self(Builtin.xor_Vec16xInt8(a.lanes, b.lanes)) }
 
+  @inlinable
   @inline(__always)
   static prefix func ~ (a: Self) -> Self { a ^ Self(repeating: 0xFF) }
 
   /// Adds `byte` to each byte, wrapping around.
+  @inlinable
   @inline(__always)
   func adding(_ byte: UInt8) -> Self {
     Self(Builtin.add_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
   /// Subtracts `byte` from each byte, stopping at zero.
+  @inlinable
   @inline(__always)
   func reduced(by byte: UInt8) -> Self {
     Self(Builtin.int_usub_sat_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
   /// Marks the bytes that are `byte`: all their bits are set, and none of the others'.
+  @inlinable
   @inline(__always)
   func equal(to byte: UInt8) -> Self {
     Self(marking: Builtin.cmp_eq_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
   /// Marks the bytes that are below `byte`.
+  @inlinable
   @inline(__always)
   func below(_ byte: UInt8) -> Self {
     Self(marking: Builtin.cmp_ult_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
   /// Marks the bytes that are below those of `other`, both taken as numbers from -128 to 127.
+  @inlinable
   @inline(__always)
   func below(signed other: Self) -> Self {
     Self(marking: Builtin.cmp_slt_Vec16xInt8(lanes, other.lanes))
   }
 
   /// Bit 7 of each byte, the first byte's the lowest: `pmovmskb` on x86-64, a few instructions on ARM.
+  @inlinable
   @inline(__always)
   var topBits: UInt16 {
     let isSet = Builtin.cmp_slt_Vec16xInt8(lanes, Self(repeating: 0).lanes)
@@ -56,6 +66,7 @@ extension SIMD16<UInt8> {
   }
 
   /// Four bits for each marked byte, the first byte's the lowest: `shrn` on ARM.
+  @inlinable
   @inline(__always)
   var fourBitsEach: UInt64 {
     let pairs = Builtin.bitcast_Vec16xInt8_Vec8xInt16(lanes)
@@ -67,6 +78,7 @@ extension SIMD16<UInt8> {
     /// The number whose sixteen digits have these values.
     ///
     /// Neighbours are joined: digits to pairs, pairs to fours, fours to eights.
+    @inlinable
     @inline(__always)
     var joinedDigits: UInt64 {
       let digits = Builtin.bitcast_Vec16xInt8_Vec8xInt16(lanes)
@@ -82,23 +94,27 @@ extension SIMD16<UInt8> {
   #endif
 
   /// Eight numbers of sixteen bits: these two, four times.
+  @inlinable
   @inline(__always)
-  private static func pairs(_ first: UInt32, _ second: UInt32) -> Builtin.Vec8xInt16 {
+  static func pairs(_ first: UInt32, _ second: UInt32) -> Builtin.Vec8xInt16 {
     let pairs = SIMD4<UInt32>(repeating: first | second &<< 16)
     return Builtin.bitcast_Vec4xInt32_Vec8xInt16(pairs._storage._value)
   }
 
+  @inlinable
   @inline(__always)
-  private var lanes: Builtin.Vec16xInt8 { _storage._value }
+  var lanes: Builtin.Vec16xInt8 { _storage._value }
 
+  @inlinable
   @inline(__always)
-  private init(_ lanes: Builtin.Vec16xInt8) {
+  init(_ lanes: Builtin.Vec16xInt8) {
     self.init()
     _storage._value = lanes
   }
 
+  @inlinable
   @inline(__always)
-  private init(marking isMarked: Builtin.Vec16xInt1) {
+  init(marking isMarked: Builtin.Vec16xInt1) {
     self.init(Builtin.sext_Vec16xInt1_Vec16xInt8(isMarked))
   }
 }

@@ -86,16 +86,17 @@ enum Word {
   /// The number that the lowest `count` bytes spell, the first digit in the lowest byte.
   ///
   /// Neighbouring digits are joined to pairs, pairs to fours and fours to eight by three
-  /// multiplications. The digits are first moved to the upper end; the zero bytes that move in
+  /// multiplications, each by 10, 100 or 10,000 in one half and by 1 in the other.
+  /// The digits are first moved to the upper end; the zero bytes that move in
   /// below them stand for leading zeros.
   ///
   /// - Precondition: `count` is in 1...8 and these bytes are digits.
   @inlinable
   static func decimal(_ word: UInt64, count: Int) -> UInt64 {
     let values = (word ^ repeating(ASCII.zero)) &<< UInt64(truncatingIfNeeded: 64 &- count &* 8)
-    let pairs = (values &* 10 &+ (values &>> 8)) & 0x00FF_00FF_00FF_00FF
-    let fours = (pairs &* 100 &+ (pairs &>> 16)) & 0x0000_FFFF_0000_FFFF
-    return (fours &* 10_000 &+ (fours &>> 32)) & 0xFFFF_FFFF
+    let pairs = (values &* 0x0A01) &>> 8 & 0x00FF_00FF_00FF_00FF
+    let fours = (pairs &* 0x64_0001) &>> 16 & 0x0000_FFFF_0000_FFFF
+    return (fours &* 0x2710_0000_0001) &>> 32
   }
 
   /// The byte at `index`, the lowest being at 0; `index` is in 0...7.

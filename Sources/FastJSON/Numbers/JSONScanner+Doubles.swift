@@ -12,7 +12,7 @@ extension JSONScanner {
   ///
   /// - Precondition: a digit or a minus sign is next.
   /// - Returns: nil where another number is next, or none; the scanner is then where it was.
-  @inline(__always)
+  @usableFromInline
   mutating func usualDouble() -> Double? {
     #if arch(x86_64) && !PORTABLE
       doubleByVector() ?? doubleByWords()
@@ -79,24 +79,33 @@ extension JSONScanner {
     @inline(__always)
     private mutating func doubleByVector() -> Double? {
       let start = cursor
-      guard let number = NumberVector(bytes, at: start, first: due.byte, within: bounds) else {
-        return nil
+      guard let number = NumberVector(bytes, at: start, within: bounds) else { return nil }
+      if number.next == ASCII.point { return doubleWithFraction(number, at: start) }
+      guard let digits = wholeDigits(of: number, at: start) else { return nil }
+      let end = start &+ number.wholeEnd
+      if _slowPath(number.next | 0x20 == ASCII.e) {
+        return scaledDouble(digits, 0, signCount: number.signCount, exponentAt: end)
       }
-      let end = start &+ number.byteCount
-      if number.pointCount == 0, !number.hasExponent {
-        guard let digits = wholeDigits(of: number, at: start) else { return nil }
-        cursor = end
-        return Self.signed(Double(Int64(truncatingIfNeeded: digits)), signCount: number.signCount)
-      }
-      guard start >= 16, let last = bytes.vector(at: end &- 16, within: bounds) else { return nil }
-      let fractionCount = number.fractionCount
+      cursor = end
+      return Self.signed(Double(Int64(truncatingIfNeeded: digits)), signCount: number.signCount)
+    }
+
+    /// The same where a point follows the whole part.
+    @inline(__always)
+    private mutating func doubleWithFraction(_ number: NumberVector, at start: Int) -> Double? {
+      guard let (end, next) = number.endOfFraction(bytes, at: start, within: bounds), end > 16
+      else { return nil }
+      // SAFETY: 17 ≤ end, which is in the text.
+      let last = unsafe bytes.vector(unchecked: end &- 16)
+      let fractionCount = end &- start &- number.wholeEnd &- 1
       let count = number.wholeCount &+ fractionCount
+      let isShort = fractionCount <= 11 && count <= 15
       let digits: UInt64
       // What a program has printed in full mostly has more behind the point, and is read in one way whether it has sixteen
       // digits or seventeen, which the processor could not guess.
-      if fractionCount <= 11, count <= 16 {
-        // SAFETY: pointCount is 0 or 1, and 16 ≤ start < end, which is in the text.
-        let before = unsafe bytes.vector(unchecked: end &- 16 &- number.pointCount)
+      if isShort {
+        // SAFETY: as above.
+        let before = unsafe bytes.vector(unchecked: end &- 17)
         digits = last.decimal(last: count, own: fractionCount, before: before)
       } else {
         guard fractionCount <= 16, count <= DecimalDigits.countMax,
@@ -104,25 +113,27 @@ extension JSONScanner {
         else { return nil }
         digits = whole &* .powersOfTen[fractionCount] &+ last.decimal(last: fractionCount)
       }
-      if number.hasExponent {
+      if _slowPath(next | 0x20 == ASCII.e) {
         return scaledDouble(digits, fractionCount, signCount: number.signCount, exponentAt: end)
       }
       cursor = end
-      return Self.double(
-        digits, fractionCount: fractionCount, count: count, signCount: number.signCount)
+      let magnitude =
+        isShort
+        ? Double(Int64(truncatingIfNeeded: digits)) / Self.powers[fractionCount]
+        : Double(nearestTo: digits, timesTenToThe: 0 &- fractionCount)
+      return Self.signed(magnitude, signCount: number.signCount)
     }
 
-    /// The digits in front of the point of a number that begins at `start`; nil where there are more than eighteen.
+    /// The digits in front of the point of a number that begins at `start`; nil for many at the start of the text.
     @inline(__always)
     private func wholeDigits(of number: NumberVector, at start: Int) -> UInt64? {
       let count = number.wholeCount
       // SAFETY: sixteen bytes of the text follow from `start` on.
       let word = unsafe bytes.word(unchecked: start &+ number.signCount)
-      if count <= 8 { return Word.decimal(word, count: count) }
-      guard count <= 18,
-        let last = bytes.vector(at: start &+ number.wholeEnd &- 16, within: bounds)
-      else { return nil }
-      if count <= 16 { return last.decimal(last: count) }
+      guard let last = bytes.vector(at: start &+ number.wholeEnd &- 16, within: bounds) else {
+        return count <= 8 ? Word.decimal(word, count: count) : nil
+      }
+      if _fastPath(count <= 16) { return last.decimal(last: count) }
       return Word.decimal(word, count: count &- 16) &* .powersOfTen[16] &+ last.decimal(last: 16)
     }
   #endif

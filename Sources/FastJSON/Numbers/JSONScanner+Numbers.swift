@@ -109,6 +109,8 @@ extension JSONScanner {
   ///   `Double`. One that is too small becomes zero.
   /// - Complexity: O(n) in the digits; allocates only where there are more than nineteen digits and these lie
   ///   next to the middle between two doubles.
+  @inlinable
+  @inline(__always)
   public mutating func double() throws(JSONError) -> Double {
     if Self.beginsNumber(due.byte), let value = usualDouble() {
       due = dueAfterValue
@@ -118,8 +120,9 @@ extension JSONScanner {
   }
 
   /// The same for any number, with whitespace before it.
+  @usableFromInline
   @inline(never)
-  private mutating func anyDouble() throws(JSONError) -> Double {
+  mutating func anyDouble() throws(JSONError) -> Double {
     try takeUpValue()
     _ = skipWhitespace()
     if let value = longDouble() {

@@ -43,20 +43,16 @@ extension Double {
       self.init(bitPattern: (bits &+ bits & 1) &>> 1)
       return
     }
-    if product.low <= 1 { Self.roundMiddle(&bits, product.high, shift: shift, exponent: exponent) }
+    // A number in the middle between an even significand and an odd one is rounded to the even one.
+    if _slowPath(product.low <= 1), exponent >= -4, exponent <= 23, bits & 3 == 1,
+      bits &<< shift == product.high
+    {
+      bits &-= 1
+    }
     // The highest bit of the significand is left out of a double; here it adds one to the exponent instead,
     // as rounding up to the next power of two does too.
     let significand = (bits &+ bits & 1) &>> 1
     let pattern = UInt64(truncatingIfNeeded: biased &- 1) &<< 52 &+ significand
     self.init(bitPattern: Swift.min(pattern, Double.infinity.bitPattern))
-  }
-  /// Takes the bit away that would round up a number in the middle between an even significand and an odd one.
-  ///
-  /// A function of its own, since it is hardly ever asked for.
-  @inline(never)
-  private static func roundMiddle(
-    _ bits: inout UInt64, _ high: UInt64, shift: UInt64, exponent: Int
-  ) {
-    if exponent >= -4, exponent <= 23, bits & 3 == 1, bits &<< shift == high { bits &-= 1 }
   }
 }

@@ -13,68 +13,70 @@
 // Longer numbers, those next to the end of the text, exponents, and whatever is wrong are left to `skipNumber`,
 // which reads from the start and says what it misses.
 
-/// A number of up to 31 bytes, and whether an exponent follows, which is not part of it.
+/// The whole part of a number, and what is needed to find the end of its fraction.
 ///
-/// Its parts are counted from its first byte.
+/// Places are counted from the number's first byte.
 struct NumberVector {
   /// 1 where it begins with a minus sign, otherwise 0.
   let signCount: Int
   /// Where its whole part ends.
   let wholeEnd: Int
-  /// 1 where a point stands there, otherwise 0.
-  let pointCount: Int
-  /// Where it ends itself.
-  let byteCount: Int
-  /// Whether the letter of an exponent stands there.
-  let hasExponent: Bool
+  /// The byte that stands there.
+  let next: UInt8
+  /// A bit for each of the first sixteen bytes that stands behind that one and is no digit.
+  private let others: UInt32
 
-  /// The number that begins at `start`; nil where it is another one, or none.
+  /// The number that begins at `start`; nil where its whole part is wrong, too long, or near the end of the text.
   ///
-  /// - Parameter first: the byte that stands there: a digit or a minus sign.
+  /// - Precondition: a digit or a minus sign stands there.
   @inline(__always)
-  init?(_ bytes: RawSpan, at start: Int, first: UInt8, within bounds: WordBounds) {
-    guard let vector = bytes.vector(at: start, within: bounds) else { return nil }
-    var others = ~UInt64(vector.digits.topBits) & 0xFFFE
-    // Where at most one of these sixteen bytes is no digit, the number may go on behind them.
-    if others & (others &- 1) == 0, let second = bytes.vector(at: start &+ 16, within: bounds) {
-      others |= ~UInt64(second.digits.topBits) &<< 16
+  init?(_ bytes: RawSpan, at start: Int, within bounds: WordBounds) {
+    guard var marks = bytes.nonDigits(at: start, within: bounds) else { return nil }
+    // A minus sign is the one first byte that is no digit.
+    signCount = Int(marks & 1)
+    marks &= ~1
+    others = marks & (marks &- 1)
+    if _slowPath(marks == 0) {
+      guard let more = bytes.nonDigits(at: start &+ 16, within: bounds), more != 0 else {
+        return nil
+      }
+      marks = more &<< 16
     }
-    // SAFETY: each bit stands for a byte of a vector that lies in the text, but for those from 32 up, which the guards
-    // refuse, and so does 64, the count where there is no bit.
-    wholeEnd = others.trailingZeroBitCount
-    guard wholeEnd < 32 else { return nil }
-    var end = wholeEnd
-    var next = unsafe bytes.byte(unchecked: start &+ end)
-    var pointCount = 0
-    if next == ASCII.point {
-      pointCount = 1
-      end = (others & (others &- 1)).trailingZeroBitCount
-      guard end > wholeEnd &+ 1, end < 32 else { return nil }
-      next = unsafe bytes.byte(unchecked: start &+ end)
-    }
-    self.pointCount = pointCount
-    hasExponent = next | 0x20 == ASCII.e
-    byteCount = end
-    signCount = JSONScanner.signCount(first)
-    // A zero may stand first only if no other digit follows. The most digits are chosen, and no branch asks for it.
+    wholeEnd = marks.trailingZeroBitCount
+    // SAFETY: each bit stands for a byte of a vector that lies in the text, and signCount < 16.
+    next = unsafe bytes.byte(unchecked: start &+ wholeEnd)
     let isZero = unsafe bytes.byte(unchecked: start &+ signCount) == ASCII.zero
-    let countMax = isZero ? 1 : 31
-    guard wholeEnd > signCount, wholeEnd &- signCount <= countMax else { return nil }
+    // A zero may stand first only if no other digit follows. The most digits are chosen, and no branch asks for it.
+    guard _fastPath(UInt(bitPattern: wholeCount &- 1) < (isZero ? 1 : 18)) else { return nil }
   }
 
-  /// How many digits stand before the point.
+  /// How many digits stand before the point: one to eighteen.
   @inline(__always)
   var wholeCount: Int { wholeEnd &- signCount }
 
-  /// How many digits stand behind the point.
+  /// The byte behind the digits that follow the point; nil where there are none, or too many.
+  ///
+  /// - Precondition: `next` is a point, and the arguments are those that the number was made with.
   @inline(__always)
-  var fractionCount: Int { byteCount &- wholeEnd &- pointCount }
+  func endOfFraction(_ bytes: RawSpan, at start: Int, within bounds: WordBounds) -> Token? {
+    var marks = others
+    if marks == 0 {
+      guard let more = bytes.nonDigits(at: start &+ 16, within: bounds), more != 0 else {
+        return nil
+      }
+      marks = more &<< 16
+    }
+    let end = marks.trailingZeroBitCount
+    guard _fastPath(end > wholeEnd &+ 1) else { return nil }
+    // SAFETY: each bit stands for a byte of a vector that lies in the text.
+    return (start &+ end, unsafe bytes.byte(unchecked: start &+ end))
+  }
 }
 
 extension RawSpan {
   /// Where a number without an exponent ends that begins at `start`, if it is short enough.
   ///
-  /// Short enough is up to 31 bytes, or else up to seven digits, a point and seven more.
+  /// Short enough is what `NumberVector` takes; on other processors up to seven digits, a point and seven more.
   ///
   /// - Returns: nil where no such number is there.
   @inline(__always)
@@ -88,11 +90,21 @@ extension RawSpan {
 
   @inline(__always)
   func endOfNumberByVector(from start: Int, within bounds: WordBounds) -> Int? {
-    guard
-      let number = NumberVector(self, at: start, first: byteOrZero(at: start), within: bounds),
-      !number.hasExponent
-    else { return nil }
-    return start &+ number.byteCount
+    guard let number = NumberVector(self, at: start, within: bounds) else {
+      return endOfShortInteger(from: start, within: bounds)
+    }
+    let end: Token? =
+      number.next == ASCII.point
+      ? number.endOfFraction(self, at: start, within: bounds)
+      : (start &+ number.wholeEnd, number.next)
+    guard let end, end.byte | 0x20 != ASCII.e else { return nil }
+    return end.place
+  }
+
+  /// A bit for each of sixteen bytes that is no digit; nil where fewer follow.
+  @inline(__always)
+  fileprivate func nonDigits(at start: Int, within bounds: WordBounds) -> UInt32? {
+    vector(at: start, within: bounds).map { UInt32($0.nonDigits.topBits) }
   }
 
   /// The same with ordinary registers, for other processors.

@@ -30,13 +30,6 @@ struct EnclosingContainers {
   @inline(__always)
   var isFull: Bool { innermost &>> 62 != 0 }
 
-  /// Whether the register has no further one than the innermost.
-  ///
-  /// To close that one takes a call. Where it is known that there is none, a method need not save registers for it.
-  @inlinable
-  @inline(__always)
-  var isLastInRegister: Bool { innermost &>> 2 == 0 }
-
   /// Opens a container in the innermost one.
   @inlinable
   @inline(__always)
@@ -63,6 +56,19 @@ struct EnclosingContainers {
     depth &-= 1
     innermost &>>= 2
     if innermost == 0 { refill() }
+  }
+
+  /// The same if no word may have to be taken back, which needs a call.
+  ///
+  /// - Returns: whether it was closed.
+  @inlinable
+  @inline(__always)
+  mutating func popInRegister() -> Bool {
+    let rest = innermost &>> 2
+    if _slowPath(rest == 0), depth > 1 { return false }
+    innermost = rest
+    depth &-= 1
+    return true
   }
 
   /// Puts a full word away.

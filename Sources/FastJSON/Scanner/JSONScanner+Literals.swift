@@ -4,21 +4,21 @@ extension JSONScanner {
   /// Reads `true` or `false`.
   ///
   /// - Throws: `expectedBoolean`.
+  @inlinable
+  @inline(__always)
   public mutating func boolean() throws(JSONError) -> Bool {
-    if due.isValue, let literal = bytes.quad(at: cursor) {
-      let isTrue = literal == ASCII.true
-      if isTrue || literal == ASCII.fals && bytes.byteOrZero(at: cursor &+ 4) == ASCII.e {
-        cursor &+= isTrue ? 4 : 5
-        due = dueAfterValue
-        return isTrue
-      }
+    let isTrue = due.byte == ASCII.t
+    if isTrue ? take("true") : due.byte == ASCII.f && take("false") {
+      due = dueAfterValue
+      return isTrue
     }
     return try anyBoolean()
   }
 
   /// The same with whitespace before it, and where there is something wrong.
+  @usableFromInline
   @inline(never)
-  private mutating func anyBoolean() throws(JSONError) -> Bool {
+  mutating func anyBoolean() throws(JSONError) -> Bool {
     try takeUpValue()
     let isTrue = skipWhitespace() == ASCII.t
     if isTrue {
@@ -33,15 +33,17 @@ extension JSONScanner {
   /// Reads `null`.
   ///
   /// - Throws: `expectedNull`.
+  @inlinable
+  @inline(__always)
   public mutating func null() throws(JSONError) {
-    guard due.isValue, bytes.quad(at: cursor) == ASCII.null else { return try anyNull() }
-    cursor &+= 4
+    guard due.byte == ASCII.n, take("null") else { return try anyNull() }
     due = dueAfterValue
   }
 
   /// The same with whitespace before it, and where there is something wrong.
+  @usableFromInline
   @inline(never)
-  private mutating func anyNull() throws(JSONError) {
+  mutating func anyNull() throws(JSONError) {
     try takeUpValue()
     _ = skipWhitespace()
     try literal("null", else: .expectedNull)

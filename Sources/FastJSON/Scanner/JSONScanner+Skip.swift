@@ -69,6 +69,7 @@ extension JSONScanner {
   }
 
   /// Steps over a value as `skipValue()` does, and lists what it consists of.
+  @inline(__always)
   mutating func skipListingValues() throws(JSONError) -> FoundValues {
     var values = FoundValues(byteCount: bytes.byteCount)
     let byte = skipWhitespace()
@@ -117,7 +118,7 @@ extension JSONScanner {
 
   /// The same with a given stack.
   ///
-  /// Each turn of the loop steps over one member or element, from the place behind an opening bracket or a comma to the
+  /// Each turn of the loop steps over one member or element, from its first byte to the first byte of the
   /// next one. What most texts consist of is stepped over here, without calls; `rare…` methods do the rest.
   ///
   /// - Returns: whether the stack was deep enough; if not, the scanner stands somewhere within.
@@ -126,26 +127,21 @@ extension JSONScanner {
     _ open: inout some ContainerStack
   ) throws(JSONError) -> Bool {
     // A place of our own stays in a register; `cursor` is for the methods that are called.
-    var place = cursor
-    var isFirst = false
+    var (place, byte) = (cursor, bytes.byteOrZero(at: cursor))
     while true {
       if open.isObject {
-        if let member = bytes.usualMember(
-          from: place, isFirst: isFirst, indentation: &indentation, within: bounds)
-        {
-          open.addMember(name: member.name.start, byteCount: member.name.count, at: member.value)
-          place = member.value
+        if let member = bytes.usualMember(at: (place, byte), within: bounds) {
+          (place, byte) = member.value
+          open.addMember(name: member.name.start, byteCount: member.name.count, at: place)
         } else {
-          let value = try skipRareName(from: place)
-          open.addMember(name: place, byteCount: nil, at: value)
-          place = value
+          let name = place
+          (place, byte) = try skipRareName(at: name)
+          open.addMember(name: name, byteCount: nil, at: place)
         }
       }
-      var byte: UInt8
-      (place, byte) = bytes.firstToken(from: place, within: bounds)
       if byte == ASCII.quote {
         let end = bytes.endOfPlainText(from: place &+ 1, within: bounds)
-        if bytes.byteOrZero(at: end) == ASCII.quote {
+        if _fastPath(bytes.byteOrZero(at: end) == ASCII.quote) {
           place = end &+ 1
         } else {
           _ = try stringRest(from: place &+ 1, special: end)
@@ -165,16 +161,17 @@ extension JSONScanner {
           throw failure(.tooDeep, movingTo: place)
         }
         let start = place
-        (place, byte) = bytes.firstToken(from: place &+ 1, within: bounds)
+        (place, byte) = indentation.token(.inner, from: place &+ 1, in: bytes, within: bounds)
         if byte != (isObject ? ASCII.closeBrace : ASCII.closeBracket) {
           guard open.push(isObject: isObject, at: start) else { return false }
-          isFirst = true
           continue
         }
         place &+= 1
       } else if let literal = bytes.quad(at: place), literal == ASCII.null || literal == ASCII.true
       {
         place &+= 4
+      } else if bytes.matches("false", at: place) {
+        place &+= 5
       } else {
         cursor = place
         try skipLiteral(byte)
@@ -186,33 +183,25 @@ extension JSONScanner {
           cursor = place
           return true
         }
-        let end = place
-        (place, byte) = bytes.firstToken(from: place, within: bounds)
+        if bytes.byteOrZero(at: place) == ASCII.comma { break }
+        (place, byte) = indentation.token(.outer, from: place, in: bytes, within: bounds)
         if byte == ASCII.comma { break }
         guard byte == (open.isObject ? ASCII.closeBrace : ASCII.closeBracket) else {
           throw failure(
             open.isObject ? .expectedCommaOrBrace : .expectedCommaOrBracket, movingTo: place)
         }
-        indentation = place &- end
         place &+= 1
         open.pop(at: place)
       }
-      place &+= 1
-      isFirst = false
+      (place, byte) = indentation.token(.same, from: place &+ 1, in: bytes, within: bounds)
     }
   }
 
-  /// Steps over any name, its colon and whitespace.
-  ///
-  /// - Returns: where the member's value begins.
+  /// Steps over any name, its colon and whitespace, to the member's value.
   @inline(never)
-  private mutating func skipRareName(from start: Int) throws(JSONError) -> Int {
+  private mutating func skipRareName(at start: Int) throws(JSONError) -> Token {
     cursor = start
-    guard skipWhitespace() == ASCII.quote else { throw failure(.expectedName) }
-    cursor &+= 1
-    _ = try stringContents()
-    guard skipWhitespace() == ASCII.colon else { throw failure(.expectedColon) }
-    return bytes.nextToken(from: cursor &+ 1, within: bounds).place
+    return try anyMember().value
   }
 }
 
@@ -251,7 +240,7 @@ extension RawSpan {
   /// - Returns: nil where another number begins there.
   @inline(__always)
   func endOfShortInteger(from start: Int, within bounds: WordBounds) -> Int? {
-    let word = self.word(at: start, within: bounds)
+    guard let word = wordOrEnd(at: start, within: bounds) else { return nil }
     let bitCount = Word.notDigit(word).trailingZeroBitCount
     // What follows the digits, or the minus sign itself: one test sorts out signs, fractions and
     // exponents, so that here too no branch is about signs alone.

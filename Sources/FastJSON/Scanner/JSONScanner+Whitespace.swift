@@ -1,5 +1,8 @@
 // Whitespace, RFC 8259 §2: space, tab, line feed and carriage return, and nothing else.
 
+/// The first byte behind whitespace, and where it stands.
+typealias Token = (place: Int, byte: UInt8)
+
 extension JSONScanner {
   /// Steps over whitespace.
   ///
@@ -29,7 +32,7 @@ extension RawSpan {
   /// Where the first byte stands from `start` on that is no whitespace, and that byte; the end of the text and 0
   /// if there is none.
   @inline(__always)
-  func firstToken(from start: Int, within bounds: WordBounds) -> (place: Int, byte: UInt8) {
+  func firstToken(from start: Int, within bounds: WordBounds) -> Token {
     let byte = byteOrZero(at: start)
     if byte > ASCII.space { return (start, byte) }
     let place = endOfWhitespace(from: start, within: bounds)
@@ -38,7 +41,7 @@ extension RawSpan {
 
   /// The same behind a colon, where one space is more usual than a run.
   @inline(__always)
-  func nextToken(from start: Int, within bounds: WordBounds) -> (place: Int, byte: UInt8) {
+  func nextToken(from start: Int, within bounds: WordBounds) -> Token {
     let byte = byteOrZero(at: start)
     if byte > ASCII.space { return (start, byte) }
     let next = byteOrZero(at: start &+ 1)

@@ -72,8 +72,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   /// What may be read next.
   @usableFromInline var due: Due
 
-  /// How many bytes of whitespace stood before the last name or closing bracket; the next name is looked for behind as many.
-  @usableFromInline var indentation = 0
+  @usableFromInline var indentation = Indentation()
 
   /// How many containers may be open at once.
   ///
@@ -115,24 +114,25 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @inlinable
   @inline(__always)
   public mutating func peek() throws(JSONError) -> JSONKind {
-    if due.byte <= ASCII.space { try skipToValue() }
-    if due.byte == ASCII.quote { return .string }
-    if Self.beginsNumber(due.byte) { return .number }
-    switch due.byte {
-    case ASCII.openBrace: return .object
-    case ASCII.openBracket: return .array
-    case ASCII.t, ASCII.f: return .boolean
-    case ASCII.n: return .null
-    default: throw failure(.expectedValue)
-    }
+    // Tests in a row, each of another form: a `switch` becomes a table of jumps, which processors predict worse.
+    let byte = due.byte
+    if byte == ASCII.quote { return .string }
+    if byte | 0x20 == ASCII.openBrace { return byte == ASCII.openBrace ? .object : .array }
+    if Self.beginsNumber(byte) { return .number }
+    if byte == ASCII.n { return .null }
+    if byte == ASCII.t || byte == ASCII.f { return .boolean }
+    return try peekBehindWhitespace()
   }
 
-  /// Steps over the whitespace before a value.
+  /// The same where no value begins at the position.
   @usableFromInline
   @inline(never)
-  mutating func skipToValue() throws(JSONError) {
-    guard due == .value else { throw misplacedCall() }
+  mutating func peekBehindWhitespace() throws(JSONError) -> JSONKind {
+    guard due.isValue else { throw misplacedCall() }
+    guard due == .value else { throw failure(.expectedValue) }
     due = .value(skipWhitespace())
+    guard due != .value else { throw failure(.expectedValue) }
+    return try peek()
   }
 
   /// Checks that only whitespace is left: the text is one value and nothing else (RFC 8259 §2).
@@ -149,175 +149,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     guard cursor == bytes.byteCount else { throw JSONError(.trailingBytes, at: cursor) }
   }
 
-  // MARK: Objects, RFC 8259 §4
-
-  /// Enters the object that comes next; `nextName` then leads through its members.
-  ///
-  /// - Throws: `expectedObject`, `tooDeep`.
-  @inlinable
-  @inline(__always)
-  public mutating func beginObject() throws(JSONError) {
-    try begin(ASCII.openBrace, isObject: true, else: .expectedObject)
-  }
-
-  /// Reads the name of the next member and moves to its value, or reads the end of the object.
-  ///
-  /// - Returns: the name, or nil where the object ended; its closing brace has then been read.
-  /// - Throws: whatever is wrong with the text; `misplacedCall` where the scanner is not in an object,
-  ///   or the value of the name before has not been read.
-  public mutating func nextName() throws(JSONError) -> JSONString? {
-    var place = cursor
-    if due == .nextName {
-      let byte = bytes.byteOrZero(at: place)
-      if byte == ASCII.closeBrace, !open.isLastInRegister {
-        endContainer(at: place)
-        return nil
-      }
-      guard byte == ASCII.comma else { return try endOfObject() }
-      place &+= 1
-    } else if due != .firstName {
-      return try endOfObject()
-    }
-    guard
-      let member = bytes.usualMember(
-        from: place, isFirst: due == .firstName, indentation: &indentation, within: bounds)
-    else { return try endOfObject() }
-    cursor = member.value
-    due = Due(byte: member.first)
-    return JSONString(slice: member.name, hasEscapes: false)
-  }
-
-  /// The same where no usual member comes next, which mostly means that the object ends.
-  @inline(never)
-  private mutating func endOfObject() throws(JSONError) -> JSONString? {
-    guard due == .nextName || due == .firstName,
-      let token = bytes.usualToken(
-        from: cursor, isFirst: true, indentation: &indentation, within: bounds),
-      bytes.byteOrZero(at: token) == ASCII.closeBrace
-    else { return try anyNextName() }
-    endContainer(at: token)
-    return nil
-  }
-
-  /// The same wherever the scanner is, and whatever comes next.
-  @inline(never)
-  private mutating func anyNextName() throws(JSONError) -> JSONString? {
-    guard due == .nextName || due == .firstName else { throw misplacedCall() }
-    let isFirst = due == .firstName
-    let next = bytes.firstToken(from: cursor, within: bounds)
-    if next.byte == ASCII.closeBrace {
-      endContainer(at: next.place)
-      return nil
-    }
-    cursor = next.place
-    due = .nothing
-    if !isFirst {
-      guard skipWhitespace() == ASCII.comma else { throw failure(.expectedCommaOrBrace) }
-      cursor &+= 1
-    }
-    guard skipWhitespace() == ASCII.quote else { throw failure(.expectedName) }
-    cursor &+= 1
-    let name = try stringContents()
-    guard skipWhitespace() == ASCII.colon else { throw failure(.expectedColon) }
-    let value = bytes.nextToken(from: cursor &+ 1, within: bounds)
-    cursor = value.place
-    due = .value(value.byte)
-    return name
-  }
-
-  // MARK: Arrays, RFC 8259 §5
-
-  /// Enters the array that comes next; `nextElement` then leads through its elements.
-  ///
-  /// - Throws: `expectedArray`, `tooDeep`.
-  @inlinable
-  @inline(__always)
-  public mutating func beginArray() throws(JSONError) {
-    try begin(ASCII.openBracket, isObject: false, else: .expectedArray)
-  }
-
-  /// Moves to the next element, or reads the end of the array.
-  ///
-  /// - Returns: whether an element follows; where none does, the closing bracket has been read.
-  /// - Throws: whatever is wrong with the text; `misplacedCall` where the scanner is not in an array,
-  ///   or the element before has not been read.
-  @inlinable
-  public mutating func nextElement() throws(JSONError) -> Bool {
-    // Nothing between the comma and the element.
-    if due == .nextElement, bytes.byteOrZero(at: cursor) == ASCII.comma {
-      let next = bytes.byteOrZero(at: cursor &+ 1)
-      if next > ASCII.space, next != ASCII.closeBracket {
-        cursor &+= 1
-        due = Due(byte: next)
-        return true
-      }
-      return try nextSpacedElement()
-    }
-    return try nextFirstOrLastElement()
-  }
-
-  /// The same for the first element and the end, with nothing before them.
-  @usableFromInline
-  mutating func nextFirstOrLastElement() throws(JSONError) -> Bool {
-    let byte = bytes.byteOrZero(at: cursor)
-    if byte == ASCII.closeBracket, due == .nextElement || due == .firstElement,
-      !open.isLastInRegister
-    {
-      endContainer(at: cursor)
-      return false
-    }
-    guard due == .firstElement, byte > ASCII.space, byte != ASCII.closeBracket else {
-      return try nextSpacedElement()
-    }
-    due = Due(byte: byte)
-    return true
-  }
-
-  /// The same with usual whitespace.
-  @usableFromInline
-  @inline(never)
-  mutating func nextSpacedElement() throws(JSONError) -> Bool {
-    let isComma = due == .nextElement && bytes.byteOrZero(at: cursor) == ASCII.comma
-    guard isComma || due == .firstElement || due == .nextElement,
-      let token = bytes.usualToken(
-        from: isComma ? cursor &+ 1 : cursor, isFirst: !isComma, indentation: &indentation,
-        within: bounds)
-    else { return try anyNextElement() }
-    let byte = bytes.byteOrZero(at: token)
-    let isEnd = byte == ASCII.closeBracket
-    if isEnd, !isComma {
-      endContainer(at: token)
-      return false
-    }
-    guard !isEnd, isComma || due == .firstElement else { return try anyNextElement() }
-    cursor = token
-    due = Due(byte: byte)
-    return true
-  }
-
-  /// The same wherever the scanner is, and whatever comes next.
-  @inline(never)
-  private mutating func anyNextElement() throws(JSONError) -> Bool {
-    guard due == .nextElement || due == .firstElement else { throw misplacedCall() }
-    let isFirst = due == .firstElement
-    var (place, byte) = bytes.firstToken(from: cursor, within: bounds)
-    if byte == ASCII.closeBracket {
-      endContainer(at: place)
-      return false
-    }
-    if !isFirst {
-      guard byte == ASCII.comma else { throw failure(.expectedCommaOrBracket, movingTo: place) }
-      (place, byte) = bytes.firstToken(from: place &+ 1, within: bounds)
-      // `[1,]`: after a comma there must be a value; the method that reads it would say so, but would
-      // blame a caller who asks for a string for the bracket.
-      guard byte != ASCII.closeBracket else { throw failure(.expectedValue, movingTo: place) }
-    }
-    cursor = place
-    due = .value(byte)
-    return true
-  }
-
-  // MARK: Steps that the methods above share
+  // MARK: Steps that the methods for all kinds of values share
 
   /// How many containers have begun and not ended, those around the scanner's beginning included.
   @inlinable
@@ -345,8 +177,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   mutating func begin(
     _ byte: UInt8, isObject: Bool, else kind: JSONError.Kind
   ) throws(JSONError) {
-    guard due.byte == byte, depth < Self.maximumDepth,
-      !open.isFull
+    guard _fastPath(due.byte == byte && depth < Self.maximumDepth && !open.isFull)
     else { return try beginAny(byte, isObject: isObject, else: kind) }
     cursor &+= 1
     open.pushInRegister(isObject: isObject)
@@ -369,12 +200,50 @@ public struct JSONScanner: ~Copyable, ~Escapable {
 
   /// Reads the byte that closes the innermost container, at `place`.
   @inline(__always)
-  private mutating func endContainer(at place: Int) {
-    // What stands before a closing bracket also stands before the next member of the object around it.
-    indentation = place &- cursor
+  mutating func endContainer(at place: Int) {
     cursor = place &+ 1
     open.pop()
     due = dueAfterValue
+  }
+
+  /// The same if that needs no call.
+  ///
+  /// - Returns: whether it was read.
+  @inlinable
+  @inline(__always)
+  mutating func endUsualContainer(at place: Int) -> Bool {
+    guard open.popInRegister() else { return false }
+    cursor = place &+ 1
+    due = dueAfterValue
+    return true
+  }
+
+  /// The next token, if it is indented as expected.
+  @inline(__always)
+  mutating func expectedToken(_ level: Indentation.Level, from start: Int) -> Token? {
+    indentation.expectedToken(level, from: start, in: bytes, within: bounds)
+  }
+
+  /// Moves to the next member or element of a container, behind any whitespace, or reads the container's end.
+  ///
+  /// - Returns: the first byte of the member or element; nil where the container has ended.
+  @inline(__always)
+  mutating func anyNextItem(
+    isFirst: Bool, before closing: UInt8, else kind: JSONError.Kind
+  ) throws(JSONError) -> UInt8? {
+    var token = indentation.anyToken(
+      isFirst ? .inner : .outer, from: cursor, in: bytes, within: bounds)
+    if token.byte == closing {
+      endContainer(at: token.place)
+      return nil
+    }
+    if !isFirst {
+      guard token.byte == ASCII.comma else { throw failure(kind, movingTo: token.place) }
+      token = indentation.anyToken(.same, from: token.place &+ 1, in: bytes, within: bounds)
+    }
+    cursor = token.place
+    due = .nothing
+    return token.byte
   }
 
   /// The error of a call that does not belong here; there will be no other from now on.

@@ -66,9 +66,36 @@ struct DecodeRun: ~Copyable, ~Escapable {
     }
   }
 
-  /// Whether there is room for all that can be made of 64 bytes, and of an escape that goes on behind them.
+  /// Whether there is room for 128 bytes.
   @inline(__always)
-  var hasRoomForBlock: Bool { unsafe limit - next >= ByteBlock.byteCount + 8 }
+  var hasRoomForTwoBlocks: Bool { unsafe limit - next >= 2 * ByteBlock.byteCount }
+
+  /// Stores a block behind what has been written; `keepDrafted` says how much of it counts.
+  ///
+  /// SAFETY: the caller has shown that there is room for it.
+  @inline(__always)
+  @unsafe
+  mutating func draft(_ block: ByteBlock) {
+    assert(unsafe limit - next >= ByteBlock.byteCount)
+    unsafe Self.store(block, to: next)
+  }
+
+  /// Takes the first bytes of the latest draft as written.
+  ///
+  /// SAFETY: the caller has shown that the draft has so many.
+  @inline(__always)
+  @unsafe
+  mutating func keepDrafted(_ count: Int) { unsafe next += count }
+
+  /// `word(_:count:)` without its check.
+  ///
+  /// SAFETY: the caller has shown that there is room for `count` bytes, which is in 0...8.
+  @inline(__always)
+  @unsafe
+  mutating func word(unchecked word: UInt64, count: Int) {
+    unsafe next.storeBytes(of: word.littleEndian, as: UInt64.self)
+    unsafe next += count
+  }
 
   /// Writes the lowest `count` bytes of a word, the lowest first; `count` is in 0...8.
   ///
@@ -79,8 +106,7 @@ struct DecodeRun: ~Copyable, ~Escapable {
     // store may go beyond it by no more than the slack.
     precondition(
       unsafe count >= 0 && count <= Swift.min(8, limit - next), "a string has grown by decoding")
-    unsafe next.storeBytes(of: word.littleEndian, as: UInt64.self)
-    unsafe next += count
+    unsafe self.word(unchecked: word, count: count)
   }
 
   /// Writes the bytes of a slice of `text`, and behind them the lowest `count` bytes of a word, for

@@ -2,29 +2,19 @@
 ///
 /// Neither way branches for each letter: that would be guessed wrongly at every other escape.
 enum EscapeLetter {
-  /// The byte that a letter behind a backslash stands for; 0 where it begins a `\u` escape.
+  /// The byte that a letter behind a backslash stands for; 0 for `u`, and for what may not stand there.
   ///
-  /// The letters up to the backslash stand for themselves. The others differ in the lower half of
-  /// `letter ^ letter >> 4`, which chooses a place of four bits in a word. A `switch` is no way to say
-  /// it: where the answer is compared with 0, the compiler makes a jump for each letter of it.
-  ///
-  ///     place    0   1   2   3   4   5   6   7   8
-  ///     letter   f       u   t   b   r           n
-  ///     byte    0C      00  09  08  0D          0A
-  ///
-  /// - Precondition: it has been checked that the letter may stand there.
+  /// The eight letters differ in four bits of a product, which choose a place in two rows: in one stands the letter, in
+  /// the other its byte.
   @inline(__always)
   static func byte(of letter: UInt8) -> UInt8 {
-    let place = UInt64((letter ^ letter &>> 4) & 0xF) &* 4
-    let bytes: UInt64 = 0xA_00D8_900C
-    return letter <= ASCII.backslash ? letter : UInt8(truncatingIfNeeded: bytes &>> place & 0xF)
-  }
-
-  /// Whether a letter may stand behind a backslash: one bit for each of `"/` and of `\bfnrtu`, which are 64 apart from them.
-  @inline(__always)
-  static func isOne(_ letter: UInt8) -> Bool {
-    let bits: UInt64 = letter < 0x40 ? 0x8004_0000_0000 : 0x34_4044_1000_0000
-    return letter < 0x80 && bits &>> UInt64(letter & 63) & 1 == 1
+    let place = Int((letter &* 6) &>> 4)
+    let rows: StaticString = """
+      u/\\ubufuunrt"uuu\
+      \0/\\\0\u{8}\0\u{C}\0\0\n\r\t"\0\0\0
+      """
+    // SAFETY: the literal has 32 bytes, and 0 ≤ place < 16.
+    return unsafe rows.utf8Start[place] == letter ? rows.utf8Start[16 &+ place] : 0
   }
 
   /// The letter that stands for a byte behind a backslash; 0 where there is none.

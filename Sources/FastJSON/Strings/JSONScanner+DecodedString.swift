@@ -1,8 +1,8 @@
 // Strings that are checked and decoded in one pass, 64 bytes at a time.
 //
 // `string()` checks a string, and `decode` goes through it a second time. Here a block is asked at once where its
-// backslashes, quotes and control characters are, and whether all of it is UTF-8 (`UTF8Block`). What stands between
-// two escapes is copied in one piece, as in `decode`.
+// backslashes, quotes and control characters are, and whether all of it is UTF-8 (`UTF8Block`). Behind each escape
+// 64 bytes are copied, of which those up to the next escape are kept: no branch asks how many they are.
 //
 // This is for strings that are right and far enough from the end of the text. At anything else it gives up, and the two
 // passes find the error or the end.
@@ -18,31 +18,41 @@ extension JSONScanner {
   ///   writes it.
   /// - Throws: as `string()`.
   /// - Complexity: O(n) in the bytes of the string.
+  @inlinable
+  @inline(__always)
   @_lifetime(copy self, &memory)
   public mutating func string(decodedIn memory: inout [UInt8]) throws(JSONError) -> RawSpan {
-    if due.byte == ASCII.quote {
-      let start = cursor &+ 1
-      let end = bytes.endOfPlainText(from: start, within: bounds)
-      if bytes.byteOrZero(at: end) == ASCII.quote {
-        cursor = end &+ 1
-        due = dueAfterValue
-        return bytes.extracting(JSONSlice(start: start, end: end))
-      }
-      if let decoded = bytes.decodeString(from: start, into: &memory, within: bounds) {
-        cursor = decoded.end
-        due = dueAfterValue
-        return unsafe memory.span.bytes.extracting(0..<decoded.count)
-      }
-    }
+    if let slice = usualString() { return bytes.extracting(slice) }
     return try anyString(decodedIn: &memory)
   }
 
-  /// The same in two passes.
+  /// Reads a string of ASCII without escapes; nil where something else is next.
+  @inlinable
+  @inline(__always)
+  mutating func usualString() -> JSONSlice? {
+    guard _fastPath(due.byte == ASCII.quote) else { return nil }
+    let start = cursor &+ 1
+    let end = bytes.endOfPlainText(from: start, within: bounds)
+    guard _fastPath(bytes.byteOrZero(at: end) == ASCII.quote) else { return nil }
+    cursor = end &+ 1
+    due = dueAfterValue
+    return JSONSlice(start: start, end: end)
+  }
+
+  /// Reads and decodes any string: in one pass if possible, else in two.
+  @usableFromInline
   @inline(never)
   @_lifetime(copy self, &memory)
-  private mutating func anyString(
+  mutating func anyString(
     decodedIn memory: inout [UInt8]
   ) throws(JSONError) -> RawSpan {
+    if due.byte == ASCII.quote,
+      let decoded = bytes.decodeString(from: cursor &+ 1, into: &memory, within: bounds)
+    {
+      cursor = decoded.end
+      due = dueAfterValue
+      return unsafe memory.span.bytes.extracting(0..<decoded.count)
+    }
     let string = try string()
     guard string.hasEscapes else { return bytes.extracting(string.slice) }
     DecodeRun.makeRoom(for: string.slice.count, in: &memory)
@@ -58,7 +68,7 @@ extension RawSpan {
   ///
   /// - Returns: the offset behind its closing quote, and how many bytes were written; nil where something is wrong, the
   ///   text ends soon, or the memory is too short.
-  @inline(never)
+  @inline(__always)
   fileprivate func decodeString(
     from start: Int, into memory: inout [UInt8], within bounds: WordBounds
   ) -> (end: Int, count: Int)? {
@@ -82,62 +92,52 @@ extension RawSpan {
     from start: Int, into run: inout DecodeRun, within bounds: WordBounds
   ) -> Int? {
     var position = start
-    while hasBlock(at: position, within: bounds), run.hasRoomForBlock {
-      // SAFETY: 3 ≤ start ≤ position, and 64 bytes follow.
+    // SAFETY, of all that follows: 3 ≤ start ≤ position, and the text has 128 bytes from there on. What is read begins
+    // in the first 64 of them and has no more than 64. Decoding makes nothing longer, so the same holds for what is
+    // written, and the run has room for 128.
+    while hasBlock(at: position &+ ByteBlock.byteCount, within: bounds), run.hasRoomForTwoBlocks {
       let block = unsafe ByteBlock(self, unchecked: position)
       let before = unsafe vector(unchecked: position &- 3)
       let special = block.specialInString
-      guard special.isAnySet(or: before) else {
-        run.copy(block)
-        position &+= ByteBlock.byteCount
-        continue
-      }
-      var misplaced: UInt64 = 0
-      if block.notASCII.isAnySet(or: before) {
-        // SAFETY: as above.
-        misplaced = unsafe UTF8Block.misplaced(in: block, of: self, unchecked: position).bits
-      }
-      // Quotes, backslashes and control characters.
-      var stops = special.bits(without: block.notASCII)
+      unsafe run.draft(block)
       var index = position
-      while stops != 0 {
-        let bit = stops.trailingZeroBitCount
-        let place = position &+ bit
-        let gap = JSONSlice(start: index, end: place)
-        let word = self.word(at: place, within: bounds)
-        guard UInt8(truncatingIfNeeded: word) == ASCII.backslash else {
-          // Of a sequence that the quote cuts short, the quote is marked.
-          guard UInt8(truncatingIfNeeded: word) == ASCII.quote,
-            misplaced & ((2 &<< UInt64(truncatingIfNeeded: bit)) &- 1) == 0
-          else { return nil }
-          run.copy(gap, of: self, within: bounds)
-          return place &+ 1
+      if special.isAnySet(or: before) {
+        // Quotes, backslashes and control characters.
+        var stops = special.bits(without: block.notASCII)
+        var misplaced: UInt64 = 0
+        if block.notASCII.isAnySet(or: before) {
+          let marks = unsafe UTF8Block.misplaced(in: block, of: self, unchecked: position)
+          if marks.isAnySet { misplaced = marks.bits }
         }
-        let letter = UInt8(truncatingIfNeeded: word &>> 8)
-        guard EscapeLetter.isOne(letter) else { return nil }
-        let byte = EscapeLetter.byte(of: letter)
-        if byte != 0 {
-          run.copy(gap, of: self, within: bounds, then: UInt64(byte), count: 1)
-          index = place &+ 2
-          stops &= (UInt64.max &<< 2) &<< UInt64(truncatingIfNeeded: bit)
-        } else {
-          guard let escape = UnicodeEscape(checking: word, at: place, of: self, within: bounds)
-          else {
-            return nil
+        while stops != 0 {
+          let place = position &+ stops.trailingZeroBitCount
+          let word = unsafe self.word(unchecked: place)
+          unsafe run.keepDrafted(place &- index)
+          guard Word.byte(0, of: word) == ASCII.backslash else {
+            // Of a sequence that the quote cuts short, the quote is marked.
+            let isValid = misplaced & (stops ^ (stops &- 1)) == 0
+            return Word.byte(0, of: word) == ASCII.quote && isValid ? place &+ 1 : nil
           }
-          run.copy(gap, of: self, within: bounds, then: escape.word, count: escape.count)
-          index = place &+ escape.readCount
+          let byte = EscapeLetter.byte(of: Word.byte(1, of: word))
+          if byte != 0 {
+            unsafe run.word(unchecked: UInt64(byte), count: 1)
+            index = place &+ 2
+          } else {
+            guard Word.beginsUnicodeEscape(word),
+              let escape = UnicodeEscape(checking: word, at: place, of: self, within: bounds)
+            else { return nil }
+            unsafe run.word(unchecked: escape.word, count: escape.count)
+            index = place &+ escape.readCount
+          }
           guard index &- position < ByteBlock.byteCount else { break }
           stops &= UInt64.max &<< UInt64(truncatingIfNeeded: index &- position)
+          unsafe run.draft(ByteBlock(self, unchecked: index))
         }
+        guard misplaced == 0 else { return nil }
       }
-      guard misplaced == 0 else { return nil }
       position &+= ByteBlock.byteCount
-      if index < position {
-        run.copy(JSONSlice(start: index, end: position), of: self, within: bounds)
-      } else {
-        position = index
-      }
+      if _slowPath(index > position) { position = index }
+      unsafe run.keepDrafted(position &- index)
     }
     return nil
   }

@@ -137,9 +137,16 @@ extension RawSpan {
   /// Where the first byte stands from `start` on that is not simply part of a string: mostly its closing quote.
   ///
   /// - Returns: some place before that byte in a text of fewer than sixteen bytes, and where the text ends first.
+  @inlinable
   @inline(__always)
   func endOfPlainText(from start: Int, within bounds: WordBounds) -> Int {
     var place = start
+    // Most strings end here; the loop would first load its constants.
+    if let vector = vector(at: place, within: bounds) {
+      let index = vector.specialInString.firstMark
+      if _fastPath(index != nil), let index { return place &+ index }
+      place &+= 16
+    }
     // Steps that the processor can guess: to add what a search says would make each load wait for the one
     // before it.
     while let vector = vector(at: place, within: bounds) {

@@ -39,9 +39,16 @@ enum StringBlock {
     var hasEscapes = false
     // Bit 0: the next byte is escaped by a backslash.
     var carry: UInt64 = 0
+    // Text in ASCII has many blocks with nothing special in them; other text hardly any.
+    var wasASCII = false
     while bytes.hasBlock(at: position, within: bounds) {
       // SAFETY: the block lies in the text, and 3 ≤ start ≤ position.
       let block = unsafe ByteBlock(bytes, unchecked: position)
+      let before = unsafe bytes.vector(unchecked: position &- lookBehindByteCount)
+      if wasASCII, carry == 0, !block.specialInString.isAnySet(or: before) {
+        position &+= ByteBlock.byteCount
+        continue
+      }
       let quotes = block.equal(to: ASCII.quote).bits
       let backslashMarks = block.equal(to: ASCII.backslash)
       var carryOut: UInt64 = 0
@@ -60,9 +67,9 @@ enum StringBlock {
       }
       let inside = Self.before(closing)
       var wrong = ByteMarks.none
-      // SAFETY: as above.
-      let before = unsafe bytes.vector(unchecked: position &- lookBehindByteCount)
-      if block.notASCII.isAnySet(or: before) {
+      wasASCII = !block.notASCII.isAnySet(or: before)
+      if !wasASCII {
+        // SAFETY: as above.
         wrong = unsafe UTF8Block.misplaced(in: block, of: bytes, unchecked: position)
       }
       wrong = wrong | block.below(ASCII.space)

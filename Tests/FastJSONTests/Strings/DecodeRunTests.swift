@@ -77,10 +77,10 @@ import Testing
       let pair = pairs.first { $0.byte == byte }
       #expect(EscapeLetter.letter(for: byte) == pair?.letter.utf8.first ?? 0)
     }
-    for (letter, byte) in pairs + [("/", 0x2F)] {
-      #expect(letter.utf8.map { EscapeLetter.byte(of: $0) } == [byte])
+    for letter in UInt8.min...UInt8.max {
+      let byte = pairs.first { $0.letter.utf8.first == letter }?.byte ?? 0
+      #expect(EscapeLetter.byte(of: letter) == (letter == ASCII.slash ? letter : byte))
     }
-    #expect(EscapeLetter.byte(of: 0x75) == 0)
   }
 
   @Test func codePointsHaveTheBytesThatTheStandardLibraryGivesThem() {

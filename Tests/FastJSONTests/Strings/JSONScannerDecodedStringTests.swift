@@ -36,9 +36,9 @@ import Testing
   @Test func stringsThatMayBeWrongAreReadAsInTwoPasses() {
     var random = RandomText(generator: SeededGenerator())
     var memory = [UInt8](repeating: 0, count: 4_000)
-    let tail = [UInt8](repeating: 0x20, count: 70)
+    let tail = [UInt8](repeating: 0x20, count: 140)
     var refusedCount = 0
-    for _ in 0..<20_000 {
+    for _ in 0..<Effort.rounds(10_000) {
       let string = Array(random.stringText().dropLast() + random.stringText().dropFirst())
       let spoilt = random.generator.oneIn(3) ? string : random.mutated(string)
       let text: [UInt8] = [0x5B, 0x20] + spoilt + tail
@@ -57,7 +57,7 @@ import Testing
           var digits = Array("12aF".utf8)
           digits[place] = digit
           let text =
-            Array(#"["x\"#.utf8) + [letter] + digits + Array(#"" "#.utf8) + memory.prefix(70)
+            Array(#"["x\"#.utf8) + [letter] + digits + Array(#"" "#.utf8) + memory.prefix(140)
           #expect(
             inOnePass(text, from: 1, memory: &memory) == inTwoPasses(text, from: 1), "\(text)")
         }
@@ -70,9 +70,19 @@ import Testing
     var memory = [UInt8](repeating: 0, count: 4_000)
     for before in [[0xF0, 0x9F], [0x20, 0xE3], [0xF0, 0x20]] as [[UInt8]] {
       for contents in [[0x80], [0x80, 0x80], [0xC3, 0xA9]] as [[UInt8]] {
-        let text = before + [0x22] + contents + [0x22] + [UInt8](repeating: 0x20, count: 70)
+        let text = before + [0x22] + contents + [0x22] + [UInt8](repeating: 0x20, count: 140)
         #expect(inOnePass(text, from: 2, memory: &memory) == inTwoPasses(text, from: 2))
       }
+    }
+  }
+
+  /// Whole blocks are stored beyond what is kept of them, up to the end of the memory.
+  @Test func stringsThatNearlyFillTheMemoryAreDecoded() {
+    for count in 880...1_100 {
+      var memory: [UInt8] = []
+      let string = String(repeating: "a", count: count) + #"\n\ud83d\ude00b"#
+      let text = Array("  \"\(string)\"".utf8) + [UInt8](repeating: 0x20, count: 140)
+      #expect(inOnePass(text, from: 2, memory: &memory) == inTwoPasses(text, from: 2))
     }
   }
 

@@ -14,7 +14,7 @@ import Testing
       Issue.record("\(contents) is no string")
       return
     }
-    for more in [0, 1, 16, 70] {
+    for more in [0, 1, 16, 70, 140] {
       let text = string + [UInt8](repeating: 0x5C, count: more)
       let decoded = try memory.withTextAtEnd(text) { bytes in
         var scanner = JSONScanner(bytes)

@@ -1,0 +1,77 @@
+// Arrays, RFC 8259 §5.
+
+extension JSONScanner {
+  /// Enters the array that comes next; `nextElement` then leads through its elements.
+  ///
+  /// - Throws: `expectedArray`, `tooDeep`.
+  @inlinable
+  @inline(__always)
+  public mutating func beginArray() throws(JSONError) {
+    try begin(ASCII.openBracket, isObject: false, else: .expectedArray)
+  }
+
+  /// Moves to the next element, or reads the end of the array.
+  ///
+  /// - Returns: whether an element follows; where none does, the closing bracket has been read.
+  /// - Throws: whatever is wrong with the text; `misplacedCall` where the scanner is not in an array,
+  ///   or the element before has not been read.
+  @inlinable
+  @inline(__always)
+  public mutating func nextElement() throws(JSONError) -> Bool {
+    let byte = bytes.byteOrZero(at: cursor)
+    if due == .nextElement {
+      if byte == ASCII.comma {
+        if beginElement(bytes.byteOrZero(at: cursor &+ 1), at: cursor &+ 1) { return true }
+      } else if byte == ASCII.closeBracket, endUsualContainer(at: cursor) {
+        return false
+      }
+    } else if due == .firstElement {
+      if beginElement(byte, at: cursor) { return true }
+      if byte == ASCII.closeBracket, endUsualContainer(at: cursor) { return false }
+    }
+    return try nextIndentedElement()
+  }
+
+  /// Moves to the byte at `place` if an element may begin with it.
+  @inlinable
+  @inline(__always)
+  mutating func beginElement(_ byte: UInt8, at place: Int) -> Bool {
+    guard byte > ASCII.space, byte != ASCII.closeBracket else { return false }
+    cursor = place
+    due = Due(byte: byte)
+    return true
+  }
+
+  /// `nextElement` where whitespace comes first.
+  @usableFromInline
+  @inline(never)
+  mutating func nextIndentedElement() throws(JSONError) -> Bool {
+    var token: Token?
+    if due == .firstElement {
+      token = expectedToken(.inner, from: cursor)
+    } else if due == .nextElement {
+      if bytes.byteOrZero(at: cursor) == ASCII.comma {
+        token = expectedToken(.same, from: cursor &+ 1)
+      } else if let end = expectedToken(.outer, from: cursor), end.byte == ASCII.closeBracket,
+        endUsualContainer(at: end.place)
+      {
+        return false
+      }
+    }
+    if let token, beginElement(token.byte, at: token.place) { return true }
+    return try anyNextElement()
+  }
+
+  /// The same wherever the scanner is, and whatever comes next.
+  @inline(never)
+  private mutating func anyNextElement() throws(JSONError) -> Bool {
+    guard due == .nextElement || due == .firstElement else { throw misplacedCall() }
+    let first = try anyNextItem(
+      isFirst: due == .firstElement, before: ASCII.closeBracket, else: .expectedCommaOrBracket)
+    guard let first else { return false }
+    // `[1,]`: the method that reads the value would blame a caller who asks for a string for the bracket.
+    guard first != ASCII.closeBracket else { throw failure(.expectedValue) }
+    due = .value(first)
+    return true
+  }
+}

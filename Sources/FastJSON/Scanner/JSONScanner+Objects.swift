@@ -1,0 +1,108 @@
+// Objects, RFC 8259 §4.
+
+extension JSONScanner {
+  /// Enters the object that comes next; `nextName` then leads through its members.
+  ///
+  /// - Throws: `expectedObject`, `tooDeep`.
+  @inlinable
+  @inline(__always)
+  public mutating func beginObject() throws(JSONError) {
+    try begin(ASCII.openBrace, isObject: true, else: .expectedObject)
+  }
+
+  /// Reads the name of the next member and moves to its value, or reads the end of the object.
+  ///
+  /// - Returns: the name, or nil where the object ended; its closing brace has then been read.
+  /// - Throws: whatever is wrong with the text; `misplacedCall` where the scanner is not in an object,
+  ///   or the value of the name before has not been read.
+  @inlinable
+  @inline(__always)
+  public mutating func nextName() throws(JSONError) -> JSONString? {
+    var name: JSONSlice?
+    let byte = bytes.byteOrZero(at: cursor)
+    if due == .nextName {
+      if byte == ASCII.comma {
+        name = usualNameBehindComma()
+      } else if byte == ASCII.closeBrace ? endUsualContainer(at: cursor) : endIndentedObject() {
+        return nil
+      }
+    } else if due == .firstName {
+      if byte == ASCII.closeBrace, endUsualContainer(at: cursor) { return nil }
+      name = usualFirstName()
+    }
+    guard let name else { return try anyNextName() }
+    return JSONString(slice: name, hasEscapes: false)
+  }
+
+  @usableFromInline
+  mutating func usualFirstName() -> JSONSlice? { usualName(.inner, from: cursor) }
+
+  @usableFromInline
+  mutating func usualNameBehindComma() -> JSONSlice? { usualName(.same, from: cursor &+ 1) }
+
+  /// Reads a name as most are and moves to its value; nil for any other, and the scanner stays where it is.
+  @inline(__always)
+  private mutating func usualName(_ level: Indentation.Level, from start: Int) -> JSONSlice? {
+    guard let token = expectedToken(level, from: start),
+      let member = bytes.usualMember(at: token, within: bounds)
+    else { return nil }
+    cursor = member.value.place
+    due = Due(byte: member.value.byte)
+    return member.name
+  }
+
+  /// Reads the closing brace, if it comes next and is indented as expected.
+  @usableFromInline
+  mutating func endIndentedObject() -> Bool {
+    guard let token = expectedToken(.outer, from: cursor) else { return false }
+    return token.byte == ASCII.closeBrace && endUsualContainer(at: token.place)
+  }
+
+  /// `nextName` wherever the scanner is, and whatever comes next.
+  @usableFromInline
+  @inline(never)
+  mutating func anyNextName() throws(JSONError) -> JSONString? {
+    guard due == .nextName || due == .firstName else { throw misplacedCall() }
+    let first = try anyNextItem(
+      isFirst: due == .firstName, before: ASCII.closeBrace, else: .expectedCommaOrBrace)
+    guard first != nil else { return nil }
+    let member = try anyMember()
+    cursor = member.value.place
+    due = .value(member.value.byte)
+    return member.name
+  }
+
+  /// Reads the name that must stand at the position, and finds the value behind its colon.
+  @inline(__always)
+  mutating func anyMember() throws(JSONError) -> (name: JSONString, value: Token) {
+    guard bytes.byteOrZero(at: cursor) == ASCII.quote else { throw failure(.expectedName) }
+    cursor &+= 1
+    let name = try stringContents()
+    guard skipWhitespace() == ASCII.colon else { throw failure(.expectedColon) }
+    return (name, bytes.nextToken(from: cursor &+ 1, within: bounds))
+  }
+}
+
+extension RawSpan {
+  /// The member that begins with a token, if it is as most are: a name in plain ASCII, then `:`, `: ` or ` : `.
+  ///
+  /// It calls nothing, so a method that uses it need not save registers.
+  @inline(__always)
+  func usualMember(at token: Token, within bounds: WordBounds) -> (name: JSONSlice, value: Token)? {
+    guard _fastPath(token.byte == ASCII.quote) else { return nil }
+    let start = token.place &+ 1
+    let end = endOfPlainText(from: start, within: bounds)
+    let name = JSONSlice(start: start, end: end)
+    guard let next = quad(at: end) else { return nil }
+    var value: Token = (end &+ 2, UInt8(truncatingIfNeeded: next &>> 16))
+    if _fastPath(UInt16(truncatingIfNeeded: next) == ASCII.quoteAndColon) {
+      if value.byte > ASCII.space { return (name, value) }
+      guard _fastPath(value.byte == ASCII.space) else { return nil }
+      value = (end &+ 3, UInt8(truncatingIfNeeded: next &>> 24))
+    } else {
+      guard _fastPath(next == ASCII.quoteAndSpacedColon) else { return nil }
+      value = (end &+ 4, byteOrZero(at: end &+ 4))
+    }
+    return _fastPath(value.byte > ASCII.space) ? (name, value) : nil
+  }
+}

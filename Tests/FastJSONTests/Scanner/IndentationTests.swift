@@ -1,0 +1,52 @@
+import TestSupport
+import Testing
+
+@testable import FastJSON
+
+/// A prediction of whitespace is used where it is right, and changes no result where it is wrong.
+@Suite struct IndentationTests {
+  @Test func oneLevelTeachesAllOthers() {
+    let tokens: [(Indentation.Level, depth: Int)] = [
+      (.inner, 1), (.inner, 2), (.same, 2), (.inner, 3), (.inner, 4), (.outer, 3), (.outer, 2),
+    ]
+    var indentation = Indentation()
+    for (number, (level, depth)) in tokens.enumerated() {
+      let text = Array((Self.newLine(4 * depth) + String(repeating: "1", count: 32)).utf8)
+      let bounds = WordBounds(byteCount: text.count)
+      let token =
+        number < 2
+        ? indentation.anyToken(level, from: 0, in: text.span.bytes, within: bounds)
+        : indentation.expectedToken(level, from: 0, in: text.span.bytes, within: bounds)
+      #expect(token?.place == text.count - 32)
+    }
+  }
+
+  @Test func indentedTextsThatMayBeWrongAreReadAsByTheNaiveTwin() throws {
+    let memory = try GuardedMemory(byteCountMax: 100_000)
+    var random = RandomText(generator: SeededGenerator())
+    for _ in 0..<Effort.rounds(600) {
+      let step = random.generator.pick([0, 1, 2, 4, 5, 15])
+      let right = Array(Self.value(depth: 0, step: step, &random.generator).utf8)
+      for text in [right, random.mutated(right)] {
+        let disagreement = memory.withTextAtEnd(text) { ScannerAgreement.disagreement(on: $0) }
+        #expect(disagreement == nil, "\(String(decoding: text, as: UTF8.self))")
+      }
+    }
+  }
+
+  private static func newLine(_ count: Int) -> String {
+    "\n" + String(repeating: " ", count: count)
+  }
+
+  /// A value as a pretty printer writes it.
+  private static func value(depth: Int, step: Int, _ random: inout SeededGenerator) -> String {
+    if depth == 5 || depth > 0 && random.oneIn(2) {
+      return random.pick(["1", "\"a\"", "null", "[]", "{}", "{ }", "[1, 2]"])
+    }
+    let (opening, name, closing) = random.pick([("{", "\"a\": ", "}"), ("[", "", "]")])
+    let items = (0..<random.pick([1, 2, 3])).map { _ in
+      newLine((depth + 1) * step) + name + value(depth: depth + 1, step: step, &random)
+    }
+    return opening + items.joined(separator: ",") + newLine(depth * step) + closing
+  }
+}
