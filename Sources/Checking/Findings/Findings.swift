@@ -14,8 +14,8 @@ package struct Findings<Kind: AnomalyKind, Place: LinePlace> {
   /// How many of each kind are kept to be explained.
   static var keptCount: Int { 3 }
 
-  /// What the history shows to have caused some kinds.
-  private var causes: [Kind: String] = [:]
+  /// What the history shows to have caused some kinds, by their names.
+  private var causes: [String: String] = [:]
   /// The kinds that occurred, in the order in which they did.
   package private(set) var tallies: [Tally] = []
 
@@ -42,7 +42,7 @@ package struct Findings<Kind: AnomalyKind, Place: LinePlace> {
 
   /// Notes what caused some kinds, unless that is known already.
   mutating func note(cause: String, of kinds: [Kind]) {
-    for kind in kinds where causes[kind] == nil { causes[kind] = cause }
+    for kind in kinds where causes[kind.rawValue] == nil { causes[kind.rawValue] = cause }
   }
 
   /// The place of a kind among the few that occur: found sooner in a short list than by hashing.
@@ -71,11 +71,11 @@ package struct Findings<Kind: AnomalyKind, Place: LinePlace> {
         kind: kind, consequence: consequence(kind), count: tally.count,
         explanations: tally.kept.map(explainer.explain))
       anomaly.circumstances = circumstances
-      anomaly.shownCause = causes[kind]
+      anomaly.shownCause = causes[kind.rawValue]
       return anomaly
     }
     return Judgement(
-      anomalies: anomalies, operations: history.operations.countsByKind(), isCutShort: isCutShort,
-      name: history.name(of:))
+      anomalies: anomalies, counts: history.operations.countsByKind(),
+      names: History.Detail.Kind.timed.map(history.name), isCutShort: isCutShort)
   }
 }

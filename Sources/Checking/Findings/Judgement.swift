@@ -50,24 +50,14 @@ package struct Judgement: Sendable {
   /// The verdict that holds against the node what Maelstrom lets pass too.
   package var strictVerdict: Verdict { beyond.isEmpty ? verdict : .invalid }
 
-  /// - Parameter name: what the workload calls a kind.
-  package init<Kind: OperationKind>(
-    anomalies: [Anomaly], operations: [Kind: OperationCounts], isCutShort: Bool = false,
-    name: (Kind) -> String = { $0.name }
-  ) {
-    self.init(
-      anomalies: anomalies,
-      tried: Kind.timed.compactMap { kind in operations[kind].map { (name(kind), $0) } },
-      operationCount: operations.values.reduce(0) { $0 + $1.count }, isCutShort: isCutShort)
-  }
-
   /// - Parameters:
-  ///   - tried: the kinds of operations that can succeed and were tried.
-  ///   - operationCount: how many operations there were of all kinds.
-  private init(
-    anomalies: [Anomaly], tried: [(name: String, counts: OperationCounts)], operationCount: Int,
-    isCutShort: Bool
+  ///   - counts: how the operations of each kind ended.
+  ///   - names: what the first kinds are called, those that can succeed; see `OperationKind.timed`.
+  package init(
+    anomalies: [Anomaly], counts: [OperationCounts], names: [String], isCutShort: Bool = false
   ) {
+    let tried = zip(names, counts).map { (name: $0, counts: $1) }.filter { $0.counts.count > 0 }
+    let operationCount = counts.reduce(0) { $0 + $1.count }
     let anomalies = isCutShort ? anomalies.filter { !$0.kind.isOfTheEnd } : anomalies
     self.anomalies = anomalies
     (verdict, reasons) = Self.verdict(of: anomalies)

@@ -43,16 +43,12 @@ package struct Operations<Detail: OperationDetail>: RandomAccessCollection {
     (0..<Int(operation.exchangeCount)).map { exchanges[Int(operation.firstExchange) + $0] }
   }
 
-  /// How the operations of each kind that occurs ended.
+  /// How the operations of each kind ended, by the kind's raw value.
   ///
   /// - Complexity: O(count).
-  package func countsByKind() -> [Detail.Kind: OperationCounts] {
-    var tallies = [OperationCounts](repeating: OperationCounts(), count: Detail.Kind.allCases.count)
-    for operation in operations { tallies[Int(operation.kind.rawValue)].add(operation.outcome) }
-    var counts: [Detail.Kind: OperationCounts] = [:]
-    for kind in Detail.Kind.allCases where tallies[Int(kind.rawValue)].count > 0 {
-      counts[kind] = tallies[Int(kind.rawValue)]
-    }
+  package func countsByKind() -> [OperationCounts] {
+    var counts = [OperationCounts](repeating: OperationCounts(), count: Detail.Kind.allCases.count)
+    for operation in operations { counts[Int(operation.kind.rawValue)].add(operation.outcome) }
     return counts
   }
 }

@@ -19,7 +19,7 @@ extension UniqueIDsHistory {
     checks.tell(into: &findings)
     var judgement = findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort)
-    let counts = operations.countsByKind()[.generate] ?? OperationCounts()
+    let counts = operations.countsByKind()[Int(UniqueIDsOperationKind.generate.rawValue)]
     judgement.figures = [
       ("attempted-count", String(counts.count)), ("acknowledged-count", String(counts.ok)),
       ("duplicated-count", String(checks.repetitions.count)),

@@ -63,7 +63,7 @@ struct OperationsTests {
     operations.append(ended(.info), .forget, Detail(value: 0, more: 0))
     #expect(
       operations.countsByKind() == [
-        .write: OperationCounts(ok: 2, fail: 1, info: 1), .forget: OperationCounts(info: 1),
+        OperationCounts(), OperationCounts(ok: 2, fail: 1, info: 1), OperationCounts(info: 1),
       ])
   }
 }

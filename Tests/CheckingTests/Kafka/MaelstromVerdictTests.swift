@@ -41,21 +41,23 @@ struct MaelstromVerdictTests {
     var counts: [KafkaOperationKind: OperationCounts] = [:]
     for kind in KafkaOperationKind.allCases { counts[kind] = OperationCounts(ok: 3) }
     counts[kind] = OperationCounts(fail: 1, info: 1)
-    let report = Judgement(anomalies: [], operations: counts)
+    let report = Judgement(
+      anomalies: [], counts: KafkaOperationKind.allCases.map { counts[$0] ?? OperationCounts() },
+      names: KafkaOperationKind.timed.map(\.name))
     #expect(report.verdict == (kind == .crash ? .valid : .invalid))
     #expect(report.availability == (kind == .crash ? 1 : 6.0 / 8))
   }
 
   @Test func aKindThatWasNotTriedNeedNotSucceed() {
     let report = Judgement(
-      anomalies: [], operations: [KafkaOperationKind.poll: OperationCounts(ok: 1)])
+      anomalies: [], counts: [OperationCounts(ok: 1)], names: ["poll"])
     #expect(report.verdict == .valid && report.reasons.isEmpty && report.availability == 1)
   }
 
   @Test func failedOperationsOutweighAnUnknownVerdict() {
     let anomaly = Anomaly(kind: KafkaAnomaly.noWriter, count: 1, explanations: [])
     let report = Judgement(
-      anomalies: [anomaly], operations: [KafkaOperationKind.send: OperationCounts(info: 1)])
+      anomalies: [anomaly], counts: [OperationCounts(info: 1)], names: ["send"])
     #expect(report.verdict == .invalid && report.reasons.count == 2)
   }
 }

@@ -120,7 +120,7 @@ import Testing
   ) {
     let check = Judgement(
       anomalies: [Anomaly(kind: kind, count: 3, explanations: [])],
-      operations: [SetOperationKind.read: OperationCounts(ok: 1)])
+      counts: [OperationCounts(ok: 1)], names: ["read"])
     let result = SampleRun.result()
     let judgement = RunJudgement(
       check, result.figures, ProtocolFaults(), result.usage, assertions: [], disagreement: nil,

@@ -55,7 +55,7 @@ enum SampleRun {
 
   /// What a checker says that had nothing to judge.
   static let nothing = Judgement(
-    anomalies: [], operations: [KafkaOperationKind: OperationCounts]())
+    anomalies: [], counts: [], names: [])
 
   /// The same of three nodes, of which n0 was cut off while it sent two of three messages to n1.
   static func cluster() -> RunResult {
@@ -105,7 +105,7 @@ enum SampleRun {
                   cutBefore: 10, cutAfter: 0, mark: 1..<2, note: "here")
               ])
           ])
-      ], operations: [KafkaOperationKind.send: OperationCounts(ok: 3, fail: 0, info: 1)])
+      ], counts: [OperationCounts(ok: 3, fail: 0, info: 1)], names: ["send"])
   }
 
   static func judgement(_ result: RunResult, check: Judgement = check) -> RunJudgement {
