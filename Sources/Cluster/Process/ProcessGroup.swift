@@ -3,8 +3,8 @@ import Platform
 
 /// What Linux tells of the processes of a group, under /proc; proc(5).
 ///
-/// Elsewhere a group seems to have
-/// no members: what they use is then known only when they have ended, of the first one.
+/// Elsewhere a group seems to have no members. Only what its first process used is known then, once that has
+/// ended.
 ///
 /// A node may be a wrapper that starts the program which does the work: all of them are in the group
 /// that the first one leads, and what is asked of the node is asked of all of them.
@@ -19,9 +19,9 @@ package enum ProcessGroup {
 
   /// The processes of a group, the leader included.
   ///
-  /// O(processes of the machine): some milliseconds where there are thousands.
+  /// It makes a system call for each process of the machine.
   package static func members(of group: pid_t) -> [pid_t] {
-    numbers(in: "/proc").filter { Stat(of: $0)?.group == group }
+    numbers(in: "/proc").filter { getpgid($0) == group }
   }
 
   /// The processes or threads that have folders in a folder.
@@ -90,7 +90,6 @@ package enum ProcessGroup {
 
   /// The fields of /proc/PID/stat that are wanted.
   private struct Stat {
-    let group: pid_t
     let userSeconds: Double
     let systemSeconds: Double
     /// What children had used that were waited for.
@@ -103,10 +102,9 @@ package enum ProcessGroup {
       else { return nil }
       // From the third field of proc(5) on: state, parent, group, …
       let fields = text[text.index(after: end)...].split(separator: " ")
-      guard fields.count > 14, let group = pid_t(fields[2]) else { return nil }
+      guard fields.count > 14 else { return nil }
       let ticks = fields[11...14].map { Double($0) ?? 0 }
       let tick = 1 / Double(max(sysconf(Int32(_SC_CLK_TCK)), 1))
-      self.group = group
       userSeconds = (ticks[0] + ticks[2]) * tick
       systemSeconds = (ticks[1] + ticks[3]) * tick
       childSeconds = (ticks[2] + ticks[3]) * tick
