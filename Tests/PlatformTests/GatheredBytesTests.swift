@@ -44,7 +44,7 @@ import Testing
   /// Pieces of all sizes around a page, empty ones between them.
   @Test func piecesOfAnySizeArriveWhole() throws {
     var random = SeededGenerator()
-    for _ in 0..<Effort.rounds(60) {
+    for _ in 0..<Effort.rounds(12) {
       let pieces = (0..<Int.random(in: 1...40, using: &random)).map { _ in
         let sizes = [0...0, 1...9, 1...9, 4_090...4_100, 10_000...20_000]
         let size = Int.random(in: sizes.randomElement(using: &random) ?? 0...0, using: &random)

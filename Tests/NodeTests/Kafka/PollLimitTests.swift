@@ -1,3 +1,4 @@
+import Foundation
 import LogStore
 import TestSupport
 import Testing
@@ -36,7 +37,9 @@ import Testing
   }
 
   static func payload(ofRecord index: Int, byteCount: Int) -> String {
-    "\"" + String(repeating: "x", count: byteCount - "[\(index),\"\"]".utf8.count) + "\""
+    let letters = Data(
+      repeating: UInt8(ascii: "x"), count: byteCount - "[\(index),\"\"]".utf8.count)
+    return "\"\(String(decoding: letters, as: UTF8.self))\""
   }
 
   static func records(_ sizes: ArraySlice<Int>) -> String {

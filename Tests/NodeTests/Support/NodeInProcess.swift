@@ -1,6 +1,6 @@
 import FastJSON
-import LogStore
 import LinePipeline
+import LogStore
 import TestSupport
 import Testing
 
@@ -84,8 +84,7 @@ struct NodeInProcess: ~Copyable {
 
   /// Serves lines and gives the replies as texts, without their line feeds.
   mutating func replies(to text: String) -> [String] {
-    String(decoding: serve(Array(text.utf8)), as: UTF8.self)
-      .split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
+    serve(Array(text.utf8)).lines
   }
 
   private mutating func decode(_ text: RawSpan, from start: Int, to linesEnd: Int) -> Int {

@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import TestSupport
 import Testing
 
 /// The real binary, driven through pipes as Maelstrom drives it.
@@ -208,8 +209,7 @@ final class NodeProcess {
   ///
   /// - Parameter pauseMicroseconds: how long to wait after each block.
   func readLines(pauseMicroseconds: UInt32 = 0) throws -> [String] {
-    String(decoding: try readToEnd(pauseMicroseconds: pauseMicroseconds), as: UTF8.self)
-      .split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
+    try readToEnd(pauseMicroseconds: pauseMicroseconds).lines
   }
 
   /// Writes all bytes, ends the input and reads all output, both at once.
