@@ -30,7 +30,10 @@ import Testing
   /// Whether a letter behind it is a first one.
   @Test func everyCharacterBetweenLettersCountsAlike() throws {
     let coders = Coders.snakeCase
-    for scalar in (UInt32(0x20)..<0xFFFF).lazy.compactMap(Unicode.Scalar.init)
+    // Most of what lies between these ranges are ideographs and syllables.
+    let ranges: [Range<UInt32>] =
+      Effort.isExhaustive ? [0x20..<0xFFFF] : [0x20..<0x3500, 0xA000..<0xAD00, 0xFB00..<0xFFFF]
+    for scalar in ranges.joined().compactMap(Unicode.Scalar.init)
     where scalar != "\"" && scalar != "\\" {
       let text = Array("{\"a_b\(scalar)c\":1}".utf8)
       let ours = try coders.ourDecoder.decode(One.self, from: text)

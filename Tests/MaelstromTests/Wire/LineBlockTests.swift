@@ -105,8 +105,12 @@ import Testing
     var random = SeededGenerator()
     var feed = Feed(lineByteCountMax: 2_000_000, readByteCount: readByteCount)
     var text: [UInt8] = []
+    // Its length is prime, so it does not repeat in step with the blocks.
+    let piece = (0..<10_007).map { _ in UInt8.random(in: 0x20...0x7E, using: &random) }
     for count in [300_000, 3, 70_000, 0, 131_072, 131_071, 65_536, 1] {
-      text += (0..<count).map { _ in UInt8.random(in: 0x20...0x7E, using: &random) }
+      for start in stride(from: 0, to: count, by: piece.count) {
+        text += piece.prefix(count - start)
+      }
       text.append(LineFeed.byte)
     }
     var rest = text[...]

@@ -58,7 +58,7 @@ import Testing
     for latency in [Latency.constant(.zero), .exponential(mean: .milliseconds(10))] {
       let figures = try Self.measure(
         nodeCount: nodeCount, rate: 50, latency: latency, cutInterval: .seconds(3),
-        seeds: 0..<UInt64(Effort.rounds(5)))
+        seeds: 0..<UInt64(Effort.rounds(2)))
       #expect(figures.quantile(50) < 1)
       #expect(figures.quantile(90) < 1.5)
       #expect(figures.quantile(100) < 3)

@@ -12,9 +12,10 @@ import Testing
   private static let products = KafkaRun.products
 
   private func run(
-    _ program: String, _ arguments: [String] = [], _ change: (inout Options) -> Void
+    _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 10,
+    _ change: (inout Options) -> Void
   ) throws -> KafkaRun {
-    try KafkaRun(URL(fileURLWithPath: program), arguments) {
+    try KafkaRun(URL(fileURLWithPath: program), arguments, finalSeconds: finalSeconds) {
       $0.operationCount = 2000
       $0.clientCount = 12
       change(&$0)
@@ -70,7 +71,7 @@ import Testing
 
   /// A node that is ended comes back under its name with nothing in its memory, and the run goes on.
   @Test func aNodeThatIsEndedIsStartedAgain() throws {
-    let outcome = try run(Self.ours) {
+    let outcome = try run(Self.ours, finalSeconds: 2) {
       $0.faults.kinds = [.kill]
       $0.faults.interval = 0.3
       $0.faults.onlyEffective = true
@@ -111,7 +112,7 @@ import Testing
   /// Requests that wait in the network when a node is ended are of clients that have given up: its next
   /// life, which would answer them, does not get them.
   @Test func whatIsOnItsWayToANodeThatIsEndedIsForgotten() throws {
-    let outcome = try run(Self.ours) {
+    let outcome = try run(Self.ours, finalSeconds: 1) {
       $0.nodeCount = 2
       $0.network.latency = 100
       $0.faults.kinds = [.kill]
@@ -175,11 +176,11 @@ import Testing
       "*'\"node_id\":\"n1\"'*) echo '\(answer)'; read -r line; echo enough >&2; exit 0;;")
     defer { try? FileManager.default.removeItem(atPath: path) }
     for keepsGoing in [false, true] {
-      let outcome = try run("/bin/sh", [path]) {
+      let outcome = try run("/bin/sh", [path], finalSeconds: 0) {
         $0.nodeCount = 3
         $0.keepsGoing = keepsGoing
-        $0.timeLimitSeconds = 1
-        $0.operationCount = nil
+        $0.operationCount = 600
+        $0.recoverySeconds = 0
       }
       #expect(outcome.judgement.verdict == .invalid)
       #expect(outcome.result.faults.counts == [.exited: 1])

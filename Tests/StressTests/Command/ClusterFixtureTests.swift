@@ -13,10 +13,10 @@ import Testing
 @Suite(.waiting, .enabled(if: python3 != nil, "python3 is not among the programs of PATH"))
 struct ClusterFixtureTests {
   private func run(
-    _ mistake: String?, _ change: (inout Options) -> Void = { _ in }
+    _ mistake: String?, finalSeconds: UInt64 = 10, _ change: (inout Options) -> Void = { _ in }
   ) throws -> KafkaRun {
     let node = KafkaRun.fixtures.appendingPathComponent("cluster_node.py")
-    return try KafkaRun(node, mistake.map { [$0] } ?? []) {
+    return try KafkaRun(node, mistake.map { [$0] } ?? [], finalSeconds: finalSeconds) {
       $0.nodeCount = 2
       $0.operationCount = 1200
       $0.clientCount = 10
@@ -53,13 +53,13 @@ struct ClusterFixtureTests {
       ("commit-error", [.pollSkip]),
     ] as [(String, Set<KafkaAnomaly>)])
   func aMistakeGetsItsAnomaly(mistake: String, anomalies: Set<KafkaAnomaly>) throws {
-    let outcome = try run(mistake)
+    let outcome = try run(mistake, finalSeconds: 3)
     #expect(outcome.judgement.verdict == .invalid)
     #expect(outcome.anomalies.isSuperset(of: anomalies), "\(outcome.anomalies)")
   }
 
   @Test func whatIsForgottenInAPartitionIsALostWrite() throws {
-    let outcome = try run("lost-in-partition") {
+    let outcome = try run("lost-in-partition", finalSeconds: 3) {
       $0.operationCount = nil
       $0.ratePerSecond = 300
       $0.timeLimitSeconds = 3

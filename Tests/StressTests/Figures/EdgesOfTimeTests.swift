@@ -75,6 +75,8 @@ import Testing
     options.ratePerSecond = rate
     options.timeLimitSeconds = 1e300
     options.clientCount = 3
+    // Without a count, operations are drawn up to the limit of what may wait; one rate shows that.
+    if rate < 1e300 { options.operationCount = 1_000 }
     for times in [[0, 0, 0], [5, 3, 0], [0, .max / 2, .max], [.max, 0, 7]] as [[UInt64]] {
       var load = try KafkaLoad(options, at: Instant(nanoseconds: times[0]))
       for time in times.dropFirst() {
