@@ -61,7 +61,9 @@ struct JournalDirectory: Equatable, Sendable {
       // `%` is followed by two digits everywhere else, so no short name looks like this.
       let digest = fingerprint(owner)
       name = name.prefix(nameByteCountMax - 18) + [UInt8(ascii: "%"), UInt8(ascii: "-")]
-      name += (0..<16).map { hexadecimal(UInt8(digest >> (60 - 4 * UInt64($0)) & 0xF)) }
+      for shift in stride(from: 60, through: 0, by: -4) {
+        name.append(hexadecimal(UInt8(digest >> shift & 0xF)))
+      }
     }
     return String(decoding: name, as: UTF8.self)
   }

@@ -68,9 +68,13 @@ extension Shrinker {
       [Array(operations.indices)]
       + types.map { type in operations.indices.filter { operations[$0].body.type == type } }
     var tried: Set<ArraySlice<Int>> = []
-    var groups = (2...operations.count / 2 + 1).reversed().flatMap { size in
-      rows.flatMap { row in (0..<max(row.count - size + 1, 0)).map { row[$0..<$0 + size] } }
-    }.filter { tried.insert($0).inserted }[...]
+    var groups: ArraySlice<ArraySlice<Int>> = []
+    for size in (2...operations.count / 2 + 1).reversed() {
+      for row in rows {
+        let all = row.indices.dropLast(size - 1).map { row[$0...].prefix(size) }
+        groups += all.filter { tried.insert($0).inserted }
+      }
+    }
     while !groups.isEmpty, !isOver {
       let candidates = groups.prefix(width).map { group in
         options { number, _ in !group.contains(number) }
