@@ -42,7 +42,7 @@ private struct News: Codable, Sendable {
 }
 
 /// What a node knows of another one.
-private struct Peer {
+private struct GossipPeer {
   /// How much it has, by its own last word.
   var digest: Digest = [:]
   /// How much it has if all that it was told arrives.
@@ -70,7 +70,7 @@ final class Gossip {
   /// The node's name, and a number that tells it from the one that it was before a restart.
   private var origin = ""
   private var hub = ""
-  private var peers: [String: Peer] = [:]
+  private var peers: [String: GossipPeer] = [:]
   /// The nodes that this one tells what is new: the hub tells all others, and they tell the hub.
   private var partners: [String] = []
   /// When the hub speaks next, as far as the node knows.
@@ -114,7 +114,7 @@ final class Gossip {
     origin = "\(node.name)/\(Int.random(in: 0..<1_000_000, using: &node.random))"
     hub = node.names[0]
     partners = node.name == hub ? node.peers : [hub]
-    for name in node.peers { peers[name] = Peer() }
+    for name in node.peers { peers[name] = GossipPeer() }
     // A node that was started again has lost everything.
     askAnybody(node)
   }

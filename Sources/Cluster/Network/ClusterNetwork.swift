@@ -37,14 +37,14 @@ package struct ClusterNetwork: ~Copyable {
     package let arrivedAt: Instant
 
     @_lifetime(copy line)
-    fileprivate init(line: RawSpan, _ envelope: Envelope) {
+    fileprivate init(line: RawSpan, _ packet: Packet) {
       self.line = line
-      source = envelope.source
-      destination = envelope.destination
-      kind = envelope.kind
-      tag = envelope.tag
-      sentAt = envelope.sentAt
-      arrivedAt = envelope.arrivedAt
+      source = packet.source
+      destination = packet.destination
+      kind = packet.kind
+      tag = packet.tag
+      sentAt = packet.sentAt
+      arrivedAt = packet.arrivedAt
     }
   }
 
@@ -58,8 +58,8 @@ package struct ClusterNetwork: ~Copyable {
   private var latency: LatencyDraw
   private var mishaps: Mishaps
   private var lines = MessageStore()
-  private var envelopes: [Envelope] = []
-  private var freeEnvelopes: [Int32] = []
+  private var packets: [Packet] = []
+  private var freePackets: [Int32] = []
   private var receivers: [Receiver]
   /// Which receivers hear nothing, since they are not running.
   private var isDown: [Bool]
@@ -120,10 +120,10 @@ package struct ClusterNetwork: ~Copyable {
     nextNumber += 1
     guard let sender = endpoints.number(of: source) else {
       counts.clients.count(.sent)
-      let envelope = Envelope(
+      let packet = Packet(
         place: lines.insert(line), source: source, destination: destination, link: nil, kind: kind,
         tag: tag, number: number, sentAt: now, dueAt: now)
-      accept(add(envelope), at: receiver)
+      accept(add(packet), at: receiver)
       return
     }
     let link = sender * endpoints.count + receiver
@@ -135,17 +135,17 @@ package struct ClusterNetwork: ~Copyable {
       counts.count(.lostByChance, link: link, kind: kind)
       log.append(.lostByChance, link: link, tag: tag, sentAt: now, endedAt: now)
     } else {
-      let envelope = Envelope(
+      let packet = Packet(
         place: lines.insert(line), source: source, destination: destination, link: link, kind: kind,
         tag: tag, number: number, sentAt: now, dueAt: now + fate.holdBack + delay)
-      accept(add(envelope), at: receiver, heldBack: fate.holdBack)
+      accept(add(packet), at: receiver, heldBack: fate.holdBack)
     }
     guard let holdBack = fate.copyHoldBack else { return }
     counts.count(.duplicated, link: link, kind: kind)
-    let envelope = Envelope(
+    let packet = Packet(
       place: lines.insert(line), source: source, destination: destination, link: link, kind: kind,
       tag: tag, number: number, sentAt: now, dueAt: now + holdBack + latency.next())
-    accept(add(envelope), at: receiver, heldBack: holdBack)
+    accept(add(packet), at: receiver, heldBack: holdBack)
   }
 
   /// Sends a message that is under way for no time at all, without taking its line in: the caller
@@ -182,26 +182,26 @@ package struct ClusterNetwork: ~Copyable {
     return number
   }
 
-  private mutating func add(_ envelope: Envelope) -> Int32 {
-    if let place = freeEnvelopes.popLast() {
-      envelopes[Int(place)] = envelope
+  private mutating func add(_ packet: Packet) -> Int32 {
+    if let place = freePackets.popLast() {
+      packets[Int(place)] = packet
       return place
     }
-    envelopes.append(envelope)
-    return Int32(envelopes.count - 1)
+    packets.append(packet)
+    return Int32(packets.count - 1)
   }
 
-  /// Puts an envelope into its receiver's queue, now or later.
-  private mutating func accept(_ envelope: Int32, at receiver: Int, heldBack: UInt64 = 0) {
+  /// Puts a packet into its receiver's queue, now or later.
+  private mutating func accept(_ packet: Int32, at receiver: Int, heldBack: UInt64 = 0) {
     let order = nextOrder
     nextOrder += 1
-    let dueAt = envelopes[Int(envelope)].dueAt
+    let dueAt = packets[Int(packet)].dueAt
     if options.delivery == .maelstrom, heldBack > 0 {
       receivers[receiver].heldBack.insert(
-        DueEnvelope(dueAt: now + heldBack, order: order, envelope: envelope))
+        DuePacket(dueAt: now + heldBack, order: order, packet: packet))
     } else {
       receivers[receiver].waiting.insert(
-        DueEnvelope(dueAt: dueAt, order: order, envelope: envelope))
+        DuePacket(dueAt: dueAt, order: order, packet: packet))
       if options.delivery == .maelstrom, receivers[receiver].sleep == nil {
         takeNext(receiver, at: now)
       }
@@ -215,9 +215,9 @@ package struct ClusterNetwork: ~Copyable {
   package mutating func setRunning(_ isRunning: Bool, node: Int, at time: Instant) {
     settleAll(at: time)
     if isRunning, isDown[node] {
-      while let envelope = fetch(node) {
-        noteKill(envelopes[Int(envelope)])
-        free(envelope)
+      while let packet = fetch(node) {
+        noteKill(packets[Int(packet)])
+        free(packet)
       }
     }
     isDown[node] = !isRunning
@@ -240,15 +240,15 @@ package struct ClusterNetwork: ~Copyable {
       if let sleep = receivers[receiver].sleep, sleep.until <= joining?.dueAt ?? .distantFuture {
         guard sleep.until <= now else { return }
         receivers[receiver].sleep = nil
-        arrive(sleep.envelope, receiver, at: sleep.until)
+        arrive(sleep.packet, receiver, at: sleep.until)
         takeNext(receiver, at: sleep.until)
       } else if let joining {
         guard joining.dueAt <= now else { return }
         _ = receivers[receiver].heldBack.popFirst()
         receivers[receiver].waiting.insert(
-          DueEnvelope(
-            dueAt: envelopes[Int(joining.envelope)].dueAt, order: joining.order,
-            envelope: joining.envelope))
+          DuePacket(
+            dueAt: packets[Int(joining.packet)].dueAt, order: joining.order,
+            packet: joining.packet))
         if receivers[receiver].sleep == nil { takeNext(receiver, at: joining.dueAt) }
       } else {
         return
@@ -260,9 +260,9 @@ package struct ClusterNetwork: ~Copyable {
   /// is cut is lost.
   private mutating func takeNext(_ receiver: Int, at time: Instant) {
     while let element = receivers[receiver].waiting.popFirst() {
-      guard !loseToCut(element.envelope, at: time) else { continue }
+      guard !loseToCut(element.packet, at: time) else { continue }
       let wholeMilliseconds = element.dueAt.since(time) / 1_000_000
-      receivers[receiver].sleep = (element.envelope, time + wholeMilliseconds * 1_000_000)
+      receivers[receiver].sleep = (element.packet, time + wholeMilliseconds * 1_000_000)
       return
     }
   }
@@ -270,38 +270,38 @@ package struct ClusterNetwork: ~Copyable {
   private mutating func settleIdeal(_ receiver: Int) {
     while let element = receivers[receiver].waiting.first, element.dueAt <= now {
       _ = receivers[receiver].waiting.popFirst()
-      guard !loseToCut(element.envelope, at: element.dueAt) else { continue }
-      arrive(element.envelope, receiver, at: element.dueAt)
+      guard !loseToCut(element.packet, at: element.dueAt) else { continue }
+      arrive(element.packet, receiver, at: element.dueAt)
     }
   }
 
   /// Loses a message if its link is cut; returns whether it is.
-  private mutating func loseToCut(_ envelope: Int32, at time: Instant) -> Bool {
-    guard let link = envelopes[Int(envelope)].link, cuts.isCut(link) else { return false }
-    counts.count(.lostToCut, link: link, kind: envelopes[Int(envelope)].kind)
-    noteEnd(.lostToCut, envelopes[Int(envelope)], at: time)
-    free(envelope)
+  private mutating func loseToCut(_ packet: Int32, at time: Instant) -> Bool {
+    guard let link = packets[Int(packet)].link, cuts.isCut(link) else { return false }
+    counts.count(.lostToCut, link: link, kind: packets[Int(packet)].kind)
+    noteEnd(.lostToCut, packets[Int(packet)], at: time)
+    free(packet)
     return true
   }
 
-  private mutating func free(_ envelope: Int32) {
-    lines.remove(envelopes[Int(envelope)].place)
-    freeEnvelopes.append(envelope)
+  private mutating func free(_ packet: Int32) {
+    lines.remove(packets[Int(packet)].place)
+    freePackets.append(packet)
   }
 
-  private mutating func arrive(_ envelope: Int32, _ receiver: Int, at time: Instant) {
-    envelopes[Int(envelope)].arrivedAt = time
+  private mutating func arrive(_ packet: Int32, _ receiver: Int, at time: Instant) {
+    packets[Int(packet)].arrivedAt = time
     if let last = receivers[receiver].lastArrived {
-      envelopes[Int(last)].next = envelope
+      packets[Int(last)].next = packet
     } else {
-      receivers[receiver].firstArrived = envelope
+      receivers[receiver].firstArrived = packet
     }
-    receivers[receiver].lastArrived = envelope
+    receivers[receiver].lastArrived = packet
   }
 
   /// When something happens at a receiver next, what has arrived and was not fetched included.
   private func nextTime(_ receiver: Int) -> Instant {
-    if let first = receivers[receiver].firstArrived { return envelopes[Int(first)].arrivedAt }
+    if let first = receivers[receiver].firstArrived { return packets[Int(first)].arrivedAt }
     if options.delivery == .ideal {
       return receivers[receiver].waiting.first?.dueAt ?? .distantFuture
     }
@@ -323,16 +323,16 @@ package struct ClusterNetwork: ~Copyable {
         settle(receiver)
         continue
       }
-      let envelope = envelopes[Int(fetched)]
+      let packet = packets[Int(fetched)]
       guard !isDown[receiver] else {
-        noteKill(envelope)
+        noteKill(packet)
         free(fetched)
         continue
       }
-      noteDelivery(envelope)
+      noteDelivery(packet)
       // The room that is given back is not written to while the delivery borrows the network.
       free(fetched)
-      return Delivery(line: lines.line(at: envelope.place), envelope)
+      return Delivery(line: lines.line(at: packet.place), packet)
     }
     return nil
   }
@@ -340,32 +340,32 @@ package struct ClusterNetwork: ~Copyable {
   /// Takes the first message that has arrived at a receiver out of its list.
   private mutating func fetch(_ receiver: Int) -> Int32? {
     guard let first = receivers[receiver].firstArrived else { return nil }
-    receivers[receiver].firstArrived = envelopes[Int(first)].next
+    receivers[receiver].firstArrived = packets[Int(first)].next
     if receivers[receiver].firstArrived == nil { receivers[receiver].lastArrived = nil }
     nextTimes[receiver] = nextTime(receiver)
     return first
   }
 
-  private mutating func noteDelivery(_ envelope: Envelope) {
-    guard let link = envelope.link else { return counts.clients.count(.delivered) }
-    counts.count(.delivered, link: link, kind: envelope.kind)
-    noteEnd(.arrived, envelope, at: envelope.arrivedAt)
-    if envelope.number + 1 < newestArrivals[link] {
-      counts.count(.reordered, link: link, kind: envelope.kind)
+  private mutating func noteDelivery(_ packet: Packet) {
+    guard let link = packet.link else { return counts.clients.count(.delivered) }
+    counts.count(.delivered, link: link, kind: packet.kind)
+    noteEnd(.arrived, packet, at: packet.arrivedAt)
+    if packet.number + 1 < newestArrivals[link] {
+      counts.count(.reordered, link: link, kind: packet.kind)
     } else {
-      newestArrivals[link] = envelope.number + 1
+      newestArrivals[link] = packet.number + 1
     }
   }
 
-  private mutating func noteKill(_ envelope: Envelope) {
-    guard let link = envelope.link else { return counts.clients.count(.lostToKill) }
-    counts.count(.lostToKill, link: link, kind: envelope.kind)
-    noteEnd(.lostToKill, envelope, at: envelope.arrivedAt)
+  private mutating func noteKill(_ packet: Packet) {
+    guard let link = packet.link else { return counts.clients.count(.lostToKill) }
+    counts.count(.lostToKill, link: link, kind: packet.kind)
+    noteEnd(.lostToKill, packet, at: packet.arrivedAt)
   }
 
-  private mutating func noteEnd(_ fate: DeliveryLog.Fate, _ envelope: Envelope, at time: Instant) {
-    guard let link = envelope.link else { return }
-    log.append(fate, link: link, tag: envelope.tag, sentAt: envelope.sentAt, endedAt: time)
+  private mutating func noteEnd(_ fate: DeliveryLog.Fate, _ packet: Packet, at time: Instant) {
+    guard let link = packet.link else { return }
+    log.append(fate, link: link, tag: packet.tag, sentAt: packet.sentAt, endedAt: time)
   }
 
   /// Lets everything happen that happens until a time, before something changes at it.

@@ -4,35 +4,35 @@ import Platform
 ///
 ///     held back ─▶ waiting ─▶ slept on ─▶ arrived
 ///
-/// Numbers stand for envelopes, which the network keeps.
+/// Numbers stand for packets, which the network keeps.
 struct Receiver {
   /// Messages that join the queue later, by when they do.
-  var heldBack = MinHeap<DueEnvelope>()
+  var heldBack = MinHeap<DuePacket>()
   /// The queue, by when messages are due.
-  var waiting = MinHeap<DueEnvelope>()
+  var waiting = MinHeap<DuePacket>()
   /// The message that Maelstrom's thread has taken out of the queue, and when it wakes up.
-  var sleep: (envelope: Int32, until: Instant)?
+  var sleep: (packet: Int32, until: Instant)?
   /// What has arrived and has not been fetched yet, in the order of arrival: a list through the
-  /// envelopes.
+  /// packets.
   var firstArrived: Int32?
   var lastArrived: Int32?
 }
 
 /// When a message is due at its receiver; of what is due at the same time, what came first is less.
-struct DueEnvelope: Comparable {
+struct DuePacket: Comparable {
   let dueAt: Instant
   /// How many came before.
   let order: UInt64
-  /// Which envelope it is.
-  let envelope: Int32
+  /// Which packet it is.
+  let packet: Int32
 
-  static func < (left: DueEnvelope, right: DueEnvelope) -> Bool {
+  static func < (left: DuePacket, right: DuePacket) -> Bool {
     left.dueAt == right.dueAt ? left.order < right.order : left.dueAt < right.dueAt
   }
 }
 
 /// A message under way, but for its bytes.
-struct Envelope {
+struct Packet {
   let place: MessageStore.Place
   let source: Endpoint
   let destination: Endpoint

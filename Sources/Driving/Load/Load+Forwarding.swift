@@ -25,11 +25,11 @@ extension Load {
         return
       }
       options.trace.received(message)
-      writer.append(message, isPlain: reply.isPlain, to: &outboxes[receiver])
+      writer.append(message, hasUsualEnvelope: reply.hasUsualEnvelope, to: &outboxes[receiver])
       outboxes[receiver].append(UInt8(ascii: "\n"))
     } else {
       scratch.removeAll()
-      writer.append(message, isPlain: reply.isPlain, to: &scratch)
+      writer.append(message, hasUsualEnvelope: reply.hasUsualEnvelope, to: &scratch)
       network.send(&scratch, from: source, to: destination, at: now, kind: kind, tag: tag)
     }
   }

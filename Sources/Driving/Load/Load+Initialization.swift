@@ -95,7 +95,7 @@ extension Load {
   private func refusal(
     of line: InputBuffer.Line, from node: Int, _ awaited: ReplyKind
   ) -> String? {
-    let refusal = Refusal(line.bytes)
+    let refusal = RefusedReply(line.bytes)
     guard reply.source == .node(node) else { return "src must be \(nodes.name(of: node))" }
     if let reason = refusal.reason(answering: 1) { return reason }
     if reply.kind == .error { return refusal.error }

@@ -121,7 +121,7 @@ extension Load {
     if !reply.hasForm(of: request.reply) {
       endOperation(slot, outcome: .info)
       becomeIdle(slot)
-      let reason = Refusal(line.bytes).reason(reply, expecting: request.reply)
+      let reason = RefusedReply(line.bytes).reason(reply, expecting: request.reply)
       return add(.malformedReply, reason, line, of: node)
     }
     let time = stamp()
@@ -151,7 +151,7 @@ extension Load {
   private func unexpectedDetail(_ slot: Int, _ line: InputBuffer.Line) -> String {
     if clients[slot].isGone { return "its client gave up waiting for it" }
     guard clients[slot].request != nil else { return "its client waits for nothing" }
-    return Refusal(line.bytes).reason(answering: clients[slot].messageID) ?? ""
+    return RefusedReply(line.bytes).reason(answering: clients[slot].messageID) ?? ""
   }
 
   /// Whether the error's code says that the operation did not happen; `doc/protocol.md` § Errors.

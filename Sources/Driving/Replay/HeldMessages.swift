@@ -120,7 +120,7 @@ extension Load {
     guard isHeld else { return false }
     holding.held.append(holding.sent.count - 1)
     scratch.removeAll()
-    writer.append(text, isPlain: reply.isPlain, to: &scratch)
+    writer.append(text, hasUsualEnvelope: reply.hasUsualEnvelope, to: &scratch)
     holding.waiting.append(
       Holding.Waiting(message: message, line: scratch.bytes.copy, kind: kind, tag: tag))
     return true

@@ -14,7 +14,7 @@ struct ReadReply {
   /// Where the text of the body's `type` stands, between its quotes; `nil` when it has none.
   var type: JSONSlice?
   /// Whether the message has a body, and no `id`: most have an `id` only from the network.
-  var isPlain = true
+  var hasUsualEnvelope = true
   var kind = ReplyKind.other
   /// The fields that are there.
   var present: ReplyFields = []
@@ -34,7 +34,7 @@ struct ReadReply {
   mutating func reset() {
     source = .stranger
     destination = .stranger
-    isPlain = true
+    hasUsualEnvelope = true
     resetBody()
   }
 
@@ -58,7 +58,7 @@ struct ReadReply {
   /// Whether a field is there and of the right form.
   func hasRight(_ field: ReplyFields) -> Bool { present.contains(field) && !wrong.contains(field) }
 
-  /// Whether Maelstrom's schema takes the body for a reply of this kind; `Refusal.reason` says why not.
+  /// Whether Maelstrom's schema takes the body for a reply of this kind; `RefusedReply.reason` says why not.
   ///
   /// In the schemas of `maelstrom.workload` each reply has its own fields and `in_reply_to`, may
   /// have `msg_id`, and nothing else.

@@ -108,7 +108,7 @@ struct ReplyReader {
       return Defect(
         kind: .notAMessage, detail: LineHint.text(for: scanner.bytes) ?? "it is no object")
     }
-    var envelope = Envelope()
+    var envelope = EnvelopeMembers()
     try scanner.beginObject()
     while let name = try scanner.nextName() {
       if scanner.matches(name, "src") {
@@ -124,14 +124,14 @@ struct ReplyReader {
         envelope.body = try readBody(&scanner, &reply, readMember) ? .right : .wrong
       } else if scanner.matches(name, "id") {
         envelope.id = try readInteger(&scanner) == nil ? .wrong : .right
-        reply.isPlain = false
+        reply.hasUsualEnvelope = false
       } else {
         envelope.extraKey = scanner.text(of: name)
         try scanner.skipValue()
       }
     }
     if let detail = envelope.defect { return Defect(kind: .notAMessage, detail: detail) }
-    if envelope.body == .missing { reply.isPlain = false }
+    if envelope.body == .missing { reply.hasUsualEnvelope = false }
     guard let end = Self.firstByte(of: scanner.bytes, from: scanner.position) else { return nil }
     return Defect(kind: .trailingBytes, detail: JSONError(.trailingBytes, at: end).description)
   }
@@ -185,7 +185,7 @@ struct ReplyReader {
     case .object: break
     case .null:
       try scanner.null()
-      reply.isPlain = false
+      reply.hasUsualEnvelope = false
       return true
     default:
       try scanner.skipValue()
@@ -262,7 +262,7 @@ struct ReplyReader {
 }
 
 /// What was found of each key of a message; of equal keys the last one counts.
-private struct Envelope {
+private struct EnvelopeMembers {
   enum Member {
     case missing, right, wrong
   }

@@ -35,10 +35,10 @@ struct RequestWriter: Sendable {
 
   /// Appends a node's message as its receiver gets it: behind a number that the network gives it.
   ///
-  /// - Parameter isPlain: whether it has a body, and no `id` of its sender's, which would be left out.
-  mutating func append(_ message: RawSpan, isPlain: Bool, to buffer: inout ByteBuffer) {
+  /// - Parameter hasUsualEnvelope: whether it has a body, and no `id` of its sender's, which would be left out.
+  mutating func append(_ message: RawSpan, hasUsualEnvelope: Bool, to buffer: inout ByteBuffer) {
     appendID(to: &buffer)
-    guard !isPlain else { return buffer.append(Self.members(of: message)) }
+    guard !hasUsualEnvelope else { return buffer.append(Self.members(of: message)) }
     for name in ["src", "dest", "body"] as [StaticString] {
       var value = ObjectMember.value(name, of: message) ?? []
       if value.isEmpty || value[0] != UInt8(ascii: "{"), "\(name)" == "body" {

@@ -23,11 +23,11 @@ public struct JSONViewError: Error, Equatable, Sendable {
 
   /// How a path goes on to a member.
   static func step(to name: String) -> String {
-    let isPlain = name.utf8.allSatisfy { byte in
+    let needsNoQuotes = name.utf8.allSatisfy { byte in
       byte == UInt8(ascii: "_") || byte >= 0x80 || (0x30...0x39).contains(byte)
         || (0x61...0x7A).contains(byte | 0x20)
     }
-    return isPlain && !name.isEmpty ? ".\(name)" : "[\"\(name)\"]"
+    return needsNoQuotes && !name.isEmpty ? ".\(name)" : "[\"\(name)\"]"
   }
 }
 

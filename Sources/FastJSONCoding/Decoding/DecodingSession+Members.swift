@@ -115,14 +115,14 @@ extension DecodingSession {
   @inline(__always)
   private func isNamed(_ index: UInt32, _ bytes: RawSpan) -> Bool {
     let name = entries[Int(index)]
-    let isPlain = name.info < 1 << NameFlags.convertedShift && !name.isFlagged
-    guard isPlain else { return isNamedOtherwise(name, bytes) }
+    let isVerbatim = name.info < 1 << NameFlags.convertedShift && !name.isFlagged
+    guard isVerbatim else { return isNamedAfterDecoding(name, bytes) }
     return text.matches(bytes, from: name.start, to: name.end)
   }
 
   /// The same for a name that has escapes or is converted.
   @inline(never)
-  private func isNamedOtherwise(_ name: IndexEntry, _ bytes: RawSpan) -> Bool {
+  private func isNamedAfterDecoding(_ name: IndexEntry, _ bytes: RawSpan) -> Bool {
     self.name(name).withBytes { $0.byteCount == bytes.byteCount && $0.matches(bytes, at: 0) }
   }
 

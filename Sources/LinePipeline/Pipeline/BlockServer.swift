@@ -41,7 +41,7 @@ struct BlockServer: ~Copyable {
   @inline(__always)
   mutating func serveAndFinish(_ input: borrowing LineBlock, in block: Int) {
     serveLines(input, in: block)
-    if outbox.isPlain {
+    if outbox.hasOnlyLines {
       writeLines(in: block)
     } else {
       noteServed(input)

@@ -110,7 +110,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   /// The lines are dropped then, and the pipeline ends.
   package var failure: ServiceFailure? { didSet { noteChange() } }
   /// Whether there is nothing but lines, which may leave at once: one question in the place of four.
-  private(set) var isPlain = true
+  private(set) var hasOnlyLines = true
   private let anchor = Anchor()
 
   package init() {}
@@ -124,7 +124,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   }
 
   private mutating func noteChange() {
-    isPlain = notes.isEmpty && dropped.isEmpty && ledger == nil && failure == nil
+    hasOnlyLines = notes.isEmpty && dropped.isEmpty && ledger == nil && failure == nil
   }
 
   /// Forgets the lines, which have been written.

@@ -23,7 +23,7 @@ struct OperationLinks {
   /// Connects the operations of a history with the calls of a journal.
   ///
   /// - Parameter concurrency: how many workers there are, where that is known.
-  init(_ index: inout HistoryIndex, _ journal: Journal, concurrency: Int?) {
+  init(_ index: inout HistoryIndex, _ journal: NetJournal, concurrency: Int?) {
     let files = journal.calls.map { Self.firsts(of: $0) }
     self.concurrency =
       concurrency ?? Self.concurrency(of: index.operations, least: max(1, files.count))
@@ -61,13 +61,13 @@ struct OperationLinks {
   }
 
   /// The places of those requests that begin an operation; a commit belongs to the poll before it.
-  private static func firsts(of calls: [Journal.Call]) -> [Int] {
+  private static func firsts(of calls: [NetJournal.Call]) -> [Int] {
     calls.indices.filter { calls[$0].type != KnownName.commitOffsets.number }
   }
 
   /// How far the times of a worker's operations are from those of a file's requests, on average.
   private func distance(
-    _ numbers: [Int], _ firsts: [Int], _ calls: [Journal.Call], _ index: HistoryIndex
+    _ numbers: [Int], _ firsts: [Int], _ calls: [NetJournal.Call], _ index: HistoryIndex
   ) -> Int64 {
     let pairs = zip(numbers, firsts).prefix(Self.comparedCountMax)
     let sum = pairs.reduce(0) { sum, pair in
@@ -99,7 +99,7 @@ struct OperationLinks {
   }
 
   /// No request is sent before its operation began: the least difference is the nearest to the truth.
-  private mutating func setClock(_ index: HistoryIndex, _ journal: Journal) {
+  private mutating func setClock(_ index: HistoryIndex, _ journal: NetJournal) {
     let differences = index.operations.lazy.filter { !$0.calls.isEmpty }.map {
       journal.calls[$0.worker][$0.calls.lowerBound].sentAt - $0.invoked
     }

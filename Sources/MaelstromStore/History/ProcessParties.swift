@@ -6,7 +6,7 @@ struct ProcessParties {
   private var nodes: [Int: UInt16] = [:]
   private let concurrency: Int
 
-  init(_ index: HistoryIndex, _ links: OperationLinks, _ journal: Journal) {
+  init(_ index: HistoryIndex, _ links: OperationLinks, _ journal: NetJournal) {
     concurrency = links.concurrency
     var silent: Set<Int32> = []
     for operation in index.operations where clients[operation.process] == nil {

@@ -4,7 +4,7 @@ import Platform
 
 // From a folder to a judgement:
 //
-//     net-journal/ ─▶ Journal ───────────────┐
+//     net-journal/ ─▶ NetJournal ────────────┐
 //     history.edn ──▶ HistoryIndex ─▶ OperationLinks ─▶ StoredHistory ─▶ a checker ─▶ Judgement
 //       (or jepsen.log)   └─ first reading       └─ second reading
 //     results.edn ──▶ MaelstromVerdict
@@ -37,7 +37,7 @@ package final class StoredRun {
   package let log: RunLog?
   /// What Maelstrom says; `nil` where there is no `results.edn`.
   package let verdict: MaelstromVerdict?
-  package let journal: Journal
+  package let journal: NetJournal
   /// Whether the run was ended before its history was written, or is still going on.
   package let isUnfinished: Bool
   /// Whether anything was asked beyond what sets up the nodes.
@@ -77,7 +77,7 @@ package final class StoredRun {
       let text = file.read(at: 0, count: file.byteCount)
       return try? MaelstromVerdict(text.bytes)
     }
-    journal = Journal(folder: "\(folder)/net-journal")
+    journal = NetJournal(folder: "\(folder)/net-journal")
     let historyFile = open("history.edn")
     isUnfinished = historyFile == nil
     source = (historyFile ?? logFile).map {
@@ -190,7 +190,7 @@ extension StoredWorkload {
     case .uniqueIDs: StoredIDs()
     case .broadcast: StoredSet(.broadcast)
     case .growOnlySet: StoredSet(.growOnlySet)
-    case .growOnlyCounter, .counter: StoredCounter()
+    case .growOnlyCounter, .counter: StoredSums()
     case .linKV: StoredRegisters()
     case .registers: StoredTransactions(.registers, promising: .strictSerializable)
     case .lists: StoredTransactions(.lists, promising: .strictSerializable)

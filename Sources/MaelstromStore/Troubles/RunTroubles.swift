@@ -15,11 +15,11 @@ struct RunTroubles {
   private static let silenceMin: Int64 = 1_000_000_000
 
   let index: HistoryIndex
-  let journal: Journal
+  let journal: NetJournal
   let clock: Int64
   let log: RunLog?
 
-  private typealias Call = Journal.Call
+  private typealias Call = NetJournal.Call
 
   /// What was found, the most telling first.
   func anomalies() -> [Anomaly] {
@@ -155,7 +155,7 @@ struct RunTroubles {
     let type = journal.names.text(of: call.type)
     if call.answeredAt != nil {
       guard let bytes = journal.line(at: call.reply) else { return nil }
-      let refusal = Refusal(bytes.bytes)
+      let refusal = RefusedReply(bytes.bytes)
       let found = refusal.value("type") ?? "missing"
       if found == "\"\(type)_ok\"" { return nil }
       let reason =
@@ -201,7 +201,7 @@ struct RunTroubles {
     }
     if let stray, stray.client == call.client {
       let reason = journal.line(at: stray.line).flatMap {
-        Refusal($0.bytes).reason(answering: Int(call.number))
+        RefusedReply($0.bytes).reason(answering: Int(call.number))
       }
       guard let reason else { return nil }
       return said(stray.line, at: stray.sentAt, "", marking: Self.inReplyTo).map {
@@ -215,7 +215,7 @@ struct RunTroubles {
     }
     let other = stray.map { ($0.line, $0.sentAt) } ?? toItself.map { ($0.line, $0.sentAt) }
     guard let other, let bytes = journal.line(at: other.0),
-      Refusal(bytes.bytes).reason(answering: Int(call.number)) == nil,
+      RefusedReply(bytes.bytes).reason(answering: Int(call.number)) == nil,
       let parties = MessageParties(bytes),
       let line = said(other.0, at: other.1, "", marking: [.member("dest")])
     else { return nil }

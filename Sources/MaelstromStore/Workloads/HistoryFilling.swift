@@ -9,14 +9,14 @@ struct HistoryFilling<History: StoredHistory>: ~Copyable {
   private(set) var unreadableCount = 0
 
   private let index: HistoryIndex
-  private let journal: Journal
+  private let journal: NetJournal
   private let clock: Int64
   private let parties: ProcessParties
   private var open: [Int32: BegunOperation] = [:]
   private var begunCount = 0
   private var json = JSONEmitter()
 
-  init(_ history: History, _ index: HistoryIndex, _ links: OperationLinks, _ journal: Journal) {
+  init(_ history: History, _ index: HistoryIndex, _ links: OperationLinks, _ journal: NetJournal) {
     self.history = history
     self.index = index
     self.journal = journal

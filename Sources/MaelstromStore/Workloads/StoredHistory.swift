@@ -23,13 +23,13 @@ protocol StoredHistory {
   ) throws(JSONError)
 
   /// Judges what was appended.
-  func judge(_ lines: Journal, isCutShort: Bool) -> Judgement
+  func judge(_ lines: NetJournal, isCutShort: Bool) -> Judgement
 }
 
 extension StoredHistory {
   mutating func begin(_ operation: BegunOperation) {}
 
-  func judge(_ lines: Journal, isCutShort: Bool) -> Judgement {
+  func judge(_ lines: NetJournal, isCutShort: Bool) -> Judgement {
     history.judge(requests: lines, replies: lines, isCutShort: isCutShort)
   }
 }

@@ -93,7 +93,7 @@ struct StoredTransactions: StoredHistory {
     }
   }
 
-  func judge(_ lines: Journal, isCutShort: Bool) -> Judgement {
+  func judge(_ lines: NetJournal, isCutShort: Bool) -> Judgement {
     var judgement = history.judge(requests: lines, replies: lines, isCutShort: isCutShort)
     guard let first = firstWithOtherKeys else { return judgement }
     let told = [ExplainedLine.Direction.request, .reply].map { direction in

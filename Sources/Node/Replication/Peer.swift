@@ -66,7 +66,7 @@ struct Peer {
   /// When to acknowledge, if nothing else is sent before.
   var acknowledgementDue: Instant?
   /// Messages that cannot be used before an earlier one comes.
-  var held: [HeldMessage] = []
+  var held: [EarlyMessage] = []
   var heldByteCount = 0
 
   // MARK: Statistics
@@ -148,7 +148,7 @@ struct SentBatch {
 }
 
 /// A message that came before one that it builds on.
-struct HeldMessage {
+struct EarlyMessage {
   let mail: PeerMail
   let text: [UInt8]
 }

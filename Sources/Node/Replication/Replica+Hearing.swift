@@ -119,7 +119,7 @@ extension Replica {
       peers[place].heldByteCount + text.byteCount <= limit,
       !peers[place].held.contains(where: { $0.mail.number == mail.number })
     else { return }
-    peers[place].held.append(HeldMessage(mail: mail, text: text.copy))
+    peers[place].held.append(EarlyMessage(mail: mail, text: text.copy))
     peers[place].heldByteCount += text.byteCount
   }
 

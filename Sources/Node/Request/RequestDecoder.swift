@@ -17,7 +17,7 @@ enum RequestDecoder {
   ) throws(LineProblem) {
     let entryCount = batch.entries.count
     let decodedCount = batch.decodedKeys.count
-    var envelope = Envelope()
+    var envelope = RequestEnvelope()
     do {
       try envelope.read(text, from: start, into: &batch)
     } catch {
@@ -67,13 +67,13 @@ enum Found<Value> {
 }
 
 /// A message (Maelstrom, `doc/protocol.md`, § Messages): who sends what to whom.
-private struct Envelope {
+private struct RequestEnvelope {
   var source: Found<JSONSlice> = .missing
   var destination: Found<JSONSlice> = .missing
   var hasBody: Found<Void> = .missing
   /// Where the body is, if it is an object.
   var bodySlice = JSONSlice(start: 0, end: 0)
-  var body = Body()
+  var body = RequestBody()
 
   mutating func read(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
@@ -86,7 +86,7 @@ private struct Envelope {
       } else if scanner.matches(name, "dest") {
         destination = try scanner.foundString()
       } else if scanner.matches(name, "body") {
-        body = Body()
+        body = RequestBody()
         if try scanner.peek() == .object {
           hasBody = .value(())
           let start = scanner.position
@@ -142,7 +142,7 @@ private struct Envelope {
 }
 
 /// The body of a message: the fields of all requests, since they may come before the type.
-private struct Body {
+private struct RequestBody {
   var type: Found<JSONString> = .missing
   var messageID: Found<(digits: JSONSlice, number: Int64)> = .missing
   var key: Found<Key> = .missing

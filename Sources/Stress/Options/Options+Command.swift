@@ -25,7 +25,7 @@ enum ShellWord {
   /// Characters that a terminal would obey, or that cannot be seen, are written as escapes in
   /// `$'…'` (POSIX.1-2024 § Shell, 2.2.4).
   static func quoted(_ word: String) -> String {
-    if !word.isEmpty, word.unicodeScalars.allSatisfy(isPlain) { return word }
+    if !word.isEmpty, word.unicodeScalars.allSatisfy(needsNoQuotes) { return word }
     guard word.unicodeScalars.contains(where: PrintableText.isEscaped) else {
       return "'" + word.replacing("'", with: #"'\''"#) + "'"
     }
@@ -44,7 +44,7 @@ enum ShellWord {
     return quoted + "'"
   }
 
-  private static func isPlain(_ scalar: Unicode.Scalar) -> Bool {
+  private static func needsNoQuotes(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar {
     case "a"..."z", "A"..."Z", "0"..."9", "-", "_", ".", "/", ",", ":", "+", "@", "%", "=": true
     default: false

@@ -3,7 +3,7 @@ import FastJSON
 import Platform
 
 /// The operations of g-counter and pn-counter: deltas, and sums.
-struct StoredCounter: StoredHistory {
+struct StoredSums: StoredHistory {
   private(set) var history = CounterHistory()
 
   mutating func end(

@@ -2,7 +2,7 @@ import Checking
 import FastJSON
 import Platform
 
-extension Refusal {
+extension RefusedReply {
   /// What Maelstrom's schema has against a reply, which has a defect.
   func reason(_ reply: ReadReply, expecting expected: ReplyKind) -> String {
     guard reply.kind == expected else {

@@ -6,7 +6,7 @@ import Platform
 // read once, and kept is what connects the messages: who asked whom, when, and where the lines stand.
 
 /// What went over the network in a run of Maelstrom.
-package final class Journal {
+package final class NetJournal {
   /// Somebody who sends and receives.
   enum Party: Equatable {
     case client(UInt32)
@@ -251,7 +251,7 @@ package final class Journal {
   private static let offsetBitCount = 44
 }
 
-extension Journal: RecordedLines {
+extension NetJournal: RecordedLines {
   /// The line of a message, by the number that the calls have of it.
   package func line(at position: Int64) -> [UInt8]? {
     place(position).flatMap { $0.file.line(at: $0.offset, names) }

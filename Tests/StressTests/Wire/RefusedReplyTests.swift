@@ -5,13 +5,13 @@ import Testing
 @testable import Driving
 
 /// Every refusal says what stands in the reply, and what should.
-struct RefusalTests {
+struct RefusedReplyTests {
   private func reason(_ body: String, expecting kind: ReplyKind) -> String? {
     let line = Array(#"{"src":"n0","dest":"c1","body":{\#(body)}}"#.utf8)
     var reply = WorkloadReply<KafkaReply>()
     let defect = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply)
     #expect(defect == nil)
-    let refusal = Refusal(line.bytes)
+    let refusal = RefusedReply(line.bytes)
     if let reason = refusal.reason(answering: 1) { return reason }
     return reply.hasForm(of: kind) ? nil : refusal.reason(reply.reply, expecting: kind)
   }
@@ -56,7 +56,7 @@ struct RefusalTests {
 
   @Test func aReplyToAnEarlierRequestIsCalledThat() {
     let line = Array(#"{"src":"n0","dest":"c1","body":{"in_reply_to":2}}"#.utf8)
-    #expect(Refusal(line.bytes).reason(answering: 3)?.contains("answered or given up") == true)
+    #expect(RefusedReply(line.bytes).reason(answering: 3)?.contains("answered or given up") == true)
   }
 
   /// What languages print in the place of JSON.

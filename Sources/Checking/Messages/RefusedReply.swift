@@ -2,7 +2,7 @@ import FastJSON
 import Platform
 
 /// Why a reply is refused: what stands in its body, and what should.
-package struct Refusal {
+package struct RefusedReply {
   package let members: [(name: String, value: [UInt8])]
 
   /// Reads the body of a line that is a message.
