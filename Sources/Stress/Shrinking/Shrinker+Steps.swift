@@ -22,7 +22,9 @@ extension Shrinker {
   /// What is left is made anew after each, and the search goes on behind those that did not fail.
   ///
   /// - Parameter least: how often it has to fail.
-  private mutating func takeAll(least: Double? = nil, _ candidates: (Shrinker) -> [Options]) {
+  private mutating func takeAll(
+    least: Double? = nil, _ candidates: (Shrinker) -> some Collection<Options>
+  ) {
     var passedCount = 0
     while !isOver {
       let next = Array(candidates(self).dropFirst(passedCount).prefix(width))
@@ -43,9 +45,11 @@ extension Shrinker {
     takeAll { shrinker in
       let nodeCount = shrinker.smallest?.options.nodeCount ?? 1
       let traits = shrinker.run.operations.map { $0.traits(nodeCount: nodeCount) }
-      return Set(traits.joined()).sorted().compactMap { trait in
-        traits.allSatisfy { $0.contains(trait) }
-          ? nil : shrinker.options { number, _ in !traits[number].contains(trait) }
+      let choices = Set(traits.joined()).filter { trait in !traits.allSatisfy { $0.contains(trait) }
+      }
+      // Only a few of these runs are played before all are made anew.
+      return choices.sorted().lazy.map { trait in
+        shrinker.options { number, _ in !traits[number].contains(trait) }
       }
     }
   }
