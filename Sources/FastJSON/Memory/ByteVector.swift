@@ -5,6 +5,13 @@
 //     swift test -Xswiftc -DPORTABLE --filter FastJSONTests
 
 extension SIMD16<UInt8> {
+  /// Marks whitespace; a tab and a carriage return differ in one bit.
+  @inline(__always)
+  var whitespace: Self {
+    equal(to: ASCII.space) | equal(to: ASCII.lineFeed)
+      | (self | Self(repeating: ASCII.tab ^ ASCII.carriageReturn)).equal(to: ASCII.carriageReturn)
+  }
+
   /// Marks the bytes that are no decimal digits.
   ///
   /// Adding 0x50 makes 0x80…0x89 of the digits, which are the least signed numbers.

@@ -24,60 +24,76 @@ struct Indentation {
   @inlinable
   init() {}
 
-  /// The token that stands at `start`, or behind as many spaces and line feeds as expected; nil for any other.
+  /// How many bytes of whitespace are expected before a token.
+  @inline(__always)
+  func prediction(for level: Level) -> Int {
+    switch level {
+    case .inner: byteCount &+ step
+    case .same: byteCount
+    case .outer: byteCount &- step
+    }
+  }
+
+  /// The next token from `start` on; nil behind unusual whitespace, and behind any near the end of the text.
   ///
   /// It calls nothing, so a method that uses it need not save registers.
   @inline(__always)
-  mutating func expectedToken(
+  mutating func usualToken(
     _ level: Level, from start: Int, in bytes: RawSpan, within bounds: WordBounds
   ) -> Token? {
     let first = bytes.byteOrZero(at: start)
     if first > ASCII.space { return (start, first) }
-    let expected =
-      switch level {
-      case .inner: byteCount &+ step
-      case .same: byteCount
-      case .outer: byteCount &- step
-      }
-    guard let head = bytes.vector(at: start, within: bounds) else { return nil }
-    var blanks = UInt64((head.equal(to: ASCII.space) | head.equal(to: ASCII.lineFeed)).topBits)
-    if UInt(bitPattern: expected) >= 16 {
-      guard _fastPath(UInt(bitPattern: expected) < 32),
-        let tail = bytes.vector(at: start &+ 16, within: bounds)
-      else { return nil }
-      blanks |= UInt64(tail.equal(to: ASCII.space).topBits) &<< 16
-    }
+    guard let count = bytes.indentationCount(at: start, within: bounds) else { return nil }
+    // SAFETY, of both loads: the text has a byte behind what was counted.
+    let expected = prediction(for: level)
     // Not `==`: the compiler would then go on with the count in the place of what was expected.
-    guard _fastPath((~blanks).trailingZeroBitCount >= expected) else { return nil }
-    // SAFETY: the byte is one of the sixteen or thirty-two that were loaded.
-    let byte = unsafe bytes.byte(unchecked: start &+ expected)
-    guard _fastPath(byte > ASCII.space) else { return nil }
-    byteCount = expected
-    return (start &+ expected, byte)
-  }
-
-  /// The token behind any whitespace, from which the next predictions are learned.
-  @inline(__always)
-  mutating func anyToken(
-    _ level: Level, from start: Int, in bytes: RawSpan, within bounds: WordBounds
-  ) -> Token {
-    let token = bytes.firstToken(from: start, within: bounds)
-    let count = token.place &- start
-    if level == .inner {
-      // `{ }` says nothing about indentation.
-      guard count > byteCount else { return token }
-      step = count &- byteCount
+    if _fastPath(UInt(bitPattern: expected) <= UInt(bitPattern: count)) {
+      let byte = unsafe bytes.byte(unchecked: start &+ expected)
+      if _fastPath(byte > ASCII.space) {
+        byteCount = expected
+        return (start &+ expected, byte)
+      }
     }
-    if count > 0 { byteCount = count }
-    return token
+    learn(level, count: count)
+    let byte = unsafe bytes.byte(unchecked: start &+ count)
+    return byte > ASCII.space ? (start &+ count, byte) : nil
   }
 
-  /// The next token, as quickly as it can be found.
+  /// The next token, whatever whitespace stands before it.
   @inline(__always)
   mutating func token(
     _ level: Level, from start: Int, in bytes: RawSpan, within bounds: WordBounds
   ) -> Token {
-    if let token = expectedToken(level, from: start, in: bytes, within: bounds) { return token }
-    return anyToken(level, from: start, in: bytes, within: bounds)
+    if let token = usualToken(level, from: start, in: bytes, within: bounds) { return token }
+    return bytes.firstToken(from: start, within: bounds)
+  }
+
+  @inline(__always)
+  private mutating func learn(_ level: Level, count: Int) {
+    // `{ }` and `[1, 2]` say nothing about the indentation around them.
+    if count == 1, byteCount > 1 { return }
+    if level == .inner { step = count &- byteCount }
+    byteCount = count
+  }
+}
+
+extension RawSpan {
+  /// How much whitespace stands at `start`, of which all but the first sixteen bytes are spaces.
+  ///
+  /// - Returns: nil if the vector in which it ends does not lie in the text.
+  @inline(__always)
+  fileprivate func indentationCount(at start: Int, within bounds: WordBounds) -> Int? {
+    // The first two steps are written out: as a loop they make indented texts 4 % slower.
+    guard let first = vector(at: start, within: bounds) else { return nil }
+    if let count = (~first.whitespace).firstMark { return count }
+    guard let second = vector(at: start &+ 16, within: bounds) else { return nil }
+    let count = (~second.equal(to: ASCII.space)).firstMark
+    if _fastPath(count != nil), let count { return 16 &+ count }
+    var place = start &+ 32
+    while let next = vector(at: place, within: bounds) {
+      if let count = (~next.equal(to: ASCII.space)).firstMark { return place &- start &+ count }
+      place &+= 16
+    }
+    return nil
   }
 }

@@ -48,11 +48,11 @@ extension JSONScanner {
   mutating func nextIndentedElement() throws(JSONError) -> Bool {
     var token: Token?
     if due == .firstElement {
-      token = expectedToken(.inner, from: cursor)
+      token = usualToken(.inner, from: cursor)
     } else if due == .nextElement {
       if bytes.byteOrZero(at: cursor) == ASCII.comma {
-        token = expectedToken(.same, from: cursor &+ 1)
-      } else if let end = expectedToken(.outer, from: cursor), end.byte == ASCII.closeBracket,
+        token = usualToken(.same, from: cursor &+ 1)
+      } else if let end = usualToken(.outer, from: cursor), end.byte == ASCII.closeBracket,
         endUsualContainer(at: end.place)
       {
         return false

@@ -43,7 +43,7 @@ extension JSONScanner {
   /// Reads a name as most are and moves to its value; nil for any other, and the scanner stays where it is.
   @inline(__always)
   private mutating func usualName(_ level: Indentation.Level, from start: Int) -> JSONSlice? {
-    guard let token = expectedToken(level, from: start),
+    guard let token = usualToken(level, from: start),
       let member = bytes.usualMember(at: token, within: bounds)
     else { return nil }
     cursor = member.value.place
@@ -51,10 +51,10 @@ extension JSONScanner {
     return member.name
   }
 
-  /// Reads the closing brace, if it comes next and is indented as expected.
+  /// Reads the closing brace, if it comes next behind usual whitespace.
   @usableFromInline
   mutating func endIndentedObject() -> Bool {
-    guard let token = expectedToken(.outer, from: cursor) else { return false }
+    guard let token = usualToken(.outer, from: cursor) else { return false }
     return token.byte == ASCII.closeBrace && endUsualContainer(at: token.place)
   }
 
@@ -79,7 +79,7 @@ extension JSONScanner {
     cursor &+= 1
     let name = try stringContents()
     guard skipWhitespace() == ASCII.colon else { throw failure(.expectedColon) }
-    return (name, bytes.nextToken(from: cursor &+ 1, within: bounds))
+    return (name, bytes.firstToken(from: cursor &+ 1, within: bounds))
   }
 }
 

@@ -39,46 +39,12 @@ extension RawSpan {
     return (place, byteOrZero(at: place))
   }
 
-  /// The same behind a colon, where one space is more usual than a run.
-  @inline(__always)
-  func nextToken(from start: Int, within bounds: WordBounds) -> Token {
-    let byte = byteOrZero(at: start)
-    if byte > ASCII.space { return (start, byte) }
-    let next = byteOrZero(at: start &+ 1)
-    if byte == ASCII.space, next > ASCII.space { return (start &+ 1, next) }
-    let place = endOfWhitespace(from: start, within: bounds)
-    return (place, byteOrZero(at: place))
-  }
-
-  /// Where whitespace ends that is expected at `start`, sixteen bytes at a time: indented texts are full of runs, each of
-  /// another length, and a loop over shorter pieces ends at another place each time.
-  @inline(__always)
+  /// Where the whitespace ends that stands at `start`.
+  @inline(never)
   func endOfWhitespace(from start: Int, within bounds: WordBounds) -> Int {
     var place = start
     while let vector = vector(at: place, within: bounds) {
-      let count =
-        (vector.equal(to: ASCII.space) | vector.equal(to: ASCII.lineFeed))
-        .leadingMarkCount
-      guard count == 16 else {
-        place &+= count
-        if byteOrZero(at: place) > ASCII.space { return place }
-        break
-      }
-      // A step that the processor can guess: the next load does not wait for this one.
-      place &+= 16
-    }
-    return endOfRareWhitespace(from: place, within: bounds)
-  }
-
-  /// The same with tabs and carriage returns, and near the end of the text.
-  @inline(never)
-  private func endOfRareWhitespace(from start: Int, within bounds: WordBounds) -> Int {
-    var place = start
-    while let vector = vector(at: place, within: bounds) {
-      let whitespace =
-        vector.equal(to: ASCII.space) | vector.equal(to: ASCII.lineFeed)
-        | (vector.equal(to: ASCII.carriageReturn) | vector.equal(to: ASCII.tab))
-      let count = whitespace.leadingMarkCount
+      let count = vector.whitespace.leadingMarkCount
       guard count == 16 else { return place &+ count }
       place &+= 16
     }

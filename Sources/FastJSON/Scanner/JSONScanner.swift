@@ -218,10 +218,10 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     return true
   }
 
-  /// The next token, if it is indented as expected.
+  /// The next token, if usual whitespace or none stands before it.
   @inline(__always)
-  mutating func expectedToken(_ level: Indentation.Level, from start: Int) -> Token? {
-    indentation.expectedToken(level, from: start, in: bytes, within: bounds)
+  mutating func usualToken(_ level: Indentation.Level, from start: Int) -> Token? {
+    indentation.usualToken(level, from: start, in: bytes, within: bounds)
   }
 
   /// Moves to the next member or element of a container, behind any whitespace, or reads the container's end.
@@ -231,15 +231,14 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   mutating func anyNextItem(
     isFirst: Bool, before closing: UInt8, else kind: JSONError.Kind
   ) throws(JSONError) -> UInt8? {
-    var token = indentation.anyToken(
-      isFirst ? .inner : .outer, from: cursor, in: bytes, within: bounds)
+    var token = bytes.firstToken(from: cursor, within: bounds)
     if token.byte == closing {
       endContainer(at: token.place)
       return nil
     }
     if !isFirst {
       guard token.byte == ASCII.comma else { throw failure(kind, movingTo: token.place) }
-      token = indentation.anyToken(.same, from: token.place &+ 1, in: bytes, within: bounds)
+      token = bytes.firstToken(from: token.place &+ 1, within: bounds)
     }
     cursor = token.place
     due = .nothing

@@ -13,10 +13,8 @@ import Testing
     for (number, (level, depth)) in tokens.enumerated() {
       let text = Array((Self.newLine(4 * depth) + String(repeating: "1", count: 32)).utf8)
       let bounds = WordBounds(byteCount: text.count)
-      let token =
-        number < 2
-        ? indentation.anyToken(level, from: 0, in: text.span.bytes, within: bounds)
-        : indentation.expectedToken(level, from: 0, in: text.span.bytes, within: bounds)
+      if number >= 2 { #expect(indentation.prediction(for: level) == text.count - 32) }
+      let token = indentation.usualToken(level, from: 0, in: text.span.bytes, within: bounds)
       #expect(token?.place == text.count - 32)
     }
   }
@@ -26,7 +24,11 @@ import Testing
     var random = RandomText(generator: SeededGenerator())
     for _ in 0..<Effort.rounds(600) {
       let step = random.generator.pick([0, 1, 2, 4, 5, 15])
-      let right = Array(Self.value(depth: 0, step: step, &random.generator).utf8)
+      let spellings: [[UInt8: [UInt8]]] = [[:], [0x20: [0x09]], [0x0A: [0x0D, 0x0A]]]
+      let spelling = random.generator.pick(spellings)
+      let right = Self.value(depth: 0, step: step, &random.generator).utf8.flatMap {
+        spelling[$0] ?? [$0]
+      }
       for text in [right, random.mutated(right)] {
         let disagreement = memory.withTextAtEnd(text) { ScannerAgreement.disagreement(on: $0) }
         #expect(disagreement == nil, "\(String(decoding: text, as: UTF8.self))")
