@@ -17,10 +17,11 @@ for path in CommandLine.arguments.dropFirst() {
   let texts = datas.map { Array($0) }
 
   var memory: [UInt8] = []
+  var sum = 0
   let reading = try best {
     for text in texts {
       var scanner = JSONScanner(text.span.bytes)
-      try readValue(&scanner, &memory)
+      try readValue(&scanner, &memory, &sum)
       try scanner.end()
     }
   }
@@ -41,20 +42,24 @@ for path in CommandLine.arguments.dropFirst() {
 }
 
 /// Reads a value and all in it, each by the method for its kind.
-func readValue(_ scanner: inout JSONScanner, _ memory: inout [UInt8]) throws(JSONError) {
+///
+/// It adds up what it reads, as the C++ programs do, so that the compiler can leave nothing out.
+func readValue(_ scanner: inout JSONScanner, _ memory: inout [UInt8], _ sum: inout Int)
+  throws(JSONError)
+{
   switch try scanner.peek() {
   case .object:
     try scanner.beginObject()
     while let name = try scanner.nextName() {
-      if name.hasEscapes { _ = scanner.text(of: name) }
-      try readValue(&scanner, &memory)
+      sum &+= name.hasEscapes ? scanner.text(of: name).utf8.count : name.slice.count
+      try readValue(&scanner, &memory, &sum)
     }
   case .array:
     try scanner.beginArray()
-    while try scanner.nextElement() { try readValue(&scanner, &memory) }
-  case .string: _ = try scanner.string(decodedIn: &memory)
-  case .number: _ = try scanner.double()
-  case .boolean: _ = try scanner.boolean()
+    while try scanner.nextElement() { try readValue(&scanner, &memory, &sum) }
+  case .string: sum &+= try scanner.string(decodedIn: &memory).byteCount
+  case .number: sum &+= Int(truncatingIfNeeded: try scanner.double().bitPattern)
+  case .boolean: sum &+= try scanner.boolean() ? 1 : 0
   case .null: try scanner.null()
   }
 }
