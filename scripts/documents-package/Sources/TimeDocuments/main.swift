@@ -9,6 +9,14 @@ import FastJSON
 import Foundation
 
 for path in CommandLine.arguments.dropFirst() {
+  do {
+    try timeDocument(at: path)
+  } catch {
+    FileHandle.standardError.write(Data("documents: \(path) is left out: \(error)\n".utf8))
+  }
+}
+
+func timeDocument(at path: String) throws {
   let url = URL(fileURLWithPath: path)
   let text = try Data(contentsOf: url)
   // A file of lines has a text on each.
