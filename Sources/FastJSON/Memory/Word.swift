@@ -86,9 +86,8 @@ enum Word {
   /// The number that the lowest `count` bytes spell, the first digit in the lowest byte.
   ///
   /// Neighbouring digits are joined to pairs, pairs to fours and fours to eight by three
-  /// multiplications, each by 10, 100 or 10,000 in one half and by 1 in the other.
-  /// The digits are first moved to the upper end; the zero bytes that move in
-  /// below them stand for leading zeros.
+  /// multiplications, each by 10, 100 or 10,000 in one half and by 1 in the other. The digits are
+  /// first moved to the upper end; the zero bytes that move in below them stand for leading zeros.
   ///
   /// - Precondition: `count` is in 1...8 and these bytes are digits.
   @inlinable

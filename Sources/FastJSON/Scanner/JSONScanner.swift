@@ -114,7 +114,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @inlinable
   @inline(__always)
   public mutating func peek() throws(JSONError) -> JSONKind {
-    // Tests in a row, each of another form: a `switch` becomes a table of jumps, which processors predict worse.
+    // A `switch` would become a table of jumps, which processors predict worse than these tests.
     let byte = due.byte
     if byte == ASCII.quote { return .string }
     if byte | 0x20 == ASCII.openBrace { return byte == ASCII.openBrace ? .object : .array }
