@@ -59,7 +59,7 @@ struct FinalReadChecks {
 
   // MARK: Telling
 
-  private func tellWrong(_ number: Int) -> Finding<BodyPlace> {
+  private func tellWrong(_ number: Int) -> Finding {
     let read = history.operations[number]
     let ranges = acceptable.ranges
     let range = ranges.count == 1 ? ranges.first : nil
@@ -88,7 +88,7 @@ struct FinalReadChecks {
   }
 
   /// The last acknowledged add that did not count for nothing, to show that the load was over.
-  private func lastAdd(before read: CounterOperation) -> [Evidence<BodyPlace>] {
+  private func lastAdd(before read: CounterOperation) -> [Evidence] {
     let last = history.operations.lastIndex {
       $0.kind == .add && $0.outcome == .ok && $0.delta != 0 && $0.completed < read.invoked
     }
@@ -99,7 +99,7 @@ struct FinalReadChecks {
     ]
   }
 
-  private func tellNotConverged(_ first: Int, _ second: Int) -> Finding<BodyPlace> {
+  private func tellNotConverged(_ first: Int, _ second: Int) -> Finding {
     let (a, b) = (history.operations[first], history.operations[second])
     return Finding(
       summary: "The last read on n\(a.node) was \(a.value), and that on n\(b.node) \(b.value).",

@@ -36,7 +36,7 @@ struct RunningReadChecks {
 
   private func tellImpossible(
     _ number: Int, _ bounds: ClosedRange<Int64>
-  ) -> Finding<BodyPlace> {
+  ) -> Finding {
     let read = history.operations[number]
     return Finding(
       summary: "c\(read.client) read \(read.value) on n\(read.node), when all adds that had begun "
@@ -44,7 +44,7 @@ struct RunningReadChecks {
       evidence: [Evidence(number, .reply(.member("value")), "no adds make this")])
   }
 
-  private func tellWentBack(_ before: Int, _ number: Int) -> Finding<BodyPlace> {
+  private func tellWentBack(_ before: Int, _ number: Int) -> Finding {
     let (earlier, later) = (history.operations[before], history.operations[number])
     return Finding(
       summary: "c\(later.client) had read \(earlier.value) on n\(earlier.node); its next read was "

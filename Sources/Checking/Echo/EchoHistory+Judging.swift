@@ -10,7 +10,7 @@ extension EchoHistory {
     requests: (any RecordedLines)? = nil, replies: (any RecordedLines)? = nil,
     isCutShort: Bool = false
   ) -> Judgement {
-    var findings = Findings<EchoAnomaly, BodyPlace>()
+    var findings = Findings<EchoAnomaly>()
     var answeredCount = 0
     var hasRefusals = false
     for (number, operation) in operations.enumerated() {
@@ -31,7 +31,7 @@ extension EchoHistory {
     ) { $0 == .noEcho && !hasRefusals ? .beyond : .invalid }
   }
 
-  private func tellOther(_ operation: EchoOperation, _ number: Int) -> Finding<BodyPlace> {
+  private func tellOther(_ operation: EchoOperation, _ number: Int) -> Finding {
     Finding(
       summary: "c\(operation.client) asked for \"\(Self.value(operation.number))\" and was "
         + "answered with another value.",
@@ -43,7 +43,7 @@ extension EchoHistory {
 
   private func tellNone(
     _ operation: EchoOperation, _ number: Int, isAnswered: Bool
-  ) -> Finding<BodyPlace> {
+  ) -> Finding {
     Finding(
       summary: "c\(operation.client) asked for \"\(Self.value(operation.number))\" and "
         + (operation.outcome == .fail

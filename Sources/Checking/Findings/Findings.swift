@@ -3,26 +3,21 @@
 ///     findings.add(.duplicate, tellDuplicate(id))
 ///
 /// A node that is wrong in every reply makes tens of millions of anomalies. So only what is kept is told.
-package struct Findings<Kind: AnomalyKind, Place: LinePlace> {
-  /// One kind that occurred.
-  package struct Tally {
-    package let kind: Kind
-    package var count = 0
-    package var kept: [Finding<Place>] = []
-  }
-
+package struct Findings<Kind: AnomalyKind> {
   /// How many of each kind are kept to be explained.
   static var keptCount: Int { 3 }
 
-  /// What the history shows to have caused some kinds, by their names.
-  private var causes: [String: String] = [:]
   /// The kinds that occurred, in the order in which they did.
-  package private(set) var tallies: [Tally] = []
+  private(set) var kinds: [Kind] = []
+  /// One for each of these.
+  private var tallies: [Tally] = []
+  /// What the history shows to have caused some kinds.
+  private var causes: [(text: String, kindNames: [String])] = []
 
   package init() {}
 
   /// Counts an anomaly, and keeps it if it is among the first few of its kind.
-  mutating func add(_ kind: Kind, _ finding: @autoclosure () -> Finding<Place>) {
+  mutating func add(_ kind: Kind, _ finding: @autoclosure () -> Finding) {
     if count(kind) { keep(kind, finding()) }
   }
 
@@ -36,19 +31,20 @@ package struct Findings<Kind: AnomalyKind, Place: LinePlace> {
   }
 
   /// Keeps an anomaly that was counted.
-  mutating func keep(_ kind: Kind, _ finding: Finding<Place>) {
+  mutating func keep(_ kind: Kind, _ finding: Finding) {
     tallies[place(of: kind)].kept.append(finding)
   }
 
-  /// Notes what caused some kinds, unless that is known already.
+  /// Notes what caused some kinds; the first cause of a kind counts.
   mutating func note(cause: String, of kinds: [Kind]) {
-    for kind in kinds where causes[kind.rawValue] == nil { causes[kind.rawValue] = cause }
+    causes.append((cause, kinds.map(\.rawValue)))
   }
 
   /// The place of a kind among the few that occur: found sooner in a short list than by hashing.
   private mutating func place(of kind: Kind) -> Int {
-    if let place = tallies.firstIndex(where: { $0.kind == kind }) { return place }
-    tallies.append(Tally(kind: kind))
+    if let place = kinds.firstIndex(of: kind) { return place }
+    kinds.append(kind)
+    tallies.append(Tally())
     return tallies.count - 1
   }
 
@@ -62,20 +58,27 @@ package struct Findings<Kind: AnomalyKind, Place: LinePlace> {
   func judgement<History: ExplainedHistory>(
     on history: History, requests: (any RecordedLines)?, replies: (any RecordedLines)?,
     isCutShort: Bool, consequence: (Kind) -> AnomalyConsequence = { $0.consequence }
-  ) -> Judgement where History.Place == Place {
+  ) -> Judgement {
     let explainer = Explainer(history: history, requests: requests, replies: replies)
     let circumstances = tallies.isEmpty ? .all : history.operations.circumstances()
     let anomalies = Kind.allCases.compactMap { kind -> Anomaly? in
-      guard let tally = tallies.first(where: { $0.kind == kind }) else { return nil }
+      guard let place = kinds.firstIndex(of: kind) else { return nil }
+      let tally = tallies[place]
       var anomaly = Anomaly(
         kind: kind, consequence: consequence(kind), count: tally.count,
         explanations: tally.kept.map(explainer.explain))
       anomaly.circumstances = circumstances
-      anomaly.shownCause = causes[kind.rawValue]
+      anomaly.shownCause = causes.first { $0.kindNames.contains(kind.rawValue) }?.text
       return anomaly
     }
     return Judgement(
       anomalies: anomalies, counts: history.operations.countsByKind(),
       names: History.Detail.Kind.timed.map(history.name), isCutShort: isCutShort)
   }
+}
+
+/// The findings of one kind.
+private struct Tally {
+  var count = 0
+  var kept: [Finding] = []
 }

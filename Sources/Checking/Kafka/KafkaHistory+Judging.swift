@@ -8,9 +8,7 @@
 // Every step is linear in the operations and polled records, but for the sorting of logs whose
 // offsets are not in the order of their values.
 
-package typealias KafkaFindings = Findings<KafkaAnomaly, KafkaLinePlace>
-package typealias KafkaFinding = Finding<KafkaLinePlace>
-package typealias KafkaEvidence = Evidence<KafkaLinePlace>
+package typealias KafkaFindings = Findings<KafkaAnomaly>
 
 extension KafkaHistory {
   /// Judges a run of the kafka workload as Maelstrom's checker does.
@@ -29,7 +27,7 @@ extension KafkaHistory {
     ReadChecks(history: self, table: table).run(into: &findings)
     var clients = ClientChecks(self, table, index: index)
     clients.run(into: &findings)
-    if !findings.tallies.isEmpty {
+    if !findings.kinds.isEmpty {
       let causes = KafkaCauses(history: self, table: table)
       causes.note(in: &findings)
       if let cause = clients.causeOfSkips {

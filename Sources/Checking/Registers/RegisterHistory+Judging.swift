@@ -6,7 +6,7 @@
 // Sources: `maelstrom.workload.lin-kv`, jepsen.tests.linearizable-register, `cas-register` in
 // knossos.model.
 
-package typealias RegisterFindings = Findings<RegisterAnomaly, BodyPlace>
+package typealias RegisterFindings = Findings<RegisterAnomaly>
 
 extension RegisterHistory {
   /// Judges a run of the lin-kv workload as Maelstrom's checker does, and beyond it.
@@ -65,7 +65,7 @@ struct RegisterChecks {
 
   private func tell(
     _ stretch: UnorderableStretch, of operations: [KeyOperation], _ key: UInt32
-  ) -> Finding<BodyPlace> {
+  ) -> Finding {
     let numbers = stretch.places.map { Int(operations[$0].number) }
     let last = stretch.places.max {
       (operations[$0].ended, $0) < (operations[$1].ended, $1)
@@ -107,7 +107,7 @@ struct RegisterChecks {
   }
 
   /// Both lines of an operation: it took effect between them.
-  private func lines(of number: Int) -> [Evidence<BodyPlace>] {
+  private func lines(of number: Int) -> [Evidence] {
     let operation = history.operations[number]
     switch operation.kind {
     case .read:
@@ -128,13 +128,13 @@ struct RegisterChecks {
     }
   }
 
-  private func tellUndecided(_ key: UInt32) -> Finding<BodyPlace> {
+  private func tellUndecided(_ key: UInt32) -> Finding {
     Finding(summary: "Key \(key) has too many operations at once.", evidence: [])
   }
 
   private func tellNullRead(
     _ read: KeyOperation, _ write: KeyOperation, _ key: UInt32
-  ) -> Finding<BodyPlace> {
+  ) -> Finding {
     let operation = history.operations[Int(read.number)]
     return Finding(
       summary: "c\(operation.client) read null of key \(key) on n\(operation.node), which had been "

@@ -99,7 +99,7 @@ struct ClientReadChecks: SetTelling {
 
   // MARK: Telling
 
-  private func tellInvented(_ oddity: SetHistory.Oddity) -> Finding<BodyPlace> {
+  private func tellInvented(_ oddity: SetHistory.Oddity) -> Finding {
     let form = invented(oddity).flatMap { ChangedForm.text(of: $0) }
     return Finding(
       summary:
@@ -108,7 +108,7 @@ struct ClientReadChecks: SetTelling {
       evidence: [element(oddity.invented, of: oddity, form ?? "this had not been sent")])
   }
 
-  private func tellRepeated(_ oddity: SetHistory.Oddity) -> Finding<BodyPlace> {
+  private func tellRepeated(_ oddity: SetHistory.Oddity) -> Finding {
     Finding(
       summary: "A read by \(client(oddity.operation)) on \(node(oddity.operation)) lists a value "
         + "twice.",
@@ -117,14 +117,14 @@ struct ClientReadChecks: SetTelling {
 
   private func element(
     _ ordinal: UInt32?, of oddity: SetHistory.Oddity, _ note: String
-  ) -> SetEvidence {
-    SetEvidence(
+  ) -> Evidence {
+    Evidence(
       Int(oddity.operation),
       .reply(.member("\(history.words.listMember)"), .element(Int(ordinal ?? 0))), note)
   }
 
   /// Tells the first value that the earlier of two reads listed and the later did not.
-  private func tellWentBack(_ before: UInt32, _ number: UInt32) -> Finding<BodyPlace> {
+  private func tellWentBack(_ before: UInt32, _ number: UInt32) -> Finding {
     var missed: SetElement?
     history.list(ofRead: Int(before)).forEach(
       notIn: history.list(ofRead: Int(number)), below: .max

@@ -35,7 +35,7 @@ struct ConvergenceChecks: SetTelling {
 
   private func tell(
     _ element: SetElement, _ number: UInt32, among reads: [LastRead]
-  ) -> Finding<BodyPlace> {
+  ) -> Finding {
     let holders = reads.filter { $0.list.contains(element) }.map(\.number)
     let names = holders.prefix(5).map { node($0) }.joined(separator: ", ")
     let more = holders.count > 5 ? " and \(holders.count - 5) more" : ""

@@ -84,7 +84,7 @@ struct ElementChecks: SetTelling {
     }
   }
 
-  private func tellLost(_ element: SetElement) -> Finding<BodyPlace> {
+  private func tellLost(_ element: SetElement) -> Finding {
     let known = states.known[Int(element)]
     let present = states.lastPresent[Int(element)]
     let absent = states.lastAbsent[Int(element)]
@@ -103,7 +103,7 @@ struct ElementChecks: SetTelling {
     return Finding(summary: summary, evidence: evidence + [missing(absent, element)])
   }
 
-  private func tellStale(_ element: SetElement, _ latency: Int64) -> Finding<BodyPlace> {
+  private func tellStale(_ element: SetElement, _ latency: Int64) -> Finding {
     let known = states.known[Int(element)]
     let absent = states.lastAbsent[Int(element)]
     let summary =
@@ -117,7 +117,7 @@ struct ElementChecks: SetTelling {
       ])
   }
 
-  private func tellNothingStable() -> Finding<BodyPlace> {
+  private func tellNothingStable() -> Finding {
     Finding(
       summary: "Of \(history.createdCount) values none was acknowledged and found, or found and "
         + "not missed later.",

@@ -35,8 +35,7 @@ extension SetHistory {
   }
 }
 
-package typealias SetFindings = Findings<SetAnomaly, BodyPlace>
-typealias SetEvidence = Evidence<BodyPlace>
+package typealias SetFindings = Findings<SetAnomaly>
 
 /// The words and the evidence that the checks have in common.
 protocol SetTelling {
@@ -45,33 +44,33 @@ protocol SetTelling {
 
 extension SetTelling {
   /// The request of the add of an element, where that is in the history.
-  func adding(_ number: UInt32?, _ element: SetElement) -> [SetEvidence] {
+  func adding(_ number: UInt32?, _ element: SetElement) -> [Evidence] {
     number.map {
       [
-        SetEvidence(
+        Evidence(
           Int($0), .request(.member("\(history.words.elementMember)")), "\(element) is added")
       ]
     } ?? []
   }
 
   /// What made an element known: the reply to its add, or a read that listed it.
-  func knowing(_ number: UInt32, _ element: SetElement) -> SetEvidence {
+  func knowing(_ number: UInt32, _ element: SetElement) -> Evidence {
     let operation = history.operations[Int(number)]
     return operation.kind == .add
-      ? SetEvidence(Int(number), .reply(), "\(element) is acknowledged by n\(operation.node)")
+      ? Evidence(Int(number), .reply(), "\(element) is acknowledged by n\(operation.node)")
       : finding(number, element)
   }
 
   /// An element in the list of a read.
-  func finding(_ number: UInt32, _ element: SetElement) -> SetEvidence {
-    SetEvidence(
+  func finding(_ number: UInt32, _ element: SetElement) -> Evidence {
+    Evidence(
       Int(number), .reply(.member("\(history.words.listMember)"), .integer(Int64(element))),
       "n\(history.operations[Int(number)].node) has \(element)")
   }
 
   /// The list of a read that lacks an element.
-  func missing(_ number: UInt32, _ element: SetElement) -> SetEvidence {
-    SetEvidence(
+  func missing(_ number: UInt32, _ element: SetElement) -> Evidence {
+    Evidence(
       Int(number), .reply(), "n\(history.operations[Int(number)].node) has not \(element)")
   }
 

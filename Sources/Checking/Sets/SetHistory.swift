@@ -144,7 +144,7 @@ package struct SetHistory: ExplainedHistory {
 
   package func name(of kind: SetOperationKind) -> String { words.name(of: kind) }
 
-  package func retell(_ place: BodyPlace, in operation: Operation<SetDetail>) -> String {
+  package func retell(_ place: LinePlace, in operation: Operation<SetDetail>) -> String {
     let name = words.name(of: operation.kind)
     let reply = operation.outcome == .ok ? "\(name)_ok" : "error"
     guard operation.kind == .read else {

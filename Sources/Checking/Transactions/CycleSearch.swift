@@ -129,30 +129,30 @@ struct CycleSearch: TransactionTelling {
     return reasons
   }
 
-  private func tell(_ edges: [Edge], _ reasons: [UInt64: Dependency]) -> TransactionFinding {
+  private func tell(_ edges: [Edge], _ reasons: [UInt64: Dependency]) -> Finding {
     let names = Dictionary(
       uniqueKeysWithValues: edges.enumerated().map { ($0.element.from, "T\($0.offset + 1)") })
     var sentences: [String] = []
-    var evidence: [TransactionEvidence] = []
+    var evidence: [Evidence] = []
     for edge in edges {
       let (first, second) = (names[edge.from] ?? "", names[edge.to] ?? "")
       guard let reason = reasons[Self.name(edge.from, edge.to)], edge.kinds != .realtime else {
         sentences.append("\(first) had ended before \(second) began")
-        evidence.append(TransactionEvidence(Int(edge.from), .reply(), "\(first) has ended"))
-        evidence.append(TransactionEvidence(Int(edge.to), .request(), "\(second) begins"))
+        evidence.append(Evidence(Int(edge.from), .reply(), "\(first) has ended"))
+        evidence.append(Evidence(Int(edge.to), .request(), "\(second) begins"))
         continue
       }
       tell(reason, first, second, &sentences, &evidence)
     }
     let who = edges.map { "\(names[$0.from] ?? "") by \(client(Int($0.from)))" }
-    return TransactionFinding(
+    return Finding(
       summary: sentences.joined(separator: "; ") + ". (\(who.joined(separator: ", ")).)",
       evidence: evidence)
   }
 
   private func tell(
     _ reason: Dependency, _ first: String, _ second: String, _ sentences: inout [String],
-    _ evidence: inout [TransactionEvidence]
+    _ evidence: inout [Evidence]
   ) {
     let key = name(reason.key)
     let value = history.name(reason.value)
@@ -190,7 +190,7 @@ struct CycleSearch: TransactionTelling {
   /// The read that a dependency comes from.
   private func reader(
     _ reason: Dependency, _ number: UInt32, _ note: String
-  ) -> TransactionEvidence? {
+  ) -> Evidence? {
     history.operations[Int(number)].steps.first { index in
       let step = history.steps[index]
       guard !step.isWrite, step.key == reason.key else { return false }

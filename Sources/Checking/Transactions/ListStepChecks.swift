@@ -182,8 +182,8 @@ struct ListStepChecks: TransactionTelling {
 
   // MARK: Telling
 
-  private func tellLostUpdate(_ key: UInt32, _ first: Int, _ second: Int) -> TransactionFinding {
-    TransactionFinding(
+  private func tellLostUpdate(_ key: UInt32, _ first: Int, _ second: Int) -> Finding {
+    Finding(
       summary:
         "\(client(first)) and \(client(second)) both read \(name(key)) as it was at one time and "
         + "appended to it.",
@@ -192,8 +192,8 @@ struct ListStepChecks: TransactionTelling {
       }.compactMap { $0 })
   }
 
-  private func tellFuture(_ number: Int, _ index: Int, _ later: Int) -> TransactionFinding {
-    TransactionFinding(
+  private func tellFuture(_ number: Int, _ index: Int, _ later: Int) -> Finding {
+    Finding(
       summary: "\(client(number)) read \(history.name(history.steps[later].value)) of "
         + "\(name(history.steps[index].key)), which it appended only later in that transaction.",
       evidence: [
@@ -203,25 +203,25 @@ struct ListStepChecks: TransactionTelling {
 
   private func tellDuplicate(
     _ number: Int, _ index: Int, _ value: TransactionValue
-  ) -> TransactionFinding {
-    TransactionFinding(
+  ) -> Finding {
+    Finding(
       summary: "\(client(number)) read \(history.name(value)) twice in "
         + "\(name(history.steps[index].key)).",
       evidence: [reading(number, index, "this has \(history.name(value)) twice")])
   }
 
-  private func tellOrder(_ number: Int, _ index: Int, _ place: Int) -> TransactionFinding {
+  private func tellOrder(_ number: Int, _ index: Int, _ place: Int) -> Finding {
     let step = history.steps[index]
     let key = step.key
     let value = history.name(history.elements[step.list.lowerBound + place])
     let other = history.name(history.elements[orders.order(of: key).lowerBound + place])
-    return TransactionFinding(
+    return Finding(
       summary: "\(client(number)) read \(name(key)) with \(value) as its element \(place), where "
         + "the longest read has \(other).",
       evidence: [reading(number, index, "read here")] + [longestReader(of: key)].compactMap { $0 })
   }
 
-  private func longestReader(of key: UInt32) -> TransactionEvidence? {
+  private func longestReader(of key: UInt32) -> Evidence? {
     let order = orders.order(of: key)
     for (number, operation) in history.operations.enumerated() {
       for index in operation.steps
@@ -237,8 +237,8 @@ struct ListStepChecks: TransactionTelling {
   private func tellDirtyUpdate(
     _ key: UInt32, _ refused: (value: TransactionValue, writer: UInt32),
     _ kept: (value: TransactionValue, writer: UInt32)
-  ) -> TransactionFinding {
-    TransactionFinding(
+  ) -> Finding {
+    Finding(
       summary: "In \(name(key)), \(history.name(kept.value)) by \(client(Int(kept.writer))) stands "
         + "behind \(history.name(refused.value)), which had been refused.",
       evidence: [

@@ -112,9 +112,9 @@ struct RegisterStepChecks: TransactionTelling {
 
   private func tellLostUpdate(
     _ step: TransactionStep, _ first: Int, _ second: Int
-  ) -> TransactionFinding {
+  ) -> Finding {
     let key = name(step.key)
-    return TransactionFinding(
+    return Finding(
       summary: "\(client(first)) and \(client(second)) both read \(history.name(step.value)) of "
         + "\(key) and wrote to it.",
       evidence: [first, second].flatMap {
@@ -122,11 +122,11 @@ struct RegisterStepChecks: TransactionTelling {
       }.compactMap { $0 })
   }
 
-  private func tellCyclicVersions(_ cycle: [Int]) -> TransactionFinding {
+  private func tellCyclicVersions(_ cycle: [Int]) -> Finding {
     // Each place is the step of a write; its transaction had read the one before.
     let told = cycle.map { history.name(history.steps[$0].value) }
     let key = cycle.first.map { name(history.steps[$0].key) } ?? ""
-    return TransactionFinding(
+    return Finding(
       summary: "Of \(key), \((told + told.prefix(1)).joined(separator: " was replaced by ")).",
       evidence: cycle.compactMap { index in
         writers.writer(of: history.steps[index].value, history.steps[index].key).map {

@@ -48,7 +48,7 @@ extension TransactionHistory {
             + "gives up.", endsAnalysis: true)
         : kind.consequence(under: model, style)
     }
-    let isInvalid = findings.tallies.contains { consequence(of: $0.kind) == .invalid }
+    let isInvalid = findings.kinds.contains { consequence(of: $0) == .invalid }
     var judgement = findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort
     ) { kind in
@@ -67,7 +67,7 @@ extension TransactionHistory {
     RegisterStepChecks(history: self, writers: writers).run(into: &findings)
     var dependencies = RegisterDependencies(self, writers, model)
     // Where the orders of values contradict each other, Elle takes none of them.
-    dependencies.hasVersionOrder = !findings.tallies.contains { $0.kind == .cyclicVersions }
+    dependencies.hasVersionOrder = !findings.kinds.contains(.cyclicVersions)
     var search = CycleSearch(self, dependencies)
     search.run(into: &findings)
     guard search.isEmpty else { return false }
@@ -104,7 +104,7 @@ private struct RunChecks: TransactionTelling {
     if isEmpty, history.count > 0 {
       findings.add(
         .emptyGraph,
-        TransactionFinding(
+        Finding(
           summary: "Of \(history.count) transactions none depends on another.", evidence: []))
       if !history.operations.contains(where: { $0.outcome == .ok }) {
         findings.note(cause: "No transaction succeeded.", of: [.emptyGraph])
@@ -115,11 +115,11 @@ private struct RunChecks: TransactionTelling {
     where operation.detail.isAltered && operation.outcome == .ok {
       findings.add(
         .altered,
-        TransactionFinding(
+        Finding(
           summary: "The reply to \(client(number)) lists other steps than its request.",
           evidence: [
-            TransactionEvidence(number, .request(.member("txn")), "asked for"),
-            TransactionEvidence(number, .reply(.member("txn")), "and told"),
+            Evidence(number, .request(.member("txn")), "asked for"),
+            Evidence(number, .reply(.member("txn")), "and told"),
           ]))
     }
     findNeverReplicated(&findings)
@@ -127,8 +127,8 @@ private struct RunChecks: TransactionTelling {
 
   private func tell(
     _ twice: (first: UInt32, second: UInt32, key: UInt32, value: TransactionValue)
-  ) -> TransactionFinding {
-    TransactionFinding(
+  ) -> Finding {
+    Finding(
       summary: "\(client(Int(twice.first))) and \(client(Int(twice.second))) both wrote "
         + "\(history.name(twice.value)) to \(name(twice.key)), as their replies tell.",
       evidence: [twice.first, twice.second].compactMap {
@@ -153,7 +153,7 @@ private struct RunChecks: TransactionTelling {
     let names = nodes.map { "n\($0)" }.joined(separator: ", ")
     findings.add(
       .neverReplicated,
-      TransactionFinding(
+      Finding(
         summary: "On each of \(names) only what was written there was ever read.", evidence: []))
   }
 }

@@ -128,7 +128,7 @@ package struct TransactionHistory: ExplainedHistory {
     emitter.endArray()
   }
 
-  package func retell(_ place: BodyPlace, in operation: TransactionOperation) -> String {
+  package func retell(_ place: LinePlace, in operation: TransactionOperation) -> String {
     if place.direction == .reply, operation.outcome != .ok { return "error" }
     let told = operation.steps.map { index in
       let step = steps[index]

@@ -1,6 +1,4 @@
-package typealias TransactionFindings = Findings<TransactionAnomaly, BodyPlace>
-package typealias TransactionFinding = Finding<BodyPlace>
-typealias TransactionEvidence = Evidence<BodyPlace>
+package typealias TransactionFindings = Findings<TransactionAnomaly>
 
 /// The words and the evidence that the checks have in common.
 protocol TransactionTelling {
@@ -15,22 +13,22 @@ extension TransactionTelling {
   func client(_ number: Int) -> String { "c\(history.operations[number].client)" }
 
   /// A step in the request of its transaction.
-  func writing(_ number: Int, _ index: Int, _ note: String) -> TransactionEvidence {
-    TransactionEvidence(
+  func writing(_ number: Int, _ index: Int, _ note: String) -> Evidence {
+    Evidence(
       number, .request(.member("txn"), .element(ordinal(index, number)), .element(2)), note)
   }
 
   /// A step in the reply to its transaction.
-  func reading(_ number: Int, _ index: Int, _ note: String) -> TransactionEvidence {
-    TransactionEvidence(
+  func reading(_ number: Int, _ index: Int, _ note: String) -> Evidence {
+    Evidence(
       number, .reply(.member("txn"), .element(ordinal(index, number)), .element(2)), note)
   }
 
-  func readingFirst(_ number: Int, _ key: UInt32, _ note: String) -> TransactionEvidence? {
+  func readingFirst(_ number: Int, _ key: UInt32, _ note: String) -> Evidence? {
     history.firstRead(of: key, in: history.operations[number]).map { reading(number, $0, note) }
   }
 
-  func writingLast(_ number: Int, _ key: UInt32, _ note: String) -> TransactionEvidence? {
+  func writingLast(_ number: Int, _ key: UInt32, _ note: String) -> Evidence? {
     history.operations[number].steps.last {
       history.steps[$0].isWrite && history.steps[$0].key == key
     }.map { writing(number, $0, note) }
@@ -38,7 +36,7 @@ extension TransactionTelling {
 
   func writing(
     _ number: Int, _ key: UInt32, _ value: TransactionValue, _ note: String
-  ) -> TransactionEvidence? {
+  ) -> Evidence? {
     history.operations[number].steps.first {
       let step = history.steps[$0]
       return step.isWrite && step.key == key && step.value == value
@@ -52,10 +50,10 @@ extension TransactionTelling {
   // MARK: Findings of one read
 
   /// A read that does not fit a step of its own transaction before it.
-  func tellOwn(_ number: Int, _ earlier: Int, _ index: Int) -> TransactionFinding {
+  func tellOwn(_ number: Int, _ earlier: Int, _ index: Int) -> Finding {
     let before = history.steps[earlier]
     let verb = before.isWrite ? "written" : "read"
-    return TransactionFinding(
+    return Finding(
       summary:
         "\(client(number)) had \(verb) \(name(before.key)) in the same transaction, and then "
         + "read it otherwise.",
@@ -66,8 +64,8 @@ extension TransactionTelling {
       ])
   }
 
-  func tellInvented(_ number: Int, _ index: Int) -> TransactionFinding {
-    TransactionFinding(
+  func tellInvented(_ number: Int, _ index: Int) -> Finding {
+    Finding(
       summary: "\(client(number)) read a value of \(name(history.steps[index].key)) that was "
         + "never written.",
       evidence: [reading(number, index, "this was never written")])
@@ -76,17 +74,17 @@ extension TransactionTelling {
   /// A read of what should not have been read of a transaction that did something, such as fail.
   func tellRead(
     _ number: Int, _ index: Int, _ value: TransactionValue, of writer: Int, _ what: String
-  ) -> TransactionFinding {
+  ) -> Finding {
     let key = history.steps[index].key
     var evidence = [writing(writer, key, value, "written here")].compactMap { $0 }
     if history.operations[writer].outcome == .fail {
-      evidence.append(TransactionEvidence(writer, .reply(.member("code")), "refused"))
+      evidence.append(Evidence(writer, .reply(.member("code")), "refused"))
     } else if let last = writingLast(writer, key, "and this is what it wrote last"),
       history.lastWrite(of: key, in: history.operations[writer]) != value
     {
       evidence.append(last)
     }
-    return TransactionFinding(
+    return Finding(
       summary: "\(client(number)) read \(history.name(value)) of \(name(key)), which "
         + "\(client(writer)) had written in a transaction that \(what).",
       evidence: evidence + [reading(number, index, "read here")])
@@ -95,9 +93,9 @@ extension TransactionTelling {
   /// A transaction of which one write was read and another was not.
   func tellFractured(
     _ number: Int, _ seen: Int, _ missed: Int, of writer: Int
-  ) -> TransactionFinding {
+  ) -> Finding {
     let (first, second) = (history.steps[seen].key, history.steps[missed].key)
-    return TransactionFinding(
+    return Finding(
       summary:
         "\(client(number)) saw what \(client(writer)) wrote to \(name(first)) and not what it "
         + "wrote to \(name(second)).",

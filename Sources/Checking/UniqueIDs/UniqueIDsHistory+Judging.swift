@@ -15,7 +15,7 @@ extension UniqueIDsHistory {
   ) -> Judgement {
     var checks = UniqueIDsChecks(self)
     checks.run()
-    var findings = Findings<UniqueIDsAnomaly, BodyPlace>()
+    var findings = Findings<UniqueIDsAnomaly>()
     checks.tell(into: &findings)
     var judgement = findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort)
@@ -93,7 +93,7 @@ struct UniqueIDsChecks {
 
   // MARK: Telling
 
-  func tell(into findings: inout Findings<UniqueIDsAnomaly, BodyPlace>) {
+  func tell(into findings: inout Findings<UniqueIDsAnomaly>) {
     for (first, others) in repetitions.sorted(on: \.key) {
       findings.add(.duplicated, tellDuplicate(first, others))
     }
@@ -110,7 +110,7 @@ struct UniqueIDsChecks {
     if let incomparable { findings.add(.incomparable, tellIncomparable(incomparable)) }
   }
 
-  private func tellDuplicate(_ first: UInt32, _ others: [UInt32]) -> Finding<BodyPlace> {
+  private func tellDuplicate(_ first: UInt32, _ others: [UInt32]) -> Finding {
     let numbers = [first] + others
     let nodes = Set(numbers.map { history.operations[Int($0)].node }).sorted(on: \.self)
     let givers =
@@ -126,7 +126,7 @@ struct UniqueIDsChecks {
       })
   }
 
-  private func tellIncomparable(_ pair: (UInt32, UInt32)) -> Finding<BodyPlace> {
+  private func tellIncomparable(_ pair: (UInt32, UInt32)) -> Finding {
     Finding(
       summary: "The ids \(name(pair.0)) and \(name(pair.1)) have no order.",
       evidence: [

@@ -11,7 +11,7 @@ struct ErrorReply {
   /// Reads a line; `nil` where it is no error.
   init?(_ line: [UInt8]) {
     func member(_ name: String) -> ArraySlice<UInt8>? {
-      BodyPlace.reply(.member(name)).find(in: line).map { line[$0] }
+      LinePlace.reply(.member(name)).find(in: line).map { line[$0] }
     }
     guard member("type")?.elementsEqual(#""error""#.utf8) ?? false else { return nil }
     let code = member("code").map { String(decoding: $0, as: UTF8.self) } ?? "no code"

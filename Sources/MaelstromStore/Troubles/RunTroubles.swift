@@ -346,7 +346,7 @@ struct RunTroubles {
       time: time - clock, client: call.client, direction: direction, text: "", note: note)
     line.node = Int(journal.nodeNumber(call.node))
     if let bytes = journal.line(at: place) {
-      let place = BodyPlace.reply(.member(member))
+      let place = LinePlace.reply(.member(member))
       line.show(bytes, around: direction == .reply ? place.find(in: bytes) : nil)
     }
     return line

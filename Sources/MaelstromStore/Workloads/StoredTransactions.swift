@@ -103,7 +103,7 @@ struct StoredTransactions: StoredHistory {
       line.node = Int(first.node)
       let place = direction == .request ? first.lines?.request : first.lines?.reply
       if let bytes = lines.line(at: place ?? Exchange.noLine) {
-        line.show(bytes, around: BodyPlace.reply(.member("txn")).find(in: bytes))
+        line.show(bytes, around: LinePlace.reply(.member("txn")).find(in: bytes))
       }
       return line
     }

@@ -13,7 +13,7 @@ struct EarlierRecords: KafkaTelling {
 
   /// The first of them, in the order of keys: a value of the generator's that stands below every offset that
   /// this run was given, in a poll that had ended before the value was sent, if it ever was.
-  func find() -> KafkaFinding? {
+  func find() -> Finding? {
     for (key, places) in table.irregular.sorted(on: \.key) {
       let acknowledged = table.ids(of: key).filter { isAcknowledged($0) }
       guard let least = acknowledged.map({ table.offset[Int($0)] }).min() else { continue }
@@ -33,9 +33,9 @@ struct EarlierRecords: KafkaTelling {
       || history.operations[Int(poll)].completed < history.operations[Int(writer)].invoked
   }
 
-  private func tell(_ place: IrregularPlace, _ key: KeyNumber, _ least: Int64) -> KafkaFinding {
+  private func tell(_ place: IrregularPlace, _ key: KeyNumber, _ least: Int64) -> Finding {
     let poll = Int(table.irregularWitness[place] ?? 0)
-    return KafkaFinding(
+    return Finding(
       summary:
         "\(client(poll)) polled \(name(place.id, key)) of \(name(key)) at offset \(place.offset), "
         + "which had not been sent in this run; what this run sent to the key begins at offset "

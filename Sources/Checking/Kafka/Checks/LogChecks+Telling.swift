@@ -1,10 +1,10 @@
 // The sentences for what `LogChecks` finds, and the places in lines that prove them.
 
 extension LogChecks {
-  package func tellDuplicate(_ id: ValueID) -> KafkaFinding {
+  package func tellDuplicate(_ id: ValueID) -> Finding {
     let places = order.places.filter { $0.id == id }
     let offsets = places.map { String($0.offset) }.joined(separator: ", ")
-    return KafkaFinding(
+    return Finding(
       summary: "In \(name(order.key)), \(name(id, order.key)) stands at \(places.count) offsets: "
         + "\(offsets).",
       evidence: places.flatMap {
@@ -13,20 +13,20 @@ extension LogChecks {
   }
 
   /// Tells of the places that share an offset, of which the one at `position` is the first.
-  package func tellInconsistentOffset(at position: Int) -> KafkaFinding {
+  package func tellInconsistentOffset(at position: Int) -> Finding {
     let offset = order.places[position].offset
     let ids = order.places[position...].prefix { $0.offset == offset }.map(\.id)
     let names = ids.map { name($0, order.key) }.joined(separator: " and ")
-    return KafkaFinding(
+    return Finding(
       summary: "In \(name(order.key)), offset \(offset) holds \(names).",
       evidence: ids.flatMap {
         standing($0, order.key, at: offset, note: "\(name($0, order.key)) at offset \(offset)")
       })
   }
 
-  package func tellLostWrite(_ lost: VersionOrder.Place) -> KafkaFinding {
+  package func tellLostWrite(_ lost: VersionOrder.Place) -> Finding {
     let key = order.key
-    var finding = KafkaFinding(
+    var finding = Finding(
       summary: "In \(name(key)), \(name(lost.id, key)) was acknowledged at offset \(lost.offset), "
         + "and no poll ever returned it",
       evidence: sending(lost.id, note: "acknowledged at offset \(lost.offset)"))
@@ -43,9 +43,9 @@ extension LogChecks {
     return finding
   }
 
-  package func tellUnseen(_ id: ValueID) -> KafkaFinding {
+  package func tellUnseen(_ id: ValueID) -> Finding {
     let key = order.key
-    var finding = KafkaFinding(
+    var finding = Finding(
       summary: "In \(name(key)), \(name(id, key)) was acknowledged at \(offset(id)), and no poll "
         + "had returned it when the run ended.",
       evidence: sending(id, note: "acknowledged"))
@@ -86,8 +86,8 @@ extension LogChecks {
     history.record(place.step, of: history.runs[place.run]).offset > table.offset[Int(id)]
   }
 
-  package func tellRealtimeWriteCycle(low: ValueID, high: ValueID) -> KafkaFinding {
-    KafkaFinding(
+  package func tellRealtimeWriteCycle(low: ValueID, high: ValueID) -> Finding {
+    Finding(
       summary: "In \(name(order.key)), \(name(low, order.key)) was given \(offset(low)), below "
         + "\(offset(high)), although it was sent only after \(name(high, order.key)) had been "
         + "acknowledged there.",

@@ -4,25 +4,30 @@ import Platform
 // was not kept.
 
 extension KafkaHistory: ExplainedHistory {
-  package func time(of place: KafkaLinePlace, in operation: KafkaOperation) -> Int64 {
+  package func time(of place: LinePlace, in operation: KafkaOperation) -> Int64 {
     if place.direction == .request { return operation.invoked }
     // A poll's own reply comes before the commit that follows it.
     return operation.kind == .poll && place.exchange == 0 ? operation.replied : operation.completed
   }
 
-  package func retell(_ place: KafkaLinePlace, in operation: KafkaOperation) -> String {
+  package func retell(_ place: LinePlace, in operation: KafkaOperation) -> String {
     switch place {
     case .message:
       "send of value \(operation.value) to \(name(keyNames[Int(operation.key)]))"
     case .acknowledgedOffset: "send_ok with offset \(operation.offset)"
     case .errorCode: "error, in answer to the send"
-    case .requestedOffset(let key): "poll of \(name(key))"
-    case .record(let key, let ordinal):
-      "poll_ok with \(record(key, ordinal, in: operation)) in \(name(key))"
-    case .list(let key): "poll_ok with a list for \(name(key))"
-    case .pollReply: "poll_ok"
     case .commitErrorCode: "error, in answer to the commit"
+    default: retellPoll(place, in: operation)
     }
+  }
+
+  private func retellPoll(_ place: LinePlace, in operation: KafkaOperation) -> String {
+    guard place.steps.count > 1, case .member(let key) = place.steps[1] else { return "poll_ok" }
+    if place.direction == .request { return "poll of \(name(key))" }
+    guard case .element(let ordinal) = place.steps.last else {
+      return "poll_ok with a list for \(name(key))"
+    }
+    return "poll_ok with \(record(key, ordinal, in: operation)) in \(name(key))"
   }
 
   private func name(_ key: String) -> String {

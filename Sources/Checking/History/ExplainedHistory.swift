@@ -1,0 +1,28 @@
+/// What happened in a run of one workload, of which the lines can be told again.
+package protocol ExplainedHistory {
+  associatedtype Detail: OperationDetail
+
+  var operations: Operations<Detail> { get }
+
+  /// When a line of an operation went over the pipe.
+  func time(of place: LinePlace, in operation: Operation<Detail>) -> Int64
+
+  /// What the history itself knows of a line that was not kept.
+  func retell(_ place: LinePlace, in operation: Operation<Detail>) -> String
+
+  /// What the workload calls a kind of operation.
+  func name(of kind: Detail.Kind) -> String
+
+  /// Judges the run as Maelstrom's checker does; see `Findings.judgement`.
+  func judge(
+    requests: (any RecordedLines)?, replies: (any RecordedLines)?, isCutShort: Bool
+  ) -> Judgement
+}
+
+extension ExplainedHistory {
+  package func name(of kind: Detail.Kind) -> String { kind.name }
+
+  package func time(of place: LinePlace, in operation: Operation<Detail>) -> Int64 {
+    place.direction == .request ? operation.invoked : operation.completed
+  }
+}
