@@ -33,7 +33,7 @@ private final class WaitingThreads: TaskExecutor {
 
   private let threads = OperationQueue()
 
-  init() { threads.maxConcurrentOperationCount = 4 }
+  init() { threads.maxConcurrentOperationCount = 8 }
 
   func enqueue(_ job: consuming ExecutorJob) {
     let job = UnownedJob(job)

@@ -17,12 +17,12 @@ import Testing
   /// Waits for some bytes, or the end.
   private func read(_ descriptor: Int32) -> String {
     var bytes = [UInt8](repeating: 0, count: 4096)
-    for _ in 0..<1000 {
-      let count = Glibc.read(descriptor, &bytes, bytes.count)
-      if count >= 0 { return String(decoding: bytes[..<count], as: UTF8.self) }
-      usleep(5000)
+    var count = 0
+    let hasRead = eventually {
+      count = Glibc.read(descriptor, &bytes, bytes.count)
+      return count >= 0
     }
-    return "nothing came"
+    return hasRead ? String(decoding: bytes[..<count], as: UTF8.self) : "nothing came"
   }
 
   @Test func aNodeThatIsPausedSaysNothingUntilItGoesOn() throws {
@@ -61,11 +61,8 @@ import Testing
   @Test func aNodeThatEndsByItselfIsFoundOut() throws {
     var node = try shell("exit 7")
     #expect(read(node.output) == "")
-    var ending = node.endingIfAny()
-    for _ in 0..<1000 where ending == nil {
-      usleep(1000)
-      ending = node.endingIfAny()
-    }
+    #expect(eventually { node.endingIfAny() != nil })
+    let ending = node.endingIfAny()
     #expect(ending?.cause == .exit(status: 7))
   }
 
@@ -93,19 +90,15 @@ import Testing
     let child = try #require(pid_t(read(node.output).dropLast()))
     #expect(ProcessGroup.members(of: node.processID).sorted() == [node.processID, child].sorted())
     node.end()
-    for _ in 0..<200 where !ProcessGroup.members(of: node.processID).isEmpty { usleep(10_000) }
-    let left = ProcessGroup.members(of: node.processID).filter {
-      ProcessGroup.peakMemoryByteCount(of: $0) != nil
-    }
-    #expect(left == [])
+    // A process that has ended may stay in the group, without memory, until somebody waits for it.
+    #expect(eventually { ProcessGroup.peakMemoryByteCount(of: child) == nil })
   }
 
   @Test func aNodeIsAtWorkWhileOneOfItsProcessesIs() throws {
     let idle = try shell("sleep 100 & echo; wait")
     _ = read(idle.output)
     // The last to get there is its child.
-    for _ in 0..<1000 where ProcessGroup.isWorking(idle.processID) { usleep(10_000) }
-    #expect(!ProcessGroup.isWorking(idle.processID))
+    #expect(eventually { !ProcessGroup.isWorking(idle.processID) })
     let busy = try shell("(while :; do :; done) & echo; wait")
     _ = read(busy.output)
     #expect(ProcessGroup.isWorking(busy.processID))
@@ -113,11 +106,8 @@ import Testing
 
   @Test func whatTheNodeHasStartedEndsWhenTheNodeEndsByItself() throws {
     var node = try shell("sleep 100 & exit 3")
-    var ending = node.endingIfAny()
-    for _ in 0..<1000 where ending == nil {
-      usleep(1000)
-      ending = node.endingIfAny()
-    }
+    #expect(eventually { node.endingIfAny() != nil })
+    let ending = node.endingIfAny()
     let hasEnded = node.hasEnded
     #expect(ending?.cause == .exit(status: 3) && hasEnded)
     // Nobody holds the pipe any more.
@@ -137,10 +127,7 @@ import Testing
 
   @Test func theTimeOfTheNodeIsThatOfAllItsProcesses() throws {
     var node = try shell("(while :; do :; done) & wait")
-    for _ in 0..<1000 where node.processorSeconds ?? 0 < 0.1 { usleep(5000) }
-    let seconds = node.processorSeconds
-    let used = try #require(seconds)
-    #expect(used >= 0.1)
+    #expect(eventually { node.processorSeconds ?? 0 >= 0.1 })
     let usage = node.end().usage
     #expect(usage.userSeconds + usage.systemSeconds > 0.05)
   }

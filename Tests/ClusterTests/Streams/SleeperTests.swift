@@ -19,9 +19,8 @@ import Testing
   @Test func whatIsNearerThanTheMarginIsNotSleptFor() {
     var sleeper = Sleeper()
     let clock = MonotonicClock()
-    for _ in 0..<1000 { sleeper.sleep(20_000, .early(20_000)) }
-    // A thousand sleeps would take at least twenty milliseconds.
-    #expect(clock.now().nanoseconds < 20_000_000)
+    sleeper.sleep(100_000_000_000, .early(100_000_000_000))
+    #expect(clock.now().nanoseconds < 50_000_000_000)
   }
 
   @Test func noMoreThanAQuarterOfTheTimeIsSpentAwake() {

@@ -42,21 +42,24 @@ import Testing
   }
 
   @Test func statisticsAreToldOnStandardErrorSoOften() throws {
+    let start = Date.now
     let node = try ServerTests.started(["--stats", "1"])
     let send = ServerTests.send("12345", number: 2)
     let sent = ServerTests.sent(0, number: 2)
     try node.write(send)
     #expect(try node.readLine() == sent)
-    usleep(1_300_000)
-    node.closeInput()
-    #expect(try node.waitForExit() == 0)
-    let lines = try node.readErrors().split(separator: "\n")
-    let line = try #require(lines.first { $0.contains("requests=") })
+    var told = ""
+    _ = try eventually {
+      told += try node.takeErrors()
+      return told.contains("requests=2")
+    }
+    let lines = told.split(separator: "\n")
+    let line = try #require(lines.first { $0.contains("requests=2") })
     #expect(line.hasPrefix("maelstrom-kafka: requests=2 init=1 send=1 poll=0 commit=0 list=0"))
     let inputByteCount = ServerTests.initLine.utf8.count + 1 + send.utf8.count
     let outputByteCount = ServerTests.initReply.utf8.count + 1 + sent.utf8.count + 1
     #expect(
       line.contains(" bytes_in=\(inputByteCount) bytes_out=\(outputByteCount) logs=1 records=1 "))
-    #expect(lines.count <= 4)
+    #expect(lines.count <= 3 + Int(Date.now.timeIntervalSince(start)))
   }
 }

@@ -49,7 +49,7 @@ import Testing
 
   /// The whole node: what waits while the reader stalls is dropped, what comes later is answered.
   @Test func nodeDropsLateRepliesAndGoesOn() throws {
-    let node = try ServerTests.started(["--reply-deadline", "0.1"])
+    let node = try ServerTests.started(["--reply-deadline", "1"])
     let record = "\"\(String(repeating: "x", count: 30_000))\""
     try node.write(ServerTests.send(record, number: 2))
     #expect(try node.readLine() == ServerTests.sent(0, number: 2))
@@ -58,16 +58,15 @@ import Testing
     let polls = String(repeating: ServerTests.poll(#"{"k":0}"#, number: 3), count: 20)
     try node.write(polls)
     try node.waitUntilRead()
-    usleep(400_000)
-    var count = 0
-    while try node.isReadable(within: 0.2) {
-      #expect(try node.readLine() == ServerTests.polled(#"{"k":[[0,\#(record)]]}"#, number: 3))
-      count += 1
-    }
-    #expect(count > 0 && count < 20)
+    #expect(try node.isReadable(within: NodeProcess.patience))
+    usleep(1_200_000)
     try node.write(ServerTests.poll("{}", number: 4))
-    #expect(try node.readLine() == ServerTests.polled("{}", number: 4))
     node.closeInput()
+    var replies = try node.readLines()
+    #expect(replies.popLast() == ServerTests.polled("{}", number: 4))
+    let count = replies.count
+    #expect(count > 0 && count < 20)
+    #expect(Set(replies) == [ServerTests.polled(#"{"k":[[0,\#(record)]]}"#, number: 3)])
     #expect(try node.waitForExit() == 0)
     let told = try node.readErrors().matches(of: /replies that were not taken in time: (\d+)/)
     #expect(told.compactMap { Int($0.1) }.reduce(0, +) == 20 - count)

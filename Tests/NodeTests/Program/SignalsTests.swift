@@ -40,26 +40,17 @@ import Testing
   func busyNodeAnswersWhatItHasReadInWholeLines(_ signal: Int32) throws {
     let node = try ServerTests.started(["--quiet"])
     let block = Array((0..<500).map { ServerTests.send("1", number: $0) }.joined().utf8)
-    var isSignalled = false
-    var end = Date.now + 0.1
-    var read = 0
-    // The input never ends by itself.
-    while Date.now < end {
+    try node.write(block)
+    _ = try node.readLine()
+    // The input never ends by itself, and goes on after the signal.
+    for round in 0..<20 {
+      if round == 10 { node.send(signal) }
       _ = try? node.write(block, until: .now + 0.001)
-      if !isSignalled {
-        _ = try node.readLine()
-        read += 1
-        if Date.now + 0.05 > end {
-          node.send(signal)
-          isSignalled = true
-          end = .now + 0.05
-        }
-      }
     }
     let rest = try node.readLines()
     #expect(try node.waitForExit() == 0)
     for (index, reply) in rest.enumerated() {
-      let start = #"{"src":"n0","dest":"c1","body":{"type":"send_ok","offset":\#(read + index),"#
+      let start = #"{"src":"n0","dest":"c1","body":{"type":"send_ok","offset":\#(1 + index),"#
       try #require(reply.hasPrefix(start) && reply.hasSuffix("}}"), "\(reply)")
     }
   }
@@ -176,9 +167,11 @@ import Testing
     try node.write(ServerTests.send(record, number: 2) + ServerTests.poll(#"{"k":0}"#, number: 3))
     try node.waitUntilRead()
     node.send(SIGTERM)
-    usleep(50_000)
     let input = "/proc/\(node.id)/fd/0"
-    #expect(try FileManager.default.destinationOfSymbolicLink(atPath: input) == "/dev/null")
+    #expect(
+      try eventually {
+        try FileManager.default.destinationOfSymbolicLink(atPath: input) == "/dev/null"
+      })
   }
 
   /// The input has ended already, and the reader has stalled: the signal ends that too.

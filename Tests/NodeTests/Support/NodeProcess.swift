@@ -268,8 +268,11 @@ final class NodeProcess {
   }
 
   /// Takes what lies in the node's stderr now.
-  func takeErrors() throws {
-    while let block = try readBlock(errors, until: .now), !block.isEmpty {}
+  @discardableResult
+  func takeErrors() throws -> String {
+    var bytes: [UInt8] = []
+    while let block = try readBlock(errors, until: .now), !block.isEmpty { bytes += block }
+    return String(decoding: bytes, as: UTF8.self)
   }
 
   /// Fills the node's stderr, as somebody does who shares it, so that nothing more can be written.

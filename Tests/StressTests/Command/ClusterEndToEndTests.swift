@@ -50,12 +50,7 @@ import Testing
       $0.network.loss = 0.05
       $0.network.duplication = 0.05
       $0.network.reordering = 0.05
-      $0.faults.kinds = kinds
-      $0.faults.interval = 0.2
-      $0.faults.onlyEffective = true
-      $0.operationCount = nil
-      $0.ratePerSecond = 500
-      $0.timeLimitSeconds = 1.5
+      $0.inject(kinds, every: 0.2, operationCount: 750)
       $0.recoverySeconds = 1
     }
     #expect(outcome.judgement.verdict == .valid, "\(outcome.judgement.reasons)")
@@ -72,12 +67,7 @@ import Testing
   /// A node that is ended comes back under its name with nothing in its memory, and the run goes on.
   @Test func aNodeThatIsEndedIsStartedAgain() throws {
     let outcome = try run(Self.ours, finalSeconds: 2) {
-      $0.faults.kinds = [.kill]
-      $0.faults.interval = 0.3
-      $0.faults.onlyEffective = true
-      $0.operationCount = nil
-      $0.ratePerSecond = 500
-      $0.timeLimitSeconds = 3
+      $0.inject([.kill], every: 0.3, operationCount: 1000)
       $0.recoverySeconds = 0
     }
     // What it had acknowledged is gone.
@@ -96,12 +86,7 @@ import Testing
     let directory = try TemporaryFolder()
     let outcome = try run(Self.ours, ["--data-dir", directory.path, "--sync", "never"]) {
       $0.nodeCount = count
-      $0.faults.kinds = [.kill, .pause]
-      $0.faults.interval = 0.1
-      $0.faults.onlyEffective = true
-      $0.operationCount = nil
-      $0.ratePerSecond = 500
-      $0.timeLimitSeconds = 1.5
+      $0.inject([.kill, .pause], every: 0.1, operationCount: 750)
       $0.recoverySeconds = count == 1 ? 0 : 1.5
     }
     #expect(outcome.judgement.verdict == .valid, "\(outcome.judgement.reasons)")
@@ -115,12 +100,7 @@ import Testing
     let outcome = try run(Self.ours, finalSeconds: 1) {
       $0.nodeCount = 2
       $0.network.latency = 100
-      $0.faults.kinds = [.kill]
-      $0.faults.interval = 0.1
-      $0.faults.onlyEffective = true
-      $0.operationCount = nil
-      $0.ratePerSecond = 500
-      $0.timeLimitSeconds = 2
+      $0.inject([.kill], every: 0.1, operationCount: 120)
       $0.recoverySeconds = 0
     }
     #expect(outcome.result.faults.counts == [:])

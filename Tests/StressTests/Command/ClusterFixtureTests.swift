@@ -60,12 +60,7 @@ struct ClusterFixtureTests {
 
   @Test func whatIsForgottenInAPartitionIsALostWrite() throws {
     let outcome = try run("lost-in-partition", finalSeconds: 3) {
-      $0.operationCount = nil
-      $0.ratePerSecond = 300
-      $0.timeLimitSeconds = 3
-      $0.faults.kinds = [.partition]
-      $0.faults.interval = 0.5
-      $0.faults.onlyEffective = true
+      $0.inject([.partition], every: 0.5, operationCount: 1200)
     }
     #expect(outcome.judgement.verdict == .invalid)
     #expect(outcome.anomalies.contains(.lostWrite), "\(outcome.anomalies)")

@@ -199,8 +199,7 @@ import Testing
       .trimmingCharacters(in: .whitespacesAndNewlines)
     let process = try #require(pid_t(child))
     // A process that was killed may still wait for its parent to notice.
-    for _ in 0..<200 where kill(process, 0) == 0 && !isZombie(process) { usleep(10_000) }
-    #expect(kill(process, 0) != 0 || isZombie(process))
+    #expect(eventually { kill(process, 0) != 0 || isZombie(process) })
   }
 
   private func isZombie(_ process: pid_t) -> Bool {

@@ -57,3 +57,16 @@ struct KafkaRun {
       disagreement: result.secondReading.disagreement, analysisSeconds: 0)
   }
 }
+
+extension Options {
+  /// Lets faults strike during so many operations.
+  ///
+  /// The rate gives the faults time on a fast machine, and the count gives the nodes time on a slow one.
+  mutating func inject(_ kinds: Set<FaultKind>, every seconds: Double, operationCount: Int) {
+    faults.kinds = kinds
+    faults.interval = seconds
+    faults.onlyEffective = true
+    ratePerSecond = 500
+    self.operationCount = operationCount
+  }
+}
