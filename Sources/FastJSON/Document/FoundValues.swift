@@ -31,7 +31,7 @@ struct FoundValue {
 @safe
 @usableFromInline
 struct FoundValues {
-  private var memory: ManagedBuffer<Void, FoundValue>
+  private var memory: FoundValueMemory
   @usableFromInline var base: UnsafeMutablePointer<FoundValue>
   private var capacity: Int
   @usableFromInline var valueCount = 0
@@ -46,8 +46,8 @@ struct FoundValues {
   init(byteCount: Int) {
     // Enough for most texts; memory that is not needed is never touched.
     capacity = byteCount / 16 + 8
-    memory = .create(minimumCapacity: capacity) { _ in }
-    unsafe base = memory.withUnsafeMutablePointerToElements { unsafe $0 }
+    memory = .make(capacity: capacity)
+    unsafe base = memory.base
   }
 
   /// The values, when all containers are closed.
@@ -63,9 +63,9 @@ struct FoundValues {
 
   @inline(__always)
   private mutating func append(_ value: FoundValue) {
-    if valueCount == capacity {
+    if _slowPath(valueCount == capacity) {
       memory = unsafe Self.copy(of: base, count: valueCount)
-      unsafe base = memory.withUnsafeMutablePointerToElements { unsafe $0 }
+      unsafe base = memory.base
       capacity &*= 2
     }
     // SAFETY: valueCount < capacity.
@@ -82,12 +82,10 @@ struct FoundValues {
   @unsafe
   private static func copy(
     of base: UnsafeMutablePointer<FoundValue>, count: Int
-  ) -> ManagedBuffer<Void, FoundValue> {
+  ) -> FoundValueMemory {
     precondition(count <= Int(UInt32.max / 2), "a text has fewer than 2^32 members")
-    let larger = ManagedBuffer<Void, FoundValue>.create(minimumCapacity: count * 2) { _ in }
-    unsafe larger.withUnsafeMutablePointerToElements { elements in
-      unsafe elements.initialize(from: base, count: count)
-    }
+    let larger = FoundValueMemory.make(capacity: count * 2)
+    unsafe larger.base.initialize(from: base, count: count)
     return larger
   }
 }

@@ -34,9 +34,7 @@ public struct JSONView: ~Escapable {
     @inline(__always)
     @_lifetime(copy self)
     get throws(JSONViewError) {
-      guard bytes.byteOrZero(at: start) == ASCII.openBrace, isListed,
-        let index = found.index(of: name, inObjectAt: index, of: bytes)
-      else { throw missing(name.description) }
+      guard let index = try index(of: name) else { throw missing(name.description) }
       return self[at: index]
     }
   }
@@ -54,16 +52,14 @@ public struct JSONView: ~Escapable {
   @usableFromInline
   @_lifetime(copy self)
   func value(named name: String) throws(JSONViewError) -> JSONView {
-    // SAFETY: what makes `bytes` unsafe are types with padding; UInt8 has none.
-    guard let index = try index(of: unsafe name.utf8Span.span.bytes) else { throw missing(name) }
+    guard let index = try index(of: name) else { throw missing(name) }
     return self[at: index]
   }
 
   /// The error of a name that was not found.
   @usableFromInline
   func missing(_ name: String) -> JSONViewError {
-    guard kind == .object else { return failure(JSONError(.expectedObject, at: start)) }
-    return JSONViewError(path + JSONViewError.step(to: name), .missing, at: start)
+    JSONViewError(path + JSONViewError.step(to: name), .missing, at: start)
   }
 
   /// The element at this index, the first being at 0.
@@ -87,9 +83,11 @@ public struct JSONView: ~Escapable {
   /// A member that is null is there, and its `kind` is `null`.
   ///
   /// - Throws: an error that names the path, if this is no object.
+  @inlinable
+  @inline(__always)
   @_lifetime(copy self)
   public func member(_ name: StaticString) throws(JSONViewError) -> JSONView? {
-    guard let index = try index(of: name.utf8Span) else { return nil }
+    guard let index = try index(of: name) else { return nil }
     return self[at: index]
   }
 
@@ -97,8 +95,7 @@ public struct JSONView: ~Escapable {
   @_disfavoredOverload
   @_lifetime(copy self)
   public func member(_ name: String) throws(JSONViewError) -> JSONView? {
-    // SAFETY: what makes `bytes` unsafe are types with padding; UInt8 has none.
-    guard let index = try index(of: unsafe name.utf8Span.span.bytes) else { return nil }
+    guard let index = try index(of: name) else { return nil }
     return self[at: index]
   }
 
@@ -110,12 +107,26 @@ public struct JSONView: ~Escapable {
   }
 
   /// Where the member with this name is in the list.
+  @inlinable
   @inline(__always)
-  private func index(of name: RawSpan) throws(JSONViewError) -> Int? {
+  func index(of name: StaticString) throws(JSONViewError) -> Int? {
+    try isListedObject() ? found.index(of: name, inObjectAt: index, of: bytes) : nil
+  }
+
+  private func index(of name: String) throws(JSONViewError) -> Int? {
+    guard try isListedObject() else { return nil }
+    // SAFETY: what makes `bytes` unsafe are types with padding; UInt8 has none.
+    return found.index(of: unsafe name.utf8Span.span.bytes, inObjectAt: index, of: bytes)
+  }
+
+  /// Whether this value is in `found`; throws if it is no object.
+  @inlinable
+  @inline(__always)
+  func isListedObject() throws(JSONViewError) -> Bool {
     guard bytes.byteOrZero(at: start) == ASCII.openBrace else {
       throw failure(JSONError(.expectedObject, at: start))
     }
-    return isListed ? found.index(of: name, inObjectAt: index, of: bytes) : nil
+    return isListed
   }
 
   /// Whether this value is in `found`; an element of an array is only if it is an object or array that is not empty.

@@ -126,11 +126,13 @@ extension JSONScanner {
   private mutating func skipContainer(
     _ open: inout some ContainerStack
   ) throws(JSONError) -> Bool {
-    // A place of our own stays in a register; `cursor` is for the methods that are called.
+    // Variables of our own stay in registers; `cursor` is for the methods that are called.
     var (place, byte) = (cursor, bytes.byteOrZero(at: cursor))
+    var indentation = indentation
     while true {
       if open.isObject {
-        if let member = bytes.usualMember(at: (place, byte), within: bounds) {
+        let member = bytes.usualMember(at: (place, byte), within: bounds)
+        if _fastPath(member != nil), let member {
           (place, byte) = member.value
           open.addMember(name: member.name.start, byteCount: member.name.count, at: place)
         } else {

@@ -142,6 +142,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   /// - Throws: `trailingBytes`, with the offset of the first of them; `misplacedCall` where the value
   ///   has not been read to its end.
   @inlinable
+  @inline(__always)
   public mutating func end() throws(JSONError) {
     guard due == .end, surroundingDepth == 0 else { throw misplacedCall() }
     due = .nothing
