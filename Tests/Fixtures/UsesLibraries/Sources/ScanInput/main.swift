@@ -1,5 +1,10 @@
 import FastJSON
-import Glibc
+
+#if canImport(Darwin)
+  import Darwin
+#else
+  import Glibc
+#endif
 
 func logins(in text: [UInt8]) throws -> [String] {
   var logins: [String] = []
