@@ -231,8 +231,18 @@ struct FaultyNode {
     if fault == .answerTwice, lineCount > 1 { print(line) }
   }
 
-  private func json(_ message: [String: Any]) -> String {
-    guard let data = try? JSONSerialization.data(withJSONObject: message) else { return "{}" }
-    return String(decoding: data, as: UTF8.self)
+  /// Writes the usual values itself, since Foundation takes longer for them than for all else that the node does.
+  private func json(_ value: Any) -> String {
+    switch value {
+    case let number as Int where type(of: value) == Int.self: return String(number)
+    case let text as String where text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C }):
+      return "\"\(text)\""
+    case let list as [Any]: return "[\(list.map(json).joined(separator: ","))]"
+    case let object as [String: Any]:
+      return "{\(object.map { json($0) + ":" + json($1) }.joined(separator: ","))}"
+    default:
+      let data = try? JSONSerialization.data(withJSONObject: value, options: .fragmentsAllowed)
+      return String(decoding: data ?? Data(), as: UTF8.self)
+    }
   }
 }
