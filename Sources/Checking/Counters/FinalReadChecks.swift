@@ -7,8 +7,8 @@ struct FinalReadChecks {
   let history: CounterHistory
   let acceptable: AcceptableSums
   private let finalReads: [Int]
-  /// The sum of the adds that each node acknowledged.
-  private var acknowledged: [UInt16: Int64] = [:]
+  /// By node, the sum of the adds that it acknowledged.
+  private var acknowledged: [UInt32: Int] = [:]
   private let definite: Int64
 
   init(_ history: CounterHistory) {
@@ -17,13 +17,13 @@ struct FinalReadChecks {
     var reads: [Int] = []
     for (number, operation) in history.operations.enumerated() {
       switch (operation.kind, operation.outcome) {
-      case (.add, .ok): acknowledged[operation.node, default: 0] += operation.delta
+      case (.add, .ok): acknowledged[UInt32(operation.node), default: 0] += Int(operation.delta)
       case (.add, .info): unknown[operation.delta, default: 0] += 1
       case (.read, .ok) where operation.isFinalRead: reads.append(number)
       default: break
       }
     }
-    definite = acknowledged.values.reduce(0, +)
+    definite = Int64(acknowledged.values.reduce(0, +))
     acceptable = AcceptableSums(definite: definite, unknown: unknown)
     finalReads = reads
   }
@@ -47,9 +47,9 @@ struct FinalReadChecks {
     for number in finalReads where !acceptable.contains(history.operations[number].value) {
       findings.add(.wrongFinalRead, tellWrong(number))
     }
-    var last: [UInt16: Int] = [:]
-    for number in finalReads { last[history.operations[number].node] = number }
-    let reads = last.sorted(on: \.key).map(\.value)
+    var last: [UInt32: Int] = [:]
+    for number in finalReads { last[UInt32(history.operations[number].node)] = number }
+    let reads = last.values.sorted { history.operations[$0].node }
     guard let first = reads.first else { return }
     for number in reads.dropFirst()
     where history.operations[number].value != history.operations[first].value {
@@ -62,22 +62,16 @@ struct FinalReadChecks {
   private func tellWrong(_ number: Int) -> Finding {
     let read = history.operations[number]
     let ranges = acceptable.ranges
-    let range = ranges.count == 1 ? ranges.first : nil
-    let expected =
-      switch (range, ranges.first, ranges.last) {
-      case (let range?, _, _) where range.count == 1: "\(range.lowerBound)"
-      case (_, let first?, let last?): "\(first.lowerBound) … \(last.upperBound)"
-      default: "\(definite)"
-      }
+    let (least, greatest) = (ranges[0].lowerBound, ranges[ranges.count - 1].upperBound)
+    let expected = least == greatest ? "\(least)" : "\(least) … \(greatest)"
     var summary =
       "The final read by c\(read.client) on n\(read.node) was \(read.value); the acknowledged adds "
       + "sum to \(definite), and acceptable is \(expected)."
-    let missing = definite &- read.value
-    if let node = acknowledged.first(where: { $0.value == missing && missing != 0 })?.key,
-      acknowledged.count > 1
-    {
+    let missing = Int(definite &- read.value)
+    let node = acknowledged.keys.filter { acknowledged[$0] == missing }.min()
+    if let node, missing != 0, acknowledged.count > 1 {
       summary += " What is missing is what n\(node) acknowledged."
-    } else if read.value == acknowledged[read.node], acknowledged.count > 1 {
+    } else if Int(read.value) == acknowledged[UInt32(read.node)], acknowledged.count > 1 {
       summary += " It is the sum of what n\(read.node) itself acknowledged."
     }
     return Finding(

@@ -123,6 +123,14 @@ struct CounterCheckerTests {
     #expect(anomaly.explanations.first?.lines.map(\.marked) == ["1", "", "5"])
   }
 
+  @Test func ofSeveralNodesWithTheMissingSumTheFirstIsNamed() {
+    var run = CounterRun()
+    for client in 0..<UInt32(3) { run.add(client, 4) }
+    run.read(2, 8, isFinal: true)
+    let summary = run.judge().explanation("wrong-final-read")?.summary ?? ""
+    #expect(summary.hasSuffix("What is missing is what n0 acknowledged."))
+  }
+
   @Test func checkerAndNaiveTwinAgree() throws {
     var random = SeededGenerator()
     var occurred: [String: Int] = [:]
