@@ -19,25 +19,24 @@ package enum KeyValueReply: Equatable, Sendable {
   case preconditionFailed(current: ServiceValue, expected: ServiceValue)
 }
 
-/// What all key-value services do to one state: a map from keys to values.
-extension [ServiceValue: ServiceValue] {
-  /// Answers a request and changes the map as it says; a request that fails changes nothing.
-  package mutating func answer(_ request: KeyValueRequest) -> KeyValueReply {
-    switch request {
-    case .read(let key): return self[key].map { .readOK($0) } ?? .keyDoesNotExist
-    case .write(let key, let value):
-      self[key] = value
+extension KeyValueRequest {
+  var key: ServiceValue {
+    switch self {
+    case .read(let key), .write(let key, _), .compareAndSet(let key, _, _, _): key
+    }
+  }
+
+  /// Applies the request to the value of its key. A request that fails changes nothing.
+  func apply(to value: inout ServiceValue?) -> KeyValueReply {
+    switch self {
+    case .read: return value.map { .readOK($0) } ?? .keyDoesNotExist
+    case .write(_, let new):
+      value = new
       return .writeOK
-    case .compareAndSet(let key, let from, let to, let create):
-      guard let current = self[key] else {
-        guard create else { return .keyDoesNotExist }
-        self[key] = to
-        return .compareAndSetOK
-      }
-      guard current == from else {
-        return .preconditionFailed(current: current, expected: from)
-      }
-      self[key] = to
+    case .compareAndSet(_, let from, let to, let create):
+      if value == nil, !create { return .keyDoesNotExist }
+      if let value, value != from { return .preconditionFailed(current: value, expected: from) }
+      value = to
       return .compareAndSetOK
     }
   }

@@ -35,21 +35,12 @@ package struct LastWriteWinsStore: Sendable {
     if teller != hearer { replicas[hearer].take(from: replicas[teller]) }
 
     let place = drawReplica()
-    var request = request
-    if case .compareAndSet(let key, let from, let to, _) = request {
-      request = .compareAndSet(key, from: from, to: to, create: false)
-    }
-    let key = request.key
-    var known: [ServiceValue: ServiceValue] = [:]
-    known[key] = replicas[place].values[key]?.value
-    let reply = known.answer(request)
-    switch reply {
-    case .writeOK, .compareAndSetOK:
+    var value = replicas[place].values[request.key]?.value
+    if case .compareAndSet = request, value == nil { return .keyDoesNotExist }
+    let reply = request.apply(to: &value)
+    if let value, reply == .writeOK || reply == .compareAndSetOK {
       replicas[place].clock += 1
-      if let value = known[key] {
-        replicas[place].values[key] = (replicas[place].clock, value)
-      }
-    case .readOK, .keyDoesNotExist, .preconditionFailed: break
+      replicas[place].values[request.key] = (replicas[place].clock, value)
     }
     return reply
   }

@@ -48,18 +48,18 @@ package struct SequentialStore: Sendable {
 
   package mutating func answer(_ request: KeyValueRequest, from client: String) -> KeyValueReply {
     let state = drawState(for: client)
-    var past = values(of: request.key, in: state)
+    var past = value(of: request.key, in: state)
     let before = past
-    let reply = past.answer(request)
+    let reply = request.apply(to: &past)
     guard past != before else {
       seenStates[client] = state
       return reply
     }
-    var present = values(of: request.key, in: newestState)
-    let newest = present.answer(request)
+    var present = value(of: request.key, in: newestState)
+    let newest = request.apply(to: &present)
     newestState += 1
     seenStates[client] = newestState
-    if let value = present[request.key] {
+    if let value = present {
       versions[request.key, default: []].append(Version(state: newestState, value: value))
     }
     return newest
@@ -76,18 +76,9 @@ package struct SequentialStore: Sendable {
     }
   }
 
-  /// The part of a state that a request on one key is about.
-  private func values(of key: ServiceValue, in state: Int) -> [ServiceValue: ServiceValue] {
-    guard let versions = versions[key] else { return [:] }
+  private func value(of key: ServiceValue, in state: Int) -> ServiceValue? {
+    guard let versions = versions[key] else { return nil }
     let newer = lowerBound(in: versions.indices) { versions[$0].state <= state }
-    return newer == 0 ? [:] : [key: versions[newer - 1].value]
-  }
-}
-
-extension KeyValueRequest {
-  var key: ServiceValue {
-    switch self {
-    case .read(let key), .write(let key, _), .compareAndSet(let key, _, _, _): key
-    }
+    return newer == 0 ? nil : versions[newer - 1].value
   }
 }

@@ -34,18 +34,13 @@ package struct ServiceValue: Hashable, Sendable {
   /// The value as Clojure's `pr-str` writes it, in which Maelstrom's errors show values: `nil` for
   /// null, no commas in arrays, names and values of objects side by side.
   package var clojureText: String {
-    var text = ""
-    var scanner = JSONScanner(self.text.bytes)
-    do {
-      try ClojureText.append(&scanner, self.text, to: &text)
-    } catch {
-      preconditionFailure("a value is valid JSON: \(error)")
+    var scanner = JSONScanner(text.bytes)
+    guard let text = try? ClojureText.ofValue(&scanner) else {
+      preconditionFailure("a value is valid JSON")
     }
     return text
   }
-}
 
-extension ServiceValue {
   /// The value as Clojure's `str` writes it: a string without quotes, and nothing for null.
   var plainText: String {
     if spelling == Self.null.spelling { return "" }
@@ -56,39 +51,27 @@ extension ServiceValue {
 
 /// JSON as Clojure prints the values that it reads from it.
 enum ClojureText {
-  static func append(
-    _ scanner: inout JSONScanner, _ bytes: [UInt8], to text: inout String
-  ) throws(JSONError) {
+  static func ofValue(_ scanner: inout JSONScanner) throws(JSONError) -> String {
+    var parts: [String] = []
     switch try scanner.peek() {
     case .object:
-      text += "{"
-      var isFirst = true
       try scanner.beginObject()
       while let name = try scanner.nextName() {
-        if !isFirst { text += ", " }
-        isFirst = false
-        text += quoted(scanner.text(of: name)) + " "
-        try append(&scanner, bytes, to: &text)
+        parts.append(try quoted(scanner.text(of: name)) + " " + ofValue(&scanner))
       }
-      text += "}"
+      return "{\(parts.joined(separator: ", "))}"
     case .array:
-      text += "["
-      var isFirst = true
       try scanner.beginArray()
-      while try scanner.nextElement() {
-        if !isFirst { text += " " }
-        isFirst = false
-        try append(&scanner, bytes, to: &text)
-      }
-      text += "]"
-    case .string: text += quoted(scanner.text(of: try scanner.string()))
+      while try scanner.nextElement() { parts.append(try ofValue(&scanner)) }
+      return "[\(parts.joined(separator: " "))]"
+    case .string: return quoted(scanner.text(of: try scanner.string()))
     case .number:
       let slice = try scanner.value()
-      text += number(String(decoding: bytes[slice.start..<slice.end], as: UTF8.self))
-    case .boolean: text += try scanner.boolean() ? "true" : "false"
+      return number(String(decoding: scanner.bytes.extracting(slice).copy, as: UTF8.self))
+    case .boolean: return try scanner.boolean() ? "true" : "false"
     case .null:
       try scanner.null()
-      text += "nil"
+      return "nil"
     }
   }
 

@@ -39,9 +39,7 @@ package struct Services: Sendable {
   ///   - body: the JSON object that stands in `body`.
   ///   - sender: the sender's name; `seq-kv` knows what each has seen.
   /// - Returns: the body of the answer; `nil` where there is none.
-  package mutating func answer(
-    _ body: [UInt8], to service: Name, from sender: String
-  ) -> [UInt8]? {
+  package mutating func answer(_ body: [UInt8], to service: Name, from sender: String) -> [UInt8]? {
     guard let request = ServiceMessage(body) else { return nil }
     var emitter = JSONEmitter()
     emitter.beginObject()
@@ -66,16 +64,14 @@ package struct Services: Sendable {
     _ request: KeyValueRequest, by service: Name, from sender: String
   ) -> KeyValueReply {
     switch service {
-    case .linearizable: linearizable.answer(request)
+    case .linearizable: request.apply(to: &linearizable[request.key])
     case .sequential: sequential.answer(request, from: sender)
     case .lastWriteWins: lastWriteWins.answer(request)
     case .timestamps: preconditionFailure("the oracle has no keys")
     }
   }
 
-  private func emit(
-    _ reply: KeyValueReply, by service: Name, into emitter: inout JSONEmitter
-  ) {
+  private func emit(_ reply: KeyValueReply, by service: Name, into emitter: inout JSONEmitter) {
     emitter.name("type")
     switch reply {
     case .readOK(let value):

@@ -2,41 +2,23 @@ import Testing
 
 @testable import NodeServices
 
-/// What a request does to a plain map, which is what all key-value services do to theirs.
 @Suite struct KeyValueRequestTests {
-  private func value(_ number: Int) throws -> ServiceValue {
-    try #require(ServiceValue(Array("\(number)".utf8)))
-  }
-
-  @Test func aRequestThatFailsChangesNothing() throws {
-    let key = try value(0)
-    var map: [ServiceValue: ServiceValue] = [:]
-    #expect(map.answer(.read(key)) == .keyDoesNotExist)
-    let swap = KeyValueRequest.compareAndSet(
-      key, from: try value(1), to: try value(2), create: false)
-    #expect(map.answer(swap) == .keyDoesNotExist)
-    #expect(map.isEmpty)
-    map[key] = try value(3)
-    #expect(
-      map.answer(swap) == .preconditionFailed(current: try value(3), expected: try value(1)))
-    #expect(try map == [key: value(3)])
-  }
-
-  @Test func compareAndSetChangesWhatIsAsExpected() throws {
-    let key = try value(0)
-    var map = [key: try value(1)]
-    let swap = KeyValueRequest.compareAndSet(
-      key, from: try value(1), to: try value(2), create: false)
-    #expect(map.answer(swap) == .compareAndSetOK)
-    #expect(try map.answer(.read(key)) == .readOK(value(2)))
-  }
-
-  @Test func aKeyThatIsMissingIsMadeWhateverWasExpected() throws {
-    let key = try value(0)
-    var map: [ServiceValue: ServiceValue] = [:]
-    let swap = KeyValueRequest.compareAndSet(
-      key, from: try value(9), to: try value(2), create: true)
-    #expect(map.answer(swap) == .compareAndSetOK)
-    #expect(try map == [key: value(2)])
+  @Test func compareAndSetChangesOnlyAnExpectedValueOrCreatesOne() {
+    let cases: [(before: ServiceValue?, create: Bool, KeyValueReply, after: ServiceValue?)] = [
+      (nil, false, .keyDoesNotExist, nil),
+      (nil, true, .compareAndSetOK, value(2)),
+      (value(1), false, .compareAndSetOK, value(2)),
+      (value(3), false, .preconditionFailed(current: value(3), expected: value(1)), value(3)),
+    ]
+    for (before, create, reply, after) in cases {
+      var stored = before
+      let request = KeyValueRequest.compareAndSet(
+        value(0), from: value(1), to: value(2), create: create)
+      #expect(request.apply(to: &stored) == reply)
+      #expect(stored == after)
+    }
   }
 }
+
+/// A number as a key or value of a service.
+func value(_ number: Int) -> ServiceValue { ServiceValue(Array("\(number)".utf8)) ?? .null }

@@ -15,13 +15,6 @@ import Testing
     let reply: KeyValueReply
   }
 
-  private static func value(_ number: Int) -> ServiceValue {
-    guard let value = ServiceValue(Array("\(number)".utf8)) else {
-      preconditionFailure("a number is JSON")
-    }
-    return value
-  }
-
   /// Whether some order explains what each client was told.
   ///
   /// What was tried in vain is remembered: the same operations done, and the same map.
@@ -37,7 +30,8 @@ import Testing
       for (client, operations) in clients.enumerated() where point.done[client] < operations.count {
         let operation = operations[point.done[client]]
         var next = point
-        guard next.map.answer(operation.request) == operation.reply else { continue }
+        guard operation.request.apply(to: &next.map[operation.request.key]) == operation.reply
+        else { continue }
         next.done[client] += 1
         if search(next) { return true }
       }
@@ -75,9 +69,9 @@ import Testing
 
   /// Otherwise the test above could not fail.
   @Test func noOrderExplainsAValueThatGoesBack() {
-    let key = Self.value(0)
-    let writer = [1, 2].map { Operation(request: .write(key, Self.value($0)), reply: .writeOK) }
-    let reader = [2, 1].map { Operation(request: .read(key), reply: .readOK(Self.value($0))) }
+    let key = value(0)
+    let writer = [1, 2].map { Operation(request: .write(key, value($0)), reply: .writeOK) }
+    let reader = [2, 1].map { Operation(request: .read(key), reply: .readOK(value($0))) }
     #expect(!Self.isSequential([writer, reader]))
     #expect(Self.isSequential([writer, reader.reversed()]))
   }
@@ -88,16 +82,18 @@ import Testing
     var map: [ServiceValue: ServiceValue] = [:]
     for _ in 0..<2_000 {
       let request = Self.request(&random)
-      #expect(store.answer(request, from: "n\(random.next() % 3)") == map.answer(request))
+      #expect(
+        store.answer(request, from: "n\(random.next() % 3)") == request.apply(to: &map[request.key])
+      )
     }
   }
 
   @Test func worstShowsAReaderThatNeverWritesTheEmptyStateForEver() {
     var store = SequentialStore(.worst, seed: 0)
-    let key = Self.value(0)
+    let key = value(0)
     for number in 0..<100 {
-      #expect(store.answer(.write(key, Self.value(number)), from: "n0") == .writeOK)
-      #expect(store.answer(.read(key), from: "n0") == .readOK(Self.value(number)))
+      #expect(store.answer(.write(key, value(number)), from: "n0") == .writeOK)
+      #expect(store.answer(.read(key), from: "n0") == .readOK(value(number)))
       #expect(store.answer(.read(key), from: "n1") == .keyDoesNotExist)
     }
   }
@@ -108,12 +104,12 @@ import Testing
   func aReadAfterAWriteOfItsOwnIsNew(_ staleness: SequentialStore.Staleness) {
     var random = SeededGenerator()
     var store = SequentialStore(staleness, seed: random.next())
-    let key = Self.value(0)
+    let key = value(0)
     for number in 0..<200 {
-      _ = store.answer(.write(key, Self.value(number)), from: "n0")
-      let nonce = Self.value(1_000 + number)
-      _ = store.answer(.write(Self.value(-1), nonce), from: "n1")
-      #expect(store.answer(.read(key), from: "n1") == .readOK(Self.value(number)))
+      _ = store.answer(.write(key, value(number)), from: "n0")
+      let nonce = value(1_000 + number)
+      _ = store.answer(.write(value(-1), nonce), from: "n1")
+      #expect(store.answer(.read(key), from: "n1") == .readOK(value(number)))
     }
   }
 
@@ -121,10 +117,10 @@ import Testing
   @Test func maelstromsStalenessIsBounded() {
     var random = SeededGenerator()
     var store = SequentialStore(.maelstrom, seed: random.next())
-    let key = Self.value(0)
+    let key = value(0)
     var seen = -1
     for number in 0..<1_000 {
-      _ = store.answer(.write(key, Self.value(number)), from: "n0")
+      _ = store.answer(.write(key, value(number)), from: "n0")
       guard case .readOK(let value) = store.answer(.read(key), from: "n1"),
         let shown = Int(String(decoding: value.text, as: UTF8.self))
       else { continue }
