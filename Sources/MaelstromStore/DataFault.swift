@@ -1,5 +1,5 @@
 /// Why some EDN or Fressian cannot be read.
-package enum DataFault: Error, Equatable, Sendable {
+enum DataFault: Error, Equatable, Sendable {
   /// The bytes end within a value. More of a file may help.
   case ended
   /// Something stands there that no file of Maelstrom has.

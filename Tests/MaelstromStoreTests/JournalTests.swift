@@ -28,17 +28,17 @@ import Testing
     for _ in 0..<Effort.rounds(20) {
       let (bytes, lines) = journal(100, &random)
       try TemporaryFile.use(bytes) { path in
-        let file = try JournalFile(path)
         let names = NameTable()
+        let file = try JournalFile(path, names)
         var offsets: [Int] = []
-        file.forEachEvent(names) { event, offset in
+        file.forEachEvent { event, offset in
           #expect(names.text(of: event.type ?? 0) == "txn")
           offsets.append(offset)
         }
         #expect(file.tornByteCount == 0 && file.faultOffset == nil)
         #expect(offsets.count == lines.count)
         for (offset, line) in zip(offsets, lines).shuffled(using: &random) {
-          #expect(file.line(at: offset, names).map { String(decoding: $0, as: UTF8.self) } == line)
+          #expect(file.line(at: offset).map { String(decoding: $0, as: UTF8.self) } == line)
         }
       }
     }
@@ -51,10 +51,10 @@ import Testing
     let step = Effort.isExhaustive ? 1 : bytes.count / 100 + 1
     for end in Array(stride(from: 0, to: bytes.count, by: step)) + [bytes.count] {
       try TemporaryFile.use(Array(bytes[..<end])) { path in
-        let file = try JournalFile(path)
         let names = NameTable()
+        let file = try JournalFile(path, names)
         var count = 0
-        file.forEachEvent(names) { _, _ in count += 1 }
+        file.forEachEvent { _, _ in count += 1 }
         #expect(file.faultOffset == nil)
         counts.append(count)
       }

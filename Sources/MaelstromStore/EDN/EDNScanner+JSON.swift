@@ -64,12 +64,10 @@ extension EDNScanner {
     if isMap { json.beginObject() } else { json.beginArray() }
   }
 
-  private mutating func convertName(
-    _ first: UInt8, to json: inout JSONEmitter
-  ) throws(DataFault) {
+  private mutating func convertName(_ first: UInt8, to json: inout JSONEmitter) throws(DataFault) {
     if first == UInt8(ascii: "\"") {
       let string = try skipString()
-      json.name(utf8: unescaped(string.contents, string.hasEscapes).bytes)
+      json.name(utf8: unescaped(string.contents).bytes)
     } else if first == UInt8(ascii: "#") {
       // A tagged value or a set has no form as a name.
       throw .malformed
@@ -85,7 +83,7 @@ extension EDNScanner {
     if first == UInt8(ascii: "\"") {
       let string = try skipString()
       if string.hasEscapes {
-        json.string(utf8: unescaped(string.contents, true).bytes)
+        json.string(utf8: unescaped(string.contents).bytes)
       } else {
         json.string(utf8: bytes.extracting(string.contents))
       }
@@ -123,9 +121,8 @@ extension EDNScanner {
   }
 
   /// The text of a string; what follows a backslash stands for itself, but for five letters.
-  private func unescaped(_ contents: Range<Int>, _ hasEscapes: Bool) -> [UInt8] {
+  private func unescaped(_ contents: Range<Int>) -> [UInt8] {
     let text = bytes.extracting(contents).copy
-    guard hasEscapes else { return text }
     var unescaped: [UInt8] = []
     unescaped.reserveCapacity(text.count)
     var isEscaped = false

@@ -12,7 +12,9 @@ import Platform
 // Source: https://github.com/Datomic/fressian/wiki, `org.fressian.impl.Codes`
 
 /// What the first bytes of a journal have said, on which the later ones rely.
-struct FressianCaches: Sendable {
+struct FressianCaches {
+  /// The names in all files of the journal.
+  let table: NameTable
   /// Names by their places; `nil` while the name is being read.
   var names: [NameNumber?] = []
   /// The kinds of records by their places.
@@ -139,14 +141,12 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   /// A string or a keyword that may stand in the cache, as the names of clients and of members do.
-  mutating func name(
-    _ caches: inout FressianCaches, _ names: NameTable
-  ) throws(DataFault) -> NameNumber {
-    try name(after: byte(), &caches, names)
+  mutating func name(_ caches: inout FressianCaches) throws(DataFault) -> NameNumber {
+    try name(after: byte(), &caches)
   }
 
   private mutating func name(
-    after code: UInt8, _ caches: inout FressianCaches, _ names: NameTable, depth: Int = 0
+    after code: UInt8, _ caches: inout FressianCaches, depth: Int = 0
   ) throws(DataFault) -> NameNumber {
     switch code {
     case 0x80...0x9F: return try cached(Int64(code - 0x80), caches)
@@ -156,20 +156,18 @@ struct FressianScanner: ~Copyable, ~Escapable {
       guard depth < Self.nameDepthMax else { throw .malformed }
       let place = caches.names.count
       if addsNames { caches.names.append(nil) }
-      let name = try name(after: byte(), &caches, names, depth: depth + 1)
+      let name = try name(after: byte(), &caches, depth: depth + 1)
       if addsNames { caches.names[place] = name }
       return name
     case 0xCA:
       // A keyword: no namespace, and its name.
       guard depth < Self.nameDepthMax, try byte() == 0xF7 else { throw .malformed }
-      return try name(after: byte(), &caches, names, depth: depth + 1)
-    default: return names.number(of: try string(after: code))
+      return try name(after: byte(), &caches, depth: depth + 1)
+    default: return caches.table.number(of: try string(after: code))
     }
   }
 
-  private func cached(
-    _ place: Int64, _ caches: FressianCaches
-  ) throws(DataFault) -> NameNumber {
+  private func cached(_ place: Int64, _ caches: FressianCaches) throws(DataFault) -> NameNumber {
     guard place >= 0, place < caches.names.count, let name = caches.names[Int(place)] else {
       throw .malformed
     }
@@ -243,7 +241,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
 
   /// Reads the value that comes next, and writes it as JSON.
   mutating func convertValue(
-    to json: inout JSONEmitter, _ caches: inout FressianCaches, _ names: NameTable
+    to json: inout JSONEmitter, _ caches: inout FressianCaches
   ) throws(DataFault) {
     var open: [Container] = []
     repeat {
@@ -258,8 +256,8 @@ struct FressianScanner: ~Copyable, ~Escapable {
         if last.isMap {
           open[open.count - 1].isNameDue.toggle()
           if last.isNameDue {
-            let name = names[try name(&caches, names)]
-            json.name(utf8: name.bytes)
+            let name = try name(&caches)
+            json.name(utf8: caches.table[name].bytes)
             continue
           }
         }
@@ -272,14 +270,13 @@ struct FressianScanner: ~Copyable, ~Escapable {
         let count = try listCount(after: isMap ? byte() : code)
         open.append(Container(isMap: isMap, count: count, isNameDue: isMap))
         if isMap { json.beginObject() } else { json.beginArray() }
-      default: try convertScalar(code, to: &json, &caches, names)
+      default: try convertScalar(code, to: &json, &caches)
       }
     } while !open.isEmpty
   }
 
   private mutating func convertScalar(
-    _ code: UInt8, to json: inout JSONEmitter, _ caches: inout FressianCaches,
-    _ names: NameTable
+    _ code: UInt8, to json: inout JSONEmitter, _ caches: inout FressianCaches
   ) throws(DataFault) {
     switch code {
     case 0xF7: json.null()
@@ -292,8 +289,8 @@ struct FressianScanner: ~Copyable, ~Escapable {
       let digits = LargeInteger.digits(of: try largeInteger())
       json.raw(digits.bytes)
     case 0x80...0x9F, 0xCC, 0xCD, 0xCA:
-      let name = names[try name(after: code, &caches, names)]
-      json.string(utf8: name.bytes)
+      let name = try name(after: code, &caches)
+      json.string(utf8: caches.table[name].bytes)
     default:
       if let integer = try integer(after: code) { return json.integer(integer) }
       let text = try string(after: code)
@@ -316,9 +313,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   /// Steps over the value that comes next; names in it are put into the cache.
-  mutating func skipValue(
-    _ caches: inout FressianCaches, _ names: NameTable
-  ) throws(DataFault) {
+  mutating func skipValue(_ caches: inout FressianCaches) throws(DataFault) {
     var open: [Int64?] = []
     repeat {
       if let last = open.last {
@@ -337,7 +332,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
         open.append(try listCount(after: code == 0xC0 ? byte() : code))
       case 0xC6: _ = try largeInteger()
       case 0xDA...0xE3: try skipString(after: code)
-      case 0x80...0x9F, 0xCC, 0xCD, 0xCA: _ = try name(after: code, &caches, names)
+      case 0x80...0x9F, 0xCC, 0xCD, 0xCA: _ = try name(after: code, &caches)
       default: if try integer(after: code) == nil { throw .malformed }
       }
     } while !open.isEmpty

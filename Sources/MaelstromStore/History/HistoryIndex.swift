@@ -22,7 +22,6 @@ struct HistoryIndex {
   private(set) var operations: [IndexedOperation] = []
   /// The first value that tells which workload this is; see `StoredWorkload`.
   private(set) var clues = WorkloadClues()
-  private(set) var unreadableCount = 0
   /// When the last line was written.
   private(set) var end: Int64 = 0
   /// Of the first operations whose replies had a wrong form, what Maelstrom found wrong.
@@ -34,12 +33,12 @@ struct HistoryIndex {
   init(_ source: HistorySource?) {
     guard let source else { return }
     var open: [Int32: Int] = [:]
-    unreadableCount = source.forEachLine { line, bytes in
+    _ = source.forEachLine { line, bytes in
       end = line.time
       guard let process = line.process else {
         return StoredPartition.note(line, bytes, in: &partitions)
       }
-      if line.kind == .invoke {
+      if line.outcome == nil {
         open[process] = operations.count
         operations.append(
           IndexedOperation(
@@ -47,7 +46,7 @@ struct HistoryIndex {
             asks: line.name != .crash && !line.seeksToBeginning))
       } else if let number = open.removeValue(forKey: process) {
         operations[number].completed = line.time
-        operations[number].outcome = Outcome(line.kind)
+        operations[number].outcome = line.outcome
         if let error = line.error { note(bytes.extracting(error).copy, of: number) }
       }
       clues.note(line, bytes)
@@ -73,17 +72,5 @@ struct HistoryIndex {
   mutating func connect(_ number: Int, to calls: Range<Int>, of worker: Int) {
     operations[number].calls = calls
     operations[number].worker = worker
-  }
-}
-
-extension Outcome {
-  /// How an operation ended, as the last line of it says.
-  init?(_ kind: HistoryLine.Kind) {
-    switch kind {
-    case .invoke: return nil
-    case .ok: self = .ok
-    case .fail: self = .fail
-    case .info: self = .info
-    }
   }
 }

@@ -1,3 +1,4 @@
+import Checking
 import Platform
 
 /// What an operation of a history does: Jepsen's `:f`.
@@ -9,11 +10,8 @@ enum OperationName: String {
 
 /// One line of a history: the beginning of an operation, or its end.
 struct HistoryLine {
-  enum Kind: String {
-    case invoke, ok, fail, info
-  }
-
-  let kind: Kind
+  /// How the operation ended; `nil` if this line begins it.
+  let outcome: Outcome?
   /// Who does it; `nil` for what strikes the cluster.
   let process: Int32?
   let name: OperationName
@@ -33,7 +31,7 @@ extension HistoryLine {
   ///
   /// Members stand in any order, and some have names of their own that are of no interest here.
   init(_ line: RawSpan) throws(DataFault) {
-    var kind: Kind?
+    var type: String?
     var name: OperationName?
     var process: Range<Int>?
     var time: Int64?
@@ -47,7 +45,7 @@ extension HistoryLine {
     while let member = try? scanner.nextName() {
       guard let found = try? scanner.skipValue() else { break }
       switch line.extracting(member) {
-      case "type": kind = Kind(rawValue: Self.keyword(found, line))
+      case "type": type = Self.keyword(found, line)
       case "f": name = OperationName(rawValue: Self.keyword(found, line))
       case "process": process = found
       case "time": time = Int64(Self.text(found, line))
@@ -58,12 +56,23 @@ extension HistoryLine {
       default: break
       }
     }
-    guard let kind, let name, let process, let time, time >= 0, let value else {
+    guard let type, let name, let process, let time, time >= 0, let value else {
       throw .malformed
     }
     self.init(
-      kind: kind, process: try Self.process(process, line), name: name, time: time, value: value,
-      error: error, isFinal: isFinal, seeksToBeginning: seeksToBeginning)
+      outcome: try Self.outcome(type), process: try Self.process(process, line), name: name,
+      time: time, value: value, error: error, isFinal: isFinal, seeksToBeginning: seeksToBeginning)
+  }
+
+  /// The outcome that a line's `:type` names; `nil` for an invocation.
+  static func outcome(_ type: String) throws(DataFault) -> Outcome? {
+    switch type {
+    case "invoke": nil
+    case "ok": .ok
+    case "fail": .fail
+    case "info": .info
+    default: throw .malformed
+    }
   }
 
   /// The number of a process; `nil` for the nemesis.

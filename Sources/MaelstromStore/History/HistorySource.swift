@@ -3,12 +3,8 @@ import Platform
 /// Where the operations of a run are told: in `history.edn`, or in the log of a run that never got so far as
 /// to write one.
 struct HistorySource {
-  enum Form {
-    case edn, log
-  }
-
   let file: StoreFile
-  let form: Form
+  let isLog: Bool
 
   /// Reads the whole file, and hands over each line with its bytes.
   ///
@@ -23,13 +19,8 @@ struct HistorySource {
     var time: Int64 = -1
     while let bytes = reader.next() {
       do throws(DataFault) {
-        var line: HistoryLine
-        switch form {
-        case .edn: line = try HistoryLine(bytes.bytes)
-        case .log:
-          guard let operation = try log.operation(in: bytes) else { continue }
-          line = operation
-        }
+        let read = try isLog ? log.operation(in: bytes) : HistoryLine(bytes.bytes)
+        guard var line = read else { continue }
         line.time = max(line.time, time + 1)
         time = line.time
         body(line, bytes.bytes)

@@ -1,4 +1,4 @@
-import Platform
+import Checking
 
 // Maelstrom prints each line of the history into jepsen.log as soon as it happens, with tabs between:
 //
@@ -24,9 +24,9 @@ struct LogReader {
     }
     guard fields.count >= 4 else { return nil }
     let texts = fields.prefix(3).map { String(decoding: line[$0], as: UTF8.self) }
-    guard let kind = HistoryLine.Kind(rawValue: String(texts[1].dropFirst())),
-      let name = OperationName(rawValue: String(texts[2].dropFirst()))
-    else { return nil }
+    guard let name = OperationName(rawValue: String(texts[2].dropFirst())) else { return nil }
+    let outcome: Outcome?
+    do { outcome = try HistoryLine.outcome(String(texts[1].dropFirst())) } catch { return nil }
     let process = Int32(texts[0])
     guard process != nil || texts[0] == ":nemesis", let time = Self.milliseconds(line) else {
       throw .malformed
@@ -35,7 +35,7 @@ struct LogReader {
     start = begun
     let places = fields.map { $0.lowerBound - line.startIndex..<$0.upperBound - line.startIndex }
     return HistoryLine(
-      kind: kind, process: process, name: name, time: max(0, time - begun) * 1_000_000,
+      outcome: outcome, process: process, name: name, time: max(0, time - begun) * 1_000_000,
       value: places[3], error: places.count > 4 ? places[4] : nil)
   }
 

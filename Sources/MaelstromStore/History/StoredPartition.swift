@@ -2,15 +2,15 @@ import FastJSON
 import Platform
 
 /// A partition of the cluster.
-package struct StoredPartition: Equatable, Sendable {
+struct StoredPartition {
   /// Jepsen's name of its shape: `majorities-ring`.
-  package let shape: String
+  let shape: String
   /// For each node that does not hear all others, whom it does not hear.
-  package let unheard: [String: [String]]
+  private(set) var unheard: [String: [String]] = [:]
   /// Nanoseconds from the start of the run.
-  package let start: Int64
+  let start: Int64
   /// `nil` where it was never healed.
-  package private(set) var end: Int64?
+  private(set) var end: Int64?
 
   /// Notes a line about the nemesis.
   ///
@@ -22,18 +22,12 @@ package struct StoredPartition: Equatable, Sendable {
       partitions[last].end = line.time
     } else if value.byteCount > 1, value.byte(at: 0) == UInt8(ascii: ":") {
       let shape = PrintableText.of(value.extracting(1...))
-      partitions.append(StoredPartition(shape: shape, unheard: [:], start: line.time))
+      partitions.append(StoredPartition(shape: shape, start: line.time))
     } else if let last = partitions.popLast() {
       partitions.append(
         StoredPartition(shape: last.shape, unheard: (try? unheard(value)) ?? [:], start: last.start)
       )
     }
-  }
-
-  private init(shape: String, unheard: [String: [String]], start: Int64) {
-    self.shape = shape
-    self.unheard = unheard
-    self.start = start
   }
 
   /// Reads `[:isolated {"n1" #{"n0"}}]`: n1 hears nothing from n0.
@@ -43,8 +37,7 @@ package struct StoredPartition: Equatable, Sendable {
     try edn.convertValue(to: &json)
     var unheard: [String: [String]] = [:]
     var scanner = JSONScanner(json.bytes)
-    try scanner.beginArray()
-    try scanner.expectElement()
+    try scanner.enterArray()
     try scanner.skipValue()
     try scanner.expectElement()
     try scanner.beginObject()

@@ -20,19 +20,17 @@ struct JournalEvent {
 
 extension FressianScanner {
   /// Reads the event that comes next.
-  mutating func event(
-    _ caches: inout FressianCaches, _ names: NameTable
-  ) throws(DataFault) -> JournalEvent {
-    var event = try eventHead(&caches, names)
+  mutating func event(_ caches: inout FressianCaches) throws(DataFault) -> JournalEvent {
+    var event = try eventHead(&caches)
     var pieceCount = try beginMap()
     while try !isAtEnd(pieceCount) {
       pieceCount = pieceCount.map { $0 - 2 }
-      let name = try name(&caches, names)
+      let name = try name(&caches)
       switch name {
-      case KnownName.type.number: event.type = try scalar(&caches, names)?.name
-      case KnownName.messageNumber.number: event.number = try scalar(&caches, names)?.integer
-      case KnownName.inReplyTo.number: event.inReplyTo = try scalar(&caches, names)?.integer
-      default: try skipValue(&caches, names)
+      case KnownName.type.number where isName: event.type = try self.name(&caches)
+      case KnownName.messageNumber.number: event.number = try integerOrSkip(&caches)
+      case KnownName.inReplyTo.number: event.inReplyTo = try integerOrSkip(&caches)
+      default: try skipValue(&caches)
       }
     }
     return event
@@ -40,49 +38,37 @@ extension FressianScanner {
 
   /// Reads the event that comes next, and writes its message as a line of JSON has it.
   mutating func convertMessage(
-    to json: inout JSONEmitter, _ caches: inout FressianCaches, _ names: NameTable
+    to json: inout JSONEmitter, _ caches: inout FressianCaches
   ) throws(DataFault) {
-    let event = try eventHead(&caches, names)
+    let event = try eventHead(&caches)
     json.beginObject()
     json.name("id")
     json.integer(event.message)
     json.name("src")
-    json.string(utf8: names[event.source].bytes)
+    json.string(utf8: caches.table[event.source].bytes)
     json.name("dest")
-    json.string(utf8: names[event.destination].bytes)
+    json.string(utf8: caches.table[event.destination].bytes)
     json.name("body")
-    try convertValue(to: &json, &caches, names)
+    try convertValue(to: &json, &caches)
     json.endObject()
   }
 
-  /// When the event happened that comes next.
-  mutating func eventTime(
-    _ caches: inout FressianCaches, _ names: NameTable
-  ) throws(DataFault) -> Int64 {
-    try eventHead(&caches, names).time
-  }
-
   /// Reads an event up to the body of its message.
-  private mutating func eventHead(
-    _ caches: inout FressianCaches, _ names: NameTable
-  ) throws(DataFault) -> JournalEvent {
+  mutating func eventHead(_ caches: inout FressianCaches) throws(DataFault) -> JournalEvent {
     try beginRecord(.event, &caches)
     _ = try integer()
     let time = try integer()
-    let isSend = try name(&caches, names) == KnownName.send.number
+    let isSend = try name(&caches) == KnownName.send.number
     try beginRecord(.message, &caches)
     return JournalEvent(
-      time: time, isSend: isSend, message: try integer(), source: try name(&caches, names),
-      destination: try name(&caches, names))
+      time: time, isSend: isSend, message: try integer(), source: try name(&caches),
+      destination: try name(&caches))
   }
 
-  /// A number or a name; `nil` for any other value, which a node may have written there.
-  private mutating func scalar(
-    _ caches: inout FressianCaches, _ names: NameTable
-  ) throws(DataFault) -> (integer: Int64?, name: NameNumber?)? {
-    if let integer = try integerIfAny() { return (integer, nil) }
-    if isName { return (nil, try name(&caches, names)) }
-    try skipValue(&caches, names)
+  /// Reads an integer, or skips any other value that a node may have written there.
+  private mutating func integerOrSkip(_ caches: inout FressianCaches) throws(DataFault) -> Int64? {
+    if let integer = try integerIfAny() { return integer }
+    try skipValue(&caches)
     return nil
   }
 }

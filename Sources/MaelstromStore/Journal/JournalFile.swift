@@ -10,26 +10,26 @@ final class JournalFile {
   private static let usualByteCount = 4096
 
   private let file: StoreFile
-  private var caches = FressianCaches()
+  private var caches: FressianCaches
   /// Bytes at the end that are no whole event: the run was ended, or is going on.
   private(set) var tornByteCount = 0
   /// Where the file says what no journal says; it was read up to there.
   private(set) var faultOffset: Int?
 
-  init(_ path: String) throws(SystemError) {
+  init(_ path: String, _ names: NameTable) throws(SystemError) {
+    caches = FressianCaches(table: names)
     file = try StoreFile(path)
   }
 
   /// Reads the whole file once, and hands over each event with the place where it begins.
-  func forEachEvent(_ names: NameTable, _ body: (JournalEvent, Int) -> Void) {
-    caches = FressianCaches()
+  func forEachEvent(_ body: (JournalEvent, Int) -> Void) {
     var window = FileWindow(file)
     while true {
       let (nameCount, recordCount) = (caches.names.count, caches.records.count)
       let bytes = window.bytes
       var scanner = FressianScanner(bytes.bytes, addsNames: true)
       do throws(DataFault) {
-        let event = try scanner.event(&caches, names)
+        let event = try scanner.event(&caches)
         body(event, window.offset)
         window.drop(scanner.position)
       } catch {
@@ -43,22 +43,22 @@ final class JournalFile {
     }
   }
 
-  /// When the event happened that begins at a place; `nil` where there is none.
-  func time(at offset: Int, _ names: NameTable) -> Int64? {
+  /// The event that begins at a position, without the fields from its message's body.
+  func event(at offset: Int) -> JournalEvent? {
     let bytes = file.read(at: offset, count: Self.usualByteCount)
     var scanner = FressianScanner(bytes.bytes, addsNames: false)
-    return try? scanner.eventTime(&caches, names)
+    return try? scanner.eventHead(&caches)
   }
 
   /// The message of the event that begins at a place, as a line of JSON; `nil` where there is none.
-  func line(at offset: Int, _ names: NameTable) -> [UInt8]? {
+  func line(at offset: Int) -> [UInt8]? {
     var count = Self.usualByteCount
     while true {
       let bytes = file.read(at: offset, count: count)
       var scanner = FressianScanner(bytes.bytes, addsNames: false)
       var json = JSONEmitter()
       do throws(DataFault) {
-        try scanner.convertMessage(to: &json, &caches, names)
+        try scanner.convertMessage(to: &json, &caches)
         return json.bytes.copy
       } catch {
         guard error == .ended, bytes.count == count else { return nil }

@@ -74,8 +74,6 @@ package final class NetJournal {
 
   /// Whether a file ends within an event, or is empty: the run was ended, or is going on.
   private(set) var isTorn = false
-  /// Files that could not be read to their ends.
-  private(set) var damagedFileCount = 0
 
   /// Reads the journal in a folder; one without a file where there is none.
   package init(folder: String) {
@@ -83,11 +81,9 @@ package final class NetJournal {
       guard name.hasSuffix(".fressian") else { return nil }
       return Int(name.dropLast(9))
     }
-    var files: [JournalFile] = []
-    for number in numbers.sorted(on: \.self) {
-      if let file = try? JournalFile("\(folder)/\(number).fressian") { files.append(file) }
+    files = numbers.sorted(on: \.self).compactMap { [names] in
+      try? JournalFile("\(folder)/\($0).fressian", names)
     }
-    self.files = files
     read()
   }
 
@@ -108,7 +104,7 @@ package final class NetJournal {
     var parties: [Party?] = []
     for (place, file) in files.enumerated() {
       var asked: [Call] = []
-      file.forEachEvent(names) { event, offset in
+      file.forEachEvent { event, offset in
         let line = Int64(place) << Self.offsetBitCount | Int64(offset)
         let source = party(event.source, &parties)
         let destination = party(event.destination, &parties)
@@ -156,13 +152,12 @@ package final class NetJournal {
         }
       }
       if file.tornByteCount > 0 { isTorn = true }
-      if file.faultOffset != nil { damagedFileCount += 1 }
       if !asked.isEmpty { calls.append(asked) }
     }
     connect(&replies)
     connect(receipts)
     let asked = Set(calls.lazy.joined().map(\.node))
-    otherNodes = asked.filter { names[$0].first != UInt8(ascii: "n") }.sorted()
+    otherNodes = asked.filter { names[$0].first != UInt8(ascii: "n") }.sorted(on: \.self)
   }
 
   private func connect(_ replies: inout [UInt64: Reply]) {
@@ -177,7 +172,7 @@ package final class NetJournal {
           request: Int64(Int32(truncatingIfNeeded: name)), sentAt: $0, line: reply.line)
       }
     }
-    strays.sort { $0.sentAt < $1.sentAt }
+    strays = strays.sorted(on: \.sentAt)
   }
 
   private func connect(_ call: inout Call, _ replies: inout [UInt64: Reply]) {
@@ -254,11 +249,13 @@ package final class NetJournal {
 extension NetJournal: RecordedLines {
   /// The line of a message, by the number that the calls have of it.
   package func line(at position: Int64) -> [UInt8]? {
-    place(position).flatMap { $0.file.line(at: $0.offset, names) }
+    place(position).flatMap { $0.file.line(at: $0.offset) }
   }
 
-  package func time(at position: Int64) -> Int64? {
-    place(position).flatMap { $0.file.time(at: $0.offset, names) }.map { $0 - clock }
+  package func time(at position: Int64) -> Int64? { event(at: position).map { $0.time - clock } }
+
+  func event(at position: Int64) -> JournalEvent? {
+    place(position).flatMap { $0.file.event(at: $0.offset) }
   }
 
   private func place(_ position: Int64) -> (file: JournalFile, offset: Int)? {

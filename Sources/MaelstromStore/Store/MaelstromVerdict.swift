@@ -5,23 +5,23 @@ import Platform
 // may have been found valid.
 
 /// What Maelstrom says of a run.
-package struct MaelstromVerdict: Equatable, Sendable {
+struct MaelstromVerdict {
   /// A part of the analysis that failed.
-  package struct Failure: Equatable, Sendable {
+  struct Failure {
     /// The part's name: `workload`, `perf`; empty where all of it failed.
-    package let part: String
-    package let reason: String
+    let part: String
+    let reason: String
   }
 
   /// `true`, `false` or `unknown`, of the whole run.
-  package private(set) var overall = "unknown"
+  private(set) var overall = "unknown"
   /// The same of the workload's own checker.
-  package private(set) var workload: String?
+  private(set) var workload: String?
   /// Other checkers that found fault: `stats`, `availability`.
-  package private(set) var otherFaults: [String] = []
+  private(set) var otherFaults: [String] = []
   /// What the workload's checker found, by its names.
-  package private(set) var anomalies: [String] = []
-  package private(set) var failures: [Failure] = []
+  private(set) var anomalies: [String] = []
+  private(set) var failures: [Failure] = []
 
   init(_ text: RawSpan) throws(DataFault) {
     var scanner = EDNScanner(text)

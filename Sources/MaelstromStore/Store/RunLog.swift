@@ -10,25 +10,23 @@ import Platform
 //     clojure.lang.ExceptionInfo: Node n0 crashed with exit status 3. …
 
 /// What is taken from `jepsen.log` beside the operations.
-package struct RunLog: Sendable {
-  package private(set) var workload: StoredWorkload?
-  package private(set) var concurrency: Int?
+struct RunLog: Sendable {
+  private(set) var workload: StoredWorkload?
+  private(set) var concurrency: Int?
   /// The consistency models that the run was asked to keep, as they are written.
-  package private(set) var models: [String] = []
+  private(set) var models: [String] = []
   /// What `--availability` asked for: `total`, or a share.
-  package private(set) var availability: String?
+  private(set) var availability: String?
   /// The nodes' names, in the order in which workers take them.
-  package private(set) var nodes: [String] = []
+  private(set) var nodes: [String] = []
   /// Nodes that ended before the test did, with their exit statuses.
-  package private(set) var ended: [(node: String, status: Int?)] = []
+  private(set) var ended: [(node: String, status: Int?)] = []
   /// By node, the line after which Maelstrom read nothing more of its stdout.
-  package private(set) var complaints: [StdoutComplaint] = []
+  private(set) var complaints: [StdoutComplaint] = []
   /// Why the test itself broke, in Maelstrom's words.
-  package private(set) var crash: String?
+  private(set) var crash: String?
   /// Whether the load is over and all clients are gone: an answer that comes now is missed by nobody.
   private var isOver = false
-
-  init() {}
 
   init(_ file: StoreFile) {
     var reader = LineReader(file)

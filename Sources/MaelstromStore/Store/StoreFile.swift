@@ -3,14 +3,12 @@ import Platform
 
 /// A file that Maelstrom has left, open to be read at any place.
 final class StoreFile: Sendable {
-  let path: String
   private let descriptor: Int32
 
   /// Opens a file.
   ///
   /// - Throws: `SystemError`.
   init(_ path: String) throws(SystemError) {
-    self.path = path
     descriptor = Paths.openFile(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw SystemError(call: "open", number: errno) }
   }

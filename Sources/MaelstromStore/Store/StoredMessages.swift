@@ -14,28 +14,31 @@ package struct StoredMessages {
   package let hasLosses: Bool
 
   package init(_ run: StoredRun) {
-    let messages = run.messages
-    let partitions = run.partitions
+    let journal = run.journal
+    let messages = journal.messages
     areNone = messages.isEmpty
     hasLosses = messages.contains { $0.receivedAt == nil }
-    let nodes = messages.flatMap { [$0.source, $0.destination] }.compactMap(Self.node)
+    let nodes = Set(messages.flatMap { [$0.source, $0.destination] }).compactMap {
+      Self.node(journal.names.text(of: $0))
+    }
     let endpoints = EndpointNumbers(nodeCount: (nodes.max() ?? 0) + 1)
     var log = DeliveryLog()
     for message in messages {
-      guard let source = Self.endpoint(message.source),
-        let destination = Self.endpoint(message.destination),
+      guard let source = Self.endpoint(journal.names.text(of: message.source)),
+        let destination = Self.endpoint(journal.names.text(of: message.destination)),
         let from = endpoints.number(of: source), let to = endpoints.number(of: destination)
       else { continue }
-      let sent = Instant(nanoseconds: UInt64(max(0, message.sentAt)))
-      // What never arrived was cut off, or was still on its way when the run ended.
+      let sent = Instant(nanoseconds: UInt64(max(0, message.sentAt - journal.clock)))
+      let received = message.receivedAt.map { UInt64(max(0, $0 - journal.clock)) }
+      // A message that never arrived was cut off, or was still on its way when the run ended.
       log.append(
         message.receivedAt == nil ? .lostToCut : .arrived, link: from * endpoints.count + to,
         tag: UInt64(message.line), sentAt: sent,
-        endedAt: message.receivedAt.map { Instant(nanoseconds: UInt64(max(0, $0))) } ?? sent)
+        endedAt: received.map { Instant(nanoseconds: $0) } ?? sent)
     }
     self.endpoints = endpoints
     self.log = log
-    faults = partitions.map { partition in
+    faults = run.partitions.map { partition in
       var links = Links(endpointCount: endpoints.nodeCount)
       for (node, others) in partition.unheard {
         for other in others {

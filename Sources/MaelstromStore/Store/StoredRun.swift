@@ -1,5 +1,4 @@
 import Checking
-import FastJSON
 import Platform
 
 // From a folder to a judgement:
@@ -17,35 +16,23 @@ package struct StoreError: Error, CustomStringConvertible {
   package let description: String
 }
 
-/// A message between nodes, or between a node and a service.
-package struct StoredMessage: Sendable {
-  package let source: String
-  package let destination: String
-  /// What the journal knows its line by.
-  package let line: Int64
-  /// Nanoseconds from the start of the run.
-  package let sentAt: Int64
-  /// When it arrived; `nil` where it never did.
-  package let receivedAt: Int64?
-}
-
 /// What a run of Maelstrom has left behind.
 package final class StoredRun {
   package let folder: String
   /// `nil` where nothing tells of an operation.
   package let workload: StoredWorkload?
-  package let log: RunLog?
+  let log: RunLog?
   /// What Maelstrom says; `nil` where there is no `results.edn`.
-  package let verdict: MaelstromVerdict?
+  let verdict: MaelstromVerdict?
   package let journal: NetJournal
   /// Whether the run was ended before its history was written, or is still going on.
   package let isUnfinished: Bool
   /// Whether anything was asked beyond what sets up the nodes.
   package let hasBegun: Bool
-  /// The consistency model by which transactions are judged.
-  package private(set) var model: ConsistencyModel?
-  /// Whether that model is not known from the run, but taken for what fits Maelstrom's verdict.
-  package private(set) var isModelGuessed = false
+  /// The consistency model that the run was to keep, if it is known.
+  private let model: ConsistencyModel?
+  /// Whether transactions were judged under a model that was guessed from Maelstrom's verdict.
+  private(set) var isModelGuessed = false
   /// How many lines could not be read, and are left out.
   package private(set) var unreadableCount = 0
 
@@ -59,7 +46,7 @@ package final class StoredRun {
   /// - Throws: `StoreError` where there is nothing to be judged.
   package init(folder: String, model: ConsistencyModel? = nil) throws(StoreError) {
     self.folder = folder
-    let names = Set(StoreFolder.names(in: folder))
+    let names = StoreFolder.names(in: folder)
     guard
       names.contains("history.edn") || names.contains("jepsen.log") || names.contains("net-journal")
     else {
@@ -80,9 +67,7 @@ package final class StoredRun {
     journal = NetJournal(folder: "\(folder)/net-journal")
     let historyFile = open("history.edn")
     isUnfinished = historyFile == nil
-    source = (historyFile ?? logFile).map {
-      HistorySource(file: $0, form: historyFile == nil ? .log : .edn)
-    }
+    source = (historyFile ?? logFile).map { HistorySource(file: $0, isLog: historyFile == nil) }
     index = HistoryIndex(source)
     workload = log?.workload ?? index.clues.workload
     hasBegun = !index.operations.isEmpty || !journal.calls.isEmpty
@@ -105,18 +90,7 @@ package final class StoredRun {
     return RunTroubles(index: index, journal: journal, clock: start ?? links.clock, log: log)
   }
 
-  package var partitions: [StoredPartition] { index.partitions }
-
-  /// Messages between nodes, and between nodes and services, with times of the history.
-  package var messages: [StoredMessage] {
-    journal.messages.map { message in
-      StoredMessage(
-        source: journal.names.text(of: message.source),
-        destination: journal.names.text(of: message.destination), line: message.line,
-        sentAt: message.sentAt - links.clock,
-        receivedAt: message.receivedAt.map { $0 - links.clock })
-    }
-  }
+  var partitions: [StoredPartition] { index.partitions }
 
   /// The nodes whose stderr may tell what went wrong: those that ended, those that were heard no more, or all
   /// where the test broke and its log does not say why.
@@ -146,55 +120,38 @@ package final class StoredRun {
 
   /// Judges the run by the checker of its workload.
   package func judge() -> Judgement {
-    guard let workload, source != nil else { return judge(StoredEchoes()) }
-    guard let style = workload.transactionStyle else { return judge(workload.makeHistory()) }
-    if let model { return judge(StoredTransactions(style, promising: model)) }
-    // Of the models the strongest is taken under which nothing is found that Maelstrom has not found.
-    isModelGuessed = true
-    var judgement: Judgement?
-    for model in ConsistencyModel.allCases.sorted(by: >) {
-      let next = judge(StoredTransactions(style, promising: model))
-      guard let verdict, verdict.workload != nil else { return next }
-      let found = next.anomalies.filter { $0.consequence == .invalid }.map { $0.kind.rawValue }
-      if found.allSatisfy(verdict.anomalies.contains) {
-        self.model = model
-        return next
-      }
-      judgement = judgement ?? next
+    switch source == nil ? nil : workload {
+    case .echo, nil: judge(StoredEchoes())
+    case .uniqueIDs: judge(StoredIDs())
+    case .broadcast: judge(StoredSet(.broadcast))
+    case .growOnlySet: judge(StoredSet(.growOnlySet))
+    case .growOnlyCounter, .counter: judge(StoredSums())
+    case .linKV: judge(StoredRegisters())
+    case .registers: judgeTransactions(.registers)
+    case .lists: judgeTransactions(.lists)
+    case .kafka: judge(StoredLogs())
     }
-    return judgement ?? judge(StoredTransactions(style, promising: .strictSerializable))
   }
 
-  private func judge(_ history: some StoredHistory) -> Judgement {
+  private func judgeTransactions(_ style: TransactionStyle) -> Judgement {
+    isModelGuessed = model == nil
+    let first = judge(StoredTransactions(style, promising: model ?? .strictSerializable))
+    guard isModelGuessed, let verdict, verdict.workload != nil else { return first }
+    // The guess is the strongest model under which we find nothing that Maelstrom has not found.
+    for model in ConsistencyModel.allCases.reversed() {
+      let next =
+        model == .strictSerializable ? first : judge(StoredTransactions(style, promising: model))
+      let faults = next.anomalies.filter { $0.consequence == .invalid }
+      if faults.allSatisfy({ verdict.anomalies.contains($0.kind.rawValue) }) { return next }
+    }
+    return first
+  }
+
+  private func judge(_ history: any StoredHistory) -> Judgement {
     var filling = HistoryFilling(history, index, links, journal)
     unreadableCount = source?.forEachLine { line, bytes in filling.take(line, bytes) } ?? 0
     filling.finish()
     unreadableCount += filling.unreadableCount
     return filling.history.judge(journal, isCutShort: isUnfinished)
-  }
-}
-
-extension StoredWorkload {
-  fileprivate var transactionStyle: TransactionStyle? {
-    switch self {
-    case .registers: .registers
-    case .lists: .lists
-    default: nil
-    }
-  }
-
-  /// An empty history; transactions have one for each model.
-  fileprivate func makeHistory() -> any StoredHistory {
-    switch self {
-    case .echo: StoredEchoes()
-    case .uniqueIDs: StoredIDs()
-    case .broadcast: StoredSet(.broadcast)
-    case .growOnlySet: StoredSet(.growOnlySet)
-    case .growOnlyCounter, .counter: StoredSums()
-    case .linKV: StoredRegisters()
-    case .registers: StoredTransactions(.registers, promising: .strictSerializable)
-    case .lists: StoredTransactions(.lists, promising: .strictSerializable)
-    case .kafka: StoredLogs()
-    }
   }
 }

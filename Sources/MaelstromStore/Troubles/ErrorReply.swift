@@ -1,5 +1,4 @@
 import Checking
-import FastJSON
 import Platform
 
 /// An error that a node answered with.
@@ -24,33 +23,5 @@ struct ErrorReply {
   /// Whether a correct node answers so: it says that a key has no value, or another one than a cas expects.
   func isUsual(for request: String) -> Bool {
     code == 20 && ["read", "cas"].contains(request) || code == 22 && request == "cas"
-  }
-}
-
-/// Who sent a message, and to whom.
-struct MessageParties {
-  let source: String
-  let destination: String
-
-  /// Reads a line; `nil` where it is no message.
-  init?(_ line: [UInt8]) {
-    var scanner = JSONScanner(line.bytes)
-    var parties: (String?, String?) = (nil, nil)
-    do throws(JSONError) {
-      try scanner.beginObject()
-      while let name = try scanner.nextName() {
-        if scanner.matches(name, "src") {
-          parties.0 = scanner.text(of: try scanner.string())
-        } else if scanner.matches(name, "dest") {
-          parties.1 = scanner.text(of: try scanner.string())
-        } else {
-          try scanner.skipValue()
-        }
-      }
-    } catch {
-      return nil
-    }
-    guard let source = parties.0, let destination = parties.1 else { return nil }
-    (self.source, self.destination) = (PrintableText.of(source), PrintableText.of(destination))
   }
 }

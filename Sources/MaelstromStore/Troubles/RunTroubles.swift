@@ -1,5 +1,4 @@
 import Checking
-import FastJSON
 import Platform
 
 // What beginners miss. A red verdict often has a cause that no rule of the workload names: a node that ended,
@@ -24,24 +23,27 @@ struct RunTroubles {
   /// What was found, the most telling first.
   func anomalies() -> [Anomaly] {
     let silent = silentNodes()
-    var notHeard = anomaly(.nodeNotHeard, silent.map(tellSilence))
-    notHeard?.shownCause = silent.first?.complaint?.cause
-    return [nodesEnded(), notHeard, notStarted(silentNodes: Set(silent.map(\.node)))]
-      .compactMap(\.self) + repliesAndErrors(silentNodes: Set(silent.map(\.node)))
+    let nodes = Set(silent.map(\.node))
+    let notHeard = anomaly(
+      .nodeNotHeard, silent.map(tellSilence), cause: silent.first?.complaint?.cause)
+    return nodesEnded() + notHeard + notStarted(silentNodes: nodes)
+      + repliesAndErrors(silentNodes: nodes)
   }
 
+  /// One anomaly, or none if there is nothing to explain.
   private func anomaly(
-    _ kind: StoreAnomaly, count: Int? = nil, _ explanations: [Explanation]
-  ) -> Anomaly? {
-    guard !explanations.isEmpty else { return nil }
-    return Anomaly(
+    _ kind: StoreAnomaly, count: Int? = nil, _ explanations: [Explanation], cause: String? = nil
+  ) -> [Anomaly] {
+    var anomaly = Anomaly(
       kind: kind, count: count ?? explanations.count,
       explanations: Array(explanations.prefix(Self.keptCount)))
+    anomaly.shownCause = cause
+    return explanations.isEmpty ? [] : [anomaly]
   }
 
   // MARK: Nodes
 
-  private func nodesEnded() -> Anomaly? {
+  private func nodesEnded() -> [Anomaly] {
     anomaly(
       .nodeEnded,
       (log?.ended ?? []).map { node, status in
@@ -64,7 +66,9 @@ struct RunTroubles {
   /// The nodes that were heard no more, though they were asked or went on.
   var silentNodeNames: [String] { silentNodes().map { journal.names.text(of: $0.node) } }
 
-  private var endedNodes: Set<[UInt8]> { Set((log?.ended ?? []).map { Array($0.node.utf8) }) }
+  private var endedNodes: [NameNumber] { (log?.ended ?? []).map { number(of: $0.node) } }
+
+  private func number(of node: String) -> NameNumber { journal.names.number(of: Array(node.utf8)) }
 
   private func silentNodes() -> [Silence] {
     var later: [NameNumber: [Call]] = [:]
@@ -74,20 +78,19 @@ struct RunTroubles {
         later[call.node, default: []].append(call)
       }
     }
-    var complaints: [NameNumber: StdoutComplaint] = [:]
-    for complaint in log?.complaints ?? [] {
-      complaints[journal.names.number(of: Array(complaint.node.utf8))] = complaint
-    }
+    let complaints = log?.complaints ?? []
     let ended = endedNodes
-    return Set(later.keys).union(complaints.keys).sorted().compactMap { node in
+    let suspects = Set(later.keys).union(complaints.map { number(of: $0.node) })
+    return suspects.sorted(on: \.self).compactMap { node in
+      let complaint = complaints.first { number(of: $0.node) == node }
       let unanswered = (later[node] ?? []).sorted(on: \.sentAt)
       let lastSaid = journal.lastSaid[node]?.time ?? unanswered.first?.sentAt ?? 0
       let silence = (unanswered.last?.sentAt ?? lastSaid) - lastSaid
       // Where the journal is torn, what the node said last may be missing.
-      guard complaints[node] != nil || silence >= Self.silenceMin && !journal.isTorn,
-        !ended.contains(journal.names[node])
+      guard complaint != nil || silence >= Self.silenceMin && !journal.isTorn,
+        !ended.contains(node)
       else { return nil }
-      return Silence(node: node, unanswered: unanswered, complaint: complaints[node])
+      return Silence(node: node, unanswered: unanswered, complaint: complaint)
     }
   }
 
@@ -132,21 +135,17 @@ struct RunTroubles {
   // MARK: The start
 
   /// Nodes that did not take what they were asked before the load, where it never began.
-  private func notStarted(silentNodes: Set<NameNumber>) -> Anomaly? {
-    guard journal.calls.isEmpty else { return nil }
+  private func notStarted(silentNodes: Set<NameNumber>) -> [Anomaly] {
+    guard journal.calls.isEmpty else { return [] }
     let ended = endedNodes
     let told = journal.setups.filter {
-      !silentNodes.contains($0.node) && !ended.contains(journal.names[$0.node])
+      !silentNodes.contains($0.node) && !ended.contains($0.node)
     }.compactMap(tellSetup)
     if told.isEmpty, silentNodes.isEmpty, ended.isEmpty, let crash = log?.crash {
-      var anomaly = anomaly(
-        .notStarted, [Explanation(summary: "Maelstrom says: \(crash)", lines: [])])
-      anomaly?.shownCause = "See what Maelstrom says."
-      return anomaly
+      let explanation = Explanation(summary: "Maelstrom says: \(crash)", lines: [])
+      return anomaly(.notStarted, [explanation], cause: "See what Maelstrom says.")
     }
-    var anomaly = anomaly(.notStarted, told.map(\.explanation))
-    anomaly?.shownCause = told.first?.cause
-    return anomaly
+    return anomaly(.notStarted, told.map(\.explanation), cause: told.first?.cause)
   }
 
   /// Tells what came in the place of an `init_ok` or a `topology_ok`; `nil` where it came.
@@ -216,11 +215,10 @@ struct RunTroubles {
     let other = stray.map { ($0.line, $0.sentAt) } ?? toItself.map { ($0.line, $0.sentAt) }
     guard let other, let bytes = journal.line(at: other.0),
       RefusedReply(bytes.bytes).reason(answering: Int(call.number)) == nil,
-      let parties = MessageParties(bytes),
-      let line = said(other.0, at: other.1, "", marking: [.member("dest")])
+      let line = said(other.0, at: other.1, "", marking: [.member("dest")]), let route = line.route
     else { return nil }
     return MisdirectedReply(
-      line: line, reason: "dest is \(parties.destination) and must be c\(call.client)",
+      line: line, reason: "dest is \(route.destination) and must be c\(call.client)",
       cause: "A reply goes to the src of its request.")
   }
 
@@ -260,6 +258,7 @@ struct RunTroubles {
   private struct Group {
     var count = 0
     var types: Set<String> = []
+    let text: String
     let first: Call
   }
 
@@ -275,22 +274,19 @@ struct RunTroubles {
       guard let line = journal.line(at: call.reply), let error = ErrorReply(line),
         !error.isUsual(for: journal.names.text(of: call.type))
       else { continue }
-      errors[error.text, default: Group(first: call)].count += 1
+      errors[error.text, default: Group(text: error.text, first: call)].count += 1
       errors[error.text]?.types.insert(journal.names.text(of: call.type))
     }
-    var notAnswered = anomaly(
+    var found = anomaly(
+      .malformedReply, count: malformed.count,
+      malformed.prefix(Self.keptCount).map { tellMalformed($0.call, $0.reason) })
+    found += anomaly(
       .unanswered, count: unanswered.count,
-      unanswered.prefix(Self.keptCount).map { tellUnanswered($0.call) })
-    notAnswered?.shownCause = unanswered.first.flatMap { misdirectedReply(to: $0.call)?.cause }
-    return [
-      anomaly(
-        .malformedReply, count: malformed.count,
-        malformed.prefix(Self.keptCount).map { tellMalformed($0.call, $0.reason) }),
-      notAnswered,
-      anomaly(
-        .errorReply, count: errors.values.reduce(0) { $0 + $1.count },
-        errors.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map(tellError)),
-    ].compactMap(\.self)
+      unanswered.prefix(Self.keptCount).map { tellUnanswered($0.call) },
+      cause: unanswered.first.flatMap { misdirectedReply(to: $0.call)?.cause })
+    let groups = errors.keys.sorted().compactMap { errors[$0] }.sorted { -$0.count }
+    return found
+      + anomaly(.errorReply, count: groups.reduce(0) { $0 + $1.count }, groups.map(tellError))
   }
 
   private func tellMalformed(_ call: Call, _ reason: String?) -> Explanation {
@@ -318,10 +314,11 @@ struct RunTroubles {
       lines: lines)
   }
 
-  private func tellError(_ text: String, _ group: Group) -> Explanation {
+  private func tellError(_ group: Group) -> Explanation {
     let times = group.count == 1 ? "once" : "\(group.count) times"
     return Explanation(
-      summary: "\(text): \(times), in answer to \(group.types.sorted().joined(separator: ", ")).",
+      summary:
+        "\(group.text): \(times), in answer to \(group.types.sorted().joined(separator: ", ")).",
       lines: [request(group.first, ""), reply(group.first, "the first of them")])
   }
 
@@ -356,11 +353,12 @@ struct RunTroubles {
   private func said(
     _ place: Int64, at time: Int64, _ note: String, marking path: [JSONStep] = []
   ) -> ExplainedLine? {
-    guard let bytes = journal.line(at: place), let parties = MessageParties(bytes) else {
+    guard let bytes = journal.line(at: place), let event = journal.event(at: place) else {
       return nil
     }
     let route = ExplainedLine.Route(
-      source: parties.source, destination: parties.destination, end: time - clock, isLost: false)
+      source: journal.names.text(of: event.source),
+      destination: journal.names.text(of: event.destination), end: time - clock, isLost: false)
     var line = ExplainedLine(route, time: time - clock, note: note)
     line.show(bytes, around: path.isEmpty ? nil : JSONStep.find(path, in: bytes))
     return line

@@ -1,5 +1,4 @@
 import Checking
-import FastJSON
 import Platform
 
 // What a node writes to its stdout is read by one thread, which ends at the first line that is no message to
@@ -10,27 +9,25 @@ import Platform
 //     Assert failed: Invalid dest for message #maelstrom.net.message.Message{… :dest "c7", …}
 
 /// The line after which Maelstrom read nothing more of a node.
-package struct StdoutComplaint: Equatable, Sendable {
-  package let node: String
+struct StdoutComplaint {
+  let node: String
   /// What was wrong with it, in a sentence.
-  package let text: String
+  let text: String
   /// What leads to such a line, if that is known.
-  package let cause: String?
+  let cause: String?
   /// Whether it was an answer to a client that had gone.
-  package let isLate: Bool
+  private(set) var isLate = false
 
   init(node: String, _ warning: String) {
     self.node = node
     let name = PrintableText.of(node, byteCountMax: 40)
     if let line = warning.part(from: "not well-formed JSON:\n", to: "\nDid you mean to encode") {
       let shown = PrintableText.of(line, byteCountMax: 300)
-      isLate = false
       text = "\(name) printed a line that is no JSON: \"\(shown)\"."
       let hint = LineHint.text(for: Array(line.utf8).bytes)
       cause = hint.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." } ?? Self.forPeople
     } else if let faults = warning.part(from: "malformed because:\n\n", to: "\n\nSee doc") {
       let message = warning.part(from: "via STDOUT:\n\n", to: "\n\nThis is malformed") ?? ""
-      isLate = false
       text =
         "\(name) sent a message of a wrong form (\(SchemaFault.text(of: faults.utf8))): "
         + PrintableText.of(message.replacing("\n", with: " "), byteCountMax: 300) + "."
@@ -51,7 +48,6 @@ package struct StdoutComplaint: Equatable, Sendable {
     } else {
       let first = warning.split(separator: "\n").first.map(String.init) ?? ""
       let words = first.firstRange(of: ": ").map { String(first[$0.upperBound...]) } ?? first
-      isLate = false
       text = "Maelstrom says of \(name)'s stdout: \(PrintableText.of(words, byteCountMax: 300))."
       cause = nil
     }

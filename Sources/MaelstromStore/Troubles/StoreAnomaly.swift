@@ -1,7 +1,7 @@
 import Checking
 
 /// What went wrong between a node and Maelstrom, before any rule of a workload is asked.
-package enum StoreAnomaly: String, AnomalyKind {
+enum StoreAnomaly: String, AnomalyKind {
   case nodeEnded = "node-ended"
   case nodeNotHeard = "node-not-heard"
   case notStarted = "not-started"
@@ -11,7 +11,7 @@ package enum StoreAnomaly: String, AnomalyKind {
   /// A transaction tells of a key in another form than it was asked.
   case keyOfOtherType = "key-of-other-type"
 
-  package var consequence: AnomalyConsequence {
+  var consequence: AnomalyConsequence {
     switch self {
     case .nodeEnded, .nodeNotHeard, .notStarted: .invalid
     case .malformedReply: .beyond
@@ -24,9 +24,9 @@ package enum StoreAnomaly: String, AnomalyKind {
     }
   }
 
-  package var isOfTheEnd: Bool { false }
+  var isOfTheEnd: Bool { false }
 
-  package var rule: String {
+  var rule: String {
     switch self {
     case .nodeEnded: "A node runs until Maelstrom ends it."
     case .nodeNotHeard:
@@ -44,7 +44,7 @@ package enum StoreAnomaly: String, AnomalyKind {
     }
   }
 
-  package var causes: [Cause] {
+  var causes: [Cause] {
     switch self {
     case .nodeEnded:
       [

@@ -3,24 +3,25 @@ import FastJSON
 import Platform
 
 /// Fills the history of a workload, line by line.
-struct HistoryFilling<History: StoredHistory>: ~Copyable {
-  private(set) var history: History
+struct HistoryFilling: ~Copyable {
+  private(set) var history: any StoredHistory
   /// How many operations had values that cannot be, and count as without a result.
   private(set) var unreadableCount = 0
 
   private let index: HistoryIndex
   private let journal: NetJournal
-  private let clock: Int64
   private let parties: ProcessParties
   private var open: [Int32: BegunOperation] = [:]
   private var begunCount = 0
   private var json = JSONEmitter()
 
-  init(_ history: History, _ index: HistoryIndex, _ links: OperationLinks, _ journal: NetJournal) {
+  init(
+    _ history: any StoredHistory, _ index: HistoryIndex, _ links: OperationLinks,
+    _ journal: NetJournal
+  ) {
     self.history = history
     self.index = index
     self.journal = journal
-    clock = links.clock
     parties = ProcessParties(index, links, journal)
   }
 
@@ -28,7 +29,7 @@ struct HistoryFilling<History: StoredHistory>: ~Copyable {
   mutating func take(_ line: HistoryLine, _ bytes: RawSpan) {
     guard let process = line.process else { return }
     do {
-      if line.kind == .invoke {
+      if line.outcome == nil {
         if let lost = open.removeValue(forKey: process), lost.name.changesAnything {
           // The line that told its end could not be read.
           try endWithoutResult(lost, process, at: line.time)
@@ -37,11 +38,10 @@ struct HistoryFilling<History: StoredHistory>: ~Copyable {
         begunCount += 1
         let operation = BegunOperation(
           number: number, name: line.name, value: try json(line, bytes), isFinal: line.isFinal,
-          seeksToBeginning: line.seeksToBeginning, repliedAt: repliedAt(number))
+          repliedAt: repliedAt(number))
         try history.begin(operation)
         open[process] = operation
-      } else if let operation = open.removeValue(forKey: process) {
-        let outcome = Outcome(line.kind) ?? .info
+      } else if let outcome = line.outcome, let operation = open.removeValue(forKey: process) {
         let value = outcome == .ok ? try json(line, bytes) : []
         let ended = ended(operation, process, outcome, at: line.time)
         do {
@@ -89,7 +89,7 @@ struct HistoryFilling<History: StoredHistory>: ~Copyable {
     let lines = indexed.calls.prefix(2).map { place in
       let call = journal.calls[indexed.worker][place]
       // A reply that came later was heard by nobody.
-      let isHeard = call.receivedAt.map { $0 - clock <= time } ?? false
+      let isHeard = call.receivedAt.map { $0 - journal.clock <= time } ?? false
       return Exchange(
         request: call.request, reply: isHeard ? call.reply : Exchange.noLine)
     }
@@ -103,7 +103,7 @@ struct HistoryFilling<History: StoredHistory>: ~Copyable {
     let indexed = index.operations[number]
     guard indexed.calls.count > 1 else { return nil }
     let received = journal.calls[indexed.worker][indexed.calls.lowerBound].receivedAt
-    return received.map { min(max($0 - clock, indexed.invoked), indexed.completed) }
+    return received.map { min(max($0 - journal.clock, indexed.invoked), indexed.completed) }
   }
 }
 

@@ -11,22 +11,12 @@ struct StoredEchoes: StoredHistory {
   ) throws(JSONError) {
     var received = ReceivedEcho.same
     if ended.outcome == .ok {
-      let echo = try Self.echo(value) ?? Array("null".utf8)
+      guard value.byte(at: 0) == UInt8(ascii: "{") else { throw JSONError(.expectedValue, at: 0) }
+      let echo = ObjectMember.value("echo", of: value) ?? Array("null".utf8)
       if echo != operation.value { received = .other(echo) }
     }
     let digits = operation.value.filter { (0x30...0x39).contains($0) }.prefix(9)
     let number = UInt32(String(decoding: digits, as: UTF8.self)) ?? 0
     history.appendEcho(ended, number: number, received: received)
-  }
-
-  private static func echo(_ body: RawSpan) throws(JSONError) -> [UInt8]? {
-    var scanner = JSONScanner(body)
-    var echo: [UInt8]?
-    try scanner.beginObject()
-    while let name = try scanner.nextName() {
-      let value = try scanner.value()
-      if scanner.matches(name, "echo") { echo = body.extracting(value).copy }
-    }
-    return echo
   }
 }

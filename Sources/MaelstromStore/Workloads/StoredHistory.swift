@@ -41,7 +41,6 @@ struct BegunOperation {
   /// What was asked, as JSON.
   let value: [UInt8]
   let isFinal: Bool
-  let seeksToBeginning: Bool
   /// When the reply to its first request came, if one did.
   var repliedAt: Int64?
 }
@@ -77,6 +76,12 @@ extension JSONScanner {
       throw JSONError(.numberOutOfRange, at: start)
     }
     return number
+  }
+
+  /// Enters an array that must not be empty, and moves to its first element.
+  mutating func enterArray() throws(JSONError) {
+    try beginArray()
+    try expectElement()
   }
 
   /// Moves to the next element of an array that must have one.

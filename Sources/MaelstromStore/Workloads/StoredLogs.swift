@@ -51,18 +51,15 @@ struct StoredLogs: StoredHistory {
   /// Reads `[["send","9",1]]`, or `[["send","9",[0,1]]]` of one that was ok.
   private static func send(_ value: RawSpan, isOK: Bool) throws(JSONError) -> Send {
     var scanner = JSONScanner(value)
-    try scanner.beginArray()
-    try scanner.expectElement()
-    try scanner.beginArray()
-    try scanner.expectElement()
+    try scanner.enterArray()
+    try scanner.enterArray()
     try scanner.skipValue()
     try scanner.expectElement()
     let key = scanner.text(of: try scanner.string())
     try scanner.expectElement()
     var offset: Int64 = 0
     if isOK {
-      try scanner.beginArray()
-      try scanner.expectElement()
+      try scanner.enterArray()
       offset = try scanner.integer()
       try scanner.expectElement()
     }
@@ -75,10 +72,8 @@ struct StoredLogs: StoredHistory {
   private mutating func readPolled(_ value: RawSpan) throws(JSONError) -> PolledRecords {
     var scanner = JSONScanner(value)
     history.beginPolled()
-    try scanner.beginArray()
-    try scanner.expectElement()
-    try scanner.beginArray()
-    try scanner.expectElement()
+    try scanner.enterArray()
+    try scanner.enterArray()
     try scanner.skipValue()
     guard try scanner.nextElement() else { return history.endPolled() }
     try scanner.beginObject()
@@ -88,8 +83,7 @@ struct StoredLogs: StoredHistory {
       records.removeAll(keepingCapacity: true)
       try scanner.beginArray()
       while try scanner.nextElement() {
-        try scanner.beginArray()
-        try scanner.expectElement()
+        try scanner.enterArray()
         let offset: Int64 = try scanner.integer()
         try scanner.expectElement()
         records.append(ShownRecord(offset: offset, value: number(try scanner.storedNumber())))

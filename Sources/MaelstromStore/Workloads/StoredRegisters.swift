@@ -14,14 +14,12 @@ struct StoredRegisters: StoredHistory {
     // What is asked for in vain stands in the request.
     let text = ended.outcome == .ok ? value.copy : operation.value
     var scanner = JSONScanner(text.bytes)
-    try scanner.beginArray()
-    try scanner.expectElement()
+    try scanner.enterArray()
     let key = try scanner.smallNumber(below: Self.keyCountMax)
     try scanner.expectElement()
     switch operation.name {
     case .cas:
-      try scanner.beginArray()
-      try scanner.expectElement()
+      try scanner.enterArray()
       let from = number(try scanner.storedNumber())
       try scanner.expectElement()
       let to = number(try scanner.storedNumber())

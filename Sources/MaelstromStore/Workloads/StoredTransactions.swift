@@ -55,8 +55,7 @@ struct StoredTransactions: StoredHistory {
     var scanner = JSONScanner(value)
     try scanner.beginArray()
     while try scanner.nextElement() {
-      try scanner.beginArray()
-      try scanner.expectElement()
+      try scanner.enterArray()
       let name = try scanner.string()
       let isWrite = !scanner.matches(name, "r")
       try scanner.expectElement()

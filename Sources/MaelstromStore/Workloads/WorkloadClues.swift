@@ -1,3 +1,4 @@
+import Checking
 import Platform
 
 /// A workload of Maelstrom, by its name.
@@ -31,10 +32,10 @@ struct WorkloadClues {
     case .send, .poll, .assign, .crash: workload = .kafka
     case .write, .cas: workload = .linKV
     // Only registers are asked for by a key.
-    case .read where line.kind == .invoke && isList: workload = .linKV
+    case .read where line.outcome == nil && isList: workload = .linKV
     case .add: hasAdd = true
     // Counters of both kinds are judged in one way.
-    case .read where line.kind == .ok && hasAdd: workload = isList ? .growOnlySet : .counter
+    case .read where line.outcome == .ok && hasAdd: workload = isList ? .growOnlySet : .counter
     case .txn:
       let text = String(decoding: value.copy, as: UTF8.self)
       if text.contains("[:append ") { workload = .lists }

@@ -20,16 +20,15 @@ enum StoreAgreement {
 
   /// The same of a file of a journal, event after event.
   static func disagreement(onFressian bytes: RawSpan) -> String? {
-    var caches = FressianCaches()
-    let names = NameTable()
+    var caches = FressianCaches(table: NameTable())
     var rest = bytes
     while !rest.isEmpty {
       var indexer = FressianScanner(rest, addsNames: true)
-      do throws(DataFault) { _ = try indexer.event(&caches, names) } catch { return nil }
+      do throws(DataFault) { _ = try indexer.event(&caches) } catch { return nil }
       var json = JSONEmitter()
       var reader = FressianScanner(rest, addsNames: false)
       do throws(DataFault) {
-        try reader.convertMessage(to: &json, &caches, names)
+        try reader.convertMessage(to: &json, &caches)
         if let complaint = complaint(json.bytes) { return complaint }
         guard reader.position == indexer.position else {
           return "an event ends at \(indexer.position), and at \(reader.position) the second time"
