@@ -12,7 +12,7 @@ import Platform
 //    however many adds are unknown.
 
 /// The values that a final read may show.
-package struct AcceptableSums: Equatable {
+struct AcceptableSums: Equatable {
   private var least: Int64
   private var words: [UInt64]
   /// How much the greatest is above the least, at most.
@@ -22,7 +22,7 @@ package struct AcceptableSums: Equatable {
   ///
   /// - Complexity: O(d · log n · s / 64) for d different deltas, n of them, and s the sum of their
   ///   magnitudes.
-  package init(definite: Int64, unknown: [Int64: Int]) {
+  init(definite: Int64, unknown: [Int64: Int]) {
     least = definite
     span = 0
     for (delta, count) in unknown {
@@ -57,14 +57,14 @@ package struct AcceptableSums: Equatable {
   }
 
   /// Whether a final read may show this.
-  package func contains(_ value: Int64) -> Bool {
+  func contains(_ value: Int64) -> Bool {
     let (place, hasOverflown) = value.subtractingReportingOverflow(least)
     guard !hasOverflown, 0 <= place, place <= span else { return false }
     return words[Int(place) / 64] & 1 << UInt64(place % 64) != 0
   }
 
   /// The values as Maelstrom tells them: closed ranges, from the least.
-  package var ranges: [ClosedRange<Int64>] {
+  var ranges: [ClosedRange<Int64>] {
     var ranges: [ClosedRange<Int64>] = []
     var start: Int64?
     for place in 0...Int64(span) + 1 {

@@ -3,7 +3,7 @@
 //
 // Sources: `maelstrom.workload.pn-counter`, `maelstrom.workload.g-counter`.
 
-package typealias CounterFindings = Findings<CounterAnomaly>
+typealias CounterFindings = Findings<CounterAnomaly>
 
 extension CounterHistory {
   /// Judges a run of the g-counter or pn-counter workload as Maelstrom's checker does, and beyond it.

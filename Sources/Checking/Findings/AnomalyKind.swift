@@ -27,9 +27,7 @@ package enum AnomalyConsequence: Equatable, Sendable {
   case beyond
   /// Nothing: it is a hint, and not held against the node.
   case none
-}
 
-extension AnomalyConsequence {
   /// What is to be said of it behind the name of an anomaly; empty where the verdict says it.
   package var remark: String {
     switch self {

@@ -21,16 +21,14 @@ struct Explainer {
       direction: place.direction, text: "", note: evidence.note)
     line.node = Int(operation.node)
     let isRequest = place.direction == .request
-    let positions = history.operations.exchanges(of: operation).map {
-      isRequest ? $0.request : $0.reply
-    }
-    guard place.exchange < positions.count, let lines = isRequest ? requests : replies,
-      let bytes = lines.line(at: positions[place.exchange])
+    let exchange = history.operations.exchanges(of: operation).dropFirst(place.exchange).first
+    guard let position = isRequest ? exchange?.request : exchange?.reply,
+      let lines = isRequest ? requests : replies, let bytes = lines.line(at: position)
     else {
       line.text = "(the line was not kept) \(history.retell(place, in: operation))"
       return line
     }
-    line.time = lines.time(at: positions[place.exchange]) ?? line.time
+    line.time = lines.time(at: position) ?? line.time
     let marked = place.find(in: bytes)
     line.show(bytes, around: marked)
     if isRequest, let marked { line.subject = Subject(bytes, marked) }

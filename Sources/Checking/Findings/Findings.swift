@@ -3,18 +3,14 @@
 ///     findings.add(.duplicate, tellDuplicate(id))
 ///
 /// A node that is wrong in every reply makes tens of millions of anomalies. So only what is kept is told.
-package struct Findings<Kind: AnomalyKind> {
+struct Findings<Kind: AnomalyKind> {
   /// How many of each kind are kept to be explained.
-  static var keptCount: Int { 3 }
+  private static var keptCount: Int { 3 }
 
   /// The kinds that occurred, in the order in which they did.
   private(set) var kinds: [Kind] = []
-  /// One for each of these.
+  /// One tally for each of these kinds.
   private var tallies: [Tally] = []
-  /// What the history shows to have caused some kinds.
-  private var causes: [(text: String, kindNames: [String])] = []
-
-  package init() {}
 
   /// Counts an anomaly, and keeps it if it is among the first few of its kind.
   mutating func add(_ kind: Kind, _ finding: @autoclosure () -> Finding) {
@@ -35,9 +31,11 @@ package struct Findings<Kind: AnomalyKind> {
     tallies[place(of: kind)].kept.append(finding)
   }
 
-  /// Notes what caused some kinds; the first cause of a kind counts.
-  mutating func note(cause: String, of kinds: [Kind]) {
-    causes.append((cause, kinds.map(\.rawValue)))
+  /// Notes the cause of those of `kinds` that have been found. The first cause of a kind counts.
+  mutating func note(cause: String?, of kinds: [Kind]) {
+    for place in tallies.indices where kinds.contains(self.kinds[place]) {
+      tallies[place].cause = tallies[place].cause ?? cause
+    }
   }
 
   /// The place of a kind among the few that occur: found sooner in a short list than by hashing.
@@ -68,7 +66,7 @@ package struct Findings<Kind: AnomalyKind> {
         kind: kind, consequence: consequence(kind), count: tally.count,
         explanations: tally.kept.map(explainer.explain))
       anomaly.circumstances = circumstances
-      anomaly.shownCause = causes.first { $0.kindNames.contains(kind.rawValue) }?.text
+      anomaly.shownCause = tally.cause
       return anomaly
     }
     return Judgement(
@@ -81,4 +79,6 @@ package struct Findings<Kind: AnomalyKind> {
 private struct Tally {
   var count = 0
   var kept: [Finding] = []
+  /// The cause, if the history shows it.
+  var cause: String?
 }

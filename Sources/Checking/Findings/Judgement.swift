@@ -35,20 +35,17 @@ package struct Judgement: Sendable {
   package var figures: [(name: String, value: String)] = []
   /// Milliseconds until every read found a value, for each that every read found, in rising order.
   package var stableLatencies: [Int64] = []
+  /// Whether some kind of operation was tried and never succeeded.
+  package private(set) var hasFailedKind: Bool
 
   /// The quantile of these, as Jepsen picks it; `nil` where there are none.
   package func stableLatency(_ quantile: Double) -> Int64? {
     let count = stableLatencies.count
     return count == 0 ? nil : stableLatencies[min(count - 1, Int(Double(count) * quantile))]
   }
-  /// Whether some kind of operation was tried and never succeeded.
-  package private(set) var hasFailedKind: Bool
 
   /// What Maelstrom lets pass, and no correct node does.
   package var beyond: [Anomaly] { anomalies.filter { $0.consequence == .beyond } }
-
-  /// The verdict that holds against the node what Maelstrom lets pass too.
-  package var strictVerdict: Verdict { beyond.isEmpty ? verdict : .invalid }
 
   /// - Parameters:
   ///   - counts: how the operations of each kind ended.
@@ -56,23 +53,24 @@ package struct Judgement: Sendable {
   package init(
     anomalies: [Anomaly], counts: [OperationCounts], names: [String], isCutShort: Bool = false
   ) {
-    let tried = zip(names, counts).map { (name: $0, counts: $1) }.filter { $0.counts.count > 0 }
     let operationCount = counts.reduce(0) { $0 + $1.count }
     let anomalies = isCutShort ? anomalies.filter { !$0.kind.isOfTheEnd } : anomalies
     self.anomalies = anomalies
     (verdict, reasons) = Self.verdict(of: anomalies)
-    let failed = isCutShort ? [] : tried.filter { $0.counts.ok == 0 }
-    hasFailedKind = !failed.isEmpty
-    if hasFailedKind { verdict = .invalid }
-    for (name, counts) in failed {
+    hasFailedKind = false
+    var (count, ok) = (0, 0)
+    for (name, counts) in zip(names, counts) {
+      count += counts.count
+      ok += counts.ok
+      guard !isCutShort, counts.count > 0, counts.ok == 0 else { continue }
+      hasFailedKind = true
+      verdict = .invalid
       reasons.append("No \(name) succeeded, of \(counts.count) that were tried.")
     }
     if isCutShort, verdict == .valid {
       verdict = .unknown
       reasons.append("The run was ended before everything had been read.")
     }
-    let count = tried.reduce(0) { $0 + $1.counts.count }
-    let ok = tried.reduce(0) { $0 + $1.counts.ok }
     availability = count == 0 ? 1 : Double(ok) / Double(count)
     okFraction = operationCount == 0 ? 1 : Double(ok) / Double(operationCount)
   }

@@ -29,7 +29,6 @@ package struct Chunks<Element>: RandomAccessCollection {
 
   /// - Precondition: `index` lies in `0 ..< count`.
   package subscript(index: Int) -> Element {
-    get { chunks[index >> Self.chunkCountLog2][index & (Self.chunkCount - 1)] }
-    set { chunks[index >> Self.chunkCountLog2][index & (Self.chunkCount - 1)] = newValue }
+    chunks[index >> Self.chunkCountLog2][index & (Self.chunkCount - 1)]
   }
 }

@@ -30,6 +30,9 @@ package enum Outcome: UInt8, Sendable {
   case fail
   /// Anything else: a timeout, an indefinite error, a malformed reply, the end of the run.
   case info
+
+  /// Jepsen's name for it.
+  package var name: String { self == .ok ? "ok" : self == .fail ? "fail" : "info" }
 }
 
 /// One operation of one client; which fields it has beyond these is its workload's affair.
@@ -87,16 +90,5 @@ package struct Exchange: Sendable {
   package init(request: Int64 = noLine, reply: Int64 = noLine) {
     self.request = request
     self.reply = reply
-  }
-}
-
-extension Outcome {
-  /// Jepsen's name of it.
-  package var name: String {
-    switch self {
-    case .ok: "ok"
-    case .fail: "fail"
-    case .info: "info"
-    }
   }
 }

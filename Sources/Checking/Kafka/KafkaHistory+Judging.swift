@@ -8,7 +8,7 @@
 // Every step is linear in the operations and polled records, but for the sorting of logs whose
 // offsets are not in the order of their values.
 
-package typealias KafkaFindings = Findings<KafkaAnomaly>
+typealias KafkaFindings = Findings<KafkaAnomaly>
 
 extension KafkaHistory {
   /// Judges a run of the kafka workload as Maelstrom's checker does.
@@ -30,9 +30,7 @@ extension KafkaHistory {
     if !findings.kinds.isEmpty {
       let causes = KafkaCauses(history: self, table: table)
       causes.note(in: &findings)
-      if let cause = clients.causeOfSkips {
-        findings.note(cause: cause, of: [.lostWrite, .unseen, .pollSkip])
-      }
+      findings.note(cause: clients.causeOfSkips, of: [.lostWrite, .unseen, .pollSkip])
       // What else was found comes from that, and is not held against the node.
       if !causes.keysShareALog(),
         let finding = EarlierRecords(history: self, table: table).find()

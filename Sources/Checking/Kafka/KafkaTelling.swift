@@ -1,24 +1,20 @@
 import Platform
 
 /// One record in the reply to a poll.
-package struct PolledPlace {
+struct PolledPlace {
   /// The poll's number in the history.
-  package var operation: Int
+  var operation: Int
   /// The number of the run that holds the record.
-  package var run: Int
+  var run: Int
   /// Its place in that run, from 0.
-  package var step: UInt32
+  var step: UInt32
 }
 
 /// The words and the evidence that the checks have in common.
-package protocol KafkaTelling {
+protocol KafkaTelling {
   var history: KafkaHistory { get }
   var table: ValueTable { get }
 }
-
-extension LogChecks: KafkaTelling {}
-extension ReadChecks: KafkaTelling {}
-extension ClientChecks: KafkaTelling {}
 
 extension KafkaTelling {
   /// Whether the value was sent, and the send was answered well.
@@ -28,29 +24,29 @@ extension KafkaTelling {
   }
 
   /// How a key is called: `key "5"`.
-  package func name(_ key: KeyNumber) -> String {
+  func name(_ key: KeyNumber) -> String {
     "key \"\(PrintableText.of(history.keyNames[Int(key)]))\""
   }
 
   /// How a value is called: `value 9`, or its bytes if it is none of the generator's.
-  package func name(_ id: ValueID, _ key: KeyNumber) -> String {
+  func name(_ id: ValueID, _ key: KeyNumber) -> String {
     let value = table.value(of: id, key: key)
     guard let payload = history.inventedPayload(value) else { return "value \(value)" }
     return "the payload \(PrintableText.of(payload, byteCountMax: 40))"
   }
 
   /// How the client of an operation is called: `c12`.
-  package func client(_ number: Int) -> String {
+  func client(_ number: Int) -> String {
     "c\(history.operations[number].client)"
   }
 
   /// The first known offset of a value.
-  package func offset(_ id: ValueID) -> String {
+  func offset(_ id: ValueID) -> String {
     table.hasOffset[Int(id)] ? "offset \(table.offset[Int(id)])" : "an unknown offset"
   }
 
   /// The request and the reply of the send of a value; nothing for a value that was never sent.
-  package func sending(_ id: ValueID, note: String = "", requestNote: String? = nil)
+  func sending(_ id: ValueID, note: String = "", requestNote: String? = nil)
     -> [Evidence]
   {
     let number = table.writer[Int(id)]
@@ -66,7 +62,7 @@ extension KafkaTelling {
   }
 
   /// The first record of a value in the reply to a poll, at `offset` if given.
-  package func reading(
+  func reading(
     _ id: ValueID, _ key: KeyNumber, in number: Int, at offset: Int64? = nil, note: String
   ) -> Evidence {
     let value = table.value(of: id, key: key)
@@ -83,7 +79,7 @@ extension KafkaTelling {
   }
 
   /// A record in the reply to a poll.
-  package func reading(_ place: PolledPlace, note: String) -> Evidence {
+  func reading(_ place: PolledPlace, note: String) -> Evidence {
     let key = history.runs[place.run].key
     var ordinal = Int(place.step)
     for index in history.operations[place.operation].polled.range.prefix(while: { $0 < place.run })
@@ -95,29 +91,26 @@ extension KafkaTelling {
   }
 
   /// How a record is called: `offset 7 (value 8)`.
-  package func describe(_ place: PolledPlace) -> String {
+  func describe(_ place: PolledPlace) -> String {
     let record = history.record(place.step, of: history.runs[place.run])
     let payload = history.inventedPayload(record.value) == nil ? " (value \(record.value))" : ""
     return "offset \(record.offset)\(payload)"
   }
 
   /// Where a poll asked a key from.
-  package func asking(_ key: KeyNumber, in number: Int, note: String) -> Evidence {
+  func asking(_ key: KeyNumber, in number: Int, note: String) -> Evidence {
     Evidence(number, .requestedOffset(key: history.keyNames[Int(key)]), note)
   }
 
   /// What shows that a value stands at an offset: its acknowledgement, or the first poll that
   /// showed it.
-  package func standing(_ id: ValueID, _ key: KeyNumber, at offset: Int64, note: String)
+  func standing(_ id: ValueID, _ key: KeyNumber, at offset: Int64, note: String)
     -> [Evidence]
   {
     if let witness = table.irregularWitness[IrregularPlace(id: id, offset: offset)] {
       return [reading(id, key, in: Int(witness), at: offset, note: note)]
     }
-    let writer = table.writer[Int(id)]
-    if writer != ValueTable.none, history.operations[Int(writer)].outcome == .ok {
-      return sending(id, note: note)
-    }
+    if isAcknowledged(id) { return sending(id, note: note) }
     let reader = table.firstReader[Int(id)]
     return reader == ValueTable.none
       ? [] : [reading(id, key, in: Int(reader), at: offset, note: note)]

@@ -33,39 +33,20 @@ struct KeyOperation {
 
 /// The numbers of the operations of each key, parted.
 struct OperationsByKey {
-  private var firstPlace: [UInt32]
-  private var numbers: [UInt32]
+  private let groups: OperationGroups
   private let history: RegisterHistory
 
   /// - Complexity: O(operations).
   init(_ history: RegisterHistory) {
     self.history = history
-    firstPlace = Array(repeating: 0, count: Int(history.keyCount) + 1)
-    for operation in history.operations where Self.matters(operation) {
-      firstPlace[Int(operation.key) + 1] += 1
-    }
-    for key in 0..<Int(history.keyCount) { firstPlace[key + 1] += firstPlace[key] }
-    var next = firstPlace
-    numbers = Array(repeating: 0, count: Int(firstPlace.last ?? 0))
-    for (number, operation) in history.operations.enumerated() where Self.matters(operation) {
-      let key = Int(operation.key)
-      numbers[Int(next[key])] = UInt32(number)
-      next[key] += 1
-    }
-  }
-
-  private static func matters(_ operation: RegisterOperation) -> Bool {
-    switch operation.outcome {
-    case .ok: true
-    case .fail: false
-    case .info: operation.kind != .read
+    groups = history.operations.grouped {
+      $0.outcome == .ok || $0.outcome == .info && $0.kind != .read ? Int($0.key) : nil
     }
   }
 
   /// The operations of a key, in the order of their beginnings.
   func operations(of key: UInt32) -> [KeyOperation] {
-    let operations = numbers[Int(firstPlace[Int(key)])..<Int(firstPlace[Int(key) + 1])].map {
-      number in
+    let operations = groups[Int(key)].map { number in
       let operation = history.operations[Int(number)]
       return KeyOperation(
         number: number, kind: operation.kind, first: operation.detail.first,

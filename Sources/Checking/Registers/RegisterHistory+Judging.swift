@@ -6,7 +6,7 @@
 // Sources: `maelstrom.workload.lin-kv`, jepsen.tests.linearizable-register, `cas-register` in
 // knossos.model.
 
-package typealias RegisterFindings = Findings<RegisterAnomaly>
+typealias RegisterFindings = Findings<RegisterAnomaly>
 
 extension RegisterHistory {
   /// Judges a run of the lin-kv workload as Maelstrom's checker does, and beyond it.
@@ -16,9 +16,7 @@ extension RegisterHistory {
   ) -> Judgement {
     var findings = RegisterFindings()
     RegisterChecks(history: self).run(into: &findings)
-    if let cause = causeOfInventedValues {
-      findings.note(cause: cause, of: [.notLinearizable])
-    }
+    findings.note(cause: causeOfInventedValues, of: [.notLinearizable])
     return findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort)
   }
@@ -132,9 +130,7 @@ struct RegisterChecks {
     Finding(summary: "Key \(key) has too many operations at once.", evidence: [])
   }
 
-  private func tellNullRead(
-    _ read: KeyOperation, _ write: KeyOperation, _ key: UInt32
-  ) -> Finding {
+  private func tellNullRead(_ read: KeyOperation, _ write: KeyOperation, _ key: UInt32) -> Finding {
     let operation = history.operations[Int(read.number)]
     return Finding(
       summary: "c\(operation.client) read null of key \(key) on n\(operation.node), which had been "

@@ -69,12 +69,12 @@ struct UnorderableStretch {
 
   /// Whether these operations have no order, all others being optional.
   private func hasNoOrder(_ required: ArraySlice<Int>) -> Bool {
-    let isRequired = Set(required)
+    let isRequired = Set(required.map { operations[$0].number })
     let start = required.map { operations[$0].invoked }.min() ?? end
     var chosen: [KeyOperation] = []
     for place in operations.indices where operations[place].invoked <= end {
       var operation = operations[place]
-      if !isRequired.contains(place) {
+      if !isRequired.contains(operation.number) {
         // Before the start it can only have made what the register may hold anyway.
         guard operation.kind != .read, isFromTheStart || operation.ended >= start else { continue }
         operation.ended = .max

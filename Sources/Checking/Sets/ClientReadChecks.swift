@@ -10,15 +10,9 @@
 /// Checks reads for values that were never added, for duplicates, and for what has vanished again.
 struct ClientReadChecks: SetTelling {
   let history: SetHistory
-  private let replies: (any RecordedLines)?
-
-  init(_ history: SetHistory, replies: (any RecordedLines)?) {
-    self.history = history
-    self.replies = replies
-  }
+  let replies: (any RecordedLines)?
 
   func run(into findings: inout SetFindings) {
-    if let first = history.oddities.first { noteCause(of: first, in: &findings) }
     for oddity in history.oddities {
       if oddity.invented != nil { findings.add(.invented, tellInvented(oddity)) }
       if oddity.repeated != nil { findings.add(.repeated, tellRepeated(oddity)) }
@@ -74,15 +68,13 @@ struct ClientReadChecks: SetTelling {
     return element(oddity.invented, of: oddity, "").place.find(in: line).map { Array(line[$0]) }
   }
 
-  /// Notes what the first odd read shows: numbers that have become strings, or values of an earlier run.
-  private func noteCause(
-    of oddity: SetHistory.Oddity, in findings: inout SetFindings
-  ) {
-    guard oddity.invented != nil, let value = invented(oddity) else { return }
-    if let cause = ChangedForm.cause(of: value) {
-      findings.note(
-        cause: cause, of: [.invented, .lost, .nothingStable, .readWentBack, .notConverged])
-    }
+  /// Notes what the first odd read shows: numbers that became strings, or values of an earlier run.
+  func noteCause(in findings: inout SetFindings) {
+    guard let oddity = history.oddities.first, oddity.invented != nil, let value = invented(oddity)
+    else { return }
+    findings.note(
+      cause: ChangedForm.cause(of: value),
+      of: [.invented, .lost, .nothingStable, .readWentBack, .notConverged])
     let operation = history.operations[Int(oddity.operation)]
     let isFirst = !history.operations[..<Int(oddity.operation)].contains {
       $0.kind == .read && $0.node == operation.node

@@ -5,7 +5,6 @@ struct ElementChecks: SetTelling {
   let history: SetHistory
   let states: ElementStates
   private(set) var figures = SetFigures()
-  private var adds: [SetElement: UInt32] = [:]
 
   init(_ history: SetHistory) {
     self.history = history
@@ -14,7 +13,6 @@ struct ElementChecks: SetTelling {
 
   mutating func run(into findings: inout SetFindings) {
     figures.attemptCount = Int(history.createdCount)
-    var lost: [SetElement] = []
     var stale: [(latency: Int64, element: SetElement)] = []
     for element in 0..<history.createdCount {
       switch fate(of: element) {
@@ -23,18 +21,17 @@ struct ElementChecks: SetTelling {
         if latency > 0 { stale.append((latency, element)) }
       case .lost(let latency):
         figures.lostLatencies.append(latency)
-        lost.append(element)
+        findings.add(.lost, tellLost(element))
       case .neverRead: figures.neverReadCount += 1
       }
     }
+    figures.stableLatencies.sort()
+    figures.lostLatencies.sort()
     figures.staleCount = stale.count
     // The worst first, since only a few are told.
     stale = stale.sorted { -$0.latency }
-    let toldCount = SetFindings.keptCount
-    findAdds(of: Set(lost.prefix(toldCount) + stale.prefix(toldCount).map(\.element)))
-    for element in lost { findings.add(.lost, tellLost(element)) }
     for (latency, element) in stale { findings.add(.stale, tellStale(element, latency)) }
-    if lost.isEmpty, figures.stableLatencies.isEmpty {
+    if figures.lostLatencies.isEmpty, figures.stableLatencies.isEmpty {
       findings.add(.nothingStable, tellNothingStable())
     }
   }
@@ -74,16 +71,6 @@ struct ElementChecks: SetTelling {
 
   // MARK: Telling
 
-  /// Finds the operations that added a few elements.
-  private mutating func findAdds(of elements: Set<SetElement>) {
-    guard !elements.isEmpty else { return }
-    for (number, operation) in history.operations.enumerated() {
-      if operation.kind == .add, elements.contains(operation.element()) {
-        adds[operation.element()] = UInt32(number)
-      }
-    }
-  }
-
   private func tellLost(_ element: SetElement) -> Finding {
     let known = states.known[Int(element)]
     let present = states.lastPresent[Int(element)]
@@ -91,7 +78,7 @@ struct ElementChecks: SetTelling {
     let wasKnown =
       history.operations[Int(known)].kind == .add
       ? "acknowledged by \(node(known))" : "read on \(node(known))"
-    var evidence = adding(adds[element], element) + [knowing(known, element)]
+    var evidence = adding(element) + [knowing(known, element)]
     var summary = "The value \(element) was \(wasKnown), and "
     if present == ElementStates.none {
       summary += "no read found it"
@@ -111,7 +98,7 @@ struct ElementChecks: SetTelling {
       + "\(client(absent)) on \(node(absent)) still lacked it."
     return Finding(
       summary: summary,
-      evidence: adding(adds[element], element) + [
+      evidence: adding(element) + [
         knowing(known, element), missing(absent, element),
         finding(states.lastPresent[Int(element)], element),
       ])

@@ -25,17 +25,19 @@ extension SetHistory {
     var findings = SetFindings()
     var elements = ElementChecks(self)
     elements.run(into: &findings)
-    ClientReadChecks(self, replies: replies).run(into: &findings)
+    let reads = ClientReadChecks(history: self, replies: replies)
+    reads.run(into: &findings)
     ConvergenceChecks(history: self, states: elements.states).run(into: &findings)
+    reads.noteCause(in: &findings)
     var judgement = findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort)
     judgement.figures = elements.figures.named
-    judgement.stableLatencies = elements.figures.stableLatencies.sorted()
+    judgement.stableLatencies = elements.figures.stableLatencies
     return judgement
   }
 }
 
-package typealias SetFindings = Findings<SetAnomaly>
+typealias SetFindings = Findings<SetAnomaly>
 
 /// The words and the evidence that the checks have in common.
 protocol SetTelling {
@@ -43,14 +45,13 @@ protocol SetTelling {
 }
 
 extension SetTelling {
-  /// The request of the add of an element, where that is in the history.
-  func adding(_ number: UInt32?, _ element: SetElement) -> [Evidence] {
-    number.map {
-      [
-        Evidence(
-          Int($0), .request(.member("\(history.words.elementMember)")), "\(element) is added")
-      ]
-    } ?? []
+  /// The request that added an element, if the history has it.
+  ///
+  /// - Complexity: O(operations).
+  func adding(_ element: SetElement) -> [Evidence] {
+    let add = history.operations.lastIndex { $0.kind == .add && $0.element() == element }
+    let place = LinePlace.request(.member("\(history.words.elementMember)"))
+    return add.map { [Evidence($0, place, "\(element) is added")] } ?? []
   }
 
   /// What made an element known: the reply to its add, or a read that listed it.
@@ -65,13 +66,13 @@ extension SetTelling {
   func finding(_ number: UInt32, _ element: SetElement) -> Evidence {
     Evidence(
       Int(number), .reply(.member("\(history.words.listMember)"), .integer(Int64(element))),
-      "n\(history.operations[Int(number)].node) has \(element)")
+      "\(node(number)) has \(element)")
   }
 
   /// The list of a read that lacks an element.
   func missing(_ number: UInt32, _ element: SetElement) -> Evidence {
     Evidence(
-      Int(number), .reply(), "n\(history.operations[Int(number)].node) has not \(element)")
+      Int(number), .reply(), "\(node(number)) has not \(element)")
   }
 
   /// How the client of an operation is called: `c12`.

@@ -25,7 +25,8 @@ struct BackwardStretches {
   var isEmpty: Bool { starts.isEmpty }
 
   /// - Complexity: O(transactions + dependencies).
-  init(_ history: TransactionHistory, _ source: some DependencySource) {
+  init(_ source: some DependencySource) {
+    let history = source.history
     transactionCount = history.count
     // For each transaction, the greatest from which a dependency leads back to it.
     var reach: [UInt32] = []

@@ -2,7 +2,8 @@
 // model forbids what it names itself and what all weaker ones forbid.
 
 /// What a database promises, under Maelstrom's names for `--consistency-models`.
-package enum ConsistencyModel: String, CaseIterable, Sendable {
+package enum ConsistencyModel: String, CaseIterable, Comparable, Sendable {
+  // From the weakest to the strongest.
   case readUncommitted = "read-uncommitted"
   case readCommitted = "read-committed"
   case monotonicAtomicView = "monotonic-atomic-view"
@@ -10,42 +11,23 @@ package enum ConsistencyModel: String, CaseIterable, Sendable {
   case serializable
   case strictSerializable = "strict-serializable"
 
-  /// What makes a run invalid.
-  package var forbidden: Set<TransactionAnomaly> {
-    var forbidden: Set<TransactionAnomaly> = [.dirtyWrite, .duplicateElements, .cyclicVersions]
-    if self >= .readCommitted {
-      forbidden.formUnion([
-        .abortedRead, .intermediateRead, .circularInformation, .incompatibleOrder, .dirtyUpdate,
-        .futureRead,
-      ])
-    }
-    if self >= .readAtomic { forbidden.insert(.internal) }
-    if self >= .serializable {
-      forbidden.formUnion([.lostUpdate, .readSkew, .nonadjacentSkew, .antidependencyCycle])
-    }
-    if self >= .strictSerializable {
-      forbidden.formUnion([
-        .realtimeDirtyWrite, .realtimeCircularInformation, .realtimeReadSkew,
-        .realtimeNonadjacentSkew, .realtimeAntidependencyCycle,
-      ])
-    }
-    return forbidden
-  }
-}
-
-extension ConsistencyModel: Comparable {
   package static func < (weaker: ConsistencyModel, stronger: ConsistencyModel) -> Bool {
-    weaker.strength < stronger.strength
+    allCases.prefix { $0 != stronger }.contains(weaker)
   }
 
-  private var strength: Int {
-    switch self {
-    case .readUncommitted: 0
-    case .readCommitted: 1
-    case .monotonicAtomicView: 2
-    case .readAtomic: 3
-    case .serializable: 4
-    case .strictSerializable: 5
+  /// Whether an anomaly makes a run invalid under this model.
+  func forbids(_ anomaly: TransactionAnomaly) -> Bool {
+    switch anomaly {
+    case .dirtyWrite, .duplicateElements, .cyclicVersions: true
+    case .abortedRead, .intermediateRead, .circularInformation, .incompatibleOrder, .dirtyUpdate,
+      .futureRead:
+      self >= .readCommitted
+    case .internal: self >= .readAtomic
+    case .lostUpdate, .readSkew, .nonadjacentSkew, .antidependencyCycle: self >= .serializable
+    case .realtimeDirtyWrite, .realtimeCircularInformation, .realtimeReadSkew,
+      .realtimeNonadjacentSkew, .realtimeAntidependencyCycle:
+      self >= .strictSerializable
+    default: false
     }
   }
 }

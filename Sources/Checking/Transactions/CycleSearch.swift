@@ -1,3 +1,5 @@
+import Platform
+
 // Cycles of transactions that each must come before the next, named as Elle names them by what they are
 // made of: writes over writes alone (G0), also reads of writes (G1c), one write over what was read
 // (G-single), several that do not follow one another (G-nonadjacent), any (G2-item); and the same with
@@ -25,22 +27,20 @@ struct CycleSearch: TransactionTelling {
   /// Whether no transaction depends on another.
   let isEmpty: Bool
 
-  private typealias Edge = (from: UInt32, to: UInt32, kinds: DependencyKinds)
-
-  init(_ history: TransactionHistory, _ source: some DependencySource) {
-    self.history = history
+  init(_ source: some DependencySource) {
+    history = source.history
     self.source = source
-    let stretches = BackwardStretches(history, source)
+    let stretches = BackwardStretches(source)
     isEmpty = !stretches.hasDependencies
     graph = stretches.isEmpty ? nil : TransactionGraph(source, within: stretches)
   }
 
-  mutating func run(into findings: inout TransactionFindings) {
+  func run(into findings: inout TransactionFindings) {
     let all: DependencyKinds = [.writeWrite, .writeRead, .readWrite, .realtime]
     guard let graph, !graph.components(all).isEmpty else { return }
     var ways = WaySearch(graph)
     var isTold = [Bool](repeating: false, count: source.nodeCount)
-    var kept: [(kind: TransactionAnomaly, cycle: [Edge])] = []
+    var kept: [(kind: TransactionAnomaly, cycle: [Dependency])] = []
     let levels: [(TransactionAnomaly, DependencyKinds, DependencyKinds)] = [
       (.dirtyWrite, [.writeWrite], .writeWrite),
       (.circularInformation, [.writeWrite, .writeRead], .writeRead),
@@ -54,9 +54,7 @@ struct CycleSearch: TransactionTelling {
       for members in graph.components(allowed) {
         if isOfTime, members.contains(where: { isTold[Int($0)] }) { continue }
         ways.enter(members)
-        let found = cycle(kind, members, allowed, needed, &ways)
-        ways.leave(members)
-        guard let (kind, cycle) = found else { continue }
+        guard let (kind, cycle) = cycle(kind, allowed, needed, &ways) else { continue }
         for member in members { isTold[Int(member)] = true }
         if findings.count(kind) { kept.append((kind, withoutTimes(cycle))) }
       }
@@ -67,23 +65,20 @@ struct CycleSearch: TransactionTelling {
 
   /// A cycle through a dependency that is needed, and the name of it.
   private func cycle(
-    _ kind: TransactionAnomaly, _ members: [UInt32], _ allowed: DependencyKinds,
-    _ needed: DependencyKinds, _ ways: inout WaySearch
-  ) -> (TransactionAnomaly, [Edge])? {
-    var budget = min(
-      Self.visitCountMin + Self.visitsPerMember * members.count, Self.visitCountMax)
-    var found: [Edge]?
-    var shortest: [Edge]?
+    _ kind: TransactionAnomaly, _ allowed: DependencyKinds, _ needed: DependencyKinds,
+    _ ways: inout WaySearch
+  ) -> (TransactionAnomaly, [Dependency])? {
+    let members = ways.members
+    var budget = min(Self.visitCountMin + Self.visitsPerMember * members.count, Self.visitCountMax)
+    var found: [Dependency]?
+    var shortest: [Dependency]?
     var cycleCount = 0
     let isSkew = needed == .readWrite
     let back = isSkew ? allowed.subtracting(.readWrite) : allowed
     for from in members where budget > 0 {
-      var edges: [Edge] = []
-      ways.graph.forEachEdge(of: from, needed) { to, _ in
-        if ways.isMember(to) { edges.append((from, to, needed)) }
-      }
-      for edge in edges where budget > 0 {
-        if let way = ways.shortest(from: edge.to, to: from, back, budget: &budget) {
+      for to in ways.successors(of: from, needed) where budget > 0 {
+        let edge = Dependency(from: from, to: to, kinds: needed)
+        if let way = ways.shortest(from: to, to: from, back, budget: &budget) {
           cycleCount += 1
           if way.count + 1 < shortest?.count ?? .max { shortest = [edge] + way }
           if let shortest, shortest.count == 2 || cycleCount == Self.cycleCountMax {
@@ -94,7 +89,7 @@ struct CycleSearch: TransactionTelling {
         guard isSkew, found == nil, shortest == nil else { continue }
         // Within a component there is a way back.
         var enough = Int.max
-        found = ways.shortest(from: edge.to, to: from, allowed, budget: &enough).map { [edge] + $0 }
+        found = ways.shortest(from: to, to: from, allowed, budget: &enough).map { [edge] + $0 }
       }
     }
     if let shortest { return (kind, shortest) }
@@ -103,7 +98,7 @@ struct CycleSearch: TransactionTelling {
   }
 
   /// The name of a cycle with several writes over what was read.
-  private func name(of cycle: [Edge], isOfTime: Bool) -> TransactionAnomaly {
+  private func name(of cycle: [Dependency], isOfTime: Bool) -> TransactionAnomaly {
     let areSkews = cycle.map { $0.kinds.isDisjoint(with: [.writeWrite, .writeRead, .realtime]) }
     let areAdjacent = areSkews.indices.contains {
       areSkews[$0] && areSkews[($0 + 1) % areSkews.count]
@@ -114,29 +109,27 @@ struct CycleSearch: TransactionTelling {
 
   // MARK: Telling
 
-  /// The values by which transactions depend on each other, for some edges of the graph, which does not
-  /// keep them.
-  private func reasons(of edges: [Edge]) -> [UInt64: Dependency] {
-    var reasons: [UInt64: Dependency] = [:]
+  /// Finds the keys and values that cause some edges, since the graph does not keep them.
+  ///
+  /// - Returns: dependencies that include those of the edges, sorted by `from`.
+  private func reasons(of edges: [Dependency]) -> [Dependency] {
+    var reasons: [Dependency] = []
     guard !edges.isEmpty else { return reasons }
-    let asked = Set(edges.map { Self.name($0.from, $0.to) })
-    let sources = Set(edges.map(\.from))
-    source.forEachDependencyOfValues { dependency in
-      guard sources.contains(dependency.from) else { return }
-      let name = Self.name(dependency.from, dependency.to)
-      if asked.contains(name), reasons[name] == nil { reasons[name] = dependency }
+    let (sources, targets) = (Set(edges.map(\.from)), Set(edges.map(\.to)))
+    source.forEachDependencyOfValues {
+      if sources.contains($0.from), targets.contains($0.to) { reasons.append($0) }
     }
-    return reasons
+    return reasons.sorted(on: \.from)
   }
 
-  private func tell(_ edges: [Edge], _ reasons: [UInt64: Dependency]) -> Finding {
-    let names = Dictionary(
-      uniqueKeysWithValues: edges.enumerated().map { ($0.element.from, "T\($0.offset + 1)") })
+  private func tell(_ edges: [Dependency], _ reasons: [Dependency]) -> Finding {
     var sentences: [String] = []
     var evidence: [Evidence] = []
-    for edge in edges {
-      let (first, second) = (names[edge.from] ?? "", names[edge.to] ?? "")
-      guard let reason = reasons[Self.name(edge.from, edge.to)], edge.kinds != .realtime else {
+    for (index, edge) in edges.enumerated() {
+      let (first, second) = ("T\(index + 1)", "T\((index + 1) % edges.count + 1)")
+      let start = lowerBound(in: reasons.indices) { reasons[$0].from < edge.from }
+      let reason = reasons[start...].prefix { $0.from == edge.from }.first { $0.to == edge.to }
+      guard let reason, edge.kinds != .realtime else {
         sentences.append("\(first) had ended before \(second) began")
         evidence.append(Evidence(Int(edge.from), .reply(), "\(first) has ended"))
         evidence.append(Evidence(Int(edge.to), .request(), "\(second) begins"))
@@ -144,7 +137,7 @@ struct CycleSearch: TransactionTelling {
       }
       tell(reason, first, second, &sentences, &evidence)
     }
-    let who = edges.map { "\(names[$0.from] ?? "") by \(client(Int($0.from)))" }
+    let who = edges.enumerated().map { "T\($0 + 1) by \(client(Int($1.from)))" }
     return Finding(
       summary: sentences.joined(separator: "; ") + ". (\(who.joined(separator: ", ")).)",
       evidence: evidence)
@@ -156,54 +149,45 @@ struct CycleSearch: TransactionTelling {
   ) {
     let key = name(reason.key)
     let value = history.name(reason.value)
-    let wrote = history.style == .lists ? "appended \(value) to \(key)" : "wrote \(key) = \(value)"
+    let next = history.name(reason.next)
+    let (from, to) = (Int(reason.from), Int(reason.to))
+    let isList = history.style == .lists
+    let wrote = isList ? "appended \(value) to \(key)" : "wrote \(key) = \(value)"
     if reason.kinds.contains(.writeRead) {
-      var sentence = "\(first) \(wrote), which \(second) read"
-      if reason.kinds.contains(.writeWrite) {
-        sentence += " and replaced by \(history.name(reason.next))"
-      }
-      sentences.append(sentence)
-      evidence += [writing(Int(reason.from), reason.key, reason.value, "\(first) writes this")]
-        .compactMap { $0 }
-      evidence += [reader(reason, reason.to, "\(second) reads it")].compactMap { $0 }
+      let replaced = reason.kinds.contains(.writeWrite) ? " and replaced by \(next)" : ""
+      sentences.append("\(first) \(wrote), which \(second) read\(replaced)")
+      evidence += writing(from, reason.key, reason.value, "\(first) writes this")
+      evidence += reader(reason, to, "\(second) reads it")
     } else if reason.kinds.contains(.writeWrite) {
-      sentences.append("\(first) \(wrote), and \(second) \(history.name(reason.next)) behind it")
-      evidence += [
-        writing(Int(reason.from), reason.key, reason.value, "\(first) appends this"),
-        writing(Int(reason.to), reason.key, reason.next, "\(second) appends this behind it"),
-      ].compactMap { $0 }
+      sentences.append("\(first) \(wrote), and \(second) \(next) behind it")
+      evidence += writing(from, reason.key, reason.value, "\(first) appends this")
+      evidence += writing(to, reason.key, reason.next, "\(second) appends this behind it")
     } else {
-      let next = history.name(reason.next)
       sentences.append(
-        history.style == .lists
+        isList
           ? "\(first) read \(key) without \(next), which \(second) appended"
           : "\(first) read \(key) = \(value), which \(second) replaced by \(next)")
-      evidence += [
-        reader(reason, reason.from, "\(first) reads this"),
-        writing(
-          Int(reason.to), reason.key, reason.next,
-          "\(second) \(history.style == .lists ? "appends" : "writes") this"),
-      ].compactMap { $0 }
+      evidence += reader(reason, from, "\(first) reads this")
+      evidence += writing(
+        to, reason.key, reason.next, "\(second) \(isList ? "appends" : "writes") this")
     }
   }
 
   /// The read that a dependency comes from.
-  private func reader(
-    _ reason: Dependency, _ number: UInt32, _ note: String
-  ) -> Evidence? {
-    history.operations[Int(number)].steps.first { index in
+  private func reader(_ reason: Dependency, _ number: Int, _ note: String) -> [Evidence] {
+    history.operations[number].steps.first { index in
       let step = history.steps[index]
       guard !step.isWrite, step.key == reason.key else { return false }
       guard history.style == .lists else { return step.value == reason.value }
       let last = history.elements[step.list].last ?? TransactionHistory.unset
       return last == reason.value
-    }.map { reading(Int(number), $0, note) }
+    }.map { [reading(number, $0, note)] } ?? []
   }
 
   /// The cycle with one edge in place of each way through nodes of the time.
-  private func withoutTimes(_ cycle: [Edge]) -> [Edge] {
+  private func withoutTimes(_ cycle: [Dependency]) -> [Dependency] {
     let start = cycle.firstIndex { $0.from < UInt32(history.count) } ?? 0
-    var edges: [Edge] = []
+    var edges: [Dependency] = []
     for edge in cycle[start...] + cycle[..<start] {
       if edge.from < UInt32(history.count) {
         edges.append(edge)
@@ -212,9 +196,5 @@ struct CycleSearch: TransactionTelling {
       }
     }
     return edges
-  }
-
-  private static func name(_ from: UInt32, _ to: UInt32) -> UInt64 {
-    UInt64(from) << 32 | UInt64(to)
   }
 }

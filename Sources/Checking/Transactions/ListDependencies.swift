@@ -10,23 +10,7 @@ struct ListDependencies: DependencySource {
   let history: TransactionHistory
   let writers: WriterTable
   let orders: ListOrders
-  private let time: TimeDependencies
-
-  init(
-    _ history: TransactionHistory, _ writers: WriterTable, _ orders: ListOrders, hasTime: Bool
-  ) {
-    self.history = history
-    self.writers = writers
-    self.orders = orders
-    time = TimeDependencies(history, matters: hasTime)
-  }
-
-  var nodeCount: Int { history.count + time.nodeCount }
-
-  func forEachDependency(_ body: (Dependency) -> Void) {
-    forEachDependencyOfValues(body)
-    time.forEach(body)
-  }
+  let time: TimeDependencies
 
   func forEachDependencyOfValues(_ body: (Dependency) -> Void) {
     for key in 0..<UInt32(history.keyNames.count) { forEachWriteWrite(key, body) }

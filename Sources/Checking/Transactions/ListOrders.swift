@@ -12,7 +12,7 @@ struct ListOrders {
   }
 
   /// The step that read each key's list at its longest; -1 where none did.
-  private var longest: [Int]
+  private(set) var longest: [Int]
   private let history: TransactionHistory
   /// For each place of the table of writers, where its element stands in its list.
   private var position: [UInt32]

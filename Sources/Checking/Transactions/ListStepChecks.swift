@@ -188,8 +188,8 @@ struct ListStepChecks: TransactionTelling {
         "\(client(first)) and \(client(second)) both read \(name(key)) as it was at one time and "
         + "appended to it.",
       evidence: [first, second].flatMap {
-        [readingFirst($0, key, "read"), writingLast($0, key, "and appended")]
-      }.compactMap { $0 })
+        readingFirst($0, key, "read") + writingLast($0, key, "and appended")
+      })
   }
 
   private func tellFuture(_ number: Int, _ index: Int, _ later: Int) -> Finding {
@@ -201,9 +201,7 @@ struct ListStepChecks: TransactionTelling {
       ])
   }
 
-  private func tellDuplicate(
-    _ number: Int, _ index: Int, _ value: TransactionValue
-  ) -> Finding {
+  private func tellDuplicate(_ number: Int, _ index: Int, _ value: TransactionValue) -> Finding {
     Finding(
       summary: "\(client(number)) read \(history.name(value)) twice in "
         + "\(name(history.steps[index].key)).",
@@ -218,20 +216,13 @@ struct ListStepChecks: TransactionTelling {
     return Finding(
       summary: "\(client(number)) read \(name(key)) with \(value) as its element \(place), where "
         + "the longest read has \(other).",
-      evidence: [reading(number, index, "read here")] + [longestReader(of: key)].compactMap { $0 })
+      evidence: [reading(number, index, "read here")] + longestReader(of: key))
   }
 
-  private func longestReader(of key: UInt32) -> Evidence? {
-    let order = orders.order(of: key)
-    for (number, operation) in history.operations.enumerated() {
-      for index in operation.steps
-      where operation.outcome == .ok && !history.steps[index].isWrite
-        && history.steps[index].key == key && history.steps[index].list == order
-      {
-        return reading(number, index, "and this is the longest read")
-      }
-    }
-    return nil
+  private func longestReader(of key: UInt32) -> [Evidence] {
+    let index = orders.longest[Int(key)]
+    let number = history.operations.firstIndex { $0.steps.contains(index) }
+    return number.map { [reading($0, index, "and this is the longest read")] } ?? []
   }
 
   private func tellDirtyUpdate(
@@ -241,10 +232,8 @@ struct ListStepChecks: TransactionTelling {
     Finding(
       summary: "In \(name(key)), \(history.name(kept.value)) by \(client(Int(kept.writer))) stands "
         + "behind \(history.name(refused.value)), which had been refused.",
-      evidence: [
-        writing(Int(refused.writer), key, refused.value, "refused"),
-        writing(Int(kept.writer), key, kept.value, "and this was kept behind it"),
-        longestReader(of: key),
-      ].compactMap { $0 })
+      evidence: writing(Int(refused.writer), key, refused.value, "refused")
+        + writing(Int(kept.writer), key, kept.value, "and this was kept behind it")
+        + longestReader(of: key))
   }
 }

@@ -15,23 +15,10 @@ struct RegisterDependencies: DependencySource {
   let history: TransactionHistory
   let writers: WriterTable
   /// Whether reads followed by writes tell an order; not if they contradict each other.
-  var hasVersionOrder = true
-  private let replacements: RegisterReplacements?
-  private let time: TimeDependencies
-
-  init(_ history: TransactionHistory, _ writers: WriterTable, _ model: ConsistencyModel) {
-    self.history = history
-    self.writers = writers
-    replacements = model < .serializable ? nil : RegisterReplacements(history, writers)
-    time = TimeDependencies(history, matters: model == .strictSerializable)
-  }
-
-  var nodeCount: Int { history.count + time.nodeCount }
-
-  func forEachDependency(_ body: (Dependency) -> Void) {
-    forEachDependencyOfValues(body)
-    time.forEach(body)
-  }
+  let hasVersionOrder: Bool
+  /// The source of rw dependencies; `nil` leaves them out.
+  var replacements: RegisterReplacements?
+  let time: TimeDependencies
 
   func forEachDependencyOfValues(_ body: (Dependency) -> Void) {
     for (number, operation) in history.operations.enumerated() where operation.outcome == .ok {

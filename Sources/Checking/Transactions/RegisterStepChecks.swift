@@ -20,7 +20,9 @@ struct RegisterStepChecks: TransactionTelling {
         }
       }
     }
-    findCyclicVersions(&findings)
+    for cycle in VersionCycles.find(history, writers) {
+      findings.add(.cyclicVersions, tellCyclicVersions(cycle))
+    }
   }
 
   // MARK: One read
@@ -99,27 +101,16 @@ struct RegisterStepChecks: TransactionTelling {
     }
   }
 
-  // MARK: The values of a key
+  // MARK: Telling
 
-  /// Follows each value back to the one that it replaced, and so on: a way that comes back is a cycle.
-  ///
-  /// - Complexity: O(values).
-  private func findCyclicVersions(_ findings: inout TransactionFindings) {
-    for cycle in VersionCycles.find(history, writers) {
-      findings.add(.cyclicVersions, tellCyclicVersions(cycle))
-    }
-  }
-
-  private func tellLostUpdate(
-    _ step: TransactionStep, _ first: Int, _ second: Int
-  ) -> Finding {
+  private func tellLostUpdate(_ step: TransactionStep, _ first: Int, _ second: Int) -> Finding {
     let key = name(step.key)
     return Finding(
       summary: "\(client(first)) and \(client(second)) both read \(history.name(step.value)) of "
         + "\(key) and wrote to it.",
       evidence: [first, second].flatMap {
-        [readingFirst($0, step.key, "read"), writingLast($0, step.key, "and replaced")]
-      }.compactMap { $0 })
+        readingFirst($0, step.key, "read") + writingLast($0, step.key, "and replaced")
+      })
   }
 
   private func tellCyclicVersions(_ cycle: [Int]) -> Finding {
@@ -138,51 +129,39 @@ struct RegisterStepChecks: TransactionTelling {
 
 /// The transactions that read a value of a key first and then wrote the key.
 struct UpdateTable {
-  private struct Name: Hashable {
-    var key: UInt32
-    var value: TransactionValue
-  }
-
-  private struct Update {
-    var number = WriterTable.none
-    var isTold = false
-  }
+  /// Stands for the first updater of a value once its lost update has been reported.
+  private static let reported = WriterTable.none - 1
 
   private let writers: WriterTable
-  /// By the place of a value in the table of writers; behind those, for each key's null.
-  private var updates: [Update]
-  /// Of values that were never written.
-  private var strays: [Name: Update] = [:]
+  /// The first updater of each value, by its place in `writers`, and then of each key's null.
+  private var updates: [UInt32]
+  /// The same for values that were never written.
+  private var strays: [UInt64: UInt32] = [:]
 
   init(_ history: TransactionHistory, _ writers: WriterTable) {
     self.writers = writers
     updates = Array(
-      repeating: Update(), count: writers.writer.count + history.keyNames.count)
+      repeating: WriterTable.none, count: writers.writer.count + history.keyNames.count)
   }
 
   /// Notes an update.
   ///
   /// - Returns: the transaction that had updated the same value before, the first time that there is
   ///   one.
-  mutating func note(
-    _ key: UInt32, _ value: TransactionValue, by number: UInt32
-  ) -> UInt32? {
+  mutating func note(_ key: UInt32, _ value: TransactionValue, by number: UInt32) -> UInt32? {
     if value == TransactionHistory.unset {
       return Self.note(&updates[writers.writer.count + Int(key)], number)
     }
     guard let place = writers.place(key, value) else {
-      return Self.note(&strays[Name(key: key, value: value), default: Update()], number)
+      return Self.note(&strays[WriterTable.name(key, value), default: WriterTable.none], number)
     }
     return Self.note(&updates[place], number)
   }
 
-  private static func note(_ update: inout Update, _ number: UInt32) -> UInt32? {
-    guard update.number != WriterTable.none else {
-      update.number = number
-      return nil
-    }
-    defer { update.isTold = true }
-    return update.isTold ? nil : update.number
+  private static func note(_ updater: inout UInt32, _ number: UInt32) -> UInt32? {
+    let first = updater
+    updater = first == WriterTable.none ? number : reported
+    return first < reported ? first : nil
   }
 }
 

@@ -14,9 +14,10 @@ struct TimeDependencies {
   /// The ends of the transactions that were ok, in their order; empty where time does not matter.
   private let ends: [Int64]
 
-  init(_ history: TransactionHistory, matters: Bool) {
+  init(_ history: TransactionHistory) {
     self.history = history
-    ends = matters ? history.operations.filter { $0.outcome == .ok }.map(\.completed) : []
+    let matters = history.model == .strictSerializable
+    ends = matters ? history.operations.compactMap { $0.outcome == .ok ? $0.completed : nil } : []
   }
 
   /// How many nodes there are beside the transactions; they come behind them.

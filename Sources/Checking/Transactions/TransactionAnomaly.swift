@@ -38,7 +38,7 @@ package enum TransactionAnomaly: String, AnomalyKind {
   package func consequence(under model: ConsistencyModel, _ style: TransactionStyle)
     -> AnomalyConsequence
   {
-    if model.forbidden.contains(self) { return .invalid }
+    if model.forbids(self) { return .invalid }
     switch self {
     case .emptyGraph:
       // Maelstrom's txn-rw-register makes a fault of what Elle leaves open.

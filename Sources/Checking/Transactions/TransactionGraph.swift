@@ -24,14 +24,22 @@ struct Dependency {
   var next: TransactionValue = 0
 }
 
-/// Something whose dependencies can be gone through again and again.
+/// Lists the dependencies of a history, as often as needed and always in the same order.
 protocol DependencySource {
-  /// How many nodes there are: the transactions, and behind them those of the time.
-  var nodeCount: Int { get }
-  /// Calls `body` with every dependency, each time in the same order.
-  func forEachDependency(_ body: (Dependency) -> Void)
-  /// The same without those of the time.
+  var history: TransactionHistory { get }
+  var time: TimeDependencies { get }
+  /// Calls `body` with every dependency but the real-time ones.
   func forEachDependencyOfValues(_ body: (Dependency) -> Void)
+}
+
+extension DependencySource {
+  /// The nodes of the graph are the transactions, followed by the time nodes.
+  var nodeCount: Int { history.count + time.nodeCount }
+
+  func forEachDependency(_ body: (Dependency) -> Void) {
+    forEachDependencyOfValues(body)
+    time.forEach(body)
+  }
 }
 
 // Most transactions end in the order in which they depend on each other, and what is in no stretch of the
@@ -74,15 +82,6 @@ struct TransactionGraph {
 
   fileprivate func edges(of node: UInt32) -> Range<Int> {
     Int(firstEdge[Int(node)])..<Int(firstEdge[Int(node) + 1])
-  }
-
-  /// Calls `body` with each dependency of a node that is of one of some kinds.
-  func forEachEdge(
-    of node: UInt32, _ allowed: DependencyKinds, _ body: (UInt32, DependencyKinds) -> Void
-  ) {
-    for edge in edges(of: node) where kinds[edge] & allowed.rawValue != 0 {
-      body(targets[edge], DependencyKinds(rawValue: kinds[edge]))
-    }
   }
 
   /// The strongly connected components of more than one node, by dependencies of some kinds.
@@ -143,7 +142,8 @@ struct TransactionGraph {
 struct WaySearch {
   private static let none = UInt32.max
 
-  let graph: TransactionGraph
+  private let graph: TransactionGraph
+  private(set) var members: [UInt32] = []
   private var areMembers: [Bool]
   /// From where each node was reached, and by which kinds of dependency.
   private var origins: [UInt32]
@@ -157,23 +157,27 @@ struct WaySearch {
     kinds = Array(repeating: 0, count: graph.nodeCount)
   }
 
-  /// Has ways be looked for among these nodes alone, until `leave`.
-  mutating func enter(_ members: [UInt32]) {
+  /// Limits the searches to the nodes of one component.
+  mutating func enter(_ component: [UInt32]) {
+    for member in members { areMembers[Int(member)] = false }
+    members = component
     for member in members { areMembers[Int(member)] = true }
   }
 
-  mutating func leave(_ members: [UInt32]) {
-    for member in members { areMembers[Int(member)] = false }
+  /// The members to which a dependency of one of some kinds leads from a node.
+  func successors(of node: UInt32, _ allowed: DependencyKinds) -> [UInt32] {
+    graph.edges(of: node).compactMap { edge in
+      let target = graph.targets[edge]
+      return graph.kinds[edge] & allowed.rawValue != 0 && areMembers[Int(target)] ? target : nil
+    }
   }
-
-  func isMember(_ node: UInt32) -> Bool { areMembers[Int(node)] }
 
   /// A shortest way between two members, by dependencies of some kinds.
   ///
   /// - Parameter budget: how many nodes may be looked at; it is used up.
   mutating func shortest(
     from start: UInt32, to end: UInt32, _ allowed: DependencyKinds, budget: inout Int
-  ) -> [(from: UInt32, to: UInt32, kinds: DependencyKinds)]? {
+  ) -> [Dependency]? {
     defer {
       for node in queue { origins[Int(node)] = Self.none }
       queue.removeAll(keepingCapacity: true)
@@ -194,11 +198,12 @@ struct WaySearch {
       }
     }
     guard origins[Int(end)] != Self.none else { return nil }
-    var way: [(from: UInt32, to: UInt32, kinds: DependencyKinds)] = []
+    var way: [Dependency] = []
     var node = end
     while node != start {
       let before = origins[Int(node)]
-      way.append((before, node, DependencyKinds(rawValue: kinds[Int(node)])))
+      way.append(
+        Dependency(from: before, to: node, kinds: DependencyKinds(rawValue: kinds[Int(node)])))
       node = before
     }
     return way.reversed()

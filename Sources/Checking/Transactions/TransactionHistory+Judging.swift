@@ -25,21 +25,25 @@ extension TransactionHistory {
   ) -> Judgement {
     var findings = TransactionFindings()
     let writers = WriterTable(self)
+    let time = TimeDependencies(self)
     let isEmpty: Bool
     var elleGivesUp = false
     switch style {
-    case .registers: isEmpty = checkRegisters(writers, &findings)
+    case .registers: isEmpty = checkRegisters(writers, time, &findings)
     case .lists:
       let orders = ListOrders(self, writers)
       elleGivesUp = orders.haveInventedElement
-      isEmpty = checkLists(writers, orders, &findings)
+      var steps = ListStepChecks(self, writers, orders)
+      steps.run(into: &findings)
+      let search = CycleSearch(
+        ListDependencies(history: self, writers: writers, orders: orders, time: time))
+      search.run(into: &findings)
+      isEmpty = search.isEmpty
     }
     // The order of time is part of Elle's graph where the model asks for it.
-    let hasTime = model == .strictSerializable && TimeDependencies(self, matters: true).areAny
-    RunChecks(history: self, writers: writers).run(isEmpty: isEmpty && !hasTime, into: &findings)
-    if let cause = causeOfInventedValues {
-      findings.note(cause: cause, of: TransactionAnomaly.allCases)
-    }
+    RunChecks(history: self, writers: writers).run(
+      isEmpty: isEmpty && !time.areAny, into: &findings)
+    findings.note(cause: causeOfInventedValues, of: TransactionAnomaly.allCases)
     func consequence(of kind: TransactionAnomaly) -> AnomalyConsequence {
       kind == .invented && elleGivesUp
         ? .unknown(
@@ -61,33 +65,21 @@ extension TransactionHistory {
     return judgement
   }
 
+  /// Checks txn-rw-register, and returns whether no transaction depends on another.
   private func checkRegisters(
-    _ writers: WriterTable, _ findings: inout TransactionFindings
+    _ writers: WriterTable, _ time: TimeDependencies, _ findings: inout TransactionFindings
   ) -> Bool {
     RegisterStepChecks(history: self, writers: writers).run(into: &findings)
-    var dependencies = RegisterDependencies(self, writers, model)
-    // Where the orders of values contradict each other, Elle takes none of them.
-    dependencies.hasVersionOrder = !findings.kinds.contains(.cyclicVersions)
-    var search = CycleSearch(self, dependencies)
+    // If the orders of values contradict each other, Elle uses none of them.
+    var dependencies = RegisterDependencies(
+      history: self, writers: writers, hasVersionOrder: !findings.kinds.contains(.cyclicVersions),
+      replacements: model < .serializable ? nil : RegisterReplacements(self, writers), time: time)
+    let search = CycleSearch(dependencies)
     search.run(into: &findings)
     guard search.isEmpty else { return false }
-    // A read of what another transaction replaces makes no cycle that the weaker models judge, but keeps
-    // Elle's graph from being empty.
-    var all = RegisterDependencies(self, writers, .serializable)
-    all.hasVersionOrder = dependencies.hasVersionOrder
-    return !BackwardStretches(self, all).hasDependencies
-  }
-
-  private func checkLists(
-    _ writers: WriterTable, _ orders: ListOrders, _ findings: inout TransactionFindings
-  ) -> Bool {
-    var steps = ListStepChecks(self, writers, orders)
-    steps.run(into: &findings)
-    let dependencies = ListDependencies(
-      self, writers, orders, hasTime: model == .strictSerializable)
-    var search = CycleSearch(self, dependencies)
-    search.run(into: &findings)
-    return search.isEmpty
+    // The weaker models ignore rw dependencies, but those keep Elle's graph from being empty.
+    dependencies.replacements = RegisterReplacements(self, writers)
+    return !BackwardStretches(dependencies).hasDependencies
   }
 }
 
@@ -131,13 +123,13 @@ private struct RunChecks: TransactionTelling {
     Finding(
       summary: "\(client(Int(twice.first))) and \(client(Int(twice.second))) both wrote "
         + "\(history.name(twice.value)) to \(name(twice.key)), as their replies tell.",
-      evidence: [twice.first, twice.second].compactMap {
+      evidence: [twice.first, twice.second].flatMap {
         writing(Int($0), twice.key, twice.value, "written here")
       })
   }
 
   private func findNeverReplicated(_ findings: inout TransactionFindings) {
-    var readCounts: [UInt16: Int] = [:]
+    var readCounts: [UInt32: Int] = [:]
     for operation in history.operations where operation.outcome == .ok {
       for index in operation.steps where !history.steps[index].isWrite {
         let step = history.steps[index]
@@ -145,10 +137,10 @@ private struct RunChecks: TransactionTelling {
           history.style == .lists ? history.elements[step.list].last : step.value
         guard let value, let writer = writers.writer(of: value, step.key) else { continue }
         if history.operations[Int(writer)].node != operation.node { return }
-        readCounts[operation.node, default: 0] += 1
+        readCounts[UInt32(operation.node), default: 0] += 1
       }
     }
-    let nodes = readCounts.filter { $0.value >= Self.readCountMin }.keys.sorted(on: \.self)
+    let nodes = readCounts.compactMap { $1 >= Self.readCountMin ? $0 : nil }.sorted(on: \.self)
     guard nodes.count > 1 else { return }
     let names = nodes.map { "n\($0)" }.joined(separator: ", ")
     findings.add(

@@ -38,31 +38,28 @@ package struct TransactionStep: Equatable, Sendable {
   /// The key's place in `TransactionHistory.keyNames`.
   let key: UInt32
   /// The value written or read; of a list, where it begins in `TransactionHistory.elements`.
-  let first: UInt32
+  let value: UInt32
   private let countAndKind: UInt32
 
   init(key: UInt32, written value: TransactionValue) {
     self.key = key
-    first = value
+    self.value = value
     countAndKind = 1 << 31
   }
 
   init(key: UInt32, read value: UInt32, count: UInt32) {
     self.key = key
-    first = value
+    self.value = value
     countAndKind = count
   }
 
   /// Whether it writes, or appends.
   var isWrite: Bool { countAndKind >> 31 == 1 }
 
-  /// The value that it writes, or that a read of a register returned.
-  var value: TransactionValue { first }
-
-  var isNull: Bool { !isWrite && first == TransactionHistory.unset }
+  var isNull: Bool { !isWrite && value == TransactionHistory.unset }
 
   /// The list that a read returned, as a range of `TransactionHistory.elements`.
   var list: Range<Int> {
-    isNull ? 0..<0 : Int(first)..<Int(first) + Int(countAndKind & ~(1 << 31))
+    isNull ? 0..<0 : Int(value)..<Int(value) + Int(countAndKind & ~(1 << 31))
   }
 }

@@ -1,4 +1,4 @@
-package typealias TransactionFindings = Findings<TransactionAnomaly>
+typealias TransactionFindings = Findings<TransactionAnomaly>
 
 /// The words and the evidence that the checks have in common.
 protocol TransactionTelling {
@@ -24,23 +24,24 @@ extension TransactionTelling {
       number, .reply(.member("txn"), .element(ordinal(index, number)), .element(2)), note)
   }
 
-  func readingFirst(_ number: Int, _ key: UInt32, _ note: String) -> Evidence? {
-    history.firstRead(of: key, in: history.operations[number]).map { reading(number, $0, note) }
+  func readingFirst(_ number: Int, _ key: UInt32, _ note: String) -> [Evidence] {
+    history.firstRead(of: key, in: history.operations[number]).map { [reading(number, $0, note)] }
+      ?? []
   }
 
-  func writingLast(_ number: Int, _ key: UInt32, _ note: String) -> Evidence? {
+  func writingLast(_ number: Int, _ key: UInt32, _ note: String) -> [Evidence] {
     history.operations[number].steps.last {
       history.steps[$0].isWrite && history.steps[$0].key == key
-    }.map { writing(number, $0, note) }
+    }.map { [writing(number, $0, note)] } ?? []
   }
 
   func writing(
     _ number: Int, _ key: UInt32, _ value: TransactionValue, _ note: String
-  ) -> Evidence? {
+  ) -> [Evidence] {
     history.operations[number].steps.first {
       let step = history.steps[$0]
       return step.isWrite && step.key == key && step.value == value
-    }.map { writing(number, $0, note) }
+    }.map { [writing(number, $0, note)] } ?? []
   }
 
   private func ordinal(_ index: Int, _ number: Int) -> Int {
@@ -76,13 +77,11 @@ extension TransactionTelling {
     _ number: Int, _ index: Int, _ value: TransactionValue, of writer: Int, _ what: String
   ) -> Finding {
     let key = history.steps[index].key
-    var evidence = [writing(writer, key, value, "written here")].compactMap { $0 }
+    var evidence = writing(writer, key, value, "written here")
     if history.operations[writer].outcome == .fail {
       evidence.append(Evidence(writer, .reply(.member("code")), "refused"))
-    } else if let last = writingLast(writer, key, "and this is what it wrote last"),
-      history.lastWrite(of: key, in: history.operations[writer]) != value
-    {
-      evidence.append(last)
+    } else if history.lastWrite(of: key, in: history.operations[writer]) != value {
+      evidence += writingLast(writer, key, "and this is what it wrote last")
     }
     return Finding(
       summary: "\(client(number)) read \(history.name(value)) of \(name(key)), which "
@@ -91,19 +90,15 @@ extension TransactionTelling {
   }
 
   /// A transaction of which one write was read and another was not.
-  func tellFractured(
-    _ number: Int, _ seen: Int, _ missed: Int, of writer: Int
-  ) -> Finding {
+  func tellFractured(_ number: Int, _ seen: Int, _ missed: Int, of writer: Int) -> Finding {
     let (first, second) = (history.steps[seen].key, history.steps[missed].key)
     return Finding(
       summary:
         "\(client(number)) saw what \(client(writer)) wrote to \(name(first)) and not what it "
         + "wrote to \(name(second)).",
-      evidence: [
-        writingLast(writer, first, "written together"),
-        writingLast(writer, second, "written together"),
+      evidence: [first, second].flatMap { writingLast(writer, $0, "written together") } + [
         reading(number, seen, "this is of that transaction"),
         reading(number, missed, "and this is from before it"),
-      ].compactMap { $0 })
+      ])
   }
 }

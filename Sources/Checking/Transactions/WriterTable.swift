@@ -52,7 +52,8 @@ struct WriterTable {
     return writer.count - 1
   }
 
-  private static func name(_ key: UInt32, _ value: TransactionValue) -> UInt64 {
+  /// A key and a value as one number.
+  static func name(_ key: UInt32, _ value: TransactionValue) -> UInt64 {
     UInt64(key) << 32 | UInt64(value)
   }
 

@@ -39,7 +39,8 @@ struct UniqueIDsChecks {
   private(set) var incomparable: (UInt32, UInt32)?
   private var table: [UInt32]
   private let mask: Int
-  private var firstOfType: [UInt8: UInt32] = [:]
+  /// The first id that is not null.
+  private var firstTyped: (type: UInt8, number: UInt32)?
 
   init(_ history: UniqueIDsHistory) {
     self.history = history
@@ -83,19 +84,17 @@ struct UniqueIDsChecks {
   /// Notes a type; null has its place before all others, an object has none even among objects.
   private mutating func note(_ type: UInt8, _ number: UInt32) {
     guard incomparable == nil, type != UInt8(ascii: "n") else { return }
-    let isObject = type == UInt8(ascii: "{")
-    if let other = firstOfType.first(where: { $0.key != type || isObject }) {
-      incomparable = (other.value, number)
-    } else if firstOfType[type] == nil {
-      firstOfType[type] = number
+    if let firstTyped, firstTyped.type != type || type == UInt8(ascii: "{") {
+      incomparable = (firstTyped.number, number)
     }
+    firstTyped = firstTyped ?? (type, number)
   }
 
   // MARK: Telling
 
   func tell(into findings: inout Findings<UniqueIDsAnomaly>) {
-    for (first, others) in repetitions.sorted(on: \.key) {
-      findings.add(.duplicated, tellDuplicate(first, others))
+    for first in repetitions.keys.sorted(on: \.self) {
+      findings.add(.duplicated, tellDuplicate(first))
     }
     // That no node gives an id twice leaves one cause.
     let areOfDifferentNodes = repetitions.allSatisfy { first, others in
@@ -110,9 +109,9 @@ struct UniqueIDsChecks {
     if let incomparable { findings.add(.incomparable, tellIncomparable(incomparable)) }
   }
 
-  private func tellDuplicate(_ first: UInt32, _ others: [UInt32]) -> Finding {
-    let numbers = [first] + others
-    let nodes = Set(numbers.map { history.operations[Int($0)].node }).sorted(on: \.self)
+  private func tellDuplicate(_ first: UInt32) -> Finding {
+    let numbers = [first] + repetitions[first, default: []]
+    let nodes = Set(numbers.map(node)).sorted(on: \.self)
     let givers =
       nodes.count == 1
       ? "all by n\(nodes[0])" : "by \(nodes.prefix(5).map { "n\($0)" }.joined(separator: ", "))"
@@ -135,7 +134,7 @@ struct UniqueIDsChecks {
       ])
   }
 
-  private func node(_ number: UInt32) -> UInt16 { history.operations[Int(number)].node }
+  private func node(_ number: UInt32) -> UInt32 { UInt32(history.operations[Int(number)].node) }
 
   private func name(_ number: UInt32) -> String {
     PrintableText.of(history.id(of: history.operations[Int(number)]), byteCountMax: 40)

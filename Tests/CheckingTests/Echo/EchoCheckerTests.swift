@@ -87,7 +87,7 @@ import Testing
     let judgement = builder.judgement()
     let isRefused = outcome == .fail
     #expect(judgement.verdict == (isRefused ? .invalid : .valid))
-    #expect(judgement.strictVerdict == .invalid)
+    #expect(judgement.beyond.isEmpty == isRefused)
     #expect(judgement.reasons == (isRefused ? ["Rules were broken: no-echo (1)."] : []))
     #expect(judgement.availability == 0.5)
     let explanation = try #require(judgement.anomalies.first?.explanations.first)

@@ -127,11 +127,10 @@ struct SetCheckerTests {
     }
   }
 
-  @Test func theVerdictIsStrictWhereItIsAskedFor() {
+  @Test func aDuplicateIsBeyondWhatMaelstromChecks() {
     var run = SetHistoryBuilder()
     run.add(0)
     run.read(0, [0, 0])
-    #expect(run.judge().verdict == .valid && run.judge().strictVerdict == .invalid)
     #expect(run.judge().beyond.count == 1)
   }
 

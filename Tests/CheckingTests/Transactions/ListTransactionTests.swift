@@ -229,11 +229,10 @@ struct ListTransactionTests {
   }
 
   @Test func modelsForbidMoreAndMore() {
-    for (weaker, stronger) in zip(ConsistencyModel.allCases, ConsistencyModel.allCases.dropFirst())
-    {
-      #expect(weaker < stronger && weaker.forbidden.isSubset(of: stronger.forbidden))
+    let (models, kinds) = (ConsistencyModel.allCases, TransactionAnomaly.allCases)
+    for (weaker, stronger) in zip(models, models.dropFirst()) {
+      #expect(weaker < stronger && kinds.filter(weaker.forbids).allSatisfy(stronger.forbids))
     }
-    #expect(
-      ConsistencyModel.monotonicAtomicView.forbidden == ConsistencyModel.readCommitted.forbidden)
+    #expect(models.map { kinds.count(where: $0.forbids) } == [3, 9, 9, 10, 14, 19])
   }
 }

@@ -14,10 +14,11 @@ struct EarlierRecords: KafkaTelling {
   /// The first of them, in the order of keys: a value of the generator's that stands below every offset that
   /// this run was given, in a poll that had ended before the value was sent, if it ever was.
   func find() -> Finding? {
-    for (key, places) in table.irregular.sorted(on: \.key) {
+    for key in table.irregular.keys.sorted(on: \.self) {
       let acknowledged = table.ids(of: key).filter { isAcknowledged($0) }
       guard let least = acknowledged.map({ table.offset[Int($0)] }).min() else { continue }
-      for place in places where place.offset < least && isFromBefore(place, key) {
+      for place in table.irregular[key] ?? [] where place.offset < least && isFromBefore(place, key)
+      {
         return tell(place, key, least)
       }
     }

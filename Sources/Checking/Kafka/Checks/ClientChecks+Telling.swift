@@ -1,7 +1,7 @@
 // The sentences for what `ClientChecks` finds, and the places in lines that prove them.
 
 extension ClientChecks {
-  package func tellNonmonotonicSend(_ last: Int, _ next: Int) -> Finding {
+  func tellNonmonotonicSend(_ last: Int, _ next: Int) -> Finding {
     let first = history.operations[last]
     let second = history.operations[next]
     return Finding(
@@ -15,20 +15,13 @@ extension ClientChecks {
       ])
   }
 
-  package func tellSkip(_ last: Int, _ a: ValueID, _ b: ValueID, at place: PolledPlace)
-    -> Finding
-  {
+  func tellSkip(_ last: Int, _ a: ValueID, _ b: ValueID, at place: PolledPlace) -> Finding {
     let key = history.runs[place.run].key
-    let left = lastPlace(of: key, in: last)
     let skipped = skipped(a, b, key)
-    var finding = Finding(
-      summary: "\(client(last)) had polled \(name(key)) up to \(describe(left)); its next poll "
-        + "of it began at \(describe(place)) and jumped over \(list(skipped)).",
-      evidence: [
-        reading(left, note: "the last record of \(name(key)) in this reply"),
-        asking(key, in: place.operation, note: "the next one is asked for from here"),
-        reading(place, note: "and this is the first that came"),
-      ] + proof(skipped, key))
+    var finding = tellNextPoll(
+      last, at: place, " and jumped over \(list(skipped)).", note: "and this is the first that came"
+    )
+    finding.evidence += proof(skipped, key)
     if let uncommittedPoll, uncommittedPoll > last, returned(key, by: uncommittedPoll) {
       finding.evidence.append(
         Evidence(
@@ -37,20 +30,27 @@ extension ClientChecks {
     return finding
   }
 
-  package func tellStepBack(_ last: Int, at place: PolledPlace) -> Finding {
+  func tellStepBack(_ last: Int, at place: PolledPlace) -> Finding {
+    tellNextPoll(
+      last, at: place, ", which does not come after it.", note: "this one had been passed already")
+  }
+
+  private func tellNextPoll(_ last: Int, at place: PolledPlace, _ end: String, note: String)
+    -> Finding
+  {
     let key = history.runs[place.run].key
     let left = lastPlace(of: key, in: last)
     return Finding(
       summary: "\(client(last)) had polled \(name(key)) up to \(describe(left)); its next poll "
-        + "of it began at \(describe(place)), which does not come after it.",
+        + "of it began at \(describe(place))\(end)",
       evidence: [
         reading(left, note: "the last record of \(name(key)) in this reply"),
         asking(key, in: place.operation, note: "the next one is asked for from here"),
-        reading(place, note: "this one had been passed already"),
+        reading(place, note: note),
       ])
   }
 
-  package func tellSkipInside(_ a: ValueID, _ b: ValueID, at place: PolledPlace) -> Finding {
+  func tellSkipInside(_ a: ValueID, _ b: ValueID, at place: PolledPlace) -> Finding {
     let key = history.runs[place.run].key
     let skipped = skipped(a, b, key)
     return Finding(
@@ -60,7 +60,7 @@ extension ClientChecks {
         + proof(skipped, key))
   }
 
-  package func tellStepBackInside(at place: PolledPlace) -> Finding {
+  func tellStepBackInside(at place: PolledPlace) -> Finding {
     let key = history.runs[place.run].key
     return Finding(
       summary: "One reply to \(client(place.operation)) lists \(describe(before(place))) of "

@@ -18,11 +18,11 @@
 // `nonmonotonic-send-cases` in jepsen.tests.kafka.
 
 /// Checks what each client met, operation by operation.
-package struct ClientChecks {
-  package let history: KafkaHistory
-  package let table: ValueTable
+struct ClientChecks: KafkaTelling {
+  let history: KafkaHistory
+  let table: ValueTable
   /// Where each value stands in its log; see `VersionOrder.enter(into:)`.
-  package let index: [UInt32]
+  let index: [UInt32]
   /// For each place in `ValueTable.shownIDs`, how many steps up to there are wrong.
   private let wrongStepCounts: [UInt32]
   private var read: Positions
@@ -32,9 +32,9 @@ package struct ClientChecks {
   private var lateStartCount = 0
   private var otherStartCount = 0
   /// The current client's last poll whose commit was refused: what often explains a skip.
-  package private(set) var uncommittedPoll: Int?
+  private(set) var uncommittedPoll: Int?
 
-  package init(_ history: KafkaHistory, _ table: ValueTable, index: [UInt32]) {
+  init(_ history: KafkaHistory, _ table: ValueTable, index: [UInt32]) {
     self.history = history
     self.table = table
     self.index = index
@@ -61,44 +61,22 @@ package struct ClientChecks {
   /// Checks all clients, one after another.
   ///
   /// - Complexity: O(operations + runs), and O(records) for runs with a wrong step.
-  package mutating func run(into findings: inout KafkaFindings) {
-    var client: UInt32?
-    for number in operationsByClient() {
-      let operation = history.operations[Int(number)]
-      if operation.client != client {
-        client = operation.client
-        read.removeAll()
-        sent.removeAll()
-        uncommittedPoll = nil
+  mutating func run(into findings: inout KafkaFindings) {
+    let clients = history.operations.grouped { Int($0.client) }
+    for client in 0..<clients.count {
+      read.removeAll()
+      sent.removeAll()
+      uncommittedPoll = nil
+      for number in clients[client] {
+        let operation = history.operations[Int(number)]
+        switch operation.kind {
+        case .assign: assign(operation)
+        case .poll: poll(operation, Int(number), &findings)
+        case .send: send(operation, Int(number), &findings)
+        case .crash: break
+        }
       }
-      switch operation.kind {
-      case .assign: assign(operation)
-      case .poll: poll(operation, Int(number), &findings)
-      case .send: send(operation, Int(number), &findings)
-      case .crash: break
-      }
     }
-  }
-
-  /// The numbers of all operations, client by client, each client's in their order.
-  private func operationsByClient() -> [UInt32] {
-    var counts: [Int] = []
-    for client in history.operations.lazy.map({ Int($0.client) }) {
-      while counts.count <= client { counts.append(0) }
-      counts[client] += 1
-    }
-    var next = 0
-    for client in counts.indices {
-      let count = counts[client]
-      counts[client] = next
-      next += count
-    }
-    var numbers = [UInt32](repeating: 0, count: history.count)
-    for (number, client) in history.operations.lazy.map({ Int($0.client) }).enumerated() {
-      numbers[counts[client]] = UInt32(number)
-      counts[client] += 1
-    }
-    return numbers
   }
 
   private mutating func assign(_ operation: KafkaOperation) {
@@ -118,7 +96,7 @@ package struct ClientChecks {
     if let last = sent[operation.key], let lastID = last.id, step(from: lastID, to: id) < 1 {
       findings.add(.nonmonotonicSend, tellNonmonotonicSend(last.operation, number))
     }
-    sent[operation.key] = Positions.Position(id: id, operation: number)
+    sent.move(operation.key, to: id, by: number)
   }
 
   // MARK: Polls
@@ -135,7 +113,7 @@ package struct ClientChecks {
       let run = history.runs[index]
       let last = read[run.key]
       guard run.count > 0 else {
-        read[run.key] = Positions.Position(id: nil, operation: number)
+        read.move(run.key, to: nil, by: number)
         previousKey = run.key
         continue
       }
@@ -154,7 +132,7 @@ package struct ClientChecks {
       if wrongStepCounts[places.lowerBound] != wrongStepCounts[end] {
         checkRun(index, places, number, &findings)
       }
-      read[run.key] = Positions.Position(id: table.shownIDs[end], operation: number)
+      read.move(run.key, to: table.shownIDs[end], by: number)
       previousKey = run.key
     }
   }
@@ -176,7 +154,7 @@ package struct ClientChecks {
   }
 
   /// What caused records to be left out, if polls began with the one behind that which was asked for.
-  package var causeOfSkips: String? {
+  var causeOfSkips: String? {
     lateStartCount > 1 && exactStartCount == 0 && otherStartCount * 10 < lateStartCount
       ? "Polls begin behind the offset that is asked for: the record at that very offset belongs "
         + "to the reply, too." : nil

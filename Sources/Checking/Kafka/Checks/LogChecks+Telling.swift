@@ -1,7 +1,7 @@
 // The sentences for what `LogChecks` finds, and the places in lines that prove them.
 
 extension LogChecks {
-  package func tellDuplicate(_ id: ValueID) -> Finding {
+  func tellDuplicate(_ id: ValueID) -> Finding {
     let places = order.places.filter { $0.id == id }
     let offsets = places.map { String($0.offset) }.joined(separator: ", ")
     return Finding(
@@ -13,7 +13,7 @@ extension LogChecks {
   }
 
   /// Tells of the places that share an offset, of which the one at `position` is the first.
-  package func tellInconsistentOffset(at position: Int) -> Finding {
+  func tellInconsistentOffset(at position: Int) -> Finding {
     let offset = order.places[position].offset
     let ids = order.places[position...].prefix { $0.offset == offset }.map(\.id)
     let names = ids.map { name($0, order.key) }.joined(separator: " and ")
@@ -24,7 +24,7 @@ extension LogChecks {
       })
   }
 
-  package func tellLostWrite(_ lost: VersionOrder.Place) -> Finding {
+  func tellLostWrite(_ lost: VersionOrder.Place) -> Finding {
     let key = order.key
     var finding = Finding(
       summary: "In \(name(key)), \(name(lost.id, key)) was acknowledged at offset \(lost.offset), "
@@ -43,7 +43,7 @@ extension LogChecks {
     return finding
   }
 
-  package func tellUnseen(_ id: ValueID) -> Finding {
+  func tellUnseen(_ id: ValueID) -> Finding {
     let key = order.key
     var finding = Finding(
       summary: "In \(name(key)), \(name(id, key)) was acknowledged at \(offset(id)), and no poll "
@@ -86,7 +86,7 @@ extension LogChecks {
     history.record(place.step, of: history.runs[place.run]).offset > table.offset[Int(id)]
   }
 
-  package func tellRealtimeWriteCycle(low: ValueID, high: ValueID) -> Finding {
+  func tellRealtimeWriteCycle(low: ValueID, high: ValueID) -> Finding {
     Finding(
       summary: "In \(name(order.key)), \(name(low, order.key)) was given \(offset(low)), below "
         + "\(offset(high)), although it was sent only after \(name(high, order.key)) had been "

@@ -7,15 +7,15 @@ import Platform
 // jepsen.tests.kafka.
 
 /// Checks one key's log.
-package struct LogChecks {
-  package let history: KafkaHistory
-  package let table: ValueTable
-  package let order: VersionOrder
+struct LogChecks: KafkaTelling {
+  let history: KafkaHistory
+  let table: ValueTable
+  let order: VersionOrder
 
   /// The first and last index of each value that stands at several offsets; nearly always empty.
-  package let spans: [ValueID: ClosedRange<UInt32>]
+  let spans: [ValueID: ClosedRange<UInt32>]
 
-  package init(_ history: KafkaHistory, _ table: ValueTable, _ order: VersionOrder) {
+  init(_ history: KafkaHistory, _ table: ValueTable, _ order: VersionOrder) {
     self.history = history
     self.table = table
     self.order = order
@@ -35,7 +35,7 @@ package struct LogChecks {
   /// Checks one key.
   ///
   /// - Complexity: O(n) in its places.
-  package func run(into findings: inout KafkaFindings) {
+  func run(into findings: inout KafkaFindings) {
     findDuplicates(&findings)
     findInconsistentOffsets(&findings)
     findLostWrites(&findings)
@@ -101,13 +101,13 @@ package struct LogChecks {
 
   // MARK: Facts
 
-  package func isRead(_ id: ValueID) -> Bool {
+  func isRead(_ id: ValueID) -> Bool {
     table.firstReader[Int(id)] != ValueTable.none
   }
 
   /// Whether the value was acknowledged, and no poll returned it.
   private func isUnseen(_ id: ValueID) -> Bool {
-    !isRead(id) && operation(table.writer[Int(id)])?.outcome == .ok
+    !isRead(id) && isAcknowledged(id)
   }
 
   private func operation(_ number: UInt32) -> KafkaOperation? {

@@ -2,12 +2,12 @@
 ///
 /// One array entry a key serves all clients, one after another: an entry counts only if it carries
 /// the current stamp, so that forgetting everything is O(1).
-package struct Positions {
-  package struct Position {
+struct Positions {
+  struct Position {
     /// The last value, or nil after a reply that named the key with an empty list.
-    package var id: ValueID?
+    var id: ValueID?
     /// The operation that read or sent it.
-    package var operation: Int
+    var operation: Int
   }
 
   private struct Entry {
@@ -20,30 +20,24 @@ package struct Positions {
   private var stamp: UInt32 = 1
   private var isEmpty = true
 
-  package init(keyCount: Int) {
+  init(keyCount: Int) {
     entries = Array(repeating: Entry(), count: keyCount)
   }
 
-  package subscript(key: KeyNumber) -> Position? {
-    get {
-      let entry = entries[Int(key)]
-      guard entry.stamp == stamp else { return nil }
-      return Position(
-        id: entry.id == ValueTable.none ? nil : entry.id, operation: Int(entry.operation))
-    }
-    set {
-      isEmpty = false
-      var entry = Entry()
-      if let newValue {
-        entry = Entry(
-          stamp: stamp, id: newValue.id ?? ValueTable.none, operation: UInt32(newValue.operation))
-      }
-      entries[Int(key)] = entry
-    }
+  subscript(key: KeyNumber) -> Position? {
+    let entry = entries[Int(key)]
+    guard entry.stamp == stamp else { return nil }
+    return Position(
+      id: entry.id == ValueTable.none ? nil : entry.id, operation: Int(entry.operation))
+  }
+
+  mutating func move(_ key: KeyNumber, to id: ValueID?, by operation: Int) {
+    isEmpty = false
+    entries[Int(key)] = Entry(stamp: stamp, id: id ?? ValueTable.none, operation: UInt32(operation))
   }
 
   /// Forgets everything, for the next client.
-  package mutating func removeAll() {
+  mutating func removeAll() {
     stamp += 1
     isEmpty = true
   }
@@ -51,7 +45,7 @@ package struct Positions {
   /// Forgets every key that is not in `keys`.
   ///
   /// - Complexity: O(keys); O(1) if nothing is known.
-  package mutating func keep(_ keys: KeySet, of history: KafkaHistory) {
+  mutating func keep(_ keys: KeySet, of history: KafkaHistory) {
     guard !isEmpty else { return }
     let old = stamp
     stamp += 1

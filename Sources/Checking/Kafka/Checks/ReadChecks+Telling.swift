@@ -1,7 +1,7 @@
 // The sentences for what `ReadChecks` finds, and the places in lines that prove them.
 
 extension ReadChecks {
-  package func tellNoWriter(_ id: ValueID, _ key: KeyNumber) -> Finding {
+  func tellNoWriter(_ id: ValueID, _ key: KeyNumber) -> Finding {
     let reader = Int(table.firstReader[Int(id)])
     return Finding(
       summary: "\(client(reader)) polled \(name(id, key)) from \(name(key)), to which it was "
@@ -9,7 +9,7 @@ extension ReadChecks {
       evidence: [reading(id, key, in: reader, note: "never sent to \(name(key))")])
   }
 
-  package func tellEmptyList(_ key: KeyNumber, _ poll: Int) -> Finding {
+  func tellEmptyList(_ key: KeyNumber, _ poll: Int) -> Finding {
     Finding(
       summary:
         "\(client(poll)) polled \(name(key)) and got an empty list; no poll ever returned a record "
@@ -20,7 +20,7 @@ extension ReadChecks {
       ])
   }
 
-  package func tellRealtimeCycle(_ id: ValueID, _ key: KeyNumber) -> Finding {
+  func tellRealtimeCycle(_ id: ValueID, _ key: KeyNumber) -> Finding {
     let reader = Int(table.firstReader[Int(id)])
     return Finding(
       summary: "\(client(reader)) polled \(name(id, key)) of \(name(key)) before it had been "
@@ -29,7 +29,7 @@ extension ReadChecks {
         + sending(id, requestNote: "sent only here"))
   }
 
-  package func tellAbortedRead(_ id: ValueID, _ key: KeyNumber, reader: Int) -> Finding {
+  func tellAbortedRead(_ id: ValueID, _ key: KeyNumber, reader: Int) -> Finding {
     Finding(
       summary: "\(client(reader)) polled \(name(id, key)) of \(name(key)), whose send had been "
         + "refused with a definite error.",

@@ -26,14 +26,14 @@
 // `realtime-graph` in elle.core.
 
 /// Checks what was read, value by value.
-package struct ReadChecks {
-  package let history: KafkaHistory
-  package let table: ValueTable
+struct ReadChecks: KafkaTelling {
+  let history: KafkaHistory
+  let table: ValueTable
 
   /// Checks every value of every key.
   ///
   /// - Complexity: O(values), and O(polled records) only if there is an aborted read.
-  package func run(into findings: inout KafkaFindings) {
+  func run(into findings: inout KafkaFindings) {
     var isAborted = Set<ValueID>()
     for key in 0..<KeyNumber(history.keyNames.count) {
       for id in table.ids(of: key) { check(id, key, &isAborted, &findings) }

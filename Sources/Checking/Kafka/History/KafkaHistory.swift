@@ -85,7 +85,7 @@ package struct KafkaHistory {
   /// For Jepsen's checker that is a read, after
   /// which it no longer knows where the client stands in that key.
   package mutating func appendPolledNothing(key: KeyNumber) {
-    runs.append(PolledRun(key: key, start: 0, count: 0))
+    runs.append(PolledRun(key: key, 0..<0))
   }
 
   /// Ends the reply that was begun; what it returns belongs into `appendPoll`.
@@ -105,9 +105,7 @@ package struct KafkaHistory {
   ///
   /// It is ok only if both were: what a
   /// poll returned whose commit failed is forgotten, by Maelstrom's client as by the checker.
-  package mutating func appendPoll(
-    _ ended: EndedOperation, polled: PolledRecords, replied: Int64
-  ) {
+  package mutating func appendPoll(_ ended: EndedOperation, polled: PolledRecords, replied: Int64) {
     operations.append(
       ended, .poll, KafkaDetail(third: replied, first: polled.start, second: polled.count))
   }

@@ -8,14 +8,10 @@ package struct PolledRun: Equatable, Sendable {
   package let start: UInt32
   package let count: UInt32
 
-  package init(key: KeyNumber, start: UInt32, count: UInt32) {
-    self.key = key
-    self.start = start
-    self.count = count
-  }
-
   init(key: KeyNumber, _ places: Range<Int>) {
-    self.init(key: key, start: UInt32(places.lowerBound), count: UInt32(places.count))
+    self.key = key
+    start = UInt32(places.lowerBound)
+    count = UInt32(places.count)
   }
 }
 

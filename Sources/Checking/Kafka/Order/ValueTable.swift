@@ -17,33 +17,33 @@
 //   regular ones.
 
 /// The dense number of one value of one key.
-package typealias ValueID = UInt32
+typealias ValueID = UInt32
 
 /// A value seen at an offset other than its first known one, or a stray at its offset.
-package struct IrregularPlace: Hashable {
-  package var id: ValueID
-  package var offset: Int64
+struct IrregularPlace: Hashable {
+  var id: ValueID
+  var offset: Int64
 }
 
 /// What is known of each value of each key.
-package struct ValueTable {
+struct ValueTable {
   /// Marks the absence of an id, an operation or an index in a column.
-  package static let none: UInt32 = .max
+  static let none: UInt32 = .max
 
   /// The id of each key's value 1, and at the end the first id that belongs to no key.
   private var firstID: [ValueID] = []
 
   /// The operation that sent the value, whatever became of it.
-  package private(set) var writer: [UInt32] = []
+  private(set) var writer: [UInt32] = []
   /// The first operation, by completion, that was ok and read the value.
-  package private(set) var firstReader: [UInt32] = []
+  private(set) var firstReader: [UInt32] = []
   /// The first known offset: the acknowledged one, or else the first at which it was polled.
-  package private(set) var offset: [Int64] = []
-  package private(set) var hasOffset: [Bool] = []
+  private(set) var offset: [Int64] = []
+  private(set) var hasOffset: [Bool] = []
 
   /// The ids of what polls that were ok have shown, key after key in the order of their `ShownLog`s;
   /// `none` for what only others have shown.
-  package private(set) var shownIDs: [ValueID] = []
+  private(set) var shownIDs: [ValueID] = []
   /// For each key, the first poll that was ok and named it with an empty list.
   private var emptyPoll: [UInt32] = []
   /// Where each key begins in `shownIDs`.
@@ -52,17 +52,17 @@ package struct ValueTable {
   private var enteredEnds: [Int] = []
 
   /// The irregular places by key, with the operation that showed each first.
-  package private(set) var irregular: [KeyNumber: [IrregularPlace]] = [:]
-  package private(set) var irregularWitness: [IrregularPlace: UInt32] = [:]
+  private(set) var irregular: [KeyNumber: [IrregularPlace]] = [:]
+  private(set) var irregularWitness: [IrregularPlace: UInt32] = [:]
 
   /// The strays, in the order of their ids.
-  package private(set) var strays: [(key: KeyNumber, value: ValueNumber)] = []
+  private(set) var strays: [(key: KeyNumber, value: ValueNumber)] = []
   private var strayIDs: [UInt64: ValueID] = [:]
 
   /// Reads a whole history.
   ///
   /// - Complexity: O(operations + runs + values).
-  package init(_ history: KafkaHistory) {
+  init(_ history: KafkaHistory) {
     layOut(history)
     for (number, operation) in history.operations.enumerated() where operation.kind == .send {
       addSend(operation, UInt32(number))
@@ -76,15 +76,15 @@ package struct ValueTable {
   // MARK: Ids
 
   /// How many ids there are: values, and after them strays.
-  package var count: Int { writer.count }
+  var count: Int { writer.count }
 
   /// The ids of a key's regular values.
-  package func ids(of key: KeyNumber) -> Range<ValueID> {
+  func ids(of key: KeyNumber) -> Range<ValueID> {
     firstID[Int(key)]..<firstID[Int(key) + 1]
   }
 
   /// The id of a value of a key, or nil if neither a send nor an ok poll named it.
-  package func id(key: KeyNumber, value: ValueNumber) -> ValueID? {
+  func id(key: KeyNumber, value: ValueNumber) -> ValueID? {
     let ids = ids(of: key)
     // A value of 0 wraps around and is out of range as well.
     return value &- 1 < UInt32(ids.count)
@@ -92,25 +92,25 @@ package struct ValueTable {
   }
 
   /// Where the records of a run stand in `shownIDs`.
-  package func places(of run: PolledRun) -> Range<Int> {
+  func places(of run: PolledRun) -> Range<Int> {
     let start = firstShown[Int(run.key)] + Int(run.start)
     return start..<start + Int(run.count)
   }
 
   /// The first poll that named a key with an empty list, if no poll returned a record of the key.
-  package func emptyPoll(ofUnshown key: KeyNumber) -> Int? {
+  func emptyPoll(ofUnshown key: KeyNumber) -> Int? {
     let number = emptyPoll[Int(key)]
     guard number != Self.none else { return nil }
     let end = Int(key) + 1 < firstShown.count ? firstShown[Int(key) + 1] : shownIDs.count
     return shownIDs[firstShown[Int(key)]..<end].allSatisfy { $0 == Self.none } ? Int(number) : nil
   }
 
-  package func value(of id: ValueID, key: KeyNumber) -> ValueNumber {
+  func value(of id: ValueID, key: KeyNumber) -> ValueNumber {
     let ids = ids(of: key)
     return ids.contains(id) ? id - ids.lowerBound + 1 : strays[Int(id) - regularCount].value
   }
 
-  package func strayID(_ place: Int) -> ValueID {
+  func strayID(_ place: Int) -> ValueID {
     ValueID(regularCount + place)
   }
 

@@ -25,7 +25,7 @@ struct KafkaHistoryTests {
     let second = history.endPolled()
     #expect(first.count == 3 && second.count == 1)
     let run = history.runs[second.range.lowerBound]
-    #expect(run == PolledRun(key: 1, start: 0, count: 2))
+    #expect(run == PolledRun(key: 1, 0..<2))
     #expect(history.record(1, of: run) == ShownRecord(offset: 3, value: 4))
   }
 
