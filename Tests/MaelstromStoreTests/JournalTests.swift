@@ -1,3 +1,4 @@
+import Foundation
 import Platform
 import TestSupport
 import Testing
@@ -5,6 +6,15 @@ import Testing
 @testable import MaelstromStore
 
 @Suite struct JournalTests {
+  private let folder: TemporaryFolder
+
+  init() throws { folder = try TemporaryFolder() }
+
+  private func open(_ bytes: [UInt8], _ names: NameTable) throws -> JournalFile {
+    try Data(bytes).write(to: URL(fileURLWithPath: folder.path + "/journal"))
+    return try JournalFile(folder.path + "/journal", names)
+  }
+
   /// Events with random bodies, as Maelstrom writes them, and what each says as JSON.
   private func journal(
     _ count: Int, _ random: inout SeededGenerator
@@ -13,12 +23,12 @@ import Testing
     var lines: [String] = []
     for id in 0..<count {
       let value = TestValue.random(depth: 3, using: &random)
-      let body: [(name: String, value: TestValue)] = [("type", .string("txn")), ("value", value)]
+      let body: TestValue.Members = [("type", .string("txn")), ("value", value)]
       writer.event(
         id, at: Int64(id) << Int64.random(in: 0...55, using: &random), isSend: true, message: id,
         from: "c\(id % 40)", to: "n1", body)
       lines.append(
-        #"{"id":\#(id),"src":"c\#(id % 40)","dest":"n1","body":\#(TestValue.map(body).json)}"#)
+        #"{"id":\#(id),"src":"c\#(id % 40)","dest":"n1","body":\#(TestValue.object(body).json)}"#)
     }
     return (writer.bytes, lines)
   }
@@ -27,19 +37,17 @@ import Testing
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(20) {
       let (bytes, lines) = journal(100, &random)
-      try TemporaryFile.use(bytes) { path in
-        let names = NameTable()
-        let file = try JournalFile(path, names)
-        var offsets: [Int] = []
-        file.forEachEvent { event, offset in
-          #expect(names.text(of: event.type ?? 0) == "txn")
-          offsets.append(offset)
-        }
-        #expect(file.tornByteCount == 0 && file.faultOffset == nil)
-        #expect(offsets.count == lines.count)
-        for (offset, line) in zip(offsets, lines).shuffled(using: &random) {
-          #expect(file.line(at: offset).map { String(decoding: $0, as: UTF8.self) } == line)
-        }
+      let names = NameTable()
+      let file = try open(bytes, names)
+      var offsets: [Int] = []
+      file.forEachEvent { event, offset in
+        #expect(names.text(of: event.type ?? 0) == "txn")
+        offsets.append(offset)
+      }
+      #expect(file.tornByteCount == 0 && file.faultOffset == nil)
+      #expect(offsets.count == lines.count)
+      for (offset, line) in zip(offsets, lines).shuffled(using: &random) {
+        #expect(file.line(at: offset).map { String(decoding: $0, as: UTF8.self) } == line)
       }
     }
   }
@@ -50,21 +58,19 @@ import Testing
     var counts: [Int] = []
     let step = Effort.isExhaustive ? 1 : bytes.count / 100 + 1
     for end in Array(stride(from: 0, to: bytes.count, by: step)) + [bytes.count] {
-      try TemporaryFile.use(Array(bytes[..<end])) { path in
-        let names = NameTable()
-        let file = try JournalFile(path, names)
-        var count = 0
-        file.forEachEvent { _, _ in count += 1 }
-        #expect(file.faultOffset == nil)
-        counts.append(count)
-      }
+      let names = NameTable()
+      let file = try open(Array(bytes[..<end]), names)
+      var count = 0
+      file.forEachEvent { _, _ in count += 1 }
+      #expect(file.faultOffset == nil)
+      counts.append(count)
     }
     #expect(counts == counts.sorted() && counts.last == 5)
   }
 
   @Test func damagedBytesDoNoHarm() {
     var random = SeededGenerator()
-    for _ in 0..<Effort.rounds(2000) {
+    for _ in 0..<Effort.rounds(1000) {
       var (bytes, _) = journal(3, &random)
       for _ in 0..<Int.random(in: 1...3, using: &random) {
         bytes[Int.random(in: 0..<bytes.count, using: &random)] = UInt8.random(

@@ -9,27 +9,23 @@ import Testing
     "{:workload {:valid? false, :bad-error-types (:lost-write)}, :valid? false}"
 
   @Test func aLostWriteIsExplainedByItsLines() throws {
-    var writer = StoreWriter(concurrency: 2)
-    writer.append(.send("9", 1, at: 0))
-    writer.append(.send("9", 2, at: 1, by: 1))
-    writer.append(.poll("9", [(1, 2)]))
-    try writer.use(results: Self.invalid) { folder in
-      let run = try StoredRun(folder: folder)
-      let judgement = run.judge()
-      #expect(run.workload == .kafka)
-      #expect(judgement.verdict == .invalid)
-      let lost = try #require(judgement.anomalies.first { $0.kind.rawValue == "lost-write" })
-      let lines = try #require(lost.explanations.first).lines
-      #expect(lines.contains { $0.text.contains(#""msg":1"#) && $0.mark != nil })
-      #expect(lines.contains { $0.text.contains(#""offset":0"#) })
-      #expect(lines.map(\.time) == lines.map(\.time).sorted())
-      let comparison = VerdictComparison(judgement, run)
-      #expect(comparison.areEqual)
-    }
+    let writer = try StoreWriter(
+      .send("9", 1, at: 0), .send("9", 2, at: 1, by: 1), .poll("9", [(1, 2)]), concurrency: 2)
+    let run = try writer.read(results: Self.invalid)
+    let judgement = run.judge()
+    #expect(run.workload == .kafka)
+    #expect(judgement.verdict == .invalid)
+    let lost = try #require(judgement.anomalies.first { $0.kind.rawValue == "lost-write" })
+    let lines = try #require(lost.explanations.first).lines
+    #expect(lines.contains { $0.text.contains(#""msg":1"#) && $0.mark != nil })
+    #expect(lines.contains { $0.text.contains(#""offset":0"#) })
+    #expect(lines.map(\.time) == lines.map(\.time).sorted())
+    let comparison = VerdictComparison(judgement, run)
+    #expect(comparison.areEqual)
   }
 
   @Test func aNodeThatIsHeardNoMoreIsNamedFirst() throws {
-    var writer = StoreWriter()
+    var writer = try StoreWriter()
     for number in 0..<3 { writer.append(.echo(number)) }
     for number in 3..<9 {
       var operation = StoreWriter.Operation.echo(number, type: "info", error: ":net-timeout")
@@ -37,34 +33,29 @@ import Testing
       writer.append(operation)
       writer.wait(seconds: 5)
     }
-    try writer.use(results: Self.invalid) { folder in
-      let run = try StoredRun(folder: folder)
-      let first = try #require(run.troubles.first)
-      #expect(first.kind.rawValue == "node-not-heard")
-      #expect(first.explanations.first?.summary.contains("asked it 6 times") == true)
-      #expect(run.nodesToHear == ["n0"])
-      // Maelstrom does not look at echoes whose outcome is unknown.
-      #expect(run.judge().verdict == .valid)
-    }
+    let run = try writer.read(results: Self.invalid)
+    let first = try #require(run.troubles.first)
+    #expect(first.kind.rawValue == "node-not-heard")
+    #expect(first.explanations.first?.summary.contains("asked it 6 times") == true)
+    #expect(run.nodesToHear == ["n0"])
+    // Maelstrom does not look at echoes whose outcome is unknown.
+    #expect(run.judge().verdict == .valid)
   }
 
   /// What a node says is kept in another file than what it is asked, and a killed run lacks the end of each.
   @Test func aNodeWhoseLastWordsAreMissingIsNotAccused() throws {
-    var writer = StoreWriter()
+    var writer = try StoreWriter()
     for number in 0..<9 {
       writer.append(.echo(number))
       writer.wait(seconds: 1)
     }
     writer.tearEndOfNodes(byteCount: 200)
-    try writer.use(log: Self.log, hasHistory: false) { folder in
-      let troubles = try StoredRun(folder: folder).troubles
-      #expect(troubles.allSatisfy { $0.kind.rawValue != "node-not-heard" })
-    }
+    let run = try writer.read(log: Self.log, hasHistory: false)
+    #expect(run.troubles.allSatisfy { $0.kind.rawValue != "node-not-heard" })
   }
 
   @Test func repliesOfAWrongFormAndErrorsAreTold() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
+    var writer = try StoreWriter(.echo(1))
     var malformed = StoreWriter.Operation.echo(
       2, type: "info",
       error: #""indeterminate: Malformed RPC response. \#(String(repeating: "…", count: 99)) "#
@@ -78,15 +69,14 @@ import Testing
       ("type", .string("error")), ("code", .integer(11)), ("text", .string("not now")),
     ]
     writer.append(refused)
-    try writer.use(results: Self.invalid) { folder in
-      let troubles = try StoredRun(folder: folder).troubles
-      #expect(troubles.map { $0.kind.rawValue } == ["malformed-reply", "error"])
-      #expect(troubles[0].explanations[0].summary.hasSuffix(#"the key "extra" is one too many."#))
-      #expect(
-        troubles[1].explanations[0].summary
-          == #"11 temporarily-unavailable "not now": once, in answer to echo."#)
-      #expect(troubles[1].explanations[0].lines.last?.mark != nil)
-    }
+    let run = try writer.read(results: Self.invalid)
+    let troubles = run.troubles
+    #expect(troubles.map { $0.kind.rawValue } == ["malformed-reply", "error"])
+    #expect(troubles[0].explanations[0].summary.hasSuffix(#"the key "extra" is one too many."#))
+    #expect(
+      troubles[1].explanations[0].summary
+        == #"11 temporarily-unavailable "not now": once, in answer to echo."#)
+    #expect(troubles[1].explanations[0].lines.last?.mark != nil)
   }
 
   /// The log of a test that never began.
@@ -118,23 +108,21 @@ import Testing
         "n0 did not answer init: dest is n0 and must be c0."
       ),
       (nil, "c0", "n0 did not answer init, and nothing came from its stdout."),
-    ] as [([(name: String, value: TestValue)]?, String, String)])
+    ] as [(TestValue.Members?, String, String)])
   func aNodeThatDoesNotTakeItsInitIsExplained(
-    reply: [(name: String, value: TestValue)]?, receiver: String, summary: String
+    reply: TestValue.Members?, receiver: String, summary: String
   ) throws {
-    var writer = StoreWriter()
+    var writer = try StoreWriter()
     writer.setUp("init", saying: reply, to: receiver)
-    try writer.use(log: Self.crash, hasHistory: false) { folder in
-      let run = try StoredRun(folder: folder)
-      let told = try #require(run.troubles.first)
-      #expect(told.kind.rawValue == "not-started")
-      #expect(told.explanations.map(\.summary) == [summary])
-      #expect(told.explanations[0].lines.last?.mark != nil || reply == nil)
-      let comparison = VerdictComparison(run.judge(), run)
-      #expect(comparison.verdict == .unknown)
-      #expect(comparison.reasons == ["The test did not begin."])
-      #expect(comparison.maelstrom.contains("Expected node n0 to respond"))
-    }
+    let run = try writer.read(log: Self.crash, hasHistory: false)
+    let told = try #require(run.troubles.first)
+    #expect(told.kind.rawValue == "not-started")
+    #expect(told.explanations.map(\.summary) == [summary])
+    #expect(told.explanations[0].lines.last?.mark != nil || reply == nil)
+    let comparison = VerdictComparison(run.judge(), run)
+    #expect(comparison.verdict == .unknown)
+    #expect(comparison.reasons == ["The test did not begin."])
+    #expect(comparison.maelstrom.contains("Expected node n0 to respond"))
   }
 
   @Test func aRunWhoseNodeCannotBeStartedSaysWhy() throws {
@@ -144,11 +132,10 @@ import Testing
       java.io.IOException: Cannot run program "./node.py" (in directory "/tmp"): error=13, Permission denied
 
       """
-    try StoreWriter().use(log: log, hasHistory: false) { folder in
-      let told = try #require(try StoredRun(folder: folder).troubles.first)
-      #expect(
-        told.explanations[0].summary.hasPrefix(#"Maelstrom says: Cannot run program "./node.py""#))
-    }
+    let run = try StoreWriter().read(log: log, hasHistory: false)
+    let told = try #require(run.troubles.first)
+    #expect(
+      told.explanations[0].summary.hasPrefix(#"Maelstrom says: Cannot run program "./node.py""#))
   }
 
   @Test(arguments: [
@@ -180,9 +167,7 @@ import Testing
   ])
   func theLineAfterWhichANodeIsNotHeardIsShown(warning: String, text: String, cause: String) throws
   {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
-    writer.append(.echo(2, type: "info", error: ":net-timeout"))
+    let writer = try StoreWriter(.echo(1), .echo(2, type: "info", error: ":net-timeout"))
     let log = """
        :nodes ["n0"]
       2026-12-22 14:07:33,612{GMT}\tWARN\t[n0 stdout] maelstrom.process: Error!
@@ -190,18 +175,15 @@ import Testing
       \tat slingshot.support$stack_trace.invoke(support.clj:201)
 
       """
-    try writer.use(results: Self.valid, log: log) { folder in
-      let told = try #require(try StoredRun(folder: folder).troubles.first)
-      #expect(told.kind.rawValue == "node-not-heard")
-      #expect(told.explanations[0].summary.hasPrefix(text))
-      #expect(told.cause.contains(cause))
-    }
+    let run = try writer.read(results: Self.valid, log: log)
+    let told = try #require(run.troubles.first)
+    #expect(told.kind.rawValue == "node-not-heard")
+    #expect(told.explanations[0].summary.hasPrefix(text))
+    #expect(told.cause.contains(cause))
   }
 
   /// All clients leave at the end, also one whose answer is still on its way.
   @Test func anAnswerAfterTheLoadIsNotHeldAgainstANode() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
     let log = """
        :nodes ["n0"]
       2026-12-22 14:07:33,473{GMT}\tINFO\t[jepsen test runner] jepsen.core: Run complete, writing
@@ -210,10 +192,8 @@ import Testing
       \tat maelstrom.net$validate_msg.invokeStatic(net.clj:139)
 
       """
-    try writer.use(results: Self.valid, log: log) { folder in
-      let troubles = try StoredRun(folder: folder).troubles
-      #expect(troubles.isEmpty)
-    }
+    let run = try StoreWriter(.echo(1)).read(results: Self.valid, log: log)
+    #expect(run.troubles.isEmpty)
   }
 
   @Test(arguments: [
@@ -241,7 +221,7 @@ import Testing
   }
 
   @Test func keysThatComeBackAsStringsAreNamed() throws {
-    var writer = StoreWriter()
+    var writer = try StoreWriter()
     let steps = TestValue.list([.list([.string("w"), .string("9"), .integer(1)])])
     writer.append(
       StoreWriter.Operation(
@@ -253,36 +233,28 @@ import Testing
           )
         ]))
     let log = " :nodes [\"n0\"]\n :workload :txn-rw-register\n"
-    try writer.use(results: "{:workload {:valid? :unknown}, :valid? :unknown}", log: log) {
-      folder in
-      let run = try StoredRun(folder: folder)
-      let judgement = run.judge()
-      #expect(run.unreadableCount == 0)
-      #expect(judgement.verdict == .unknown)
-      let told = try #require(judgement.anomalies.first)
-      #expect(told.kind.rawValue == "key-of-other-type")
-      #expect(told.explanations[0].lines.map(\.direction) == [.request, .reply])
-    }
+    let run = try writer.read(results: "{:workload {:valid? :unknown}, :valid? :unknown}", log: log)
+    let judgement = run.judge()
+    #expect(run.unreadableCount == 0)
+    #expect(judgement.verdict == .unknown)
+    let told = try #require(judgement.anomalies.first)
+    #expect(told.kind.rawValue == "key-of-other-type")
+    #expect(told.explanations[0].lines.map(\.direction) == [.request, .reply])
   }
 
   @Test func aReplyToTheWrongOneIsFound() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
-    writer.append(.echo(2, type: "info", error: ":net-timeout"))
+    var writer = try StoreWriter(.echo(1), .echo(2, type: "info", error: ":net-timeout"))
     writer.say([("type", .string("echo_ok")), ("in_reply_to", .integer(2))], to: "n0")
     writer.append(.echo(3))
-    try writer.use(results: Self.valid) { folder in
-      let told = try #require(try StoredRun(folder: folder).troubles.first)
-      #expect(
-        told.explanations[0].summary
-          == "n0 did not answer the echo of c1: dest is n0 and must be c1.")
-      #expect(told.cause == "A reply goes to the src of its request.")
-    }
+    let run = try writer.read(results: Self.valid)
+    let told = try #require(run.troubles.first)
+    #expect(
+      told.explanations[0].summary
+        == "n0 did not answer the echo of c1: dest is n0 and must be c1.")
+    #expect(told.cause == "A reply goes to the src of its request.")
   }
 
   @Test func aFailedAnalysisIsNamedWithItsCause() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
     let results = #"""
       {:perf {:latency-graph {:valid? :unknown,
                               :error {:via [{:type java.io.IOException,
@@ -290,29 +262,23 @@ import Testing
        :workload {:valid? true, :errors ()},
        :valid? :unknown}
       """#
-    try writer.use(results: results) { folder in
-      let run = try StoredRun(folder: folder)
-      let comparison = VerdictComparison(run.judge(), run)
-      #expect(comparison.verdict == .valid)
-      #expect(comparison.maelstrom.contains(#"Cannot run program "gnuplot""#))
-      #expect(comparison.maelstrom.contains("Install gnuplot"))
-      #expect(comparison.maelstrom.hasSuffix("Its checker of the workload says valid."))
-    }
+    let run = try StoreWriter(.echo(1)).read(results: results)
+    let comparison = VerdictComparison(run.judge(), run)
+    #expect(comparison.verdict == .valid)
+    #expect(comparison.maelstrom.contains(#"Cannot run program "gnuplot""#))
+    #expect(comparison.maelstrom.contains("Install gnuplot"))
+    #expect(comparison.maelstrom.hasSuffix("Its checker of the workload says valid."))
   }
 
   @Test func anErrorWithoutAMessageIsNamedByItsType() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
     let results = """
       {:workload {:valid? :unknown, :error {:via [{:type java.lang.IndexOutOfBoundsException, :at [a b]}]}},
        :valid? :unknown}
       """
-    try writer.use(results: results) { folder in
-      let run = try StoredRun(folder: folder)
-      #expect(
-        VerdictComparison(run.judge(), run).maelstrom.contains(
-          "failed: java.lang.IndexOutOfBoundsException. Offsets are missing or odd"))
-    }
+    let run = try StoreWriter(.echo(1)).read(results: results)
+    #expect(
+      VerdictComparison(run.judge(), run).maelstrom.contains(
+        "failed: java.lang.IndexOutOfBoundsException. Offsets are missing or odd"))
   }
 
   private static let log = """
@@ -329,68 +295,53 @@ import Testing
     """
 
   @Test func anUnfinishedRunIsReadFromItsLog() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
-    try writer.use(log: Self.log, hasHistory: false) { folder in
-      let run = try StoredRun(folder: folder)
-      #expect(run.isUnfinished)
-      #expect(run.operationCount == 1)
-      let judgement = run.judge()
-      #expect(judgement.verdict == .invalid)
-      #expect(judgement.anomalies.map { $0.kind.rawValue } == ["wrong-echo"])
-      #expect(VerdictComparison(judgement, run).maelstrom.contains("still going on"))
-    }
+    let run = try StoreWriter(.echo(1)).read(log: Self.log, hasHistory: false)
+    #expect(run.isUnfinished)
+    #expect(run.operationCount == 1)
+    let judgement = run.judge()
+    #expect(judgement.verdict == .invalid)
+    #expect(judgement.anomalies.map { $0.kind.rawValue } == ["wrong-echo"])
+    #expect(VerdictComparison(judgement, run).maelstrom.contains("still going on"))
   }
 
   @Test func aRunThatLeftOnlyItsMessagesIsUnfinished() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
-    writer.append(.echo(2, type: "info"))
+    var writer = try StoreWriter(.echo(1), .echo(2, type: "info"))
     writer.wait(seconds: 5)
     writer.append(.echo(3))
-    try writer.use(hasHistory: false) { folder in
-      let run = try StoredRun(folder: folder)
-      #expect(run.operationCount == 3)
-      #expect(run.troubles.map { $0.kind.rawValue } == ["no-answer"])
-      #expect(VerdictComparison(run.judge(), run).verdict == .unknown)
-    }
+    let run = try writer.read(hasHistory: false)
+    #expect(run.operationCount == 3)
+    #expect(run.troubles.map { $0.kind.rawValue } == ["no-answer"])
+    #expect(VerdictComparison(run.judge(), run).verdict == .unknown)
   }
 
   @Test func aRunWhoseAnalysisIsMissingIsJudged() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
-    try writer.use(log: Self.log) { folder in
-      let run = try StoredRun(folder: folder)
-      let comparison = VerdictComparison(run.judge(), run)
-      #expect(comparison.verdict == .valid)
-      #expect(
-        comparison.maelstrom
-          == "Maelstrom has no verdict: its analysis was ended, or is still going on.")
-    }
+    let run = try StoreWriter(.echo(1)).read(log: Self.log)
+    let comparison = VerdictComparison(run.judge(), run)
+    #expect(comparison.verdict == .valid)
+    #expect(
+      comparison.maelstrom
+        == "Maelstrom has no verdict: its analysis was ended, or is still going on.")
   }
 
   @Test func aNodeThatEndedIsNamedFromTheLog() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
+    let writer = try StoreWriter(.echo(1))
+    defer { withExtendedLifetime(writer) {} }
     let log = """
        :nodes ["n0"]
       2026-12-22 08:48:34,331{GMT}\tWARN\t[main] jepsen.core: Test crashed!
       clojure.lang.ExceptionInfo: Node n0 crashed with exit status 3. Before crashing, it wrote
 
       """
-    try writer.use(log: log, nodeLogs: ["n0": "one\nFatal error\n"]) { folder in
-      let run = try StoredRun(folder: folder)
-      let first = try #require(run.troubles.first)
-      #expect(first.explanations.first?.summary == "n0 ended by itself, with exit status 3.")
-      #expect(run.nodesToHear == ["n0"])
-      #expect(run.lastLines(of: "n0", countMax: 1) == ["Fatal error"])
-      #expect(VerdictComparison(run.judge(), run).verdict == .invalid)
-    }
+    let run = try writer.read(log: log, nodeLogs: ["n0": "one\nFatal error\n"])
+    let first = try #require(run.troubles.first)
+    #expect(first.explanations.first?.summary == "n0 ended by itself, with exit status 3.")
+    #expect(run.nodesToHear == ["n0"])
+    #expect(run.lastLines(of: "n0", countMax: 1) == ["Fatal error"])
+    #expect(VerdictComparison(run.judge(), run).verdict == .invalid)
   }
 
   @Test func aLineThatCannotBeReadCostsOnlyItself() throws {
-    var writer = StoreWriter()
-    writer.append(.echo(1))
+    var writer = try StoreWriter(.echo(1))
     var odd = StoreWriter.Operation.echo(2)
     odd.options = ", :exception {:my key 1"
     writer.append(odd)
@@ -398,12 +349,10 @@ import Testing
     torn.told = "]"
     writer.append(torn)
     writer.append(.echo(4))
-    try writer.use(results: Self.valid) { folder in
-      let run = try StoredRun(folder: folder)
-      #expect(run.operationCount == 4)
-      #expect(run.judge().verdict == .valid)
-      #expect(run.unreadableCount == 1)
-    }
+    let run = try writer.read(results: Self.valid)
+    #expect(run.operationCount == 4)
+    #expect(run.judge().verdict == .valid)
+    #expect(run.unreadableCount == 1)
   }
 
   @Test func aFolderWithoutResultsIsRefused() {

@@ -8,7 +8,7 @@ struct FressianWriter {
   /// Notes that a message was sent or received.
   mutating func event(
     _ id: Int, at time: Int64, isSend: Bool, message: Int, from source: String,
-    to destination: String, _ body: [(name: String, value: TestValue)]
+    to destination: String, _ body: TestValue.Members
   ) {
     beginRecord("ev", place: 0)
     integer(Int64(id))

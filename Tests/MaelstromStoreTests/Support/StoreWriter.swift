@@ -1,11 +1,13 @@
 import Foundation
+import TestSupport
+
+@testable import MaelstromStore
 
 /// Writes the folder of a run as Maelstrom leaves it, operation after operation.
 struct StoreWriter {
   /// An operation with what went over the wire for it.
   struct Operation {
     var process = 0
-    var node = "n0"
     let name: String
     /// What was asked and what the history says at the end, as EDN.
     var asked = "nil"
@@ -13,10 +15,10 @@ struct StoreWriter {
     var told: String?
     var error: String?
     var options = ""
-    var exchanges:
-      [(request: [(name: String, value: TestValue)], reply: [(name: String, value: TestValue)]?)]
+    var exchanges: [(request: TestValue.Members, reply: TestValue.Members?)]
   }
 
+  private let folder: TemporaryFolder
   private let concurrency: Int
   private var history: [String] = []
   private var journals: [FressianWriter]
@@ -27,9 +29,11 @@ struct StoreWriter {
   /// The journal's clock began at another time.
   private static let clock: Int64 = 5_000_000_000
 
-  init(concurrency: Int = 1) {
+  init(_ operations: Operation..., concurrency: Int = 1) throws {
+    folder = try TemporaryFolder()
     self.concurrency = concurrency
     journals = Array(repeating: FressianWriter(), count: concurrency + 1)
+    for operation in operations { append(operation) }
   }
 
   /// Lets time go by.
@@ -43,10 +47,10 @@ struct StoreWriter {
       let number = requestCounts[operation.process, default: 0] + 1
       requestCounts[operation.process] = number
       let worker = operation.process % concurrency
-      message(worker, client, operation.node, request + [("msg_id", .integer(Int64(number)))])
+      message(worker, client, "n0", request + [("msg_id", .integer(Int64(number)))])
       guard let reply else { continue }
       message(
-        concurrency, operation.node, client, reply + [("in_reply_to", .integer(Int64(number)))],
+        concurrency, "n0", client, reply + [("in_reply_to", .integer(Int64(number)))],
         receiver: worker)
     }
     line(operation, operation.type, operation.told ?? operation.asked, operation.error)
@@ -54,7 +58,7 @@ struct StoreWriter {
 
   /// What a node is asked before the load, and what it says then, to whom and with what it likes.
   mutating func setUp(
-    _ type: String, saying reply: [(name: String, value: TestValue)]? = nil,
+    _ type: String, saying reply: TestValue.Members? = nil,
     to receiver: String = "c0"
   ) {
     message(0, "c0", "n0", [("type", .string(type)), ("msg_id", .integer(1))])
@@ -62,7 +66,7 @@ struct StoreWriter {
   }
 
   /// What a node says unasked.
-  mutating func say(_ body: [(name: String, value: TestValue)], to receiver: String) {
+  mutating func say(_ body: TestValue.Members, to receiver: String) {
     message(concurrency, "n0", receiver, body, receiver: 0)
   }
 
@@ -78,8 +82,7 @@ struct StoreWriter {
 
   private mutating func message(
     _ file: Int, _ source: String, _ destination: String,
-    _ body: [(name: String, value: TestValue)],
-    receiver: Int? = nil
+    _ body: TestValue.Members, receiver: Int? = nil
   ) {
     for isSend in [true, false] {
       time += 100_000
@@ -95,30 +98,25 @@ struct StoreWriter {
   /// Takes away the end of what the nodes said, as where a run is killed.
   mutating func tearEndOfNodes(byteCount: Int) { journals[concurrency].bytes.removeLast(byteCount) }
 
-  /// Writes the folder, hands it over and takes it away again.
-  func use<Result>(
+  /// Writes the folder and reads it as a run. The nodes' logs can be read while the writer lives.
+  func read(
     results: String? = nil, log: String? = nil, hasHistory: Bool = true,
-    nodeLogs: [String: String] = [:], _ body: (String) throws -> Result
-  ) throws -> Result {
-    let files = FileManager.default
-    let folder = files.temporaryDirectory.appendingPathComponent("store-\(UUID().uuidString)")
-    try files.createDirectory(
-      at: folder.appendingPathComponent("net-journal"), withIntermediateDirectories: true)
-    try files.createDirectory(
-      at: folder.appendingPathComponent("node-logs"), withIntermediateDirectories: true)
-    defer { try? files.removeItem(at: folder) }
-    func write(_ text: String?, _ name: String) throws {
-      try text.map { try Data($0.utf8).write(to: folder.appendingPathComponent(name)) }
+    nodeLogs: [String: String] = [:]
+  ) throws -> StoredRun {
+    func write(_ bytes: some Sequence<UInt8>, _ name: String) throws {
+      let url = URL(fileURLWithPath: "\(folder.path)/\(name)")
+      try FileManager.default.createDirectory(
+        at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
+      try Data(bytes).write(to: url)
     }
-    if hasHistory { try write(history.joined(separator: "\n") + "\n", "history.edn") }
-    try write(results, "results.edn")
-    try write(log, "jepsen.log")
-    for (node, text) in nodeLogs { try write(text, "node-logs/\(node).log") }
+    if hasHistory { try write((history.joined(separator: "\n") + "\n").utf8, "history.edn") }
+    if let results { try write(results.utf8, "results.edn") }
+    if let log { try write(log.utf8, "jepsen.log") }
+    for (node, text) in nodeLogs { try write(text.utf8, "node-logs/\(node).log") }
     for (number, journal) in journals.enumerated() {
-      try Data(journal.bytes).write(
-        to: folder.appendingPathComponent("net-journal/\(number).fressian"))
+      try write(journal.bytes, "net-journal/\(number).fressian")
     }
-    return try body(folder.path)
+    return try withExtendedLifetime(folder) { try StoredRun(folder: folder.path) }
   }
 }
 
@@ -144,28 +142,26 @@ extension StoreWriter.Operation {
       told: "[[:poll {\"\(key)\" \(TestValue.list(list).edn)}]]",
       exchanges: [
         (
-          [("type", .string("poll")), ("offsets", .map([(key, .integer(0))]))],
-          [("type", .string("poll_ok")), ("msgs", .map([(key, .list(list))]))]
+          [("type", .string("poll")), ("offsets", .object([(key, .integer(0))]))],
+          [("type", .string("poll_ok")), ("msgs", .object([(key, .list(list))]))]
         ),
         (
-          [("type", .string("commit_offsets")), ("offsets", .map([(key, .integer(1))]))],
+          [("type", .string("commit_offsets")), ("offsets", .object([(key, .integer(1))]))],
           [("type", .string("commit_offsets_ok"))]
         ),
       ])
   }
 
-  /// An echo that comes back changed, or not at all.
-  static func echo(
-    _ number: Int, received: String? = nil, type: String = "ok", error: String? = nil
-  ) -> Self {
+  /// An echo that comes back only if `type` is `ok`.
+  static func echo(_ number: Int, type: String = "ok", error: String? = nil) -> Self {
     let text = "Please echo \(number)"
     return Self(
       name: "echo", asked: "\"\(text)\"", type: type,
-      told: type == "ok" ? "{:type \"echo_ok\", :echo \"\(received ?? text)\"}" : nil, error: error,
+      told: type == "ok" ? "{:type \"echo_ok\", :echo \"\(text)\"}" : nil, error: error,
       exchanges: [
         (
           [("type", .string("echo")), ("echo", .string(text))],
-          type == "ok" ? [("type", .string("echo_ok")), ("echo", .string(received ?? text))] : nil
+          type == "ok" ? [("type", .string("echo_ok")), ("echo", .string(text))] : nil
         )
       ])
   }

@@ -12,16 +12,9 @@ enum TestValue: Sendable {
   case string(String)
   case keyword(String)
   case list([TestValue])
-  case object([Member])
+  case object(Members)
 
-  struct Member {
-    let name: String
-    let value: TestValue
-  }
-
-  static func map(_ members: [(name: String, value: TestValue)]) -> TestValue {
-    .object(members.map { Member(name: $0.name, value: $0.value) })
-  }
+  typealias Members = [(name: String, value: TestValue)]
 
   /// A value of a random form, in which lists and maps lie `depth` deep at most.
   static func random(depth: Int, using random: inout SeededGenerator) -> TestValue {
@@ -45,7 +38,7 @@ enum TestValue: Sendable {
           .random(depth: depth - 1, using: &random)
         })
     default:
-      return .map(
+      return .object(
         (0..<Int.random(in: 0...4, using: &random)).map { _ in
           (text(using: &random), .random(depth: depth - 1, using: &random))
         })
