@@ -6,109 +6,56 @@ import Testing
 /// The checker of g-counter and pn-counter: each rule and its nearest legal neighbour, explanations,
 /// and a naive twin.
 struct CounterCheckerTests {
-  private func found(_ fill: (inout CounterRun) -> Void) -> ([String: Int], Verdict) {
-    var run = CounterRun()
-    fill(&run)
-    return (run.judge().counts, run.judge().verdict)
-  }
-
   @Test func theSumOfAllAddsIsValid() {
-    let (counts, verdict) = found { run in
-      run.add(0, 4)
-      run.add(1, -5)
-      run.read(0, -1)
-      run.read(0, -1, isFinal: true)
-      run.read(1, -1, isFinal: true)
-    }
-    #expect(counts.isEmpty && verdict == .valid)
+    CounterRun().add(0, 4).add(1, -5).read(0, -1).read(0, -1, isFinal: true)
+      .read(1, -1, isFinal: true)
+      .expect([:], .valid)
   }
 
   @Test func anAddWithoutAnAnswerMayCountOrNot() {
     for (value, expected) in [(Int64(4), 0), (7, 0), (5, 1), (3, 1), (8, 1)] {
-      let (counts, _) = found { run in
-        run.add(0, 4)
-        run.add(1, 3, .info)
-        run.read(0, value, isFinal: true)
-      }
-      #expect(counts["wrong-final-read", default: 0] == expected, "\(value)")
+      let run = CounterRun().add(0, 4).add(1, 3, .info).read(0, value, isFinal: true)
+      #expect(run.judge().counts["wrong-final-read", default: 0] == expected, "\(value)")
     }
   }
 
   @Test func anAddThatWasRefusedDoesNotCount() {
-    let (counts, verdict) = found { run in
-      run.add(0, 4, .fail)
-      run.add(0, 1)
-      run.read(0, 5, isFinal: true)
-    }
-    #expect(counts == ["wrong-final-read": 1, "impossible-read": 1] && verdict == .invalid)
+    CounterRun().add(0, 4, .fail).add(0, 1).read(0, 5, isFinal: true)
+      .expect(["wrong-final-read": 1, "impossible-read": 1], .invalid)
   }
 
   @Test func aReadWhileTheLoadRunsIsNotHeldAgainstMaelstromsSums() {
-    let (counts, verdict) = found { run in
-      run.add(0, 4)
-      run.read(0, 3)
-      run.read(0, 4, isFinal: true)
-    }
-    #expect(counts.isEmpty && verdict == .valid)
-    let fallen = found { run in
-      run.add(0, 4)
-      run.read(0, 4)
-      run.read(0, 3)
-      run.read(0, 4, isFinal: true)
-    }
-    #expect(fallen.0 == ["read-went-back": 1] && fallen.1 == .valid)
+    CounterRun().add(0, 4).read(0, 3).read(0, 4, isFinal: true).expect([:], .valid)
+    CounterRun().add(0, 4).read(0, 4).read(0, 3).read(0, 4, isFinal: true)
+      .expect(["read-went-back": 1], .valid)
   }
 
   @Test func withNegativeDeltasACounterMayFall() {
-    let (counts, _) = found { run in
-      run.add(0, 4)
-      run.read(0, 4)
-      run.add(0, -1)
-      run.read(0, 3)
-      run.read(0, 3, isFinal: true)
-    }
-    #expect(counts.isEmpty)
+    CounterRun().add(0, 4).read(0, 4).add(0, -1).read(0, 3).read(0, 3, isFinal: true).expect([:])
   }
 
   @Test func whatNoAddsMakeIsFoundBeyond() {
-    for (value, expected) in [(Int64(-2), 0), (4, 0), (-3, 1), (5, 1), (.max, 1), (.min, 1)] {
-      let (counts, verdict) = found { run in
-        run.add(0, 4)
-        run.add(1, -2)
-        run.read(0, value)
-        run.read(0, 2, isFinal: true)
-      }
-      #expect(counts["impossible-read", default: 0] == expected, "\(value)")
-      #expect(verdict == .valid)
+    for value in [Int64.min, -3, -2, 4, 5, .max] {
+      CounterRun().add(0, 4).add(1, -2).read(0, value).read(0, 2, isFinal: true)
+        .expect((-2...4).contains(value) ? [:] : ["impossible-read": 1], .valid)
     }
   }
 
   @Test func nodesThatDifferAreFoundBeyondWhereBothAreAcceptable() {
-    let (counts, verdict) = found { run in
-      run.add(0, 4)
-      run.add(1, 3, .info)
-      run.read(0, 4, isFinal: true)
-      run.read(1, 7, isFinal: true)
-    }
-    #expect(counts == ["not-converged": 1] && verdict == .valid)
+    CounterRun().add(0, 4).add(1, 3, .info).read(0, 4, isFinal: true).read(1, 7, isFinal: true)
+      .expect(["not-converged": 1], .valid)
   }
 
   @Test func aRunThatWasCutShortIsNotHeldAgainstItsSums() {
-    var run = CounterRun()
-    run.add(0, 4)
-    run.read(0, 0, isFinal: true)
+    let run = CounterRun().add(0, 4).read(0, 0, isFinal: true)
     #expect(run.judge().verdict == .invalid)
     #expect(run.judge(isCutShort: true).verdict == .unknown)
     #expect(run.judge(isCutShort: true).counts.isEmpty)
   }
 
   @Test func anExplanationNamesTheNodeWhoseAddsAreMissing() throws {
-    var run = CounterRun()
-    run.add(0, 4)
-    run.add(1, 3)
-    run.add(2, 1)
-    run.read(0, 5, isFinal: true)
-    run.read(1, 3, isFinal: true)
+    let run = CounterRun().add(0, 4).add(1, 3).add(2, 1).read(0, 5, isFinal: true)
+      .read(1, 3, isFinal: true)
     let judgement = run.judge()
     #expect(judgement.figure("acceptable") == "([8 8])")
     #expect(judgement.figure("final-reads") == "(5 3)")
@@ -124,7 +71,7 @@ struct CounterCheckerTests {
   }
 
   @Test func ofSeveralNodesWithTheMissingSumTheFirstIsNamed() {
-    var run = CounterRun()
+    let run = CounterRun()
     for client in 0..<UInt32(3) { run.add(client, 4) }
     run.read(2, 8, isFinal: true)
     let summary = run.judge().explanation("wrong-final-read")?.summary ?? ""
@@ -135,7 +82,7 @@ struct CounterCheckerTests {
     var random = SeededGenerator()
     var occurred: [String: Int] = [:]
     for _ in 0..<Effort.rounds(800) {
-      var run = CounterRun()
+      let run = CounterRun()
       run.fill(&random)
       let counts = run.judge().counts
       for (kind, count) in counts { occurred[kind, default: 0] += count }
@@ -148,26 +95,26 @@ struct CounterCheckerTests {
 }
 
 /// A small run, and the definitions word for word.
-private struct CounterRun {
-  private var history = CounterHistory()
-  private var lines = ExchangedLines()
+private final class CounterRun: MadeUpRun {
+  private(set) var history = CounterHistory()
+  private(set) var lines = ExchangedLines()
   private var events: [(ended: EndedOperation, value: Int64, isAdd: Bool, isFinal: Bool)] = []
 
-  mutating func add(_ client: UInt32, _ delta: Int64, _ outcome: Outcome = .ok) {
+  @discardableResult func add(_ client: UInt32, _ delta: Int64, _ outcome: Outcome = .ok) -> Self {
     let reply = outcome == .ok ? #""type":"add_ok""# : nil
     let request = #""type":"add","delta":\#(delta)"#
     append(lines.ended(client, outcome, request, reply), delta, isAdd: true)
+    return self
   }
 
-  mutating func read(_ client: UInt32, _ value: Int64, isFinal: Bool = false) {
+  @discardableResult func read(_ client: UInt32, _ value: Int64, isFinal: Bool = false) -> Self {
     let reply = #""type":"read_ok","value":\#(value)"#
     append(
       lines.ended(client, .ok, #""type":"read""#, reply), value, isAdd: false, isFinal: isFinal)
+    return self
   }
 
-  private mutating func append(
-    _ ended: EndedOperation, _ value: Int64, isAdd: Bool, isFinal: Bool = false
-  ) {
+  private func append(_ ended: EndedOperation, _ value: Int64, isAdd: Bool, isFinal: Bool = false) {
     events.append((ended, value, isAdd, isFinal))
     if isAdd {
       history.appendAdd(ended, delta: value)
@@ -176,11 +123,7 @@ private struct CounterRun {
     }
   }
 
-  func judge(isCutShort: Bool = false) -> Judgement {
-    history.judge(requests: lines.requests, replies: lines.replies, isCutShort: isCutShort)
-  }
-
-  mutating func fill(_ random: inout SeededGenerator) {
+  func fill(_ random: inout SeededGenerator) {
     var spans = RandomSpans()
     let deltas: ClosedRange<Int64> = random.oneIn(2) ? -5...4 : 0...4
     let wildness = random.pick([0, 3])

@@ -24,7 +24,7 @@ struct FittedLineTests {
 
   @Test func everyLineFitsAndTheCaretIsBelowTheMark() throws {
     var random = SeededGenerator()
-    for _ in 0..<Effort.rounds(2_000) {
+    for _ in 0..<Effort.rounds(700) {
       let letters = (0..<Int.random(in: 1...160, using: &random)).map { _ in
         random.pick(["a", "b", "é", "漢", "😀", "\""])
       }

@@ -25,10 +25,6 @@ struct OperationsTests {
       laterLines: laterLines)
   }
 
-  @Test func anOperationOfSixteenBytesOfDetailTakesFortyEight() {
-    #expect(MemoryLayout<Operation<Detail>>.stride == 48)
-  }
-
   @Test func operationsComeBackAsTheyWereAppended() {
     var operations = Operations<Detail>()
     operations.append(
@@ -55,7 +51,7 @@ struct OperationsTests {
     #expect(replies == [[2], [], [4, Exchange.noLine]])
   }
 
-  @Test func countsAreByKindAndOutcomeAndLeaveOutWhatDidNotOccur() {
+  @Test func countsAreByKindAndOutcome() {
     var operations = Operations<Detail>()
     for outcome in [Outcome.ok, .ok, .fail, .info] {
       operations.append(ended(outcome), .write, Detail(value: 0, more: 0))

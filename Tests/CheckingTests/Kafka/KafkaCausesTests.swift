@@ -4,22 +4,11 @@ import Testing
 
 /// What the records of a run show to be wrong with all of them, told in the place of usual causes.
 struct KafkaCausesTests {
-  private func report(_ builder: HistoryBuilder) -> Judgement {
-    builder.history.judge()
-  }
-
-  /// Sends the values 1 … `count` to key "k", told so much more than the offsets from 0.
-  private func builder(sending count: UInt32, told shift: Int64 = 0) -> HistoryBuilder {
-    var builder = HistoryBuilder()
-    for value in 1...count { builder.send(0, "k", value, at: Int64(value) - 1 + shift) }
-    return builder
-  }
-
   @Test func pairsThatAreSwappedAreNamedAsSuch() {
-    var builder = builder(sending: 5)
+    let builder = HistoryBuilder(sending: 5)
     let zero = builder.history.inventedValue(Array("0".utf8))
     builder.poll(1, "k", [(1, zero), (2, 1), (3, 2), (4, 3), (5, 4)])
-    let report = report(builder)
+    let report = builder.judge()
     #expect(report.anomalies.count > 1 && report.anomalies[0].kafkaKind == .noWriter)
     for anomaly in report.anomalies {
       #expect(
@@ -33,9 +22,9 @@ struct KafkaCausesTests {
       (1, "It is always 1 too high: take it before the record is appended."),
       (-2, "It is always 2 too low."),
     ] as [(Int64, String)] {
-      var builder = builder(sending: 4, told: shift)
-      builder.poll(1, "k", [(0, 1), (1, 2), (2, 3), (3, 4)])
-      let anomaly = try #require(report(builder).anomalies.first { $0.kafkaKind == .duplicate })
+      let builder = HistoryBuilder(sending: 4, from: shift)
+        .poll(1, "k", [(0, 1), (1, 2), (2, 3), (3, 4)])
+      let anomaly = try #require(builder.judge().anomalies.first { $0.kafkaKind == .duplicate })
       #expect(
         anomaly.cause
           == "The offset in send_ok is not the one at which the record stands: of value 1 of key "
@@ -44,83 +33,73 @@ struct KafkaCausesTests {
   }
 
   @Test func anOffsetThatIsReadInAnotherStepIsNamedAsSuch() throws {
-    var builder = builder(sending: 2)
-    builder.send(1, "k", 3, at: 3)
-    builder.send(2, "k", 4, at: 3)
-    builder.poll(1, "k", [(0, 1), (1, 2), (2, 3), (3, 4)])
-    let anomaly = try #require(report(builder).anomalies.first { $0.kafkaKind == .duplicate })
+    let builder = HistoryBuilder(sending: 2).send(1, "k", 3, at: 3).send(2, "k", 4, at: 3)
+      .poll(1, "k", [(0, 1), (1, 2), (2, 3), (3, 4)])
+    let anomaly = try #require(builder.judge().anomalies.first { $0.kafkaKind == .duplicate })
     #expect(anomaly.cause.hasSuffix("another send comes between: both need one lock."))
   }
 
   @Test func repliesThatCountFromZeroAreNamedAsSuch() throws {
-    var builder = builder(sending: 6)
-    builder.poll(1, "k", [(0, 1), (1, 2)])
-    builder.poll(1, "k", [(0, 3), (1, 4)])
-    builder.poll(1, "k", [(0, 5), (1, 6)])
-    let anomaly = try #require(report(builder).anomalies.first)
+    let builder = HistoryBuilder(sending: 6).poll(1, "k", [(0, 1), (1, 2)])
+      .poll(1, "k", [(0, 3), (1, 4)]).poll(1, "k", [(0, 5), (1, 6)])
+    let anomaly = try #require(builder.judge().anomalies.first)
     #expect(anomaly.cause.hasPrefix("Polls count the records of each reply from 0"))
   }
 
   @Test func aRecordThatIsStoredTwiceHasItsUsualCauses() throws {
-    var builder = builder(sending: 2)
-    builder.poll(1, "k", [(0, 1), (1, 2), (2, 2)])
-    let anomaly = try #require(report(builder).anomalies.first)
+    let builder = HistoryBuilder(sending: 2).poll(1, "k", [(0, 1), (1, 2), (2, 2)])
+    let anomaly = try #require(builder.judge().anomalies.first)
     #expect(anomaly.kafkaKind == .duplicate && anomaly.shownCause == nil)
     // There is one node, and nothing was tried again.
     #expect(anomaly.cause == "One send is appended twice.")
   }
 
-  @Test func pollsThatBeginTooLateAreNamedAsSuch() throws {
-    var builder = builder(sending: 6)
-    builder.poll(1, "k", [(1, 2), (2, 3)])
-    builder.poll(1, "k", [(4, 5), (5, 6)])
-    builder.poll(2, "k", [(1, 2)])
-    for anomaly in report(builder).anomalies {
+  @Test func pollsThatBeginTooLateAreNamedAsSuch() {
+    let builder = HistoryBuilder(sending: 6).poll(1, "k", [(1, 2), (2, 3)])
+      .poll(1, "k", [(4, 5), (5, 6)]).poll(2, "k", [(1, 2)])
+    for anomaly in builder.judge().anomalies {
       #expect(anomaly.cause.hasPrefix("Polls begin behind the offset that is asked for"))
     }
   }
 
   /// Of one that returns the last record alone more is missing than the first.
   @Test func pollsThatLeaveOutMoreAreNotTakenForThose() {
-    var builder = builder(sending: 6)
+    let builder = HistoryBuilder(sending: 6)
     for client in 1...3 as ClosedRange<UInt32> { builder.poll(client, "k", [(5, 6)]) }
-    #expect(report(builder).anomalies.allSatisfy { $0.shownCause == nil })
+    #expect(builder.judge().anomalies.allSatisfy { $0.shownCause == nil })
   }
 
   @Test func aLogThatAllKeysShareIsNamedAsSuch() {
-    var builder = HistoryBuilder()
+    let builder = HistoryBuilder()
     for (offset, key) in ["k", "l", "k", "l"].enumerated() {
       builder.send(0, key, UInt32(offset / 2 + 1), at: Int64(offset))
     }
     for key in ["k", "l"] { builder.poll(1, key, [(0, 1), (1, 1), (2, 2), (3, 2)]) }
-    let anomalies = report(builder).anomalies
+    let anomalies = builder.judge().anomalies
     #expect(!anomalies.isEmpty && !anomalies.contains { $0.kafkaKind == .earlierRecords })
     #expect(anomalies.allSatisfy { $0.cause.hasSuffix("each key has a log of its own.") })
   }
 
   @Test func numbersThatComeBackAsStringsAreNamedAsSuch() throws {
-    var builder = builder(sending: 1)
+    let builder = HistoryBuilder(sending: 1)
     let text = builder.history.inventedValue(Array("\"1\"".utf8))
     builder.poll(1, "k", [(0, text)])
-    let anomaly = try #require(report(builder).anomalies.first)
+    let anomaly = try #require(builder.judge().anomalies.first)
     #expect(anomaly.kafkaKind == .noWriter)
     #expect(anomaly.cause.contains("one as the string \"1\", and not the number 1."))
   }
 
   /// A second run on the directory of the first: its records stand below all that this run sends.
-  @Test func recordsOfAnEarlierRunAreNotHeldAgainstTheNode() throws {
-    var builder = HistoryBuilder()
-    builder.send(0, "k", 1, at: 4)
-    builder.poll(1, "k", [(0, 1), (1, 2), (2, 3), (3, 4), (4, 1)])
-    builder.send(0, "k", 2, at: 5)
-    let report = report(builder)
+  @Test func recordsOfAnEarlierRunAreNotHeldAgainstTheNode() {
+    let builder = HistoryBuilder().send(0, "k", 1, at: 4)
+      .poll(1, "k", [(0, 1), (1, 2), (2, 3), (3, 4), (4, 1)]).send(0, "k", 2, at: 5)
+    let report = builder.judge()
     #expect(report.verdict == .unknown)
     #expect(report.anomalies.map(\.kafkaKind) == [.earlierRecords])
     #expect(
       report.anomalies[0].explanations[0].summary.contains("value 2 of key \"k\" at offset 1"))
     // A value that is made up above what was sent is held against it.
-    var other = self.builder(sending: 2)
-    other.poll(1, "k", [(0, 1), (1, 2), (2, 9)])
-    #expect(self.report(other).anomalies.map(\.kafkaKind) == [.noWriter])
+    let other = HistoryBuilder(sending: 2).poll(1, "k", [(0, 1), (1, 2), (2, 9)])
+    #expect(other.judge().anomalies.map(\.kafkaKind) == [.noWriter])
   }
 }

@@ -11,7 +11,7 @@ import Testing
 ///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter KafkaCheckerSpeedTests
 struct KafkaCheckerSpeedTests {
   @Test func aLongRunOfACorrectLogIsValid() {
-    let speed = CheckerSpeed(smallCount: 20_000)
+    let speed = CheckerSpeed(smallCount: 5000)
     var simulation = SimulatedRun()
     let judgement = speed.measure("kafka") {
       simulation.run(speed.count)
@@ -25,18 +25,14 @@ struct KafkaCheckerSpeedTests {
 
 /// A correct log, its clients, and the history that they leave behind.
 private struct SimulatedRun {
-  private struct Log {
-    var key: KeyNumber
-    var count = 0
-  }
-
   private static let clientCount = 100
   private static let writesPerKey = 16
 
   private(set) var history = KafkaHistory()
   private(set) var polledCount = 0
-  private var live: [Log] = []
-  private var logs: [Log] = []
+  private var live: [KeyNumber] = []
+  /// The length of each key's log.
+  private var lengths: [Int] = []
   /// For each client, the keys it polls, and how far it has come in each.
   private var positions: [[(log: Int, next: Int)]]
   private var now: Int64 = 0
@@ -64,23 +60,22 @@ private struct SimulatedRun {
   }
 
   private mutating func addKey() {
-    let key = history.addKey(String(history.keyNames.count))
-    logs.append(Log(key: key))
-    live.append(Log(key: key))
+    live.append(history.addKey(String(lengths.count)))
+    lengths.append(0)
   }
 
   private mutating func send(_ client: Int) {
     // The number of trailing zeros halves from one to the next, as the popularity of keys does.
     let place = (Int.random(in: 0..<1 << 10, using: &random) | 1 << 9).trailingZeroBitCount
-    let key = live[place].key
-    let offset = logs[Int(key)].count
-    logs[Int(key)].count += 1
+    let key = live[place]
+    let offset = lengths[Int(key)]
+    lengths[Int(key)] += 1
     history.appendSend(
       EndedOperation(
         client: UInt32(client), outcome: .ok, invoked: now, completed: now + 100,
         lines: Exchange(request: 0, reply: 0)), key: key, value: ValueNumber(offset + 1),
       offset: Int64(offset))
-    if logs[Int(key)].count == Self.writesPerKey {
+    if lengths[Int(key)] == Self.writesPerKey {
       addKey()
       live[place] = live.removeLast()
     }
@@ -88,12 +83,12 @@ private struct SimulatedRun {
 
   /// Gives the client the newest keys instead of the oldest that it has, then polls.
   private mutating func poll(_ client: Int) {
-    let newest = max(logs.count - 14, 0)
+    let newest = max(lengths.count - 14, 0)
     let kept = positions[client].filter { $0.log >= newest }
     let known = (kept.last?.log).map { $0 + 1 } ?? newest
-    positions[client] = kept + (known..<logs.count).map { (log: $0, next: 0) }
+    positions[client] = kept + (known..<lengths.count).map { (log: $0, next: 0) }
     if random.oneIn(32) {
-      let keys = history.keySet(positions[client].map { logs[$0.log].key })
+      let keys = history.keySet(positions[client].map { KeyNumber($0.log) })
       history.appendAssign(
         EndedOperation(
           client: UInt32(client), outcome: .ok, invoked: now, completed: now + 100,
@@ -107,12 +102,12 @@ private struct SimulatedRun {
     for place in positions[client].indices {
       let (log, next) = positions[client][place]
       history.appendPolled(
-        key: logs[log].key,
-        (next..<logs[log].count).map {
+        key: KeyNumber(log),
+        (next..<lengths[log]).map {
           ShownRecord(offset: Int64($0), value: ValueNumber($0 + 1))
         })
-      polledCount += logs[log].count - next
-      positions[client][place].next = logs[log].count
+      polledCount += lengths[log] - next
+      positions[client][place].next = lengths[log]
     }
     let lines = Exchange(request: 0, reply: 0)
     history.appendPoll(

@@ -6,406 +6,232 @@ import Testing
 ///
 /// What is expected was worked out from the definitions in jepsen.tests.kafka.
 struct KafkaCheckerTests {
-  typealias Listing = HistoryBuilder.Listing
+  @Test func legalHistoriesAreValid() {
+    // An empty history is valid.
+    HistoryBuilder().expect([:], .valid)
 
-  /// Sends the values 1 … `count` to key "k", at offsets from 0.
-  private func builder(sending count: UInt32) -> HistoryBuilder {
-    var builder = HistoryBuilder()
-    for value in 1...count { builder.send(0, "k", value, at: Int64(value) - 1) }
-    return builder
-  }
+    // Everything read in order is valid.
+    HistoryBuilder(sending: 4).poll(1, "k", [(0, 1), (1, 2)]).poll(1, "k", [(2, 3), (3, 4)])
+      .expect([:], .valid)
 
-  private func verdict(_ builder: HistoryBuilder) -> Verdict {
-    builder.history.judge().verdict
-  }
+    // Holes in the offsets are no skip.
+    HistoryBuilder().send(0, "k", 1, at: 10).send(0, "k", 2, at: 500)
+      .send(0, "k", 3, at: 9_000_000_000).poll(1, "k", [(10, 1)])
+      .poll(1, "k", [(500, 2), (9_000_000_000, 3)])
+      .expect([:], .valid)
 
-  // MARK: Nothing wrong
+    // Extreme offsets keep their order.
+    HistoryBuilder().send(0, "k", 1, at: .min).send(0, "k", 2, at: -1).send(0, "k", 3, at: .max)
+      .poll(1, "k", [(.min, 1), (-1, 2), (.max, 3)])
+      .expect([:])
 
-  @Test func emptyHistoryIsValid() {
-    #expect(HistoryBuilder().anomalies() == [:])
-    #expect(verdict(HistoryBuilder()) == .valid)
-  }
-
-  @Test func everythingReadInOrderIsValid() {
-    var builder = builder(sending: 4)
-    builder.poll(1, "k", [(0, 1), (1, 2)])
-    builder.poll(1, "k", [(2, 3), (3, 4)])
-    #expect(builder.anomalies() == [:])
-    #expect(verdict(builder) == .valid)
-  }
-
-  @Test func holesInTheOffsetsAreNoSkip() {
-    var builder = HistoryBuilder()
-    builder.send(0, "k", 1, at: 10)
-    builder.send(0, "k", 2, at: 500)
-    builder.send(0, "k", 3, at: 9_000_000_000)
-    builder.poll(1, "k", [(10, 1)])
-    builder.poll(1, "k", [(500, 2), (9_000_000_000, 3)])
-    #expect(builder.anomalies() == [:])
-    #expect(verdict(builder) == .valid)
-  }
-
-  @Test func extremeOffsetsKeepTheirOrder() {
-    var builder = HistoryBuilder()
-    builder.send(0, "k", 1, at: .min)
-    builder.send(0, "k", 2, at: -1)
-    builder.send(0, "k", 3, at: .max)
-    builder.poll(1, "k", [(.min, 1), (-1, 2), (.max, 3)])
-    #expect(builder.anomalies() == [:])
-  }
-
-  @Test func readingAgainUnderANewNameIsValid() {
-    var builder = builder(sending: 2)
-    builder.poll(1, "k", [(0, 1), (1, 2)])
-    builder.crash(1)
-    builder.poll(2, "k", [(0, 1), (1, 2)])
-    #expect(builder.anomalies() == [:])
-    #expect(verdict(builder) == .valid)
+    // Reading again under a new name is valid.
+    HistoryBuilder(sending: 2).poll(1, "k", [(0, 1), (1, 2)]).crash(1)
+      .poll(2, "k", [(0, 1), (1, 2)])
+      .expect([:], .valid)
   }
 
   /// Jepsen's checker fails at a key that polls named and of which none returned a record.
   @Test func anEmptyListOfAKeyThatIsNeverReadEndsTheAnalysis() {
-    var builder = HistoryBuilder()
-    builder.send(0, "k", 1, .fail)
-    builder.send(0, "l", 1)
-    builder.poll(1, [Listing("k", []), Listing("l", [])])
-    builder.poll(1, "l", [(0, 1)])
-    #expect(builder.anomalies() == [.emptyList: 1])
-    #expect(verdict(builder) == .unknown)
+    let builder = HistoryBuilder().send(0, "k", 1, .fail).send(0, "l", 1)
+      .poll(1, [("k", []), ("l", [])]).poll(1, "l", [(0, 1)])
+    builder.expect(["empty-list": 1], .unknown)
     builder.send(0, "l", 2, at: 1)
-    #expect(builder.anomalies() == [.emptyList: 1, .unseen: 1])
-    #expect(verdict(builder) == .unknown)
+    builder.expect(["empty-list": 1, "unseen": 1], .unknown)
+
     // A poll that was not ok names nothing, and shows nothing.
-    builder = HistoryBuilder()
-    builder.send(0, "k", 1, .fail)
-    builder.poll(1, "k", [], .info)
-    builder.poll(2, [])
-    #expect(builder.anomalies() == [:])
+    HistoryBuilder().send(0, "k", 1, .fail).poll(1, "k", [], .info).poll(2, []).expect([:])
   }
 
-  // MARK: duplicate, inconsistent-offsets
+  @Test func aValueHasOneOffsetAndAnOffsetOneValue() {
+    // One value at two offsets is a duplicate.
+    HistoryBuilder(sending: 1).poll(1, "k", [(0, 1)]).poll(2, "k", [(5, 1)])
+      .expect(["duplicate": 1])
 
-  @Test func oneValueAtTwoOffsetsIsADuplicate() {
-    var builder = builder(sending: 1)
-    builder.poll(1, "k", [(0, 1)])
-    builder.poll(2, "k", [(5, 1)])
-    #expect(builder.anomalies() == [.duplicate: 1])
+    // One value in two keys is no duplicate.
+    HistoryBuilder().send(0, "a", 1, at: 0).send(0, "b", 1, at: 7)
+      .poll(1, [("a", [(0, 1)]), ("b", [(7, 1)])])
+      .expect([:])
+
+    // Two values at one offset are inconsistent.
+    HistoryBuilder().send(0, "k", 1, at: 3).send(1, "k", 2, at: 3).poll(2, "k", [(3, 1), (3, 2)])
+      .expect(["inconsistent-offsets": 1])
+
+    // Three values at one offset are one case.
+    HistoryBuilder().send(1, "k", 1, at: 3).send(2, "k", 2, at: 3).send(3, "k", 3, at: 3)
+      .poll(9, "k", [(3, 1), (3, 2), (3, 3)])
+      .expect(["inconsistent-offsets": 1])
+
+    // Overwriting a record loses it as Maelstrom says.
+    HistoryBuilder(sending: 3).send(1, "k", 4, at: 2).send(1, "k", 5, at: 3)
+      .poll(2, "k", [(0, 1), (1, 2), (2, 4), (3, 5)])
+      .expect(["inconsistent-offsets": 1, "lost-write": 1, "unseen": 1], .invalid)
   }
 
-  @Test func oneValueInTwoKeysIsNoDuplicate() {
-    var builder = HistoryBuilder()
-    builder.send(0, "a", 1, at: 0)
-    builder.send(0, "b", 1, at: 7)
-    builder.poll(1, [Listing("a", [(0, 1)]), Listing("b", [(7, 1)])])
-    #expect(builder.anomalies() == [:])
-  }
+  @Test func acknowledgedValuesMustBePolled() {
+    // An acknowledged value that polls pass over is lost.
+    HistoryBuilder(sending: 3).poll(1, "k", [(0, 1)]).poll(2, "k", [(2, 3)])
+      .expect(["lost-write": 1, "unseen": 1])
 
-  @Test func twoValuesAtOneOffsetAreInconsistent() {
-    var builder = HistoryBuilder()
-    builder.send(0, "k", 1, at: 3)
-    builder.send(1, "k", 2, at: 3)
-    builder.poll(2, "k", [(3, 1), (3, 2)])
-    #expect(builder.anomalies() == [.inconsistentOffsets: 1])
-  }
+    // A value after the last read is only unseen.
+    HistoryBuilder(sending: 3).poll(1, "k", [(0, 1), (1, 2)]).expect(["unseen": 1], .invalid)
 
-  @Test func threeValuesAtOneOffsetAreOneCase() {
-    var builder = HistoryBuilder()
-    for value in 1...3 as ClosedRange<ValueNumber> { builder.send(value, "k", value, at: 3) }
-    builder.poll(9, "k", [(3, 1), (3, 2), (3, 3)])
-    #expect(builder.anomalies() == [.inconsistentOffsets: 1])
-  }
+    // Nothing is lost in a key that nobody read.
+    HistoryBuilder(sending: 2).poll(1, []).expect(["unseen": 2])
 
-  @Test func overwritingARecordLosesItAsMaelstromSays() {
-    var builder = builder(sending: 3)
-    builder.send(1, "k", 4, at: 2)
-    builder.send(1, "k", 5, at: 3)
-    builder.poll(2, "k", [(0, 1), (1, 2), (2, 4), (3, 5)])
-    #expect(builder.anomalies() == [.inconsistentOffsets: 1, .lostWrite: 1, .unseen: 1])
-    #expect(verdict(builder) == .invalid)
-  }
+    // A send that was not acknowledged need not be seen.
+    HistoryBuilder(sending: 1).send(1, "k", 2, .fail).poll(2, "k", [(0, 1)]).expect([:])
+    HistoryBuilder(sending: 1).send(1, "k", 2, .info).poll(2, "k", [(0, 1)]).expect([:])
 
-  // MARK: lost-write, unseen
+    // What only a failed poll returned is unseen.
+    HistoryBuilder(sending: 1).poll(1, "k", [(0, 1)], .fail).poll(2, []).expect(["unseen": 1])
 
-  @Test func acknowledgedAndPassedOverIsLost() {
-    var builder = builder(sending: 3)
-    builder.poll(1, "k", [(0, 1)])
-    builder.poll(2, "k", [(2, 3)])
-    #expect(builder.anomalies() == [.lostWrite: 1, .unseen: 1])
-  }
-
-  @Test func acknowledgedBehindTheLastReadIsOnlyUnseen() {
-    var builder = builder(sending: 3)
-    builder.poll(1, "k", [(0, 1), (1, 2)])
-    #expect(builder.anomalies() == [.unseen: 1])
-    #expect(verdict(builder) == .invalid)
-  }
-
-  @Test func nothingIsLostInAKeyThatNobodyRead() {
-    var builder = builder(sending: 2)
-    builder.poll(1, [])
-    #expect(builder.anomalies() == [.unseen: 2])
-  }
-
-  @Test(arguments: [Outcome.fail, .info])
-  func aSendThatWasNotAcknowledgedNeedNotBeSeen(outcome: Outcome) {
-    var builder = builder(sending: 1)
-    builder.send(1, "k", 2, outcome)
-    builder.poll(2, "k", [(0, 1)])
-    #expect(builder.anomalies() == [:])
-  }
-
-  @Test func whatOnlyAFailedPollReturnedIsUnseen() {
-    var builder = builder(sending: 1)
-    builder.poll(1, "k", [(0, 1)], .fail)
-    builder.poll(2, [])
-    #expect(builder.anomalies() == [.unseen: 1])
-  }
-
-  @Test func aDuplicateNeedNotBeReadBelowItsHighestOffset() {
-    var builder = HistoryBuilder()
-    builder.send(0, "k", 1, at: 0, time: 1...4)
-    builder.send(1, "k", 2, at: 1, time: 1...4)
-    builder.poll(2, "k", [(5, 1)], time: 5...6)
+    // A duplicate need not be read below its highest offset.
     // Value 1 was read, which proves no more than that a poll came to offset 0.
-    #expect(builder.anomalies() == [.duplicate: 1, .unseen: 1])
+    HistoryBuilder().send(0, "k", 1, at: 0, time: 1...4).send(1, "k", 2, at: 1, time: 1...4)
+      .poll(2, "k", [(5, 1)], time: 5...6)
+      .expect(["duplicate": 1, "unseen": 1])
   }
 
-  // MARK: poll-skip, nonmonotonic-poll
+  @Test func aPollContinuesWhereTheLastOneEnded() {
+    // Jumping over a known offset is a skip.
+    HistoryBuilder(sending: 3).poll(1, "k", [(0, 1)]).poll(1, "k", [(2, 3)])
+      .poll(2, "k", [(0, 1), (1, 2), (2, 3)])
+      .expect(["poll-skip": 1])
 
-  @Test func jumpingOverAKnownOffsetIsASkip() {
-    var builder = builder(sending: 3)
-    builder.poll(1, "k", [(0, 1)])
-    builder.poll(1, "k", [(2, 3)])
-    builder.poll(2, "k", [(0, 1), (1, 2), (2, 3)])
-    #expect(builder.anomalies() == [.pollSkip: 1])
+    // An offset that appears behind a reader is a skip.
+    HistoryBuilder().send(0, "k", 1, at: 0, time: 1...2).send(1, "k", 3, at: 2, time: 3...4)
+      .poll(2, "k", [(0, 1)], time: 5...6).poll(2, "k", [(2, 3)], time: 7...8)
+      .send(3, "k", 2, at: 1, time: 3...10).poll(4, "k", [(0, 1), (1, 2), (2, 3)], time: 11...12)
+      .expect(["poll-skip": 1])
+
+    // Going back is nonmonotonic.
+    HistoryBuilder(sending: 2).poll(1, "k", [(0, 1), (1, 2)]).poll(1, "k", [(0, 1), (1, 2)])
+      .expect(["nonmonotonic-poll": 1])
+
+    // Reading the last record again is nonmonotonic.
+    HistoryBuilder(sending: 2).poll(1, "k", [(0, 1), (1, 2)]).poll(1, "k", [(1, 2)])
+      .expect(["nonmonotonic-poll": 1])
+
+    // An assign without the key forgets the position.
+    HistoryBuilder(sending: 3).poll(1, "k", [(0, 1), (1, 2), (2, 3)]).assign(1, ["other"])
+      .assign(1, ["k"]).poll(1, "k", [(0, 1)])
+      .expect([:])
+
+    // An assign with the key keeps the position.
+    HistoryBuilder(sending: 3).poll(1, "k", [(0, 1), (1, 2), (2, 3)]).assign(1, ["other", "k"])
+      .poll(1, "k", [(0, 1)])
+      .expect(["nonmonotonic-poll": 1])
+
+    // An assign of all keys keeps the position.
+    HistoryBuilder(sending: 1).poll(1, "k", [(0, 1)]).assign(1).poll(1, "k", [(0, 1)])
+      .expect(["nonmonotonic-poll": 1])
+
+    // An assign that failed changes nothing.
+    HistoryBuilder(sending: 1).poll(1, "k", [(0, 1)]).assign(1, ["other"], .fail)
+      .assign(2, ["other"]).poll(1, "k", [(0, 1)])
+      .expect(["nonmonotonic-poll": 1])
+
+    // A poll whose commit failed makes the next one skip.
+    HistoryBuilder(sending: 3).poll(1, "k", [(0, 1)]).poll(1, "k", [(1, 2)], .fail)
+      .poll(1, "k", [(2, 3)]).poll(2, "k", [(0, 1), (1, 2), (2, 3)])
+      .expect(["poll-skip": 1])
+
+    // An empty list hides where the client stands.
+    HistoryBuilder(sending: 3).poll(1, "k", [(0, 1)]).poll(1, "k", []).poll(1, "k", [(2, 3)])
+      .poll(2, "k", [(0, 1), (1, 2), (2, 3)])
+      .expect([:])
+
+    // Other clients do not move a position.
+    HistoryBuilder(sending: 3).poll(1, "k", [(0, 1)]).poll(2, "k", [(0, 1), (1, 2), (2, 3)])
+      .poll(1, "k", [(1, 2), (2, 3)])
+      .expect([:])
   }
 
-  @Test func anOffsetThatAppearsBehindAReaderIsASkip() {
-    var builder = HistoryBuilder()
-    builder.send(0, "k", 1, at: 0, time: 1...2)
-    builder.send(1, "k", 3, at: 2, time: 3...4)
-    builder.poll(2, "k", [(0, 1)], time: 5...6)
-    builder.poll(2, "k", [(2, 3)], time: 7...8)
-    builder.send(3, "k", 2, at: 1, time: 3...10)
-    builder.poll(4, "k", [(0, 1), (1, 2), (2, 3)], time: 11...12)
-    #expect(builder.anomalies() == [.pollSkip: 1])
+  @Test func aReplyListsConsecutiveRecords() {
+    // Leaving a record out of a reply is an internal skip.
+    HistoryBuilder(sending: 3).poll(1, "k", [(0, 1), (2, 3)])
+      .poll(2, "k", [(0, 1), (1, 2), (2, 3)])
+      .expect(["int-poll-skip": 1])
+
+    // A reply in reverse is internally nonmonotonic and then skips.
+    HistoryBuilder(sending: 4).poll(1, "k", [(2, 3), (1, 2), (0, 1)]).poll(1, "k", [(3, 4)])
+      .expect(["int-nonmonotonic-poll": 2, "poll-skip": 1])
+
+    // A record listed twice is internally nonmonotonic.
+    HistoryBuilder(sending: 1).poll(1, "k", [(0, 1), (0, 1)]).expect(["int-nonmonotonic-poll": 1])
+
+    // Values that rise while offsets fall are nonmonotonic.
+    HistoryBuilder().send(0, "k", 1, at: 1).send(1, "k", 2, at: 0, time: 1...4)
+      .poll(2, "k", [(1, 1), (0, 2)])
+      .expect(["int-nonmonotonic-poll": 1])
+
+    // Values out of order are fine if offsets rise.
+    HistoryBuilder().send(0, "k", 2, at: 0).send(1, "k", 1, at: 1).poll(2, "k", [(0, 2), (1, 1)])
+      .expect([:])
   }
 
-  @Test func goingBackIsNonmonotonic() {
-    var builder = builder(sending: 2)
-    builder.poll(1, "k", [(0, 1), (1, 2)])
-    builder.poll(1, "k", [(0, 1), (1, 2)])
-    #expect(builder.anomalies() == [.nonmonotonicPoll: 1])
+  @Test func aClientsSendsGetRisingOffsets() {
+    // One client's sends with falling offsets are nonmonotonic.
+    HistoryBuilder().send(1, "k", 1, at: 5).send(1, "k", 2, at: 4).poll(2, "k", [(4, 2), (5, 1)])
+      .expect(["nonmonotonic-send": 1, "G0-realtime": 1])
+
+    // Two clients' sends with falling offsets are only noted.
+    HistoryBuilder().send(1, "k", 1, at: 5).send(2, "k", 2, at: 4).poll(3, "k", [(4, 2), (5, 1)])
+      .expect(["G0-realtime": 1], .valid)
+
+    // Concurrent sends may get offsets in any order.
+    HistoryBuilder().send(1, "k", 1, at: 5, time: 1...10).send(2, "k", 2, at: 4, time: 10...12)
+      .poll(3, "k", [(4, 2), (5, 1)], time: 13...14)
+      .expect([:])
   }
 
-  @Test func readingTheLastRecordAgainIsNonmonotonic() {
-    var builder = builder(sending: 2)
-    builder.poll(1, "k", [(0, 1), (1, 2)])
-    builder.poll(1, "k", [(1, 2)])
-    #expect(builder.anomalies() == [.nonmonotonicPoll: 1])
+  @Test func refusedAndFutureSendsAreNotRead() {
+    // A refused send that is read is an aborted read.
+    HistoryBuilder(sending: 1).send(1, "k", 2, .fail).poll(2, "k", [(0, 1), (1, 2)])
+      .poll(3, "k", [(0, 1), (1, 2)])
+      .expect(["G1a": 2], .invalid)
+
+    // An indefinite send may be read.
+    HistoryBuilder(sending: 1).send(1, "k", 2, .info).poll(2, "k", [(0, 1), (1, 2)]).expect([:])
+
+    // Reading a value before it was sent is a cycle.
+    HistoryBuilder().poll(1, "k", [(0, 1)], time: 1...2).send(0, "k", 1, at: 0, time: 3...4)
+      .expect(["G1c-realtime": 1], .invalid)
+
+    // Reading a value while it is being sent is no cycle.
+    HistoryBuilder().poll(1, "k", [(0, 1)], time: 1...3).send(0, "k", 1, at: 0, time: 3...4)
+      .expect([:])
   }
 
-  @Test func anAssignWithoutTheKeyForgetsThePosition() {
-    var builder = builder(sending: 3)
-    builder.poll(1, "k", [(0, 1), (1, 2), (2, 3)])
-    builder.assign(1, ["other"])
-    builder.assign(1, ["k"])
-    builder.poll(1, "k", [(0, 1)])
-    #expect(builder.anomalies() == [:])
+  @Test func onlySentValuesAreRead() {
+    // A value of another key is a value that nobody sent.
+    HistoryBuilder(sending: 2).send(0, "other", 1, at: 0)
+      .poll(1, [("k", [(0, 1), (1, 2)]), ("other", [(0, 1), (1, 2)])])
+      .expect(["no-writer-of": 1])
+
+    // A key that nobody sent to holds only values that nobody sent.
+    HistoryBuilder(sending: 1).poll(1, [("k", [(0, 1)]), ("stranger", [(0, 1)])])
+      .expect(["no-writer-of": 1])
+
+    // A value that nobody sent hides other anomalies from the verdict.
+    HistoryBuilder(sending: 2).poll(1, "k", [(0, 1), (0, 99)])
+      .expect(["no-writer-of": 1, "inconsistent-offsets": 1, "unseen": 1], .unknown)
   }
-
-  @Test func anAssignWithTheKeyKeepsThePosition() {
-    var builder = builder(sending: 3)
-    builder.poll(1, "k", [(0, 1), (1, 2), (2, 3)])
-    builder.assign(1, ["other", "k"])
-    builder.poll(1, "k", [(0, 1)])
-    #expect(builder.anomalies() == [.nonmonotonicPoll: 1])
-  }
-
-  @Test func anAssignOfAllKeysKeepsThePosition() {
-    var builder = builder(sending: 1)
-    builder.poll(1, "k", [(0, 1)])
-    builder.history.appendAssign(
-      EndedOperation(client: 1, outcome: .ok, invoked: 7, completed: 8, lines: nil),
-      keys: .all(below: 1))
-    builder.poll(1, "k", [(0, 1)])
-    #expect(builder.anomalies() == [.nonmonotonicPoll: 1])
-  }
-
-  @Test func anAssignThatFailedChangesNothing() {
-    var builder = builder(sending: 1)
-    builder.poll(1, "k", [(0, 1)])
-    builder.assign(1, ["other"], .fail)
-    builder.assign(2, ["other"])
-    builder.poll(1, "k", [(0, 1)])
-    #expect(builder.anomalies() == [.nonmonotonicPoll: 1])
-  }
-
-  @Test func aPollWhoseCommitFailedMakesTheNextOneSkip() {
-    var builder = builder(sending: 3)
-    builder.poll(1, "k", [(0, 1)])
-    builder.poll(1, "k", [(1, 2)], .fail)
-    builder.poll(1, "k", [(2, 3)])
-    builder.poll(2, "k", [(0, 1), (1, 2), (2, 3)])
-    #expect(builder.anomalies() == [.pollSkip: 1])
-  }
-
-  @Test func anEmptyListHidesWhereTheClientStands() {
-    var builder = builder(sending: 3)
-    builder.poll(1, "k", [(0, 1)])
-    builder.poll(1, "k", [])
-    builder.poll(1, "k", [(2, 3)])
-    builder.poll(2, "k", [(0, 1), (1, 2), (2, 3)])
-    #expect(builder.anomalies() == [:])
-  }
-
-  @Test func otherClientsDoNotMoveAPosition() {
-    var builder = builder(sending: 3)
-    builder.poll(1, "k", [(0, 1)])
-    builder.poll(2, "k", [(0, 1), (1, 2), (2, 3)])
-    builder.poll(1, "k", [(1, 2), (2, 3)])
-    #expect(builder.anomalies() == [:])
-  }
-
-  // MARK: int-poll-skip, int-nonmonotonic-poll
-
-  @Test func leavingARecordOutOfAReplyIsAnInternalSkip() {
-    var builder = builder(sending: 3)
-    builder.poll(1, "k", [(0, 1), (2, 3)])
-    builder.poll(2, "k", [(0, 1), (1, 2), (2, 3)])
-    #expect(builder.anomalies() == [.intPollSkip: 1])
-  }
-
-  @Test func aReplyInReverseIsInternallyNonmonotonicAndThenSkips() {
-    var builder = builder(sending: 4)
-    builder.poll(1, "k", [(2, 3), (1, 2), (0, 1)])
-    builder.poll(1, "k", [(3, 4)])
-    #expect(builder.anomalies() == [.intNonmonotonicPoll: 2, .pollSkip: 1])
-  }
-
-  @Test func aRecordListedTwiceIsInternallyNonmonotonic() {
-    var builder = builder(sending: 1)
-    builder.poll(1, "k", [(0, 1), (0, 1)])
-    #expect(builder.anomalies() == [.intNonmonotonicPoll: 1])
-  }
-
-  @Test func valuesThatRiseWhileOffsetsFallAreNonmonotonic() {
-    var builder = HistoryBuilder()
-    builder.send(0, "k", 1, at: 1)
-    builder.send(1, "k", 2, at: 0, time: 1...4)
-    builder.poll(2, "k", [(1, 1), (0, 2)])
-    #expect(builder.anomalies() == [.intNonmonotonicPoll: 1])
-  }
-
-  @Test func valuesOutOfOrderAreFineWhereOffsetsRise() {
-    var builder = HistoryBuilder()
-    builder.send(0, "k", 2, at: 0)
-    builder.send(1, "k", 1, at: 1)
-    builder.poll(2, "k", [(0, 2), (1, 1)])
-    #expect(builder.anomalies() == [:])
-  }
-
-  // MARK: nonmonotonic-send
-
-  @Test func oneClientsSendsWithFallingOffsetsAreNonmonotonic() {
-    var builder = HistoryBuilder()
-    builder.send(1, "k", 1, at: 5)
-    builder.send(1, "k", 2, at: 4)
-    builder.poll(2, "k", [(4, 2), (5, 1)])
-    #expect(builder.anomalies() == [.nonmonotonicSend: 1, .realtimeWriteCycle: 1])
-  }
-
-  @Test func twoClientsSendsWithFallingOffsetsAreOnlyNoted() {
-    var builder = HistoryBuilder()
-    builder.send(1, "k", 1, at: 5)
-    builder.send(2, "k", 2, at: 4)
-    builder.poll(3, "k", [(4, 2), (5, 1)])
-    #expect(builder.anomalies() == [.realtimeWriteCycle: 1])
-    #expect(verdict(builder) == .valid)
-  }
-
-  @Test func concurrentSendsMayGetOffsetsInAnyOrder() {
-    var builder = HistoryBuilder()
-    builder.send(1, "k", 1, at: 5, time: 1...10)
-    builder.send(2, "k", 2, at: 4, time: 10...12)
-    builder.poll(3, "k", [(4, 2), (5, 1)], time: 13...14)
-    #expect(builder.anomalies() == [:])
-  }
-
-  // MARK: G1a, G1c
-
-  @Test func aRefusedSendThatIsReadIsAnAbortedRead() {
-    var builder = builder(sending: 1)
-    builder.send(1, "k", 2, .fail)
-    builder.poll(2, "k", [(0, 1), (1, 2)])
-    builder.poll(3, "k", [(0, 1), (1, 2)])
-    #expect(builder.anomalies() == [.abortedRead: 2])
-    #expect(verdict(builder) == .invalid)
-  }
-
-  @Test func anIndefiniteSendMayBeRead() {
-    var builder = builder(sending: 1)
-    builder.send(1, "k", 2, .info)
-    builder.poll(2, "k", [(0, 1), (1, 2)])
-    #expect(builder.anomalies() == [:])
-  }
-
-  @Test func readingAValueBeforeItWasSentIsACycle() {
-    var builder = HistoryBuilder()
-    builder.poll(1, "k", [(0, 1)], time: 1...2)
-    builder.send(0, "k", 1, at: 0, time: 3...4)
-    #expect(builder.anomalies() == [.realtimeCycle: 1])
-    #expect(verdict(builder) == .invalid)
-  }
-
-  @Test func readingAValueWhileItIsBeingSentIsNoCycle() {
-    var builder = HistoryBuilder()
-    builder.poll(1, "k", [(0, 1)], time: 1...3)
-    builder.send(0, "k", 1, at: 0, time: 3...4)
-    #expect(builder.anomalies() == [:])
-  }
-
-  // MARK: Values that were never sent
 
   @Test func aValueThatNobodySentMakesTheVerdictUnknown() {
-    var builder = builder(sending: 1)
+    let builder = HistoryBuilder(sending: 1)
     let payload = builder.history.inventedValue(Array(#"{"a":1}"#.utf8))
     builder.poll(1, "k", [(0, 1), (1, payload)])
-    #expect(builder.anomalies() == [.noWriter: 1])
-    #expect(verdict(builder) == .unknown)
+    builder.expect(["no-writer-of": 1], .unknown)
   }
 
   @Test func sentValuesThatAreNotNumberedFromOneTrap() async {
     await #expect(processExitsWith: .failure) {
-      var builder = HistoryBuilder()
-      builder.send(0, "k", 0, at: 0)
-      _ = builder.anomalies()
+      _ = HistoryBuilder().send(0, "k", 0, at: 0).judge()
     }
     await #expect(processExitsWith: .failure) {
-      var builder = HistoryBuilder()
-      builder.send(0, "k", InventedValues.firstNumber, at: 0)
-      _ = builder.anomalies()
+      _ = HistoryBuilder().send(0, "k", InventedValues.firstNumber, at: 0).judge()
     }
-  }
-
-  @Test func aValueOfAnotherKeyIsAValueThatNobodySent() {
-    var builder = builder(sending: 2)
-    builder.send(0, "other", 1, at: 0)
-    builder.poll(1, [Listing("k", [(0, 1), (1, 2)]), Listing("other", [(0, 1), (1, 2)])])
-    #expect(builder.anomalies() == [.noWriter: 1])
-  }
-
-  @Test func aKeyThatNobodySentToHoldsOnlySuchValues() {
-    var builder = builder(sending: 1)
-    builder.poll(1, [Listing("k", [(0, 1)]), Listing("stranger", [(0, 1)])])
-    #expect(builder.anomalies() == [.noWriter: 1])
-  }
-
-  @Test func aValueThatNobodySentHidesOtherAnomaliesFromTheVerdict() {
-    var builder = builder(sending: 2)
-    builder.poll(1, "k", [(0, 1), (0, 99)])
-    #expect(
-      builder.anomalies() == [.noWriter: 1, .inconsistentOffsets: 1, .unseen: 1])
-    #expect(verdict(builder) == .unknown)
   }
 }

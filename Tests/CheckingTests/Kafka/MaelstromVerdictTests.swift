@@ -1,7 +1,7 @@
+import TestSupport
 import Testing
 
 @testable import Checking
-@testable import Platform
 
 /// What Maelstrom said of nodes with one fault each, said again by the checker.
 ///
@@ -28,9 +28,9 @@ struct MaelstromVerdictTests {
   @Test(arguments: verdicts)
   func theVerdictIsMaelstroms(fault: Fault, verdict: Verdict, kinds: Set<KafkaAnomaly>) {
     var run = FaultyRun(fault: fault)
-    run.work(operationCount: 6000)
+    run.work(operationCount: Effort.isExhaustive ? 6000 : 2500)
     run.readEverything()
-    let report = run.history.judge()
+    let report = run.builder.judge()
     #expect(Set(report.anomalies.compactMap(\.kafkaKind)) == kinds)
     #expect(report.verdict == verdict)
     #expect(report.reasons.isEmpty == (verdict == .valid))
@@ -38,12 +38,11 @@ struct MaelstromVerdictTests {
 
   @Test(arguments: KafkaOperationKind.allCases)
   func aKindOfOperationThatNeverSucceedsMakesARunInvalid(kind: KafkaOperationKind) {
-    var counts: [KafkaOperationKind: OperationCounts] = [:]
-    for kind in KafkaOperationKind.allCases { counts[kind] = OperationCounts(ok: 3) }
-    counts[kind] = OperationCounts(fail: 1, info: 1)
+    let counts = KafkaOperationKind.allCases.map {
+      $0 == kind ? OperationCounts(fail: 1, info: 1) : OperationCounts(ok: 3)
+    }
     let report = Judgement(
-      anomalies: [], counts: KafkaOperationKind.allCases.map { counts[$0] ?? OperationCounts() },
-      names: KafkaOperationKind.timed.map(\.name))
+      anomalies: [], counts: counts, names: KafkaOperationKind.timed.map(\.name))
     #expect(report.verdict == (kind == .crash ? .valid : .invalid))
     #expect(report.availability == (kind == .crash ? 1 : 6.0 / 8))
   }
@@ -73,10 +72,9 @@ enum Fault: String {
 private struct FaultyRun {
   private typealias Record = (offset: Int64, value: ValueNumber)
 
-  private(set) var history = KafkaHistory()
+  let builder = HistoryBuilder()
   private let fault: Fault
-  private var random = SplitMix64(seed: 5)
-  private var now: Int64 = 0
+  private var random = SeededGenerator(seed: 5)
   private var isSilent = false
 
   private var logs: [[Record]] = []
@@ -99,11 +97,11 @@ private struct FaultyRun {
     for number in 0..<operationCount {
       if fault == .fallsSilent, number == operationCount / 2 { isSilent = true }
       let client = Int.random(in: clients.indices, using: &random)
-      if chance(1, in: 300) {
+      if random.oneIn(300) {
         crash(client)
-      } else if chance(1, in: 16) {
+      } else if random.oneIn(16) {
         assign(client)
-      } else if chance(1, in: 2) {
+      } else if random.oneIn(2) {
         send(client)
       } else {
         poll(client)
@@ -114,11 +112,7 @@ private struct FaultyRun {
   mutating func readEverything() {
     for client in clients.indices {
       crash(client)
-      let keys = KeySet.all(below: history.keyNames.count)
-      history.appendAssign(
-        EndedOperation(
-          client: clients[client].number, outcome: .ok, invoked: now, completed: now, lines: nil),
-        keys: keys)
+      builder.assign(clients[client].number)
       for key in logs.indices { clients[client].positions[KeyNumber(key)] = 0 }
       for _ in 0..<3 { poll(client) }
     }
@@ -132,46 +126,31 @@ private struct FaultyRun {
     sentCounts[Int(key)] += 1
     let value = sentCounts[Int(key)]
     if value == 16 { liveKeys[place] = addKey() }
-    let invoked = tick()
     let (offset, outcome) = isSilent ? (0, Outcome.info) : store(value, key)
-    history.appendSend(
-      EndedOperation(
-        client: clients[client].number, outcome: outcome, invoked: invoked, completed: tick(),
-        lines: Exchange()), key: key, value: value, offset: offset)
+    builder.send(clients[client].number, String(key), value, at: offset, outcome)
     if outcome == .ok { unread.insert(key) }
     if outcome == .info { replace(client) }
   }
 
   private mutating func poll(_ client: Int) {
-    let invoked = tick()
-    history.beginPolled()
+    var lists: [(String, [Record])] = []
     if !isSilent {
       for (key, position) in clients[client].positions.sorted(by: { $0.key < $1.key }) {
         let records = records(of: key, from: position)
-        history.appendPolled(
-          key: key, records.map { ShownRecord(offset: $0.offset, value: $0.value) })
         guard let highest = records.map(\.offset).max() else { continue }
         clients[client].positions[key] = highest + 1
         unread.remove(key)
+        lists.append((String(key), records))
       }
     }
-    let time = tick()
-    history.appendPoll(
-      EndedOperation(
-        client: clients[client].number, outcome: isSilent ? .info : .ok, invoked: invoked,
-        completed: time, lines: Exchange()), polled: history.endPolled(), replied: time)
+    builder.poll(clients[client].number, lists, isSilent ? .info : .ok)
     if isSilent { replace(client) }
   }
 
   private mutating func assign(_ client: Int) {
-    var keys = Set(liveKeys.filter { _ in chance(1, in: 2) })
-    if chance(1, in: 3) { keys.formUnion(unread) }
-    let invoked = tick()
-    let set = history.keySet(Array(keys))
-    history.appendAssign(
-      EndedOperation(
-        client: clients[client].number, outcome: isSilent ? .info : .ok, invoked: invoked,
-        completed: tick(), lines: Exchange()), keys: set)
+    var keys = Set(liveKeys.filter { _ in random.oneIn(2) })
+    if random.oneIn(3) { keys.formUnion(unread) }
+    builder.assign(clients[client].number, keys.map { String($0) }, isSilent ? .info : .ok)
     let old = clients[client].positions
     clients[client].positions = [:]
     for key in keys { clients[client].positions[key] = old[key] ?? 0 }
@@ -179,7 +158,7 @@ private struct FaultyRun {
   }
 
   private mutating func crash(_ client: Int) {
-    history.appendCrash(client: clients[client].number, at: tick())
+    builder.crash(clients[client].number)
     replace(client)
   }
 
@@ -198,14 +177,14 @@ private struct FaultyRun {
     let log = Int(key)
     var offset = nextOffset[log]
     switch fault {
-    case .losesSends where chance(1, in: 50):
+    case .losesSends where random.oneIn(50):
       nextOffset[log] += 1
       return (offset, .ok)
-    case .overwritesRecords where chance(1, in: 50) && !logs[log].isEmpty:
+    case .overwritesRecords where random.oneIn(50) && !logs[log].isEmpty:
       let last = logs[log].removeLast()
       logs[log].append((last.offset, value))
       return (last.offset, .ok)
-    case .givesOffsetsTwice where chance(1, in: 50) && offset > 0:
+    case .givesOffsetsTwice where random.oneIn(50) && offset > 0:
       offset -= 1
     case .holes:
       offset += .random(in: 0...3, using: &random)
@@ -214,10 +193,10 @@ private struct FaultyRun {
     logs[log].append((offset, value))
     nextOffset[log] = offset + 1
     switch fault {
-    case .refusesAndStores where chance(1, in: 50): return (0, .fail)
-    case .storesAndIsUncertain where chance(1, in: 50): return (0, .info)
-    case .inventsRecords where chance(1, in: 200):
-      logs[log].append((offset + 1, history.inventedValue([0x7B, 0x7D])))
+    case .refusesAndStores where random.oneIn(50): return (0, .fail)
+    case .storesAndIsUncertain where random.oneIn(50): return (0, .info)
+    case .inventsRecords where random.oneIn(200):
+      logs[log].append((offset + 1, builder.history.inventedValue([0x7B, 0x7D])))
       nextOffset[log] += 1
     default: break
     }
@@ -229,8 +208,8 @@ private struct FaultyRun {
     if fault == .hidesNewest { log.removeLast(min(5, log.count)) }
     var records = log.filter { $0.offset >= position }
     switch fault {
-    case .reversesPolls where chance(1, in: 20): records.reverse()
-    case .leavesOutRecords where chance(1, in: 20) && records.count > 2: records.remove(at: 1)
+    case .reversesPolls where random.oneIn(20): records.reverse()
+    case .leavesOutRecords where random.oneIn(20) && records.count > 2: records.remove(at: 1)
     default: break
     }
     return records
@@ -240,15 +219,6 @@ private struct FaultyRun {
     logs.append([])
     nextOffset.append(0)
     sentCounts.append(0)
-    return history.addKey(String(logs.count))
-  }
-
-  private mutating func tick() -> Int64 {
-    now += 1
-    return now
-  }
-
-  private mutating func chance(_ count: Int, in all: Int) -> Bool {
-    Int.random(in: 0..<all, using: &random) < count
+    return builder.history.addKey(String(logs.count - 1))
   }
 }

@@ -3,14 +3,9 @@
 /// The checker's twin: the definitions of jepsen.tests.kafka written down as they stand, with sets
 /// and dictionaries, over and over the whole history, and with a real graph for the cycles.
 struct NaiveChecker {
-  struct Read: Hashable {
+  struct Read {
     var key: KeyNumber
-    var records: [Record]
-  }
-
-  struct Record: Hashable {
-    var offset: Int64
-    var value: ValueNumber
+    var records: [ShownRecord]
   }
 
   struct Step {
@@ -35,11 +30,7 @@ struct NaiveChecker {
         for index in operation.polled.range {
           let run = history.runs[index]
           if reads.last?.key != run.key { reads.append(Read(key: run.key, records: [])) }
-          for step in 0..<run.count {
-            let record = history.record(step, of: run)
-            reads[reads.count - 1].records.append(
-              Record(offset: record.offset, value: record.value))
-          }
+          reads[reads.count - 1].records += (0..<run.count).map { history.record($0, of: run) }
         }
       }
       var assigned = Set<KeyNumber>()
@@ -56,7 +47,7 @@ struct NaiveChecker {
     steps.first { $0.isSend && $0.operation.key == key && $0.operation.value == value }
   }
 
-  func readRecords(_ key: KeyNumber) -> [Record] {
+  func readRecords(_ key: KeyNumber) -> [ShownRecord] {
     steps.flatMap(\.reads).filter { $0.key == key }.flatMap(\.records)
   }
 

@@ -2,21 +2,17 @@ import TestSupport
 import Testing
 
 @testable import Checking
-@testable import Platform
 
 /// The checker against its naive twin, on random small histories.
-///
-/// `SEED=…` replays one run of the test.
 struct NaiveTwinTests {
-  private let seed = TestSeed.value
-
   @Test func checkerAndNaiveTwinAgree() throws {
-    print("checkerAndNaiveTwinAgree: SEED=\(seed)")
-    var random = RandomHistories(seed: seed)
+    var random = RandomHistories(generator: SeededGenerator())
     var occurred: [KafkaAnomaly: Int] = [:]
     for _ in 0..<Effort.rounds(2_000) {
       let builder = random.next()
-      var found = builder.anomalies()
+      let counts = builder.judge().counts
+      var found: [KafkaAnomaly: Int] = [:]
+      for kind in KafkaAnomaly.allCases { found[kind] = counts[kind.rawValue] }
       for kind in found.keys { occurred[kind, default: 0] += 1 }
       // Told in the place of all else.
       if found[.earlierRecords] != nil { continue }
@@ -25,12 +21,12 @@ struct NaiveTwinTests {
       // Cycles are counted in different ways, so only whether there are any is compared. Edges
       // between sends need a version order in which each value stands once and was sent.
       let hasReadCycle = found.removeValue(forKey: .realtimeCycle) != nil
-      #expect(hasReadCycle == twin.hasCycle(wr: true, ww: false), "SEED=\(seed)")
+      #expect(hasReadCycle == twin.hasCycle(wr: true, ww: false))
       let hasWriteCycle = found.removeValue(forKey: .realtimeWriteCycle) != nil
       if found[.duplicate] == nil, found[.noWriter] == nil {
-        #expect(hasWriteCycle == twin.hasCycle(wr: false, ww: true), "SEED=\(seed)")
+        #expect(hasWriteCycle == twin.hasCycle(wr: false, ww: true))
       }
-      try #require(found == twin.anomalies().filter { $0.value > 0 }, "SEED=\(seed)")
+      try #require(found == twin.anomalies().filter { $0.value > 0 })
     }
     // A generator that never reaches a rule would test nothing.
     for kind in KafkaAnomaly.allCases { #expect(occurred[kind, default: 0] > 5, "\(kind)") }
@@ -39,14 +35,10 @@ struct NaiveTwinTests {
 
 /// Histories of a dozen operations on two keys, some nearly right and some wild.
 private struct RandomHistories {
-  private var generator: SplitMix64
-
-  init(seed: UInt64) {
-    generator = SplitMix64(seed: seed)
-  }
+  var generator: SeededGenerator
 
   mutating func next() -> HistoryBuilder {
-    var builder = HistoryBuilder()
+    let builder = HistoryBuilder()
     let wildness = [0, 5, 30].randomElement(using: &generator) ?? 0
     var logs: [[ValueNumber?]] = [[], []]
     var sentCounts: [ValueNumber] = [0, 0]
@@ -87,7 +79,7 @@ private struct RandomHistories {
             logs[key][offset].map { (Int64(offset), $0) }
           }
           disturb(&records, wildness, sentCounts[key])
-          return HistoryBuilder.Listing(String(key), records)
+          return (String(key), records)
         }
         builder.poll(client, listings, outcome(), time: time)
       }

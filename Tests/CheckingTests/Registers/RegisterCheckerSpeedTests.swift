@@ -24,11 +24,6 @@ struct RegisterCheckerSpeedTests {
 
 /// Registers that each operation changes at some time between its beginning and its end.
 private struct SimulatedRegisters {
-  private struct Client {
-    var invoked: Int64
-    var isReader: Bool
-  }
-
   private static let clientCount = 100
 
   private(set) var history = RegisterHistory()
@@ -37,7 +32,8 @@ private struct SimulatedRegisters {
   private var random = SeededGenerator(seed: 1)
   private var values: [UInt32?]
   private var replaced: [UInt32?]
-  private var clients: [Client]
+  /// When each client began its current operation.
+  private var invoked = [Int64](repeating: 0, count: clientCount)
   private var now: Int64 = 0
 
   init(groupSize: Int, staleReadIn: Int) {
@@ -45,9 +41,6 @@ private struct SimulatedRegisters {
     self.staleReadIn = staleReadIn
     values = Array(repeating: nil, count: Self.clientCount / groupSize)
     replaced = values
-    clients = (0..<Self.clientCount).map {
-      Client(invoked: 0, isReader: $0 % groupSize < groupSize / 2)
-    }
   }
 
   mutating func run(_ count: Int) {
@@ -56,17 +49,17 @@ private struct SimulatedRegisters {
       // Anyone may be next, so that operations overlap for different times.
       let client = Int.random(in: 0..<Self.clientCount, using: &random)
       end(client, key: client / groupSize)
-      clients[client].invoked = now + 1
+      invoked[client] = now + 1
     }
   }
 
   private mutating func end(_ client: Int, key: Int) {
     var ended = EndedOperation(
-      client: UInt32(client), outcome: .ok, invoked: clients[client].invoked, completed: now,
+      client: UInt32(client), outcome: .ok, invoked: invoked[client], completed: now,
       lines: Exchange(request: 0, reply: 0))
     let number = UInt32(key)
     let value = UInt32.random(in: 0...4, using: &random)
-    if clients[client].isReader {
+    if client % groupSize < groupSize / 2 {
       var read = values[key]
       if staleReadIn < .max, random.oneIn(staleReadIn) { read = replaced[key] }
       if read == nil { ended.outcome = .fail }

@@ -4,188 +4,85 @@ import Testing
 
 /// The checker of lin-kv: each rule and its nearest legal neighbour, and explanations.
 struct RegisterCheckerTests {
-  private func found(_ fill: (inout RegisterRun) -> Void) -> ([String: Int], Verdict) {
-    var run = RegisterRun()
-    fill(&run)
-    let judgement = run.judge()
-    return (judgement.counts, judgement.verdict)
-  }
-
-  private func isLinearizable(_ fill: (inout RegisterRun) -> Void) -> Bool {
-    found(fill).0["not-linearizable"] == nil
-  }
+  private let noOrder = ["not-linearizable": 1]
 
   @Test func aReadReturnsWhatWasWrittenLast() {
-    #expect(
-      isLinearizable { run in
-        run.write(0, 1)
-        run.write(1, 2)
-        run.read(2, 2)
-      })
-    let stale = found { run in
-      run.write(0, 1)
-      run.write(1, 2)
-      run.read(2, 1)
-    }
-    #expect(stale.0 == ["not-linearizable": 1] && stale.1 == .invalid)
+    RegisterRun().write(0, 1).write(1, 2).read(2, 2).expect([:])
+    RegisterRun().write(0, 1).write(1, 2).read(2, 1).expect(noOrder, .invalid)
   }
 
   @Test func whatOverlapsMayGoEitherWay() {
     for value in [UInt32(1), 2] {
-      #expect(
-        isLinearizable { run in
-          run.write(0, 1, time: 1...10)
-          run.write(1, 2, time: 2...9)
-          run.read(2, value, time: 11...12)
-        })
-      #expect(
-        isLinearizable { run in
-          run.write(0, 1)
-          run.write(1, 2, time: 5...9)
-          run.read(2, value, time: 6...8)
-        })
+      RegisterRun().write(0, 1, time: 1...10).write(1, 2, time: 2...9).read(2, value, time: 11...12)
+        .expect([:])
+      RegisterRun().write(0, 1).write(1, 2, time: 5...9).read(2, value, time: 6...8).expect([:])
     }
   }
 
   @Test func whatOneReadHasSeenTheNextSeesToo() {
     // The write overlaps both reads, but the second began after the first had ended.
-    #expect(
-      !isLinearizable { run in
-        run.write(0, 1, time: 1...2)
-        run.read(2, 2, time: 4...5)
-        run.read(3, 1, time: 6...7)
-        run.write(1, 2, time: 3...9)
-      })
-    #expect(
-      isLinearizable { run in
-        run.write(0, 1, time: 1...2)
-        run.read(2, 2, time: 4...5)
-        run.read(3, 1, time: 5...7)
-        run.write(1, 2, time: 3...9)
-      })
+    RegisterRun().write(0, 1, time: 1...2).read(2, 2, time: 4...5).read(3, 1, time: 6...7)
+      .write(1, 2, time: 3...9)
+      .expect(noOrder)
+    RegisterRun().write(0, 1, time: 1...2).read(2, 2, time: 4...5).read(3, 1, time: 5...7)
+      .write(1, 2, time: 3...9)
+      .expect([:])
   }
 
   @Test func aCompareAndSetThatSucceededFoundItsValue() {
-    #expect(
-      isLinearizable { run in
-        run.write(0, 1)
-        run.cas(1, 1, 2)
-        run.read(2, 2)
-      })
-    #expect(
-      !isLinearizable { run in
-        run.write(0, 1)
-        run.cas(1, 3, 2)
-      })
+    RegisterRun().write(0, 1).cas(1, 1, 2).read(2, 2).expect([:])
+    RegisterRun().write(0, 1).cas(1, 3, 2).expect(noOrder)
     // Of two at once from one value only one can succeed.
-    #expect(
-      !isLinearizable { run in
-        run.write(0, 1, time: 1...2)
-        run.cas(1, 1, 2, time: 3...8)
-        run.cas(2, 1, 3, time: 4...9)
-      })
-    #expect(
-      isLinearizable { run in
-        run.write(0, 1, time: 1...2)
-        run.cas(1, 1, 2, time: 3...8)
-        run.cas(2, 2, 3, time: 4...9)
-        run.read(3, 3, time: 10...11)
-      })
+    RegisterRun().write(0, 1, time: 1...2).cas(1, 1, 2, time: 3...8).cas(2, 1, 3, time: 4...9)
+      .expect(noOrder)
+    RegisterRun().write(0, 1, time: 1...2).cas(1, 1, 2, time: 3...8).cas(2, 2, 3, time: 4...9)
+      .read(3, 3, time: 10...11)
+      .expect([:])
   }
 
   @Test func whatWasRefusedDidNotHappen() {
-    #expect(
-      !isLinearizable { run in
-        run.write(0, 1)
-        run.write(1, 2, .fail)
-        run.read(2, 2)
-      })
+    RegisterRun().write(0, 1).write(1, 2, .fail).read(2, 2).expect(noOrder)
   }
 
   @Test func whatWasNeverAnsweredMayHappenAnyTimeLaterOnce() {
-    #expect(
-      isLinearizable { run in
-        run.write(0, 2, .info)
-        run.write(1, 1)
-        run.read(1, 1)
-        run.read(1, 2)
-      })
-    #expect(
-      !isLinearizable { run in
-        run.write(0, 2, .info)
-        run.write(1, 1)
-        run.read(1, 2)
-        run.write(1, 1)
-        run.read(1, 2)
-      })
-    #expect(
-      isLinearizable { run in
-        run.write(0, 2, .info)
-        run.write(0, 2, .info)
-        run.write(1, 1)
-        run.read(1, 2)
-        run.write(1, 1)
-        run.read(1, 2)
-      })
-    #expect(
-      !isLinearizable { run in
-        run.read(1, 2)
-        run.write(0, 2, .info)
-      })
+    RegisterRun().write(0, 2, .info).write(1, 1).read(1, 1).read(1, 2).expect([:])
+    RegisterRun().write(0, 2, .info).write(1, 1).read(1, 2).write(1, 1).read(1, 2).expect(noOrder)
+    RegisterRun().write(0, 2, .info).write(0, 2, .info).write(1, 1).read(1, 2).write(1, 1)
+      .read(1, 2)
+      .expect([:])
+    RegisterRun().read(1, 2).write(0, 2, .info).expect(noOrder)
   }
 
   @Test func keysAreJudgedEachByItself() {
-    let (counts, _) = found { run in
-      run.write(0, 1, key: 3)
-      run.write(0, 2, key: 5)
-      run.read(0, 1, key: 3)
-      run.read(0, 2, key: 5)
-      run.read(0, 2, key: 3)
-      run.read(0, 1, key: 5)
-      run.read(0, 1, key: 5)
-    }
-    #expect(counts == ["not-linearizable": 2])
+    RegisterRun().write(0, 1, key: 3).write(0, 2, key: 5).read(0, 1, key: 3).read(0, 2, key: 5)
+      .read(0, 2, key: 3).read(0, 1, key: 5).read(0, 1, key: 5)
+      .expect(["not-linearizable": 2])
   }
 
   @Test func nullPassesForAnyValueAndIsFoundBeyond() {
-    let (counts, verdict) = found { run in
-      run.read(0, nil)
-      run.write(0, 1)
-      run.read(1, nil)
-      run.read(1, 1)
-    }
-    #expect(counts == ["null-read": 1] && verdict == .valid)
-    let overlapping = found { run in
-      run.write(0, 1, time: 1...5)
-      run.read(1, nil, time: 5...6)
-    }
-    #expect(overlapping.0.isEmpty)
+    RegisterRun().read(0, nil).write(0, 1).read(1, nil).read(1, 1).expect(["null-read": 1], .valid)
+    RegisterRun().write(0, 1, time: 1...5).read(1, nil, time: 5...6).expect([:])
   }
 
-  @Test func soManyAtOnceAreLeftUndecided() {
-    let (counts, verdict) = found { run in
-      for client in 0..<UInt32(64) { run.write(client, client, time: 1...100) }
-      run.write(99, 1, time: 1...100)
-    }
-    #expect(counts == ["undecided": 1] && verdict == .unknown)
+  @Test func tooManyConcurrentWritesAreLeftUndecided() {
+    let run = RegisterRun()
+    for client in 0..<UInt32(64) { run.write(client, client, time: 1...100) }
+    run.write(99, 1, time: 1...100).expect(["undecided": 1], .unknown)
   }
 
-  @Test func aHundredUnansweredWritesOfFewValuesAreBorne() {
+  @Test func manyUnansweredWritesOfFewValuesAreDecided() {
     // Each doubles what may have happened, and hardly any of it differs.
-    #expect(
-      isLinearizable { run in
-        for round in 0..<UInt32(50) {
-          run.write(0, round % 5, .info)
-          run.write(1, round % 3)
-          run.read(2, round % 3)
-        }
-      })
+    let run = RegisterRun()
+    for round in 0..<UInt32(50) {
+      run.write(0, round % 5, .info).write(1, round % 3).read(2, round % 3)
+    }
+    run.expect([:])
   }
 
   // MARK: Explanations
 
   @Test func aStaleReadAmongManyIsToldByTwoOperations() throws {
-    var run = RegisterRun()
+    let run = RegisterRun()
     for round in 0..<UInt32(100) {
       run.write(0, round % 5)
       run.read(1, round % 5)
@@ -204,10 +101,7 @@ struct RegisterCheckerTests {
   }
 
   @Test func aValueFromNowhereIsToldByItsReadAlone() throws {
-    var run = RegisterRun()
-    run.write(0, 1)
-    run.read(1, 4)
-    run.write(0, 4)
+    let run = RegisterRun().write(0, 1).read(1, 4).write(0, 4)
     let explanation = try #require(run.judge().explanation("not-linearizable"))
     #expect(
       explanation.summary
@@ -217,19 +111,13 @@ struct RegisterCheckerTests {
   }
 
   @Test func whatNeedsAnUnsetKeyIsToldSo() throws {
-    var run = RegisterRun()
-    run.cas(0, 1, 2)
-    run.write(0, 1)
-    run.cas(0, 1, 2)
+    let run = RegisterRun().cas(0, 1, 2).write(0, 1).cas(0, 1, 2)
     let explanation = try #require(run.judge().explanation("not-linearizable"))
     #expect(explanation.summary.contains("cas from 1 to 2 by c0 on n0"))
   }
 
   @Test func withoutTheirLinesOperationsAreRetold() throws {
-    var run = RegisterRun()
-    run.write(0, 1)
-    run.write(0, 2)
-    run.cas(1, 1, 3)
+    let run = RegisterRun().write(0, 1).write(0, 2).cas(1, 1, 3)
     let judgement = run.history.judge()
     let explanation = try #require(judgement.explanation("not-linearizable"))
     #expect(

@@ -4,160 +4,69 @@ import Testing
 
 /// The checker of broadcast and g-set: each rule and its nearest legal neighbour, and explanations.
 struct SetCheckerTests {
-  /// What the checker finds, the hint of staleness apart.
-  private func found(_ fill: (inout SetHistoryBuilder) -> Void) -> ([String: Int], Verdict) {
-    var builder = SetHistoryBuilder()
-    fill(&builder)
-    let judgement = builder.judge()
-    return (judgement.counts.filter { $0.key != "stale" }, judgement.verdict)
-  }
-
   @Test func whatIsReadToTheEndIsValid() {
-    let (counts, verdict) = found { run in
-      run.add(0)
-      run.read(0, [0])
-      run.add(1)
-      run.read(0, [1, 0])
-      run.read(1, [0, 1])
-    }
-    #expect(counts.isEmpty && verdict == .valid)
+    SetRun().add(0).read(0, [0]).add(1).read(0, [1, 0]).read(1, [0, 1]).expect([:], .valid)
   }
 
   @Test func whatWasAcknowledgedAndIsMissingInTheLastReadIsLost() {
-    let (counts, verdict) = found { run in
-      run.add(0)
-      run.read(0, [0])
-      run.read(3, [])
-    }
-    #expect(counts == ["lost": 1] && verdict == .invalid)
+    SetRun().add(0).read(0, [0]).read(3, []).expect(["lost": 1], .invalid)
   }
 
   @Test func whatWasMissedBeforeItWasFoundIsNotLost() {
-    let (counts, verdict) = found { run in
-      run.add(0)
-      run.read(3, [])
-      run.read(0, [0])
-    }
-    #expect(counts.isEmpty && verdict == .valid)
+    SetRun().add(0).read(3, []).read(0, [0]).expect([:], .valid)
   }
 
   @Test func aReadThatBeganBeforeTheAcknowledgementLosesNothing() {
-    var builder = SetHistoryBuilder()
-    let element = builder.history.makeElement()
-    builder.history.appendAdd(
-      EndedOperation(client: 0, invoked: 1, completed: 5, lines: nil), element: element)
-    for (invoked, expected) in [(Int64(4), 0), (5, 0), (6, 1)] {
-      var builder = builder
-      builder.history.appendRead(
-        EndedOperation(client: 1, invoked: invoked, completed: 9, lines: nil))
-      #expect(builder.judge().counts["lost", default: 0] == expected, "began at \(invoked)")
+    // The add ends at 2 ms.
+    for invoked in Int64(1_999_999)...2_000_001 {
+      let run = SetRun().add(0)
+      run.history.appendRead(
+        EndedOperation(client: 1, invoked: invoked, completed: 3_000_000, lines: nil))
+      run.expect([invoked > 2_000_000 ? "lost" : "no-stable-element": 1])
     }
   }
 
   @Test func whatWasNeverAcknowledgedIsLostOnlyOnceItWasRead() {
-    let unread = found { run in
-      run.add(0)
-      run.add(1, .info)
-      run.read(0, [0])
-      run.read(0, [0])
-    }
-    #expect(unread.0.isEmpty && unread.1 == .valid)
-    let read = found { run in
-      run.add(1, .info)
-      run.read(0, [0])
-      run.read(3, [])
-    }
-    #expect(read.0 == ["lost": 1] && read.1 == .invalid)
+    SetRun().add(0).add(1, .info).read(0, [0]).read(0, [0]).expect([:], .valid)
+    SetRun().add(1, .info).read(0, [0]).read(3, []).expect(["lost": 1], .invalid)
   }
 
   @Test func whatAReadThatWasNotOKListedCountsForNothing() {
-    let (counts, _) = found { run in
-      run.add(0)
-      run.read(0, [0])
-      run.read(3, [], .info)
-      run.read(3, [7, 7], .fail)
-    }
-    #expect(counts.isEmpty)
+    SetRun().add(0).read(0, [0]).read(3, [], .info).read(3, [7, 7], .fail).expect([:])
   }
 
   @Test func withoutAnyStableValueNothingIsKnown() {
-    let (counts, verdict) = found { run in
-      run.add(0)
-      run.add(0, .info)
-      run.history.appendRead(
-        EndedOperation(client: 9, invoked: 0, completed: 9, lines: nil))
-    }
-    #expect(counts == ["no-stable-element": 1] && verdict == .unknown)
+    let run = SetRun().add(0).add(0, .info)
+    run.history.appendRead(EndedOperation(client: 9, invoked: 0, completed: 9, lines: nil))
+    run.expect(["no-stable-element": 1], .unknown)
   }
 
   @Test func aNodeThatNeverLearnsPassesMaelstromByLuckAndIsFoundBeyond() {
-    let lucky = found { run in
-      run.add(0)
-      run.read(1, [])
-      run.read(0, [0])
-    }
-    #expect(lucky.0 == ["not-converged": 1] && lucky.1 == .valid)
-    let unlucky = found { run in
-      run.add(0)
-      run.read(0, [0])
-      run.read(1, [])
-    }
-    #expect(unlucky.0 == ["lost": 1, "not-converged": 1] && unlucky.1 == .invalid)
-    let learning = found { run in
-      run.add(0)
-      run.read(1, [])
-      run.read(0, [0])
-      run.read(1, [0])
-    }
-    #expect(learning.0.isEmpty)
+    SetRun().add(0).read(1, []).read(0, [0]).expect(["not-converged": 1], .valid)
+    SetRun().add(0).read(0, [0]).read(1, []).expect(["lost": 1, "not-converged": 1], .invalid)
+    SetRun().add(0).read(1, []).read(0, [0]).read(1, [0]).expect([:])
   }
 
   @Test func whatMaelstromPassesInAReadIsFoundBeyond() {
-    let repeated = found { run in
-      run.add(0)
-      run.read(0, [0, 0])
-    }
-    #expect(repeated.0 == ["duplicated": 1] && repeated.1 == .valid)
+    SetRun().add(0).read(0, [0, 0]).expect(["duplicated": 1], .valid)
     for value in [Int64(1), -1, .max, nil] {
-      let invented = found { run in
-        run.add(0)
-        run.read(0, [0, value])
-      }
-      #expect(invented.0 == ["invented": 1] && invented.1 == .valid, "\(String(describing: value))")
+      SetRun().add(0).read(0, [0, value]).expect(["invented": 1], .valid)
     }
   }
 
   @Test func aDuplicateIsBeyondWhatMaelstromChecks() {
-    var run = SetHistoryBuilder()
-    run.add(0)
-    run.read(0, [0, 0])
+    let run = SetRun().add(0).read(0, [0, 0])
     #expect(run.judge().beyond.count == 1)
   }
 
   @Test func aClientThatNoLongerFindsWhatItHadReadIsFoundBeyond() {
-    let other = found { run in
-      run.add(0)
-      run.add(0)
-      run.read(0, [0, 1])
-      run.read(3, [1])
-      run.read(0, [1, 0])
-    }
-    #expect(other.0.isEmpty)
-    let same = found { run in
-      run.add(0)
-      run.add(0)
-      run.read(0, [0, 1])
-      run.read(0, [1])
-      run.read(0, [0, 1])
-    }
-    #expect(same.0 == ["read-went-back": 1] && same.1 == .valid)
+    SetRun().add(0).add(0).read(0, [0, 1]).read(3, [1]).read(0, [1, 0]).expect([:])
+    SetRun().add(0).add(0).read(0, [0, 1]).read(0, [1]).read(0, [0, 1])
+      .expect(["read-went-back": 1], .valid)
   }
 
   @Test func aRunThatWasCutShortHasLostNothing() {
-    var run = SetHistoryBuilder()
-    run.add(0)
-    run.read(0, [0])
-    run.read(1, [])
+    let run = SetRun().add(0).read(0, [0]).read(1, [])
     #expect(run.judge(isCutShort: true).counts.isEmpty)
     #expect(run.judge(isCutShort: true).verdict == .unknown)
   }
@@ -165,8 +74,7 @@ struct SetCheckerTests {
   // MARK: Figures
 
   @Test func latenciesAreFromBeingKnownToTheLastReadThatMissed() {
-    var run = SetHistoryBuilder()
-    run.add(0)
+    let run = SetRun().add(0)
     for _ in 0..<3 { run.read(1, []) }
     run.add(0)
     run.read(1, [0, 1])
@@ -182,11 +90,7 @@ struct SetCheckerTests {
   // MARK: Explanations
 
   @Test func aLossIsToldFromTheAddToTheReadThatMissed() throws {
-    var run = SetHistoryBuilder()
-    run.add(0)
-    run.add(0)
-    run.read(1, [1, 0])
-    run.read(2, [0])
+    let run = SetRun().add(0).add(0).read(1, [1, 0]).read(2, [0])
     let explanation = try #require(run.judge().explanation("lost"))
     #expect(
       explanation.summary
@@ -199,20 +103,19 @@ struct SetCheckerTests {
       ])
   }
 
-  @Test func whatIsWrongInAListIsPointedOut() throws {
-    var run = SetHistoryBuilder()
-    run.add(0)
-    run.read(0, [0, 99, 0])
-    #expect(run.judge().explanation("invented")?.lines.map(\.marked) == ["99"])
-    #expect(run.judge().explanation("duplicated")?.lines.map(\.marked) == ["0"])
-    let notConverged = SetHistoryBuilder.diverged.judge().explanation("not-converged")
+  @Test func whatIsWrongInAListIsPointedOut() {
+    let run = SetRun().add(0).read(0, [0, 99, 0])
+    #expect(run.marks("invented") == ["99"])
+    #expect(run.marks("duplicated") == ["0"])
+    let notConverged = SetRun().add(0).read(0, [0]).read(1, []).read(2, [0]).judge().explanation(
+      "not-converged")
     #expect(
       notConverged?.summary
         == "In the last read of n1 the value 0 is missing, which the last of n0, n2 found.")
   }
 
   @Test func withoutItsLinesAReadIsRetoldFromTheHistory() throws {
-    var run = SetHistoryBuilder()
+    let run = SetRun()
     for _ in 0..<5 { run.add(0) }
     run.read(0, [0, 1, 2, 4])
     run.read(0, [0])
@@ -224,32 +127,16 @@ struct SetCheckerTests {
       ])
   }
 
-  @Test func theSetOfAnotherWorkloadHasItsOwnWords() throws {
+  @Test func theSetOfAnotherWorkloadHasItsOwnWords() {
     var history = SetHistory(.growOnlySet)
     var lines = ExchangedLines()
     let element = history.makeElement()
     history.appendAdd(
-      EndedOperation(
-        client: 1, invoked: 1, completed: 2,
-        lines: lines.exchange(1, 0, #""type":"add","element":0"#, #""type":"add_ok""#)),
+      lines.ended(0, .ok, #""type":"add","element":0"#, #""type":"add_ok""#),
       element: element)
     history.appendRead(
-      EndedOperation(
-        client: 1, invoked: 3, completed: 4,
-        lines: lines.exchange(1, 0, #""type":"read""#, #""type":"read_ok","value":[]"#)))
-    let judgement = history.judge(requests: lines.requests, replies: lines.replies)
+      lines.ended(0, .ok, #""type":"read""#, #""type":"read_ok","value":[]"#))
+    let judgement = history.judge(requests: lines, replies: lines)
     #expect(judgement.explanation("lost")?.lines.map(\.marked) == ["0", "", ""])
-  }
-}
-
-extension SetHistoryBuilder {
-  /// A run after which n1 lacks what n0 and n2 have.
-  fileprivate static var diverged: SetHistoryBuilder {
-    var run = SetHistoryBuilder()
-    run.add(0)
-    run.read(0, [0])
-    run.read(1, [])
-    run.read(2, [0])
-    return run
   }
 }

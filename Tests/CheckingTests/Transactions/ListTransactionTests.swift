@@ -4,87 +4,81 @@ import Testing
 
 /// The checker of txn-list-append: each rule and its nearest legal neighbour.
 struct ListTransactionTests {
-  private func invalid(
-    _ model: ConsistencyModel, _ fill: (inout TransactionRun) -> Void
-  ) -> Set<String> {
+  /// Expects that exactly these anomalies make the run invalid under a model.
+  private func expect(
+    _ names: Set<String>, under model: ConsistencyModel,
+    at place: SourceLocation = #_sourceLocation, _ fill: (inout TransactionRun) -> Void
+  ) {
     var run = TransactionRun(.lists)
     fill(&run)
-    let judgement = run.judge(model)
-    return Set(judgement.anomalies.filter { $0.consequence == .invalid }.map { $0.kind.rawValue })
+    let invalid = run.judge(model).anomalies.filter { $0.consequence == .invalid }
+    #expect(Set(invalid.map { $0.kind.rawValue }) == names, sourceLocation: place)
   }
 
   @Test func listsThatGrowAreValid() {
-    #expect(
-      invalid(.strictSerializable) { run in
-        run.txn(0, [.write(1, 1), .readList(1, [1]), .write(1, 2)])
-        run.txn(1, [.readList(1, [1, 2]), .write(1, 3), .readList(1, [1, 2, 3])])
-        run.txn(0, [.readList(1, [1, 2, 3]), .readList(2, [])])
-      }.isEmpty)
+    expect([], under: .strictSerializable) { run in
+      run.txn(0, [.write(1, 1), .readList(1, [1]), .write(1, 2)])
+      run.txn(1, [.readList(1, [1, 2]), .write(1, 3), .readList(1, [1, 2, 3])])
+      run.txn(0, [.readList(1, [1, 2, 3]), .readList(2, [])])
+    }
   }
 
   @Test func ofTwoReadsTheShorterIsHowTheLongerBegins() {
     for (list, expected) in [([UInt32(1)], [] as Set<String>), ([2], ["incompatible-order"])] {
-      #expect(
-        invalid(.readCommitted) { run in
-          run.txn(0, [.write(1, 1)], time: 1...9)
-          run.txn(1, [.write(1, 2)], time: 1...9)
-          run.txn(0, [.readList(1, list)], time: 1...9)
-          run.txn(1, [.readList(1, [1, 2])], time: 1...9)
-        } == expected)
+      expect(expected, under: .readCommitted) { run in
+        run.txn(0, [.write(1, 1)], time: 1...9)
+        run.txn(1, [.write(1, 2)], time: 1...9)
+        run.txn(0, [.readList(1, list)], time: 1...9)
+        run.txn(1, [.readList(1, [1, 2])], time: 1...9)
+      }
     }
   }
 
   @Test func anElementStandsInAListOnce() {
-    #expect(
-      invalid(.readUncommitted) { run in
-        run.txn(0, [.write(1, 1)])
-        run.txn(1, [.readList(1, [1, 1])])
-      } == ["duplicate-elements"])
+    expect(["duplicate-elements"], under: .readUncommitted) { run in
+      run.txn(0, [.write(1, 1)])
+      run.txn(1, [.readList(1, [1, 1])])
+    }
   }
 
   @Test func whatWasRefusedIsNotReadAndNotBuiltOn() {
-    #expect(
-      invalid(.readCommitted) { run in
-        run.txn(0, [.write(1, 1)], .fail)
-        run.txn(1, [.write(1, 2)])
-        run.txn(1, [.readList(1, [1, 2])])
-      } == ["G1a", "dirty-update"])
-    #expect(
-      invalid(.readCommitted) { run in
-        run.txn(1, [.write(1, 2)])
-        run.txn(0, [.write(1, 1)], .fail)
-        run.txn(1, [.readList(1, [2, 1])])
-      } == ["G1a"])
+    expect(["G1a", "dirty-update"], under: .readCommitted) { run in
+      run.txn(0, [.write(1, 1)], .fail)
+      run.txn(1, [.write(1, 2)])
+      run.txn(1, [.readList(1, [1, 2])])
+    }
+    expect(["G1a"], under: .readCommitted) { run in
+      run.txn(1, [.write(1, 2)])
+      run.txn(0, [.write(1, 1)], .fail)
+      run.txn(1, [.readList(1, [2, 1])])
+    }
   }
 
   @Test func onlyTheLastAppendOfATransactionEndsAList() {
     let ends: [([UInt32], Set<String>)] = [([1], ["G1b"]), ([1, 2], [])]
     for (list, expected) in ends {
-      #expect(
-        invalid(.readCommitted) { run in
-          run.txn(0, [.write(1, 1), .write(1, 2)])
-          run.txn(1, [.readList(1, list)])
-        } == expected)
+      expect(expected, under: .readCommitted) { run in
+        run.txn(0, [.write(1, 1), .write(1, 2)])
+        run.txn(1, [.readList(1, list)])
+      }
     }
   }
 
   @Test func aTransactionDoesNotReadWhatItIsYetToAppend() {
-    #expect(
-      invalid(.readCommitted) { run in
-        run.txn(0, [.readList(1, [1]), .write(1, 1)])
-      } == ["future-read"])
+    expect(["future-read"], under: .readCommitted) { run in
+      run.txn(0, [.readList(1, [1]), .write(1, 1)])
+    }
   }
 
   @Test func aTransactionReadsWhatItAppended() {
     let lists: [([UInt32], Set<String>)] = [
-      ([1, 2], []), ([1], ["internal"]), ([2], ["internal"]),
+      ([1, 2], []), ([1], ["internal"]), ([2], ["internal", "incompatible-order"]),
     ]
     for (list, expected) in lists {
-      #expect(
-        invalid(.readAtomic) { run in
-          run.txn(0, [.write(1, 1)])
-          run.txn(1, [.readList(1, [1]), .write(1, 2), .readList(1, list)])
-        }.subtracting(["incompatible-order"]) == expected)
+      expect(expected, under: .readAtomic) { run in
+        run.txn(0, [.write(1, 1)])
+        run.txn(1, [.readList(1, [1]), .write(1, 2), .readList(1, list)])
+      }
     }
   }
 
@@ -102,11 +96,10 @@ struct ListTransactionTests {
       #expect(Set(judgement.anomalies.map { $0.kind.rawValue }) == expected)
       #expect((judgement.verdict == .valid) == !expected.contains("internal"))
     }
-    #expect(
-      invalid(.readAtomic) { run in
-        run.txn(0, [.readList(1, nil), .write(1, 1), .readList(1, [2, 1])])
-        run.txn(1, [.write(1, 2)])
-      } == ["internal"])
+    expect(["internal"], under: .readAtomic) { run in
+      run.txn(0, [.readList(1, nil), .write(1, 1), .readList(1, [2, 1])])
+      run.txn(1, [.write(1, 2)])
+    }
   }
 
   /// A node that does half of a transaction and never answers: Elle takes the transaction for one that
@@ -114,13 +107,12 @@ struct ListTransactionTests {
   @Test func anAppendWithAnUnknownOutcomeComesBehindWhatWasRead() {
     let outcomes: [(Outcome, Set<String>)] = [(.info, ["G0"]), (.fail, [])]
     for (outcome, expected) in outcomes {
-      #expect(
-        invalid(.readUncommitted) { run in
-          run.txn(0, [.write(1, 1), .write(2, 1)], outcome, time: 1...9)
-          run.txn(1, [.write(1, 2), .write(2, 2)], time: 1...9)
-          run.txn(
-            0, [.readList(1, outcome == .info ? [1, 2] : [2]), .readList(2, [2])], time: 10...11)
-        } == expected)
+      expect(expected, under: .readUncommitted) { run in
+        run.txn(0, [.write(1, 1), .write(2, 1)], outcome, time: 1...9)
+        run.txn(1, [.write(1, 2), .write(2, 2)], time: 1...9)
+        run.txn(
+          0, [.readList(1, outcome == .info ? [1, 2] : [2]), .readList(2, [2])], time: 10...11)
+      }
     }
   }
 
@@ -151,36 +143,32 @@ struct ListTransactionTests {
   }
 
   @Test func writesThatCrossAreADirtyWrite() {
-    #expect(
-      invalid(.readUncommitted) { run in
-        run.txn(0, [.write(1, 1), .write(2, 1)], time: 1...9)
-        run.txn(1, [.write(1, 2), .write(2, 2)], time: 1...9)
-        run.txn(0, [.readList(1, [1, 2]), .readList(2, [2, 1])], time: 10...11)
-      } == ["G0"])
-    #expect(
-      invalid(.readUncommitted) { run in
-        run.txn(0, [.write(1, 1), .write(2, 1)], time: 1...9)
-        run.txn(1, [.write(1, 2), .write(2, 2)], time: 1...9)
-        run.txn(0, [.readList(1, [1, 2]), .readList(2, [1, 2])], time: 10...11)
-      }.isEmpty)
+    expect(["G0"], under: .readUncommitted) { run in
+      run.txn(0, [.write(1, 1), .write(2, 1)], time: 1...9)
+      run.txn(1, [.write(1, 2), .write(2, 2)], time: 1...9)
+      run.txn(0, [.readList(1, [1, 2]), .readList(2, [2, 1])], time: 10...11)
+    }
+    expect([], under: .readUncommitted) { run in
+      run.txn(0, [.write(1, 1), .write(2, 1)], time: 1...9)
+      run.txn(1, [.write(1, 2), .write(2, 2)], time: 1...9)
+      run.txn(0, [.readList(1, [1, 2]), .readList(2, [1, 2])], time: 10...11)
+    }
   }
 
   @Test func aReadThatIsHalfOldIsAReadSkew() {
-    #expect(
-      invalid(.serializable) { run in
-        run.txn(0, [.write(1, 1), .write(2, 1)], time: 1...9)
-        run.txn(1, [.readList(1, [1]), .readList(2, [])], time: 1...9)
-        run.txn(1, [.readList(2, [1])], time: 10...11)
-      } == ["G-single"])
+    expect(["G-single"], under: .serializable) { run in
+      run.txn(0, [.write(1, 1), .write(2, 1)], time: 1...9)
+      run.txn(1, [.readList(1, [1]), .readList(2, [])], time: 1...9)
+      run.txn(1, [.readList(2, [1])], time: 10...11)
+    }
   }
 
   @Test func aWriteSkewIsACycleOfAntidependencies() {
-    #expect(
-      invalid(.serializable) { run in
-        run.txn(0, [.readList(1, []), .write(2, 1)], time: 1...9)
-        run.txn(1, [.readList(2, []), .write(1, 1)], time: 1...9)
-        run.txn(0, [.readList(1, [1]), .readList(2, [1])], time: 10...11)
-      } == ["G2-item"])
+    expect(["G2-item"], under: .serializable) { run in
+      run.txn(0, [.readList(1, []), .write(2, 1)], time: 1...9)
+      run.txn(1, [.readList(2, []), .write(1, 1)], time: 1...9)
+      run.txn(0, [.readList(1, [1]), .readList(2, [1])], time: 10...11)
+    }
   }
 
   @Test func anOldReadIsWrongOnlyWhereTimeMatters() {
@@ -189,23 +177,21 @@ struct ListTransactionTests {
       run.txn(1, [.readList(1, [])], time: 3...4)
       run.txn(1, [.readList(1, [1])], time: 5...6)
     }
-    #expect(invalid(.serializable, fill).isEmpty)
-    #expect(invalid(.strictSerializable, fill) == ["G-single-realtime"])
-    #expect(
-      invalid(.strictSerializable) { run in
-        run.txn(0, [.write(1, 1)], time: 1...3)
-        run.txn(1, [.readList(1, [])], time: 3...4)
-        run.txn(1, [.readList(1, [1])], time: 5...6)
-      }.isEmpty)
+    expect([], under: .serializable, fill)
+    expect(["G-single-realtime"], under: .strictSerializable, fill)
+    expect([], under: .strictSerializable) { run in
+      run.txn(0, [.write(1, 1)], time: 1...3)
+      run.txn(1, [.readList(1, [])], time: 3...4)
+      run.txn(1, [.readList(1, [1])], time: 5...6)
+    }
   }
 
   @Test func anAppendThatNobodyReadComesBehindWhatWasRead() {
-    #expect(
-      invalid(.strictSerializable) { run in
-        run.txn(0, [.write(1, 1)], time: 1...2)
-        run.txn(0, [.write(1, 2)], time: 3...4)
-        run.txn(1, [.readList(1, [1])], time: 5...6)
-      } == ["G-single-realtime"])
+    expect(["G-single-realtime"], under: .strictSerializable) { run in
+      run.txn(0, [.write(1, 1)], time: 1...2)
+      run.txn(0, [.write(1, 2)], time: 3...4)
+      run.txn(1, [.readList(1, [1])], time: 5...6)
+    }
   }
 
   @Test func aCycleInTimeIsToldInWords() throws {

@@ -4,10 +4,12 @@ import Testing
 
 /// The checker of txn-rw-register: each rule and its nearest legal neighbour, and explanations.
 struct RegisterTransactionTests {
-  /// What is found and makes a run invalid, or is beyond; hints apart.
-  private func judge(
-    _ model: ConsistencyModel = .readCommitted, _ fill: (inout TransactionRun) -> Void
-  ) -> (invalid: Set<String>, beyond: Set<String>, verdict: Verdict) {
+  /// Expects the anomalies that make the run invalid, and those beyond Maelstrom's checks if given.
+  private func expect(
+    _ names: Set<String>, beyond: Set<String>? = nil,
+    under model: ConsistencyModel = .readCommitted, verdict: Verdict? = nil,
+    at place: SourceLocation = #_sourceLocation, _ fill: (inout TransactionRun) -> Void
+  ) {
     var run = TransactionRun(.registers)
     // Something that another transaction depends on, so that there is a graph.
     run.txn(0, [.write(90, 1)])
@@ -15,112 +17,96 @@ struct RegisterTransactionTests {
     fill(&run)
     let judgement = run.judge(model)
     let invalid = judgement.anomalies.filter { $0.consequence == .invalid }
-    return (
-      Set(invalid.map { $0.kind.rawValue }), Set(judgement.beyond.map { $0.kind.rawValue }),
-      judgement.verdict
-    )
+    #expect(Set(invalid.map { $0.kind.rawValue }) == names, sourceLocation: place)
+    let verdict = verdict ?? (names.isEmpty ? .valid : .invalid)
+    #expect(judgement.verdict == verdict, sourceLocation: place)
+    guard let beyond else { return }
+    #expect(Set(judgement.beyond.map { $0.kind.rawValue }) == beyond, sourceLocation: place)
   }
 
   @Test func whatWasWrittenTogetherAndReadTogetherIsValid() {
-    let result = judge(.readAtomic) { run in
+    expect([], beyond: [], under: .readAtomic) { run in
       run.txn(0, [.write(1, 1), .write(2, 1)])
       run.txn(1, [.read(1, 1), .read(2, 1), .write(1, 2), .read(1, 2)])
       run.txn(0, [.read(1, 2), .read(3, nil)])
     }
-    #expect(result.invalid.isEmpty && result.beyond.isEmpty && result.verdict == .valid)
   }
 
   @Test func aRefusedWriteThatIsReadIsAnAbortedRead() {
     for model in [ConsistencyModel.readUncommitted, .readCommitted] {
-      let isForbidden = model == .readCommitted
-      let result = judge(model) { run in
+      expect(model == .readCommitted ? ["G1a"] : [], under: model) { run in
         run.txn(0, [.write(1, 1)], .fail)
         run.txn(1, [.read(1, 1)])
       }
-      #expect(result.invalid == (isForbidden ? ["G1a"] : []))
-      #expect(result.verdict == (isForbidden ? .invalid : .valid))
     }
-    let unanswered = judge { run in
+    expect([]) { run in
       run.txn(0, [.write(1, 1)], .info)
       run.txn(1, [.read(1, 1)])
     }
-    #expect(unanswered.invalid.isEmpty)
   }
 
   @Test func aValueThatItsTransactionReplacedIsAnIntermediateRead() {
-    let other = judge { run in
+    expect(["G1b"]) { run in
       run.txn(0, [.write(1, 1), .write(1, 2)])
       run.txn(1, [.read(1, 1)])
     }
-    #expect(other.invalid == ["G1b"])
-    let final = judge { run in
+    expect([]) { run in
       run.txn(0, [.write(1, 1), .write(1, 2)])
       run.txn(1, [.read(1, 2)])
     }
-    #expect(final.invalid.isEmpty)
-    let own = judge { run in
+    expect([]) { run in
       run.txn(0, [.write(1, 1), .read(1, 1), .write(1, 2)])
     }
-    #expect(own.invalid.isEmpty)
   }
 
   @Test func transactionsThatReadOfEachOtherAreACycle() {
-    let cycle = judge { run in
+    expect(["G1c"]) { run in
       run.txn(0, [.write(1, 1), .read(2, 1)], time: 10...20)
       run.txn(1, [.write(2, 1), .read(1, 1)], time: 11...21)
     }
-    #expect(cycle.invalid == ["G1c"])
-    let half = judge { run in
+    expect([]) { run in
       run.txn(0, [.write(1, 1), .read(2, nil)], time: 10...20)
       run.txn(1, [.write(2, 1), .read(1, 1)], time: 11...21)
     }
-    #expect(half.invalid.isEmpty)
-    let uncommitted = judge(.readUncommitted) { run in
+    expect([], under: .readUncommitted) { run in
       run.txn(0, [.write(1, 1), .read(2, 1)], time: 10...20)
       run.txn(1, [.write(2, 1), .read(1, 1)], time: 11...21)
     }
-    #expect(uncommitted.verdict == .valid)
   }
 
   @Test func transactionsThatReplaceEachOthersWritesAreADirtyWrite() {
-    let result = judge(.readUncommitted) { run in
+    expect(["G0"], under: .readUncommitted) { run in
       run.txn(0, [.read(2, 1), .write(2, 2), .write(1, 1)], time: 10...20)
       run.txn(1, [.read(1, 1), .write(1, 2), .write(2, 1)], time: 11...21)
     }
-    #expect(result.invalid == ["G0"])
     // Only the reads could tell in which order they wrote.
-    let blind = judge(.readUncommitted) { run in
+    expect([], under: .readUncommitted) { run in
       run.txn(0, [.write(2, 2), .write(1, 1)], time: 10...20)
       run.txn(1, [.write(1, 2), .write(2, 1)], time: 11...21)
     }
-    #expect(blind.invalid.isEmpty)
   }
 
   @Test func valuesThatReplaceEachOtherAreCyclic() {
-    let result = judge(.readUncommitted) { run in
+    expect(["cyclic-versions"], under: .readUncommitted) { run in
       run.txn(0, [.read(1, 1), .write(1, 2)], time: 10...20)
       run.txn(1, [.read(1, 2), .write(1, 1)], time: 11...21)
     }
-    #expect(result.invalid == ["cyclic-versions"])
   }
 
   @Test func whatWasReadOrWrittenBeforeIsReadAgain() {
-    let missed = judge(.readAtomic) { run in
+    expect(["internal"], beyond: ["own-write-missed"], under: .readAtomic) { run in
       run.txn(0, [.write(1, 1)])
       run.txn(1, [.write(1, 2), .read(1, 1)])
     }
-    #expect(missed.invalid == ["internal"] && missed.beyond == ["own-write-missed"])
-    let unrepeatable = judge(.readCommitted) { run in
+    expect([], beyond: [], under: .readCommitted) { run in
       run.txn(0, [.write(1, 1)])
       run.txn(0, [.write(1, 2)])
       run.txn(1, [.read(1, 1), .read(1, 2)])
     }
-    #expect(unrepeatable.invalid.isEmpty && unrepeatable.beyond.isEmpty)
-    let fromNull = judge(.readAtomic) { run in
+    expect([], under: .readAtomic) { run in
       run.txn(0, [.write(1, 1)])
       run.txn(1, [.read(1, nil), .read(1, 1)])
     }
-    #expect(fromNull.invalid.isEmpty)
   }
 
   @Test func whatExplainsTheOthersIsToldFirst() {
@@ -132,41 +118,35 @@ struct RegisterTransactionTests {
   }
 
   @Test func whatMaelstromPassesIsFoundBeyond() {
-    let invented = judge { run in
+    expect([], beyond: ["invented"]) { run in
       run.txn(1, [.read(90, 7)])
     }
-    #expect(invented.beyond == ["invented"] && invented.verdict == .valid)
-    let early = judge { run in
+    expect([], beyond: ["read-before-write"]) { run in
       run.txn(1, [.read(1, 1)])
       run.txn(0, [.write(1, 1)])
     }
-    #expect(early.beyond == ["read-before-write"])
-    let altered = judge { run in
+    expect([], beyond: ["altered-transaction"]) { run in
       run.txn(0, [.write(1, 1)], isAltered: true)
     }
-    #expect(altered.beyond == ["altered-transaction"])
   }
 
   @Test func aTransactionOfWhichHalfIsSeenIsFoundBeyondWhereItMatters() {
     for (model, isBeyond) in [(ConsistencyModel.readCommitted, false), (.readAtomic, true)] {
-      let result = judge(model) { run in
+      expect([], beyond: isBeyond ? ["fractured-read"] : [], under: model) { run in
         run.txn(0, [.write(1, 1), .write(2, 1)])
         run.txn(1, [.read(1, 1), .read(2, nil)])
       }
-      #expect(result.beyond.contains("fractured-read") == isBeyond)
-      let replaced = judge(model) { run in
+      expect([], beyond: isBeyond ? ["fractured-read"] : [], under: model) { run in
         run.txn(0, [.write(2, 1)])
         run.txn(0, [.write(1, 1), .read(2, 1), .write(2, 2)])
         run.txn(1, [.read(1, 1), .read(2, 1)])
       }
-      #expect(replaced.beyond.contains("fractured-read") == isBeyond)
     }
-    let later = judge(.readAtomic) { run in
+    expect([], beyond: [], under: .readAtomic) { run in
       run.txn(0, [.write(1, 1), .write(2, 1)])
       run.txn(0, [.write(2, 2)])
       run.txn(1, [.read(1, 1), .read(2, 2)])
     }
-    #expect(later.beyond.isEmpty)
   }
 
   @Test func nodesThatNeverTellEachOtherAreFoundBeyond() {
@@ -199,11 +179,10 @@ struct RegisterTransactionTests {
   }
 
   @Test func twoWritesOfOneValueLeaveItOpen() {
-    let result = judge { run in
+    expect([], verdict: .unknown) { run in
       run.txn(0, [.write(1, 1)])
       run.txn(1, [.write(1, 1)])
     }
-    #expect(result.verdict == .unknown)
   }
 
   @Test func updatesOfOneValueAreLostUpdatesThatNoModelHereForbids() {

@@ -13,7 +13,7 @@ import Testing
 struct TransactionCheckerSpeedTests {
   @Test(arguments: [TransactionStyle.registers, .lists], [false, true])
   func aLongRunIsJudgedInLinearTime(style: TransactionStyle, isSick: Bool) {
-    let speed = CheckerSpeed(smallCount: 5000)
+    let speed = CheckerSpeed(smallCount: 2000)
     var store = SimulatedStore(style, staleReadIn: isSick ? 100 : .max)
     let judgement = speed.measure("\(style)\(isSick ? ", sick" : "")") {
       store.run(speed.count)

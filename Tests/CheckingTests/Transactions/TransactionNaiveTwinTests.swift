@@ -7,9 +7,8 @@ import Testing
 /// transactions, every two steps, and the closure of all dependencies.
 struct TransactionNaiveTwinTests {
   @Test func checkerAndNaiveTwinAgreeOnRegisters() throws {
-    var random = SeededGenerator()
     try compare(
-      .registers, .readAtomic, &random,
+      .registers, .readAtomic,
       [
         "G0", "G1a", "G1b", "G1c", "internal", "lost-update", "cyclic-versions", "invented",
         "read-before-write", "own-write-missed", "unrepeatable-read", "empty-transaction-graph",
@@ -17,16 +16,14 @@ struct TransactionNaiveTwinTests {
   }
 
   @Test func checkerAndNaiveTwinAgreeOnSerializableRegisters() throws {
-    var random = SeededGenerator()
     try compare(
-      .registers, .strictSerializable, &random,
+      .registers, .strictSerializable,
       ["G0", "G1c", "G-single", "some G2", "some cycle", "lost-update"])
   }
 
   @Test func checkerAndNaiveTwinAgreeOnLists() throws {
-    var random = SeededGenerator()
     try compare(
-      .lists, .strictSerializable, &random,
+      .lists, .strictSerializable,
       [
         "G0", "G1a", "G1b", "G1c", "G-single", "internal", "lost-update", "duplicate-elements",
         "incompatible-order", "dirty-update", "future-read", "invented", "read-before-write",
@@ -37,9 +34,9 @@ struct TransactionNaiveTwinTests {
   /// Compares until each of the kinds occurred twice, since some are rare: at least the usual
   /// number of histories, at most twenty times as many.
   private func compare(
-    _ style: TransactionStyle, _ model: ConsistencyModel, _ random: inout SeededGenerator,
-    _ kinds: [String]
+    _ style: TransactionStyle, _ model: ConsistencyModel, _ kinds: [String]
   ) throws {
+    var random = SeededGenerator("\(style), \(model)")
     var occurred: [String: Int] = [:]
     let usual = Effort.rounds(1_200)
     for round in 0..<20 * usual {
@@ -147,9 +144,7 @@ private struct NaiveElle {
   // MARK: Steps
 
   /// The key of a step, and the list that it read: of a register, the one value or none.
-  private func reading(
-    _ step: TransactionRun.Step
-  ) -> (key: Int64, list: [UInt32], isNull: Bool)? {
+  private func reading(_ step: TransactionRun.Step) -> (key: Int64, list: [UInt32], isNull: Bool)? {
     switch step {
     case .write: nil
     case .read(let key, let value): (key, value.map { [$0] } ?? [], value == nil)

@@ -1,6 +1,6 @@
 @testable import Checking
 
-/// Writes small histories of the transaction workloads down in few words.
+/// A small history of a transaction workload.
 ///
 /// Transactions follow one another unless times are given; a client's node is its number modulo 2.
 struct TransactionRun {
@@ -16,7 +16,6 @@ struct TransactionRun {
   private(set) var history: TransactionHistory
   private(set) var lines = ExchangedLines()
   private(set) var transactions: [(ended: EndedOperation, steps: [Step])] = []
-  private var now: Int64 = 0
 
   init(_ style: TransactionStyle) {
     history = TransactionHistory(style)
@@ -26,21 +25,16 @@ struct TransactionRun {
     _ client: UInt32, _ steps: [Step], _ outcome: Outcome = .ok, time: ClosedRange<Int64>? = nil,
     isAltered: Bool = false
   ) {
-    now += 2
-    let time = time ?? now - 1...now
-    let node = UInt16(client % 2)
     let request = steps.map { text($0, isReply: false) }.joined(separator: ",")
     let reply = steps.map { text($0, isReply: true) }.joined(separator: ",")
     let answer =
       outcome == .ok
       ? #""type":"txn_ok","txn":[\#(reply)]"#
       : outcome == .fail ? #""type":"error","code":30"# : nil
-    append(
-      EndedOperation(
-        client: client, node: node, outcome: outcome, invoked: time.lowerBound,
-        completed: time.upperBound,
-        lines: lines.exchange(client, node, #""type":"txn","txn":[\#(request)]"#, answer)),
-      steps, isAltered: isAltered)
+    var ended = lines.ended(
+      client, outcome, #""type":"txn","txn":[\#(request)]"#, answer, time: time)
+    ended.node = UInt16(client % 2)
+    append(ended, steps, isAltered: isAltered)
   }
 
   mutating func append(_ ended: EndedOperation, _ steps: [Step], isAltered: Bool = false) {
@@ -53,13 +47,10 @@ struct TransactionRun {
       case .read(let key, let value):
         history.appendRead(
           key: history.key(named: key), value: value ?? TransactionHistory.unset)
-      case .readList(let key, let list):
-        let key = history.key(named: key)
-        if let list {
-          history.appendRead(key: key, list: list)
-        } else {
-          history.appendRead(key: key, value: TransactionHistory.unset)
-        }
+      case .readList(let key, let list?):
+        history.appendRead(key: history.key(named: key), list: list)
+      case .readList(let key, nil):
+        history.appendRead(key: history.key(named: key), value: TransactionHistory.unset)
       }
     }
     history.appendTransaction(ended, isAltered: isAltered)
@@ -80,6 +71,6 @@ struct TransactionRun {
   func judge(_ model: ConsistencyModel) -> Judgement {
     var history = history
     history.model = model
-    return history.judge(requests: lines.requests, replies: lines.replies)
+    return history.judge(requests: lines, replies: lines)
   }
 }

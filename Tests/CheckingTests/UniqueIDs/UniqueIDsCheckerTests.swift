@@ -19,10 +19,6 @@ struct UniqueIDsCheckerTests {
       invoked: Int64(place) * 2, completed: Int64(place) * 2 + 1, lines: nil)
   }
 
-  private func judge(_ history: UniqueIDsHistory) -> Judgement {
-    history.judge()
-  }
-
   @Test(arguments: [
     ([#""a""#, #""b""#], [:], Verdict.valid),
     ([#""a""#, #""b""#, #""a""#], ["duplicated": 1], .invalid),
@@ -54,7 +50,7 @@ struct UniqueIDsCheckerTests {
   ]) func idsAreJudgedAsClojureComparesThem(
     ids: [String], expected: [String: Int], verdict: Verdict
   ) {
-    let judgement = judge(history(ids))
+    let judgement = history(ids).judge()
     #expect(judgement.counts == expected)
     #expect(judgement.verdict == verdict)
   }
@@ -63,7 +59,7 @@ struct UniqueIDsCheckerTests {
     var history = history([#""a""#])
     history.append(ended(1, .info))
     history.append(ended(2, .info))
-    let judgement = judge(history)
+    let judgement = history.judge()
     #expect(judgement.verdict == .valid)
     #expect(judgement.figure("attempted-count") == "3")
     #expect(judgement.figure("acknowledged-count") == "1")
@@ -73,14 +69,11 @@ struct UniqueIDsCheckerTests {
   @Test func aDuplicateIsToldWithTheNodesThatGaveIt() throws {
     var lines = ExchangedLines()
     var history = UniqueIDsHistory()
-    for place in 0..<3 as Range<Int> {
-      var operation = ended(place)
-      operation.lines = lines.exchange(
-        UInt32(place), UInt16(place), #""type":"generate""#,
-        #""type":"generate_ok","id":"x-7""#)
+    for client in 0..<UInt32(3) {
+      let operation = lines.ended(client, .ok, #""type":"generate""#, #""id":"x-7""#)
       history.append(operation, id: history.keep(Array(#""x-7""#.utf8).bytes))
     }
-    let judgement = history.judge(requests: lines.requests, replies: lines.replies)
+    let judgement = history.judge(requests: lines, replies: lines)
     let explanation = try #require(judgement.explanation("duplicated"))
     #expect(explanation.summary == #"The id "x-7" was given 3 times, by n0, n1, n2."#)
     #expect(explanation.lines.map(\.marked) == [#""x-7""#, #""x-7""#, #""x-7""#])
@@ -111,7 +104,7 @@ struct UniqueIDsCheckerTests {
       let values = drawn.map(\.value)
       // The definition: values that stand in the list more than once.
       let expected = Set(values.filter { value in values.filter { $0 == value }.count > 1 }).count
-      let judgement = judge(history(drawn.map(\.text)))
+      let judgement = history(drawn.map(\.text)).judge()
       #expect(judgement.counts["duplicated", default: 0] == expected, "\(drawn)")
       repeatedCount += expected
     }

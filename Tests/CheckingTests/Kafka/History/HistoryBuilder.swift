@@ -1,98 +1,73 @@
 @testable import Checking
 
-/// Writes small histories down in few words.
-///
-/// Times count up by one at every step, so that operations follow one another unless a test says
-/// otherwise.
-struct HistoryBuilder {
+/// A small history of the kafka workload. Operations follow one another unless times are given.
+final class HistoryBuilder: MadeUpRun {
+  typealias Records = [(offset: Int64, value: ValueNumber)]
+
   var history = KafkaHistory()
   var now: Int64 = 0
-  private var keys: [String: KeyNumber] = [:]
+  let lines = ExchangedLines()
 
-  /// One key's list in the reply to a poll: offsets and values.
-  struct Listing {
-    var key: String
-    var records: [(offset: Int64, value: ValueNumber)]
-
-    init(_ key: String, _ records: [(Int64, ValueNumber)]) {
-      self.key = key
-      self.records = records.map { (offset: $0.0, value: $0.1) }
-    }
+  /// Sends the values 1 … `count` to key "k", and has them acknowledged from offset `first` on.
+  init(sending count: UInt32 = 0, from first: Int64 = 0) {
+    for index in 0..<count { send(0, "k", index + 1, at: first + Int64(index)) }
   }
 
-  mutating func key(_ name: String) -> KeyNumber {
-    if let number = keys[name] { return number }
-    let number = history.addKey(name)
-    keys[name] = number
-    return number
-  }
-
-  /// A send; without a time it begins now and ends one step later.
-  mutating func send(
-    _ client: UInt32, _ name: String, _ value: ValueNumber, at offset: Int64 = 0,
+  @discardableResult func send(
+    _ client: UInt32, _ key: String, _ value: ValueNumber, at offset: Int64 = 0,
     _ outcome: Outcome = .ok, time: ClosedRange<Int64>? = nil
-  ) {
-    let time = time ?? step()
+  ) -> Self {
     history.appendSend(
-      EndedOperation(
-        client: client, outcome: outcome, invoked: time.lowerBound, completed: time.upperBound,
-        lines: Exchange()), key: key(name), value: value, offset: offset)
+      ended(client, outcome, time), key: history.key(named: key), value: value, offset: offset)
+    return self
   }
 
-  mutating func poll(
-    _ client: UInt32, _ listings: [Listing], _ outcome: Outcome = .ok,
+  @discardableResult func poll(
+    _ client: UInt32, _ lists: [(key: String, Records)], _ outcome: Outcome = .ok,
     time: ClosedRange<Int64>? = nil
-  ) {
-    let time = time ?? step()
+  ) -> Self {
+    let ended = ended(client, outcome, time)
     history.beginPolled()
-    for listing in listings {
-      let key = key(listing.key)
-      if listing.records.isEmpty { history.appendPolledNothing(key: key) }
-      history.appendPolled(
-        key: key, listing.records.map { ShownRecord(offset: $0.offset, value: $0.value) })
+    for (name, records) in lists {
+      let key = history.key(named: name)
+      if records.isEmpty { history.appendPolledNothing(key: key) }
+      history.appendPolled(key: key, records.map(ShownRecord.init))
     }
-    history.appendPoll(
-      EndedOperation(
-        client: client, outcome: outcome, invoked: time.lowerBound, completed: time.upperBound,
-        lines: Exchange()), polled: history.endPolled(), replied: time.upperBound)
+    history.appendPoll(ended, polled: history.endPolled(), replied: ended.completed)
+    return self
   }
 
-  mutating func poll(
-    _ client: UInt32, _ key: String, _ records: [(Int64, ValueNumber)], _ outcome: Outcome = .ok,
+  @discardableResult func poll(
+    _ client: UInt32, _ key: String, _ records: Records, _ outcome: Outcome = .ok,
     time: ClosedRange<Int64>? = nil
-  ) {
-    poll(client, [Listing(key, records)], outcome, time: time)
+  ) -> Self {
+    poll(client, [(key, records)], outcome, time: time)
   }
 
-  mutating func assign(_ client: UInt32, _ names: [String], _ outcome: Outcome = .ok) {
-    let keys = history.keySet(names.map { key($0) })
-    let time = step()
-    history.appendAssign(
-      EndedOperation(
-        client: client, outcome: outcome, invoked: time.lowerBound, completed: time.upperBound,
-        lines: Exchange()), keys: keys)
+  /// Assigns some keys, or all.
+  @discardableResult func assign(
+    _ client: UInt32, _ names: [String]? = nil, _ outcome: Outcome = .ok
+  ) -> Self {
+    let keys = names.map { history.keySet($0.map { history.key(named: $0) }) }
+    history.appendAssign(ended(client, outcome), keys: keys ?? .all(below: history.keyNames.count))
+    return self
   }
 
-  mutating func crash(_ client: UInt32) {
-    history.appendCrash(client: client, at: step().upperBound)
+  @discardableResult func crash(_ client: UInt32) -> Self {
+    history.appendCrash(client: client, at: ended(client, .info).completed)
+    return self
   }
 
-  private mutating func step() -> ClosedRange<Int64> {
-    now += 2
-    return now - 1...now
-  }
-
-  /// The kinds that the checker finds, with their counts.
-  func anomalies() -> [KafkaAnomaly: Int] {
-    let report = history.judge()
-    let counts = report.anomalies.compactMap { anomaly in
-      anomaly.kafkaKind.map { ($0, anomaly.count) }
-    }
-    return Dictionary(uniqueKeysWithValues: counts)
+  private func ended(_ client: UInt32, _ outcome: Outcome, _ time: ClosedRange<Int64>? = nil)
+    -> EndedOperation
+  {
+    if time == nil { now += 2 }
+    return EndedOperation(
+      client: client, outcome: outcome, invoked: time?.lowerBound ?? now - 1,
+      completed: time?.upperBound ?? now, lines: Exchange())
   }
 }
 
 extension Anomaly {
-  /// Its kind, if it is one of kafka's.
   var kafkaKind: KafkaAnomaly? { kind as? KafkaAnomaly }
 }

@@ -29,30 +29,9 @@ struct KafkaHistoryTests {
     #expect(history.record(1, of: run) == ShownRecord(offset: 3, value: 4))
   }
 
-  @Test func operationsComeBackWithTheirLines() {
-    var history = KafkaHistory()
-    let key = history.addKey("k")
-    history.appendSend(
-      EndedOperation(
-        client: 3, outcome: .ok, invoked: 10, completed: 20,
-        lines: Exchange(request: 100, reply: 200)), key: key, value: 9, offset: -5)
-    history.appendPoll(
-      EndedOperation(
-        client: 4, outcome: .info, invoked: 11, completed: 13, lines: Exchange(request: 101),
-        laterLines: Exchange(request: 102, reply: 202)), polled: .none, replied: 12)
-    history.appendCrash(client: 4, at: 14)
-
-    let send = history.operations[0]
-    #expect(send.kind == .send && send.outcome == .ok && send.client == 3)
-    #expect(send.key == key && send.value == 9 && send.offset == -5)
-    #expect(send.invoked == 10 && send.completed == 20)
-    #expect(history.operations.exchanges(of: send).map(\.request) == [100])
-    let poll = history.operations[1]
-    #expect(poll.kind == .poll && poll.outcome == .info && poll.replied == 12)
-    #expect(history.operations.exchanges(of: poll).map(\.request) == [101, 102])
-    #expect(history.operations.exchanges(of: poll).map(\.reply) == [Exchange.noLine, 202])
-    #expect(history.operations[2].kind == .crash && history.operations[2].outcome == .info)
-    #expect(history.operations.exchanges(of: history.operations[2]).isEmpty)
+  @Test func aCrashIsIndefiniteAndHasNoLines() {
+    let crash = HistoryBuilder().crash(4).history.operations[0]
+    #expect(crash.kind == .crash && crash.outcome == .info && crash.exchangeCount == 0)
   }
 
   @Test func assignsListTheirKeysOrAll() {

@@ -1,29 +1,28 @@
 @testable import Checking
 
-/// Writes small histories of the broadcast workload down in few words; times are milliseconds.
+/// A small history of the broadcast workload.
 ///
 /// Each operation ends one millisecond after it began; a client's node is its number modulo 3.
-struct SetHistoryBuilder {
+final class SetRun: MadeUpRun {
   var history = SetHistory(.broadcast)
   var lines = ExchangedLines(pause: 1_000_000)
 
   /// An add of the next element.
-  mutating func add(_ client: UInt32, _ outcome: Outcome = .ok) {
+  @discardableResult func add(_ client: UInt32, _ outcome: Outcome = .ok) -> Self {
     let element = history.makeElement()
     let reply = outcome == .ok ? #""type":"broadcast_ok""# : nil
     history.appendAdd(
       lines.ended(client, outcome, #""type":"broadcast","message":\#(element)"#, reply),
       element: element)
+    return self
   }
 
-  mutating func read(_ client: UInt32, _ list: [Int64?], _ outcome: Outcome = .ok) {
+  @discardableResult func read(_ client: UInt32, _ list: [Int64?], _ outcome: Outcome = .ok) -> Self
+  {
     if outcome == .ok { history.take(list.map { $0 ?? -1 }) }
     let texts = list.map { $0.map { String($0) } ?? #""x""# }.joined(separator: ",")
     history.appendRead(
       lines.ended(client, outcome, #""type":"read""#, #""type":"read_ok","messages":[\#(texts)]"#))
-  }
-
-  func judge(isCutShort: Bool = false) -> Judgement {
-    history.judge(requests: lines.requests, replies: lines.replies, isCutShort: isCutShort)
+    return self
   }
 }

@@ -1,9 +1,36 @@
+import Testing
+
 @testable import Checking
 
-/// The lines of a made-up run: a request and its reply at a time, kept so that they can be told again.
-struct ExchangedLines {
-  let requests = MemoryLines(tailByteCount: 1 << 20)
-  let replies = MemoryLines(tailByteCount: 1 << 20)
+/// A small made-up run. Its operations return the run, so that a test can chain them.
+protocol MadeUpRun {
+  associatedtype History: ExplainedHistory
+
+  var history: History { get }
+  var lines: ExchangedLines { get }
+}
+
+extension MadeUpRun {
+  func judge(isCutShort: Bool = false) -> Judgement {
+    history.judge(requests: lines, replies: lines, isCutShort: isCutShort)
+  }
+
+  /// Expects exactly these counts of anomalies, apart from the hint `stale`, and this verdict.
+  func expect(
+    _ counts: [String: Int], _ verdict: Verdict? = nil, at place: SourceLocation = #_sourceLocation
+  ) {
+    let judgement = judge()
+    #expect(judgement.counts.filter { $0.key != "stale" } == counts, sourceLocation: place)
+    if let verdict { #expect(judgement.verdict == verdict, sourceLocation: place) }
+  }
+
+  /// The marked part of each line that explains the first anomaly of a kind.
+  func marks(_ name: String) -> [String]? { judge().explanation(name)?.lines.map(\.marked) }
+}
+
+/// The requests and replies of a made-up run. The position of a line is its index.
+struct ExchangedLines: RecordedLines {
+  private var lines: [String] = []
   private var messageNumber = 0
   private var now: Int64 = 0
   /// How long an operation takes, and how long it is to the next.
@@ -36,13 +63,13 @@ struct ExchangedLines {
     let reply = reply.map {
       #"{"src":"n\#(node)","dest":"c\#(client)","body":{\#($0),"in_reply_to":\#(messageNumber)}}"#
     }
-    return Exchange(
-      request: append(request, to: requests),
-      reply: reply.map { append($0, to: replies) } ?? Exchange.noLine)
+    let position = Int64(lines.count)
+    lines += [request, reply ?? ""]
+    return Exchange(request: position, reply: reply == nil ? Exchange.noLine : position + 1)
   }
 
-  private func append(_ line: String, to lines: MemoryLines) -> Int64 {
-    Int64(lines.append((line + "\n").utf8))
+  func line(at position: Int64) -> [UInt8]? {
+    position < 0 ? nil : Array(lines[Int(position)].utf8)
   }
 }
 
