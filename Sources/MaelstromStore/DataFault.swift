@@ -2,15 +2,15 @@
 enum DataFault: Error, Equatable, Sendable {
   /// The bytes end within a value. More of a file may help.
   case ended
-  /// Something stands there that no file of Maelstrom has.
+  /// The data has a form that Maelstrom never writes.
   case malformed
-  /// Values lie deeper in each other than `DataLimits.depthMax`.
+  /// Values are nested deeper than `DataLimits.depthMax`.
   case tooDeep
   /// A string or a number is larger than any that Maelstrom takes from a node.
   case tooLong
 }
 
-/// What the readers of EDN and Fressian take at most.
+/// The limits of the EDN and Fressian readers.
 enum DataLimits {
   /// As deep as `JSONScanner` goes, which reads what they write.
   static let depthMax = 1000

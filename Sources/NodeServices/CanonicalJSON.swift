@@ -4,9 +4,9 @@ import Platform
 /// One spelling for all JSON texts of one meaning, so that two texts can be compared.
 ///
 /// The meaning is what Maelstrom's Clojure makes of a text, since it compares values there: objects
-/// have no order, and of equal names the last counts; strings are equal where their characters are,
-/// whatever escapes they are written with; integers are equal where their digits are, other numbers
-/// where they are the same `Double`, and 5 is not 5.0. `true` is not 1.
+/// have no order, and of equal names the last counts; strings are equal if their characters are,
+/// whatever escapes they are written with; integers are equal if their digits are, other numbers
+/// if they are the same `Double`, and 5 is not 5.0. `true` is not 1.
 ///
 /// The spelling is JSON itself, and nearly the shortest of all such texts: no spaces, no escapes but where a
 /// character cannot stand without one, members in the order of their names, and a `Double` as Swift

@@ -26,7 +26,7 @@ extension KeyValueRequest {
     }
   }
 
-  /// Applies the request to the value of its key. A request that fails changes nothing.
+  /// Applies the request to the value of its key; a request that fails changes nothing.
   func apply(to value: inout ServiceValue?) -> KeyValueReply {
     switch self {
     case .read: return value.map { .readOK($0) } ?? .keyDoesNotExist

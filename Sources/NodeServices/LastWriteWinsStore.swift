@@ -1,12 +1,12 @@
 import Platform
 
-/// Maelstrom's `lww-kv`, of which nothing that is read can be relied on to stay.
+/// Maelstrom's `lww-kv`, in which a value that was read may disappear again.
 ///
 /// Two replicas tell each other now and then what they have, and of two values of a key keep the later
 /// one by a Lamport clock.
 ///
-/// A request first has one replica, drawn by chance, take over what another one knows, which may be
-/// itself, and is then done on a replica drawn by chance. Of two equal times the teller's value wins.
+/// A request first has one replica, drawn at random, take over what another one knows, which may be
+/// itself, and is then done on a replica drawn at random. Of two equal times the teller's value wins.
 /// Unlike the other services it does not create keys by compare-and-set.
 package struct LastWriteWinsStore: Sendable {
   private struct Replica: Sendable {

@@ -23,7 +23,7 @@ package struct SequentialStore: Sendable {
     /// order, which is against its own promise. Here the oldest that is kept is then the oldest that is
     /// shown.
     case maelstrom
-    /// The oldest: what finds in one run the faults that otherwise show by luck.
+    /// The oldest, which exposes in one run the faults that otherwise show only by luck.
     case worst
   }
 

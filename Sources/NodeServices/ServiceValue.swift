@@ -8,7 +8,7 @@ package struct ServiceValue: Hashable, Sendable {
   /// The one spelling of all texts that mean the same.
   private let spelling: [UInt8]
 
-  /// What a request means that lacks the value.
+  /// The value of a member that a request omits.
   static let null = ServiceValue(text: Array("null".utf8), spelling: Array("null".utf8))
 
   private init(text: [UInt8], spelling: [UInt8]) {

@@ -27,7 +27,7 @@ package struct Services: Sendable {
 
   /// Services without a key.
   ///
-  /// - Parameter seed: what is drawn by chance is drawn from this, so that a run can be had again.
+  /// - Parameter seed: what is drawn at random is drawn from this, so that a run can be had again.
   package init(staleness: SequentialStore.Staleness = .maelstrom, seed: UInt64 = 0) {
     sequential = SequentialStore(staleness, seed: seed)
     lastWriteWins = LastWriteWinsStore(seed: ~seed)
@@ -38,7 +38,7 @@ package struct Services: Sendable {
   /// - Parameters:
   ///   - body: the JSON object that stands in `body`.
   ///   - sender: the sender's name; `seq-kv` knows what each has seen.
-  /// - Returns: the body of the answer; `nil` where there is none.
+  /// - Returns: the body of the answer; `nil` if there is none.
   package mutating func answer(_ body: [UInt8], to service: Name, from sender: String) -> [UInt8]? {
     guard let request = ServiceMessage(body) else { return nil }
     var emitter = JSONEmitter()

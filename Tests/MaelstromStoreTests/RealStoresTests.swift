@@ -3,7 +3,7 @@ import Testing
 
 @testable import MaelstromStore
 
-/// Folders that Maelstrom itself has left, where MAELSTROM_STORES names a directory of them.
+/// Folders that Maelstrom itself has left, if MAELSTROM_STORES names a directory of them.
 @Suite struct RealStoresTests {
   private static let folders: [String] = {
     guard let directory = ProcessInfo.processInfo.environment["MAELSTROM_STORES"] else { return [] }
@@ -15,7 +15,7 @@ import Testing
     let run = try StoredRun(folder: folder)
     let comparison = VerdictComparison(run.judge(), run)
     let theirs = try #require(run.verdict)
-    // Where the analysis itself failed, its cause is named instead.
+    // If the analysis itself failed, its cause is named instead.
     #expect(comparison.areEqual || !theirs.failures.isEmpty, "\(comparison)")
     #expect(run.unreadableCount == 0)
   }

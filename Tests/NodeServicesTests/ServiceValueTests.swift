@@ -2,7 +2,7 @@ import Testing
 
 @testable import NodeServices
 
-/// Values are equal where Clojure finds them equal, and are shown as its `pr-str` shows them.
+/// Values are equal if Clojure finds them equal, and are shown as its `pr-str` shows them.
 @Suite struct ServiceValueTests {
   private func value(_ text: String) throws -> ServiceValue {
     try #require(ServiceValue(Array(text.utf8)), "\(text)")

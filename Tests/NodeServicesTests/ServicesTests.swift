@@ -5,7 +5,7 @@ import Testing
 /// What goes over the wire: exact bodies for exact bodies, with error codes and texts as Maelstrom
 /// writes them (`doc/services.md`, `doc/protocol.md` § Errors).
 @Suite struct ServicesTests {
-  /// Sends each request (→) to new services, and expects the reply (←) that follows it.
+  /// Starts the services, sends each request (→), and expects the reply (←) that follows it.
   private func converse(with service: Services.Name, _ conversation: String) {
     var services = Services(staleness: .fresh)
     let lines = conversation.split(separator: "\n").map { String($0.dropFirst(2)) }

@@ -5,7 +5,7 @@ import Platform
 // Each acknowledged add counts; each add whose outcome is unknown may count or not. So the acceptable
 // values are the sum of the former, plus each sum of some of the latter. Maelstrom keeps them as ranges
 // and doubles the ranges for each unknown add. Here a value is a bit, and an add of d ORs the bits with
-// themselves moved by d. Two liberties:
+// themselves moved by d. Two shortcuts:
 // 1. A negative delta is taken to count, and then may be taken back: all moves go upwards.
 // 2. Equal deltas are taken together. m adds of d make 0, d, … m·d; so do one add of d, one of 2d, one
 //    of 4d and so on, and one of what is left of m. There are ten deltas, so that the moves are few
@@ -15,7 +15,7 @@ import Platform
 struct AcceptableSums: Equatable {
   private var least: Int64
   private var words: [UInt64]
-  /// How much the greatest is above the least, at most.
+  /// The distance from the least sum to the greatest.
   private var span: Int
 
   /// The sums of `definite` and any of `unknown`.
@@ -47,7 +47,7 @@ struct AcceptableSums: Equatable {
   private mutating func addMoved(by distance: Int) {
     let wordDistance = distance / 64
     let bitDistance = UInt64(distance % 64)
-    // From above, so that what is read has not been written yet.
+    // From the top down, so that no word is read after it was changed.
     for target in words.indices.reversed() where target >= wordDistance {
       let source = target - wordDistance
       var moved = words[source] << bitDistance
@@ -63,7 +63,7 @@ struct AcceptableSums: Equatable {
     return words[Int(place) / 64] & 1 << UInt64(place % 64) != 0
   }
 
-  /// The values as Maelstrom tells them: closed ranges, from the least.
+  /// The values as Maelstrom reports them: closed ranges in ascending order.
   var ranges: [ClosedRange<Int64>] {
     var ranges: [ClosedRange<Int64>] = []
     var start: Int64?

@@ -1,6 +1,6 @@
 /// What a run about a counter can have got wrong.
 package enum CounterAnomaly: String, AnomalyKind {
-  // In the order in which they are told: what explains others comes before them.
+  // In the order of the report: an anomaly comes before those that it can cause.
   case impossibleRead = "impossible-read"
   /// Maelstrom lists them as `errors`.
   case wrongFinalRead = "wrong-final-read"

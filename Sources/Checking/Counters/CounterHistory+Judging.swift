@@ -1,5 +1,5 @@
-// Maelstrom looks at final reads alone, and asks whether each is an acceptable sum. Beyond that, each
-// read is held against what could have counted by then, and against the client's read before it.
+// Maelstrom only checks that each final read is an acceptable sum. We also compare every read with
+// the adds that had begun by then, and with the client's previous read.
 //
 // Sources: `maelstrom.workload.pn-counter`, `maelstrom.workload.g-counter`.
 

@@ -1,7 +1,7 @@
 // What happened in a run of the g-counter or the pn-counter workload: the operations, 48 bytes each.
 // A g-counter is a pn-counter whose deltas are never negative.
 
-/// Everything that a run did: filled by the load side, read by the checker when the run is over.
+/// The record of a run: the load fills it, and the checker reads it afterwards.
 package struct CounterHistory: ExplainedHistory {
   package private(set) var operations = Operations<CounterDetail>()
   /// Whether a negative delta is among the adds.
@@ -20,7 +20,7 @@ package struct CounterHistory: ExplainedHistory {
     operations.append(ended, .add, CounterDetail(value: delta, isFinal: false))
   }
 
-  /// Appends a read; the value of one that was not ok counts for nothing.
+  /// Appends a read; the value of one that was not ok is ignored.
   package mutating func appendRead(_ ended: EndedOperation, value: Int64, isFinal: Bool) {
     operations.append(ended, .read, CounterDetail(value: value, isFinal: isFinal))
   }

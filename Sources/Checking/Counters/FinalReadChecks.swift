@@ -81,7 +81,7 @@ struct FinalReadChecks {
       ])
   }
 
-  /// The last acknowledged add that did not count for nothing, to show that the load was over.
+  /// The last acknowledged add with a delta other than 0, to show that the load was over.
   private func lastAdd(before read: CounterOperation) -> [Evidence] {
     let last = history.operations.lastIndex {
       $0.kind == .add && $0.outcome == .ok && $0.delta != 0 && $0.completed < read.invoked

@@ -1,8 +1,7 @@
 import Platform
 
-// Reads are taken by their ends, and adds by their beginnings: when a read ends, all adds that had begun
-// may have counted for it, and no others. A client does one thing at a time, so its earlier read had
-// ended when its next began.
+// Reads are ordered by completion and adds by invocation: a read can include exactly the adds that
+// began before it ended. A client does one thing at a time, so its reads never overlap.
 
 /// Checks every read that was ok.
 struct RunningReadChecks {

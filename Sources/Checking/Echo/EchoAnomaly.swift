@@ -35,7 +35,7 @@ package enum EchoAnomaly: String, AnomalyKind {
     }
   }
 
-  /// Why no request without an echo has any reply.
+  /// The cause to report if none of the requests without an echo got any reply.
   static let causeOfSilence =
     "The node ended or is not heard any more, or it answers later than 5 s or without in_reply_to."
 }

@@ -6,7 +6,7 @@ import Platform
 /// Everything that a run of the echo workload did.
 package struct EchoHistory {
   package private(set) var operations = Operations<EchoDetail>()
-  /// What came back in the place of what was sent, in JSON as it stood in the reply.
+  /// The echoes that differ from their requests, as the JSON of the reply.
   private var differing: [[UInt8]] = []
 
   package init() {}
@@ -38,7 +38,7 @@ package struct EchoHistory {
   package static func value(_ number: UInt32) -> String { "Please echo \(number)" }
 }
 
-/// What a reply carried in the place of what was sent.
+/// What a reply carried instead of what was sent.
 package enum ReceivedEcho: Equatable, Sendable {
   case same
   /// Another value, in JSON.
@@ -61,7 +61,7 @@ package struct EchoDetail: OperationDetail {
 
   /// The number in what was sent.
   let number: UInt32
-  /// Where in the history stands what came back.
+  /// The index of the reply's value in `EchoHistory.differing`.
   let differing: UInt32
 }
 

@@ -1,17 +1,17 @@
 /// All findings of one kind.
 package struct Anomaly: Sendable {
   package var kind: any AnomalyKind
-  /// What it does to the verdict of this run: what its kind says, or what the run was asked for.
+  /// The effect on this run's verdict, which depends on the kind and on the run's options.
   package var consequence: AnomalyConsequence
   package var count: Int
   /// The first few, in the order in which they were found.
   package var explanations: [Explanation]
-  /// What there was in the run that can have led to it.
+  /// The circumstances of the run, which decide the possible causes.
   package var circumstances = Circumstances.all
-  /// The cause, where the history shows it.
+  /// The cause, if the history shows it.
   package var shownCause: String?
 
-  /// What caused it, or what can have, in a sentence.
+  /// The known cause, or the possible ones, in a sentence.
   package var cause: String {
     if let shownCause { return shownCause }
     let possible = kind.causes.filter { circumstances.isSuperset(of: $0.needs) }.map(\.text)

@@ -5,11 +5,11 @@ where RawValue == String {
   var consequence: AnomalyConsequence { get }
   /// Whether it says that something is still missing when the run ends.
   ///
-  /// Of a run that was cut short it then says nothing.
+  /// Such an anomaly is dropped if the run was cut short.
   var isOfTheEnd: Bool { get }
   /// The rule that was broken, in one sentence.
   var rule: String { get }
-  /// What can have caused it, the most usual first; at least one needs nothing.
+  /// The possible causes, the most common first; at least one needs no circumstances.
   var causes: [Cause] { get }
 }
 
@@ -19,16 +19,17 @@ package enum AnomalyConsequence: Equatable, Sendable {
   /// Maelstrom cannot say whether the run is valid, for this reason; a rule that was broken elsewhere
   /// still makes it invalid.
   ///
-  /// `endsAnalysis`: its checker of the workload fails at this, and all that it had found is lost.
+  /// `endsAnalysis`: Maelstrom's workload checker throws at this anomaly and loses its other
+  /// findings.
   case unknown(because: String, endsAnalysis: Bool = false)
-  /// Nothing, as Maelstrom judges; but no correct node does it.
+  /// Maelstrom accepts it, but no correct node does it.
   ///
   /// A strict judgement holds it against the node.
   case beyond
   /// Nothing: it is a hint, and not held against the node.
   case none
 
-  /// What is to be said of it behind the name of an anomaly; empty where the verdict says it.
+  /// The remark that follows an anomaly's name; empty if the verdict says enough.
   package var remark: String {
     switch self {
     case .invalid, .unknown: ""

@@ -2,7 +2,7 @@
 package struct Cause: Sendable {
   /// A clause, without a capital and a full stop.
   package let text: String
-  /// What there must have been in the run; else this was not the cause.
+  /// The circumstances without which this cannot be the cause.
   package let needs: Circumstances
 
   package init(_ text: String, needs: Circumstances = []) {
@@ -11,7 +11,7 @@ package struct Cause: Sendable {
   }
 }
 
-/// What there was in a run that anomalies can come from.
+/// The properties of a run that can give rise to anomalies.
 package struct Circumstances: OptionSet, Sendable {
   package let rawValue: UInt8
 
@@ -33,7 +33,7 @@ package struct Circumstances: OptionSet, Sendable {
 }
 
 extension Operations {
-  /// What the history shows of the circumstances; of messages between nodes it knows nothing.
+  /// The circumstances that the history shows; with several nodes it assumes lost messages.
   ///
   /// - Complexity: O(count).
   func circumstances() -> Circumstances {

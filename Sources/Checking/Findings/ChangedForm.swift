@@ -2,8 +2,8 @@ import Platform
 
 /// A number that a node returned in another form than that in which it was sent.
 enum ChangedForm {
-  /// What a value is in the place of an integer: `the string "5", and not the number 5`; `nil` where it is
-  /// nothing of the kind.
+  /// Describes an integer in another form, as `the string "5", and not the number 5`; `nil` for any
+  /// other value.
   static func text(of value: [UInt8]) -> String? {
     let text = PrintableText.of(value, byteCountMax: 40)
     let isString = value.first == UInt8(ascii: "\"") && value.count > 2
@@ -22,7 +22,7 @@ enum ChangedForm {
     return nil
   }
 
-  /// The same as what caused an anomaly.
+  /// The same description, worded as the cause of an anomaly.
   static func cause(of value: [UInt8]?) -> String? {
     guard let value, let text = text(of: value) else { return nil }
     let isString = value.first == UInt8(ascii: "\"")

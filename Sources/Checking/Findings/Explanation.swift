@@ -4,7 +4,7 @@ package struct ExplainedLine: Equatable, Sendable {
     case request, reply
   }
 
-  /// The way of a message between nodes, or between a node and a service.
+  /// The sender and receiver of a message between nodes, or between a node and a service.
   package struct Route: Equatable, Sendable {
     package var source: String
     package var destination: String
@@ -34,14 +34,13 @@ package struct ExplainedLine: Equatable, Sendable {
   package var mark: Range<Int>?
   /// What to see at the mark, in a few words; empty when there is nothing to say.
   package var note: String
-  /// The `type` of the message; empty where the line was not kept.
+  /// The `type` of the message; empty if the line was not kept.
   package var type = ""
   /// The node that the client asks, by its number.
   package var node = 0
-  /// Of a request, what a message must say that passes on what it is about: the value that is marked, and
-  /// its key.
+  /// For a request, its marked value and its key, which identify the messages that pass it on.
   package var subject: Subject?
-  /// Of a message between nodes, its way; it has no client then.
+  /// The route of a message between nodes, which has no client.
   package var route: Route?
 
   package init(
@@ -82,7 +81,7 @@ package struct Explanation: Equatable, Sendable {
   package var lines: [ExplainedLine]
   /// A few other messages that went between the same nodes meanwhile, in time order.
   package var surroundings: [ExplainedLine] = []
-  /// The operations that it is about, where how they overlapped matters.
+  /// The operations involved, if their overlap matters.
   package var intervals: [ExplainedInterval]
 
   package init(

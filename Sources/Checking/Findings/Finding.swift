@@ -17,6 +17,6 @@ struct Evidence {
 struct Finding {
   var summary: String
   var evidence: [Evidence]
-  /// The operations that it is about, where how they overlapped matters.
+  /// The operations involved, if their overlap matters.
   var intervals: [ExplainedInterval] = []
 }

@@ -1,8 +1,9 @@
-/// What the checks find: each kind of anomaly is counted, and the first few of it are kept.
+/// The results of the checks: a count for each kind of anomaly, and its first few findings.
 ///
 ///     findings.add(.duplicate, tellDuplicate(id))
 ///
-/// A node that is wrong in every reply makes tens of millions of anomalies. So only what is kept is told.
+/// A node that is wrong in every reply makes tens of millions of anomalies, so only the kept
+/// findings are put into words.
 struct Findings<Kind: AnomalyKind> {
   /// How many of each kind are kept to be explained.
   private static var keptCount: Int { 3 }
@@ -31,14 +32,14 @@ struct Findings<Kind: AnomalyKind> {
     tallies[place(of: kind)].kept.append(finding)
   }
 
-  /// Notes the cause of those of `kinds` that have been found. The first cause of a kind counts.
+  /// Notes the cause of those of `kinds` that have been found so far and have no cause yet.
   mutating func note(cause: String?, of kinds: [Kind]) {
     for place in tallies.indices where kinds.contains(self.kinds[place]) {
       tallies[place].cause = tallies[place].cause ?? cause
     }
   }
 
-  /// The place of a kind among the few that occur: found sooner in a short list than by hashing.
+  /// The index of a kind's tally; few kinds occur, so a linear search beats hashing.
   private mutating func place(of kind: Kind) -> Int {
     if let place = kinds.firstIndex(of: kind) { return place }
     kinds.append(kind)

@@ -47,7 +47,7 @@ extension ExplainedLine {
   /// The time in seconds, to the microsecond: `1.204518`.
   package var seconds: String { Self.seconds(time) }
 
-  /// So many nanoseconds in seconds, to the microsecond.
+  /// Formats nanoseconds as seconds, to the microsecond.
   package static func seconds(_ nanoseconds: Int64) -> String {
     let microseconds = nanoseconds / 1000
     let fraction = String(abs(microseconds % 1_000_000))
@@ -87,7 +87,7 @@ extension ExplainedLine {
     return result + "\n"
   }
 
-  /// The line with how much was cut away, or where that takes too many columns, what stands around the mark.
+  /// The line with its elisions or, if that is too wide, only the text around the mark.
   private func fitted(to columnCount: Int?) -> (text: String, mark: Range<Int>?) {
     let whole = elisionBefore + text + elisionAfter
     let before = elisionBefore.unicodeScalars.count
@@ -99,7 +99,7 @@ extension ExplainedLine {
     // A long place is marked where it begins.
     let marked = mark.map { $0.prefix(max(columnCount / 3, 1)) } ?? 0..<0
     var shown = marked
-    // Two columns are for what says that something is left out.
+    // Two columns are reserved for the ellipses.
     var room = columnCount - 2 - TerminalColumns.count(of: scalars[shown])
     var isGrowing = true
     while isGrowing {

@@ -9,8 +9,8 @@
 // 4. *Unknown* if there was something that the workload checker cannot decide.
 // 5. *Valid* otherwise.
 //
-// Of a run that was ended before everything had been read, what was not read says nothing, nor
-// does a kind of operation that had no time to succeed; and it is not known to be valid.
+// If a run was cut short, neither unread values nor a kind of operation without a success count
+// against it, and its verdict is at best unknown.
 
 /// What Maelstrom would say of a run.
 package enum Verdict: String, Sendable {
@@ -24,27 +24,26 @@ package struct Judgement: Sendable {
   package var reasons: [String]
   /// The kinds that occurred, in the order in which their workload lists them.
   package var anomalies: [Anomaly]
-  /// What was found and is allowed by what was asked for; a correct node may do it.
+  /// The anomalies that the requested model allows; a correct node may have them.
   package var allowed: [Anomaly] = []
-  /// Operations that were ok, of all that were tried, crashes apart: 0 … 1; 1 when none were tried.
+  /// The share of operations that were ok, not counting crashes; 1 if there were none.
   package var availability: Double
-  /// The same as Maelstrom's checker of availability counts: a crash, which never succeeds, is an
-  /// operation too.
+  /// The same share as Maelstrom computes it: a crash counts as an operation that was not ok.
   package var okFraction: Double
   /// What Maelstrom's checker of the workload reports beside its verdict, under its names.
   package var figures: [(name: String, value: String)] = []
-  /// Milliseconds until every read found a value, for each that every read found, in rising order.
+  /// For each stable value, the milliseconds until every read found it, in ascending order.
   package var stableLatencies: [Int64] = []
   /// Whether some kind of operation was tried and never succeeded.
   package private(set) var hasFailedKind: Bool
 
-  /// The quantile of these, as Jepsen picks it; `nil` where there are none.
+  /// A quantile of `stableLatencies`, as Jepsen picks it; `nil` if there are none.
   package func stableLatency(_ quantile: Double) -> Int64? {
     let count = stableLatencies.count
     return count == 0 ? nil : stableLatencies[min(count - 1, Int(Double(count) * quantile))]
   }
 
-  /// What Maelstrom lets pass, and no correct node does.
+  /// The anomalies that Maelstrom accepts, although no correct node has them.
   package var beyond: [Anomaly] { anomalies.filter { $0.consequence == .beyond } }
 
   /// - Parameters:
@@ -75,7 +74,7 @@ package struct Judgement: Sendable {
     okFraction = operationCount == 0 ? 1 : Double(ok) / Double(operationCount)
   }
 
-  /// What anomalies alone make of a run, and why.
+  /// The verdict and its reasons that follow from the anomalies alone.
   private static func verdict(of anomalies: [Anomaly]) -> (Verdict, reasons: [String]) {
     let faults = anomalies.filter { $0.consequence == .invalid }
     var verdict = faults.isEmpty ? Verdict.valid : .invalid
@@ -101,7 +100,7 @@ package struct Judgement: Sendable {
     (verdict, reasons) = Self.verdict(of: anomalies)
   }
 
-  /// Notes what there was not in the run, so that no anomaly can have come from it.
+  /// Rules out the causes that need circumstances which the run did not have.
   package mutating func exclude(_ circumstances: Circumstances) {
     for place in anomalies.indices { anomalies[place].circumstances.subtract(circumstances) }
   }

@@ -1,7 +1,7 @@
 /// A place in the body of one of an operation's requests or replies.
 package struct LinePlace: Equatable {
   let direction: ExplainedLine.Direction
-  /// The way to it from the body; empty when no part of the line matters more than the others.
+  /// The path from the body; empty if no part of the line stands out.
   let steps: [JSONStep]
   /// Which of the operation's exchanges the line belongs to, counted from 0.
   var exchange = 0

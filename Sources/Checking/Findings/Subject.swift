@@ -1,15 +1,14 @@
 import FastJSON
 import Platform
 
-// Nodes write what they pass on in forms of their own: `{"key":"log 5","to":[2,9]}`, `"5":[[0,2],[1,9]]`.
-// What they have in common is that the value stands there as it was sent, and the key too, or the end of a
-// longer name of it.
+// Nodes pass values on in formats of their own: `{"key":"log 5","to":[2,9]}`, `"5":[[0,2],[1,9]]`.
+// All of them contain the value as it was sent, and a string that ends with the key.
 
 /// What a request is about, as a message between nodes would name it.
 package struct Subject: Equatable, Hashable, Sendable {
   /// The value as it was sent: JSON.
   package let value: [UInt8]
-  /// The key's characters; `nil` where the request has none.
+  /// The key's characters; `nil` if the request has none.
   package let key: [UInt8]?
 
   package init(value: [UInt8], key: [UInt8]?) {
@@ -28,18 +27,18 @@ package struct Subject: Equatable, Hashable, Sendable {
 
   /// Where a line names the value, if it names the key before or after it.
   ///
-  /// Of several places the first behind the key is taken. The numbers of messages are left aside; else a
-  /// number may be another one's namesake, such as an offset: that cannot be told without knowing the
-  /// node's messages.
+  /// Prefers the first match after the key, and skips message ids. A match may still be an
+  /// unrelated equal number, such as an offset: only knowledge of the node's format could rule that
+  /// out.
   package func find(in line: [UInt8]) -> Range<Int>? {
     guard let key else { return Self.find(value, in: line[...]) }
     guard let found = Self.find(key, in: line[...], isName: true) else { return nil }
     return Self.find(value, in: line[found.upperBound...]) ?? Self.find(value, in: line[...])
   }
 
-  /// The first place at which a text stands that is no part of a longer word or number.
+  /// The first occurrence of a text that is not part of a longer word or number.
   ///
-  /// - Parameter isName: whether a string has to end behind it.
+  /// - Parameter isName: whether a string has to end after it.
   private static func find(
     _ text: [UInt8], in line: ArraySlice<UInt8>, isName: Bool = false
   ) -> Range<Int>? {

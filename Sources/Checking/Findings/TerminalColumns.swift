@@ -36,23 +36,23 @@ package enum TerminalColumns {
 }
 
 extension TerminalColumns {
-  /// How many columns a line takes at most where nothing is known of the terminal: one fewer than
+  /// How many columns a line takes at most if nothing is known of the terminal: one fewer than
   /// the usual 80, since some terminals go on to the next line when the last column is filled.
   package static let usual = 79
-  /// The least and the most that are made use of.
+  /// The narrowest and the widest layout.
   private static let range = 40...100
 
-  /// How many columns a sentence may take on what is open as `descriptor`.
+  /// The width for sentences that are written to `descriptor`.
   package static func available(on descriptor: Int32) -> Int {
     sentence(within: ofTerminal(descriptor))
   }
 
-  /// The same where the terminal is known, if there is one.
+  /// The width for sentences on a terminal of this width; `nil` means no terminal.
   package static func sentence(within columnCount: Int?) -> Int {
     columnCount.map { min(max($0, range.lowerBound), range.upperBound) } ?? usual
   }
 
-  /// How many columns a line can take at most on the terminal that is open as `descriptor`; `nil` where
+  /// How many columns a line can take at most on the terminal that is open as `descriptor`; `nil` if
   /// none is.
   package static func ofTerminal(_ descriptor: Int32) -> Int? {
     var size = winsize()
@@ -63,7 +63,7 @@ extension TerminalColumns {
     return max(Int(size.ws_col) - 1, range.lowerBound)
   }
 
-  /// The beginning of a text that fits so many columns, with a `…` where something is left out.
+  /// The beginning of a text that fits so many columns, with a `…` if something is left out.
   package static func cut(_ text: String, to columnCount: Int) -> String {
     guard count(of: text.unicodeScalars) > columnCount else { return text }
     var kept = ""
@@ -74,7 +74,7 @@ extension TerminalColumns {
     return kept + "…"
   }
 
-  /// A sentence behind a head, broken at spaces; the lines after the first are indented.
+  /// A sentence after a head, broken at spaces; the lines after the first are indented.
   ///
   /// A word that fits no line stands whole on its own.
   package static func wrapped(

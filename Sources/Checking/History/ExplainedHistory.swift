@@ -1,4 +1,4 @@
-/// What happened in a run of one workload, of which the lines can be told again.
+/// The history of one workload, which can be judged and can describe its lines.
 package protocol ExplainedHistory {
   associatedtype Detail: OperationDetail
 
@@ -7,7 +7,7 @@ package protocol ExplainedHistory {
   /// When a line of an operation went over the pipe.
   func time(of place: LinePlace, in operation: Operation<Detail>) -> Int64
 
-  /// What the history itself knows of a line that was not kept.
+  /// Describes a line that was not kept, from the history alone.
   func retell(_ place: LinePlace, in operation: Operation<Detail>) -> String
 
   /// What the workload calls a kind of operation.

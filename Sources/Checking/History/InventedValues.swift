@@ -30,7 +30,7 @@ package struct InventedValues {
     number < Self.firstNumber || number == Self.null ? nil : values[Int(number - Self.firstNumber)]
   }
 
-  /// Any value as it stands in a line, cut if it is long.
+  /// Any value as a line shows it, cut if it is long.
   func text(of number: UInt32) -> String {
     if let value = self[number] { return PrintableText.of(value, byteCountMax: 40) }
     return number == Self.null ? "null" : String(number)

@@ -4,7 +4,7 @@ where RawValue == UInt8, AllCases == [Self] {
   /// Maelstrom's name of it, and Jepsen's `f`.
   var name: String { get }
 
-  /// The kinds that take time and can succeed, in the order in which they are told.
+  /// The kinds that take time and can succeed, in the order in which they are reported.
   ///
   /// They are the first of all cases, whose raw values count up from 0. What is not among them
   /// (kafka's crash) is in the history and in no figure.
@@ -15,9 +15,9 @@ extension OperationKind {
   package static var timed: [Self] { allCases }
 }
 
-/// What the operations of one workload are about, beside what every operation has.
+/// The fields of an operation that are specific to its workload.
 ///
-/// With 16 bytes or fewer of it an operation takes 48.
+/// An operation takes 48 bytes if these take at most 16.
 package protocol OperationDetail: Sendable {
   associatedtype Kind: OperationKind
 }
@@ -35,18 +35,17 @@ package enum Outcome: UInt8, Sendable {
   package var name: String { self == .ok ? "ok" : self == .fail ? "fail" : "info" }
 }
 
-/// One operation of one client; which fields it has beyond these is its workload's affair.
+/// One operation of one client.
 package struct Operation<Detail: OperationDetail>: Sendable {
   /// Nanoseconds from the start of the run; see `Operations` for what equal times mean.
   package let invoked: Int64
   package let completed: Int64
-  /// What it was about.
   package let detail: Detail
   /// Counts the lives of clients: a client that comes back under a new name has a new number.
   ///
   /// On the wire it is called `c` and this number.
   package let client: UInt32
-  /// Its first exchange among all.
+  /// The index of its first exchange in the history.
   let firstExchange: UInt32
   /// The node that was asked, by its place in the list of nodes.
   package let node: UInt16
@@ -55,7 +54,7 @@ package struct Operation<Detail: OperationDetail>: Sendable {
   package let outcome: Outcome
 }
 
-/// What is known of any operation that has ended, whatever it was about.
+/// The fields of an ended operation that all workloads share.
 package struct EndedOperation: Sendable {
   package var client: UInt32
   package var node: UInt16

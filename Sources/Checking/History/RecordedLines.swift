@@ -2,11 +2,11 @@
 ///
 /// A history holds positions only; the recorder decides where the bytes are kept.
 package protocol RecordedLines {
-  /// The line that begins at a position of the stream, without its newline; `nil` where it was not
-  /// kept, or where there is none.
+  /// The line that begins at a position of the stream, without its newline; `nil` if it was not
+  /// kept, or if there is none.
   func line(at position: Int64) -> [UInt8]?
 
-  /// When that line went over the pipe, in nanoseconds from the start of the run; `nil` where only the history
+  /// When that line went over the pipe, in nanoseconds from the start of the run; `nil` if only the history
   /// knows.
   func time(at position: Int64) -> Int64?
 }

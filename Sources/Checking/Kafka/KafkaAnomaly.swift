@@ -1,6 +1,6 @@
 /// What a run can have got wrong, under the names that Jepsen's `jepsen.tests.kafka` gives it.
 ///
-/// They are in the order in which they are told: what explains others comes before them.
+/// The cases are in the order of the report: an anomaly comes before those that it can cause.
 package enum KafkaAnomaly: String, AnomalyKind {
   /// The node had records before the first request: whatever else is odd comes from that.
   case earlierRecords = "earlier-records"

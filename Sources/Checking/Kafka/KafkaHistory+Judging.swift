@@ -31,7 +31,7 @@ extension KafkaHistory {
       let causes = KafkaCauses(history: self, table: table)
       causes.note(in: &findings)
       findings.note(cause: clients.causeOfSkips, of: [.lostWrite, .unseen, .pollSkip])
-      // What else was found comes from that, and is not held against the node.
+      // Records of an earlier run explain all other findings, so they replace them.
       if !causes.keysShareALog(),
         let finding = EarlierRecords(history: self, table: table).find()
       {

@@ -17,25 +17,25 @@ protocol KafkaTelling {
 }
 
 extension KafkaTelling {
-  /// Whether the value was sent, and the send was answered well.
+  /// Whether the value was sent and its send was ok.
   func isAcknowledged(_ id: ValueID) -> Bool {
     let writer = table.writer[Int(id)]
     return writer != ValueTable.none && history.operations[Int(writer)].outcome == .ok
   }
 
-  /// How a key is called: `key "5"`.
+  /// The name of a key: `key "5"`.
   func name(_ key: KeyNumber) -> String {
     "key \"\(PrintableText.of(history.keyNames[Int(key)]))\""
   }
 
-  /// How a value is called: `value 9`, or its bytes if it is none of the generator's.
+  /// The name of a value: `value 9`, or its bytes if it is none of the generator's.
   func name(_ id: ValueID, _ key: KeyNumber) -> String {
     let value = table.value(of: id, key: key)
     guard let payload = history.inventedPayload(value) else { return "value \(value)" }
     return "the payload \(PrintableText.of(payload, byteCountMax: 40))"
   }
 
-  /// How the client of an operation is called: `c12`.
+  /// The name of the client of an operation: `c12`.
   func client(_ number: Int) -> String {
     "c\(history.operations[number].client)"
   }
@@ -90,14 +90,14 @@ extension KafkaTelling {
       place.operation, .record(key: history.keyNames[Int(key)], ordinal: ordinal), note)
   }
 
-  /// How a record is called: `offset 7 (value 8)`.
+  /// The name of a record: `offset 7 (value 8)`.
   func describe(_ place: PolledPlace) -> String {
     let record = history.record(place.step, of: history.runs[place.run])
     let payload = history.inventedPayload(record.value) == nil ? " (value \(record.value))" : ""
     return "offset \(record.offset)\(payload)"
   }
 
-  /// Where a poll asked a key from.
+  /// The offset that a poll requested for a key.
   func asking(_ key: KeyNumber, in number: Int, note: String) -> Evidence {
     Evidence(number, .requestedOffset(key: history.keyNames[Int(key)]), note)
   }

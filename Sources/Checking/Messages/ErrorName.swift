@@ -1,6 +1,6 @@
 /// Maelstrom's names of the errors that nodes answer with (`doc/protocol.md` § Errors).
 package enum ErrorName {
-  /// The name of a code; `nil` where Maelstrom has none for it.
+  /// The name of a code; `nil` if Maelstrom has none for it.
   package static func of(_ code: Int64) -> String? {
     switch code {
     case 0: "timeout"

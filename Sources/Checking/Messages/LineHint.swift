@@ -1,9 +1,9 @@
 import FastJSON
 import Platform
 
-/// What a line looks like that is no message: mostly the way in which a language prints a value.
+/// Hints for a line that is not a message; most recognise how a language prints a value.
 package enum LineHint {
-  /// What is wrong with a line that is no JSON, or no object; `nil` where it looks like nothing known.
+  /// What is wrong with a line that is no JSON, or no object; `nil` if it looks like nothing known.
   package static func text(for wholeLine: RawSpan) -> String? {
     let line = wholeLine.extracting(first: 4096).copy
     if line.starts(with: [0xEF, 0xBB, 0xBF]) { return "the line begins with a byte-order mark" }
@@ -46,7 +46,7 @@ package enum LineHint {
   private static let oneAtATime =
     "end each with a newline, and let no two threads write at the same time"
 
-  /// What a key of the envelope that does not belong there is about.
+  /// A hint for a key that does not belong in the envelope.
   package static func text(forExtraKey key: String) -> String? {
     switch key {
     case "type", "in_reply_to", "msg_id": "it belongs into body"

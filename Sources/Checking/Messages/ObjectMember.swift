@@ -1,9 +1,9 @@
 import FastJSON
 import Platform
 
-/// What a JSON object or an array has in it.
+/// Takes JSON objects and arrays apart.
 package enum ObjectMember {
-  /// The names and values of all members, in their order; none of what is no object.
+  /// The names and values of all members, in order; empty if the text is not an object.
   package static func all(of object: RawSpan) -> [(name: String, value: [UInt8])] {
     var members: [(name: String, value: [UInt8])] = []
     var scanner = JSONScanner(object)
@@ -18,7 +18,7 @@ package enum ObjectMember {
     return members
   }
 
-  /// The elements of an array; none of what is no array.
+  /// The elements of an array; empty if the text is not an array.
   package static func elements(of array: RawSpan) -> [[UInt8]] {
     var elements: [[UInt8]] = []
     var scanner = JSONScanner(array)

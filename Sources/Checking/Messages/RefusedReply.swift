@@ -11,12 +11,12 @@ package struct RefusedReply {
     members = ObjectMember.all(of: body.bytes)
   }
 
-  /// A member of the body as it may be shown.
+  /// A member of the body in printable form.
   package func value(_ name: String) -> String? {
     members.last { $0.name == name }.map { PrintableText.of($0.value, byteCountMax: 60) }
   }
 
-  /// What is wrong with `in_reply_to` in a reply to this message; `nil` where nothing is.
+  /// What is wrong with `in_reply_to` in a reply to this message; `nil` if nothing is.
   package func reason(answering messageID: Int) -> String? {
     guard let number = value("in_reply_to") else {
       let other = members.map(\.name).first {
@@ -34,7 +34,7 @@ package struct RefusedReply {
       ? nil : "in_reply_to is \(number) and must be \(messageID)"
   }
 
-  /// What an error says, in the place of the reply that was hoped for.
+  /// What an error says, instead of the reply that was hoped for.
   package var error: String {
     "it is an error, code \(value("code") ?? "missing"), \(value("text") ?? "without a text")"
   }

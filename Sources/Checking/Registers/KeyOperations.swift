@@ -2,10 +2,9 @@ import Platform
 
 // The operations of one key, ready to be put in order.
 //
-// Left out is what cannot matter: operations that failed, which did not happen, and reads without an
-// answer. What is left is *required*, if it was ok, and takes effect between its beginning and its end;
-// or *optional*, if its outcome is unknown, and takes effect at some time after its beginning or not
-// at all.
+// Failed operations and unanswered reads have no effect and are left out. An ok operation is
+// *required*: it takes effect between its beginning and its end. One with an unknown outcome is
+// *optional*: it takes effect at any time after its beginning, or never.
 
 /// One operation on a register, as far as an order is concerned.
 struct KeyOperation {
@@ -19,7 +18,7 @@ struct KeyOperation {
 
   var isRequired: Bool { ended != .max }
 
-  /// The value after it; nil where it cannot take effect.
+  /// The value after it; nil if it cannot take effect.
   func apply(to value: RegisterValue) -> RegisterValue? {
     switch kind {
     case .read:
@@ -31,7 +30,7 @@ struct KeyOperation {
   }
 }
 
-/// The numbers of the operations of each key, parted.
+/// The operations that can matter, grouped by key.
 struct OperationsByKey {
   private let groups: OperationGroups
   private let history: RegisterHistory

@@ -15,7 +15,7 @@ import Platform
 //    for whatever else is open can take effect later as well.
 // 3. If no possibility is left, there is no order.
 //
-// Three liberties:
+// Three shortcuts:
 // - A read takes effect as soon as the value is what it returned: it changes nothing, so that it could
 //   only lose by waiting.
 // - What is covered by something that was seen already is not followed (`PossibilitySet`).
@@ -63,7 +63,7 @@ struct Linearizer {
 
     var next = 0
     for place in ends {
-      // Equal times prove no order, so that what begins with an end begins before it.
+      // Equal times prove no order, so an operation that begins at this end overlaps it.
       while next < operations.count, operations[next].invoked <= operations[place].ended {
         guard begin(operations[next], slot: &slots[next]) else { return .undecided }
         next += 1

@@ -22,14 +22,14 @@ struct PossibilitySet {
   private static let none = UInt32.max
 
   private(set) var elements: [Possibility] = []
-  /// By value and writes in effect: the last of the elements, and for each element the one before.
+  /// A chained hash table, keyed by the value and the writes in effect.
   private var heads: [UInt32] = Array(repeating: none, count: 16)
   private var previous: [UInt32] = []
 
   var count: Int { elements.count }
 
   mutating func removeAll() {
-    // A table that has grown is cleared at the price of what was in it.
+    // Clearing takes time in proportion to the elements, however large the table has grown.
     for element in elements.indices { heads[place(of: elements[element])] = Self.none }
     elements.removeAll(keepingCapacity: true)
     previous.removeAll(keepingCapacity: true)

@@ -3,7 +3,7 @@ import FastJSON
 // What happened in a run of the lin-kv workload: the operations, 48 bytes each. Keys and values are
 // small integers that the generator makes; whatever else a read returned has a number of its own.
 
-/// Everything that a run did: filled by the load side, read by the checker when the run is over.
+/// The record of a run: the load fills it, and the checker reads it afterwards.
 package struct RegisterHistory: ExplainedHistory {
   /// The value of a register that was never written; what a read of null returns.
   package static let unset: RegisterValue = InventedValues.null
@@ -24,7 +24,7 @@ package struct RegisterHistory: ExplainedHistory {
 
   // MARK: Operations, in the order in which they complete or are given up
 
-  /// Appends a read; the value of one that was not ok counts for nothing.
+  /// Appends a read; the value of one that was not ok is ignored.
   package mutating func appendRead(_ ended: EndedOperation, key: UInt32, value: RegisterValue) {
     append(ended, .read, RegisterDetail(key: key, first: value, second: 0))
   }
@@ -48,10 +48,10 @@ package struct RegisterHistory: ExplainedHistory {
 
   // MARK: Explaining
 
-  /// A value as it stands in a line.
+  /// A value as a line shows it.
   package func name(_ value: RegisterValue) -> String { inventedValues.text(of: value) }
 
-  /// What the first value that is none of the generator's shows to be wrong with all.
+  /// The cause of anomalies that the first invented value suggests.
   var causeOfInventedValues: String? { ChangedForm.cause(of: inventedValues.first) }
 
   package func append(_ value: RegisterValue, to emitter: inout JSONEmitter) {

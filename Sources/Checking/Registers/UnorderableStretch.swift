@@ -19,7 +19,7 @@ import Platform
 struct UnorderableStretch {
   /// Their places among the key's operations, in the order of their beginnings.
   private(set) var places: [Int]
-  /// Whether it needs what the register holds at first, which is nothing.
+  /// Whether the stretch lacks an order only because the register was unset at first.
   private(set) var isFromTheStart: Bool
 
   private static let leftOutCountMax = 200

@@ -1,11 +1,11 @@
-// What is wrong in a read alone, or beside the read before it by the same client.
+// Checks each read by itself, and against the same client's previous read.
 //
 // A client does one thing at a time and asks one node, so its earlier read had ended when its next one
 // began, and that node had told everything in it already.
 //
-// What a client misses has vanished from its node's lists between its two reads. So the losses of a node
-// are kept, each with the reads of the node between which the value was listed; a client looks through
-// those since its earlier read, until it finds one that it had read and that is still missing.
+// A value that a client misses vanished from its node's lists between its two reads. So each loss
+// of a node is kept with the range of reads that listed the value. A client searches the losses
+// since its previous read for a value that it had read and that is still missing.
 
 /// Checks reads for values that were never added, for duplicates, and for what has vanished again.
 struct ClientReadChecks: SetTelling {
@@ -115,7 +115,7 @@ struct ClientReadChecks: SetTelling {
       .reply(.member("\(history.words.listMember)"), .element(Int(ordinal ?? 0))), note)
   }
 
-  /// Tells the first value that the earlier of two reads listed and the later did not.
+  /// Describes the first value that the earlier of two reads listed and the later did not.
   private func tellWentBack(_ before: UInt32, _ number: UInt32) -> Finding {
     var missed: SetElement?
     history.list(ofRead: Int(before)).forEach(

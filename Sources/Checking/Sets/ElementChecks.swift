@@ -28,7 +28,7 @@ struct ElementChecks: SetTelling {
     figures.stableLatencies.sort()
     figures.lostLatencies.sort()
     figures.staleCount = stale.count
-    // The worst first, since only a few are told.
+    // The worst first, since only a few are reported.
     stale = stale.sorted { -$0.latency }
     for (latency, element) in stale { findings.add(.stale, tellStale(element, latency)) }
     if figures.lostLatencies.isEmpty, figures.stableLatencies.isEmpty {

@@ -89,7 +89,7 @@ struct ElementSet {
     if let vanished { body(vanished, true) }
   }
 
-  /// Goes on with an open run through the bits of a word, and hands out those that have ended.
+  /// Extends the open run through the bits of a word, and passes on each run that ends.
   private static func forEachRun(
     of bits: UInt64, _ place: Int, _ open: inout Range<SetElement>?,
     _ body: (Range<SetElement>) -> Void

@@ -1,7 +1,7 @@
-/// What a run about a growing set can have got wrong, under the names of Jepsen's set-full where it has
+/// What a run about a growing set can have got wrong, under the names of Jepsen's set-full if it has
 /// one.
 package enum SetAnomaly: String, AnomalyKind {
-  // In the order in which they are told: what explains others comes before them.
+  // In the order of the report: an anomaly comes before those that it can cause.
   case invented
   case lost
   /// Jepsen's checker then knows nothing to be there, and says `unknown`.

@@ -1,4 +1,4 @@
-/// What set-full reports beside its verdict. The latencies are sorted.
+/// The figures that set-full reports beside its verdict, with the latencies sorted.
 struct SetFigures: Sendable {
   var attemptCount = 0
   var neverReadCount = 0

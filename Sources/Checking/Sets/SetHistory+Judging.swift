@@ -75,9 +75,9 @@ extension SetTelling {
       Int(number), .reply(), "\(node(number)) has not \(element)")
   }
 
-  /// How the client of an operation is called: `c12`.
+  /// The name of the client of an operation: `c12`.
   func client(_ number: UInt32) -> String { "c\(history.operations[Int(number)].client)" }
 
-  /// How the node of an operation is called: `n2`.
+  /// The name of the node of an operation: `n2`.
   func node(_ number: UInt32) -> String { "n\(history.operations[Int(number)].node)" }
 }

@@ -9,7 +9,7 @@
 // runs of neighbouring elements: in a system that converges each element comes once to each node,
 // however often it is read. So the memory grows with operations and nodes, and not with what is listed.
 
-/// Everything that a run did: filled by the load side, read by the checker when the run is over.
+/// The record of a run: the load fills it, and the checker reads it afterwards.
 package struct SetHistory: ExplainedHistory {
   /// A read whose list is odd in itself.
   package struct Oddity: Sendable {
@@ -24,12 +24,12 @@ package struct SetHistory: ExplainedHistory {
   package private(set) var oddities = Chunks<Oddity>()
   /// How many elements have been made.
   package private(set) var createdCount: UInt32 = 0
-  /// Whether a node has ever not listed again what it had listed.
+  /// Whether an element has ever vanished from a node's lists.
   private(set) var hasLosses = false
 
   /// What the latest read of each node listed.
   private var latestLists: [ElementSet] = []
-  /// What the reply lists that was taken last, until its read is appended.
+  /// The list from the last call of `take`, until its read is appended.
   private var taken = ElementSet()
   private var isTaken = false
   /// The places in that list of the first element that was there already, and of the first that had not
@@ -93,7 +93,7 @@ package struct SetHistory: ExplainedHistory {
     let firstChange = changes.count
     let node = Int(ended.node)
     while latestLists.count <= node { latestLists.append(ElementSet()) }
-    // Both are held apart meanwhile, since what differs goes into the same history.
+    // Both sets are moved out of `self`, because the closure mutates it.
     var (latest, new) = (ElementSet(), ElementSet())
     swap(&latest, &latestLists[node])
     swap(&new, &taken)
@@ -137,7 +137,7 @@ package struct SetHistory: ExplainedHistory {
     return list
   }
 
-  /// In what the list of a read differs from that of the read before it by the same node.
+  /// The differences between a read's list and the previous list of the same node.
   package func changes(of read: Operation<SetDetail>) -> [SetChange] {
     read.changes().map { changes[$0] }
   }

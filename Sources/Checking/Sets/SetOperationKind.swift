@@ -5,7 +5,7 @@ package enum SetOperationKind: UInt8, OperationKind {
   package var name: String { self == .add ? "add" : "read" }
 }
 
-/// What the workloads about a growing set call the same things.
+/// The names in which broadcast and g-set differ.
 package struct SetWords: Sendable {
   /// The operation that adds an element.
   package let add: StaticString
@@ -14,7 +14,6 @@ package struct SetWords: Sendable {
   /// The member of a read's reply that lists the elements.
   package let listMember: StaticString
 
-  /// An element is a message there.
   package static let broadcast = SetWords(
     add: "broadcast", elementMember: "message", listMember: "messages")
   package static let growOnlySet = SetWords(

@@ -8,7 +8,7 @@
 //
 // A cycle comes back from its greatest number to its least by backward dependencies, whose stretches
 // overlap or touch. So it lies within one stretch that they make together, and everything else can be left
-// aside. The dependencies of the time always go forward; a node of the time is where its transaction is.
+// aside. The real-time dependencies always go forward; a time node is where its transaction is.
 
 /// The stretches of a history in which a cycle can be.
 struct BackwardStretches {
@@ -16,10 +16,10 @@ struct BackwardStretches {
 
   /// For each transaction, the start of its stretch.
   private var starts: [UInt32] = []
-  /// The transactions whose ends are nodes of the time, in their order.
+  /// The transactions whose ends are time nodes, in their order.
   private var ended: [UInt32] = []
   private let transactionCount: Int
-  /// Whether there is any dependency that is not of the time.
+  /// Whether there is any dependency other than a real-time one.
   private(set) var hasDependencies = false
 
   var isEmpty: Bool { starts.isEmpty }

@@ -3,26 +3,26 @@ import Platform
 // Cycles of transactions that each must come before the next, named as Elle names them by what they are
 // made of: writes over writes alone (G0), also reads of writes (G1c), one write over what was read
 // (G-single), several that do not follow one another (G-nonadjacent), any (G2-item); and the same with
-// the order of time, where the model asks for it.
+// the order of time, if the model asks for it.
 //
-// One look at all dependencies finds out whether there is any cycle at all: mostly there is none. Else
-// the look is repeated with the dependencies of each name, and of each component one short cycle is
-// told. With time only components are told of which nothing was found without it.
+// One pass over all dependencies finds out whether there is any cycle; usually there is none.
+// Otherwise the search is repeated with the dependencies of each anomaly, and reports one short
+// cycle for each component. Real-time cycles are reported only for components that had no other
+// cycle.
 
 /// Finds and tells cycles.
 struct CycleSearch: TransactionTelling {
-  /// How many nodes are looked at in search of the shortest names for a component: this many, and so
-  /// many for each member.
+  /// The search in a component visits this many nodes, and some more for each member.
   private static let visitCountMin = 10_000
   private static let visitsPerMember = 4
   /// A sick run can be one great component, in which a short cycle is soon found or not at all.
   private static let visitCountMax = 400_000
-  /// Of so many cycles the shortest is told.
+  /// The search stops after this many cycles, and reports the shortest.
   private static let cycleCountMax = 32
 
   let history: TransactionHistory
   private let source: any DependencySource
-  /// What can be part of a cycle; `nil` where nothing can.
+  /// The dependencies that can be part of a cycle; `nil` if there are none.
   private let graph: TransactionGraph?
   /// Whether no transaction depends on another.
   let isEmpty: Bool
@@ -63,7 +63,7 @@ struct CycleSearch: TransactionTelling {
     for (kind, cycle) in kept { findings.keep(kind, tell(cycle, reasons)) }
   }
 
-  /// A cycle through a dependency that is needed, and the name of it.
+  /// A cycle that includes a dependency of the `needed` kind, and its anomaly.
   private func cycle(
     _ kind: TransactionAnomaly, _ allowed: DependencyKinds, _ needed: DependencyKinds,
     _ ways: inout WaySearch
@@ -184,7 +184,7 @@ struct CycleSearch: TransactionTelling {
     }.map { [reading(number, $0, note)] } ?? []
   }
 
-  /// The cycle with one edge in place of each way through nodes of the time.
+  /// The cycle with each path through time nodes collapsed into one edge.
   private func withoutTimes(_ cycle: [Dependency]) -> [Dependency] {
     let start = cycle.firstIndex { $0.from < UInt32(history.count) } ?? 0
     var edges: [Dependency] = []

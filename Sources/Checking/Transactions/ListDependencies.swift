@@ -2,8 +2,8 @@
 //
 // A list shows in which order its elements were appended, so that all dependencies are known: *ww* from
 // the writer of each element to that of the next; *wr* from the writer of the last element that a read
-// has to its reader; *rw* from a reader to the writer of the element that comes behind what it read.
-// What no read has comes behind the longest list.
+// has to its reader; *rw* from a reader to the writer of the element that comes after what it read.
+// What no read has comes after the longest list.
 
 /// The dependencies between transactions over lists.
 struct ListDependencies: DependencySource {
@@ -60,7 +60,7 @@ struct ListDependencies: DependencySource {
       if let writer = writer(last, step.key), writer != reader {
         body(Dependency(from: writer, to: reader, kinds: .writeRead, key: step.key, value: last))
       }
-      // Of what stands behind an element that the longest read lacks, nothing is known.
+      // If the longest read lacks the element, its successor is unknown.
       guard let position = orders.position(place) else { return }
       next = position + 1
     }

@@ -1,5 +1,5 @@
 // In which order the elements of each list were appended: as the longest read of the list that was ok
-// has them. What was appended and is in no such read comes behind, in an unknown order. That holds for
+// has them. What was appended and is in no such read comes last, in an unknown order. That holds for
 // transactions with an unknown outcome, too: Elle takes each for one that happened, and only those that
 // were refused for ones that did not (`previously-appended-element` in elle.list-append).
 
@@ -11,7 +11,7 @@ struct ListOrders {
     var writer: UInt32
   }
 
-  /// The step that read each key's list at its longest; -1 where none did.
+  /// The step that read each key's list at its longest; -1 if none did.
   private(set) var longest: [Int]
   private let history: TransactionHistory
   /// For each place of the table of writers, where its element stands in its list.

@@ -41,7 +41,7 @@ struct ListStepChecks: TransactionTelling {
 
   // MARK: One read
 
-  /// Holds a read against what the transaction read and appended before.
+  /// Compares a read with what the transaction read and appended before.
   private func checkOwn(
     _ index: Int, _ number: Int, _ operation: TransactionOperation,
     _ findings: inout TransactionFindings
@@ -60,15 +60,15 @@ struct ListStepChecks: TransactionTelling {
     }
   }
 
-  /// Holds a read against all that the transaction did with the key before, `earlier` being the last of it.
+  /// Compares a read with all that the transaction did with the key before, `earlier` being the last of it.
   private func checkAgain(
     _ index: Int, _ earlier: Int, _ number: Int, _ operation: TransactionOperation,
     _ findings: inout TransactionFindings
   ) {
     let step = history.steps[index]
     let list = Array(history.elements[step.list])
-    // What the list must be, from its start if it was read before, else only at its end. With null Elle
-    // compares nothing (`op-int-case`).
+    // The expected list: all of it if the key was read before, otherwise only its end. Elle
+    // compares nothing with null (`op-int-case`).
     var expected: [TransactionValue]?
     var isWhole = false
     for before in operation.steps.lowerBound...earlier where history.steps[before].key == step.key {
@@ -130,7 +130,7 @@ struct ListStepChecks: TransactionTelling {
     }
   }
 
-  /// Holds a read against the longest one.
+  /// Compares a read with the longest one.
   private func checkOrder(_ index: Int, _ number: Int, _ findings: inout TransactionFindings) {
     let step = history.steps[index]
     let order = orders.order(of: step.key)
@@ -163,7 +163,7 @@ struct ListStepChecks: TransactionTelling {
 
   // MARK: One list
 
-  /// Looks for an append that was kept behind one that was refused.
+  /// Looks for an append that was kept after one that was refused.
   private func checkRefused(_ key: UInt32, _ findings: inout TransactionFindings) {
     var refused: (value: TransactionValue, writer: UInt32)?
     for index in orders.order(of: key) {

@@ -1,7 +1,7 @@
 // What replaced each value of a register, as far as that is known: a transaction that reads a value and then
 // writes the key has replaced it, and null was replaced by every value.
 //
-// A value has one such successor as a rule, and null as many as its key has writes. Where there are more
+// A value has one such successor as a rule, and null as many as its key has writes. If there are more
 // than sixteen, which Maelstrom's generator does not make by itself, the first sixteen are kept: a
 // transaction that read the old value after a later write had ended read it after these had ended, too.
 
@@ -16,7 +16,8 @@ struct RegisterReplacements {
   private static let none = UInt32.max
   private static let countMax = 16
 
-  /// The last of each value's, by its place in the table of writers; behind those, of each key's null.
+  /// The head of each value's linked list, by its place in `WriterTable`, and then of each key's
+  /// null.
   private var heads: [UInt32]
   private var counts: [UInt8]
   private var replacements: [Replacement] = []

@@ -27,7 +27,7 @@ struct RegisterStepChecks: TransactionTelling {
 
   // MARK: One read
 
-  /// Holds a read against what the transaction did with the key before.
+  /// Compares a read with what the transaction did with the key before.
   private func checkOwn(
     _ index: Int, _ number: Int, _ operation: TransactionOperation,
     _ findings: inout TransactionFindings
@@ -46,7 +46,7 @@ struct RegisterStepChecks: TransactionTelling {
     }
   }
 
-  /// Holds a read against the transaction that wrote its value.
+  /// Compares a read with the transaction that wrote its value.
   private func checkWriter(
     _ index: Int, _ number: Int, _ operation: TransactionOperation,
     _ findings: inout TransactionFindings

@@ -11,7 +11,7 @@ import Platform
 /// What the order of time shows: a dependency on what had ended before.
 struct TimeDependencies {
   private let history: TransactionHistory
-  /// The ends of the transactions that were ok, in their order; empty where time does not matter.
+  /// The ends of the transactions that were ok, in their order; empty if time does not matter.
   private let ends: [Int64]
 
   init(_ history: TransactionHistory) {
@@ -20,7 +20,7 @@ struct TimeDependencies {
     ends = matters ? history.operations.compactMap { $0.outcome == .ok ? $0.completed : nil } : []
   }
 
-  /// How many nodes there are beside the transactions; they come behind them.
+  /// How many nodes there are beside the transactions; they come after them.
   var nodeCount: Int { ends.count }
 
   /// Whether any transaction had ended before another one began.

@@ -1,6 +1,6 @@
-/// What a run of a transaction workload can have got wrong, under Elle's names where it has one.
+/// What a run of a transaction workload can have got wrong, under Elle's names if it has one.
 ///
-/// Those stand first that explain others: they are told in this order.
+/// The cases are in the order of the report: an anomaly comes before those that it can cause.
 package enum TransactionAnomaly: String, AnomalyKind {
   case altered = "altered-transaction"
   case invented
@@ -31,7 +31,7 @@ package enum TransactionAnomaly: String, AnomalyKind {
   case fracturedRead = "fractured-read"
   case neverReplicated = "never-replicated"
 
-  /// What it does where nothing is known of the model that was asked for.
+  /// The effect on the verdict if the model is unknown.
   package var consequence: AnomalyConsequence { .none }
 
   /// What it does to the verdict on a run that was to keep a model.

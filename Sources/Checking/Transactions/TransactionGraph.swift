@@ -135,10 +135,10 @@ struct TransactionGraph {
   }
 }
 
-/// Finds shortest ways within a component of a graph.
+/// Finds shortest paths within a component of a graph.
 ///
-/// What is known of each node stands in arrays that serve all searches: each search cleans up behind
-/// itself, so that it costs what it looks at.
+/// All searches share the same arrays. Each resets only the entries that it set, so it takes time
+/// in proportion to the nodes that it visits.
 struct WaySearch {
   private static let none = UInt32.max
 
@@ -172,7 +172,7 @@ struct WaySearch {
     }
   }
 
-  /// A shortest way between two members, by dependencies of some kinds.
+  /// A shortest path between two members, by dependencies of some kinds.
   ///
   /// - Parameter budget: how many nodes may be looked at; it is used up.
   mutating func shortest(

@@ -7,12 +7,12 @@ import Platform
 //                               └────────▶ RegisterDependencies, or ListDependencies
 //                                              └─▶ TransactionGraph ─▶ CycleSearch
 //
-// All anomalies are looked for; which of them make a run invalid is the model's to say
-// (`ConsistencyModel`). What no model allows is told beyond it; what the model allows is only counted, for
-// a node that keeps its promise has it too.
+// All anomalies are looked for, and the `ConsistencyModel` decides which make a run invalid. Those
+// that no model allows are reported as beyond Maelstrom's checks. Those that the model allows are
+// only counted, since a correct node has them too.
 //
-// Not told apart are cycles by the order of one client's transactions (`G1c-process` and its kin): that
-// order is part of the order of time, and they are told as such.
+// Cycles through one client's own order (`G1c-process` and its kin) are reported as real-time
+// cycles, since real time includes that order.
 //
 // Sources: `elle.rw-register`, `elle.list-append`, `elle.txn`; `maelstrom.workload.txn-rw-register`,
 // `maelstrom.workload.txn-list-append`.
@@ -40,7 +40,7 @@ extension TransactionHistory {
       search.run(into: &findings)
       isEmpty = search.isEmpty
     }
-    // The order of time is part of Elle's graph where the model asks for it.
+    // The order of time is part of Elle's graph if the model asks for it.
     RunChecks(history: self, writers: writers).run(
       isEmpty: isEmpty && !time.areAny, into: &findings)
     findings.note(cause: causeOfInventedValues, of: TransactionAnomaly.allCases)
@@ -56,7 +56,7 @@ extension TransactionHistory {
     var judgement = findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort
     ) { kind in
-      // What Elle leaves open for want of dependencies is decided where something else was found.
+      // An empty graph leaves the verdict open only if nothing else makes the run invalid.
       let consequence = consequence(of: kind)
       return kind == .emptyGraph && isInvalid && consequence != .invalid ? .none : consequence
     }
@@ -85,8 +85,7 @@ extension TransactionHistory {
 
 /// Checks what is true of a whole run.
 private struct RunChecks: TransactionTelling {
-  /// How many reads of something a node must have answered before it is missed that nothing of
-  /// another node's is among them.
+  /// How many values a node must have returned before it is suspicious that all are its own.
   private static let readCountMin = 20
 
   let history: TransactionHistory

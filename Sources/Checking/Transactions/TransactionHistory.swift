@@ -6,7 +6,7 @@ import FastJSON
 //     steps        12 bytes each   reads and writes; those of the reply if the transaction was ok
 //     elements      4 bytes each   what reads of lists returned
 
-/// Everything that a run did: filled by the load side, read by the checker when the run is over.
+/// The record of a run: the load fills it, and the checker reads it afterwards.
 package struct TransactionHistory: ExplainedHistory {
   /// Null: what a read returns of a key that was never written.
   package static let unset: TransactionValue = InventedValues.null
@@ -58,10 +58,10 @@ package struct TransactionHistory: ExplainedHistory {
     inventedValues.number(of: value)
   }
 
-  /// A value as it stands in a line.
+  /// A value as a line shows it.
   func name(_ value: TransactionValue) -> String { inventedValues.text(of: value) }
 
-  /// What the first value that is none of the generator's shows to be wrong with all.
+  /// The cause of anomalies that the first invented value suggests.
   var causeOfInventedValues: String? {
     let value = String(decoding: inventedValues.first ?? [], as: UTF8.self)
     // The generator's values begin at 1.
@@ -82,7 +82,7 @@ package struct TransactionHistory: ExplainedHistory {
   }
 
   /// Appends a read of a register, or one of a list that returned null (`unset`); of a read whose outcome
-  /// is unknown the value counts for nothing.
+  /// is unknown the value is ignored.
   package mutating func appendRead(key: UInt32, value: TransactionValue) {
     steps.append(TransactionStep(key: key, read: value, count: 0))
   }

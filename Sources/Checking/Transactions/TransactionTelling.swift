@@ -6,10 +6,10 @@ protocol TransactionTelling {
 }
 
 extension TransactionTelling {
-  /// How a key is called: `key 5`.
+  /// The name of a key: `key 5`.
   func name(_ key: UInt32) -> String { "key \(history.keyNames[Int(key)])" }
 
-  /// How the client of an operation is called: `c12`.
+  /// The name of the client of an operation: `c12`.
   func client(_ number: Int) -> String { "c\(history.operations[number].client)" }
 
   /// A step in the request of its transaction.
@@ -72,7 +72,7 @@ extension TransactionTelling {
       evidence: [reading(number, index, "this was never written")])
   }
 
-  /// A read of what should not have been read of a transaction that did something, such as fail.
+  /// A read of a value that should have been invisible; `what` says what its writer did.
   func tellRead(
     _ number: Int, _ index: Int, _ value: TransactionValue, of writer: Int, _ what: String
   ) -> Finding {

@@ -1,9 +1,8 @@
 // Which transaction wrote each value of each key.
 //
-// The generator numbers the values of a key 1, 2, 3 …, so that all values of a run fit side by side in
-// plain arrays, key after key, with as many places for a key as it has writes: a value is known by its
-// place in them. What has no place there, since the reply tells another write than the generator's, has
-// one behind, found by a dictionary.
+// The generator numbers the values of a key 1, 2, 3 …, so all values of a run fit in plain arrays,
+// key after key, with one *place* for each write. A value outside that range, which only an altered
+// reply has, gets a place at the end and is found through a dictionary.
 
 /// For each value that was written: the transaction that wrote it, and whether it wrote that key again.
 struct WriterTable {

@@ -81,7 +81,7 @@ struct UniqueIDsChecks {
     }
   }
 
-  /// Notes a type; null has its place before all others, an object has none even among objects.
+  /// Notes an id's type: null compares with every type, an object not even with other objects.
   private mutating func note(_ type: UInt8, _ number: UInt32) {
     guard incomparable == nil, type != UInt8(ascii: "n") else { return }
     if let firstTyped, firstTyped.type != type || type == UInt8(ascii: "{") {
@@ -96,7 +96,7 @@ struct UniqueIDsChecks {
     for first in repetitions.keys.sorted(on: \.self) {
       findings.add(.duplicated, tellDuplicate(first))
     }
-    // That no node gives an id twice leaves one cause.
+    // If no single node gave an id twice, only one cause remains.
     let areOfDifferentNodes = repetitions.allSatisfy { first, others in
       Set(others.map(node) + [node(first)]).count == others.count + 1
     }

@@ -4,12 +4,12 @@ import Platform
 // What happened in a run of the unique-ids workload.
 //
 //     operations   48 bytes each      what every operation has, and where its id begins
-//     words         8 bytes each      the ids, each as its canonical spelling in whole words, zeros behind
+//     words         8 bytes each      the ids, each as its canonical spelling in whole words, padded with zeros
 //
 // An id may be any JSON value. It is kept in the spelling that equal ids share (`CanonicalJSON`), so that
 // two ids are equal exactly if their bytes are; one that is nested too deep to be spelled, as it came.
 
-/// Everything that a run did: filled by the load side, read by the checker when the run is over.
+/// The record of a run: the load fills it, and the checker reads it afterwards.
 package struct UniqueIDsHistory: ExplainedHistory {
   package private(set) var operations = Operations<UniqueIDsDetail>()
   private var words = Chunks<UInt64>()

@@ -12,7 +12,7 @@ package struct UniqueIDsDetail: OperationDetail {
   let firstWord: Int
   let byteCount: UInt32
 
-  /// That of an operation that brought none.
+  /// The detail of an operation without an id.
   package static let none = UniqueIDsDetail(firstWord: 0, byteCount: 0)
 }
 

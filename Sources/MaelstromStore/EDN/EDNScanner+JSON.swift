@@ -6,7 +6,7 @@ import Platform
 // | `nil`, `true`, `false`, numbers, strings | the same |
 // | `:send`, a symbol | a string |
 // | `[1 2]`, `(1 2)`, `#{1 2}` | an array |
-// | `{:a 1, 4 2}` | an object; numbers in the place of names stand in quotes |
+// | `{:a 1, 4 2}` | an object; numbers instead of names stand in quotes |
 // | `#some.Record{…}` | what follows the tag |
 
 extension EDNScanner {

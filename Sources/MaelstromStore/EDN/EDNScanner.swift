@@ -24,7 +24,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
 
   // MARK: Maps
 
-  /// Enters the map that comes next, behind its tag if it has one.
+  /// Enters the map that comes next, after its tag if it has one.
   mutating func beginMap() throws(DataFault) {
     if try next() == UInt8(ascii: "#") { try skipTag() }
     guard try next() == UInt8(ascii: "{") else { throw .malformed }
@@ -44,7 +44,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
     return first == UInt8(ascii: ":") ? name.lowerBound + 1..<name.upperBound : name
   }
 
-  /// Steps over a value, and looks only at where it ends.
+  /// Skips a value, and looks only at where it ends.
   ///
   /// - Returns: where it stands.
   @discardableResult
@@ -84,7 +84,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
     throw .ended
   }
 
-  /// Steps over a string.
+  /// Skips a string.
   ///
   /// - Returns: what stands between its quotes, and whether there are escapes in it.
   mutating func skipString() throws(DataFault) -> (contents: Range<Int>, hasEscapes: Bool) {
@@ -105,7 +105,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
     throw .ended
   }
 
-  /// Steps over `#` and the tag behind it; of a set, over `#` alone.
+  /// Skips `#` and the tag after it; of a set, over `#` alone.
   ///
   /// - Returns: whether a set follows.
   @discardableResult
@@ -117,7 +117,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
     return isSet
   }
 
-  /// Steps over a number, a keyword, or a symbol.
+  /// Skips a number, a keyword, or a symbol.
   mutating func token() throws(DataFault) -> Range<Int> {
     let start = position
     while position < bytes.byteCount, !Self.isDelimiter(bytes.byte(at: position)) { position += 1 }

@@ -11,7 +11,7 @@ import Platform
 //
 // Source: https://github.com/Datomic/fressian/wiki, `org.fressian.impl.Codes`
 
-/// What the first bytes of a journal have said, on which the later ones rely.
+/// The definitions in a journal file to which its later events refer.
 struct FressianCaches {
   /// The names in all files of the journal.
   let table: NameTable
@@ -31,8 +31,7 @@ enum FressianRecord: Sendable {
 
 /// Reads the values of a journal one after another.
 ///
-/// Where it is only asked to go to a place that has been read before, the caches are full already, and
-/// nothing is added to them.
+/// When an event is read a second time, the caches are complete, and `addsNames` is false.
 struct FressianScanner: ~Copyable, ~Escapable {
   private let bytes: RawSpan
   private(set) var position = 0
@@ -71,7 +70,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return value
   }
 
-  /// The same; `nil` where something else stands, which is left there.
+  /// The same; `nil` if something else stands, which is left there.
   mutating func integerIfAny() throws(DataFault) -> Int64? {
     let start = position
     if let value = try integer(after: byte()) { return value }
@@ -79,7 +78,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return nil
   }
 
-  /// The integer that a code begins; `nil` where it begins something else.
+  /// The integer that a code begins; `nil` if it begins something else.
   private mutating func integer(after code: UInt8) throws(DataFault) -> Int64? {
     let code = Int64(code)
     return switch code {
@@ -128,7 +127,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
 
   // MARK: Names
 
-  /// What is put into the cache is a keyword, and so is the name that it holds.
+  /// The deepest nesting of a name: a cached keyword that holds a cached string.
   private static let nameDepthMax = 3
 
   /// Whether a name comes next.
@@ -200,7 +199,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
 
   /// Enters a map; its names and values come next, up to `isAtEnd`.
   ///
-  /// - Returns: how many names and values there are; `nil` where a byte behind them tells the end.
+  /// - Returns: how many names and values there are; `nil` if a byte after them tells the end.
   mutating func beginMap() throws(DataFault) -> Int64? {
     guard try byte() == 0xC0 else { throw .malformed }
     return try listCount(after: byte())
@@ -218,8 +217,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     }
   }
 
-  /// Whether a list ends here of which `count` pieces are left; `nil` where a byte behind them tells the
-  /// end, which is stepped over.
+  /// Whether a list with `count` items left ends here; without a count, consumes the end marker.
   mutating func isAtEnd(_ count: Int64?) throws(DataFault) -> Bool {
     if let count { return count <= 0 }
     guard position < bytes.byteCount else { throw .ended }
@@ -233,7 +231,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   /// A list or a map that has begun.
   private struct Container {
     let isMap: Bool
-    /// How many pieces are left; `nil` where a byte behind them tells the end.
+    /// How many pieces are left; `nil` if a byte after them tells the end.
     var count: Int64?
     /// Whether a map's next piece is a name, and not a value.
     var isNameDue: Bool
@@ -312,7 +310,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return bytes.extracting(try take(count)).copy
   }
 
-  /// Steps over the value that comes next; names in it are put into the cache.
+  /// Skips the value that comes next; names in it are put into the cache.
   mutating func skipValue(_ caches: inout FressianCaches) throws(DataFault) {
     var open: [Int64?] = []
     repeat {

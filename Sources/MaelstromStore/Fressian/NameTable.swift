@@ -3,7 +3,7 @@ import Platform
 /// The number of a name: of a client, a node, a type of message, a member of a body.
 typealias NameNumber = UInt32
 
-/// Names that mean something to who reads a journal; their numbers are the same in every table.
+/// The names that the journal's reader looks for; their numbers are the same in every table.
 enum KnownName: String, CaseIterable {
   case send, recv
   case type
@@ -36,6 +36,6 @@ final class NameTable {
   /// The bytes of a name.
   subscript(number: NameNumber) -> [UInt8] { names[Int(number)] }
 
-  /// A name as it may be shown.
+  /// A name in printable form.
   func text(of number: NameNumber) -> String { PrintableText.of(names[Int(number)]) }
 }

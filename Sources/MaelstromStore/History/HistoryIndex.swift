@@ -20,16 +20,15 @@ struct IndexedOperation {
 /// All operations of a history in the order in which they began, and what struck the cluster meanwhile.
 struct HistoryIndex {
   private(set) var operations: [IndexedOperation] = []
-  /// The first value that tells which workload this is; see `StoredWorkload`.
   private(set) var clues = WorkloadClues()
   /// When the last line was written.
   private(set) var end: Int64 = 0
-  /// Of the first operations whose replies had a wrong form, what Maelstrom found wrong.
+  /// Maelstrom's complaints about the first malformed replies, by operation.
   private(set) var reasons: [Int: String] = [:]
   /// The partitions, in the order in which they began.
   private(set) var partitions: [StoredPartition] = []
 
-  /// Reads a history; an empty one where there is none.
+  /// Reads a history; an empty one if there is none.
   init(_ source: HistorySource?) {
     guard let source else { return }
     var open: [Int32: Int] = [:]
@@ -53,13 +52,13 @@ struct HistoryIndex {
     }
   }
 
-  /// The error where no client could be made, and so nothing was asked.
+  /// The error if no client could be made, and so nothing was asked.
   private static let noClient = Array("[:no-client".utf8)
   private static let reasonCountMax = 100
 
   private mutating func note(_ error: [UInt8], of number: Int) {
     if error.starts(with: Self.noClient) { operations[number].asks = false }
-    // A name or a pair of name and text is short; what else there is tells a reply of a wrong form.
+    // Ordinary errors are short; only a long one can describe a malformed reply.
     guard error.count > 200, reasons.count < Self.reasonCountMax else { return }
     let text = String(decoding: error, as: UTF8.self)
     guard let start = text.firstRange(of: #"This is malformed because:\n\n"#) else { return }

@@ -12,7 +12,7 @@ enum OperationName: String {
 struct HistoryLine {
   /// How the operation ended; `nil` if this line begins it.
   let outcome: Outcome?
-  /// Who does it; `nil` for what strikes the cluster.
+  /// The process; `nil` for the nemesis.
   let process: Int32?
   let name: OperationName
   /// Nanoseconds from the start of the run.

@@ -11,7 +11,7 @@ struct LogReader {
   private static let mark = Array("] jepsen.util: ".utf8)
   private var start: Int64?
 
-  /// The operation that a line of the log tells; `nil` where it tells something else.
+  /// The operation that a line of the log tells; `nil` if it tells something else.
   mutating func operation(in line: ArraySlice<UInt8>) throws(DataFault) -> HistoryLine? {
     guard var field = Self.firstField(of: line) else { return nil }
     var fields: [Range<Int>] = []
@@ -39,7 +39,7 @@ struct LogReader {
       value: places[3], error: places.count > 4 ? places[4] : nil)
   }
 
-  /// Where the fields of an operation begin; `nil` where a line tells something else.
+  /// Where the fields of an operation begin; `nil` if a line tells something else.
   static func firstField(of line: ArraySlice<UInt8>) -> Int? {
     // The mark stands near the beginning: what comes before is a time and the name of a thread.
     guard let close = line.prefix(120).firstIndex(of: UInt8(ascii: "]")),

@@ -1,28 +1,28 @@
 import Platform
 
-// Which messages belong to which operation is written nowhere. But each worker of Maelstrom does one operation
-// after the other, and its messages stand in one file of the journal, in order:
+// No file says which messages belong to which operation. But each of Maelstrom's workers does one
+// operation at a time, and one journal file has its messages in order:
 //
 //     operations of processes 1, 11, 21 …     send     poll              send     assign …
 //     requests in one file                    send     poll  commit      send     list_committed_offsets …
 //
 // So a file belongs to the worker whose operations make the same row, and the k-th request to the k-th
-// operation. Where several rows are alike, that one is taken whose times are nearest.
+// operation. If several rows are alike, that one is taken whose times are nearest.
 
 /// Finds the messages of each operation.
 struct OperationLinks {
-  /// Rows that are compared by their times as far as this.
+  /// How many operations of a worker are compared by their times.
   private static let comparedCountMax = 200
 
   /// How many workers there are; a process that ends without a result goes on under a number that is
   /// higher by so many.
   let concurrency: Int
-  /// What is to be added to a time of the history for the same moment in the journal.
+  /// The journal's time minus the history's time.
   private(set) var clock: Int64 = 0
 
   /// Connects the operations of a history with the calls of a journal.
   ///
-  /// - Parameter concurrency: how many workers there are, where that is known.
+  /// - Parameter concurrency: how many workers there are, if that is known.
   init(_ index: inout HistoryIndex, _ journal: NetJournal, concurrency: Int?) {
     let files = journal.calls.map { Self.firsts(of: $0) }
     self.concurrency =

@@ -9,7 +9,7 @@ struct StoredPartition {
   private(set) var unheard: [String: [String]] = [:]
   /// Nanoseconds from the start of the run.
   let start: Int64
-  /// `nil` where it was never healed.
+  /// `nil` if it was never healed.
   private(set) var end: Int64?
 
   /// Notes a line about the nemesis.

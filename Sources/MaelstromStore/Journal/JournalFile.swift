@@ -6,14 +6,14 @@ import Platform
 /// Nothing of it is kept in memory but the names that it has put into its caches; with these any event can be
 /// read again from where it begins.
 final class JournalFile {
-  /// Events that are read again begin with so many bytes, and are mostly no longer.
+  /// The size of the first read for an event; few events are longer.
   private static let usualByteCount = 4096
 
   private let file: StoreFile
   private var caches: FressianCaches
   /// Bytes at the end that are no whole event: the run was ended, or is going on.
   private(set) var tornByteCount = 0
-  /// Where the file says what no journal says; it was read up to there.
+  /// The position of malformed data, at which reading stopped.
   private(set) var faultOffset: Int?
 
   init(_ path: String, _ names: NameTable) throws(SystemError) {
@@ -33,7 +33,7 @@ final class JournalFile {
         body(event, window.offset)
         window.drop(scanner.position)
       } catch {
-        // What an event has put into the caches that will be read again is taken back.
+        // The event will be read again, so its cache entries are removed.
         caches.names.removeLast(caches.names.count - nameCount)
         caches.records.removeLast(caches.records.count - recordCount)
         if error == .ended, window.grow() { continue }
@@ -50,7 +50,7 @@ final class JournalFile {
     return try? scanner.eventHead(&caches)
   }
 
-  /// The message of the event that begins at a place, as a line of JSON; `nil` where there is none.
+  /// The message of the event that begins at a place, as a line of JSON; `nil` if there is none.
   func line(at offset: Int) -> [UInt8]? {
     var count = Self.usualByteCount
     while true {

@@ -1,9 +1,9 @@
 import Checking
 import Platform
 
-// Maelstrom notes each message twice, when it was sent and when it was received, in one file for each of its
-// threads: the clients of a worker, what goes into a node, what comes out of it, a service. All files are
-// read once, and kept is what connects the messages: who asked whom, when, and where the lines stand.
+// Maelstrom records each message twice, when it is sent and when it is received, in one file for
+// each thread: a worker's clients, a node's input, its output, a service. We read all files once,
+// and keep only who asked whom, when, and the positions of the lines.
 
 /// What went over the network in a run of Maelstrom.
 package final class NetJournal {
@@ -38,7 +38,7 @@ package final class NetJournal {
     let destination: NameNumber
     let line: Int64
     let sentAt: Int64
-    /// When it arrived; `nil` where it never did.
+    /// When it arrived; `nil` if it never did.
     var receivedAt: Int64?
   }
 
@@ -46,7 +46,7 @@ package final class NetJournal {
   struct Stray {
     let client: UInt32
     let node: NameNumber
-    /// Its `in_reply_to`, where that is an integer.
+    /// Its `in_reply_to`, if that is an integer.
     let request: Int64?
     let sentAt: Int64
     let line: Int64
@@ -56,7 +56,7 @@ package final class NetJournal {
   let names = NameTable()
   /// What the clients of each worker asked, in order; setting up the nodes is left out.
   private(set) var calls: [[Call]] = []
-  /// What the nodes were asked before the load: `init`, and `topology` where there is one.
+  /// What the nodes were asked before the load: `init`, and `topology` if there is one.
   private(set) var setups: [Call] = []
   /// What answered no request, in the order in which it was sent.
   private(set) var strays: [Stray] = []
@@ -75,7 +75,7 @@ package final class NetJournal {
   /// Whether a file ends within an event, or is empty: the run was ended, or is going on.
   private(set) var isTorn = false
 
-  /// Reads the journal in a folder; one without a file where there is none.
+  /// Reads the journal in a folder; one without a file if there is none.
   package init(folder: String) {
     let numbers = StoreFolder.names(in: folder).compactMap { name -> Int? in
       guard name.hasSuffix(".fressian") else { return nil }
@@ -93,7 +93,7 @@ package final class NetJournal {
     let node: NameNumber
     var answeredAt: Int64?
     var receivedAt: Int64?
-    /// The line as its client got it, where it did.
+    /// The line as its client got it, if it did.
     var line: Int64
     let isError: Bool
   }
@@ -242,7 +242,7 @@ package final class NetJournal {
     return UInt16(otherNodes.firstIndex(of: name) ?? 0)
   }
 
-  /// Of a line's number, how many bits are its place in its file; the others are the file's.
+  /// The low bits of a line's position are its position in its file; the high bits number the file.
   private static let offsetBitCount = 44
 }
 

@@ -1,5 +1,5 @@
 // Pieces of unknown length, such as lines and events, are read from a window that moves over the file. Where
-// a piece goes on behind the window's end, the window grows, and the piece is read again from its start.
+// a piece goes on after the window's end, the window grows, and the piece is read again from its start.
 
 /// The part of a file that is being read.
 struct FileWindow {
@@ -26,7 +26,7 @@ struct FileWindow {
     offset += count
   }
 
-  /// Reads more of the file, at least as much as there is.
+  /// Reads more of the file, so that the window at least doubles.
   ///
   /// - Returns: whether there was more, and the window may grow.
   mutating func grow() -> Bool {

@@ -8,7 +8,7 @@ import Platform
 struct MaelstromVerdict {
   /// A part of the analysis that failed.
   struct Failure {
-    /// The part's name: `workload`, `perf`; empty where all of it failed.
+    /// The part's name: `workload`, `perf`; empty if all of it failed.
     let part: String
     let reason: String
   }
@@ -59,8 +59,8 @@ struct MaelstromVerdict {
     }
   }
 
-  /// What tells most of an error: a program that is missing, or the innermost exception's message; of a
-  /// stack trace, its first line.
+  /// The most useful line of an error: a missing program, or else the innermost exception's
+  /// message.
   private static func reason(_ error: Range<Int>, _ text: RawSpan) -> String {
     let messages = (try? messages(text.extracting(error))) ?? []
     let told =

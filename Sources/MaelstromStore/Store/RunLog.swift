@@ -35,7 +35,7 @@ struct RunLog: Sendable {
     while let line = reader.next() {
       if isHead, line.starts(with: Self.optionMark) { readOption(line) }
       let isDated = Self.isDated(line)
-      // What a warning is about stands below it, up to the places in Maelstrom's program.
+      // The text of a warning follows its first line, up to the stack trace.
       if isDated || line.starts(with: Self.traceMark) {
         if let ended = warning.take() { take(ended) }
       } else {
@@ -59,11 +59,11 @@ struct RunLog: Sendable {
     private static let crashMark = Array("jepsen.core: Test crashed!".utf8)
     private static let byteCountMax = 10_000
 
-    /// The node whose stdout it is about; `nil` where it tells why the test broke.
+    /// The node whose stdout it is about; `nil` if it tells why the test broke.
     let node: String?
     private(set) var text: [UInt8] = []
 
-    /// Reads the first line; `nil` where it is of no interest.
+    /// Reads the first line; `nil` if it is of no interest.
     init?(_ line: ArraySlice<UInt8>) {
       let head = line.prefix(120)
       guard head.split(separator: 0x09).dropFirst().first?.elementsEqual("WARN".utf8) ?? false,

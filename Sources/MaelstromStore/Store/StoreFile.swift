@@ -15,7 +15,7 @@ final class StoreFile: Sendable {
 
   deinit { close(descriptor) }
 
-  /// Up to `count` bytes from a place on; fewer only at the end of the file, or where it cannot be read.
+  /// Up to `count` bytes from a place on; fewer only at the end of the file, or if it cannot be read.
   func read(at offset: Int, count: Int) -> [UInt8] {
     var bytes = [UInt8](repeating: 0, count: count)
     var filled = 0

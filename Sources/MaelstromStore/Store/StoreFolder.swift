@@ -2,7 +2,7 @@ import Libc
 
 /// What a folder holds.
 package enum StoreFolder {
-  /// The names of what is in a folder, in no order; none where there is no such folder.
+  /// The names of what is in a folder, in no order; none if there is no such folder.
   package static func names(in folder: String) -> [String] {
     // SAFETY: the path ends with a zero; the stream is closed once, when it has been read.
     guard let stream = unsafe opendir(folder) else { return [] }

@@ -8,8 +8,9 @@ import Platform
 //       (or jepsen.log)   └─ first reading       └─ second reading
 //     results.edn ──▶ MaelstromVerdict
 //
-// The history is read twice, since only the whole of it tells which messages belong to which operation. Kept
-// of it is what the checkers need: the lists that broadcast's reads return grow with the square.
+// The history is read twice, since only all of it shows which messages belong to which operation.
+// Only the data that the checkers need is kept, because the lists of broadcast's reads grow
+// quadratically.
 
 /// Why a folder cannot be explained.
 package struct StoreError: Error, CustomStringConvertible {
@@ -19,10 +20,10 @@ package struct StoreError: Error, CustomStringConvertible {
 /// What a run of Maelstrom has left behind.
 package final class StoredRun {
   package let folder: String
-  /// `nil` where nothing tells of an operation.
+  /// `nil` if nothing tells of an operation.
   package let workload: StoredWorkload?
   let log: RunLog?
-  /// What Maelstrom says; `nil` where there is no `results.edn`.
+  /// What Maelstrom says; `nil` if there is no `results.edn`.
   let verdict: MaelstromVerdict?
   package let journal: NetJournal
   /// Whether the run was ended before its history was written, or is still going on.
@@ -42,8 +43,8 @@ package final class StoredRun {
 
   /// Reads a folder such as `store/latest`.
   ///
-  /// - Parameter model: the consistency model that the run was to keep, where it is given.
-  /// - Throws: `StoreError` where there is nothing to be judged.
+  /// - Parameter model: the consistency model that the run was to keep, if it is given.
+  /// - Throws: `StoreError` if there is nothing to be judged.
   package init(folder: String, model: ConsistencyModel? = nil) throws(StoreError) {
     self.folder = folder
     let names = StoreFolder.names(in: folder)
@@ -93,7 +94,7 @@ package final class StoredRun {
   var partitions: [StoredPartition] { index.partitions }
 
   /// The nodes whose stderr may tell what went wrong: those that ended, those that were heard no more, or all
-  /// where the test broke and its log does not say why.
+  /// if the test broke and its log does not say why.
   package var nodesToHear: [String] {
     let troubled = (log?.ended ?? []).map(\.node) + troubleFinder.silentNodeNames
     if !troubled.isEmpty || verdict != nil { return Array(Set(troubled)).sorted() }

@@ -3,12 +3,12 @@ import Platform
 
 /// Our verdict on a run beside Maelstrom's.
 package struct VerdictComparison: Equatable, Sendable {
-  /// Ours, of all that Maelstrom judges: the workload, whether each kind of operation succeeded, and the
-  /// availability that was asked for.
+  /// Our verdict on everything that Maelstrom judges: the workload, whether each kind of operation
+  /// succeeded, and the requested availability.
   package private(set) var verdict: Verdict
   /// Why it is not `valid`, a plain sentence each.
   package private(set) var reasons: [String]
-  /// What Maelstrom says, in one line where it says the same.
+  /// What Maelstrom says, in one line if it says the same.
   package private(set) var maelstrom: String
 
   /// Whether Maelstrom says the same.
@@ -30,7 +30,7 @@ package struct VerdictComparison: Equatable, Sendable {
       verdict = .invalid
       reasons.append("\(PrintableText.of(node)) ended before the test did.")
     }
-    // Where the test itself came to its end, only the analysis is missing.
+    // If the test itself came to its end, only the analysis is missing.
     if run.verdict == nil, !run.isUnfinished, verdict == .valid,
       run.log.map({ $0.crash != nil }) ?? true
     {
@@ -68,7 +68,7 @@ package struct VerdictComparison: Equatable, Sendable {
     return text
   }
 
-  /// Tells of an analysis that failed, and what it had found all the same.
+  /// Describes an analysis that failed, and what it had found all the same.
   private func tell(_ theirs: MaelstromVerdict, _ overall: Verdict) -> String {
     var text = "Maelstrom says \(overall.rawValue), since its own analysis failed"
     if let failure = theirs.failures.first {

@@ -7,7 +7,7 @@ struct ErrorReply {
   let text: String
   private let code: Int64?
 
-  /// Reads a line; `nil` where it is no error.
+  /// Reads a line; `nil` if it is no error.
   init?(_ line: [UInt8]) {
     func member(_ name: String) -> ArraySlice<UInt8>? {
       LinePlace.reply(.member(name)).find(in: line).map { line[$0] }

@@ -1,12 +1,13 @@
 import Checking
 import Platform
 
-// What beginners miss. A red verdict often has a cause that no rule of the workload names: a node that ended,
-// or whose words nobody read any more, or that answered with errors. These are told first.
+// An invalid run often has a cause that no rule of the workload names, and that beginners miss: a
+// node ended, Maelstrom stopped reading it, or it answered with errors. These troubles are reported
+// first.
 
 /// Finds what went wrong between the nodes and Maelstrom.
 struct RunTroubles {
-  /// How many of each kind are told.
+  /// How many of each kind are reported.
   private static let keptCount = 3
   /// How many replies are read to learn which errors there were.
   private static let readCountMax = 20_000
@@ -86,7 +87,7 @@ struct RunTroubles {
       let unanswered = (later[node] ?? []).sorted(on: \.sentAt)
       let lastSaid = journal.lastSaid[node]?.time ?? unanswered.first?.sentAt ?? 0
       let silence = (unanswered.last?.sentAt ?? lastSaid) - lastSaid
-      // Where the journal is torn, what the node said last may be missing.
+      // If the journal is torn, what the node said last may be missing.
       guard complaint != nil || silence >= Self.silenceMin && !journal.isTorn,
         !ended.contains(node)
       else { return nil }
@@ -134,7 +135,7 @@ struct RunTroubles {
 
   // MARK: The start
 
-  /// Nodes that did not take what they were asked before the load, where it never began.
+  /// If the load never began, the nodes that did not answer `init` or `topology` properly.
   private func notStarted(silentNodes: Set<NameNumber>) -> [Anomaly] {
     guard journal.calls.isEmpty else { return [] }
     let ended = endedNodes
@@ -148,7 +149,7 @@ struct RunTroubles {
     return anomaly(.notStarted, told.map(\.explanation), cause: told.first?.cause)
   }
 
-  /// Tells what came in the place of an `init_ok` or a `topology_ok`; `nil` where it came.
+  /// Describes what came instead of an `init_ok` or a `topology_ok`; `nil` if it came.
   private func tellSetup(_ call: Call) -> (explanation: Explanation, cause: String?)? {
     let name = journal.names.text(of: call.node)
     let type = journal.names.text(of: call.type)
@@ -228,7 +229,7 @@ struct RunTroubles {
 
   // MARK: Replies
 
-  /// A request that did not bring what it was to bring.
+  /// A request that did not get its expected reply.
   private struct Failure {
     let call: Call
     /// What Maelstrom found wrong with the form of the reply.

@@ -8,7 +8,7 @@ import Platform
 
 /// What Maelstrom's schema has against a message, in plain words.
 enum SchemaFault {
-  /// Tells what a map of faults says; one of another form stands there as it is.
+  /// Describes what a map of faults says; one of another form stands there as it is.
   static func text(of faults: some Sequence<UInt8>) -> String {
     let bytes = Array(faults)
     let map = bytes.bytes
@@ -55,13 +55,13 @@ enum SchemaFault {
     return "\(member): \(fault)"
   }
 
-  /// What members must have whose faults lie further in.
+  /// The expected forms of members whose faults are nested.
   private static let forms = [
     "msgs": "a list of pairs [offset, message] for each key",
     "txn": "steps such as [\"r\", 1, null]",
   ]
 
-  /// By Clojure's names of what is tried, how a beginner calls it.
+  /// Plain words for Clojure's type predicates.
   private static let kinds = [
     "integer?": "an integer", "string?": "a string", "map?": "an object", "sequential?": "a list",
     "java.lang.String": "a string", "number?": "a number",

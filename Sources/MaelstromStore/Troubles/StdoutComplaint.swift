@@ -58,7 +58,7 @@ struct StdoutComplaint {
 }
 
 extension String {
-  /// What stands between two marks; up to the end where the second is missing.
+  /// What stands between two marks; up to the end if the second is missing.
   fileprivate func part(from start: String, to end: String) -> String? {
     guard let begin = firstRange(of: start)?.upperBound else { return nil }
     return String(

@@ -17,7 +17,7 @@ protocol StoredHistory {
   /// Appends an operation that has ended.
   ///
   /// - Parameter value: what an operation brought back that was ok.
-  /// - Throws: where the value is none that a reply can have; nothing has been appended then.
+  /// - Throws: if the value is none that a reply can have; nothing has been appended then.
   mutating func end(
     _ operation: BegunOperation, _ ended: EndedOperation, value: RawSpan
   ) throws(JSONError)
@@ -69,7 +69,7 @@ extension JSONScanner {
     }
   }
 
-  /// An integer, where something else is no value of the workload's.
+  /// Reads an integer below `limit`, and throws at any other value.
   mutating func smallNumber(below limit: UInt32) throws(JSONError) -> UInt32 {
     let start = position
     guard case .number(let number) = try storedNumber(), number < limit else {

@@ -11,7 +11,7 @@ struct StoredRegisters: StoredHistory {
   mutating func end(
     _ operation: BegunOperation, _ ended: EndedOperation, value: RawSpan
   ) throws(JSONError) {
-    // What is asked for in vain stands in the request.
+    // An operation that was not ok has its arguments only in the request.
     let text = ended.outcome == .ok ? value.copy : operation.value
     var scanner = JSONScanner(text.bytes)
     try scanner.enterArray()

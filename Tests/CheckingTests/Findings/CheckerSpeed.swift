@@ -2,7 +2,7 @@ import Foundation
 
 @testable import Checking
 
-/// Measures the analysis of a long run, where `BENCH=full` asks for it.
+/// Measures the analysis of a long run, if `BENCH=full` asks for it.
 struct CheckerSpeed {
   let isFull = ProcessInfo.processInfo.environment["BENCH"] == "full"
   /// How many operations the run has.

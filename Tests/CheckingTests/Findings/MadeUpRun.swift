@@ -2,7 +2,7 @@ import Testing
 
 @testable import Checking
 
-/// A small made-up run. Its operations return the run, so that a test can chain them.
+/// A small made-up run, whose operations return the run so that a test can chain them.
 protocol MadeUpRun {
   associatedtype History: ExplainedHistory
 
@@ -28,7 +28,7 @@ extension MadeUpRun {
   func marks(_ name: String) -> [String]? { judge().explanation(name)?.lines.map(\.marked) }
 }
 
-/// The requests and replies of a made-up run. The position of a line is its index.
+/// The requests and replies of a made-up run; the position of a line is its index.
 struct ExchangedLines: RecordedLines {
   private var lines: [String] = []
   private var messageNumber = 0
@@ -74,7 +74,7 @@ struct ExchangedLines: RecordedLines {
 }
 
 extension ExplainedLine {
-  /// The marked part of the line; empty where nothing is.
+  /// The marked part of the line; empty if nothing is.
   var marked: String {
     guard let mark else { return "" }
     let scalars = text.unicodeScalars.dropFirst(mark.lowerBound).prefix(mark.count)

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Checking
 
-/// What the records of a run show to be wrong with all of them, told in the place of usual causes.
+/// What the records of a run show to be wrong with all of them, told instead of usual causes.
 struct KafkaCausesTests {
   @Test func pairsThatAreSwappedAreNamedAsSuch() {
     let builder = HistoryBuilder(sending: 5)

@@ -14,7 +14,7 @@ struct NaiveTwinTests {
       var found: [KafkaAnomaly: Int] = [:]
       for kind in KafkaAnomaly.allCases { found[kind] = counts[kind.rawValue] }
       for kind in found.keys { occurred[kind, default: 0] += 1 }
-      // Told in the place of all else.
+      // Told instead of all else.
       if found[.earlierRecords] != nil { continue }
       let twin = NaiveChecker(builder.history)
 

@@ -103,7 +103,7 @@ struct ListTransactionTests {
   }
 
   /// A node that does half of a transaction and never answers: Elle takes the transaction for one that
-  /// happened, and puts what no read shows behind the longest read.
+  /// happened, and puts what no read shows after the longest read.
   @Test func anAppendWithAnUnknownOutcomeComesBehindWhatWasRead() {
     let outcomes: [(Outcome, Set<String>)] = [(.info, ["G0"]), (.fail, [])]
     for (outcome, expected) in outcomes {

@@ -5,7 +5,7 @@ import Platform
 
 /// What must hold of any bytes that are read as EDN or Fressian.
 enum StoreAgreement {
-  /// What is wrong with how a text is read as EDN; `nil` where all is well.
+  /// What is wrong with how a text is read as EDN; `nil` if all is well.
   static func disagreement(onEDN text: RawSpan) -> String? {
     var json = JSONEmitter()
     var reader = EDNScanner(text)

@@ -98,7 +98,7 @@ struct StoreWriter {
   /// Takes away the end of what the nodes said, as where a run is killed.
   mutating func tearEndOfNodes(byteCount: Int) { journals[concurrency].bytes.removeLast(byteCount) }
 
-  /// Writes the folder and reads it as a run. The nodes' logs can be read while the writer lives.
+  /// Writes the folder and reads it as a run; the nodes' logs last only as long as the writer.
   func read(
     results: String? = nil, log: String? = nil, hasHistory: Bool = true,
     nodeLogs: [String: String] = [:]

@@ -1,7 +1,7 @@
 import Platform
 
-// A node that keeps its records, started on the directory of an earlier run, shows those of that run below
-// all that this one sends: for the checker they are duplicates, and values that were never sent.
+// A node that is started on the directory of an earlier run shows that run's records below the new
+// ones. To the checker they look like duplicates and like values that were never sent.
 //
 //     offset   0   1   2   3 │ 4   5        a poll shows value 3 at offset 2,
 //     value    1   2   3   4 │ 1   2        though this run has sent only 1 and 2
@@ -11,8 +11,8 @@ struct EarlierRecords: KafkaTelling {
   let history: KafkaHistory
   let table: ValueTable
 
-  /// The first of them, in the order of keys: a value of the generator's that stands below every offset that
-  /// this run was given, in a poll that had ended before the value was sent, if it ever was.
+  /// Finds the first generator's value that a poll showed before it was sent, below every offset
+  /// that this run was given for its key.
   func find() -> Finding? {
     for key in table.irregular.keys.sorted(on: \.self) {
       let acknowledged = table.ids(of: key).filter { isAcknowledged($0) }

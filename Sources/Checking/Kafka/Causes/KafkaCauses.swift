@@ -1,7 +1,7 @@
 import Platform
 
-// One mistake of a node mostly shows itself as several anomalies. Where the records themselves show the
-// mistake, it is told in the place of what usually causes each of them.
+// One mistake of a node usually shows as several anomalies. If the records reveal the mistake, it
+// is reported instead of each anomaly's usual causes.
 
 /// Finds what is wrong with the offsets of a whole run.
 struct KafkaCauses: KafkaTelling {

@@ -5,9 +5,8 @@
 // key's version order. A step of more than 1 in the index is a skip, of less than 1 a step back.
 // Nothing is said of a value that has no index.
 //
-// A reply lists stretches of what has been shown of a key (`ShownLog`). How many steps inside that are
-// none of exactly 1 is counted once, place by place; so it takes one subtraction to see that a run has
-// none.
+// A reply lists runs of a key's `ShownLog`. A prefix sum counts the steps in that log that are not
+// exactly 1, so one subtraction shows that a run has none.
 //
 // What a client knows of its positions is kept over an assign for the keys that it still has, and
 // forgotten for all others. An operation that was not ok moves nothing, except that an indefinite
@@ -27,7 +26,7 @@ struct ClientChecks: KafkaTelling {
   private let wrongStepCounts: [UInt32]
   private var read: Positions
   private var sent: Positions
-  /// How many polls began a key where they were to begin, and how many one record behind that.
+  /// How many polls began a key at the expected record, one record late, or elsewhere.
   private var exactStartCount = 0
   private var lateStartCount = 0
   private var otherStartCount = 0
@@ -50,7 +49,7 @@ struct ClientChecks: KafkaTelling {
     var previous = ValueTable.none
     for id in ids {
       let next = id == ValueTable.none ? ValueTable.none : index[Int(id)]
-      // A value that stands nowhere is wrong here, too, and looked at again.
+      // A value without an index counts as wrong here; `checkRun` looks at it again.
       if previous == ValueTable.none || next != previous &+ 1 { count &+= 1 }
       counts.append(count)
       previous = next
@@ -153,7 +152,7 @@ struct ClientChecks: KafkaTelling {
     }
   }
 
-  /// What caused records to be left out, if polls began with the one behind that which was asked for.
+  /// The cause of skipped records, if polls consistently began one record late.
   var causeOfSkips: String? {
     lateStartCount > 1 && exactStartCount == 0 && otherStartCount * 10 < lateStartCount
       ? "Polls begin behind the offset that is asked for: the record at that very offset belongs "

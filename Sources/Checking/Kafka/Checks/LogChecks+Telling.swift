@@ -12,7 +12,7 @@ extension LogChecks {
       })
   }
 
-  /// Tells of the places that share an offset, of which the one at `position` is the first.
+  /// Describes the places that share an offset, of which the one at `position` is the first.
   func tellInconsistentOffset(at position: Int) -> Finding {
     let offset = order.places[position].offset
     let ids = order.places[position...].prefix { $0.offset == offset }.map(\.id)

@@ -4,7 +4,7 @@
 /// the current stamp, so that forgetting everything is O(1).
 struct Positions {
   struct Position {
-    /// The last value, or nil after a reply that named the key with an empty list.
+    /// The last value; `nil` after a reply with an empty list for the key.
     var id: ValueID?
     /// The operation that read or sent it.
     var operation: Int

@@ -1,6 +1,6 @@
 // What can be said of each value that was read: `G1a`, `G1c-realtime`, `no-writer-of`; and of keys of which
 // none was: `empty-list`. (`lost-write-cases` in jepsen.tests.kafka looks for the highest index that was read
-// of each key that a poll named, and fails where there is none.)
+// of each key that a poll named, and fails if there is none.)
 //
 // Jepsen hands `G1c` and its kin to Elle: a graph of operations with an edge from the send of a
 // value to each poll that read it (wr), and from each operation to those that began after it had

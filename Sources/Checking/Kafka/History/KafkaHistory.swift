@@ -7,7 +7,7 @@
 //     keySets       4 bytes each   keys of the assigns
 //
 // The records of a poll are appended when its reply is read, which is before its operation completes
-// (a commit follows). The records of operations that then failed stay behind unused.
+// (a commit follows). The records of operations that then failed stay unused.
 
 /// A key's place in `KafkaHistory.keyNames`.
 public typealias KeyNumber = UInt32
@@ -17,7 +17,7 @@ public typealias KeyNumber = UInt32
 /// See also `KafkaHistory.inventedValue(_:)`.
 public typealias ValueNumber = UInt32
 
-/// Everything that a run did: filled by the load side, read by the checker when the run is over.
+/// The record of a run: the load fills it, and the checker reads it afterwards.
 package struct KafkaHistory {
   package private(set) var operations = Operations<KafkaDetail>()
   package private(set) var runs = Chunks<PolledRun>()
@@ -70,7 +70,7 @@ package struct KafkaHistory {
     openRuns = runs.count
   }
 
-  /// Adds all records of one key that the reply that was begun lists, in its order.
+  /// Adds the records that the current reply lists for one key, in their order.
   package mutating func appendPolled(key: KeyNumber, _ records: [ShownRecord]) {
     var place = 0
     while place < records.count {
@@ -82,13 +82,12 @@ package struct KafkaHistory {
 
   /// Notes that the reply named a key with an empty list.
   ///
-  /// For Jepsen's checker that is a read, after
-  /// which it no longer knows where the client stands in that key.
+  /// Jepsen's checker counts that as a read, and forgets the client's position in that key.
   package mutating func appendPolledNothing(key: KeyNumber) {
     runs.append(PolledRun(key: key, 0..<0))
   }
 
-  /// Ends the reply that was begun; what it returns belongs into `appendPoll`.
+  /// Ends the current reply, and returns its records for `appendPoll`.
   package mutating func endPolled() -> PolledRecords {
     PolledRecords(start: UInt32(openRuns), count: UInt32(runs.count - openRuns))
   }
@@ -103,14 +102,14 @@ package struct KafkaHistory {
 
   /// Appends a poll together with the commit that followed it.
   ///
-  /// It is ok only if both were: what a
-  /// poll returned whose commit failed is forgotten, by Maelstrom's client as by the checker.
+  /// It is ok only if both were. If the commit fails, Maelstrom's client and the checker both
+  /// forget the polled records.
   package mutating func appendPoll(_ ended: EndedOperation, polled: PolledRecords, replied: Int64) {
     operations.append(
       ended, .poll, KafkaDetail(third: replied, first: polled.start, second: polled.count))
   }
 
-  /// Appends an assign; the keys of one that failed count for nothing.
+  /// Appends an assign; the keys of one that failed are ignored.
   package mutating func appendAssign(_ ended: EndedOperation, keys: KeySet) {
     operations.append(
       ended, .assign, KafkaDetail(third: 0, first: keys.start, second: keys.count))

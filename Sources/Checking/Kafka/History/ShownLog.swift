@@ -9,9 +9,9 @@ import Platform
 //     a poll    [5,3],[6,2],[9,5]                 one run: places 1 to 3
 //     a poll    [5,3],[9,5]                       two runs: 1 to 1, 3 to 3
 //
-// A log that only grows is one such row, whichever client looks where. What a faulty node shows
-// otherwise stands behind the part that goes up. There it is looked for only among the latest, so that a
-// log that looks different each time costs what it shows, and no search through all of it.
+// A correct log is one ascending row, whichever client polls it. A faulty node's other records
+// follow the ascending part. Only the latest of them are searched, so a log that looks different
+// each time costs time in proportion to its replies.
 
 /// One record as replies list it.
 ///
@@ -44,10 +44,11 @@ package struct ShownLog: Sendable {
   private static let searchedCountMax = 16
 
   package private(set) var records: [ShownRecord] = []
-  /// How many of them, from the first, have each a higher offset than the one before.
+  /// The length of the prefix of `records` whose offsets ascend.
   private var risingCount = 0
 
-  /// Finds the longest stretch with which a list goes on from a place, and adds what is new.
+  /// Finds the longest run of records that matches the list from `place` on, and appends new
+  /// records.
   ///
   /// - Returns: where the stretch stands in `records`.
   /// - Precondition: the list has a record at `place`.
@@ -61,7 +62,7 @@ package struct ShownLog: Sendable {
       next += 1
     }
     guard end == records.count else { return start..<end }
-    // Of what is known already it is better to say where it stands.
+    // Stop at a known record: the next run refers to it, which saves storing it again.
     while next < list.count, next == place || self.place(of: list[next]) == nil {
       append(list[next])
       next += 1

@@ -13,7 +13,7 @@
 // by the first poll that shows it. Nearly every record only repeats what is known (the value stands where
 // its send was told). The exceptions are kept apart:
 // - an *irregular place*: a value that was seen at another offset than its first known one;
-// - a *stray*: a value that was polled and never sent to that key. It gets an id behind the
+// - a *stray*: a value that was polled and never sent to that key. It gets an id after the
 //   regular ones.
 
 /// The dense number of one value of one key.
@@ -41,14 +41,13 @@ struct ValueTable {
   private(set) var offset: [Int64] = []
   private(set) var hasOffset: [Bool] = []
 
-  /// The ids of what polls that were ok have shown, key after key in the order of their `ShownLog`s;
-  /// `none` for what only others have shown.
+  /// The id of each record in the `ShownLog`s, key after key; `none` if no ok poll showed it.
   private(set) var shownIDs: [ValueID] = []
   /// For each key, the first poll that was ok and named it with an empty list.
   private var emptyPoll: [UInt32] = []
   /// Where each key begins in `shownIDs`.
   private var firstShown: [Int] = []
-  /// Up to where each key's places have all been entered.
+  /// For each key, the end of its prefix of `shownIDs` that is completely filled.
   private var enteredEnds: [Int] = []
 
   /// The irregular places by key, with the operation that showed each first.

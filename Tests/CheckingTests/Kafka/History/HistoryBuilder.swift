@@ -1,6 +1,6 @@
 @testable import Checking
 
-/// A small history of the kafka workload. Operations follow one another unless times are given.
+/// A small history of the kafka workload; operations follow one another unless times are given.
 final class HistoryBuilder: MadeUpRun {
   typealias Records = [(offset: Int64, value: ValueNumber)]
 
