@@ -242,6 +242,17 @@ import Testing
     #expect(told.explanations[0].lines.map(\.direction) == [.request, .reply])
   }
 
+  /// Elle compares a later read with an empty list, but not with null.
+  @Test(arguments: ["nil", "[]"]) func aListThatIsReadAsNullIsNotEmpty(first: String) throws {
+    let writer = try StoreWriter(
+      .init(name: "txn", asked: "[[:append 9 1]]", exchanges: []),
+      .init(
+        name: "txn", asked: "[[:r 9 nil] [:r 9 nil]]", told: "[[:r 9 \(first)] [:r 9 [1]]]",
+        exchanges: []))
+    let run = try writer.read(log: " :consistency-models [:read-atomic]\n")
+    #expect(run.judge().verdict == (first == "nil" ? .valid : .invalid))
+  }
+
   @Test func aReplyToTheWrongOneIsFound() throws {
     var writer = try StoreWriter(.echo(1), .echo(2, type: "info", error: ":net-timeout"))
     writer.say([("type", .string("echo_ok")), ("in_reply_to", .integer(2))], to: "n0")

@@ -18,6 +18,8 @@ struct StoredTransactions: StoredHistory {
     let key: Int64
     /// Whether the key stands there as a string.
     let isKeyString: Bool
+    /// Whether the value is null, which Elle distinguishes from an empty list.
+    let isNull: Bool
     /// What is written or read; of a list, its elements.
     var values: [StoredNumber]
 
@@ -39,7 +41,7 @@ struct StoredTransactions: StoredHistory {
       let values = step.values.map { number($0) }
       if step.isWrite {
         history.appendWrite(key: key, value: values.first ?? TransactionHistory.unset)
-      } else if history.style == .lists {
+      } else if history.style == .lists, !step.isNull {
         history.appendRead(key: key, list: values)
       } else {
         history.appendRead(key: key, value: values.first ?? TransactionHistory.unset)
@@ -63,15 +65,18 @@ struct StoredTransactions: StoredHistory {
       let key = isKeyString ? try integerInString(&scanner) : try scanner.integer()
       try scanner.expectElement()
       var values: [StoredNumber] = []
+      var isNull = false
       if history.style == .lists, !isWrite, try scanner.peek() == .array {
         try scanner.beginArray()
         while try scanner.nextElement() { values.append(try scanner.storedNumber()) }
       } else {
         let value = try scanner.storedNumber()
-        if value != .null { values.append(value) }
+        isNull = value == .null
+        if !isNull { values.append(value) }
       }
       while try scanner.nextElement() { try scanner.skipValue() }
-      steps.append(Step(isWrite: isWrite, key: key, isKeyString: isKeyString, values: values))
+      steps.append(
+        Step(isWrite: isWrite, key: key, isKeyString: isKeyString, isNull: isNull, values: values))
     }
     return steps
   }
