@@ -126,6 +126,8 @@ import Testing
       var object = encoder.container(keyedBy: Name.self)
       try object.encode([1, 2], forKey: .init("before"))
       var nested = object.nestedContainer(keyedBy: Name.self, forKey: .init("nested"))
+      try object.encode(3, forKey: .init("after"))
+      try nested.encode(4, forKey: .init("late"))
       try nested.encode(Double.nan, forKey: .init("nan"))
     }
     let value = By { encoder in

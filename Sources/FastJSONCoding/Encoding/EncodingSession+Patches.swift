@@ -8,9 +8,8 @@ import FastJSON
 
 /// Bytes for a place in the text, or in another patch.
 struct EncodingPatch {
-  /// What it belongs into: -1 the text, otherwise the patch with this index.
-  let buffer: Int
-  /// Where.
+  /// The index of the patch that this one goes into; -1 for the text, nil once it is discarded.
+  var buffer: Int?
   let position: Int
   /// How many bytes it takes the place of.
   let replacedCount: Int
@@ -77,12 +76,19 @@ extension EncodingSession {
       while current != outer.current { endCurrent() }
       records.truncate(to: counts.records)
       hashes.truncate(to: counts.hashes)
-      // A patch without bytes changes nothing, if it replaces none.
-      patches[index] = EncodingPatch(buffer: target, position: position, replacedCount: 0)
+      patches[index].buffer = nil
       throw error
     }
     while current != outer.current { endCurrent() }
     patches[index].bytes = [UInt8](copying: emitter.bytes)
+  }
+
+  /// Discards the patches for bytes that the emitter has taken back.
+  func discardPatches(from position: Int) {
+    for index in patches.indices
+    where patches[index].buffer == buffer && patches[index].position >= position {
+      patches[index].buffer = nil
+    }
   }
 
   /// The text with all patches in it.

@@ -125,6 +125,7 @@ final class EncodingSession {
     // The emitter knows by what it wrote last whether a comma comes next.
     if mark.memberCount == 0 { emitter.beginArray() } else { emitter.null() }
     emitter.truncate(to: mark.byteCount)
+    discardPatches(from: mark.byteCount)
   }
 
   // MARK: Members and elements
