@@ -94,19 +94,20 @@ extension EncodingSession {
   /// The text with all patches in it.
   func patched() -> [UInt8] {
     let bytes = [UInt8](copying: emitter.bytes)
-    return patches.isEmpty ? bytes : patched(bytes, -1)
+    guard !patches.isEmpty else { return bytes }
+    return patched(bytes, -1, Dictionary(grouping: patches.indices) { patches[$0].buffer })
   }
 
-  private func patched(_ bytes: [UInt8], _ buffer: Int) -> [UInt8] {
-    let own = patches.indices.filter { patches[$0].buffer == buffer }
-    // Of those for one place the first comes first: the sort is stable.
+  private func patched(_ bytes: [UInt8], _ buffer: Int, _ byBuffer: [Int?: [Int]]) -> [UInt8] {
+    guard let own = byBuffer[buffer] else { return bytes }
+    // The sort is stable, so patches for one position keep their order.
     let inOrder = own.sorted { patches[$0].position < patches[$1].position }
     var result: [UInt8] = []
     var position = 0
     for index in inOrder {
       let patch = patches[index]
       result += bytes[position..<patch.position]
-      result += patched(patch.bytes, index)
+      result += patched(patch.bytes, index, byBuffer)
       position = patch.position + patch.replacedCount
     }
     return result + bytes[position...]
