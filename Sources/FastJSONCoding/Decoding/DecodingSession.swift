@@ -9,74 +9,28 @@ final class DecodingSession {
   let options: FastJSONDecoder.Options
   /// The entry of a null for members that are not there.
   let absence: UInt32
-  private let state: Unwatched<State>
 
-  /// What changes while values are decoded.
-  private struct State {
-    var entries: [IndexEntry]
-    var path = CodingPathStack()
-    var tables: [UInt32: [ExactName: UInt32]] = [:]
-    var knownObjects = InlineArray<16, UInt32>(repeating: .max)
-    var nameNumbers: [ExactName: UInt32] = [:]
-    var camelNumbers: [ExactName: UInt32] = [:]
-    var camelNames: [String] = []
-  }
+  // SAFETY: accesses do not overlap, for the reasons that `EncodingSession` gives.
+
+  /// The values and names of the text.
+  @safe @exclusivity(unchecked) var entries: [IndexEntry]
+  @safe @exclusivity(unchecked) var path = CodingPathStack()
+  /// Members by name, for the objects that are not searched linearly.
+  @safe @exclusivity(unchecked) var tables: [UInt32: [ExactName: UInt32]] = [:]
+  /// Objects that are known to have no duplicate names, indexed by their member count modulo 16.
+  @safe @exclusivity(unchecked) var knownObjects = InlineArray<16, UInt32>(repeating: .max)
+  /// The numbers of converted names, by the original name.
+  @safe @exclusivity(unchecked) var nameNumbers: [ExactName: UInt32] = [:]
+  /// The same numbers by the converted name.
+  @safe @exclusivity(unchecked) var camelNumbers: [ExactName: UInt32] = [:]
+  /// The converted names, by their numbers from 1.
+  @safe @exclusivity(unchecked) var camelNames: [String] = []
 
   init(_ text: TextBytes, _ index: consuming TextIndex, _ options: FastJSONDecoder.Options) {
     self.text = text
     self.options = options
-    let entries = index.take()
+    entries = index.take()
     absence = UInt32(truncatingIfNeeded: entries.count &- 1)
-    state = Unwatched(State(entries: entries))
-  }
-
-  /// The values and names of the text.
-  @inline(__always)
-  var entries: [IndexEntry] {
-    _read { yield state.value.entries }
-    _modify { yield &state.value.entries }
-  }
-
-  /// The keys on the way to the value in work.
-  @inline(__always)
-  var path: CodingPathStack {
-    _read { yield state.value.path }
-    _modify { yield &state.value.path }
-  }
-
-  /// The members by name of those objects that are not searched one by one.
-  @inline(__always)
-  var tables: [UInt32: [ExactName: UInt32]] {
-    _read { yield state.value.tables }
-    _modify { yield &state.value.tables }
-  }
-
-  /// Objects whose names are known to differ, each at its count of members, modulo 16.
-  @inline(__always)
-  var knownObjects: InlineArray<16, UInt32> {
-    _read { yield state.value.knownObjects }
-    _modify { yield &state.value.knownObjects }
-  }
-
-  /// The numbers of names that have been converted, by what they were before.
-  @inline(__always)
-  var nameNumbers: [ExactName: UInt32] {
-    _read { yield state.value.nameNumbers }
-    _modify { yield &state.value.nameNumbers }
-  }
-
-  /// The same numbers by what the names have become.
-  @inline(__always)
-  var camelNumbers: [ExactName: UInt32] {
-    _read { yield state.value.camelNumbers }
-    _modify { yield &state.value.camelNumbers }
-  }
-
-  /// What names have become, by their numbers from 1.
-  @inline(__always)
-  var camelNames: [String] {
-    _read { yield state.value.camelNames }
-    _modify { yield &state.value.camelNames }
   }
 
   @inline(__always)

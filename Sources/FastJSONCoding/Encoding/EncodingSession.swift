@@ -21,11 +21,43 @@ import FastJSON
 final class EncodingSession {
   let options: FastJSONEncoder.Options
   private let hash = NameHash.shared
-  let state: Unwatched<EncodingState>
+
+  // The runtime's checks for overlapping accesses would take a quarter of the time of encoding.
+  //
+  // SAFETY: no access overlaps a change. Only one thread uses a session, since the coders and containers
+  // that hold it are not `Sendable`. The caller's code (`encode(to:)`, `init(from:)`, a strategy's
+  // function) runs between changes, never within one.
+
+  /// Holds the text, or the patch during a late write.
+  @safe @exclusivity(unchecked) var emitter = JSONEmitter(capacity: 1000)
+  @safe @exclusivity(unchecked) var path = CodingPathStack()
+  /// The values that are being encoded and their containers, the outermost first.
+  @safe @exclusivity(unchecked) var records: [EncodingRecord] = []
+  /// The innermost record that has not ended.
+  @safe @exclusivity(unchecked) var current = EncodingHandle(index: -1, serial: 0)
+  @safe @exclusivity(unchecked) private var lastSerial: UInt32 = 0
+  /// How many containers are open.
+  @safe @exclusivity(unchecked) var depth = 0
+  /// The hashes of the names in all open objects, the outermost object's first.
+  @safe @exclusivity(unchecked) var hashes: [UInt64] = []
+  /// The names of large objects, by the index of their record.
+  @safe @exclusivity(unchecked) private var manyNames: [Int32: NameComparison] = [:]
+  @safe @exclusivity(unchecked) private var begunByHand: [BegunValue] = []
+  /// Whether a name may have been used twice in an object.
+  @safe @exclusivity(unchecked) var mayHaveEqualNames = false
+  /// Whether a method that cannot throw has exceeded the depth limit.
+  @safe @exclusivity(unchecked) var isTooDeep = false
+  @safe @exclusivity(unchecked) var patches: [EncodingPatch] = []
+  /// The index of the patch that the emitter writes; -1 for the text.
+  @safe @exclusivity(unchecked) var buffer = -1
+  /// Names in snake case, by the original name.
+  @safe @exclusivity(unchecked) private var convertedNames: [String: String] = [:]
 
   init(_ options: FastJSONEncoder.Options) {
     self.options = options
-    state = Unwatched(EncodingState())
+    // Enough for most messages.
+    records.reserveCapacity(8)
+    hashes.reserveCapacity(32)
   }
 
   /// A name in snake case; the same few names come again and again.
