@@ -2,22 +2,13 @@
 
 import FastJSON
 
-/// A key that is a name, whatever the name is.
-struct AnyKey: CodingKey {
-  let stringValue: String
-  var intValue: Int? { nil }
-
-  init(stringValue: String) { self.stringValue = stringValue }
-  init?(intValue: Int) { nil }
-}
-
 extension JSONEmitter {
   /// Emits the value that a decoder stands at.
   ///
   /// A decoder does not tell of what kind its value is, so each kind is tried. Numbers come out as the
   /// decoder gives them, integers of 64 bits exactly.
   mutating func value(from decoder: any Decoder) throws {
-    if let object = try? decoder.container(keyedBy: AnyKey.self) {
+    if let object = try? decoder.container(keyedBy: PlainKey.self) {
       beginObject()
       for key in object.allKeys {
         name(key.stringValue)
@@ -59,8 +50,8 @@ struct ForeignValue: Codable {
   }
 
   func encode(to encoder: any Encoder) throws {
-    if let object = try? decoder.container(keyedBy: AnyKey.self) {
-      var container = encoder.container(keyedBy: AnyKey.self)
+    if let object = try? decoder.container(keyedBy: PlainKey.self) {
+      var container = encoder.container(keyedBy: PlainKey.self)
       for key in object.allKeys {
         try container.encode(object.decode(ForeignValue.self, forKey: key), forKey: key)
       }
@@ -68,15 +59,13 @@ struct ForeignValue: Codable {
       var container = encoder.unkeyedContainer()
       while !array.isAtEnd { try container.encode(array.decode(ForeignValue.self)) }
     } else {
-      try Self.encode(decoder.singleValueContainer(), to: encoder.singleValueContainer())
+      try encodeScalar(to: encoder)
     }
   }
 
-  private static func encode(
-    _ value: any SingleValueDecodingContainer,
-    to container: consuming any SingleValueEncodingContainer
-  ) throws {
-    var container = container
+  private func encodeScalar(to encoder: any Encoder) throws {
+    let value = try decoder.singleValueContainer()
+    var container = encoder.singleValueContainer()
     if value.decodeNil() {
       try container.encodeNil()
     } else if let boolean = try? value.decode(Bool.self) {

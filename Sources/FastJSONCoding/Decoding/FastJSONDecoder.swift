@@ -152,7 +152,8 @@ public struct FastJSONDecoder: Sendable {
     do throws(JSONError) {
       index = try TextIndex(of: text.span, depthMax: Self.maximumDepth)
     } catch {
-      throw DecodingSession.corrupted(error)
+      throw DecodingError.dataCorrupted(
+        DecodingError.Context(codingPath: [], debugDescription: "\(error)", underlyingError: error))
     }
     let session = DecodingSession(text, index, options)
     return try ValueDecoder(session: session, node: .none, index: TextIndex.root, depth: 0)

@@ -66,11 +66,4 @@ extension DecodingSession {
         codingPath: path,
         debugDescription: "no member \"\(key.stringValue)\" in the object at byte \(start)"))
   }
-
-  /// The error for a text that is not JSON, or is more than the decoder takes.
-  static func corrupted(_ cause: JSONError) -> DecodingError {
-    .dataCorrupted(
-      DecodingError.Context(
-        codingPath: [], debugDescription: "\(cause)", underlyingError: cause))
-  }
 }

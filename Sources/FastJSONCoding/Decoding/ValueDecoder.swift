@@ -16,16 +16,11 @@ struct ValueDecoder: Decoder {
   var codingPath: [any CodingKey] { session.path.path(depth: depth, node: node) }
   var userInfo: [CodingUserInfoKey: Any] { session.options.userInfo }
 
-  func container<Key: CodingKey>(
-    keyedBy type: Key.Type
-  ) throws -> KeyedDecodingContainer<Key> {
-    KeyedDecodingContainer(try keyed(type))
-  }
-
-  func keyed<Key: CodingKey>(_ type: Key.Type) throws -> KeyedDecoding<Key> {
+  func container<Key: CodingKey>(keyedBy type: Key.Type) throws -> KeyedDecodingContainer<Key> {
     try expect(.object, [String: Any].self)
     session.open(index, depth: depth, node: node)
-    return KeyedDecoding(session: session, node: node, object: index, depth: depth)
+    return KeyedDecodingContainer(
+      KeyedDecoding<Key>(session: session, node: node, object: index, depth: depth))
   }
 
   func unkeyedContainer() throws -> any UnkeyedDecodingContainer {

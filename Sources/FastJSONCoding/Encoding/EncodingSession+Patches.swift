@@ -47,13 +47,9 @@ extension EncodingSession {
       return
     }
     patch(old.buffer, at: old.end - 1, replacing: 2) { emitter.literal("[]") }
-    var record = EncodingRecord(
+    records[Int(handle.index)] = EncodingRecord(
       serial: old.serial, outer: old.outer, pathDepth: old.pathDepth, buffer: patches.count - 1,
-      keepsNames: old.keepsNames)
-    record.kind = .array
-    record.hasEnded = true
-    record.end = 1
-    records[Int(handle.index)] = record
+      keepsNames: old.keepsNames, kind: .array, hasEnded: true, end: 1)
   }
 
   private func patch(

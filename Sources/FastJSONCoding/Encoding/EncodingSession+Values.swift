@@ -9,11 +9,8 @@ extension EncodingSession {
   func encode<Value: Encodable>(_ value: Value, key: some CodingKey, node: PathNode) throws {
     if try plain(value) { return }
     guard depth < FastJSONEncoder.maximumDepth else {
-      throw EncodingError.invalidValue(
-        value,
-        EncodingError.Context(
-          codingPath: path.keys + [key],
-          debugDescription: "nested deeper than \(FastJSONEncoder.maximumDepth)"))
+      throw EncodingError(
+        value, at: path.keys + [key], "nested deeper than \(FastJSONEncoder.maximumDepth)")
     }
     let mark = path.mark
     path.push(node, key)
@@ -175,10 +172,7 @@ extension EncodingSession {
       case .convertToString(let positive, let negative, let nan) =
         options.nonConformingFloatEncodingStrategy
     else {
-      throw EncodingError.invalidValue(
-        value,
-        EncodingError.Context(
-          codingPath: path(), debugDescription: "JSON has no form for \(value)"))
+      throw EncodingError(value, at: path(), "JSON has no form for \(value)")
     }
     return value.isNaN ? nan : value.sign == .minus ? negative : positive
   }

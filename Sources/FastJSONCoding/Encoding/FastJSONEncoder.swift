@@ -164,11 +164,11 @@ public struct FastJSONEncoder: Sendable {
     let encoder = ValueEncoder(session: session, node: .none, handle: handle)
     try encoder.encode(value)
     guard session.record(of: handle).kind != .nothing else {
-      throw Self.invalid(value, "the value has not encoded anything", nil)
+      throw EncodingError(value, "the value has not encoded anything")
     }
     session.end(handle)
     guard !session.isTooDeep else {
-      throw Self.invalid(value, "nested deeper than \(Self.maximumDepth)", nil)
+      throw EncodingError(value, "nested deeper than \(Self.maximumDepth)")
     }
     return session
   }
@@ -180,17 +180,15 @@ public struct FastJSONEncoder: Sendable {
     do throws(JSONError) {
       return try Layout.layout(text, options.outputFormatting)
     } catch {
-      throw Self.invalid(value, "\(error)", error)
+      throw EncodingError(value, "\(error)", cause: error)
     }
   }
+}
 
-  private static func invalid(
-    _ value: Any, _ description: String, _ cause: JSONError?
-  ) -> EncodingError {
-    .invalidValue(
-      value,
-      EncodingError.Context(
-        codingPath: [], debugDescription: description, underlyingError: cause))
+extension EncodingError {
+  init(_ value: Any, at path: [any CodingKey] = [], _ message: String, cause: JSONError? = nil) {
+    let context = Context(codingPath: path, debugDescription: message, underlyingError: cause)
+    self = .invalidValue(value, context)
   }
 }
 

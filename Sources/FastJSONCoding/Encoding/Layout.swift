@@ -47,28 +47,27 @@ struct Layout: ~Copyable {
 
   private mutating func array(_ index: UInt32, depth: Int) {
     emitter.literal(UInt8(ascii: "["))
-    if isPretty { emitter.literal(UInt8(ascii: "\n")) }
     var next = index + 1
     while next < entries[Int(index)].next {
-      separate(isFirst: next == index + 1, depth: depth + 1)
+      if next > index + 1 { emitter.literal(UInt8(ascii: ",")) }
+      newLine(depth: depth + 1)
       value(next, depth: depth + 1)
       next = entries[Int(next)].next
     }
-    close(UInt8(ascii: "]"), depth: depth)
+    close(index, with: "]", depth: depth)
   }
 
   private mutating func object(_ index: UInt32, depth: Int) {
     emitter.literal(UInt8(ascii: "{"))
-    if isPretty { emitter.literal(UInt8(ascii: "\n")) }
-    let members = members(of: index)
-    for (place, member) in members.enumerated() {
-      separate(isFirst: place == 0, depth: depth + 1)
+    for (place, member) in members(of: index).enumerated() {
+      if place > 0 { emitter.literal(UInt8(ascii: ",")) }
+      newLine(depth: depth + 1)
       let name = entries[Int(member)]
       copy(JSONSlice(start: Int(name.start) - 1, end: Int(name.end) + 1))
       if isPretty { emitter.literal(" : ") } else { emitter.literal(UInt8(ascii: ":")) }
       value(member + 1, depth: depth + 1)
     }
-    close(UInt8(ascii: "}"), depth: depth)
+    close(index, with: "}", depth: depth)
   }
 
   /// The names of an object's members, the last of those that are equal, sorted by their UTF-8 where
@@ -99,22 +98,16 @@ struct Layout: ~Copyable {
     emitter.literal(text.span.extracting(slice))
   }
 
-  private mutating func separate(isFirst: Bool, depth: Int) {
-    if !isFirst { emitter.literal(UInt8(ascii: ",")) }
+  private mutating func close(_ index: UInt32, with bracket: Unicode.Scalar, depth: Int) {
+    // Foundation puts an empty line into an empty container.
+    if entries[Int(index)].count == 0 { newLine(depth: 0) }
+    newLine(depth: depth)
+    emitter.literal(UInt8(ascii: bracket))
+  }
+
+  private mutating func newLine(depth: Int) {
     guard isPretty else { return }
-    if !isFirst { emitter.literal(UInt8(ascii: "\n")) }
-    indent(depth)
-  }
-
-  private mutating func close(_ byte: UInt8, depth: Int) {
-    if isPretty {
-      emitter.literal(UInt8(ascii: "\n"))
-      indent(depth)
-    }
-    emitter.literal(byte)
-  }
-
-  private mutating func indent(_ depth: Int) {
+    emitter.literal(UInt8(ascii: "\n"))
     for _ in 0..<depth { emitter.literal("  ") }
   }
 }

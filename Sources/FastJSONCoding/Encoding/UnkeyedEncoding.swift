@@ -46,16 +46,11 @@ struct UnkeyedEncoding: UnkeyedEncodingContainer {
   private func value() -> ValueEncoder {
     let node = session.path.addNode(behind: node, ElementKey(index: count))
     var value = handle
-    if session.current == handle || session.enter(handle) {
-      session.beginElement()
-      value = session.beginValue()
-    } else {
-      session.late(handle) { value = session.beginValue() }
-    }
+    element { value = session.beginValue() }
     return ValueEncoder(session: session, node: node, handle: value)
   }
 
-  /// Writes an element that is one token.
+  /// Adds an element, which `write` writes or begins.
   @inline(__always)
   private func element(_ write: () -> Void) {
     if session.current == handle || session.enter(handle) {

@@ -58,7 +58,12 @@ extension TextBytes {
     do throws(JSONError) {
       return try scanner.integer(as: T.self)
     } catch {
-      return try wholeNumber(type, in: slice, else: error)
+      // Even a number that the scanner finds too large may fit once its exponent is applied.
+      guard let number = WholeNumber(span.extracting(slice)) else { throw error }
+      guard let value = number.value(as: type) else {
+        throw JSONError(.numberOutOfRange, at: slice.start)
+      }
+      return value
     }
   }
 
@@ -69,21 +74,6 @@ extension TextBytes {
     }
     var scanner = JSONScanner(span, from: slice.start)
     return try scanner.double()
-  }
-
-  /// The integer in a slice that may have a fraction or an exponent, which a scanner refused as `error`.
-  ///
-  /// It may have been found too large before its fraction was seen.
-  private func wholeNumber<T: FixedWidthInteger>(
-    _ type: T.Type, in slice: JSONSlice, else error: JSONError
-  ) throws(JSONError) -> T {
-    guard let number = WholeNumber(span.extracting(slice)) else {
-      throw error
-    }
-    guard let value = number.value(as: type) else {
-      throw JSONError(.numberOutOfRange, at: slice.start)
-    }
-    return value
   }
 }
 

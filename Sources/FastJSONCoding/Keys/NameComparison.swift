@@ -41,8 +41,6 @@ struct NameComparison {
   /// Open addressing, half full at most; 0 is an empty place.
   private var many: [UInt64] = []
 
-  init() {}
-
   /// Adds the hash of a name.
   ///
   /// - Returns: whether it has been added before.
