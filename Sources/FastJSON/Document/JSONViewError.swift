@@ -46,11 +46,8 @@ extension JSONView {
   /// The way here from the outermost value, found by going it.
   var path: String {
     var path = ""
-    var view = JSONView(
-      bytes, found,
-      from: bytes.firstToken(
-        from: 0, within: WordBounds(byteCount: bytes.byteCount)
-      ).place, at: 0)
+    let root = bytes.firstToken(from: 0, within: WordBounds(byteCount: bytes.byteCount))
+    var view = JSONView(bytes, found, from: root.place, at: 0)
     while view.start < start {
       guard var values = try? view.values() else { break }
       var index = 0

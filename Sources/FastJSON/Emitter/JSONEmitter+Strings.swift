@@ -42,13 +42,8 @@ extension JSONEmitter {
     quoted(unsafe text.utf8Span.span.bytes, isUTF8: true, behindComma: false)
   }
 
-  /// The same for bytes that should be UTF-8.
-  mutating func quoted(utf8 bytes: RawSpan) {
-    quoted(bytes, isUTF8: false, behindComma: false)
-  }
-
   /// Emits a string that is known to be UTF-8, or not, and the comma that may stand before it.
-  private mutating func quoted(_ bytes: RawSpan, isUTF8: Bool, behindComma: Bool) {
+  mutating func quoted(_ bytes: RawSpan, isUTF8: Bool, behindComma: Bool) {
     let quote = UInt64(ASCII.quote)
     let opening = behindComma ? UInt64(ASCII.comma) | quote &<< 8 : quote
     let openingCount = behindComma ? 2 : 1

@@ -120,7 +120,7 @@ public struct JSONEmitter: ~Copyable {
   /// Emits the name of a member, given as UTF-8.
   public mutating func name(utf8: RawSpan) {
     separate()
-    quoted(utf8: utf8)
+    quoted(utf8, isUTF8: false, behindComma: false)
     buffer.append(ASCII.colon)
     needsComma = false
   }

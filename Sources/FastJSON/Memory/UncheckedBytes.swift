@@ -151,9 +151,7 @@ extension RawSpan {
     guard position >= 0, position < byteCount else { return 0 }
     if byteCount >= 8, position > byteCount &- 8 {
       // SAFETY: byteCount - 8 ≥ 0, and the eight bytes from there end at byteCount.
-      let last = UInt64(
-        littleEndian: unsafe unsafeLoadUnaligned(
-          fromUncheckedByteOffset: byteCount &- 8, as: UInt64.self))
+      let last = unsafe word(unchecked: byteCount &- 8)
       return last &>> UInt64(truncatingIfNeeded: (position &- (byteCount &- 8)) &* 8)
     }
     return wordOfShortText(at: position)
@@ -178,8 +176,7 @@ extension RawSpan {
     if byteCount >= 4 {
       let shift = UInt64(truncatingIfNeeded: (byteCount &- 4) &* 8)
       // SAFETY: four bytes follow from byteCount - 4, which is not negative, and so from 0.
-      let first = unsafe unsafeLoadUnaligned(
-        fromUncheckedByteOffset: 0, as: UInt32.self)
+      let first = unsafe unsafeLoadUnaligned(fromUncheckedByteOffset: 0, as: UInt32.self)
       let last = unsafe unsafeLoadUnaligned(
         fromUncheckedByteOffset: byteCount &- 4, as: UInt32.self)
       return UInt64(UInt32(littleEndian: first)) | UInt64(UInt32(littleEndian: last)) &<< shift
@@ -188,11 +185,9 @@ extension RawSpan {
     let middle = byteCount &>> 1
     let last = byteCount &- 1
     // SAFETY: 0 ≤ middle ≤ last < byteCount.
-    return unsafe UInt64(unsafeLoad(fromUncheckedByteOffset: 0, as: UInt8.self))
-      | UInt64(unsafeLoad(fromUncheckedByteOffset: middle, as: UInt8.self))
-      &<< UInt64(truncatingIfNeeded: middle &* 8)
-      | UInt64(unsafeLoad(fromUncheckedByteOffset: last, as: UInt8.self))
-      &<< UInt64(truncatingIfNeeded: last &* 8)
+    return unsafe UInt64(byte(unchecked: 0))
+      | UInt64(byte(unchecked: middle)) &<< UInt64(truncatingIfNeeded: middle &* 8)
+      | UInt64(byte(unchecked: last)) &<< UInt64(truncatingIfNeeded: last &* 8)
   }
 
   /// Sixteen bytes from `position` on, or nil where fewer follow.

@@ -322,16 +322,11 @@ struct DecimalDigits {
       let word = bytes.word(at: position, within: bounds)
       let digitCount = Word.firstMark(Word.notDigit(word))
       guard digitCount > 0 else { break }
-      value = value &* Self.powers[digitCount] &+ Word.decimal(word, count: digitCount)
+      value = value &* .powersOfTen[digitCount] &+ Word.decimal(word, count: digitCount)
       position &+= digitCount
       if digitCount < 8 { break }
     }
     count &+= position &- start
     return position > start
   }
-
-  /// Ten to the power of 0 to 8.
-  static let powers: InlineArray<9, UInt64> = [
-    1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000,
-  ]
 }

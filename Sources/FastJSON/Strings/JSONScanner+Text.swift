@@ -31,12 +31,7 @@ extension JSONScanner {
   static func matchesDecoded(
     _ bytes: RawSpan, _ string: JSONString, _ text: StaticString
   ) -> Bool {
-    var decoded: [UInt8] = []
-    JSONScanner(bytes).decode(string, into: &decoded)
-    // SAFETY: `bytes` is unsafe for types with padding; UInt8 has none.
-    let bytes = unsafe decoded.span.bytes
-    return bytes.byteCount == text.utf8CodeUnitCount
-      && bytes.matches(text, at: 0)
+    matchesDecoded(bytes, string, utf8: text.utf8Span)
   }
 
   /// The same for any text, given as UTF-8.
