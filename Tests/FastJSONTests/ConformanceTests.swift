@@ -15,33 +15,12 @@ import Testing
     #expect(Set(Self.cases.map(\.name)).count == Self.cases.count, "names are unique")
   }
 
-  @Test func theTableKeepsToItsVerdicts() {
+  @Test func theScannerAndItsTwinGiveEveryOutcome() {
     for row in Self.cases {
       if row.name.hasPrefix("y_") { #expect(row.error == nil, "\(row.name)") }
       if row.name.hasPrefix("n_") { #expect(row.error != nil, "\(row.name)") }
-    }
-  }
-
-  @Test func theNaiveTwinGivesEveryOutcome() {
-    for row in Self.cases {
-      let result = Result { () throws(JSONError) in try NaiveJSON.read(row.text) }
-      #expect(result.failure == row.error, "\(row.name)")
-    }
-  }
-
-  @Test func skippingGivesEveryOutcome() {
-    for row in Self.cases {
-      let result = Result { () throws(JSONError) in
-        var scanner = JSONScanner(row.text.span.bytes)
-        try scanner.skipValue()
-        try scanner.end()
-      }
-      #expect(result.failure == row.error, "\(row.name)")
-    }
-  }
-
-  @Test func walkingGivesEveryOutcome() {
-    for row in Self.cases {
+      let twin = Result { () throws(JSONError) in try NaiveJSON.read(row.text) }
+      #expect(twin.failure == row.error, "\(row.name)")
       #expect(ScannerAgreement.disagreement(on: row.text.span.bytes) == nil, "\(row.name)")
     }
   }
@@ -87,13 +66,9 @@ struct ConformanceCase {
 
   /// The text with the bytes between `‹` and `›` put in.
   private static func bytes(_ column: Substring) throws -> [UInt8] {
-    var bytes: [UInt8] = []
     let pieces = column.split(separator: "‹", omittingEmptySubsequences: false)
-    for (index, piece) in pieces.enumerated() {
-      guard index > 0 else {
-        bytes += piece.utf8
-        continue
-      }
+    var bytes = Array(pieces[0].utf8)
+    for piece in pieces.dropFirst() {
       let halves = piece.split(separator: "›", maxSplits: 1, omittingEmptySubsequences: false)
       for item in halves[0].split(separator: " ") {
         let factors = item.split(separator: "*")

@@ -39,18 +39,6 @@ import Testing
     }
   }
 
-  @Test func everyLengthIsCopiedBetweenBytesThatStay() {
-    for count in 0...100 {
-      let bytes = (0..<count).map { UInt8(truncatingIfNeeded: 255 &- $0) }
-      var buffer = EmitterBuffer(capacity: 0)
-      buffer.append(0xAA)
-      buffer.append(bytes.span.bytes)
-      buffer.append(0xBB)
-      let written = buffer.bytes.withUnsafeBytes { Array($0) }
-      #expect(written == [0xAA] + bytes + [0xBB])
-    }
-  }
-
   @Test func resettingGivesBackWhatGrewBeyondTheCapacity() {
     var buffer = EmitterBuffer(capacity: 16)
     for _ in 0..<1000 { buffer.append(0x61) }

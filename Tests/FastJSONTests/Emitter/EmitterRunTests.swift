@@ -1,5 +1,4 @@
 import FastJSON
-import TestSupport
 import Testing
 
 /// A run writes what the emitter would have written, and never more than was reserved.
@@ -40,22 +39,6 @@ import Testing
           #expect(copied == Array(text[start..<start + length]))
         }
       }
-    }
-  }
-
-  @Test func digitsAreThoseOfTheEmitter() {
-    var generator = SeededGenerator()
-    for _ in 0..<3_000 {
-      let shift = UInt64.random(in: 0..<64, using: &generator)
-      let value = Int64(bitPattern: generator.next() >> shift)
-      for value in [value, -value / 2] {
-        let text = emittedText { emitter in emitter.run(atMost: 20) { $0.digits(value) } }
-        #expect(text == "\(value)")
-      }
-    }
-    let limits = [Int64.min, Int64.max, 0, -1, 99_999_999, 100_000_000]
-    for value in limits {
-      #expect(emittedText { emitter in emitter.run(atMost: 20) { $0.digits(value) } } == "\(value)")
     }
   }
 

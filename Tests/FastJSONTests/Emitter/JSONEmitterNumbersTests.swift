@@ -3,7 +3,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Integers of every width, and doubles by the shortest text that reads back equal.
+/// Integers of every width, and non-finite doubles; `ShortestDecimalTests` has the finite ones.
 @Suite struct JSONEmitterNumbersTests {
   private func check<T: FixedWidthInteger>(_ value: T) {
     #expect(emittedText { $0.integer(value) } == "\(value)")
@@ -42,7 +42,7 @@ import Testing
     var generator = SeededGenerator()
     for _ in 0..<5_000 {
       let shift = UInt64.random(in: 0..<64, using: &generator)
-      check(Int64(bitPattern: generator.next() >> shift))
+      check(Int64(bitPattern: generator.next()) >> shift)
       check(generator.next() >> shift)
     }
   }
@@ -62,58 +62,10 @@ import Testing
     }
   }
 
-  @Test func leadingZerosAreLeftOut() {
-    for value in [0, 9, 10, 99, 100, 1_000_000, 9_999_999, 10_000_000, 99_999_999] {
-      let (word, count) = Word.digits(UInt64(value))
-      let bytes = (0..<count).map { UInt8(truncatingIfNeeded: word >> UInt64($0 * 8)) }
-      #expect(String(decoding: bytes, as: UTF8.self) == "\(value)")
-    }
-  }
-
-  // MARK: Doubles
-
-  private func checkDouble(_ value: Double) {
-    let text = emittedText { $0.double(value) }
-    let read = reading(text) { scanner throws(JSONError) in
-      let value = try scanner.double()
-      try scanner.end()
-      return value.bitPattern
-    }
-    #expect(read == .success(value.bitPattern), "\(text)")
-  }
-
-  @Test func doublesReadBackEqual() {
-    for value in [
-      0, -0.0, 1, -1, 0.1, 1.0 / 3, 1e16, 1e21, 1e22, 123456789012345680, .leastNonzeroMagnitude,
-      -.leastNonzeroMagnitude, Double.leastNormalMagnitude, Double.greatestFiniteMagnitude,
-      -Double.greatestFiniteMagnitude,
-      Double.pi, Double.ulpOfOne, 9007199254740992, 1e-7, 12345.678,
-    ] {
-      checkDouble(value)
-    }
-    var generator = SeededGenerator()
-    for _ in 0..<5_000 {
-      let value = Double(bitPattern: generator.next())
-      if value.isFinite { checkDouble(value) }
-      checkDouble(Double.random(in: -1000...1000, using: &generator))
-    }
-  }
-
-  @Test func doublesAreAsShortAsTheirValueAllows() {
-    #expect(emittedText { $0.double(0.1) } == "0.1")
-    #expect(emittedText { $0.double(100) } == "100.0")
-    #expect(emittedText { $0.double(1e300) } == "1e+300")
-    #expect(emittedText { $0.double(0.3) } == "0.3")
-    #expect(emittedText { $0.double(0.1 + 0.2) } == "0.30000000000000004")
-  }
-
   @Test func whatIsNoNumberInJSONIsEmittedAsNull() {
     let text = emittedText { emitter in
       emitter.beginArray()
-      emitter.double(.nan)
-      emitter.double(.infinity)
-      emitter.double(-.infinity)
-      emitter.double(.signalingNaN)
+      for value in [Double.nan, .infinity, -.infinity, .signalingNaN] { emitter.double(value) }
       emitter.endArray()
     }
     #expect(text == "[null,null,null,null]")

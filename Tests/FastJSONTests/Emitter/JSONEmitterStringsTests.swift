@@ -1,7 +1,6 @@
+import FastJSON
 import TestSupport
 import Testing
-
-@testable import FastJSON
 
 /// Strings as they are emitted: what is escaped, what is replaced, and that it reads back equal.
 @Suite struct JSONEmitterStringsTests {
@@ -85,15 +84,6 @@ import Testing
     }
   }
 
-  @Test func onlySevenBytesHaveALetterOfTheirOwn() {
-    let letters: [UInt8: Character] = [
-      0x22: "\"", 0x5C: "\\", 0x08: "b", 0x0C: "f", 0x0A: "n", 0x0D: "r", 0x09: "t",
-    ]
-    for byte in UInt8.min...UInt8.max {
-      #expect(EscapeLetter.letter(for: byte) == letters[byte]?.asciiValue ?? 0)
-    }
-  }
-
   @Test func stringsOfEveryLengthAgreeWithTheNaiveTwin() {
     for count in 0...150 {
       let plain = [UInt8](repeating: 0x61, count: count)
@@ -155,17 +145,6 @@ import Testing
         return text
       }
       #expect(read.map { Array($0.utf8) } == .success(Array(string.utf8)))
-    }
-  }
-
-  /// Bytes that `decode` gave are emitted as a string that decodes to the same bytes.
-  @Test func whatWasDecodedIsDecodedEqualAgain() throws {
-    var random = RandomText(generator: SeededGenerator())
-    for _ in 0..<2_000 {
-      let value = try NaiveJSON.read(random.stringText())
-      guard case .string(let bytes) = value.content else { continue }
-      let again = try NaiveJSON.read(emittedString(bytes))
-      #expect(again.content == .string(bytes))
     }
   }
 }

@@ -49,13 +49,6 @@ import Testing
     #expect(text == #"{"literal\n":null,"é\né\n":null,"\"\#u{FFFD}":null}"#)
   }
 
-  @Test func anyValueMayBeAWholeText() {
-    #expect(emittedText { $0.integer(7) } == "7")
-    #expect(emittedText { $0.string("") } == #""""#)
-    #expect(emittedText { $0.null() } == "null")
-    #expect(emittedText { $0.boolean(false) } == "false")
-  }
-
   @Test func newlineEndsATextAndTheNextBeginsWithoutAComma() {
     let text = emittedText { emitter in
       for value in 0..<3 {

@@ -14,7 +14,8 @@ import Testing
       let read = try? scanner.double()
       let string = String(decoding: text, as: UTF8.self)
       guard
-        read?.bitPattern != value.bitPattern || string != value.description
+        read?.bitPattern != value.bitPattern || scanner.position != text.count
+          || string != value.description
           || strtod(string, nil).bitPattern != value.bitPattern
       else { continue }
       Issue.record("\(value) is written as \(string), which is read as \(String(describing: read))")
@@ -26,7 +27,7 @@ import Testing
   }
 
   @Test func powersOfTwoAndTheirNeighboursAreWrittenAndReadBack() {
-    for exponent in 0..<UInt64(2047) {
+    for exponent in 0...UInt64(2047) {
       checkWithNeighbours(Double(bitPattern: exponent << 52))
       checkWithNeighbours(Double(bitPattern: exponent << 52 | 1 << 51))
     }

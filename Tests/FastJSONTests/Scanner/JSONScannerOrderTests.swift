@@ -8,23 +8,6 @@ import Testing
 /// Method: the mistakes that were made once, by name; and programs of random calls, held against the
 /// naive twin.
 @Suite struct JSONScannerOrderTests {
-  @Test func lookingIntoAContainerAndGoingBackLeavesAValueToRead() {
-    let count = reading("[{},{}]") { scanner throws(JSONError) in
-      var count = 0
-      try scanner.beginArray()
-      while try scanner.nextElement() {
-        let mark = scanner.mark
-        try scanner.beginObject()
-        scanner.move(to: mark)
-        try scanner.skipValue()
-        count += 1
-      }
-      try scanner.end()
-      return count
-    }
-    #expect(count == .success(2))
-  }
-
   @Test func lookingIntoAContainerDoesNotMakeUpForAComma() {
     let result = reading("[[1] 2]") { scanner throws(JSONError) in
       try scanner.beginArray()

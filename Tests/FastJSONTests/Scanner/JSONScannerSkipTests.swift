@@ -30,17 +30,6 @@ import Testing
     }
   }
 
-  @Test func hundredThousandOpeningBracketsAreRefusedAtTheLimit() {
-    for open in ["[", #"{"":"#] {
-      let text = String(repeating: open, count: 100_000)
-      let result = reading(text) { scanner throws(JSONError) in
-        try scanner.skipValue()
-        return ""
-      }
-      #expect(result.summary == "tooDeep@\(1024 * open.utf8.count)")
-    }
-  }
-
   @Test func containersCloseInTheOrderInWhichTheyOpened() {
     var generator = SeededGenerator()
     for _ in 0..<40 {

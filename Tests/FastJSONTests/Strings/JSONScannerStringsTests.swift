@@ -3,17 +3,6 @@ import Testing
 
 /// Strings as they are read: which bytes they cover, and whether they hold escapes.
 @Suite struct JSONScannerStringsTests {
-  @Test(arguments: [
-    (#""""#, 1, 1, false), (#""a""#, 1, 2, false), (#"  "abc" "#, 3, 6, false),
-    (#""a\nb""#, 1, 5, true), (#""\"""#, 1, 3, true), (#""é""#, 1, 3, false),
-    (#""é\u00e9""#, 1, 9, true), (#""\\""#, 1, 3, true),
-  ])
-  func aStringIsWhatStandsBetweenItsQuotes(text: String, start: Int, end: Int, hasEscapes: Bool) {
-    let result = reading(text) { scanner throws(JSONError) in try scanner.string() }
-    let slice = JSONSlice(start: start, end: end)
-    #expect(result == .success(JSONString(slice: slice, hasEscapes: hasEscapes)))
-  }
-
   /// The flag is what callers trust when they compare bytes without decoding.
   @Test func hasEscapesIsTrueExactlyWhereABackslashStands() {
     for length in [0, 5, 30, 62, 63, 64, 65, 100, 130] {

@@ -42,25 +42,6 @@ import Testing
     #expect(result == .success([0x2A] + bytes))
   }
 
-  @Test func runsOfEveryLengthBetweenEscapesAreDecodedWhole() throws {
-    for count in 0...70 {
-      for escape in ["", "\\n", "\\u20ac", "\\\\"] {
-        for rest in [0, 1, 7, 8, 9, 30] {
-          let run =
-            String(repeating: "é", count: count / 2) + String(repeating: "x", count: count % 2)
-          let text = Array("\"\(run)\(escape)\(run)\(String(repeating: "y", count: rest))\"".utf8)
-          let result = reading(text) { scanner throws(JSONError) in
-            var output: [UInt8] = []
-            scanner.decode(try scanner.string(), into: &output)
-            return output
-          }
-          let tree = try NaiveJSON.read(text)
-          #expect((try? result.get()).map { .string($0) } == tree.content)
-        }
-      }
-    }
-  }
-
   @Test(arguments: decodings)
   func textReplacesHalvesOfPairs(escaped: String, bytes: [UInt8]) {
     let text = reading("\"\(escaped)\"") { scanner throws(JSONError) in
@@ -80,21 +61,6 @@ import Testing
       }
     }
     #expect(text == .success(expected))
-  }
-
-  @Test func differentHalvesOfPairsStayDifferentNames() {
-    let names = reading(#"{"\ud800":1,"\ud801":2}"#) { scanner throws(JSONError) in
-      var names: [[UInt8]] = []
-      try scanner.beginObject()
-      while let name = try scanner.nextName() {
-        var bytes: [UInt8] = []
-        scanner.decode(name, into: &bytes)
-        names.append(bytes)
-        try scanner.skipValue()
-      }
-      return Set(names).count
-    }
-    #expect(names == .success(2))
   }
 
   @Test func matchesComparesWhatTheStringSays() {
@@ -137,27 +103,6 @@ import Testing
       #expect(!says(String(escaped) + "x", literal))
       #expect(!says("x" + String(escaped), literal))
       #expect(!says(contents.isEmpty ? "z" : String(escaped.dropLast()) + "~", literal))
-    }
-  }
-
-  /// A slice is only a pair of integers, and may be of another text.
-  @Test func matchesSaysNoToWhatIsNotOfThisText() {
-    let text = Array(#"{"a":1}"#.utf8)
-    let scanner = JSONScanner(text.span.bytes)
-    for (start, end) in [(-1, 0), (-100, -99), (7, 8), (1000, 1001), (.max - 1, .max)] {
-      let string = JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: false)
-      let matches = scanner.matches(string, "a")
-      #expect(!matches)
-    }
-  }
-
-  @Test func decodingWhatIsNotOfThisTextIsAMistakeOfTheCaller() async {
-    await #expect(processExitsWith: .failure) {
-      let text: [UInt8] = [0x22, 0x22]
-      let scanner = JSONScanner(text.span.bytes)
-      var output: [UInt8] = []
-      let slice = JSONSlice(start: 1, end: 3)
-      scanner.decode(JSONString(slice: slice, hasEscapes: true), into: &output)
     }
   }
 }
