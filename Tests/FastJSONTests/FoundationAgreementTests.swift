@@ -9,7 +9,7 @@ import Testing
 /// pairs. Such documents are left out by their contents, never because Foundation refused them.
 @Suite struct FoundationAgreementTests {
   @Test func valuesAreEqual() throws {
-    var random = RandomText(generator: SeededGenerator())
+    var random = RandomText()
     var compared = 0
     while compared < 400 {
       let text = random.document(depthMax: 4)

@@ -16,9 +16,7 @@ import Testing
   /// A kind that nothing brings about would be a promise that nothing keeps.
   @Test func everyKindIsReachedBySomeTextOrCall() {
     var reached = Set(ConformanceTests.cases.compactMap { $0.error?.kind })
-    for method in ReadMethod.allCases {
-      if let error = reading("?", method.read).failure { reached.insert(error.kind) }
-    }
+    reached.formUnion(JSONScannerTests.kinds.map(\.error))
     for text in ["1.5", "1000"] {
       let result = reading(text) { scanner throws(JSONError) in try scanner.integer(as: Int8.self) }
       if let error = result.failure { reached.insert(error.kind) }

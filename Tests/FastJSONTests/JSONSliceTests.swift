@@ -2,6 +2,8 @@ import FastJSON
 import Testing
 
 @Suite struct JSONSliceTests {
+  let memory = GuardedMemory()
+
   @Test func aSliceTakesItsBytesOutOfTheText() {
     let text = Array("[12,345]".utf8)
     let slice = JSONSlice(start: 4, end: 7)
@@ -26,8 +28,7 @@ import Testing
 
   /// A string of another text says nothing here, and nothing is read outside of this one.
   @Test(arguments: foreign)
-  func aSliceOfAnotherTextMatchesNothing(start: Int, end: Int) throws {
-    let memory = try GuardedMemory(byteCountMax: 64)
+  func aSliceOfAnotherTextMatchesNothing(start: Int, end: Int) {
     memory.withTextAtEnd(Array("01234567".utf8)) { bytes in
       let scanner = JSONScanner(bytes)
       let string = JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: false)
@@ -37,31 +38,22 @@ import Testing
     }
   }
 
-  @Test(arguments: [false, true])
-  func decodingASliceOfAnotherTextIsAMistakeOfTheCaller(hasEscapes: Bool) async {
-    if hasEscapes {
-      await #expect(processExitsWith: .failure) { Self.decode(5, 9, hasEscapes: true) }
-      await #expect(processExitsWith: .failure) { Self.decode(3, 1, hasEscapes: true) }
-      await #expect(processExitsWith: .failure) { Self.decode(.min, .max, hasEscapes: true) }
-    } else {
-      await #expect(processExitsWith: .failure) { Self.decode(5, 9, hasEscapes: false) }
-      await #expect(processExitsWith: .failure) { Self.decode(-1, 3, hasEscapes: false) }
-      await #expect(processExitsWith: .failure) { Self.decode(.max, .min, hasEscapes: false) }
+  @Test(arguments: [
+    (5, 9, true), (3, 1, true), (Int.min, Int.max, true),
+    (5, 9, false), (-1, 3, false), (Int.max, Int.min, false),
+  ])
+  func decodingASliceOfAnotherTextTraps(start: Int, end: Int, hasEscapes: Bool) async {
+    await #expect(processExitsWith: .failure) { [start, end, hasEscapes] in
+      let text = Array("01234567".utf8)
+      let string = JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: hasEscapes)
+      var output: [UInt8] = []
+      JSONScanner(text.span.bytes).decode(string, into: &output)
     }
-  }
-
-  private static func decode(_ start: Int, _ end: Int, hasEscapes: Bool) {
-    let text = Array("01234567".utf8)
-    let scanner = JSONScanner(text.span.bytes)
-    var output: [UInt8] = []
-    scanner.decode(
-      JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: hasEscapes), into: &output)
   }
 
   /// A part of a string, cut in the middle of an escape, is decoded without a byte being read or
   /// written out of bounds; what comes out is unspecified, and may be a stop.
-  @Test func aStringCutInAnEscapeStaysWithinItsBounds() throws {
-    let memory = try GuardedMemory(byteCountMax: 256)
+  @Test func aStringCutInAnEscapeStaysWithinItsBounds() {
     let text = Array(String(repeating: #"ab\u00e9\n\ud83d\ude00"#, count: 6).utf8)
     for count in 0...text.count {
       // Cuts that leave less than the escape becomes are a stop; these leave a backslash, at the end.
@@ -78,8 +70,7 @@ import Testing
   }
 
   /// Every short text, as one value and as an array of it, at the end of readable memory.
-  @Test func textsOfUpToSixteenBytesAreReadWithinTheirBounds() throws {
-    let memory = try GuardedMemory(byteCountMax: 64)
+  @Test func textsOfUpToSixteenBytesAreReadWithinTheirBounds() {
     let pieces = [
       "-0", "1e400", "1E-400", "9223372036854775807", "-9223372036854775808", "12345678",
       "1234567.12345678", #""\ud800""#, #""\udc00\ud800""#, "\"\u{0}\"", "\"aé\"", "true", "nul",
@@ -89,20 +80,15 @@ import Testing
     for piece in pieces {
       let bytes = Array(piece.utf8)
       for count in 0...bytes.count {
-        for text in [Array(bytes.prefix(count)), [0x5B] + bytes.prefix(count) + [0x5D]] {
-          memory.withTextAtEnd(text) { span in
-            #expect(ScannerAgreement.disagreement(on: span) == nil, "\(text)")
-          }
-        }
+        memory.expectAgreement(on: Array(bytes.prefix(count)))
+        memory.expectAgreement(on: [0x5B] + bytes.prefix(count) + [0x5D])
       }
     }
     for overlong: [UInt8] in [
       [0xC0, 0x80], [0xE0, 0x80, 0x80], [0xF0, 0x80, 0x80, 0x80], [0xC1, 0xBF],
     ] {
       for count in 0...overlong.count {
-        memory.withTextAtEnd([0x22] + overlong.prefix(count) + [0x22]) { span in
-          #expect(ScannerAgreement.disagreement(on: span) == nil, "\(overlong.prefix(count))")
-        }
+        memory.expectAgreement(on: [0x22] + overlong.prefix(count) + [0x22])
       }
     }
   }

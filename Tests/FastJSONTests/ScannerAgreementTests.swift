@@ -8,34 +8,19 @@ import Testing
 /// so that each of these tests also shows that nothing outside of the text is read. `EFFORT=10`
 /// takes every byte value at every position, where the default run takes a sample of them.
 @Suite struct ScannerAgreementTests {
-  let memory: GuardedMemory
+  let memory = GuardedMemory()
 
-  init() throws {
-    memory = try GuardedMemory()
-  }
-
-  /// Records where the readers disagree about a text.
   func check(_ text: [UInt8], sourceLocation: SourceLocation = #_sourceLocation) {
-    let disagreement =
-      memory.withTextAtEnd(text, ScannerAgreement.disagreement)
-      ?? memory.withTextAtStart(text, ScannerAgreement.disagreement)
-    guard let disagreement else { return }
-    Issue.record(
-      "\(disagreement)\nin \(String(decoding: text, as: UTF8.self).debugDescription)\n\(text)",
-      sourceLocation: sourceLocation)
+    memory.expectAgreement(on: text, sourceLocation: sourceLocation)
   }
 
   // MARK: At random
 
-  @Test func agreeOnRandomDocuments() {
-    var random = RandomText(generator: SeededGenerator())
-    for _ in 0..<Effort.rounds(100) { check(random.document()) }
-  }
-
-  @Test func agreeOnMutatedDocuments() {
-    var random = RandomText(generator: SeededGenerator())
+  @Test func agreeOnRandomAndMutatedDocuments() {
+    var random = RandomText()
     for _ in 0..<Effort.rounds(100) {
       let document = random.document()
+      check(document)
       for _ in 0..<4 { check(random.mutated(document)) }
     }
   }
@@ -110,7 +95,7 @@ import Testing
   }
 
   @Test func agreeOnNumbersOfEveryLength() {
-    for count in 1...70 {
+    for count in Array(1...70) + [1_000] {
       let digits = String(repeating: "7", count: count)
       for text in [
         digits, "-\(digits)", "0\(digits)", "0.\(digits)", "\(digits).\(digits)", "1e\(digits)",
@@ -155,7 +140,7 @@ import Testing
     #"{"id":6,"src":"c10","dest":"n0","body":{"offsets":{"12":0,"6":70},"type":"poll","msg_id":2}}"#,
     #"{"key":"\u006b€","msg":{"tags":["a",{"c":[1,-2.5,-3E+7,null,true]}],"name":"Zo\u00eb"}}"#,
     "  [ true , false ,\n\tnull , -0.5e-3 , \"a\\\"é😀\\ud83d\\ude00\" , [ { } , [ ] ] ]\r\n",
-    Array(#"["a""#.utf8).map { String(UnicodeScalar($0)) }.joined() + #","\\\"\/\b\f\n\r\té€😀"]"#,
+    #"["a","\\\"\/\b\f\n\r\té€😀"]"#,
     kilobyteString,
   ].map { Array($0.utf8) }
 
@@ -246,16 +231,18 @@ import Testing
 
   // MARK: Depth
 
-  @Test(arguments: [1022, 1023, 1024, 1025, 1026])
-  func agreeOnDepthAroundTheLimit(depth: Int) {
-    let openings = [("[", "]"), (#"{"a":"#, "}"), (#"[{"b":"#, "}]")]
-    for (open, close) in openings {
-      let levels = depth / (close.utf8.count)
+  /// Around the limit, and around the depths at which the stack of containers takes another word.
+  @Test(arguments: [1, 62, 63, 64, 65, 66, 127, 128, 129, 1022, 1023, 1024, 1025, 1026])
+  func agreeOnDeepTexts(depth: Int) {
+    for (open, close, levels) in [
+      ("[", "]", depth), (#"{"a":"#, "}", depth), (#"[1,{"b":"#, "},2]", depth / 2),
+    ] {
       let opening = String(repeating: open, count: levels)
-      let text = opening + "1" + String(repeating: close, count: levels)
-      check(Array(text.utf8))
-      check(Array("[\(text)]".utf8))
-      check(Array(opening.utf8))
+      let closing = String(repeating: close, count: levels)
+      let whole = opening + "1" + closing
+      for text in [whole, "[\(whole)]", "\(opening)[]\(closing)", opening, "\(whole.dropLast())"] {
+        check(Array(text.utf8))
+      }
     }
   }
 }

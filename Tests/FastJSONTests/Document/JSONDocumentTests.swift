@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test func everyValueIsThatOfTheNaiveTwin() {
-    var random = RandomText(generator: SeededGenerator())
+    var random = RandomText()
     for _ in 0..<Effort.rounds(300) {
       let text = random.document()
       #expect(DocumentAgreement.disagreement(on: text.span.bytes) == nil)

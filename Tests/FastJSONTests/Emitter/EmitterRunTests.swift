@@ -25,8 +25,8 @@ import Testing
 
   /// Copies of up to sixteen bytes may read and write a whole vector: next to the end of the text,
   /// and with the last byte of the room.
-  @Test func slicesOfEveryLengthAndPlaceAreCopiedIntoExactRoom() throws {
-    let memory = try GuardedMemory()
+  @Test func slicesOfEveryLengthAndPlaceAreCopiedIntoExactRoom() {
+    let memory = GuardedMemory()
     let text = (0..<60).map { UInt8($0) }
     memory.withTextAtEnd(text) { span in
       for length in 0...40 {
@@ -59,57 +59,33 @@ import Testing
     }
   }
 
-  @Test func writingMoreThanWasReservedIsAMistakeOfTheCaller() async {
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.run(atMost: 3) { $0.literal("four") }
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.run(atMost: 0) { $0.literal(UInt8(ascii: "a")) }
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.run(atMost: 2) { $0.digits(100) }
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.run(atMost: 9) { $0.digits(1_234_567_890) }
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.run(atMost: 9) { $0.word(0, count: 9) }
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.run(atMost: 9) { $0.word(0, count: -1) }
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
+  private static func run(atMost byteCount: Int, _ fill: (inout EmitterRun) -> Void) {
+    var emitter = JSONEmitter()
+    emitter.run(atMost: byteCount, fill)
+  }
+
+  @Test(arguments: 0..<8)
+  func writingMoreThanWasReservedIsAMistakeOfTheCaller(mistake: Int) async {
+    await #expect(processExitsWith: .failure) { [mistake] in
       let text: [UInt8] = [0x31, 0x32]
-      emitter.run(atMost: 1) { $0.copy(text.span.bytes) }
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.run(atMost: -1) { _ in }
+      switch mistake {
+      case 0: Self.run(atMost: 3) { $0.literal("four") }
+      case 1: Self.run(atMost: 0) { $0.literal(UInt8(ascii: "a")) }
+      case 2: Self.run(atMost: 2) { $0.digits(100) }
+      case 3: Self.run(atMost: 9) { $0.digits(1_234_567_890) }
+      case 4: Self.run(atMost: 9) { $0.word(0, count: 9) }
+      case 5: Self.run(atMost: 9) { $0.word(0, count: -1) }
+      case 6: Self.run(atMost: 1) { $0.copy(text.span.bytes) }
+      default: Self.run(atMost: -1) { _ in }
+      }
     }
   }
 
-  @Test func aSliceThatIsNotOfTheTextIsAMistakeOfTheCaller() async {
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      let text: [UInt8] = [0x31, 0x32]
-      emitter.run(atMost: 9) { $0.copy(JSONSlice(start: 1, end: 4), of: text.span.bytes) }
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      let text = [UInt8](repeating: 0x31, count: 40)
-      emitter.run(atMost: 9) { $0.copy(JSONSlice(start: -1, end: 4), of: text.span.bytes) }
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      let text = [UInt8](repeating: 0x31, count: 40)
-      emitter.run(atMost: 9) { $0.copy(JSONSlice(start: 4, end: 2), of: text.span.bytes) }
+  @Test(arguments: [(2, 1, 4), (40, -1, 4), (40, 4, 2)])
+  func aSliceThatIsNotOfTheTextIsAMistakeOfTheCaller(count: Int, start: Int, end: Int) async {
+    await #expect(processExitsWith: .failure) { [count, start, end] in
+      let text = [UInt8](repeating: 0x31, count: count)
+      Self.run(atMost: 9) { $0.copy(JSONSlice(start: start, end: end), of: text.span.bytes) }
     }
   }
 }

@@ -38,18 +38,8 @@ import Testing
   }
 
   @Test func takingBackMoreThanThereIsIsAMistakeOfTheCaller() async {
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.removeLast()
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.literal("ab")
-      emitter.truncate(to: 3)
-    }
-    await #expect(processExitsWith: .failure) {
-      var emitter = JSONEmitter()
-      emitter.truncate(to: -1)
-    }
+    await #expect(processExitsWith: .failure) { _ = emitted { $0.removeLast() } }
+    await #expect(processExitsWith: .failure) { _ = emitted { $0.truncate(to: 1) } }
+    await #expect(processExitsWith: .failure) { _ = emitted { $0.truncate(to: -1) } }
   }
 }

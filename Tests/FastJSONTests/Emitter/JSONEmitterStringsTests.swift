@@ -4,11 +4,7 @@ import Testing
 
 /// Strings as they are emitted: what is escaped, what is replaced, and that it reads back equal.
 @Suite struct JSONEmitterStringsTests {
-  let memory: GuardedMemory
-
-  init() throws {
-    memory = try GuardedMemory()
-  }
+  let memory = GuardedMemory()
 
   /// Emits bytes that lie against a page that may not be touched.
   private func emittedString(_ bytes: [UInt8]) -> [UInt8] {

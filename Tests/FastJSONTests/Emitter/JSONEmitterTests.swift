@@ -83,7 +83,7 @@ import Testing
 
   /// What is emitted is what the twin reads: a tree is written, read, and compared.
   @Test func whatIsEmittedIsReadBackEqual() throws {
-    var random = RandomText(generator: SeededGenerator())
+    var random = RandomText()
     for _ in 0..<500 {
       let tree = try NaiveJSON.read(random.document())
       let text = emitted { tree.emit(into: &$0) }

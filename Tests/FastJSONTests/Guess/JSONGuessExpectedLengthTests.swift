@@ -18,7 +18,7 @@ import Testing
       // Runs of equal lengths, as in lines, and wild ones between them.
       let isRun = step / 50 % 2 == 0
       let count = isRun ? 1 + step / 100 % 9 : Int.random(in: 0...17, using: &generator)
-      let digits = (0..<count).map { _ in "\(Int.random(in: 0...9, using: &generator))" }.joined()
+      let digits = generator.digits(count)
       let ending = isRun ? ",\"src\":\"" : Self.endings.randomElement(using: &generator)!
       let text = Array((digits + ending).utf8)
       var plain = JSONGuess(text.span.bytes)

@@ -4,53 +4,58 @@ import Testing
 
 /// Members of a name and a number: what is read in one piece is what is read step by step.
 @Suite struct JSONGuessMembersTests {
-  /// What `plainMember` does in one piece, step by step.
-  private func member(_ guess: inout JSONGuess) -> PlainMember? {
-    guard let (name, word) = guess.plainStringAndWord(), guess.advance(over: ":"),
-      let value = guess.plainInteger()
-    else { return nil }
-    return PlainMember(name: name, word: word, value: value)
+  let memory = GuardedMemory()
+
+  /// The naive twin of `plainMember` and `plainMemberWithSpaces`.
+  private func member(_ guess: inout JSONGuess, withSpaces: Bool) -> PlainMember? {
+    guard let (name, word) = guess.plainStringAndWord() else { return nil }
+    if withSpaces { guess.skipSpaces() }
+    guard guess.advance(over: ":") else { return nil }
+    if withSpaces { guess.skipSpaces() }
+    return guess.plainInteger().map { PlainMember(name: name, word: word, value: $0) }
   }
 
-  private func expectMemberAsStepByStep(_ text: [UInt8], _ memory: GuardedMemory) {
+  private func expectMemberAsStepByStep(_ text: [UInt8]) {
     memory.withTextAtEnd(text) { bytes in
-      var stepping = JSONGuess(bytes)
-      let expected = member(&stepping)
-      var guess = JSONGuess(bytes)
-      let found = guess.plainMember()
-      #expect(found?.name == expected?.name, "\(text)")
-      #expect(found?.word == expected?.word, "\(text)")
-      #expect(found?.value == expected?.value, "\(text)")
-      #expect(guess.position == (expected == nil ? 0 : stepping.position), "\(text)")
+      for withSpaces in [false, true] {
+        var stepping = JSONGuess(bytes)
+        let expected = member(&stepping, withSpaces: withSpaces)
+        var guess = JSONGuess(bytes)
+        let found = withSpaces ? guess.plainMemberWithSpaces() : guess.plainMember()
+        let isSame =
+          found?.name == expected?.name && found?.word == expected?.word
+          && found?.value == expected?.value
+        #expect(isSame, "\(text)")
+        // Only `plainMember` promises not to move if it fails.
+        if withSpaces, expected == nil { continue }
+        #expect(guess.position == (expected == nil ? 0 : stepping.position), "\(text)")
+      }
     }
   }
 
-  /// Names and numbers of every length around a word, with every number of bytes behind them.
-  @Test func aMemberIsANameAndANumberAtEveryDistanceFromTheEnd() throws {
-    let memory = try GuardedMemory(byteCountMax: 100)
+  /// Names and numbers of every length around a word, with every number of bytes after them.
+  @Test(arguments: [":", ": ", " : ", ":  ", ":\t", "", " "])
+  func aMemberIsANameAndANumberAtEveryDistanceFromTheEnd(colon: String) {
+    let numbers = ["", "0", "00", "01", "7", "1234567", "12345678", "123456789012345", "-1", "1.5"]
     for (nameCount, character) in (0...17).flatMap({ [($0, "n"), ($0, "7")] }) {
-      for digits in [
-        "", "0", "00", "01", "7", "1234567", "12345678", "123456789012345", "-1", "1.5",
-      ] {
-        let name = String(repeating: character, count: nameCount)
+      let name = String(repeating: character, count: nameCount)
+      for number in numbers {
         for after in [0, 1, 2, 5, 7, 8, 9, 15, 16, 17, 31, 32, 33] {
-          let text = #"\#(name)":\#(digits)"# + String(repeating: ",", count: after)
-          expectMemberAsStepByStep(Array(text.utf8), memory)
+          let text = #"\#(name)"\#(colon)\#(number)"# + String(repeating: ",", count: after)
+          expectMemberAsStepByStep(Array(text.utf8))
         }
       }
     }
   }
 
-  @Test func aMemberWithAnyWrongByteIsReadAsStepByStep() throws {
-    let memory = try GuardedMemory(byteCountMax: 100)
-    for after in ["", #","13":7},"type":"poll","msg_id":7}}"#] {
-      let text = Array((#"13386":123456"# + after).utf8)
-      for index in 0..<14 {
-        for byte in UInt8.min...UInt8.max {
-          var changed = text
-          if index < changed.count { changed[index] = byte }
-          expectMemberAsStepByStep(changed, memory)
-        }
+  @Test(arguments: [":", ": "], ["", #","13":7},"type":"poll","msg_id":7}}"#])
+  func aMemberWithAnyWrongByteIsReadAsStepByStep(colon: String, after: String) {
+    let text = Array(#"13386"\#(colon)123456\#(after)"#.utf8)
+    for index in text.indices.prefix(15) {
+      for byte in UInt8.min...UInt8.max {
+        var changed = text
+        changed[index] = byte
+        expectMemberAsStepByStep(changed)
       }
     }
   }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Guesses: they hold for exactly the bytes they name, and leave the scanner alone otherwise.
-@Suite struct JSONGuessGuessTests {
+@Suite struct JSONGuessTests {
   /// Whether the guess held, and where the scanner stands.
   private func guess(
     _ text: [UInt8], from position: Int = 0, _ literal: StaticString
@@ -72,7 +72,7 @@ import Testing
   }
 
   @Test func aPlainStringIsAStringThatNeedsNoCloserLook() {
-    var random = RandomText(generator: SeededGenerator())
+    var random = RandomText()
     for _ in 0..<3_000 {
       let string = random.stringText()
       let text = random.generator.oneIn(3) ? random.mutated(string) : string
@@ -94,8 +94,7 @@ import Testing
     for count in 0...20 {
       for ending in ["", ",", "}", " ", "x", ".", ".5", "e1", "E1", "\"", ":", "/", "\u{0}"] {
         for _ in 0..<10 {
-          let digits = (0..<count).map { _ in "\(Int.random(in: 0...9, using: &generator))" }
-            .joined()
+          let digits = generator.digits(count)
           var guess = JSONGuess(Array((digits + ending).utf8).span.bytes)
           let isRead = (1...15).contains(count) && (count == 1 || !digits.hasPrefix("0"))
           let guessed = guess.plainInteger()

@@ -8,19 +8,11 @@ import Testing
     #"{"id":12,"src":"c22","dest":"n0","body":{"key":"longer than a word","offset":123456789,"value":true}}"#,
   ]
 
-  /// What the program below finds in a line: by a guess where that holds, and otherwise by the scanner.
-  private struct Found: Equatable {
-    var id = ""
-    var source = ""
-    var key = ""
-    var offset: Int64 = 0
-    var value = ""
-  }
-
+  /// The id, source, key, offset and value of a line; nil if a guess does not hold.
   @available(*, deprecated)
   private static func read(
     _ line: [UInt8], _ idShape: inout PlainShape, _ destinationShape: inout PlainShape
-  ) throws -> Found? {
+  ) throws -> [String]? {
     func text(_ slice: JSONSlice) -> String {
       String(decoding: line[slice.start..<slice.end], as: UTF8.self)
     }
@@ -40,8 +32,7 @@ import Testing
     let value = try scanner.value()
     guard scanner.advance(over: "}}") else { return nil }
     try scanner.end()
-    return Found(
-      id: text(id), source: text(source), key: text(key), offset: offset.value, value: text(value))
+    return [text(id), text(source), text(key), "\(offset.value)", text(value)]
   }
 
   private protocol Program { static func run() throws }
@@ -53,12 +44,8 @@ import Testing
       var id = PlainShape()
       var destination = PlainShape()
       let found = try lines.map { try read(Array($0.utf8), &id, &destination) }
-      #expect(
-        found == [
-          Found(id: "7", source: "c1", key: "k", offset: 5, value: #"[1,{"a":null}]"#),
-          Found(
-            id: "12", source: "c22", key: "longer than a word", offset: 123_456_789, value: "true"),
-        ])
+      #expect(found[0] == ["7", "c1", "k", "5", #"[1,{"a":null}]"#])
+      #expect(found[1] == ["12", "c22", "longer than a word", "123456789", "true"])
       #expect(try read(Array(#"{"src":"c1","id":7}"#.utf8), &id, &destination) == nil)
     }
   }

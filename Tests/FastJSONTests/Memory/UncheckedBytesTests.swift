@@ -5,11 +5,7 @@ import Testing
 /// The fence around unchecked reads: each against plain indexing, at every position in and around
 /// texts of every length, with pages on either side that may not be touched.
 @Suite struct UncheckedBytesTests {
-  let memory: GuardedMemory
-
-  init() throws {
-    memory = try GuardedMemory()
-  }
+  let memory = GuardedMemory()
 
   private func forEachTextAndPosition(_ body: ([UInt8], RawSpan, Int) -> Void) {
     for count in 0...40 {

@@ -1,4 +1,4 @@
-import Glibc
+import Libc
 import TestSupport
 import Testing
 
@@ -19,15 +19,12 @@ import Testing
   /// All lengths around the words that digits are read by, and around the limits of each way of reading.
   @Test func numbersOfEveryShapeAreTheNearestDoubles() {
     var generator = SeededGenerator()
-    func digits(_ count: Int) -> String {
-      (0..<count).map { _ in "\(Int.random(in: 0...9, using: &generator))" }.joined()
-    }
     for wholeCount in 1...20 {
       for fractionCount in 0...20 {
         let whole =
           wholeCount == 1
-          ? "0" : "\(Int.random(in: 1...9, using: &generator))\(digits(wholeCount - 1))"
-        let fraction = fractionCount == 0 ? "" : ".\(digits(fractionCount))"
+          ? "0" : "\(Int.random(in: 1...9, using: &generator))\(generator.digits(wholeCount - 1))"
+        let fraction = fractionCount == 0 ? "" : ".\(generator.digits(fractionCount))"
         let exponent = [
           "", "e\(Int.random(in: -30...30, using: &generator))", "E+0\(fractionCount)",
         ]
@@ -45,11 +42,40 @@ import Testing
     "9999999999999999999", "99999999999999999999", "1e22", "1e23", "1e-22", "1e-23", "0e999",
     "0e1000",
     "0.00000000000000000001", "123456789.0123456789", "-0", "-0.0", "-0e5",
+    "0", "1", "-1", "0.0", "0.1", "0.5", "8.5", "1E5", "1e+5", "1e-5", "5e-324", "1e-400",
+    "-1e-400", "-12.25e-2", "123456789.123456789", "1.797693134862315807e308",
+    "1e0000000000000000000000001", "9007199254740992.99999999999999999999",
+    "100000000000000000000000000000000000000000",
+    "17976931348623158079372897140530341507993413271003782e257",
+    "0.1000000000000000055511151231257827021181583404541015625",
+    "0.000000000000000000000000000000000000000000000000000000000001e60",
+    // Beyond the largest double.
+    "1e309", "-1e309", "1e400", "-1e+9999", "1e99999999999999",
     // Beyond 2⁶⁴: 1 is what would be left of these.
     "1e18446744073709551617", "1e-18446744073709551617", "18446744073709551617",
   ])
   func numbersAtTheLimitsAreTheNearestDoubles(_ text: String) {
     checkDouble(text)
+  }
+
+  @Test func doublesAgreeWithTheCLibrary() {
+    var random = RandomText()
+    for _ in 0..<Effort.rounds(2_500) {
+      checkDouble(String(decoding: random.numberText(), as: UTF8.self))
+    }
+    for _ in 0..<Effort.rounds(2_500) {
+      let value = Double(bitPattern: random.generator.next())
+      if value.isFinite { checkDouble("\(value)") }
+    }
+  }
+
+  @Test(arguments: [
+    ("", "unexpectedEnd@0"), ("x", "expectedNumber@0"), ("\"1\"", "expectedNumber@0"),
+    ("1.", "unexpectedEnd@2"), ("01", "leadingZero@1"), ("1e", "unexpectedEnd@2"),
+    ("NaN", "expectedNumber@0"), (".5", "expectedNumber@0"), (" 2", "2.0"),
+  ])
+  func doublesRefuseWhatIsNoNumber(text: String, expected: String) {
+    #expect(outcome(of: [.double], on: text) == expected)
   }
 
   @Test func everyByteBehindADigitIsTreatedAsTheGrammarSays() {
@@ -115,9 +141,9 @@ import Testing
   }
 
   /// Numbers of all lengths, and texts that are nearly numbers, in the middle of a text and at its ends.
-  @Test func numbersAreReadByVectorsAsByWordsAndStepByStep() throws {
-    let memory = try GuardedMemory(byteCountMax: 200)
-    var random = RandomText(generator: SeededGenerator())
+  @Test func numbersAreReadByVectorsAsByWordsAndStepByStep() {
+    let memory = GuardedMemory()
+    var random = RandomText()
     var usualCount = 0
     for _ in 0..<Effort.rounds(20_000) {
       let number = random.numberText()

@@ -5,6 +5,8 @@ import Testing
 
 /// Numbers stepped over sixteen bytes at once are those that the step-by-step way steps over.
 @Suite struct NumberVectorTests {
+  let memory = GuardedMemory()
+
   /// Where a number that begins at `start` ends, and whether it has an exponent; nil for none.
   private func stepped(_ text: RawSpan, from start: Int) -> (end: Int, hasExponent: Bool)? {
     var scanner = JSONScanner(text, from: start)
@@ -15,7 +17,7 @@ import Testing
     return (scanner.position, hasExponent)
   }
 
-  private func expectAgreement(_ text: [UInt8], _ memory: GuardedMemory) {
+  private func expectAgreement(_ text: [UInt8]) {
     memory.withTextAtEnd(text) { bytes in
       let number = stepped(bytes, from: 0)
       let bounds = WordBounds(byteCount: bytes.byteCount)
@@ -34,8 +36,7 @@ import Testing
     }
   }
 
-  @Test func randomNumbersAndNearNumbersAreReadAlike() throws {
-    let memory = try GuardedMemory(byteCountMax: 100)
+  @Test func randomNumbersAndNearNumbersAreReadAlike() {
     var generator = SeededGenerator()
     for _ in 0..<40_000 {
       let letters = Bool.random(using: &generator) ? "0123456789.-" : "019.-+eE,] "
@@ -44,13 +45,12 @@ import Testing
         alphabet.randomElement(using: &generator)!
       }
       if !(0x30...0x39).contains(text[0]) { text[0] = ASCII.minus }
-      expectAgreement(text, memory)
+      expectAgreement(text)
     }
   }
 
   /// A sign or none, every count of digits on both sides of the point, what follows, and how much.
-  @Test func everyLengthIsReadAlike() throws {
-    let memory = try GuardedMemory(byteCountMax: 100)
+  @Test func everyLengthIsReadAlike() {
     for sign in ["", "-"] {
       for whole in ["0", "7", "00", "01", "12", "1234567", "12345678", "123456789012345", ""] {
         for fraction in ["", ".", ".0", ".5", ".123456", ".1234567", ".12345678", "..5", ".5.5"] {
@@ -59,7 +59,7 @@ import Testing
               let text = sign + whole + fraction + ending + String(repeating: ",", count: after)
               guard let first = text.utf8.first, first == 0x2D || (0x30...0x39).contains(first)
               else { continue }
-              expectAgreement(Array(text.utf8), memory)
+              expectAgreement(Array(text.utf8))
             }
           }
         }

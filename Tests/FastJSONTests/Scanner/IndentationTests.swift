@@ -19,9 +19,9 @@ import Testing
     }
   }
 
-  @Test func indentedTextsThatMayBeWrongAreReadAsByTheNaiveTwin() throws {
-    let memory = try GuardedMemory(byteCountMax: 100_000)
-    var random = RandomText(generator: SeededGenerator())
+  @Test func indentedTextsThatMayBeWrongAreReadAsByTheNaiveTwin() {
+    let memory = GuardedMemory()
+    var random = RandomText()
     for _ in 0..<Effort.rounds(600) {
       let step = random.generator.pick([0, 1, 2, 4, 5, 15])
       let spellings: [[UInt8: [UInt8]]] = [[:], [0x20: [0x09]], [0x0A: [0x0D, 0x0A]]]
@@ -29,10 +29,7 @@ import Testing
       let right = Self.value(depth: 0, step: step, &random.generator).utf8.flatMap {
         spelling[$0] ?? [$0]
       }
-      for text in [right, random.mutated(right)] {
-        let disagreement = memory.withTextAtEnd(text) { ScannerAgreement.disagreement(on: $0) }
-        #expect(disagreement == nil, "\(String(decoding: text, as: UTF8.self))")
-      }
+      for text in [right, random.mutated(right)] { memory.expectAgreement(on: text) }
     }
   }
 

@@ -63,31 +63,22 @@ import Testing
       let closing = kinds.reversed().map { $0 ? "}" : "]" }.joined()
       let text = Array((opening + "1" + closing).utf8)
       var scanner = JSONScanner(text.span.bytes)
-      for isObject in kinds { try enter(&scanner, isObject) }
+      for isObject in kinds {
+        if isObject { try scanner.beginObject() } else { try scanner.beginArray() }
+        if isObject { _ = try scanner.nextName() } else { _ = try scanner.nextElement() }
+      }
       let mark = scanner.mark
       for _ in 0..<2 {
         scanner.move(to: mark)
         let number = try scanner.integer(as: Int.self)
         #expect(number == 1)
-        for isObject in kinds.reversed() { try leave(&scanner, isObject) }
+        for isObject in kinds.reversed() {
+          let hasMore = isObject ? try scanner.nextName() != nil : try scanner.nextElement()
+          #expect(!hasMore)
+        }
         try scanner.end()
       }
     }
-  }
-
-  private func enter(_ scanner: inout JSONScanner, _ isObject: Bool) throws(JSONError) {
-    if isObject {
-      try scanner.beginObject()
-      _ = try scanner.nextName()
-    } else {
-      try scanner.beginArray()
-      _ = try scanner.nextElement()
-    }
-  }
-
-  private func leave(_ scanner: inout JSONScanner, _ isObject: Bool) throws(JSONError) {
-    let hasMore = isObject ? try scanner.nextName() != nil : try scanner.nextElement()
-    #expect(!hasMore)
   }
 
   /// Text, calls, and the byte at which the last of them is refused.
@@ -159,23 +150,19 @@ import Testing
     }
   }
 
-  @Test func aGuessedValueThatIsNotAheadIsAMistakeOfTheCaller() async {
-    await #expect(processExitsWith: .failure) {
-      let text = Array("[1]".utf8)
-      var scanner = JSONScanner(text.span.bytes)
-      try? scanner.skipValue(endingAt: 4)
-    }
-    await #expect(processExitsWith: .failure) {
+  @Test(arguments: [0, 4])
+  func aGuessedValueThatIsNotAheadIsAMistakeOfTheCaller(end: Int) async {
+    await #expect(processExitsWith: .failure) { [end] in
       let text = Array("[1]".utf8)
       var scanner = JSONScanner(text.span.bytes, from: 1)
-      try? scanner.skipValue(endingAt: 0)
+      try? scanner.skipValue(endingAt: end)
     }
   }
 
   /// The net: whatever is called in whatever order, the scanner gives what the twin gives; and where
   /// it reaches the end, the text is valid.
   @Test func programsOfCallsGiveWhatTheTwinGives() {
-    var random = RandomText(generator: SeededGenerator())
+    var random = RandomText()
     var endsSeen = 0
     for _ in 0..<Effort.rounds(1_500) {
       let document = random.document(depthMax: 4)

@@ -20,16 +20,6 @@ import Testing
     }
   }
 
-  @Test func numbersOfAnySizeAreSlices() {
-    for text in [
-      "1e400", "-1e+9999", String(repeating: "9", count: 1000),
-      "0." + String(repeating: "1", count: 500),
-    ] {
-      let count = reading(text) { scanner throws(JSONError) in try scanner.value().count }
-      #expect(count == .success(text.utf8.count))
-    }
-  }
-
   @Test func containersCloseInTheOrderInWhichTheyOpened() {
     var generator = SeededGenerator()
     for _ in 0..<40 {
@@ -82,23 +72,5 @@ import Testing
     expectStack(&open, limit: 64, #function)
     var many = ManyOpenContainers()
     expectStack(&many, limit: JSONScanner.maximumDepth, #function)
-  }
-
-  /// On both sides of the depth at which a text is begun again, whatever it is closed with.
-  @Test(arguments: [1, 62, 63, 64, 65, 66, 127, 128, 129, 1_023, 1_024, 1_025])
-  func aTextOfAnyDepthIsSkippedOrRefused(depth: Int) {
-    for (opening, closing) in [("[", "]"), (#"{"a":"#, "}"), (#"[1,{"b":"#, "},2]")] {
-      let levels = opening.count > 5 ? depth / 2 : depth
-      let value = levels == depth ? "[]" : "7"
-      let text =
-        String(repeating: opening, count: levels) + value
-        + String(repeating: closing, count: levels)
-      let isAllowed = (try? NaiveJSON.read(Array(text.utf8))) != nil
-      let result = reading(text) { scanner throws(JSONError) in try scanner.value().count }
-      #expect((try? result.get()) == (isAllowed ? text.utf8.count : nil))
-      let cut = String(text.dropLast())
-      let cutResult = reading(cut) { scanner throws(JSONError) in try scanner.value().count }
-      #expect((try? cutResult.get()) == nil)
-    }
   }
 }

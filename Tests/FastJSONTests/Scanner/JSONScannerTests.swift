@@ -3,18 +3,21 @@ import Testing
 
 /// The walk: what each method reads, what it refuses, and where it stands afterwards.
 @Suite struct JSONScannerTests {
+  /// The calls that read one kind of value, a value of that kind, and the error for any other.
+  static let kinds: [(call: ScannerCall, text: String, error: JSONError.Kind)] = [
+    (.beginObject, "{}", .expectedObject), (.beginArray, "[]", .expectedArray),
+    (.integer, "17", .expectedNumber), (.double, "17", .expectedNumber),
+    (.boolean, "true", .expectedBoolean), (.null, "null", .expectedNull),
+    (.string, #""s""#, .expectedString),
+  ]
+
   @Test func eachMethodRefusesOtherKindsAtTheirFirstByte() {
-    let values = [
-      ("{}", JSONError.Kind.expectedObject), ("[]", .expectedArray), (#""s""#, .expectedString),
-      ("17", .expectedNumber), ("true", .expectedBoolean), ("null", .expectedNull),
-    ]
-    for method in ReadMethod.allCases {
-      for (text, own) in values where own != method.expected {
-        let result = reading("  " + text, method.read)
-        #expect(result.summary == "\(method.expected)@2", "\(method) of \(text)")
+    for (call, own, error) in Self.kinds {
+      for text in Self.kinds.map(\.text) + ["?"] where text != own {
+        #expect(outcome(of: [call], on: "  " + text) == "\(error)@2", "\(call) of \(text)")
       }
       for text in ["", "   "] {
-        #expect(reading(text, method.read).summary == "unexpectedEnd@\(text.utf8.count)")
+        #expect(outcome(of: [call], on: text) == "unexpectedEnd@\(text.utf8.count)")
       }
     }
   }
@@ -24,20 +27,15 @@ import Testing
     ("fa1se", "expectedBoolean@2"), ("true", "true"), ("false", "false"),
     ("t\u{0}ue", "expectedBoolean@1"),
   ])
-  func booleansAreReadToTheLastLetter(text: String, outcome: String) {
-    let result = reading(text) { scanner throws(JSONError) in "\(try scanner.boolean())" }
-    #expect(result.summary == outcome)
+  func booleansAreReadToTheLastLetter(text: String, expected: String) {
+    #expect(outcome(of: [.boolean], on: text) == expected)
   }
 
   @Test(arguments: [
-    ("null", "4"), ("nul", "unexpectedEnd@3"), ("nuIl", "expectedNull@2"), ("n", "unexpectedEnd@1"),
+    ("null", ""), ("nul", "unexpectedEnd@3"), ("nuIl", "expectedNull@2"), ("n", "unexpectedEnd@1"),
   ])
-  func nullIsReadToTheLastLetter(text: String, outcome: String) {
-    let result = reading(text) { scanner throws(JSONError) in
-      try scanner.null()
-      return "\(scanner.position)"
-    }
-    #expect(result.summary == outcome)
+  func nullIsReadToTheLastLetter(text: String, expected: String) {
+    #expect(outcome(of: [.null, .end], on: text) == expected)
   }
 
   @Test func aScannerMayBeginInTheMiddle() throws {
@@ -52,14 +50,11 @@ import Testing
     #expect(refusal == JSONError(.unexpectedEnd, at: text.count))
   }
 
-  @Test func aStartOutsideOfTheTextIsAMistakeOfTheCaller() async {
-    await #expect(processExitsWith: .failure) {
+  @Test(arguments: [2, -1])
+  func aStartOutsideOfTheTextIsAMistakeOfTheCaller(start: Int) async {
+    await #expect(processExitsWith: .failure) { [start] in
       let text: [UInt8] = [0x31]
-      _ = JSONScanner(text.span.bytes, from: 2)
-    }
-    await #expect(processExitsWith: .failure) {
-      let text: [UInt8] = [0x31]
-      _ = JSONScanner(text.span.bytes, from: -1)
+      _ = JSONScanner(text.span.bytes, from: start)
     }
   }
 
@@ -71,38 +66,22 @@ import Testing
         let text =
           String(repeating: open, count: total - 1) + innermost
           + String(repeating: close, count: total - 1)
-        let result = reading(text) { scanner throws(JSONError) in
-          for _ in 0..<walked {
-            if try scanner.peek() == .array {
-              try scanner.beginArray()
-              _ = try scanner.nextElement()
-            } else {
-              try scanner.beginObject()
-              _ = try scanner.nextName()
-            }
-          }
-          if walked < total { try scanner.skipValue() }
-          return "read"
-        }
-        let offset = 1024 * open.utf8.count
-        #expect(result.summary == (total > 1024 ? "tooDeep@\(offset)" : "read"))
+        let step: [ScannerCall] =
+          open == "[" ? [.beginArray, .nextElement] : [.beginObject, .nextName]
+        var calls = Array(repeatElement(step, count: walked).joined())
+        if walked < total { calls.append(.skipValue) }
+        let result = outcome(of: calls, on: text)
+        let refusal = "tooDeep@\(1024 * open.utf8.count)"
+        #expect(total > 1024 ? result == refusal : !result.contains("@"), "\(result)")
       }
     }
   }
 
   @Test func depthIsGivenBackWhenAContainerEnds() {
     let pair = String(repeating: "[", count: 1023) + String(repeating: "]", count: 1023)
-    let text = "[" + pair + "," + pair + "," + pair + "]"
-    let count = reading(text) { scanner throws(JSONError) in
-      var count = 0
-      try scanner.beginArray()
-      while try scanner.nextElement() {
-        try scanner.skipValue()
-        count += 1
-      }
-      try scanner.end()
-      return count
-    }
-    #expect(count == .success(3))
+    let calls: [ScannerCall] = [
+      .beginArray, .nextElement, .skipValue, .nextElement, .skipValue, .nextElement, .end,
+    ]
+    #expect(outcome(of: calls, on: "[\(pair),\(pair)]") == "")
   }
 }

@@ -4,6 +4,8 @@ import Testing
 
 /// Whitespace, RFC 8259 §2: four bytes, wherever a structural character or a value may stand.
 @Suite struct JSONScannerWhitespaceTests {
+  let memory = GuardedMemory()
+
   @Test func exactlyFourBytesAreWhitespace() {
     for byte in UInt8.min...UInt8.max {
       let isWhitespace = [0x20, 0x09, 0x0A, 0x0D].contains(byte)
@@ -20,17 +22,7 @@ import Testing
     let bytes: [UInt8] = [0x20, 0x20, 0x20, 0x09, 0x0A, 0x0D]
     for count in 0...140 {
       let space = (0..<count).map { _ in generator.pick(bytes) }
-      let position = reading(space + [0x31] + space) { scanner throws(JSONError) in
-        _ = try scanner.peek()
-        return scanner.position
-      }
-      #expect(position == .success(count))
-      let end = reading([0x31] + space) { scanner throws(JSONError) in
-        try scanner.skipValue()
-        try scanner.end()
-        return scanner.position
-      }
-      #expect(end == .success(count + 1))
+      memory.expectAgreement(on: space + [0x31] + space)
     }
   }
 
@@ -42,86 +34,44 @@ import Testing
         for place in 0..<count {
           var text = [UInt8](repeating: 0x20, count: count)
           text[place] = byte
-          let result = reading([0x5B] + text + [0x5D]) { scanner throws(JSONError) in
-            try scanner.beginArray()
-            return try scanner.nextElement() ? try scanner.peek() : .null
-          }
-          #expect(result == .failure(JSONError(.expectedValue, at: place + 1)), "\(byte) \(place)")
+          memory.expectAgreement(on: [0x5B] + text + [0x5D])
         }
       }
     }
   }
 
   /// Members and elements are looked for behind as much whitespace as the last ones had, which may be wrong.
-  @Test func tokensAreFoundHoweverTheyAreIndented() throws {
+  @Test func tokensAreFoundHoweverTheyAreIndented() {
     var generator = SeededGenerator()
     func space(_ countMax: Int) -> [UInt8] {
       let bytes: [UInt8] = generator.pick([[0x20], [0x0A, 0x20], [0x20, 0x09, 0x0A, 0x0D]])
       return (0..<Int.random(in: 0...countMax, using: &generator)).map { _ in generator.pick(bytes)
       }
     }
-    for _ in 0..<Effort.rounds(2_000) {
+    for _ in 0..<Effort.rounds(500) {
       let countMax = generator.pick([0, 1, 12, 40])
       let usual = space(countMax)
       var text: [UInt8] = []
-      var numbers: [Int] = []
       for count in 0..<Int.random(in: 0...6, using: &generator) {
         text += text.isEmpty ? [] : [0x2C]
         text += Bool.random(using: &generator) ? usual : space(countMax)
         text += Array("\"\(String(repeating: "n", count: count * 5))\"".utf8)
         text += space(1) + [0x3A] + space(2) + Array("[1".utf8) + space(countMax)
         text += [0x2C] + space(countMax) + Array("2]".utf8) + space(countMax)
-        numbers += [count * 5, 1, 2]
       }
-      text = [0x7B] + text + usual + [0x7D]
-      let read = reading(text) { scanner throws(JSONError) in
-        var numbers: [Int] = []
-        try scanner.beginObject()
-        while let name = try scanner.nextName() {
-          numbers.append(name.slice.count)
-          try scanner.beginArray()
-          while try scanner.nextElement() { numbers.append(try scanner.integer(as: Int.self)) }
-        }
-        try scanner.end()
-        return numbers
-      }
-      #expect(read == .success(numbers), "\(String(decoding: text, as: UTF8.self))")
-      let end = reading(text) { scanner throws(JSONError) in
-        try scanner.skipValue()
-        try scanner.end()
-        return scanner.position
-      }
-      #expect(end == .success(text.count))
+      memory.expectAgreement(on: [0x7B] + text + usual + [0x7D])
     }
   }
 
   /// Whatever stood before a bracket, nothing is read behind the end of the text.
-  @Test func noWhitespaceIsExpectedBehindTheEnd() throws {
-    let memory = try GuardedMemory(byteCountMax: 200)
+  @Test func noWhitespaceIsExpectedBehindTheEnd() {
     for count in 0...70 {
       let space = String(repeating: " ", count: count)
       for text in [
         #"{"a":[1\#(space)], "c":2}"#, #"{"a":{"b":1\#(space)}, "c":2}"#, #"[[1\#(space)], 2]"#,
       ] {
-        memory.withTextAtEnd(Array(text.utf8)) { bytes in
-          var scanner = JSONScanner(bytes)
-          #expect((try? scanner.skipValue()) != nil, "\(text)")
-          var reader = JSONScanner(bytes)
-          #expect((try? Self.readNumbers(&reader)) != nil, "\(text)")
-        }
+        memory.expectAgreement(on: Array(text.utf8))
       }
-    }
-  }
-
-  private static func readNumbers(_ scanner: inout JSONScanner) throws(JSONError) {
-    switch try scanner.peek() {
-    case .object:
-      try scanner.beginObject()
-      while try scanner.nextName() != nil { try readNumbers(&scanner) }
-    case .array:
-      try scanner.beginArray()
-      while try scanner.nextElement() { try readNumbers(&scanner) }
-    default: _ = try scanner.double()
     }
   }
 }

@@ -73,28 +73,21 @@ import Testing
   }
 
   /// 32 bytes are compared at once, but none behind the text.
-  @Test func aPieceIsFoundAtEveryDistanceFromTheEnd() throws {
-    let memory = try GuardedMemory(byteCountMax: 100)
+  @Test func aPieceIsFoundAtEveryDistanceFromTheEnd() {
+    let memory = GuardedMemory()
     for count in 1...33 {
       var pieces = KnownPieces<Follower>()
       let piece = String(repeating: "x", count: count)
       learn("\(piece)#", &pieces)
-      for after in 0...33 {
-        let text = Array((piece + String(repeating: "y", count: after)).utf8)
-        let isFound = memory.withTextAtEnd(text) { bytes in
+      for length in count - 1...count + 33 {
+        let text = Array((piece + String(repeating: "y", count: 33)).utf8.prefix(length))
+        let end: Int? = memory.withTextAtEnd(text) { bytes in
           var guess = JSONGuess(bytes)
           var place = pieces.start
-          return guess.advance(over: pieces, at: &place) == .number && guess.position == count
+          return guess.advance(over: pieces, at: &place) == .number ? guess.position : nil
         }
-        #expect(isFound)
+        #expect(end == (length < count ? nil : count))
       }
-      let short = Array(piece.utf8.dropLast())
-      let isFound = memory.withTextAtEnd(short) { bytes in
-        var guess = JSONGuess(bytes)
-        var place = pieces.start
-        return guess.advance(over: pieces, at: &place) != nil
-      }
-      #expect(!isFound)
     }
   }
 

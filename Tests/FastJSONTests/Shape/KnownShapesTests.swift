@@ -4,11 +4,7 @@ import Testing
 
 /// Values of a known shape end where a scanner says, and what is no valid value has no known shape.
 @Suite struct KnownShapesTests {
-  let memory: GuardedMemory
-
-  init() throws {
-    memory = try GuardedMemory()
-  }
+  let memory = GuardedMemory()
 
   private func expectAgreement(on text: [UInt8], knowing known: [UInt8]) {
     let disagreement = memory.withTextAtEnd(text) {
@@ -42,7 +38,7 @@ import Testing
   }
 
   @Test func aValueWithOtherStringsAndNumbersIsKnown() throws {
-    var random = RandomText(generator: SeededGenerator())
+    var random = RandomText()
     var knownCount = 0
     for _ in 0..<Effort.rounds(400) {
       let text = random.document(depthMax: 4).trimmed
@@ -64,8 +60,8 @@ import Testing
     #expect(knownCount > 200)
   }
 
-  @Test func harmedValuesAreNotTakenForKnownOnes() throws {
-    var random = RandomText(generator: SeededGenerator())
+  @Test func harmedValuesAreNotTakenForKnownOnes() {
+    var random = RandomText()
     for _ in 0..<Effort.rounds(400) {
       let text = random.document(depthMax: 4).trimmed
       expectAgreement(on: text, knowing: text)
@@ -111,7 +107,7 @@ import Testing
   }
 
   /// What was learnt was not too deep, so nothing of its shape is.
-  @Test func aKnownValueIsNoDeeperThanTheOneThatWasLearnt() throws {
+  @Test func aKnownValueIsNoDeeperThanTheOneThatWasLearnt() {
     let depth = JSONScanner.maximumDepth - 1
     var shapes = KnownShapes(depth: depth)
     shapes.learn(JSONSlice(start: 0, end: 3), of: Array("[1]".utf8).span.bytes)

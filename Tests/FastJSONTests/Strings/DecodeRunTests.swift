@@ -17,8 +17,8 @@ import Testing
     }
   }
 
-  @Test func slicesOfEveryLengthAreCopiedFromEveryPlace() throws {
-    let memory = try GuardedMemory()
+  @Test func slicesOfEveryLengthAreCopiedFromEveryPlace() {
+    let memory = GuardedMemory()
     for size in [0, 1, 15, 16, 17, 63, 64, 65, 150] {
       let text = (0..<size).map { UInt8($0) }
       for start in 0...size {
@@ -38,33 +38,24 @@ import Testing
     }
   }
 
-  @Test func writingMoreThanWasAskedForIsAMistakeOfTheCaller() async {
-    await #expect(processExitsWith: .failure) {
+  @Test(arguments: [(9, [8, 2]), (20, [9])])
+  func aWordThatDoesNotFitTraps(room: Int, counts: [Int]) async {
+    await #expect(processExitsWith: .failure) { [room, counts] in
       var output: [UInt8] = []
-      DecodeRun.append(to: &output, atMost: 9) { run in
-        run.word(0, count: 8)
-        run.word(0, count: 2)
+      DecodeRun.append(to: &output, atMost: room) { run in
+        for count in counts { run.word(0, count: count) }
       }
     }
-    await #expect(processExitsWith: .failure) {
-      var output: [UInt8] = []
-      DecodeRun.append(to: &output, atMost: 20) { run in run.word(0, count: 9) }
-    }
-    await #expect(processExitsWith: .failure) {
+  }
+
+  @Test(arguments: [(9, 0, 9), (99, 70, 81)])
+  func aSliceBeyondTheRoomOrTheTextTraps(room: Int, start: Int, end: Int) async {
+    await #expect(processExitsWith: .failure) { [room, start, end] in
       let text = [UInt8](repeating: 0, count: 80)
+      let slice = JSONSlice(start: start, end: end)
       var output: [UInt8] = []
-      DecodeRun.append(to: &output, atMost: 9) { run in
-        let bounds = WordBounds(byteCount: 80)
-        run.copy(
-          JSONSlice(start: 0, end: 9), of: text.span.bytes, within: bounds, then: 0, count: 1)
-      }
-    }
-    await #expect(processExitsWith: .failure) {
-      let text = [UInt8](repeating: 0, count: 80)
-      var output: [UInt8] = []
-      DecodeRun.append(to: &output, atMost: 99) { run in
-        let bounds = WordBounds(byteCount: 80)
-        run.copy(JSONSlice(start: 70, end: 81), of: text.span.bytes, within: bounds)
+      DecodeRun.append(to: &output, atMost: room) { run in
+        run.copy(slice, of: text.span.bytes, within: WordBounds(byteCount: 80), then: 0, count: 1)
       }
     }
   }

@@ -14,7 +14,7 @@ import Testing
   private func inOnePass(_ text: [UInt8], from start: Int, memory: inout [UInt8]) -> Outcome {
     var scanner = JSONScanner(text.span.bytes, from: start)
     do throws(JSONError) {
-      let decoded = try scanner.string(decodedIn: &memory).copy
+      let decoded = try scanner.string(decodedIn: &memory).array
       return .string(decoded, end: scanner.position)
     } catch {
       return .error(error)
@@ -34,7 +34,7 @@ import Testing
   }
 
   @Test func stringsThatMayBeWrongAreReadAsInTwoPasses() {
-    var random = RandomText(generator: SeededGenerator())
+    var random = RandomText()
     var memory = [UInt8](repeating: 0, count: 4_000)
     let tail = [UInt8](repeating: 0x20, count: 140)
     var refusedCount = 0
@@ -95,17 +95,12 @@ import Testing
       try scanner.beginArray()
       #expect(try scanner.nextElement())
       #expect(
-        try scanner.string(decodedIn: &memory).copy
+        try scanner.string(decodedIn: &memory).array
           == Array(String(repeating: "a\n", count: count).utf8))
       #expect(try scanner.nextElement())
-      #expect(try scanner.string(decodedIn: &memory).copy == Array("plain".utf8))
+      #expect(try scanner.string(decodedIn: &memory).array == Array("plain".utf8))
       #expect(try !scanner.nextElement())
       try scanner.end()
     }
   }
-}
-
-extension RawSpan {
-  /// Its bytes as an array.
-  var copy: [UInt8] { withUnsafeBytes { Array($0) } }
 }

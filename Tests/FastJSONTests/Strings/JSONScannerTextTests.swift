@@ -37,56 +37,31 @@ import Testing
       var output: [UInt8] = [0x2A]
       let string = try scanner.string()
       scanner.decode(string, into: &output)
+      #expect(scanner.text(of: string) == DocumentAgreement.text(bytes))
       return output
     }
     #expect(result == .success([0x2A] + bytes))
   }
 
-  @Test(arguments: decodings)
-  func textReplacesHalvesOfPairs(escaped: String, bytes: [UInt8]) {
-    let text = reading("\"\(escaped)\"") { scanner throws(JSONError) in
-      scanner.text(of: try scanner.string())
-    }
-    // The halves, ED A0 80 … ED BF BF, are three bytes and become one replacement character.
-    var expected = ""
-    var rest = bytes[...]
-    while let first = rest.first {
-      if first == 0xED, let second = rest.dropFirst().first, second >= 0xA0 {
-        expected += "\u{FFFD}"
-        rest = rest.dropFirst(3)
-      } else {
-        let end = rest.dropFirst().firstIndex { $0 & 0xC0 != 0x80 } ?? rest.endIndex
-        expected += String(decoding: rest[..<end], as: UTF8.self)
-        rest = rest[end...]
-      }
-    }
-    #expect(text == .success(expected))
+  private func says(_ contents: String, _ literal: StaticString) -> Bool {
+    reading("\"\(contents)\"") { scanner throws(JSONError) in
+      scanner.matches(try scanner.string(), literal)
+    } == .success(true)
   }
 
   @Test func matchesComparesWhatTheStringSays() {
-    let cases: [(escaped: String, says: Bool)] = [
-      ("committed", true), (#"\u0063ommitted"#, true), (#"committe\u0064"#, true),
-      (#"\u0063\u006F\u006d\u006D\u0069\u0074\u0074\u0065\u0064"#, true), ("", false), ("c", false),
-      ("committe", false), ("committee", false), ("committed1", false), ("Committed", false),
-      ("committeD", false), (#"committed\u0000"#, false), (#"\u0063ommittee"#, false),
-      (#"\u0063ommitte"#, false), (#"\u0063"#, false),
-      (#"\u0063ommitted1"#, false), (#"committ\n"#, false),
+    let equal = [
+      "committed", #"\u0063ommitted"#, #"committe\u0064"#,
+      #"\u0063\u006F\u006d\u006D\u0069\u0074\u0074\u0065\u0064"#,
     ]
-    for (escaped, says) in cases {
-      let result = reading("\"\(escaped)\"") { scanner throws(JSONError) in
-        scanner.matches(try scanner.string(), "committed")
-      }
-      #expect(result == .success(says), "\(escaped)")
-    }
+    let others = [
+      "", "c", "committe", "committee", "committed1", "Committed", "committeD", #"committed\u0000"#,
+      #"\u0063ommittee"#, #"\u0063ommitte"#, #"\u0063"#, #"\u0063ommitted1"#, #"committ\n"#,
+    ]
+    #expect((equal + others).filter { says($0, "committed") } == equal)
   }
 
   @Test func matchesTakesLiteralsOfEveryLengthAroundAWord() {
-    func says(_ contents: String, _ literal: StaticString) -> Bool {
-      let result = reading("\"\(contents)\"") { scanner throws(JSONError) in
-        scanner.matches(try scanner.string(), literal)
-      }
-      return result == .success(true)
-    }
     let literals: [StaticString] = [
       "", "a", "abcdefg", "abcdefgh", "abcdefghi", "abcdefghijklmno", "abcdefghijklmnop",
       "abcdefghijklmnopq", "é", "abcdef😀", "a\"b\\c\n",

@@ -20,8 +20,8 @@ import Testing
     return scan
   }
 
-  @Test func aValidStringIsReadToItsQuote() throws {
-    var random = RandomText(generator: SeededGenerator())
+  @Test func aValidStringIsReadToItsQuote() {
+    var random = RandomText()
     let tail = [UInt8](repeating: 0x20, count: 64)
     for _ in 0..<800 {
       let contents = Array((random.stringText() + random.stringText()).filter { $0 != 0x22 })
@@ -36,7 +36,7 @@ import Testing
 
   /// The digits of an escape may lie beyond the place where a scan stops; they have been checked.
   @Test func aScanStopsBetweenTwoCharactersBeforeAnythingWrong() {
-    var random = RandomText(generator: SeededGenerator())
+    var random = RandomText()
     for _ in 0..<800 {
       let valid = Array(random.stringText().dropFirst().dropLast())
       let text = random.mutated(valid + [0x22] + [UInt8](repeating: 0x20, count: 70))
@@ -51,7 +51,7 @@ import Testing
 
   /// What lies before the place where a scan begins belongs to other characters.
   @Test(arguments: ["é.", "€", "😀", "aé", "\\n."])
-  func theBytesBeforeAreOnlyLookedAt(before: String) throws {
+  func theBytesBeforeAreOnlyLookedAt(before: String) {
     let before = before.utf8.count < 3 ? "a" + before : before
     let tail = [UInt8](repeating: 0x20, count: 64)
     #expect(scan(Array("é€😀\"".utf8) + tail, after: before).position == 9)

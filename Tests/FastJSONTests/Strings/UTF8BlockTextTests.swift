@@ -6,11 +6,7 @@ import Testing
 /// Whether bytes are UTF-8, against the standard library, next to pages that may not be touched; and
 /// that the emitter takes them for what they are.
 @Suite struct UTF8BlockTextTests {
-  let memory: GuardedMemory
-
-  init() throws {
-    memory = try GuardedMemory()
-  }
+  let memory = GuardedMemory()
 
   private let edges: [UInt8] = [
     0x00, 0x61, 0x7F, 0x80, 0x8F, 0x90, 0x9F, 0xA0, 0xBF, 0xC0, 0xC1, 0xC2, 0xDF, 0xE0, 0xE1, 0xEC,

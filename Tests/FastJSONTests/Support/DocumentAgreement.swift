@@ -65,7 +65,7 @@ enum DocumentAgreement {
   }
 
   /// What decoded bytes say; half a surrogate pair, which is three bytes there, as U+FFFD.
-  private static func text(_ bytes: [UInt8]) -> String {
+  static func text(_ bytes: [UInt8]) -> String {
     var repaired = bytes
     for index in bytes.indices.dropLast(2) where bytes[index] == 0xED && bytes[index + 1] >= 0xA0 {
       repaired.replaceSubrange(index..<index + 3, with: [0xEF, 0xBF, 0xBD])

@@ -7,15 +7,13 @@ import Libc
 final class GuardedMemory {
   private let pages: UnsafeMutableRawPointer
   private let pageByteCount = Int(sysconf(Int32(_SC_PAGESIZE)))
-  private let byteCount: Int
+  /// The longest text; a multiple of every page size.
+  private let byteCount = 1 << 17
 
-  /// Memory for texts of up to `byteCountMax` bytes.
-  init(byteCountMax: Int = 1 << 16) throws {
-    byteCount = (byteCountMax + pageByteCount - 1) / pageByteCount * pageByteCount
+  init() {
     let total = byteCount + 2 * pageByteCount
-    let mapped = mmap(
-      nil, total, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0)
-    guard let mapped, mapped != MAP_FAILED else { throw SystemCallFailed(errno: errno) }
+    let mapped = mmap(nil, total, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0)
+    guard let mapped, mapped != MAP_FAILED else { fatalError("mmap failed: errno \(errno)") }
     pages = mapped
     mprotect(pages, pageByteCount, PROT_NONE)
     mprotect(pages + pageByteCount + byteCount, pageByteCount, PROT_NONE)
@@ -39,13 +37,9 @@ final class GuardedMemory {
   }
 
   private func copy(_ text: [UInt8], to offset: Int) -> UnsafeRawBufferPointer {
-    precondition(text.count <= byteCount, "the text is longer than byteCountMax")
+    precondition(text.count <= byteCount, "the text is too long")
     let place = UnsafeMutableRawBufferPointer(start: pages + offset, count: text.count)
     place.copyBytes(from: text)
     return UnsafeRawBufferPointer(place)
-  }
-
-  struct SystemCallFailed: Error {
-    var errno: Int32
   }
 }

@@ -65,10 +65,6 @@ struct NaiveReader {
 
   static let depthMax = 1024
 
-  init(text: [UInt8]) {
-    self.text = text
-  }
-
   /// The next byte, or nil at the end of the text.
   var next: UInt8? { offset < text.count ? text[offset] : nil }
 
@@ -249,22 +245,13 @@ struct NaiveReader {
   mutating func fourHexDigits() throws(JSONError) -> UInt32 {
     var unit: UInt32 = 0
     for _ in 0..<4 {
-      guard let byte = next, let digit = hexDigit(byte) else {
+      guard let byte = next, let digit = Character(Unicode.Scalar(byte)).hexDigitValue else {
         throw failure(.invalidUnicodeEscape)
       }
-      unit = unit * 16 + digit
+      unit = unit * 16 + UInt32(digit)
       offset += 1
     }
     return unit
-  }
-
-  func hexDigit(_ byte: UInt8) -> UInt32? {
-    switch byte {
-    case 0x30...0x39: UInt32(byte) - 0x30
-    case 0x41...0x46: UInt32(byte) - 0x41 + 10
-    case 0x61...0x66: UInt32(byte) - 0x61 + 10
-    default: nil
-    }
   }
 
   /// Reads `\uDC00` … `\uDFFF` if that comes next, and nothing otherwise.

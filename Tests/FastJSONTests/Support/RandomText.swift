@@ -9,8 +9,8 @@ struct RandomText {
   var generator: SeededGenerator
   private(set) var bytes: [UInt8] = []
 
-  init(generator: SeededGenerator) {
-    self.generator = generator
+  init(_ test: String = #function) {
+    generator = SeededGenerator(test)
   }
 
   /// A valid text of one value, whitespace around it included.
@@ -173,5 +173,12 @@ struct RandomText {
   private mutating func digits(atLeast countMin: Int = 0) {
     let count = Int.random(in: countMin...(generator.oneIn(5) ? 40 : 6), using: &generator)
     for _ in 0..<count { bytes.append(UInt8.random(in: 0x30...0x39, using: &generator)) }
+  }
+}
+
+extension SeededGenerator {
+  /// Random decimal digits, of which the first may be a zero.
+  mutating func digits(_ count: Int) -> String {
+    (0..<count).map { _ in "\(Int.random(in: 0...9, using: &self))" }.joined()
   }
 }

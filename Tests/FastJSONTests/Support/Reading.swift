@@ -1,4 +1,6 @@
 import FastJSON
+import TestSupport
+import Testing
 
 /// What `read` makes of a text: the way in which the tests call the scanner.
 func reading<Value>(
@@ -19,33 +21,25 @@ func reading<Value>(
   }
 }
 
-/// The methods that read a value of one kind.
-enum ReadMethod: CaseIterable {
-  case beginObject, beginArray, string, integer, double, boolean, null
+/// Makes the calls in turn, and gives the result of the last one, or the first error as `kind@offset`.
+func outcome(of calls: [ScannerCall], on text: String) -> String {
+  reading(text) { scanner throws(JSONError) in
+    var result = ""
+    for call in calls { result = try call.make(on: &scanner, guessedEnd: 0) }
+    return result
+  }.summary
+}
 
-  /// The error where a value of another kind comes next.
-  var expected: JSONError.Kind {
-    switch self {
-    case .beginObject: .expectedObject
-    case .beginArray: .expectedArray
-    case .string: .expectedString
-    case .integer, .double: .expectedNumber
-    case .boolean: .expectedBoolean
-    case .null: .expectedNull
-    }
-  }
-
-  /// What was read, described.
-  func read(_ scanner: inout JSONScanner) throws(JSONError) -> String {
-    switch self {
-    case .beginObject: "\(try scanner.beginObject())"
-    case .beginArray: "\(try scanner.beginArray())"
-    case .string: "\(try scanner.string())"
-    case .integer: "\(try scanner.integer())"
-    case .double: "\(try scanner.double())"
-    case .boolean: "\(try scanner.boolean())"
-    case .null: "\(try scanner.null())"
-    }
+extension GuardedMemory {
+  /// Expects the scanner to read a text as its naive twin does, and to touch no byte outside of it.
+  func expectAgreement(on text: [UInt8], sourceLocation: SourceLocation = #_sourceLocation) {
+    let disagreement =
+      withTextAtEnd(text, ScannerAgreement.disagreement)
+      ?? withTextAtStart(text, ScannerAgreement.disagreement)
+    guard let disagreement else { return }
+    Issue.record(
+      "\(disagreement)\nin \(String(decoding: text, as: UTF8.self).debugDescription)\n\(text)",
+      sourceLocation: sourceLocation)
   }
 }
 
@@ -70,7 +64,7 @@ extension Result where Success == String, Failure == JSONError {
 func emitted(_ emit: (inout JSONEmitter) -> Void) -> [UInt8] {
   var emitter = JSONEmitter(capacity: 0)
   emit(&emitter)
-  return emitter.bytes.withUnsafeBytes { Array($0) }
+  return emitter.bytes.array
 }
 
 /// The same as text.
