@@ -210,13 +210,4 @@ import Testing
     coders.expectAgreement(
       Node.self, on: #"{"NAME":"a","name":"b","byname":{"X":1}}"#, #"{"NAME":"a"}"#)
   }
-
-  /// A name as a key.
-  struct Name: CodingKey {
-    let stringValue: String
-    var intValue: Int? { nil }
-    init(_ name: String) { stringValue = name }
-    init?(stringValue: String) { self.init(stringValue) }
-    init?(intValue: Int) { nil }
-  }
 }

@@ -166,10 +166,10 @@ import Testing
 
   /// The members of an object by any name.
   private struct Members: Decodable {
-    private let container: KeyedDecodingContainer<AgreementTests.Name>
+    private let container: KeyedDecodingContainer<Name>
 
     init(from decoder: any Decoder) throws {
-      container = try decoder.container(keyedBy: AgreementTests.Name.self)
+      container = try decoder.container(keyedBy: Name.self)
     }
 
     var names: [String] { container.allKeys.map(\.stringValue) }

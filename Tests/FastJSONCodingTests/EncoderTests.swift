@@ -14,33 +14,31 @@ import Testing
     func encode(to encoder: any Encoder) throws { try function(encoder) }
   }
 
-  private typealias Name = AgreementTests.Name
-
   /// Both encoders write what the function encodes, members sorted.
   private func expect(
     _ text: String, sourceLocation: SourceLocation = #_sourceLocation,
     _ function: @escaping (any Encoder) throws -> Void
   ) throws {
     let coders = Coders()
-    let theirs = String(decoding: try coders.encoder.encode(By(function)), as: UTF8.self)
+    let theirs = try coders.encoder.encode(By(function)).text
     #expect(theirs == text, "Foundation", sourceLocation: sourceLocation)
-    let ours = String(decoding: try coders.ourEncoder.encode(By(function)), as: UTF8.self)
+    let ours = try coders.ourEncoder.encode(By(function)).text
     #expect(ours == text, sourceLocation: sourceLocation)
   }
 
   @Test func aContainerMayBeWrittenToAfterItHasEnded() throws {
     try expect(#"{"a":{"x":1,"y":[2,{"deep":true},3],"z":4},"b":[],"c":5}"#) { encoder in
       var object = encoder.container(keyedBy: Name.self)
-      var a = object.nestedContainer(keyedBy: Name.self, forKey: .init("a"))
-      _ = object.nestedUnkeyedContainer(forKey: .init("b"))
-      try a.encode(1, forKey: .init("x"))
-      try object.encode(5, forKey: .init("c"))
-      var y = a.nestedUnkeyedContainer(forKey: .init("y"))
+      var a = object.nestedContainer(keyedBy: Name.self, forKey: "a")
+      _ = object.nestedUnkeyedContainer(forKey: "b")
+      try a.encode(1, forKey: "x")
+      try object.encode(5, forKey: "c")
+      var y = a.nestedUnkeyedContainer(forKey: "y")
       try y.encode(2)
       var deep = y.nestedContainer(keyedBy: Name.self)
       try y.encode(3)
-      try a.encode(4, forKey: .init("z"))
-      try deep.encode(true, forKey: .init("deep"))
+      try a.encode(4, forKey: "z")
+      try deep.encode(true, forKey: "deep")
       #expect(y.count == 3)
     }
   }
@@ -48,8 +46,8 @@ import Testing
   @Test func valuesOfAnyTypeMayBeWrittenLate() throws {
     try expect(#"{"a":[[1,2],{"byName":{},"name":"n"},null,"s"],"b":1}"#) { encoder in
       var object = encoder.container(keyedBy: Name.self)
-      var a = object.nestedUnkeyedContainer(forKey: .init("a"))
-      try object.encode(1, forKey: .init("b"))
+      var a = object.nestedUnkeyedContainer(forKey: "a")
+      try object.encode(1, forKey: "b")
       try a.encode([1, 2])
       try a.encode(Node(name: "n"))
       try a.encodeNil()
@@ -61,15 +59,15 @@ import Testing
     try expect(#"{"array":[1],"none":{},"object":{"x":1},"plain":2,"super":"s"}"#) { encoder in
       var object = encoder.container(keyedBy: Name.self)
       let single = object.superEncoder()
-      let array = object.superEncoder(forKey: .init("array"))
-      let keyed = object.superEncoder(forKey: .init("object"))
-      _ = object.superEncoder(forKey: .init("none"))
-      try object.encode(2, forKey: .init("plain"))
+      let array = object.superEncoder(forKey: "array")
+      let keyed = object.superEncoder(forKey: "object")
+      _ = object.superEncoder(forKey: "none")
+      try object.encode(2, forKey: "plain")
       try "s".encode(to: single)
       var elements = array.unkeyedContainer()
       try elements.encode(1)
       var members = keyed.container(keyedBy: Name.self)
-      try members.encode(1, forKey: .init("x"))
+      try members.encode(1, forKey: "x")
     }
     // In an array only ours keep the order in which they were begun, whenever they are used.
     let bytes = try encoder.encode(
@@ -80,29 +78,29 @@ import Testing
         try 1.encode(to: first)
         _ = array.superEncoder()
       })
-    #expect(String(decoding: bytes, as: UTF8.self) == "[1,2,{}]")
+    #expect(bytes.text == "[1,2,{}]")
   }
 
   @Test func ofANameThatIsUsedTwiceTheLastCounts() throws {
     try expect(#"{"a":2,"b":[3]}"#) { encoder in
       var object = encoder.container(keyedBy: Name.self)
-      try object.encode(1, forKey: .init("a"))
-      try object.encode("x", forKey: .init("b"))
-      try object.encode([3], forKey: .init("b"))
+      try object.encode(1, forKey: "a")
+      try object.encode("x", forKey: "b")
+      try object.encode([3], forKey: "b")
       var again = encoder.container(keyedBy: Name.self)
-      try again.encode(2, forKey: .init("a"))
+      try again.encode(2, forKey: "a")
     }
     // More names than are compared one by one.
     for count in [1, 9, 63, 64, 65, 300] {
       let value = By { encoder in
         var object = encoder.container(keyedBy: Name.self)
-        for index in 0..<count { try object.encode(index, forKey: .init("n\(index)")) }
-        try object.encode(-1, forKey: .init("n\(count / 2)"))
+        for index in 0..<count { try object.encode(index, forKey: "n\(index)") }
+        try object.encode(-1, forKey: "n\(count / 2)")
       }
       let decoded = try JSONDecoder().decode([String: Int].self, from: Data(encoder.encode(value)))
       #expect(decoded.count == count)
       #expect(decoded["n\(count / 2)"] == -1)
-      let text = String(decoding: try encoder.encode(value), as: UTF8.self)
+      let text = try encoder.encode(value).text
       #expect(
         text.split(separator: "\"n\(count / 2)\"", omittingEmptySubsequences: false).count == 2)
     }
@@ -112,9 +110,9 @@ import Testing
     try expect(#"{"a":{"x":1,"y":2},"b":[1,2]}"#) { encoder in
       var object = encoder.container(keyedBy: Name.self)
       for (index, name) in ["x", "y"].enumerated() {
-        var a = object.nestedContainer(keyedBy: Name.self, forKey: .init("a"))
+        var a = object.nestedContainer(keyedBy: Name.self, forKey: "a")
         try a.encode(index + 1, forKey: .init(name))
-        var b = object.nestedUnkeyedContainer(forKey: .init("b"))
+        var b = object.nestedUnkeyedContainer(forKey: "b")
         try b.encode(index + 1)
       }
     }
@@ -124,29 +122,27 @@ import Testing
   @Test func aMemberThatFailsLeavesNoTrace() throws {
     let failing = By { encoder in
       var object = encoder.container(keyedBy: Name.self)
-      try object.encode([1, 2], forKey: .init("before"))
-      var nested = object.nestedContainer(keyedBy: Name.self, forKey: .init("nested"))
-      try object.encode(3, forKey: .init("after"))
-      try nested.encode(4, forKey: .init("late"))
-      try nested.encode(Double.nan, forKey: .init("nan"))
+      try object.encode([1, 2], forKey: "before")
+      var nested = object.nestedContainer(keyedBy: Name.self, forKey: "nested")
+      try object.encode(3, forKey: "after")
+      try nested.encode(4, forKey: "late")
+      try nested.encode(Double.nan, forKey: "nan")
     }
     let value = By { encoder in
       var object = encoder.container(keyedBy: Name.self)
-      #expect(throws: EncodingError.self) { try object.encode(failing, forKey: .init("first")) }
-      var array = object.nestedUnkeyedContainer(forKey: .init("array"))
+      #expect(throws: EncodingError.self) { try object.encode(failing, forKey: "first") }
+      var array = object.nestedUnkeyedContainer(forKey: "array")
       #expect(throws: EncodingError.self) { try array.encode(failing) }
       try array.encode(1)
       #expect(throws: EncodingError.self) { try array.encode(failing) }
       try array.encode(3)
       #expect(array.count == 2)
-      #expect(throws: EncodingError.self) { try object.encode(failing, forKey: .init("failed")) }
-      try object.encode([4], forKey: .init("first"))
+      #expect(throws: EncodingError.self) { try object.encode(failing, forKey: "failed") }
+      try object.encode([4], forKey: "first")
       #expect(throws: EncodingError.self) { try array.encode(failing) }
-      try object.encode(5, forKey: .init("last"))
+      try object.encode(5, forKey: "last")
     }
-    #expect(
-      String(decoding: try encoder.encode(value), as: UTF8.self)
-        == #"{"array":[1,3],"first":[4],"last":5}"#)
+    #expect(try encoder.encode(value).text == #"{"array":[1,3],"first":[4],"last":5}"#)
   }
 
   @Test func anErrorHasThePathOfItsValue() throws {
@@ -200,13 +196,12 @@ import Testing
     }
     emitter.endArray()
     emitter.endObject()
-    let text = emitter.bytes.withUnsafeBytes { String(decoding: $0, as: UTF8.self) }
-    #expect(text == #"{"body":{"name":"a","byName":{}},"list":[[1],[2],[3]]}"#)
+    #expect(emitter.text == #"{"body":{"name":"a","byName":{}},"list":[[1],[2],[3]]}"#)
   }
 
   @Test func membersStandInTheOrderInWhichTheyAreEncoded() throws {
     #expect(
-      String(decoding: try encoder.encode(Node(name: "/", children: [])), as: UTF8.self)
+      try encoder.encode(Node(name: "/", children: [])).text
         == #"{"name":"/","children":[],"byName":{}}"#)
   }
 

@@ -6,39 +6,17 @@ import Testing
 @Suite struct FoundationTypesTests {
   private static let encoder: FastJSONEncoder = {
     var encoder = FastJSONEncoder()
-    encoder.encode(Data.self) { data, encoder in
-      try data.base64EncodedString().encode(to: encoder)
-    }
-    encoder.encode(Decimal.self) { number, encoder in
-      try RawJSON(Array(number.description.utf8)).encode(to: encoder)
-    }
-    encoder.encode(URL.self) { url, encoder in
-      try url.absoluteString.encode(to: encoder)
-    }
+    encoder.encode(Data.self) { try $0.base64EncodedString().encode(to: $1) }
+    encoder.encode(Decimal.self) { try RawJSON(Array($0.description.utf8)).encode(to: $1) }
+    encoder.encode(URL.self) { try $0.absoluteString.encode(to: $1) }
     return encoder
   }()
 
   private static let decoder: FastJSONDecoder = {
     var decoder = FastJSONDecoder()
-    decoder.decode(Data.self) { decoder in
-      guard let data = Data(base64Encoded: try String(from: decoder)) else {
-        throw DecodingError.corrupted(decoder, "the string is not Base64")
-      }
-      return data
-    }
-    decoder.decode(Decimal.self) { decoder in
-      guard let number = Decimal(string: try RawJSON(from: decoder).description), !number.isNaN
-      else {
-        throw DecodingError.corrupted(decoder, "the value is no decimal number")
-      }
-      return number
-    }
-    decoder.decode(URL.self) { decoder in
-      guard let url = URL(string: try String(from: decoder)) else {
-        throw DecodingError.corrupted(decoder, "the string is no URL")
-      }
-      return url
-    }
+    decoder.decode(Data.self) { try valid(Data(base64Encoded: String(from: $0)), $0) }
+    decoder.decode(Decimal.self) { try valid(Decimal(string: RawJSON(from: $0).description), $0) }
+    decoder.decode(URL.self) { try valid(URL(string: String(from: $0)), $0) }
     return decoder
   }()
 
@@ -75,10 +53,8 @@ import Testing
   }
 }
 
-extension DecodingError {
-  /// The error of a value that is of the right kind and still means nothing.
-  fileprivate static func corrupted(_ decoder: any Decoder, _ description: String) -> DecodingError
-  {
-    .dataCorrupted(Context(codingPath: decoder.codingPath, debugDescription: description))
-  }
+private func valid<Value>(_ value: Value?, _ decoder: any Decoder) throws -> Value {
+  if let value { return value }
+  throw DecodingError.dataCorruptedError(
+    in: try decoder.singleValueContainer(), debugDescription: "not a valid \(Value.self)")
 }

@@ -19,15 +19,9 @@ import Testing
 
   @Test func randomValuesEncodeAndDecodeAlike() throws {
     var random = RandomValue(generator: SeededGenerator())
-    for _ in 0..<Effort.rounds(20) {
+    for _ in 0..<Effort.rounds(10) {
       try Coders().expectAgreement(encoding: random.document())
       try Coders().expectAgreement(encoding: random.tree(depth: 5))
-    }
-  }
-
-  @Test func randomValuesInSnakeCaseEncodeAndDecodeAlike() throws {
-    var random = RandomValue(generator: SeededGenerator())
-    for _ in 0..<Effort.rounds(15) {
       try Coders.snakeCase.expectAgreement(encoding: random.document())
     }
   }

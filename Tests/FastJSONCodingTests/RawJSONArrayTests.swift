@@ -9,7 +9,7 @@ import Testing
     for text in ["1.0", #""\u0041""#, "[ ]"] { array.append(try RawJSON(Array(text.utf8))) }
     #expect("\(array.value)" == #"[1.0,"\u0041",[ ]]"# && array.count == 3)
     let encoded = try FastJSONEncoder().encode(["a": array])
-    #expect(String(decoding: encoded, as: UTF8.self) == #"{"a":[1.0,"\u0041",[ ]]}"#)
+    #expect(encoded.text == #"{"a":[1.0,"\u0041",[ ]]}"#)
     #expect(array.byteCount == array.value.bytes.count)
     let decoded = try FastJSONDecoder().decode([String: RawJSONArray].self, from: encoded)["a"]
     #expect(decoded?.value == array.value && decoded?.count == 3)

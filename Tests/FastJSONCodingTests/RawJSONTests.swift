@@ -21,7 +21,7 @@ import Testing
     let line = Array("{\"msg\": \(text) ,\"key\":\"k\"}".utf8)
     let send = try FastJSONDecoder().decode(Send.self, from: line)
     #expect(send.msg.description == text)
-    let encoded = String(decoding: try FastJSONEncoder().encode(send), as: UTF8.self)
+    let encoded = try FastJSONEncoder().encode(send).text
     #expect(encoded == "{\"key\":\"k\",\"msg\":\(text)}")
     let list = try FastJSONDecoder().decode([RawJSON].self, from: "[\(text), \(text)]")
     #expect(try FastJSONEncoder().encode(list) == Array("[\(text),\(text)]".utf8))
@@ -51,9 +51,7 @@ import Testing
     var encoder = FastJSONEncoder()
     encoder.outputFormatting = .sortedKeys
     let send = Send(key: "k", msg: try RawJSON(Array(#"{ "b":1.0, "a":[ ] }"#.utf8)))
-    #expect(
-      String(decoding: try encoder.encode(send), as: UTF8.self)
-        == #"{"key":"k","msg":{"a":[],"b":1.0}}"#)
+    #expect(try encoder.encode(send).text == #"{"key":"k","msg":{"a":[],"b":1.0}}"#)
   }
 
   @Test(arguments: [
@@ -64,16 +62,8 @@ import Testing
     let line = "{\"key\":\"k\",\"msg\":\(text)}"
     let send = try JSONDecoder().decode(Send.self, from: Data(line.utf8))
     #expect(send.key == "k")
-    #expect(
-      try NSDictionary(dictionary: ["": Self.value(send.msg.bytes)])
-        == NSDictionary(dictionary: ["": Self.value(Array(text.utf8))]))
+    #expect(try json(send.msg.bytes) == json(Array(text.utf8)))
     let encoded = try JSONEncoder().encode(send)
-    #expect(
-      try NSDictionary(dictionary: ["": Self.value(Array(encoded))])
-        == NSDictionary(dictionary: ["": Self.value(Array(line.utf8))]))
-  }
-
-  private static func value(_ text: [UInt8]) throws -> Any {
-    try JSONSerialization.jsonObject(with: Data(text), options: .fragmentsAllowed)
+    #expect(try json(Array(encoded)) == json(Array(line.utf8)))
   }
 }

@@ -38,7 +38,7 @@ import Testing
             + UInt8.random(in: (place == 0 && count > 1 ? 1 : 0)...9, using: &random)
         }
         for sign in ["", "-"] {
-          let text = sign + String(decoding: digits, as: UTF8.self)
+          let text = sign + digits.text
           #expect(integer(text, as: Int.self) == Int(text), "\(text)")
           #expect(integer(text, as: UInt64.self) == UInt64(text), "\(text)")
           #expect(integer(text, as: Int16.self) == Int16(text), "\(text)")

@@ -10,9 +10,7 @@ import Testing
     let coders = Coders.snakeCase
     for _ in 0..<3_000 {
       let value = One(name: Self.name(&random))
-      #expect(
-        String(decoding: try coders.ourEncoder.encode(value), as: UTF8.self)
-          == String(decoding: try coders.encoder.encode(value), as: UTF8.self))
+      #expect(try coders.ourEncoder.encode(value).text == coders.encoder.encode(value).text)
     }
   }
 
@@ -108,13 +106,13 @@ import Testing
     init(name: String) { self.name = name }
 
     init(from decoder: any Decoder) throws {
-      let container = try decoder.container(keyedBy: AgreementTests.Name.self)
+      let container = try decoder.container(keyedBy: Name.self)
       name = try #require(container.allKeys.first).stringValue
       #expect(try container.decode(Int.self, forKey: .init(name)) == 1)
     }
 
     func encode(to encoder: any Encoder) throws {
-      var container = encoder.container(keyedBy: AgreementTests.Name.self)
+      var container = encoder.container(keyedBy: Name.self)
       try container.encode(1, forKey: .init(name))
     }
   }

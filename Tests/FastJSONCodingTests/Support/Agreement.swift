@@ -32,6 +32,26 @@ extension DecodingError {
   }
 }
 
+/// A key of any name.
+struct Name: CodingKey, ExpressibleByStringInterpolation {
+  let stringValue: String
+  var intValue: Int? { nil }
+  init(_ name: String) { stringValue = name }
+  init(stringLiteral: String) { self.init(stringLiteral) }
+  init?(stringValue: String) { self.init(stringValue) }
+  init?(intValue: Int) { nil }
+}
+
+extension Collection<UInt8> {
+  var text: String { String(decoding: self, as: UTF8.self) }
+}
+
+/// The value that `JSONSerialization` reads, wrapped so that it can be compared.
+func json(_ text: [UInt8]) throws -> NSDictionary {
+  let value = try JSONSerialization.jsonObject(with: Data(text), options: .fragmentsAllowed)
+  return NSDictionary(dictionary: ["": value])
+}
+
 /// Both coders, set alike.
 struct Coders {
   var ourDecoder = FastJSONDecoder()
@@ -88,35 +108,24 @@ struct Coders {
   ) throws {
     for value in values {
       let ours = try ourEncoder.encode(value)
-      #expect(
-        String(decoding: ours, as: UTF8.self)
-          == String(decoding: try encoder.encode(value), as: UTF8.self),
-        sourceLocation: sourceLocation)
+      #expect(try ours.text == encoder.encode(value).text, sourceLocation: sourceLocation)
       #expect(disagreement(Value.self, on: ours) == nil, sourceLocation: sourceLocation)
 
       var plain = ourEncoder
       plain.outputFormatting = []
       let unsorted = try plain.encode(value)
-      #expect(
-        try NSDictionary(dictionary: ["": json(unsorted)])
-          == NSDictionary(dictionary: ["": json(ours)]), sourceLocation: sourceLocation)
+      #expect(try json(unsorted) == json(ours), sourceLocation: sourceLocation)
 
       var pretty = ourEncoder
       pretty.outputFormatting.insert(.prettyPrinted)
       encoder.outputFormatting.insert(.prettyPrinted)
       defer { encoder.outputFormatting.remove(.prettyPrinted) }
       #expect(
-        String(decoding: try pretty.encode(value), as: UTF8.self)
-          == String(decoding: try encoder.encode(value), as: UTF8.self),
-        sourceLocation: sourceLocation)
+        try pretty.encode(value).text == encoder.encode(value).text, sourceLocation: sourceLocation)
     }
   }
 
   private static func isValid(_ text: [UInt8]) -> Bool {
     (try? FastJSONDecoder().decode(Nothing.self, from: text)) != nil
-  }
-
-  private func json(_ text: [UInt8]) throws -> Any {
-    try JSONSerialization.jsonObject(with: Data(text), options: .fragmentsAllowed)
   }
 }
