@@ -46,7 +46,7 @@ import Testing
         }
       }
     }
-    for count in 1...17 {
+    for count in Effort.isExhaustive ? Array(1...17) : [1, 2, 8, 9, 17] {
       for place in 0..<count {
         for byte in UInt8.min ... .max where !(0x30...0x39).contains(byte) {
           var text = [UInt8](repeating: 0x31, count: count)

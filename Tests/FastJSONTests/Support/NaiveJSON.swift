@@ -206,8 +206,11 @@ struct NaiveReader {
       case 0x5C:
         offset += 1
         decoded += try escape()
-      case 0x00...0x1F:
+      case _ where byte < 0x20:
         throw failure(.controlCharacter)
+      case _ where byte < 0x80:
+        offset += 1
+        decoded.append(byte)
       default:
         decoded += try character()
       }
