@@ -19,7 +19,7 @@ public struct RawJSON: Hashable, Sendable {
   /// Null.
   public static let null = RawJSON(checked: Array("null".utf8))
 
-  /// The value that bytes are which a scanner has found to be one, without whitespace around them.
+  /// Wraps bytes that a scanner has checked to be one value without whitespace around it.
   package init(checked bytes: [UInt8]) { self.bytes = bytes }
 
   /// The value of a text.

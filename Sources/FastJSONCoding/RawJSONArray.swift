@@ -35,13 +35,13 @@ public struct RawJSONArray: Sendable {
 }
 
 extension RawJSONArray: Codable {
-  /// Takes the values of an array, byte for byte where the decoder is this module's.
+  /// Takes the values of an array, byte for byte if the decoder is this module's.
   public init(from decoder: any Decoder) throws {
     self.init()
     for value in try [RawJSON](from: decoder) { append(value) }
   }
 
-  /// Encodes the array, its values byte for byte where the encoder is this module's.
+  /// Encodes the array, its values byte for byte if the encoder is this module's.
   public func encode(to encoder: any Encoder) throws {
     try value.encode(to: encoder)
   }

@@ -94,7 +94,7 @@ import Testing
       #expect(!members.contains("name" + String(index) + "y"))
       #expect(throws: DecodingError.self) { try members.value("nam") }
     }
-    // The first one again, behind all others.
+    // The first one again, after all others.
     guard let first = names.first else { return }
     let repeated = text.dropLast() + ",\"\(first)\":-1}"
     #expect(try decoder.decode(Members.self, from: String(repeated)).value(first) == 0)

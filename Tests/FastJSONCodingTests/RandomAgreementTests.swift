@@ -26,7 +26,7 @@ import Testing
     }
   }
 
-  /// Most changes make a text that is no JSON; some make another value, another kind, another name.
+  /// Most changes make a text that is not JSON; some make another value, another kind, another name.
   @Test func changedTextsDecodeAlike() throws {
     var random = RandomValue(generator: SeededGenerator())
     let coders = Coders()
@@ -56,7 +56,7 @@ import Testing
   /// Whether a text may hold what the two read differently on purpose.
   ///
   /// That is half a surrogate pair, a number near zero, an integer beyond 2⁵³ with a fraction, a fraction
-  /// that is an integer once it is rounded to a `Double`, null in the place of a Boolean, and a comma behind
+  /// that is an integer once it is rounded to a `Double`, null instead of a Boolean, and a comma after
   /// the last member; and a text that begins with zero bytes, which Foundation takes for UTF-16 or UTF-32
   /// (RFC 8259 §8.1 has done away with them).
   private static func isLeftToChoice(_ text: [UInt8]) -> Bool {
@@ -88,7 +88,7 @@ import Testing
       case 1: text.insert(generator.pick(Array("{}[]\",:\\0-.eu tfn19aZ/".utf8)), at: index)
       case 2: text.remove(at: index)
       case 3:
-        // One token in the place of another.
+        // One token instead of another.
         let token = generator.pick(["null", "true", "1", "-2.5", "\"a\"", "[]", "{}", "300", "1e2"])
         let end = text[index...].firstIndex { [0x2C, 0x5D, 0x7D].contains($0) } ?? text.endIndex
         if let start = text[..<index].lastIndex(where: { [0x2C, 0x5B, 0x3A].contains($0) }) {

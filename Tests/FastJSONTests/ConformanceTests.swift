@@ -29,7 +29,7 @@ import Testing
 /// One line of the table.
 struct ConformanceCase {
   var name: String
-  /// Nil where the text is accepted.
+  /// Nil if the text is accepted.
   var error: JSONError?
   var text: [UInt8]
 

@@ -4,7 +4,7 @@ import Testing
 
 /// The scanner against its naive twin, where a scanner that takes many bytes at once could slip.
 ///
-/// Every text is read in guarded memory, against the page behind it and against the page before it,
+/// Every text is read in guarded memory, against the page after it and against the page before it,
 /// so that each of these tests also shows that nothing outside of the text is read. `EFFORT=10`
 /// takes every byte value at every position, where the default run takes a sample of them.
 @Suite struct ScannerAgreementTests {

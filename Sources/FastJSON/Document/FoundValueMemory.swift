@@ -12,7 +12,7 @@ final class FoundValueMemory {
 
   /// Where the room begins; the values need no destruction.
   var base: UnsafeMutablePointer<FoundValue> {
-    // SAFETY: only `make` creates these objects, with values of this type behind them.
+    // SAFETY: only `make` creates these objects, with values of this type after them.
     unsafe UnsafeMutablePointer(Builtin.projectTailElems(self, FoundValue.self))
   }
 }

@@ -1,6 +1,5 @@
-// What a view looks up: all members of a text's objects, and the objects and arrays in its arrays, in the order of their
-// beginnings. They are noted while the text is checked, so that a look-up compares names and steps over values without
-// a look at the text between them.
+// The index of a document: all members of objects, and all containers in arrays, in the order of the
+// text. It is built while the text is checked, so a look-up only compares names and jumps over values.
 //
 //     {"a":{"b":[1,2],"c":3},"d":4}
 //     0    1    2         3      4      "a" is at 1, and the next one that is not in it at 4
@@ -12,19 +11,19 @@ struct FoundValue {
   @usableFromInline var name: Int
   /// Byte offset of the value.
   @usableFromInline var start: Int
-  /// Byte offset behind an object or array that is not empty; while it is open, where the one around it is in the list.
+  /// Byte offset after an object or array that is not empty; while it is open, where the one around it is in the list.
   var end = 0
   /// How many bytes the name has.
   @usableFromInline var nameByteCount: UInt32
   /// Where the next value is in the list that is not in this one; while this one is open, whether an object is around it.
   @usableFromInline var next: UInt32
 
-  /// In the place of a number of bytes: the name has escapes or letters beyond ASCII, has other whitespace around it
-  /// than most, or is none.
+  /// The `nameByteCount` of an element, and of a name with escapes, non-ASCII letters or unusual
+  /// whitespace.
   @inlinable static var unusualName: UInt32 { .max }
 }
 
-/// The list of these values, and where it grows.
+/// A growing list of these values.
 ///
 /// Invariant: `0 ≤ valueCount ≤ capacity`; `base` is where `memory` has room for so many, and the first `valueCount` are
 /// initialised.
@@ -147,7 +146,7 @@ extension Span<FoundValue> {
     return nil
   }
 
-  /// The same for a name that is not written in the program, and among members with unusual names.
+  /// The same for a name that is not a literal, and among members with unusual names.
   @usableFromInline
   @inline(never)
   func index(of name: RawSpan, inObjectAt index: Int, of text: RawSpan) -> Int? {
@@ -188,8 +187,7 @@ extension StaticString {
   }
 }
 
-// Steps through a text that has been checked. They look for the end of a thing and not for what is wrong in it, but never
-// read beyond the text.
+// These find the ends of tokens in a checked text. They validate nothing, but never read beyond it.
 
 extension RawSpan {
   /// The name of a member.

@@ -12,7 +12,7 @@ public struct JSONDocument: ~Escapable {
   /// The text.
   public let bytes: RawSpan
   @usableFromInline let values: FoundValues
-  /// Byte offset of the first byte that is no whitespace.
+  /// Byte offset of the first byte that is not whitespace.
   @usableFromInline let start: Int
 
   /// Checks a text.
@@ -29,7 +29,7 @@ public struct JSONDocument: ~Escapable {
     self.values = values
   }
 
-  /// The one value that the text is.
+  /// The outermost value.
   @inlinable
   public var root: JSONView {
     @_lifetime(borrow self)
@@ -44,7 +44,7 @@ public struct JSONDocument: ~Escapable {
     get throws(JSONViewError) { try root[name] }
   }
 
-  /// The same for a name that is not written in the program.
+  /// The same for a name that is not a literal.
   @_disfavoredOverload
   @inlinable
   public subscript<Name: StringProtocol>(name: Name) -> JSONView {

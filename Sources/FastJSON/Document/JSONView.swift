@@ -28,7 +28,7 @@ public struct JSONView: ~Escapable {
 
   /// The member with this name.
   ///
-  /// - Throws: an error that names the path, if this is no object or has no such member.
+  /// - Throws: an error that names the path, if this is not an object or has no such member.
   @inlinable
   public subscript(name: StaticString) -> JSONView {
     @inline(__always)
@@ -39,7 +39,7 @@ public struct JSONView: ~Escapable {
     }
   }
 
-  /// The same for a name that is not written in the program.
+  /// The same for a name that is not a literal.
   ///
   /// It takes any kind of string, since one that takes a `String` alone would be chosen for literals too.
   @_disfavoredOverload
@@ -64,7 +64,7 @@ public struct JSONView: ~Escapable {
 
   /// The element at this index, the first being at 0.
   ///
-  /// - Throws: an error that names the path, if this is no array or is too short.
+  /// - Throws: an error that names the path, if this is not an array or is too short.
   public subscript(index: Int) -> JSONView {
     @_lifetime(copy self)
     get throws(JSONViewError) {
@@ -82,7 +82,7 @@ public struct JSONView: ~Escapable {
   ///
   /// A member that is null is there, and its `kind` is `null`.
   ///
-  /// - Throws: an error that names the path, if this is no object.
+  /// - Throws: an error that names the path, if this is not an object.
   @inlinable
   @inline(__always)
   @_lifetime(copy self)
@@ -91,7 +91,7 @@ public struct JSONView: ~Escapable {
     return self[at: index]
   }
 
-  /// The same for a name that is not written in the program.
+  /// The same for a name that is not a literal.
   @_disfavoredOverload
   @_lifetime(copy self)
   public func member(_ name: String) throws(JSONViewError) -> JSONView? {
@@ -115,11 +115,11 @@ public struct JSONView: ~Escapable {
 
   private func index(of name: String) throws(JSONViewError) -> Int? {
     guard try isListedObject() else { return nil }
-    // SAFETY: what makes `bytes` unsafe are types with padding; UInt8 has none.
+    // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
     return found.index(of: unsafe name.utf8Span.span.bytes, inObjectAt: index, of: bytes)
   }
 
-  /// Whether this value is in `found`; throws if it is no object.
+  /// Whether this value is in `found`; throws if it is not an object.
   @inlinable
   @inline(__always)
   func isListedObject() throws(JSONViewError) -> Bool {

@@ -4,7 +4,7 @@ public struct JSONViewError: Error, Equatable, Sendable {
   public var path: String
   /// What is wrong with it.
   public var reason: Reason
-  /// Byte offset of the value; of the object or array that should hold it where it is missing.
+  /// Byte offset of the value; of the object or array that should hold it if it is missing.
   public var offset: Int
 
   init(_ path: String, _ reason: Reason, at offset: Int) {
@@ -21,7 +21,7 @@ public struct JSONViewError: Error, Equatable, Sendable {
     case invalid(JSONError.Kind)
   }
 
-  /// How a path goes on to a member.
+  /// The path component for a member.
   static func step(to name: String) -> String {
     let needsNoQuotes = name.utf8.allSatisfy { byte in
       byte == UInt8(ascii: "_") || byte >= 0x80 || (0x30...0x39).contains(byte)
@@ -43,7 +43,7 @@ extension JSONViewError: CustomStringConvertible {
 }
 
 extension JSONView {
-  /// The way here from the outermost value, found by going it.
+  /// The path from the root, found by descending from there.
   var path: String {
     var path = ""
     let root = bytes.firstToken(from: 0, within: WordBounds(byteCount: bytes.byteCount))

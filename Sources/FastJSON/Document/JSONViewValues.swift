@@ -21,7 +21,7 @@ public struct JSONViewValues: ~Copyable, ~Escapable {
     endIndex = isObject ? isListed ? Int(found[index].next) : index : nil
   }
 
-  /// The next value, or nil behind the last one.
+  /// The next value, or nil after the last one.
   @_lifetime(copy self)
   public mutating func next() -> JSONView? { advance() ? value : nil }
 

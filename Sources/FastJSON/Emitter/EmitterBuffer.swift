@@ -45,7 +45,7 @@ struct EmitterBuffer: ~Copyable {
     }
   }
 
-  /// Makes room for `additional` bytes beyond `count`, and the slack behind them.
+  /// Makes room for `additional` bytes beyond `count`, and the slack after them.
   @inlinable
   @inline(__always)
   mutating func reserve(_ additional: Int) {
@@ -93,7 +93,7 @@ struct EmitterBuffer: ~Copyable {
   @inline(__always)
   mutating func append(_ word: UInt64, length: Int) {
     reserve(8)
-    // SAFETY: eight bytes behind `count` are within the capacity; those beyond `length` do not count.
+    // SAFETY: eight bytes after `count` are within the capacity; those beyond `length` do not count.
     unsafe base.storeBytes(of: word.littleEndian, toByteOffset: count, as: UInt64.self)
     count &+= length
   }

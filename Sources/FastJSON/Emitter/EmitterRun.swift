@@ -1,9 +1,8 @@
-/// A stretch of an emitter's memory that was reserved beforehand and is being filled.
+/// A reserved part of an emitter's memory that is being filled.
 ///
-/// An emitter makes sure of its room before each piece that it appends, and puts its count back into
-/// memory after each. Where a message of many small pieces has a known largest size, that is most of
-/// the work. A run makes sure once: it holds the place of the next byte in a register, and what is
-/// left of the check is a comparison that fails only where the caller has counted wrongly.
+/// An emitter checks its capacity before each piece and stores its count after it. For many small pieces
+/// that is most of the work. If their total size is bounded, a run reserves it once and keeps its
+/// position in a register. Only a precondition is left of each check.
 ///
 ///     emitter.run(atMost: 64) { run in
 ///       run.literal("{\"offset\":")
@@ -11,9 +10,9 @@
 ///       run.literal("}\n")
 ///     }
 ///
-/// It belongs to the lower layer: the caller answers for the grammar.
+/// It belongs to the lower layer: the caller is responsible for the grammar.
 ///
-/// Invariant: `next ≤ limit`, and behind `limit` lies the slack of the emitter's buffer.
+/// Invariant: `next ≤ limit`, and after `limit` lies the slack of the emitter's buffer.
 @frozen
 @safe
 public struct EmitterRun: ~Copyable, ~Escapable {
@@ -60,7 +59,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
 
   /// Writes the bytes of a slice of `text`.
   ///
-  /// Up to sixteen bytes are one load and one store where so many bytes of the text follow.
+  /// Up to sixteen bytes are one load and one store if so many bytes of the text follow.
   @inlinable
   @inline(__always)
   public mutating func copy(_ slice: JSONSlice, of text: RawSpan) {
@@ -105,7 +104,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
   /// The most bytes that a number of 64 bits has: 19 digits and a sign.
   @inlinable static var digitsByteCountMax: Int { 20 }
 
-  /// Writes the digits of a number, with a minus sign where it is negative; at most 20 bytes.
+  /// Writes the digits of a number, with a minus sign if it is negative; at most 20 bytes.
   @inlinable
   @inline(__always)
   public mutating func digits(_ value: Int64) {

@@ -14,7 +14,7 @@ extension JSONEmitter {
     needsComma = true
   }
 
-  /// Emits a floating-point number by the shortest text that reads back equal; null where it is
+  /// Emits a floating-point number by the shortest text that reads back equal; null if it is
   /// infinite or not a number, for which JSON has no form.
   public mutating func double(_ value: Double) {
     if value.isFinite {
@@ -30,13 +30,13 @@ extension JSONEmitter {
   @usableFromInline
   mutating func appendText(of value: some CustomStringConvertible) {
     let text = value.description
-    // SAFETY: what makes `bytes` unsafe are types with padding; UInt8 has none.
+    // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
     buffer.append(unsafe text.utf8Span.span.bytes)
   }
 }
 
 extension Word {
-  /// The digits of a number below 100,000,000, the first in the lowest byte, and how many they are.
+  /// The digits of a number below 100,000,000, the first in the lowest byte, and their count.
   @inlinable
   @inline(__always)
   static func digits(_ value: UInt64) -> (word: UInt64, count: Int) {

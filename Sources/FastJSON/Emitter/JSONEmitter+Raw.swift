@@ -24,7 +24,7 @@ extension JSONEmitter {
     buffer.append(bytes)
   }
 
-  /// Emits the digits of a number, with a minus sign where it is negative.
+  /// Emits the digits of a number, with a minus sign if it is negative.
   @inlinable
   @inline(__always)
   public mutating func digits(_ value: Int64) {

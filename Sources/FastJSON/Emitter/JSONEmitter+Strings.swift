@@ -10,17 +10,17 @@
 // A loop that looked for the next special byte in the text would wait for its place before it could
 // load what follows; here the places come from a register.
 //
-// What is UTF-8 is searched for what must be escaped only. A long text that may not be is asked first,
-// all of it; where it is not, or where the text is short, all bytes from 0x80 up are special, and each
-// sequence is checked.
+// In valid UTF-8, only the bytes that need an escape are special. A long text of unknown validity is
+// validated first. In a short or invalid one, all bytes from 0x80 up are special too, and each sequence
+// is checked.
 
 extension JSONEmitter {
   /// Emits a string.
   ///
   /// - Complexity: O(n) in its UTF-8 bytes.
   public mutating func string(_ text: String) {
-    // SAFETY: what makes `bytes` unsafe are types with padding; UInt8 has none.
-    quoted(unsafe text.utf8Span.span.bytes, isUTF8: true, behindComma: needsComma)
+    // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
+    quoted(unsafe text.utf8Span.span.bytes, isUTF8: true, afterComma: needsComma)
     needsComma = true
   }
 
@@ -32,26 +32,26 @@ extension JSONEmitter {
   ///
   /// - Complexity: O(n) in its bytes.
   public mutating func string(utf8 bytes: RawSpan) {
-    quoted(bytes, isUTF8: false, behindComma: needsComma)
+    quoted(bytes, isUTF8: false, afterComma: needsComma)
     needsComma = true
   }
 
   /// Emits a string and places no comma: for the lower layer.
   public mutating func quoted(_ text: String) {
     // SAFETY: as in `string`.
-    quoted(unsafe text.utf8Span.span.bytes, isUTF8: true, behindComma: false)
+    quoted(unsafe text.utf8Span.span.bytes, isUTF8: true, afterComma: false)
   }
 
   /// Emits a string that is known to be UTF-8, or not, and the comma that may stand before it.
-  mutating func quoted(_ bytes: RawSpan, isUTF8: Bool, behindComma: Bool) {
+  mutating func quoted(_ bytes: RawSpan, isUTF8: Bool, afterComma: Bool) {
     let quote = UInt64(ASCII.quote)
-    let opening = behindComma ? UInt64(ASCII.comma) | quote &<< 8 : quote
-    let openingCount = behindComma ? 2 : 1
+    let opening = afterComma ? UInt64(ASCII.comma) | quote &<< 8 : quote
+    let openingCount = afterComma ? 2 : 1
     let count = bytes.byteCount
     let bounds = WordBounds(byteCount: count)
     if count < 8 {
       let word = bytes.shortWord
-      // Behind the end are zeros, which are marked.
+      // After the end are zeros, which are marked.
       if Word.firstMark(Word.specialInString(word)) == count {
         run(atMost: 2 &+ 7 &+ 1) { run in
           run.word(opening, count: openingCount)
@@ -89,7 +89,7 @@ extension JSONEmitter {
     of bytes: RawSpan, within bounds: WordBounds, isUTF8: Bool
   ) {
     let end = bytes.byteCount
-    // Where two blocks are, most bytes are asked in blocks.
+    // From two blocks on, most bytes are validated in blocks.
     let isLong = end >= 2 &* ByteBlock.byteCount
     let isUTF8 = isUTF8 || isLong && UTF8Block.isUTF8(bytes, within: bounds)
     var index = 0
@@ -104,7 +104,7 @@ extension JSONEmitter {
     _ = append(bytes, from: index, count: end &- index, special: special)
   }
 
-  /// Emits `count` bytes, or a few more where a sequence goes on behind them; bit i of `special` says
+  /// Emits `count` bytes, or a few more if a sequence goes on after them; bit i of `special` says
   /// whether byte `start + i` is not simply copied.
   ///
   /// - Returns: where it stopped.
@@ -244,7 +244,7 @@ extension RawSpan {
   fileprivate func specialAtEnd(
     from index: Int, within bounds: WordBounds, isUTF8: Bool
   ) -> UInt64 {
-    // Sixteen at a time from `index` on; and the last sixteen, which others may have been before.
+    // Sixteen bytes at a time from `index` on; the last sixteen may overlap those before.
     var special: UInt64 = 0
     var start = index
     while true {

@@ -13,12 +13,12 @@
 ///
 /// Commas and colons are placed by the emitter, escapes where RFC 8259 §7 demands them. The caller
 /// follows the grammar (a name before each value of an object, as many ends as beginnings); then
-/// what is emitted is valid, whatever the strings and numbers are: bytes that are no UTF-8 come out
+/// what is emitted is valid, whatever the strings and numbers are: bytes that are not UTF-8 come out
 /// as U+FFFD, and numbers that JSON has no form for, as null.
 /// Calls in another order come out as they are made, and never as valid JSON.
 ///
 /// Below this layer is another (`JSONEmitter+Raw.swift`) for messages whose form is fixed and known:
-/// there the caller places every byte, and answers for the grammar.
+/// there the caller places every byte, and is responsible for the grammar.
 @frozen
 public struct JSONEmitter: ~Copyable {
   @usableFromInline var buffer: EmitterBuffer
@@ -120,7 +120,7 @@ public struct JSONEmitter: ~Copyable {
   /// Emits the name of a member, given as UTF-8.
   public mutating func name(utf8: RawSpan) {
     separate()
-    quoted(utf8, isUTF8: false, behindComma: false)
+    quoted(utf8, isUTF8: false, afterComma: false)
     buffer.append(ASCII.colon)
     needsComma = false
   }

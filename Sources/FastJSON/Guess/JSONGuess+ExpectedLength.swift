@@ -1,14 +1,11 @@
 // Guessing how long things are.
 //
-// The steps of a cursor depend on each other: where the next piece begins is known when the length of
-// this one is, and that takes a load, a search for the first byte that does not belong, and an
-// addition, some twenty cycles, while the processor has nothing else to do on this line. But a piece
-// that stands at the same place in line after line (the number of a message, the name of a node)
-// mostly is as long as the last time. So its length is remembered, and a comparison decides whether
-// it still holds. The processor guesses the outcome of the comparison and goes on at once from the
-// remembered place; the check follows behind, and nothing waits for it.
+// Each step of a cursor waits for the length of the piece before: a load, a search and an addition, some
+// twenty cycles. But a field such as a message's number or a node's name is usually as long as in the
+// last line. So its length is remembered, and one comparison checks it. The processor predicts that
+// branch and goes on without waiting.
 //
-// A remembered length is used only where the digits of an integer end at the same place, and where a string
+// A remembered length is used only if the digits of an integer end at the same place, and if a string
 // is the same one. So it decides how fast a piece is read, and never what is read.
 
 /// The length that a plain string or a plain integer is expected to have: that of the last one at the
@@ -18,7 +15,7 @@ public struct ExpectedLength {
   /// What the last piece began with.
   ///
   /// Of an integer the marks of its first eight bytes, `Word.notDigit`; of a string its bytes and the closing
-  /// quote, with zeros behind them. Where nothing is known it is 1, which neither gives.
+  /// quote, with zeros after them. If nothing is known it is 1, which neither gives.
   @usableFromInline var word: UInt64 = 1
   /// How many bytes the piece has, up to 7.
   @usableFromInline var count = 0
@@ -42,7 +39,7 @@ extension JSONGuess {
   /// Reads an integer of at most fifteen digits without a sign, as the digits it is written in;
   /// fastest if it has as many as the last one with the same `length`.
   ///
-  /// - Returns: the digits, or nil where `plainInteger` is nil; the cursor is then where it was.
+  /// - Returns: the digits, or nil if `plainInteger` is nil; the cursor then does not move.
   @inlinable
   @inline(__always)
   public mutating func plainDigits(_ length: inout ExpectedLength) -> JSONSlice? {
@@ -88,7 +85,7 @@ extension JSONGuess {
 }
 
 extension RawSpan {
-  /// How many digits the plain integer at `position` has; nil where there is none.
+  /// How many digits the plain integer at `position` has; nil if there is none.
   @usableFromInline
   @inline(never)
   func plainDigitCount(at position: Int, within bounds: WordBounds) -> Int? {

@@ -5,19 +5,19 @@ extension JSONGuess {
   /// Reads a member whose name is a plain string and whose value a plain integer, as `plainString`
   /// and `plainInteger` do one after the other: `NAME":INTEGER`.
   ///
-  /// The cursor stands behind the name's opening quote, which was guessed.
+  /// The cursor stands after the name's opening quote, which was guessed.
   ///
-  /// - Returns: the member, or nil where none such is next; the cursor is then where it was.
+  /// - Returns: the member, or nil if there is none; the cursor then does not move.
   @inlinable
   @inline(__always)
   public mutating func plainMember() -> PlainMember? {
     let start = cursor
     // A name of up to eight bytes, its quote, a colon and a number of up to seven digits take 17
-    // bytes. Where 32 are left, all of them can be read without looking for the end of the text.
+    // bytes. If 32 are left, all of them can be read without looking for the end of the text.
     guard let word = bytes.word(at: start, before: 32, within: bounds) else {
       return longPlainMember()
     }
-    // Most names are numbers too: then the first byte that is no digit is the quote, and of the others
+    // Most names are numbers too: then the first byte that is not a digit is the quote, and of the others
     // nothing is left to check.
     var marks = Word.notDigit(word)
     var end = start &+ Word.firstMark(marks)

@@ -1,16 +1,15 @@
-// Spaces between the pieces of a text that is guessed: where a guess knows what is written, but not how
-// much whitespace stands between.
+// Guesses that know the tokens, but not the whitespace between them.
 
 extension JSONGuess {
   /// Steps over spaces, tabs and carriage returns: all whitespace (RFC 8259 §2) but line feeds, which end
-  /// the text where each line is one.
+  /// the text if each line is one.
   ///
-  /// - Complexity: O(n) in the bytes stepped over; one comparison where there are none.
+  /// - Complexity: O(n) in the bytes stepped over; one comparison if there are none.
   @inlinable
   @inline(__always)
   public mutating func skipSpaces() {
     guard bytes.byteOrZero(at: cursor) <= ASCII.space else { return }
-    // One space is what most programs write that write any; what is none is looked at below.
+    // Most programs write at most one space.
     if bytes.byteOrZero(at: cursor) == ASCII.space { cursor &+= 1 }
     if bytes.byteOrZero(at: cursor) <= ASCII.space {
       // Up to eight more are one word, and their number is taken from it without a branch.
@@ -22,7 +21,7 @@ extension JSONGuess {
     }
   }
 
-  /// Steps over one byte if it comes next or behind spaces, as `skipSpaces` knows them.
+  /// Steps over one byte if it comes next or after spaces, as `skipSpaces` knows them.
   ///
   /// - Returns: whether it was there; if not, the cursor may have moved over spaces.
   @inlinable
@@ -41,14 +40,14 @@ extension JSONGuess {
 extension JSONGuess {
   /// Reads a member as `plainMember` does, with or without spaces around its colon: `NAME" : INTEGER`.
   ///
-  /// The cursor stands behind the name's opening quote.
+  /// The cursor stands after the name's opening quote.
   ///
-  /// - Returns: the member, or nil where none such is next; the cursor may have moved.
+  /// - Returns: the member, or nil if there is none; the cursor may have moved.
   @inlinable
   @inline(__always)
   public mutating func plainMemberWithSpaces() -> PlainMember? {
     let start = cursor
-    // As in `plainMember`, but that one space may stand behind the colon: one byte more at most, still
+    // As in `plainMember`, but that one space may stand after the colon: one byte more at most, still
     // within 32.
     guard let word = bytes.word(at: start, before: 32, within: bounds) else {
       return longPlainMemberWithSpaces()
@@ -56,7 +55,7 @@ extension JSONGuess {
     let marks = Word.specialInString(word)
     let end = start &+ Word.firstMark(marks)
     // SAFETY: start + 32 ≤ byteCount by the guard, and `firstMark` is in 0...8: so the pair ends at
-    // start + 10 or before, the byte behind it at start + 11, and the word from the next at start + 19.
+    // start + 10 or before, the byte after it at start + 11, and the word from the next at start + 19.
     guard unsafe bytes.pair(unchecked: end) == ASCII.quoteAndColon else {
       return longPlainMemberWithSpaces()
     }

@@ -1,4 +1,4 @@
-// Guessing: programs write JSON in the same shape over and over. Where the next bytes are known
+// Guessing: programs write JSON in the same shape over and over. If the next bytes are known
 // beforehand, comparing them in words of eight is several times faster than reading names and
 // values one by one; and since every byte is compared, a guess that holds has checked the text.
 
@@ -9,7 +9,7 @@
 ///     else { return try scan(line) }
 ///
 /// It does not check the grammar: the caller that expects a stretch of text expects the commas, quotes
-/// and braces in it too, and answers for it that they make valid JSON together. Where a guess does not
+/// and braces in it too, and guarantees that they make valid JSON together. If a guess does not
 /// hold, a `JSONScanner` reads the text from its start. What it does read (strings, numbers) is
 /// checked as strictly as by the scanner.
 @frozen
@@ -29,8 +29,7 @@ public struct JSONGuess: ~Copyable, ~Escapable {
   /// Where the guess began.
   public let start: Int
 
-  /// How many containers are open around the guess: what a scanner counts towards its limit that
-  /// reads a value in the midst of it.
+  /// How many containers are open around the guess; they count towards the depth limit in `value()`.
   public let depth: Int
 
   /// A guess that begins at the byte `position` of a text, within `depth` containers.
@@ -52,7 +51,7 @@ public struct JSONGuess: ~Copyable, ~Escapable {
 
   /// Steps over any value as a scanner does, which checks each of its bytes.
   ///
-  /// - Returns: its bytes, or nil where no valid value is next; the cursor is then where it was.
+  /// - Returns: its bytes, or nil if no valid value is next; the cursor then does not move.
   @inlinable
   public mutating func value() -> JSONSlice? {
     var scanner = JSONScanner(bytes, from: cursor, depth: depth)
@@ -61,7 +60,7 @@ public struct JSONGuess: ~Copyable, ~Escapable {
     return slice
   }
 
-  /// Steps over the bytes of `literal` if these very bytes come next; otherwise stays where it is.
+  /// Steps over the bytes of `literal` if exactly these bytes come next; otherwise stays where it is.
   ///
   /// - Returns: whether the bytes were there.
   /// - Complexity: a comparison for each eight bytes; the literal folds into the code.
@@ -92,10 +91,10 @@ public struct JSONGuess: ~Copyable, ~Escapable {
 
   /// Reads the contents of a string without escapes in ASCII, up to and including its closing quote.
   ///
-  /// The cursor stands behind the opening quote, which was guessed.
+  /// The cursor stands after the opening quote, which was guessed.
   ///
-  /// - Returns: the contents, or nil where they hold anything but printable ASCII, or end too early;
-  ///   the cursor is then where it was.
+  /// - Returns: the contents, or nil if they hold anything but printable ASCII, or end too early;
+  ///   the cursor then does not move.
   @inlinable
   @inline(__always)
   public mutating func plainString() -> JSONSlice? {
@@ -147,7 +146,7 @@ public struct JSONGuess: ~Copyable, ~Escapable {
   ///
   /// Whether a fraction or an exponent follows is not looked at: the caller guesses what follows.
   ///
-  /// - Returns: the number, or nil where none such is next; the cursor is then where it was.
+  /// - Returns: the number, or nil if there is none; the cursor then does not move.
   @inlinable
   @inline(__always)
   public mutating func plainInteger() -> Int64? {
@@ -165,11 +164,10 @@ public struct JSONGuess: ~Copyable, ~Escapable {
   }
 }
 
-// What does not fit a word. These are functions of the text and not of the scanner, so that a cursor
-// whose address is not taken stays in registers.
+// Tokens longer than a word. These are methods of the text, so that the cursor can stay in registers.
 
 extension RawSpan {
-  /// Where the first byte is, from `position` on, that a plain string does not contain; nil where
+  /// Where the first byte is, from `position` on, that a plain string does not contain; nil if
   /// that is not a quote.
   @usableFromInline
   @inline(never)
@@ -183,7 +181,7 @@ extension RawSpan {
     return byteOrZero(at: end) == ASCII.quote ? end : nil
   }
 
-  /// A number of eight to fifteen digits at `position`, where eight are and the first is not zero.
+  /// A number of eight to fifteen digits at `position`, if eight are and the first is not zero.
   @usableFromInline
   @inline(never)
   func longPlainInteger(at position: Int, within bounds: WordBounds) -> (value: Int64, count: Int)?

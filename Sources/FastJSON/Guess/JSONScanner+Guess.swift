@@ -1,4 +1,4 @@
-// Guesses by a scanner, as programs make them that were written before `JSONGuess`. Each is handed on to one.
+// The scanner's deprecated methods for guessing. Each forwards to a `JSONGuess`.
 
 /// The former name of `ExpectedLength`.
 @available(*, deprecated, renamed: "ExpectedLength")
@@ -6,7 +6,7 @@ public typealias PlainShape = ExpectedLength
 
 @available(*, deprecated, message: "guess with a JSONGuess, and read with a JSONScanner")
 extension JSONScanner {
-  /// Steps over the bytes of `literal` if these very bytes come next.
+  /// Steps over the bytes of `literal` if exactly these bytes come next.
   @inlinable
   public mutating func advance(over literal: StaticString) -> Bool {
     guess { $0.advance(over: literal) ? () : nil } != nil
@@ -71,7 +71,7 @@ extension JSONScanner {
   @inlinable
   public mutating func plainMember() -> PlainMember? { guess { $0.plainMember() } }
 
-  /// Reads what comes next by a guess, and goes on behind it if it holds.
+  /// Reads what comes next by a guess, and goes on after it if it holds.
   @inlinable
   mutating func guess<Found>(_ read: (inout JSONGuess) -> Found?) -> Found? {
     var guess = JSONGuess(bytes, from: cursor, depth: depth)

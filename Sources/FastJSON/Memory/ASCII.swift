@@ -1,6 +1,4 @@
 /// The bytes that RFC 8259 gives a meaning to, by name.
-///
-/// The enumeration has no cases: it only gathers constants.
 @usableFromInline
 enum ASCII {
   // Structural characters, RFC 8259 §2.

@@ -1,4 +1,4 @@
-/// Sixty-four bytes of text, to which questions are put all at once.
+/// Sixty-four bytes of text that are tested all at once.
 ///
 ///     bytes            s a y   \ " h i \ " . …
 ///     equal(to: "\"")  0 0 0 0 0 1 0 0 0 1 0 …
@@ -59,8 +59,7 @@ struct ByteBlock {
   var notASCII: ByteMarks { ByteMarks(v0, v1, v2, v3) }
 }
 
-/// An answer for each byte of a block: yes where bit 7 of the mark is set, whatever its other bits
-/// are.
+/// A flag for each byte of a block, in bit 7 of its mark; the other bits mean nothing.
 struct ByteMarks {
   private let m0: SIMD16<UInt8>
   private let m1: SIMD16<UInt8>

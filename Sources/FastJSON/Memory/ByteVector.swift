@@ -1,6 +1,6 @@
-// Questions to sixteen bytes.
+// Tests of sixteen bytes at once.
 //
-// Where x86-64 has a way of its own, the one for other processors can be tested there too:
+// x86-64 has code of its own. To test the portable code there:
 //
 //     swift test -Xswiftc -DPORTABLE --filter FastJSONTests
 
@@ -35,7 +35,7 @@ extension SIMD16<UInt8> {
   @inline(__always)
   func reaching(_ byte: UInt8) -> SIMD16<UInt8> { reduced(by: byte &- 0x80) }
 
-  /// The index of the first marked byte; nil where none is.
+  /// The index of the first marked byte; nil if none is.
   ///
   /// Here and below, a byte is marked by all of its bits, as comparisons do it, or by none.
   @inlinable
@@ -50,7 +50,7 @@ extension SIMD16<UInt8> {
     #endif
   }
 
-  /// The same for what stands behind the first `count` bytes, from where the index counts; `count` is in 0...16.
+  /// The same without the first `count` bytes, and counted from there; `count` is in 0...16.
   @inlinable
   @inline(__always)
   func firstMark(behind count: Int) -> Int? {
@@ -58,14 +58,14 @@ extension SIMD16<UInt8> {
       let bits = UInt32(topBits) &>> UInt32(truncatingIfNeeded: count)
       return bits == 0 ? nil : bits.trailingZeroBitCount
     #else
-      // Moved in two steps, since 64 places at once would be none.
+      // Two shifts, since one of 64 bits would wrap to zero.
       let distance = UInt64(truncatingIfNeeded: count &* 2)
       let bits = (fourBitsEach &>> distance) &>> distance
       return bits == 0 ? nil : bits.trailingZeroBitCount &>> 2
     #endif
   }
 
-  /// How many bytes are marked before the first that is not; 16 where all are.
+  /// How many bytes are marked before the first that is not; 16 if all are.
   @inline(__always)
   var leadingMarkCount: Int {
     #if arch(x86_64) && !PORTABLE
@@ -80,7 +80,7 @@ extension SIMD16<UInt8> {
     @inline(__always)
     func decimal(last count: Int) -> UInt64 { (self & Self.digitMask(last: count)).joinedDigits }
 
-    /// The same where only the last `ownCount` digits stand here, and the others in `before`.
+    /// The same if only the last `ownCount` digits stand here, and the others in `before`.
     ///
     /// There, digits in front of a point stand where they belong, one place further up.
     @inline(__always)

@@ -63,7 +63,7 @@ extension RawSpan {
     return unsafe word(unchecked: last) &>> UInt64(truncatingIfNeeded: (position &- last) &* 8)
   }
 
-  /// Eight bytes from `position` on, or nil where fewer than `count` follow; `count` is at least 8.
+  /// Eight bytes from `position` on, or nil if fewer than `count` follow; `count` is at least 8.
   @inlinable
   @inline(__always)
   func word(at position: Int, before count: Int, within bounds: WordBounds) -> UInt64? {
@@ -110,7 +110,7 @@ extension RawSpan {
       word(unchecked: position &+ 24))
   }
 
-  /// The same where fewer bytes may follow.
+  /// The same if fewer bytes may follow.
   @usableFromInline
   @inline(never)
   func lastWords(at position: Int, within bounds: WordBounds) -> SIMD4<UInt64> {
@@ -131,7 +131,7 @@ extension RawSpan {
         fromUncheckedByteOffset: position, as: UInt16.self))
   }
 
-  /// Four bytes from `position` on, the first in the lowest byte, or nil where fewer follow.
+  /// Four bytes from `position` on, the first in the lowest byte, or nil if fewer follow.
   ///
   /// - Precondition: `position` is not negative, as in `matches(_:at:)`.
   @inline(__always)
@@ -169,7 +169,7 @@ extension RawSpan {
 
   /// All the bytes of a span that has fewer than eight, the first in the lowest byte; then zeros.
   ///
-  /// Loads overlap where there are fewer bytes than they have together, and find the same there.
+  /// Loads overlap if there are fewer bytes than they have together, and find the same there.
   @inline(__always)
   var shortWord: UInt64 {
     precondition(byteCount < 8, "the bytes are no part of a word")
@@ -190,11 +190,11 @@ extension RawSpan {
       | UInt64(byte(unchecked: last)) &<< UInt64(truncatingIfNeeded: last &* 8)
   }
 
-  /// Sixteen bytes from `position` on, or nil where fewer follow.
+  /// Sixteen bytes from `position` on, or nil if fewer follow.
   @inlinable
   func vector(at position: Int, within bounds: WordBounds) -> SIMD16<UInt8>? {
     guard _fastPath(UInt(bitPattern: position) < bounds.vectorPositions) else { return nil }
-    // SAFETY: as for `word`, with 16 in the place of 8.
+    // SAFETY: as for `word`, with 16 instead of 8.
     return unsafe vector(unchecked: position)
   }
 
@@ -217,8 +217,8 @@ extension RawSpan {
   }
 }
 
-// Literals. Their length and their bytes are known to the compiler, so that of what is written below
-// one branch remains, and in it a comparison with a constant for each eight bytes.
+// The compiler knows a literal's length and bytes. So only one of the branches below remains, with one
+// comparison against a constant for each eight bytes.
 
 extension RawSpan {
   /// Whether the bytes of `literal` stand at `position`, within the text.
@@ -260,7 +260,7 @@ extension RawSpan {
   @inlinable
   @inline(__always)
   func matches(quoteAnd literal: StaticString, at position: Int) -> Bool {
-    // SAFETY: the first byte is looked at only where there is one; a literal's bytes live forever.
+    // SAFETY: the first byte is looked at only if there is one; a literal's bytes live forever.
     precondition(
       unsafe literal.utf8CodeUnitCount > 0 && literal.utf8Start.pointee == ASCII.quote,
       "the literal begins with the closing quote")
@@ -284,7 +284,7 @@ extension RawSpan {
 }
 
 extension [UInt8] {
-  /// Appends a copy of bytes: one by one where they are few, all at once otherwise.
+  /// Appends a copy of bytes: one by one if they are few, all at once otherwise.
   mutating func append(copying bytes: RawSpan) {
     guard bytes.byteCount > 8 else {
       for index in 0..<bytes.byteCount { append(bytes.byteOrZero(at: index)) }

@@ -13,12 +13,12 @@ enum Word {
   @inlinable
   static func repeating(_ byte: UInt8) -> UInt64 { 0x0101_0101_0101_0101 &* UInt64(byte) }
 
-  /// The index, from 0, of the byte with the lowest mark; 8 where there is none.
+  /// The index, from 0, of the byte with the lowest mark; 8 if there is none.
   @inlinable
   static func firstMark(_ marks: UInt64) -> Int { marks.trailingZeroBitCount &>> 3 }
 
   /// A mask over the bytes below the one with the lowest mark, which is its bit 7; over all eight
-  /// where there is none.
+  /// if there is none.
   @inlinable
   static func maskBelowFirst(_ marks: UInt64) -> UInt64 {
     (marks & (0 &- marks)) &>> 7 &- 1
@@ -31,7 +31,7 @@ enum Word {
   ///
   /// For a byte below 0x80, `byte ^ c` is below 0x80 and zero only for `c`, so subtracting 1 sets
   /// bit 7 only then; subtracting 0x20 sets it only below 0x20. A byte from 0x80 up is marked by
-  /// its own bit 7. A subtraction borrows from the next byte only where it has set its mark.
+  /// its own bit 7. A subtraction borrows from the next byte only if it has set its mark.
   @inlinable
   static func specialInString(_ word: UInt64) -> UInt64 {
     let quotes = (word ^ repeating(ASCII.quote)) &- repeating(1)
@@ -70,7 +70,7 @@ enum Word {
     return (values | (values &+ repeating(6))) & repeating(0xF0)
   }
 
-  /// How many digits a number has that begins in the lowest byte, one to seven; nil where there are
+  /// How many digits a number has that begins in the lowest byte, one to seven; nil if there are
   /// others, or a zero that more digits follow (RFC 8259 §6 does not allow it).
   ///
   /// - Parameter bitCount: how many bits are below the lowest mark of `notDigit(word)`, 64 for none.

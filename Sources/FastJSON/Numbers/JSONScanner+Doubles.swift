@@ -8,10 +8,10 @@
 // and larger exponents see `Double.init(nearestTo:timesTenToThe:)`.
 
 extension JSONScanner {
-  /// Reads a number as most are: with no more than nineteen digits in all, and sixteen behind the point.
+  /// Reads a usual number: at most nineteen digits, at most sixteen of them after the point.
   ///
   /// - Precondition: a digit or a minus sign is next.
-  /// - Returns: nil where another number is next, or none; the scanner is then where it was.
+  /// - Returns: nil if another number is next, or none; the scanner then does not move.
   @usableFromInline
   mutating func usualDouble() -> Double? {
     #if arch(x86_64) && !PORTABLE
@@ -70,11 +70,11 @@ extension JSONScanner {
 
   #if arch(x86_64) && !PORTABLE
     /// The same for numbers of up to 31 bytes before the exponent: their end is known before their digits are read, so that
-    /// what comes behind them need not wait.
+    /// what comes after them need not wait.
     ///
     /// If they are few, the digits on both sides of a point are joined in one step:
     ///
-    ///     from the end on      …122.419416     those behind the point
+    ///     from the end on      …122.419416     those after the point
     ///     from a byte before   …-122.41941     those in front of it, moved to where they belong
     @inline(__always)
     private mutating func doubleByVector() -> Double? {
@@ -90,7 +90,7 @@ extension JSONScanner {
       return Self.signed(Double(Int64(truncatingIfNeeded: digits)), signCount: number.signCount)
     }
 
-    /// The same where a point follows the whole part.
+    /// The same if a point follows the whole part.
     @inline(__always)
     private mutating func doubleWithFraction(_ number: NumberVector, at start: Int) -> Double? {
       guard let (end, next) = number.endOfFraction(bytes, at: start, within: bounds), end > 16
@@ -101,8 +101,8 @@ extension JSONScanner {
       let count = number.wholeCount &+ fractionCount
       let isShort = fractionCount <= 11 && count <= 15
       let digits: UInt64
-      // What a program has printed in full mostly has more behind the point, and is read in one way whether it has sixteen
-      // digits or seventeen, which the processor could not guess.
+      // A double printed in full has sixteen or seventeen digits. Both take the long path, since the
+      // processor could not predict a branch between them.
       if isShort {
         // SAFETY: as above.
         let before = unsafe bytes.vector(unchecked: end &- 17)
@@ -162,7 +162,7 @@ extension JSONScanner {
 
   /// Reads the exponent of a number whose digits have been read.
   ///
-  /// - Returns: its value; nil where there is no valid exponent, or the number is too large.
+  /// - Returns: its value; nil if there is no valid exponent, or the number is too large.
   @inline(never)
   private mutating func scaledDouble(
     _ digits: UInt64, _ fractionCount: Int, signCount: Int, exponentAt position: Int
@@ -175,9 +175,9 @@ extension JSONScanner {
     return signCount == 1 ? -magnitude : magnitude
   }
 
-  /// Reads the exponent that may stand behind a number.
+  /// Reads the exponent that may stand after a number.
   ///
-  /// - Returns: 0 where there is none, nil where it is not valid or has more than seven digits.
+  /// - Returns: 0 if there is none, nil if it is not valid or has more than seven digits.
   @inline(__always)
   private func exponent(at position: inout Int) -> Int? {
     guard bytes.byteOrZero(at: position) | 0x20 == ASCII.e else { return 0 }
@@ -194,7 +194,7 @@ extension JSONScanner {
 
   /// Reads a number, a digit or a minus sign of which is next.
   ///
-  /// - Returns: its value, or nil where no valid number is next, or it is too large, or it has more than
+  /// - Returns: its value, or nil if no valid number is next, or it is too large, or it has more than
   ///   nineteen digits and the first nineteen do not tell which double is nearest; the scanner is then where
   ///   it was.
   @inline(never)
@@ -251,7 +251,7 @@ extension JSONScanner {
   /// The number lies between that of its first nineteen digits and the next one of as many. Mostly the same
   /// double is the nearest to both.
   ///
-  /// - Returns: nil where it is not.
+  /// - Returns: nil if it is not.
   @inline(never)
   private static func longMagnitude(
     of digits: JSONSlice, in bytes: RawSpan, exponent: Int
@@ -283,7 +283,7 @@ extension JSONScanner {
 extension RawSpan {
   /// The digits that stand at `start`, one to sixteen, as a number.
   ///
-  /// - Returns: nil where there is none, or more.
+  /// - Returns: nil if there is none, or more.
   @inline(__always)
   func fraction(
     at start: Int, within bounds: WordBounds
@@ -308,7 +308,7 @@ struct DecimalDigits {
   /// So many digits are always below 2⁶⁴.
   static let countMax = 19
 
-  /// What they spell; of no meaning where there are more than `countMax`.
+  /// Their value; meaningless if there are more than `countMax`.
   private(set) var value: UInt64 = 0
   private(set) var count = 0
 

@@ -8,8 +8,8 @@
 extension JSONScanner {
   /// Reads a number that is an integer and fits `T`.
   ///
-  /// - Throws: `expectedNumber`, `expectedInteger` where it has a fraction or an exponent (also
-  ///   where these leave a whole number, as in `1.0`), `numberOutOfRange`.
+  /// - Throws: `expectedNumber`, `expectedInteger` if it has a fraction or an exponent (also
+  ///   if these leave a whole number, as in `1.0`), `numberOutOfRange`.
   @inlinable
   public mutating func integer<T: FixedWidthInteger>(
     as type: T.Type = Int64.self
@@ -29,7 +29,7 @@ extension JSONScanner {
     return value
   }
 
-  /// The error of a number that does not fit the type; there will be no other from now on.
+  /// The error for a number that does not fit the type; all later calls are refused.
   @usableFromInline
   @inline(never)
   mutating func outOfRange(at start: Int) -> JSONError {
@@ -39,7 +39,7 @@ extension JSONScanner {
 
   /// Reads an integer of up to seven digits without a sign.
   ///
-  /// - Returns: nil where another number is next, or none; the scanner is then where it was.
+  /// - Returns: nil if another number is next, or none; the scanner then does not move.
   @inlinable
   @inline(__always)
   mutating func shortInteger() -> UInt64? {
@@ -71,7 +71,7 @@ extension JSONScanner {
     return count == 0 ? value : value &* .powersOfTen[count] &+ Word.decimal(next, count: count)
   }
 
-  /// Whether a byte behind digits is neither a point nor the letter of an exponent.
+  /// Whether a byte after digits is neither a point nor the letter of an exponent.
   @inlinable
   @inline(__always)
   static func endsInteger(_ byte: UInt8) -> Bool {
@@ -105,9 +105,9 @@ extension JSONScanner {
 
   /// Reads a number as the nearest `Double`.
   ///
-  /// - Throws: `expectedNumber`; `numberOutOfRange` where the number is beyond the largest finite
+  /// - Throws: `expectedNumber`; `numberOutOfRange` if the number is beyond the largest finite
   ///   `Double`. One that is too small becomes zero.
-  /// - Complexity: O(n) in the digits; allocates only where there are more than nineteen digits and these lie
+  /// - Complexity: O(n) in the digits; allocates only if there are more than nineteen digits and these lie
   ///   next to the middle between two doubles.
   @inlinable
   @inline(__always)
@@ -188,9 +188,9 @@ extension JSONScanner {
 }
 
 extension RawSpan {
-  /// The integer of up to seven digits without a sign that stands at `start`: one word holds it and the byte behind it.
+  /// The integer of up to seven digits without a sign that stands at `start`: one word holds it and the byte after it.
   ///
-  /// - Returns: nil where another number is there, or none.
+  /// - Returns: nil if another number is there, or none.
   @inlinable
   @inline(__always)
   func shortInteger(

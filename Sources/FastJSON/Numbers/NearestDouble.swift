@@ -3,7 +3,7 @@
 // Without Fallback", 2023).
 //
 //     digits          up to 64 bits, moved up until the highest is set
-//     × 10ⁿ           its 64 leading bits, and the next 64 only where they could change the result
+//     × 10ⁿ           its 64 leading bits, and the next 64 only if they could change the result
 //     = product       of its leading bits 53 are the double's, and the next one tells how to round
 //
 // Only where the product lies in the middle between two doubles must it be known whether that is exact.

@@ -1,6 +1,6 @@
 // A number, RFC 8259 §6, sixteen or thirty-two bytes at once.
 //
-// Where numbers stand one behind the other, in coordinates or measurements, a scanner waits for each:
+// Where numbers stand one after the other, in coordinates or measurements, a scanner waits for each:
 // digits lead to the point, the point to more digits, these to the next comma, and none of these
 // steps can begin before the one before has ended. Here both ends come from one word with a bit for each byte:
 //
@@ -17,22 +17,22 @@
 ///
 /// Places are counted from the number's first byte.
 struct NumberVector {
-  /// 1 where it begins with a minus sign, otherwise 0.
+  /// 1 if it begins with a minus sign, otherwise 0.
   let signCount: Int
   /// Where its whole part ends.
   let wholeEnd: Int
   /// The byte that stands there.
   let next: UInt8
-  /// A bit for each of the first sixteen bytes that stands behind that one and is no digit.
+  /// A bit for each of the first sixteen bytes that stands after that one and is not a digit.
   private let others: UInt32
 
-  /// The number that begins at `start`; nil where its whole part is wrong, too long, or near the end of the text.
+  /// The number that begins at `start`; nil if its whole part is wrong, too long, or near the end of the text.
   ///
   /// - Precondition: a digit or a minus sign stands there.
   @inline(__always)
   init?(_ bytes: RawSpan, at start: Int, within bounds: WordBounds) {
     guard var marks = bytes.nonDigits(at: start, within: bounds) else { return nil }
-    // A minus sign is the one first byte that is no digit.
+    // A minus sign is the one first byte that is not a digit.
     signCount = Int(marks & 1)
     marks &= ~1
     others = marks & (marks &- 1)
@@ -54,7 +54,7 @@ struct NumberVector {
   @inline(__always)
   var wholeCount: Int { wholeEnd &- signCount }
 
-  /// The byte behind the digits that follow the point; nil where there are none, or too many.
+  /// The byte after the digits that follow the point; nil if there are none, or too many.
   ///
   /// - Precondition: `next` is a point, and the arguments are those that the number was made with.
   @inline(__always)
@@ -78,7 +78,7 @@ extension RawSpan {
   ///
   /// Short enough is what `NumberVector` takes; on other processors up to seven digits, a point and seven more.
   ///
-  /// - Returns: nil where no such number is there.
+  /// - Returns: nil if no such number is there.
   @inline(__always)
   func endOfUsualNumber(from start: Int, within bounds: WordBounds) -> Int? {
     #if arch(x86_64) && !PORTABLE
@@ -101,7 +101,7 @@ extension RawSpan {
     return end.place
   }
 
-  /// A bit for each of sixteen bytes that is no digit; nil where fewer follow.
+  /// A bit for each of sixteen bytes that is not a digit; nil if fewer follow.
   @inline(__always)
   fileprivate func nonDigits(at start: Int, within bounds: WordBounds) -> UInt32? {
     vector(at: start, within: bounds).map { UInt32($0.nonDigits.topBits) }

@@ -12,7 +12,7 @@ enum PowersOfTen {
   @inline(__always)
   static func binaryExponent(_ exponent: Int) -> Int { (exponent &* 217_706) &>> 16 }
 
-  /// Numbers in the program, since a table that is worked out at the start costs a call at each use.
+  /// Literals, since a table that is computed lazily costs a call at each use.
   private static let table: InlineArray<667, UInt128> = [
     0xEEF453D6923BD65A113FAA2906A13B40, 0x9558B4661B6565F84AC7CA59A424C508,
     0xBAAEE17FA23EBF765D79BCF00D2DF64A, 0xE95A99DF8ACE6F53F4D82C2C107973DD,

@@ -1,7 +1,7 @@
-/// A number with at most eight digits before the point and seven behind it, as most doubles are that
+/// A number with at most eight digits before the point and seven after it, as most doubles are that
 /// a person wrote, or an instrument.
 ///
-/// The search for the shortest text that reads back equal is long. But where *any* text of at most
+/// The search for the shortest text that reads back equal is long. But if *any* text of at most
 /// fifteen digits reads back equal, it is the shortest, but for zeros at its end: no two numbers of
 /// so many digits are read as the same double. So the number is multiplied by 10⁷ and rounded, and
 /// that is divided by 10⁷ again. Both are below 2⁵³ and exact, so that the quotient is the double
@@ -12,7 +12,7 @@ struct ShortDecimal {
   private let units: UInt64
   let isNegative: Bool
 
-  /// The number, or nil where it is none of these, or is so small that the standard library would
+  /// The number, or nil if it is none of these, or is so small that the standard library would
   /// write it with an exponent.
   @inline(__always)
   init?(_ value: Double) {
@@ -30,7 +30,7 @@ struct ShortDecimal {
   /// The number without its fraction, which is below 100,000,000.
   var whole: UInt64 { units / 10_000_000 }
 
-  /// The digits behind the point, one at least, as `Word.digits` gives them.
+  /// The digits after the point, one at least, as `Word.digits` gives them.
   var fraction: (word: UInt64, count: Int) {
     // The eighth is a zero. Zeros at the end are the upper bytes.
     let digits = Word.eightDigits(units % 10_000_000 &* 10)

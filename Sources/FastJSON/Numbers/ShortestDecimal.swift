@@ -27,7 +27,7 @@ struct ShortestDecimal {
     // log₁₀ of the length of the stretch, rounded down: by 2²², log₁₀ 2 is 1,262,611, and log₁₀ ¾ is -524,031.
     let power = (binaryExponent &* 1_262_611 &- (isPowerOfTwo ? 524_031 : 0)) &>> 22
     let scale = Scale(tenToThe: 0 &- power, shift: binaryExponent)
-    // The ends of the stretch belong to it where the double is even.
+    // The ends of the stretch belong to it if the double is even.
     let odd = significand & 1
     let middle = scale.quarters(4 &* significand)
     let lower = scale.quarters(4 &* significand &- (isPowerOfTwo ? 1 : 2)) &+ odd
@@ -93,7 +93,7 @@ extension EmitterRun {
     let decimal = ShortestDecimal(value.magnitude)
     let digits = decimal.digits
     let count = digits.decimalDigitCount
-    /// How many digits stand before the point, where there is no exponent.
+    /// How many digits stand before the point, if there is no exponent.
     let wholeCount = count &+ decimal.exponent
     if value.magnitude > 0x1p53 || wholeCount < -3 {
       exponential(digits, count: count, exponent: wholeCount &- 1)
@@ -130,7 +130,7 @@ extension EmitterRun {
     self.digits(magnitude, count: magnitude < 100 ? 2 : 3)
   }
 
-  /// Writes the last `count` digits of a number, and zeros before them where it has fewer; `count` is in 1...17.
+  /// Writes the last `count` digits of a number, and zeros before them if it has fewer; `count` is in 1...17.
   @inline(__always)
   private mutating func digits(_ value: UInt64, count: Int) {
     var value = value

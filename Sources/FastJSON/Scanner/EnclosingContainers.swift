@@ -1,6 +1,6 @@
 /// The containers around the place that a scanner has reached, as a stack of two bits each.
 ///
-/// The bits say what is due behind a value in the container. Where there is none, they are those of the end.
+/// The bits say what is due after a value in the container. If there is none, they are those of the end.
 ///
 /// The innermost 32 are in a register. What lies around them is in memory that few texts ever need.
 @usableFromInline
@@ -10,15 +10,15 @@ struct EnclosingContainers {
   @usableFromInline var depth: Int
   /// The innermost of them, up to 32, the last one opened in the lowest bits.
   ///
-  /// Two bits are never both zero, so that this is zero just where the register has none left.
+  /// Two bits are never both zero, so that this is zero exactly if the register has none left.
   @usableFromInline var innermost: UInt64 = 0
-  /// Full words of those around them, the outermost first; nil where there never were any.
+  /// Full words of those around them, the outermost first; nil if there never were any.
   @usableFromInline var outer: [UInt64]?
 
   @inlinable
   init(depth: Int) { self.depth = depth }
 
-  /// What may be read behind a value that stands in the innermost container, or in none.
+  /// What may be read after a value that stands in the innermost container, or in none.
   @inlinable
   @inline(__always)
   var dueAfterValue: JSONScanner.Due {
@@ -38,7 +38,7 @@ struct EnclosingContainers {
     pushInRegister(isObject: isObject)
   }
 
-  /// The same where the register has room.
+  /// The same if the register has room.
   @inlinable
   @inline(__always)
   mutating func pushInRegister(isObject: Bool) {
@@ -58,7 +58,7 @@ struct EnclosingContainers {
     if innermost == 0 { refill() }
   }
 
-  /// The same if no word may have to be taken back, which needs a call.
+  /// The same, unless the register may need a refill, which takes a call.
   ///
   /// - Returns: whether it was closed.
   @inlinable

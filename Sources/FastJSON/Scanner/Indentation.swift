@@ -8,9 +8,9 @@
 struct Indentation {
   /// How a token is nested, compared with the one before it.
   enum Level {
-    /// Behind an opening bracket.
+    /// After an opening bracket.
     case inner
-    /// Behind a comma.
+    /// After a comma.
     case same
     /// A closing bracket.
     case outer
@@ -34,7 +34,7 @@ struct Indentation {
     }
   }
 
-  /// The next token from `start` on; nil behind unusual whitespace, and behind any near the end of the text.
+  /// The next token from `start` on; nil after unusual whitespace, and after any near the end of the text.
   ///
   /// It calls nothing, so a method that uses it need not save registers.
   @inline(__always)
@@ -44,9 +44,9 @@ struct Indentation {
     let first = bytes.byteOrZero(at: start)
     if first > ASCII.space { return (start, first) }
     guard let count = bytes.indentationCount(at: start, within: bounds) else { return nil }
-    // SAFETY, of both loads: the text has a byte behind what was counted.
+    // SAFETY, of both loads: the text has a byte after what was counted.
     let expected = prediction(for: level)
-    // Not `==`: the compiler would then go on with the count in the place of what was expected.
+    // Not `==`: the compiler would then go on with the count instead of what was expected.
     if _fastPath(UInt(bitPattern: expected) <= UInt(bitPattern: count)) {
       let byte = unsafe bytes.byte(unchecked: start &+ expected)
       if _fastPath(byte > ASCII.space) {

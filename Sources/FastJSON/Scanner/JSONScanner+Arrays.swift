@@ -12,8 +12,8 @@ extension JSONScanner {
 
   /// Moves to the next element, or reads the end of the array.
   ///
-  /// - Returns: whether an element follows; where none does, the closing bracket has been read.
-  /// - Throws: whatever is wrong with the text; `misplacedCall` where the scanner is not in an array,
+  /// - Returns: whether an element follows; if none does, the closing bracket has been read.
+  /// - Throws: whatever is wrong with the text; `misplacedCall` if the scanner is not in an array,
   ///   or the element before has not been read.
   @inlinable
   @inline(__always)
@@ -42,7 +42,7 @@ extension JSONScanner {
     return true
   }
 
-  /// `nextElement` where whitespace comes first.
+  /// `nextElement` if whitespace comes first.
   @usableFromInline
   @inline(never)
   mutating func nextIndentedElement() throws(JSONError) -> Bool {

@@ -26,7 +26,7 @@ extension JSONScanner {
     /// A value with whitespace before it, or whose first byte nobody has looked at.
     @inlinable static var value: Due { Due(byte: ASCII.space) }
 
-    /// A value that begins with this byte, if that is no whitespace.
+    /// A value that begins with this byte, if that is not whitespace.
     @inlinable
     static func value(_ first: UInt8) -> Due { Due(byte: Swift.max(first, ASCII.space)) }
 

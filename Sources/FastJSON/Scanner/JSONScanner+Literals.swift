@@ -15,7 +15,7 @@ extension JSONScanner {
     return try anyBoolean()
   }
 
-  /// The same with whitespace before it, and where there is something wrong.
+  /// The slow path: handles leading whitespace and errors.
   @usableFromInline
   @inline(never)
   mutating func anyBoolean() throws(JSONError) -> Bool {
@@ -40,7 +40,7 @@ extension JSONScanner {
     due = dueAfterValue
   }
 
-  /// The same with whitespace before it, and where there is something wrong.
+  /// The slow path: handles leading whitespace and errors.
   @usableFromInline
   @inline(never)
   mutating func anyNull() throws(JSONError) {
@@ -57,7 +57,7 @@ extension JSONScanner {
     throw misspelling(of: text, else: kind)
   }
 
-  /// The error of a literal that begins rightly and is not the literal: at the first wrong byte.
+  /// The error for a misspelt literal, at its first wrong byte.
   @inline(never)
   private mutating func misspelling(of text: StaticString, else kind: JSONError.Kind) -> JSONError {
     for index in 0..<text.utf8CodeUnitCount {
@@ -69,7 +69,7 @@ extension JSONScanner {
     return failure(kind)
   }
 
-  /// Steps over the bytes of `literal` if these very bytes come next.
+  /// Steps over the bytes of `literal` if exactly these bytes come next.
   @inlinable
   @inline(__always)
   mutating func take(_ literal: StaticString) -> Bool {

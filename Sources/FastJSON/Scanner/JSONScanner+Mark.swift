@@ -1,5 +1,3 @@
-// Where a scanner is: not only the byte, but also what it knows of the text before it.
-
 extension JSONScanner {
   /// A place that a scanner can be moved back to.
   ///

@@ -12,8 +12,8 @@ extension JSONScanner {
 
   /// Reads the name of the next member and moves to its value, or reads the end of the object.
   ///
-  /// - Returns: the name, or nil where the object ended; its closing brace has then been read.
-  /// - Throws: whatever is wrong with the text; `misplacedCall` where the scanner is not in an object,
+  /// - Returns: the name, or nil if the object ended; its closing brace has then been read.
+  /// - Throws: whatever is wrong with the text; `misplacedCall` if the scanner is not in an object,
   ///   or the value of the name before has not been read.
   @inlinable
   @inline(__always)
@@ -22,7 +22,7 @@ extension JSONScanner {
     let byte = bytes.byteOrZero(at: cursor)
     if due == .nextName {
       if byte == ASCII.comma {
-        name = usualNameBehindComma()
+        name = usualNameAfterComma()
       } else if byte == ASCII.closeBrace ? endUsualContainer(at: cursor) : endIndentedObject() {
         return nil
       }
@@ -38,9 +38,9 @@ extension JSONScanner {
   mutating func usualFirstName() -> JSONSlice? { usualName(.inner, from: cursor) }
 
   @usableFromInline
-  mutating func usualNameBehindComma() -> JSONSlice? { usualName(.same, from: cursor &+ 1) }
+  mutating func usualNameAfterComma() -> JSONSlice? { usualName(.same, from: cursor &+ 1) }
 
-  /// Reads a name as most are and moves to its value; nil for any other, and the scanner stays where it is.
+  /// Reads a usual name and moves to its value; for any other, gives nil and does not move.
   @inline(__always)
   private mutating func usualName(_ level: Indentation.Level, from start: Int) -> JSONSlice? {
     guard let token = usualToken(level, from: start),
@@ -51,7 +51,7 @@ extension JSONScanner {
     return member.name
   }
 
-  /// Reads the closing brace, if it comes next behind usual whitespace.
+  /// Reads the closing brace, if it comes next after usual whitespace.
   @usableFromInline
   mutating func endIndentedObject() -> Bool {
     guard let token = usualToken(.outer, from: cursor) else { return false }
@@ -72,7 +72,7 @@ extension JSONScanner {
     return member.name
   }
 
-  /// Reads the name that must stand at the position, and finds the value behind its colon.
+  /// Reads the name that must stand at the position, and finds the value after its colon.
   @inline(__always)
   mutating func anyMember() throws(JSONError) -> (name: JSONString, value: Token) {
     guard bytes.byteOrZero(at: cursor) == ASCII.quote else { throw failure(.expectedName) }

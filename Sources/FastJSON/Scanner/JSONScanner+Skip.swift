@@ -16,11 +16,11 @@ extension JSONScanner {
 
   /// Steps over a value that the caller has read in some other way: by a guess, mostly.
   ///
-  /// The caller answers for it that the bytes from `position` to `end` are one valid value, with
+  /// The caller guarantees that the bytes from `position` to `end` are one valid value, with
   /// whitespace around it at most; whether it ends there (and `12` is not the first half of `123`) is
   /// seen by what is read next. A debug build checks it.
   ///
-  /// - Throws: `misplacedCall` where no value is due.
+  /// - Throws: `misplacedCall` if no value is due.
   /// - Precondition: `end` is in `position...bytes.byteCount`.
   @inlinable
   public mutating func skipValue(endingAt end: Int) throws(JSONError) {
@@ -210,8 +210,7 @@ extension JSONScanner {
 extension JSONScanner {
   /// Whether a byte is a digit or a minus sign.
   ///
-  /// No branch tells the two apart: which numbers are negative is nothing that a processor can
-  /// guess.
+  /// No branch tells the two apart, since a processor cannot predict signs.
   @inlinable
   @inline(__always)
   static func beginsNumber(_ byte: UInt8) -> Bool {
@@ -239,7 +238,7 @@ extension JSONScanner {
 extension RawSpan {
   /// Where an integer of up to seven digits without a sign ends; a digit or a minus sign stands at `start`.
   ///
-  /// - Returns: nil where another number begins there.
+  /// - Returns: nil if another number begins there.
   @inline(__always)
   func endOfShortInteger(from start: Int, within bounds: WordBounds) -> Int? {
     guard let word = wordOrEnd(at: start, within: bounds) else { return nil }

@@ -1,6 +1,6 @@
 // Whitespace, RFC 8259 §2: space, tab, line feed and carriage return, and nothing else.
 
-/// The first byte behind whitespace, and where it stands.
+/// The first byte after whitespace, and where it stands.
 typealias Token = (place: Int, byte: UInt8)
 
 extension JSONScanner {
@@ -29,7 +29,7 @@ extension JSONScanner {
 // Functions of the text and not of the scanner, which would be copied for each call that does not move it.
 
 extension RawSpan {
-  /// Where the first byte stands from `start` on that is no whitespace, and that byte; the end of the text and 0
+  /// Where the first byte stands from `start` on that is not whitespace, and that byte; the end of the text and 0
   /// if there is none.
   @inline(__always)
   func firstToken(from start: Int, within bounds: WordBounds) -> Token {

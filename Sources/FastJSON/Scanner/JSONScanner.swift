@@ -27,7 +27,7 @@
 /// Between the calls the scanner remembers which containers are open and what may come next, so that
 /// it cannot be led past a fault: a call that does not belong where it is made (a name where a value
 /// is due, an element of an object, the same value twice, the end before all containers have ended)
-/// throws `misplacedCall`, whatever the text. So where calls in any order have led to `end()` and it
+/// throws `misplacedCall`, whatever the text. So if calls in any order have led to `end()` and it
 /// has not thrown, the text is one valid value.
 ///
 /// After a call has thrown, the position is unspecified, and every further call throws. A scanner
@@ -109,8 +109,8 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   ///
   /// Steps over whitespace only.
   ///
-  /// - Throws: `expectedValue` where no value begins, `unexpectedEnd` at the end of the text,
-  ///   `misplacedCall` where no value is due.
+  /// - Throws: `expectedValue` if no value begins, `unexpectedEnd` at the end of the text,
+  ///   `misplacedCall` if no value is due.
   @inlinable
   @inline(__always)
   public mutating func peek() throws(JSONError) -> JSONKind {
@@ -121,13 +121,13 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     if Self.beginsNumber(byte) { return .number }
     if byte == ASCII.n { return .null }
     if byte == ASCII.t || byte == ASCII.f { return .boolean }
-    return try peekBehindWhitespace()
+    return try peekAfterWhitespace()
   }
 
-  /// The same where no value begins at the position.
+  /// The same if no value begins at the position.
   @usableFromInline
   @inline(never)
-  mutating func peekBehindWhitespace() throws(JSONError) -> JSONKind {
+  mutating func peekAfterWhitespace() throws(JSONError) -> JSONKind {
     guard due.isValue else { throw misplacedCall() }
     guard due == .value else { throw failure(.expectedValue) }
     due = .value(skipWhitespace())
@@ -139,7 +139,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   ///
   /// After this nothing may be read any more.
   ///
-  /// - Throws: `trailingBytes`, with the offset of the first of them; `misplacedCall` where the value
+  /// - Throws: `trailingBytes`, with the offset of the first of them; `misplacedCall` if the value
   ///   has not been read to its end.
   @inlinable
   @inline(__always)
@@ -156,7 +156,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @inlinable
   var depth: Int { open.depth }
 
-  /// What may be read behind the next value, which the innermost container decides.
+  /// What may be read after the next value, which the innermost container decides.
   @inlinable
   @inline(__always)
   var dueAfterValue: Due { open.dueAfterValue }
@@ -185,7 +185,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     due = isObject ? .firstName : .firstElement
   }
 
-  /// The same with whitespace before it, and where there is something wrong.
+  /// The slow path: handles leading whitespace and errors.
   @usableFromInline
   @inline(never)
   mutating func beginAny(
@@ -225,9 +225,9 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     indentation.usualToken(level, from: start, in: bytes, within: bounds)
   }
 
-  /// Moves to the next member or element of a container, behind any whitespace, or reads the container's end.
+  /// Moves to the next member or element of a container, after any whitespace, or reads the container's end.
   ///
-  /// - Returns: the first byte of the member or element; nil where the container has ended.
+  /// - Returns: the first byte of the member or element; nil if the container has ended.
   @inline(__always)
   mutating func anyNextItem(
     isFirst: Bool, before closing: UInt8, else kind: JSONError.Kind
@@ -246,7 +246,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     return token.byte
   }
 
-  /// The error of a call that does not belong here; there will be no other from now on.
+  /// The error for a misplaced call; all later calls are refused.
   @usableFromInline
   @inline(never)
   mutating func misplacedCall() -> JSONError {
@@ -262,7 +262,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     return failure(kind)
   }
 
-  /// An error at the position, or `unexpectedEnd` where no byte is left to blame.
+  /// An error at the position, or `unexpectedEnd` if no byte is left to blame.
   @usableFromInline
   @inline(never)
   mutating func failure(_ kind: JSONError.Kind) -> JSONError {

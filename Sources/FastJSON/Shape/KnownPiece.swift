@@ -1,14 +1,14 @@
-/// Up to 32 bytes of a text that was read before, and what came behind them.
+/// Up to 32 bytes of a text that was read before, and what came after them.
 @usableFromInline
 @frozen
 struct KnownPiece<Follower: Equatable & BitwiseCopyable> {
-  /// The bytes, eight to a word, the first in the lowest byte; zeros behind them.
+  /// The bytes, eight to a word, the first in the lowest byte; zeros after them.
   @usableFromInline let words: SIMD4<UInt64>
   /// A mask over the bytes.
   @usableFromInline let mask: SIMD4<UInt64>
   /// How many bytes there are.
   @usableFromInline let byteCount: UInt8
-  /// What comes behind the piece; nil for another piece at once.
+  /// What comes after the piece; nil for another piece at once.
   @usableFromInline let follower: Follower?
 
   /// The place of the first piece that may come next; 0 for none.
@@ -31,7 +31,7 @@ struct KnownPiece<Follower: Equatable & BitwiseCopyable> {
     self.follower = follower
   }
 
-  /// Whether two pieces are the same bytes with the same behind them.
+  /// Whether two pieces are the same bytes with the same after them.
   @inlinable
   func isSame(as other: Self) -> Bool {
     words == other.words && byteCount == other.byteCount && follower == other.follower

@@ -14,7 +14,7 @@
 /// What stands between the values of texts that were read before: texts like them are compared with it, and need
 /// not be searched for names.
 ///
-/// `Follower` tells what comes behind a piece: which value, or that the text ends.
+/// `Follower` tells what comes after a piece: which value, or that the text ends.
 ///
 ///     var place = pieces.start
 ///     while let follower = guess.advance(over: pieces, at: &place) {
@@ -26,7 +26,7 @@
 /// between them. So if that one was valid, and each value is read strictly and is of the kind that stood there
 /// before, this one is valid too.
 ///
-/// A few texts are kept. Where there is no room for another one, it is not, as long as most texts are like those
+/// A few texts are kept. If there is no room for another one, it is not, as long as most texts are like those
 /// that are known; otherwise all are forgotten.
 public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
   /// The tree: pieces hold the places of others, and the first one is its empty root.
@@ -64,7 +64,7 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
   @inlinable
   public var start: Place { Place(index: pieces[0].next) }
 
-  /// Steps over the next piece and tells what comes behind it; nil where none of those that may stand there
+  /// Steps over the next piece and tells what comes after it; nil if none of those that may stand there
   /// does.
   @inlinable
   @inline(__always)
@@ -110,8 +110,8 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
 
   /// Remembers a text.
   ///
-  /// - Parameter parts: its pieces from the first byte to the last, and what comes behind each. What comes
-  ///   behind the last one may stand nowhere else.
+  /// - Parameter parts: its pieces from the first byte to the last, and what comes after each. What comes
+  ///   after the last one may stand nowhere else.
   /// - Complexity: O(n) in the bytes of the pieces.
   @inlinable
   public mutating func learn(
@@ -135,9 +135,9 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
     }
   }
 
-  /// Where a piece stands that comes behind the one at `parent`; it is added if it is new.
+  /// Where a piece stands that comes after the one at `parent`; it is added if it is new.
   ///
-  /// - Returns: nil where there is no room.
+  /// - Returns: nil if there is no room.
   @inlinable
   mutating func place(of piece: KnownPiece<Follower>, after parent: Int) -> Int? {
     var before: Int?
@@ -169,7 +169,7 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
 extension JSONGuess {
   /// Steps over the next piece of a known text.
   ///
-  /// - Returns: what comes behind it; nil where no piece stands here that may, and then the cursor may have
+  /// - Returns: what comes after it; nil if no piece stands here that may, and then the cursor may have
   ///   moved.
   /// - Complexity: a comparison of 32 bytes for each piece that may stand here.
   @inlinable

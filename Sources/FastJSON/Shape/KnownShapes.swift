@@ -16,7 +16,7 @@
 ///
 /// What is compared stood in a valid value. The rest is read by the scanner, as strictly as ever: a string up
 /// to and including its closing quote, a number up to the first byte that cannot belong to it. With another
-/// string in the place of a string, and another number in the place of a number, a valid value stays valid
+/// string in place of a string, and another number in place of a number, a valid value stays valid
 /// (RFC 8259 §2 to §7), and as deep as it was.
 package struct KnownShapes: Sendable {
   private var pieces = KnownPieces<ShapeFollower>()
@@ -31,12 +31,12 @@ package struct KnownShapes: Sendable {
 
   /// Where the value ends that begins at `start`, if it has a known shape.
   ///
-  /// - Returns: nil where its shape is not known, or it is not valid.
+  /// - Returns: nil if its shape is not known, or it is not valid.
   /// - Complexity: O(n) in its bytes.
   package mutating func endOfValue(in text: RawSpan, from start: Int) -> Int? {
     guard pieces.areWorthTrying else { return nil }
     var scanner = JSONScanner(text, from: start, depth: depth)
-    // A position of our own stays in a register, which a scanner's does not where it is lent to others.
+    // A local position stays in a register; the scanner's does not, since its address is passed on.
     var position = start
     var place = pieces.start
     while let follower = pieces.follower(
@@ -57,7 +57,7 @@ package struct KnownShapes: Sendable {
     return nil
   }
 
-  /// Remembers the shape of a value, where that is worth the time; what is no valid value is not learnt.
+  /// Remembers the shape of a value, if it is valid and learning is worth the time.
   package mutating func learn(_ value: JSONSlice, of text: RawSpan) {
     guard pieces.areWorthLearning else { return }
     var scanner = JSONScanner(text, from: value.start, depth: depth)
@@ -66,7 +66,7 @@ package struct KnownShapes: Sendable {
   }
 }
 
-/// What comes behind a piece of a value.
+/// What comes after a piece of a value.
 private enum ShapeFollower: UInt8 {
   /// The contents of a string and the closing quote.
   case string
@@ -106,7 +106,7 @@ private enum ShapeFollower: UInt8 {
 }
 
 extension JSONScanner {
-  /// Where the string ends whose contents begin at `start`, its closing quote included; nil where it is not
+  /// Where the string ends whose contents begin at `start`, its closing quote included; nil if it is not
   /// valid.
   @inline(__always)
   fileprivate mutating func endOfString(from start: Int) -> Int? {
@@ -114,7 +114,7 @@ extension JSONScanner {
     return (try? stringContents()) == nil ? nil : cursor
   }
 
-  /// Where the number ends that begins at `start`; nil where none does.
+  /// Where the number ends that begins at `start`; nil if none does.
   @inline(__always)
   fileprivate mutating func endOfNumber(from start: Int) -> Int? {
     guard Self.beginsNumber(bytes.byteOrZero(at: start)) else { return nil }

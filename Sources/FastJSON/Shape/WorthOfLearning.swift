@@ -1,8 +1,8 @@
 /// Decides whether it is worth the time to learn how texts are written, and to compare others with that.
 ///
-/// To learn a text costs as much as to scan several. So that takes credit, and each text that was known gives
-/// some back. Where hardly any is, the credit is soon used up, and nothing is tried or learnt any more, until
-/// 1,024 texts later there is credit for another attempt: other texts may have come.
+/// Learning a text costs as much as scanning several, so it spends credit, and each recognised text earns
+/// some. Without credit nothing is tried or learnt. After 1,024 more texts there is credit for another
+/// attempt, since the input may have changed.
 @usableFromInline
 @frozen
 struct WorthOfLearning: Sendable {

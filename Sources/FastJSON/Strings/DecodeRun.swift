@@ -1,10 +1,9 @@
 /// Room at the end of an array of bytes, which a decoded string is written into.
 ///
-/// An array makes sure at each byte that it is its memory's only owner and that there is room. A
-/// string with escapes is never longer than what it is written as, so room for all of it is made
-/// once.
+/// An array checks uniqueness and capacity for each appended byte. Decoding never makes a string longer,
+/// so room for all of it is reserved once.
 ///
-/// Invariant: `start ≤ next ≤ limit`, and behind `limit` there is room for a vector.
+/// Invariant: `start ≤ next ≤ limit`, and after `limit` there is room for a vector.
 @safe
 struct DecodeRun: ~Copyable, ~Escapable {
   private let start: UnsafeMutableRawPointer
@@ -70,7 +69,7 @@ struct DecodeRun: ~Copyable, ~Escapable {
   @inline(__always)
   var hasRoomForTwoBlocks: Bool { unsafe limit - next >= 2 * ByteBlock.byteCount }
 
-  /// Stores a block behind what has been written; `keepDrafted` says how much of it counts.
+  /// Stores a block after what has been written; `keepDrafted` says how much of it counts.
   ///
   /// SAFETY: the caller has shown that there is room for it.
   @inline(__always)
@@ -109,10 +108,10 @@ struct DecodeRun: ~Copyable, ~Escapable {
     unsafe self.word(unchecked: word, count: count)
   }
 
-  /// Writes the bytes of a slice of `text`, and behind them the lowest `count` bytes of a word, for
+  /// Writes the bytes of a slice of `text`, and after them the lowest `count` bytes of a word, for
   /// which room is made sure of together; `count` is in 0...8.
   ///
-  /// Up to sixteen bytes of the text are one load and one store where so many follow.
+  /// Up to sixteen bytes of the text are one load and one store if so many follow.
   ///
   /// - Precondition: the slice lies in the text, and there is room.
   @inline(__always)
@@ -127,10 +126,10 @@ struct DecodeRun: ~Copyable, ~Escapable {
       copiedCount >= 0 && count >= 0 && count <= 8 && copiedCount <= room &- count,
       "a string has grown by decoding")
     if copiedCount <= 16, let vector = text.vector(at: slice.start, within: bounds) {
-      // SAFETY: next ≤ limit, behind which lies the slack of sixteen bytes.
+      // SAFETY: next ≤ limit, after which lies the slack of sixteen bytes.
       unsafe next.storeBytes(of: vector, as: SIMD16<UInt8>.self)
     } else {
-      // SAFETY: copiedCount ≤ room, and behind the room lies the slack.
+      // SAFETY: copiedCount ≤ room, and after the room lies the slack.
       unsafe Self.copy(slice, of: text, to: next, room: room)
     }
     // SAFETY: next + copiedCount + count ≤ limit; the store may go beyond it by no more than 8 bytes,
@@ -162,8 +161,8 @@ struct DecodeRun: ~Copyable, ~Escapable {
     unsafe target.storeBytes(of: block.v3, toByteOffset: 48, as: SIMD16<UInt8>.self)
   }
 
-  /// Copies a slice of `text`; up to 64 bytes are four loads and stores where so many follow, so that
-  /// no branch asks how many they are.
+  /// Copies a slice of `text`; up to 64 bytes are four loads and stores if so many follow, so that
+  /// no branch depends on their count.
   ///
   /// SAFETY: the caller has shown that there are `room` bytes and the slack at `target`, and that the
   /// slice has no more than `room`.

@@ -1,8 +1,8 @@
 /// The letters of the escapes of two bytes, RFC 8259 §7.
 ///
-/// Neither way branches for each letter: that would be guessed wrongly at every other escape.
+/// Neither direction branches on the letter, which would be mispredicted at every other escape.
 enum EscapeLetter {
-  /// The byte that a letter behind a backslash stands for; 0 for `u`, and for what may not stand there.
+  /// The byte that a letter after a backslash stands for; 0 for `u`, and for what may not stand there.
   ///
   /// The eight letters differ in four bits of a product, which choose a place in two rows: in one stands the letter, in
   /// the other its byte.
@@ -17,7 +17,7 @@ enum EscapeLetter {
     return unsafe rows.utf8Start[place] == letter ? rows.utf8Start[16 &+ place] : 0
   }
 
-  /// The letter that stands for a byte behind a backslash; 0 where there is none.
+  /// The letter that stands for a byte after a backslash; 0 if there is none.
   ///
   /// The seven bytes that have one differ in the lower three bits of `byte ^ byte >> 5`, which choose
   /// a place in two words: in one stands the byte, in the other its letter.

@@ -1,11 +1,11 @@
 // Strings that are checked and decoded in one pass, 64 bytes at a time.
 //
 // `string()` checks a string, and `decode` goes through it a second time. Here a block is asked at once where its
-// backslashes, quotes and control characters are, and whether all of it is UTF-8 (`UTF8Block`). Behind each escape
-// 64 bytes are copied, of which those up to the next escape are kept: no branch asks how many they are.
+// backslashes, quotes and control characters are, and whether all of it is UTF-8 (`UTF8Block`). After each escape
+// 64 bytes are copied, of which those up to the next escape are kept: no branch depends on their count.
 //
-// This is for strings that are right and far enough from the end of the text. At anything else it gives up, and the two
-// passes find the error or the end.
+// This handles valid strings that are far enough from the end of the text, and leaves all others to the
+// two passes.
 
 extension JSONScanner {
   /// Reads a string and gives its bytes without escapes, as UTF-8.
@@ -26,7 +26,7 @@ extension JSONScanner {
     return try anyString(decodedIn: &memory)
   }
 
-  /// Reads a string of ASCII without escapes; nil where something else is next.
+  /// Reads a string of ASCII without escapes; nil if something else is next.
   @inlinable
   @inline(__always)
   mutating func usualString() -> JSONSlice? {
@@ -66,7 +66,7 @@ extension JSONScanner {
 extension RawSpan {
   /// Checks and decodes the string whose contents begin at `start`.
   ///
-  /// - Returns: the offset behind its closing quote, and how many bytes were written; nil where something is wrong, the
+  /// - Returns: the offset after its closing quote, and how many bytes were written; nil if something is wrong, the
   ///   text ends soon, or the memory is too short.
   @inline(__always)
   fileprivate func decodeString(

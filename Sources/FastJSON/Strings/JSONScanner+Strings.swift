@@ -64,8 +64,8 @@ extension JSONScanner {
     while true {
       let byte = bytes.byteOrZero(at: index)
       if byte == ASCII.backslash || byte >= 0x80 {
-        // In a name one letter with an accent is mostly all there is; where two are, more will follow. A
-        // block looks back at three bytes, which have been read here.
+        // One special character often stays alone, but after two, more are likely. A block looks back at
+        // three bytes, which have been checked here.
         if !isFirst, !hasScanned, index &- start >= StringBlock.lookBehindByteCount {
           let scan = StringBlock.scan(bytes, from: index, within: bounds)
           index = scan.position
@@ -94,7 +94,7 @@ extension JSONScanner {
     }
   }
 
-  /// The offset behind the escape whose backslash stands at `index`.
+  /// The offset after the escape whose backslash stands at `index`.
   func endOfEscape(at index: Int) throws(JSONError) -> Int {
     switch bytes.byteOrZero(at: index &+ 1) {
     case ASCII.quote, ASCII.backslash, ASCII.slash, ASCII.b, ASCII.f, ASCII.n, ASCII.r, ASCII.t:
@@ -110,7 +110,7 @@ extension JSONScanner {
     }
   }
 
-  /// The offset behind the UTF-8 sequence of two to four bytes that begins at `index`.
+  /// The offset after the UTF-8 sequence of two to four bytes that begins at `index`.
   func endOfSequence(at index: Int) throws(JSONError) -> Int {
     let lead = bytes.byteOrZero(at: index)
     guard let (count, second) = UTF8Sequence.form(lead: lead) else {
@@ -126,7 +126,7 @@ extension JSONScanner {
     return index &+ count
   }
 
-  /// An error at `offset`, or `unexpectedEnd` where the text ends before it.
+  /// An error at `offset`, or `unexpectedEnd` if the text ends before it.
   func failure(_ kind: JSONError.Kind, at offset: Int) -> JSONError {
     offset < bytes.byteCount
       ? JSONError(kind, at: offset) : JSONError(.unexpectedEnd, at: bytes.byteCount)
@@ -136,7 +136,7 @@ extension JSONScanner {
 extension RawSpan {
   /// Where the first byte stands from `start` on that is not simply part of a string: mostly its closing quote.
   ///
-  /// - Returns: some place before that byte in a text of fewer than sixteen bytes, and where the text ends first.
+  /// - Returns: some place before that byte in a text of fewer than sixteen bytes, and if the text ends first.
   @inlinable
   @inline(__always)
   func endOfPlainText(from start: Int, within bounds: WordBounds) -> Int {
@@ -147,8 +147,7 @@ extension RawSpan {
       if _fastPath(index != nil), let index { return place &+ index }
       place &+= 16
     }
-    // Steps that the processor can guess: to add what a search says would make each load wait for the one
-    // before it.
+    // Fixed steps: adding the result of a search would make each load wait for the one before.
     while let vector = vector(at: place, within: bounds) {
       if let index = vector.specialInString.firstMark { return place &+ index }
       place &+= 16
@@ -186,7 +185,7 @@ enum UTF8Sequence {
   }
 
   /// The bytes that stand for a code point, surrogates included (RFC 3629 §3), the first in the
-  /// lowest byte, and how many they are.
+  /// lowest byte, and their count.
   static func bytes(of scalar: UInt32) -> (word: UInt64, count: Int) {
     /// Six bits of the number in the byte at `place`.
     func continuation(_ shift: UInt32, at place: UInt64) -> UInt64 {
@@ -196,8 +195,8 @@ enum UTF8Sequence {
     case 0..<0x80:
       return (UInt64(scalar), 1)
     case 0x80..<0x1_0000:
-      // Two bytes are the last two of three, but that the first has bit 6 set; of three, it has. So no
-      // branch asks which they are: letters of several languages would have it guessed wrongly.
+      // The two-byte form is the end of the three-byte form with bit 6 of its first byte set. That avoids
+      // a branch, which mixed scripts would mispredict.
       let three = UInt64(0xE0 | scalar &>> 12) | continuation(6, at: 1) | continuation(0, at: 2)
       let isShort = (scalar &- 0x800) &>> 31
       return (three &>> UInt64(isShort &* 8) | 0x40, 3 &- Int(isShort))

@@ -1,4 +1,4 @@
-// What a string says, its escapes decoded: RFC 8259 §7.
+// Decoding and comparing strings, RFC 8259 §7.
 
 extension JSONScanner {
   /// The first eight bytes of a slice of this text as one word, the first in the lowest byte; zeros
@@ -63,11 +63,11 @@ extension JSONScanner {
     JSONScanner(bytes).decode(string, into: &output, replacingLoneSurrogates: false)
   }
 
-  /// What a string of this text says.
+  /// A string of this text, with its escapes decoded.
   ///
   /// A surrogate escape outside of a pair becomes U+FFFD.
   ///
-  /// - Complexity: O(n) in the bytes of the string; allocates where there are more than 15,
+  /// - Complexity: O(n) in the bytes of the string; allocates if there are more than 15,
   ///   or escapes.
   @inlinable
   public func text(of string: JSONString) -> String { Self.text(of: string, of: bytes) }
@@ -99,8 +99,7 @@ extension JSONScanner {
   /// Decodes what stands between the quotes of a string that has been checked.
   @inline(__always)
   func decode(_ slice: JSONSlice, into lent: inout DecodeRun, replacingLoneSurrogates: Bool) {
-    // The compiler holds a variable of its own in registers, but not one that it is lent: for all it
-    // knows, the bytes that are written might be that one's.
+    // A local copy stays in registers. An `inout` value does not, since the written bytes might alias it.
     var run = lent
     var index = slice.start
     while index < slice.end, bytes.hasBlock(at: index, within: bounds) {

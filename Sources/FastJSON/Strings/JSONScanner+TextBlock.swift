@@ -9,16 +9,16 @@
 //
 // 1. A block begins between two characters, so its lowest backslash begins an escape.
 // 2. What stands between two escapes is copied in one piece, whose size is mostly not asked for.
-// 3. Behind an escape, the lowest of the bits that are left is the next one: the bits of the escape's
+// 3. After an escape, the lowest of the bits that are left is the next one: the bits of the escape's
 //    own bytes are cleared. An escape of two bytes is never asked what it is: its letter is looked up.
-// 4. An escape may go on behind the block. The next block begins where it ends.
+// 4. An escape may go on after the block. The next block begins where it ends.
 
 extension JSONScanner {
   /// Decodes the part of a string that stands in the block at `start`, and the rest of an escape that
   /// begins there.
   ///
   /// - Precondition: `start` is before the string's `end` and between two characters.
-  /// - Returns: the offset behind what was decoded.
+  /// - Returns: the offset after what was decoded.
   @inline(__always)
   func decode(
     _ block: ByteBlock, at start: Int, before end: Int, into run: inout DecodeRun,

@@ -73,7 +73,7 @@ enum StringBlock {
         wrong = unsafe UTF8Block.misplaced(in: block, of: bytes, unchecked: position)
       }
       wrong = wrong | block.below(ASCII.space)
-      // The quote itself is wrong where it cuts a sequence short. What comes behind it is not part
+      // The quote itself is wrong if it cuts a sequence short. What comes after it is not part
       // of the string.
       if wrong.isAnySet, wrong.bits & (inside | closing & (0 &- closing)) != 0 { break }
       hasEscapes = hasEscapes || escaped & inside != 0
@@ -89,7 +89,7 @@ enum StringBlock {
     return Scan(position: position, hasEscapes: hasEscapes)
   }
 
-  /// The places before the lowest bit, or all of them where there is none.
+  /// The places before the lowest bit, or all of them if there is none.
   @inline(__always)
   private static func before(_ bits: UInt64) -> UInt64 { (bits &- 1) & ~bits }
 
@@ -142,8 +142,8 @@ enum StringBlock {
 extension Word {
   /// Whether the lowest four bytes are hexadecimal digits.
   ///
-  /// What is added sets bit 7 of a byte from the first one on that it asks for. A sum carries into the next byte only from
-  /// one that is not ASCII, and so is none.
+  /// Each addition sets bit 7 of the bytes that reach a bound. Only a non-ASCII byte carries into the
+  /// next, and that is not a digit anyway.
   @inline(__always)
   static func areHexadecimal(_ word: UInt64) -> Bool {
     let bytes = UInt32(truncatingIfNeeded: word)

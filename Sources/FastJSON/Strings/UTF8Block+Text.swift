@@ -3,7 +3,7 @@
 extension UTF8Block {
   /// Whether the bytes of a text are UTF-8.
   ///
-  /// - Complexity: O(n) in its bytes; 64 at a time where so many follow.
+  /// - Complexity: O(n) in its bytes; 64 at a time if so many follow.
   static func isUTF8(_ bytes: RawSpan, within bounds: WordBounds) -> Bool {
     var position = 0
     // A block looks back at three bytes.
@@ -31,7 +31,7 @@ extension UTF8Block {
     return true
   }
 
-  /// How many bytes the character has that begins at `position`; nil where none does.
+  /// How many bytes the character has that begins at `position`; nil if none does.
   private static func sequenceCount(
     _ bytes: RawSpan, at position: Int, within bounds: WordBounds
   ) -> Int? {

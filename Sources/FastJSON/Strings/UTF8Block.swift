@@ -12,7 +12,7 @@
 
 enum UTF8Block {
   /// Marks bytes that are not where UTF-8 allows them, if there are any in the 64 from `position` on;
-  /// a first byte that may not stand there at all is marked at the byte behind it.
+  /// a first byte that may not stand there at all is marked at the byte after it.
   ///
   /// What is wrong in the three bytes before `position` may be marked too.
   ///
@@ -33,7 +33,7 @@ enum UTF8Block {
     return misplaced | misplacedAfterRareLeads(block, before1)
   }
 
-  /// Where the sequence begins that goes on behind the bytes before `position`, which are valid up to
+  /// Where the sequence begins that goes on after the bytes before `position`, which are valid up to
   /// there; `position` itself if none does.
   static func start(before position: Int, of bytes: RawSpan) -> Int {
     if bytes.byteOrZero(at: position &- 1) >= 0xC0 { return position &- 1 }
@@ -42,7 +42,7 @@ enum UTF8Block {
     return position
   }
 
-  /// Marks second bytes that may not follow the first, and bytes behind a first one that begins
+  /// Marks second bytes that may not follow the first, and bytes after a first one that begins
   /// nothing.
   @inline(never)
   private static func misplacedAfterRareLeads(
@@ -84,7 +84,7 @@ extension SIMD16<UInt8> {
     (self & SIMD16(repeating: 0xDE)).equal(to: 0xC0) | equal(to: 0xED)
   }
 
-  /// Marks bytes that may not follow the byte before them, where that is a rare first one.
+  /// Marks bytes that may not follow the byte before them, if that is a rare first one.
   ///
   /// The bounds of a second byte are compared as signed numbers. They are 80 and 7F, which nothing is
   /// outside of, unless the byte before says otherwise:

@@ -13,7 +13,7 @@ struct UnicodeEscape {
     self.readCount = readCount
   }
 
-  /// The escape at `place` of a text, with the one behind it where both are one character; nil where its digits are none.
+  /// The escape at `place` of a text, with the one after it if both are one character; nil if its digits are none.
   ///
   /// - Parameter word: the text's word at `place`, which begins with a backslash and `u`.
   @inline(__always)
@@ -35,11 +35,10 @@ struct UnicodeEscape {
 }
 
 extension JSONScanner {
-  /// Decodes the `\u` escape at `index` and all those that follow it at once: where a writer puts out
-  /// ASCII only, words of other languages are nothing else.
+  /// Decodes a run of `\u` escapes, which is how ASCII-only writers spell words of other scripts.
   ///
   /// - Parameter word: the text's word at `index`.
-  /// - Returns: the offset behind the last one.
+  /// - Returns: the offset after the last one.
   @inline(__always)
   func decodeUnicodeEscapes(
     _ word: UInt64, at index: Int, before end: Int, into run: inout DecodeRun,
@@ -57,7 +56,7 @@ extension JSONScanner {
     return index
   }
 
-  /// The character that the `\u` escape at `index` stands for, with the one behind it where both are
+  /// The character that the `\u` escape at `index` stands for, with the one after it if both are
   /// one character.
   ///
   /// - Parameter word: the text's word at `index`.

@@ -1,15 +1,15 @@
 // Names that a strategy converts.
 //
-// The same few names come again and again, so each is converted once, to a number: names that become
-// the same have the same. The number stands in the entry of the name, and an object whose names are
-// those of one before it takes them over. So its members are searched as if the names had been
-// converted in the text.
+// The same few names occur again and again, so each is converted once and gets a number. Names that
+// convert to the same name share a number, which is stored in the name's entry. An object with the same
+// names as an earlier one copies its numbers, and is then searched as usual.
 
 import FastJSON
 
 extension DecodingSession {
-  /// Converts the names of an object; two that become the same, or a function of the caller's, which is
-  /// told the path, are worth a table.
+  /// Converts the names of an object.
+  ///
+  /// It gets a table if two collide or the strategy is custom.
   func convertNames(_ object: UInt32, path: @autoclosure () -> [any CodingKey]) {
     switch options.keyDecodingStrategy {
     case .useDefaultKeys: return
@@ -29,7 +29,7 @@ extension DecodingSession {
   /// Takes the numbers of the names over from an object with the same names, if there is one.
   private func takeOverNumbers(_ object: UInt32) -> Bool {
     let known = knownObjects[self[object].count & 15]
-    // The names of one that is a dictionary have no numbers.
+    // The names of a dictionary have no numbers.
     guard known != .max, self[known + 1].info >> NameFlags.convertedShift != 0,
       hasKnownNames(object)
     else { return false }
@@ -63,7 +63,7 @@ extension DecodingSession {
   /// How many different names get numbers: an entry has 25 bits for one.
   private static var numberMax: Int { 1 << 24 }
 
-  /// The number, from 1, of what a name becomes; nil where there are too many.
+  /// The number, from 1, of what a name becomes; nil if there are too many.
   private func number(of name: String) -> UInt32? {
     let name = ExactName(name)
     if let known = nameNumbers[name] { return known }

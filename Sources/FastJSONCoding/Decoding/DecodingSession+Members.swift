@@ -1,22 +1,20 @@
-// Which member of an object has a name.
+// Finding a member by its name.
 //
-// A type asks for its members in the order in which it declares them, and mostly they are written
-// in that order. So the object remembers which member comes behind the one found last,
-// and that one is looked at first: usually the search is one comparison. Where it fails, the others
-// are looked at, from there to the end and then from the beginning: their lengths first, which stand
-// in the index.
+// A type asks for its members in the order of their declaration, and most texts have that order. So the
+// search begins after the member found last, and usually takes one comparison. Otherwise it goes on to
+// the end of the object and wraps around.
 //
-// Of a name that occurs twice the first counts, as in Foundation. For that to be so in whatever order
-// the members are asked for, the names of an object are compared with each other when it is first
-// opened (`NameComparison`), or with those of an object that they are known of. An object with a name that occurs twice, one with very many members, and
-// one whose names are converted, gets a table.
+// If a name occurs twice, the first counts, as in Foundation. That must hold in any order of look-ups, so
+// an object is checked for duplicates when it is first opened (`NameComparison`), unless an earlier
+// object had the same names. An object with duplicates gets a table, and so does a large one that is read
+// out of order.
 //
-// What is known of an object is kept in the entry of its first name: `next` is the index of the name
-// to look at first, and these bits of `info` say the rest.
+// The entry of an object's first name holds this state: `next` is the index of the name to try first, and
+// `info` has the `NameFlags`.
 
 import FastJSON
 
-/// What is known of an object's names.
+/// Bits in the `info` of an object's first name.
 enum NameFlags {
   /// The names have been looked at.
   static let seen: UInt32 = 1 << 4
@@ -24,7 +22,7 @@ enum NameFlags {
   static let inTable: UInt32 = 1 << 5
   /// They are data, and not converted.
   static let keptAsTheyAre: UInt32 = 1 << 6
-  /// From here up, of any name: the number of the name that it is converted to, or 0.
+  /// In every name, the bits from here up hold the number of the converted name, or 0.
   static let convertedShift: UInt32 = 7
 }
 
@@ -32,7 +30,7 @@ extension DecodingSession {
   /// How many members may be searched one by one.
   private static var searchCountMax: Int { 64 }
 
-  /// Looks at the names of an object that a container is made for.
+  /// Checks and converts the names of an object when its first container is made.
   ///
   /// - Parameters:
   ///   - depth, node: the way to the object, which a conversion by the caller is told.
@@ -60,9 +58,9 @@ extension DecodingSession {
     entries[Int(index) + 1].info |= NameFlags.keptAsTheyAre
   }
 
-  /// The index of the value of a member, or nil where the object has no such member.
+  /// The index of the value of a member, or nil if the object has no such member.
   ///
-  /// - Complexity: O(1) where the member is the one behind that found last; otherwise O(n) in the
+  /// - Complexity: O(1) if the member is the one after that found last; otherwise O(n) in the
   ///   members, 64 at most, or what a look-up in a dictionary takes.
   @inline(__always)
   func member(_ name: String, of object: UInt32) -> UInt32? {
@@ -81,7 +79,7 @@ extension DecodingSession {
     } ?? memberOfMany(name, of: object)
   }
 
-  /// The same in an object of many members, where it is not the one behind that found last.
+  /// Looks a member of a large object up in a table, after the guess has failed.
   @inline(never)
   private func memberOfMany(_ name: String, of object: UInt32) -> UInt32? {
     guard self[object].count > Self.searchCountMax else { return nil }
@@ -89,7 +87,7 @@ extension DecodingSession {
     return tables[object]?[ExactName(name)]
   }
 
-  /// The same, one by one, where it is not the member at `guess`.
+  /// Searches linearly, after the name at `guess` has not matched.
   @inline(never)
   private func search(_ name: RawSpan, from guess: UInt32, first: UInt32, end: UInt32) -> UInt32? {
     var index = guess < end ? entries[Int(guess &+ 1)].next : end
@@ -100,7 +98,7 @@ extension DecodingSession {
     index = first
     while index < guess {
       if isNamed(index, name) { return found(index, first) }
-      // Of the first name, `next` is the guess, but what is asked here is the value's.
+      // The first name's `next` holds the guess, so the step uses the value's.
       index = entries[Int(index &+ 1)].next
     }
     return nil
@@ -111,7 +109,7 @@ extension DecodingSession {
     return index &+ 1
   }
 
-  /// Whether a name of the text says what the bytes say.
+  /// Whether the name at `index` equals `bytes`.
   @inline(__always)
   private func isNamed(_ index: UInt32, _ bytes: RawSpan) -> Bool {
     let name = entries[Int(index)]
@@ -126,7 +124,7 @@ extension DecodingSession {
     self.name(name).withBytes { $0.byteCount == bytes.byteCount && $0.matches(bytes, at: 0) }
   }
 
-  /// What a name is asked for by.
+  /// The name after decoding and conversion.
   func name(_ name: IndexEntry) -> String {
     let number = name.info >> NameFlags.convertedShift
     return number == 0 ? text.text(of: name.string) : camelNames[Int(number) - 1]
@@ -150,8 +148,8 @@ extension DecodingSession {
 
   // MARK: Tables
 
-  /// Whether an object has the names of one whose names are known to differ, in the same order: as the
-  /// elements of an array mostly have.
+  /// Whether an earlier object without duplicates has the same names in the same order, as is usual in an
+  /// array.
   func hasKnownNames(_ object: UInt32) -> Bool {
     let known = knownObjects[self[object].count & 15]
     guard known != .max, self[known].count == self[object].count else { return false }
@@ -168,10 +166,10 @@ extension DecodingSession {
     return true
   }
 
-  /// How many names are compared each with each.
+  /// Up to this many names are compared pairwise.
   private static var fewNames: Int { 8 }
 
-  /// Whether a name may occur twice in an object: certainly not, or it is worth a table.
+  /// Whether an object may have duplicate names; only false is certain.
   private func hasEqualNames(_ object: UInt32) -> Bool {
     guard self[object].count <= Self.fewNames else { return hasEqualNamesAmongMany(object) }
     let first = object + 1
@@ -179,7 +177,7 @@ extension DecodingSession {
     var index = first
     while index < end {
       let name = self[index]
-      // A name with escapes may say what one without them says.
+      // A name with escapes may equal one without.
       if name.isFlagged { return true }
       var earlier = first
       while earlier < index {
@@ -206,7 +204,7 @@ extension DecodingSession {
     return false
   }
 
-  /// Makes the table of an object, by what its names are asked for by.
+  /// Makes the table of an object, keyed by the converted names.
   func makeTable(_ object: UInt32, converted: (IndexEntry) -> String) {
     var table: [ExactName: UInt32] = [:]
     table.reserveCapacity(self[object].count)

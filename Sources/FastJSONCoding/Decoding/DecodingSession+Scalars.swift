@@ -1,4 +1,4 @@
-// Values that are one token, and containers that hold only such, read from the text.
+// Reading scalars, and containers of scalars.
 
 import FastJSON
 
@@ -21,7 +21,7 @@ extension DecodingSession {
     return text.text(of: entry.string)
   }
 
-  /// An integer, also where it is written with a fraction or an exponent, as in `1.0` and `1e3`.
+  /// An integer, even if it is written with a fraction or an exponent, as in `1.0` and `1e3`.
   @inline(__always)
   func integer<T: FixedWidthInteger>(_ type: T.Type, at index: UInt32) throws(Misfit) -> T {
     let entry = self[index]
@@ -46,12 +46,12 @@ extension DecodingSession {
     }
   }
 
-  /// A number of 32 bits: the nearest to what is written, not to the double nearest to that.
+  /// The `Float` nearest to the text, which may differ from the one nearest to its `Double`.
   func float(at index: UInt32) throws(Misfit) -> Float {
     let double = try double(at: index)
     let float = Float(double)
-    // Rounding twice gives another number only where the double lies in the middle between two
-    // floats, or where these are less dense than elsewhere.
+    // Rounding twice gives another number only if the double lies in the middle between two
+    // floats, or if these are less dense than elsewhere.
     let isMiddle = double.bitPattern & 0x1FFF_FFFF == 0x1000_0000
     guard double.isFinite, isMiddle || !float.isNormal, double != 0 else { return float }
     let digits = text.text(of: self[index].slice)
@@ -80,7 +80,7 @@ extension DecodingSession {
   /// Any value, as it is written.
   func raw(at index: UInt32) -> RawJSON { RawJSON(checked: text.copy(of: self[index].slice)) }
 
-  // MARK: Containers of tokens, or of any values; nil where something in them does not fit
+  // MARK: Containers of tokens, or of any values; nil if something in them does not fit
 
   func integers(at index: UInt32) -> [Int]? {
     array(at: index) { (index) throws(Misfit) in try integer(Int.self, at: index) }

@@ -1,6 +1,6 @@
 import FastJSON
 
-/// The decoding of one text: what all decoders and containers of it share.
+/// The state that all decoders and containers of one text share.
 ///
 /// A class, because a container is a value that is copied and must nevertheless remember which member
 /// of its object comes next, and because containers may outlive the call that made them.
@@ -58,11 +58,12 @@ final class DecodingSession {
     try plain(type, at: decoder.index) { try general(type, decoder) }
   }
 
-  /// Reads a value of a type that is common and holds nothing but tokens; all others are left to
-  /// `general`, and also what does not fit, so that the error is found there.
+  /// Reads common scalars and collections of them directly.
   ///
-  /// An array that is decoded by its own initializer costs a call through a witness for each element.
-  /// (This gives no optional: of that, generic code would have to look up the type.)
+  /// Other types go to `general`, and so do values that do not fit, since it makes the error.
+  ///
+  /// An array's own initializer would call a witness for each element. The result is not optional, since
+  /// generic code would have to look up the optional's type.
   @inline(__always)
   private func plain<Value>(
     _ type: Value.Type, at index: UInt32, else general: () throws -> Value
@@ -105,9 +106,9 @@ final class DecodingSession {
     return try Value(from: decoder)
   }
 
-  /// Decodes a value as is set for its type.
+  /// Decodes a value with the custom function for its type.
   ///
-  /// A function of its own, because of the optional in it.
+  /// Not inlined, so that other callers do not look up the optional's type.
   @inline(never)
   private func decode<Value>(
     _ type: Value.Type, _ custom: (any Decoder) throws -> Any, _ decoder: ValueDecoder

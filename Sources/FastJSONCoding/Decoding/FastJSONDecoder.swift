@@ -19,12 +19,12 @@ import FastJSON
 ///   exactly: `1.0000000000000001` is no integer, `9007199254740993.0` is one.
 /// - Names are equal if their bytes are (RFC 8259 §8.3); for Foundation, if they are canonically
 ///   equivalent. Of a name that occurs twice in an object the first counts, as there.
-/// - A comma behind the last member or element is refused, as is every other fault of the text, even in values
+/// - A comma after the last member or element is refused, as is every other fault of the text, even in values
 ///   that the type does not ask for.
 /// - If a `Bool` is null, the error is `valueNotFound`, as for every other type; Foundation throws `typeMismatch`.
 /// - A number too small for a `Double` becomes zero; Foundation refuses it.
 /// - Encodings are not guessed: the text is UTF-8, without a byte-order mark.
-/// - There is no JSON5, and no top-level value is assumed to be an object.
+/// - There is not JSON5, and no top-level value is assumed to be an object.
 /// - `Date`, `Data`, `URL` and `Decimal` are decoded by their own `init(from:)`, since this module does not know
 ///   Foundation. `decode(_:with:)` sets another way for any type.
 ///
@@ -43,7 +43,7 @@ public struct FastJSONDecoder: Sendable {
     ///
     /// The keys of dictionaries are data and stay as they are.
     case convertFromSnakeCase
-    /// What the function makes of a name; it gets the path of the object with the name behind it.
+    /// What the function makes of a name; it gets the path of the object with the name after it.
     case custom(@Sendable (_ codingPath: [any CodingKey]) -> any CodingKey)
 
     var isDefault: Bool {
@@ -59,7 +59,6 @@ public struct FastJSONDecoder: Sendable {
     case convertFromString(positiveInfinity: String, negativeInfinity: String, nan: String)
   }
 
-  /// What is set for a decoder.
   struct Options: Sendable {
     var keyDecodingStrategy = KeyDecodingStrategy.useDefaultKeys
     var nonConformingFloatDecodingStrategy = NonConformingFloatDecodingStrategy.throw
@@ -117,7 +116,7 @@ public struct FastJSONDecoder: Sendable {
 
   /// Decodes a value from a text.
   ///
-  /// - Throws: `DecodingError.dataCorrupted` where the text is not valid JSON, is longer than
+  /// - Throws: `DecodingError.dataCorrupted` if the text is not valid JSON, is longer than
   ///   `maximumByteCount` or nested deeper than `maximumDepth`; otherwise what the type throws.
   /// - Complexity: O(n) in the bytes; the index takes sixteen bytes for each value and each name.
   public func decode<Value: Decodable>(_ type: Value.Type, from text: [UInt8]) throws -> Value {
@@ -143,7 +142,7 @@ public struct FastJSONDecoder: Sendable {
     return try decodeByIndex(type, text)
   }
 
-  // Not inlined: the options would be copied for it also where it is not called.
+  // Not inlined: the options would be copied for it even if it is not called.
   @inline(never)
   private func decodeByIndex<Value: Decodable>(
     _ type: Value.Type, _ text: TextBytes

@@ -7,7 +7,7 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   let node: PathNode
   /// The object's entry.
   let object: UInt32
-  /// How high the stack of keys is here.
+  /// The height of the stack of keys.
   let depth: UInt32
 
   var codingPath: [any CodingKey] { session.path.path(depth: depth, node: node) }
@@ -41,7 +41,7 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
     try decoder(at: try existing(key), key).unkeyedContainer()
   }
 
-  /// A decoder for the member `super`; where there is none, for null.
+  /// A decoder for the member `super`; if there is none, for null.
   func superDecoder() throws -> any Decoder {
     let key = PlainKey.superclass
     return decoder(at: session.member(key.stringValue, of: object) ?? session.absence, key)
@@ -53,12 +53,12 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
 
   private func decoder(at index: UInt32, _ key: any CodingKey) -> ValueDecoder {
     ValueDecoder(
-      session: session, node: session.path.addNode(behind: node, key), index: index, depth: depth)
+      session: session, node: session.path.addNode(after: node, key), index: index, depth: depth)
   }
 
   // MARK: Members
 
-  /// The value of a member, or nil where the object has none.
+  /// The value of a member, or nil if the object has none.
   @inline(__always)
   func index(of key: Key) -> UInt32? { session.member(key.stringValue, of: object) }
 
@@ -71,7 +71,7 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
     return index
   }
 
-  /// The value of a member, or nil where the object has none or it is null.
+  /// The value of a member, or nil if the object has none or it is null.
   @inline(__always)
   func present(_ key: Key) -> UInt32? {
     guard let index = index(of: key), session[index].kind != .null else { return nil }

@@ -1,5 +1,3 @@
-// What can be wrong with a value that a type asks for, and the error that says so.
-
 import FastJSON
 
 /// Why a value of the text is not the one that a type asks for.
@@ -42,7 +40,7 @@ extension DecodingSession {
     }
   }
 
-  /// What the scanner would have called it that a value is not of a type.
+  /// The scanner's error for a value that is not of this type.
   private static func expected(_ type: any Any.Type) -> JSONError.Kind {
     switch type {
     case is String.Type: .expectedString

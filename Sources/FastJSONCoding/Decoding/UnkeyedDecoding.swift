@@ -10,7 +10,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   private let depth: UInt32
   /// The entry of the next element.
   private var next: UInt32
-  /// The entry behind the array.
+  /// The entry after the array.
   private let end: UInt32
   /// The array's entry.
   private let array: UInt32
@@ -107,7 +107,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   private func decoder(_ type: any Any.Type) throws -> ValueDecoder {
     let key = ElementKey(index: currentIndex)
     return ValueDecoder(
-      session: session, node: session.path.addNode(behind: node, key), index: try element(type),
+      session: session, node: session.path.addNode(after: node, key), index: try element(type),
       depth: depth)
   }
 
@@ -116,7 +116,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
     try fitting(type) { (session, index) throws(Misfit) in try session.integer(type, at: index) }
   }
 
-  /// What `read` gives for the next element, or the error for it.
+  /// Reads the next element, and turns a misfit into its error.
   @inline(__always)
   private mutating func fitting<T>(
     _ type: T.Type, _ read: (DecodingSession, UInt32) throws(Misfit) -> T

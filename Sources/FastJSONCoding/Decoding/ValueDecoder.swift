@@ -1,6 +1,6 @@
 import FastJSON
 
-/// A decoder that stands at a value, and that value where it is a single one.
+/// The decoder of one value, and its single-value container.
 ///
 /// It fits the three words that an existential has room for, so handing it to a type allocates
 /// nothing.
@@ -10,7 +10,7 @@ struct ValueDecoder: Decoder {
   let node: PathNode
   /// The value's entry.
   let index: UInt32
-  /// How high the stack of keys is here.
+  /// The height of the stack of keys.
   let depth: UInt32
 
   var codingPath: [any CodingKey] { session.path.path(depth: depth, node: node) }
@@ -77,7 +77,7 @@ extension ValueDecoder: SingleValueDecodingContainer {
     try fitting(type) { () throws(Misfit) in try session.integer(type, at: index) }
   }
 
-  /// What `read` gives, or the error for this value.
+  /// Calls `read`, and turns a misfit into the error for this value.
   @inline(__always)
   private func fitting<T>(_ type: T.Type, _ read: () throws(Misfit) -> T) throws -> T {
     do throws(Misfit) {

@@ -9,7 +9,7 @@ struct WholeNumber {
   /// How many zeros follow them.
   private var zeroCount = 0
 
-  /// The number that is written in `bytes`, which are a number by RFC 8259 §6; nil where it is not
+  /// The number that is written in `bytes`, which are a number by RFC 8259 §6; nil if it is not
   /// whole.
   init?(_ bytes: RawSpan) {
     isNegative = bytes.byteCount > 0 && bytes.byte(at: 0) == UInt8(ascii: "-")
@@ -38,7 +38,7 @@ struct WholeNumber {
     guard zeroCount >= 0 else { return nil }
   }
 
-  /// An exponent, cut off where it is larger than any text is long.
+  /// Reads an exponent, clamped to more than the length of any text.
   private static func exponent(_ bytes: RawSpan) -> Int {
     var exponent = 0
     var isNegative = false
@@ -52,7 +52,7 @@ struct WholeNumber {
     return isNegative ? -exponent : exponent
   }
 
-  /// The number as a `T`, or nil where it does not fit.
+  /// The number as a `T`, or nil if it does not fit.
   func value<T: FixedWidthInteger>(as type: T.Type) -> T? {
     var value: T = 0
     func append(_ digit: UInt8) -> Bool {

@@ -1,11 +1,11 @@
-/// A member whose value was begun by hand.
+/// A member that was begun by `nestedContainer`, `nestedUnkeyedContainer` or `superEncoder`.
 struct BegunValue {
   let container: EncodingHandle
   let name: String
   let handle: EncodingHandle
 }
 
-/// What has been begun: a value, or what it turned out to be.
+/// A value that has been begun.
 struct EncodingRecord {
   enum Kind: UInt8 { case nothing, single, object, array }
 
@@ -13,9 +13,9 @@ struct EncodingRecord {
   let serial: UInt32
   /// The index of the record around this one, or -1.
   let outer: Int32
-  /// How high the stack of keys is.
+  /// The height of the stack of keys.
   let pathDepth: UInt32
-  /// What the text of it is written to.
+  /// The index of the patch that holds its text; -1 for the main text.
   let buffer: Int
   /// Whether the names are data, and not converted.
   var keepsNames: Bool
@@ -31,13 +31,13 @@ struct EncodingRecord {
   var end = 0
 }
 
-/// The handle by which a record is written to.
+/// Refers to a record; the serial number reveals a stale handle.
 struct EncodingHandle: Equatable {
   let index: Int32
   let serial: UInt32
 }
 
-/// A state of a session.
+/// A state that a session can go back to.
 struct EncodingMark {
   let byteCount: Int
   let recordCount: Int

@@ -1,8 +1,8 @@
-// What is written to a container that has ended.
+// Late writes: those to a container that has ended.
 //
-// The text is only ever appended to, so a place in it stays where it is. A patch is a text of its own
-// with the place where it belongs; containers in it may be patched in turn. At the end all patches are
-// put in, in the order in which they came.
+// The text grows only at its end, so positions in it are stable. A late write goes into a patch: a
+// separate text with the position where it belongs. Containers in a patch may be patched in turn. All
+// patches are inserted at the end of the encoding.
 
 import FastJSON
 
@@ -31,7 +31,7 @@ extension EncodingSession {
     mayHaveEqualNames = mayHaveEqualNames || record.kind == .object
   }
 
-  /// Writes a single value where `{}` was written for want of one.
+  /// Replaces the placeholder `{}` by a single value.
   @inline(never)
   func lateSingle(_ handle: EncodingHandle, _ write: () throws -> Void) rethrows {
     let record = record(of: handle)
@@ -39,7 +39,7 @@ extension EncodingSession {
     records[Int(handle.index)].kind = .single
   }
 
-  /// Makes a container of a value for which `{}` was written.
+  /// Turns the placeholder `{}` into a container.
   func lateContainer(_ kind: EncodingRecord.Kind, _ handle: EncodingHandle) {
     let old = record(of: handle)
     guard kind == .array else {

@@ -1,9 +1,9 @@
-// Values that are one token, and values of any type.
+// Writing scalars, and values of any type.
 
 import FastJSON
 
 extension EncodingSession {
-  /// Encodes a value of any type where a value is written, as that of a key.
+  /// Encodes the value of a member or an element.
   ///
   /// - Parameter node: of the container that the key belongs to.
   func encode<Value: Encodable>(_ value: Value, key: some CodingKey, node: PathNode) throws {
@@ -38,8 +38,7 @@ extension EncodingSession {
 
   // MARK: Types that need no encoder
 
-  /// Writes a value of a type that is common and holds nothing but tokens; where the type is none of
-  /// these, writes nothing.
+  /// Writes common scalars and collections of them directly, and nothing for other types.
   ///
   /// - Returns: whether it was written.
   @inline(__always)
@@ -121,7 +120,7 @@ extension EncodingSession {
   }
 
   /// Writes a finite number as Foundation does: by the shortest text that reads back equal, and
-  /// without a fraction where there is none.
+  /// without a fraction if there is none.
   func number(_ value: Double) {
     if value.magnitude < 1e15, let whole = Self.whole(value) {
       emitter.integer(whole)
@@ -161,8 +160,8 @@ extension EncodingSession {
 
   /// The string that stands for a number that JSON has no form for.
   ///
-  /// - Returns: nil where the number is finite.
-  /// - Throws: `EncodingError.invalidValue` where the strategy has no string.
+  /// - Returns: nil if the number is finite.
+  /// - Throws: `EncodingError.invalidValue` if the strategy has no string.
   @inline(__always)
   func replacement<Number: BinaryFloatingPoint>(
     _ value: Number, _ path: () -> [any CodingKey]

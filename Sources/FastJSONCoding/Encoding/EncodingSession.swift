@@ -1,23 +1,20 @@
-// How a value is written while it tells what it holds.
+// Encoding without a tree.
 //
-// Types encode their members one after the other, and a member wholly before the next. So everything
-// goes to the end of one text as it comes, and nothing is built: a container that is begun writes its
-// bracket, and it ends when the one around it is written to again, or when the value that it belongs to
-// has been encoded. What has been begun and not ended stands in `records`, the outermost first:
+// Types encode one member completely before the next, so everything is appended to one text. A container
+// writes its opening bracket when it begins. It ends when its parent is written to again, or when its
+// value has been encoded. `records` holds the open containers, the outermost first:
 //
 //     {"name":"x","tags":["a",          records   value  object  array
 //
-// A type may hold two containers, though, and write to one that has ended: that is legal, and rare.
-// What is written then is kept beside the text, as a patch for the place where the container ended, and
-// put in at the end (`EncodingSession+Patches.swift`).
+// A type may also hold two containers and write to one that has ended. That is legal but rare: see
+// `EncodingSession+Patches.swift`.
 //
-// A name may be used twice in one object; the last value then counts, as in Foundation. The names of an
-// object are compared as they come (as hashes, see `NameComparison`), and only a text in which some are
-// equal is gone through again at the end (`Layout`).
+// If a name is used twice in one object, the last value counts, as in Foundation. Names are compared by
+// their hashes (`NameComparison`), and only a text with duplicates needs a second pass (`Layout`).
 
 import FastJSON
 
-/// The encoding of one value: what all encoders and containers of it share.
+/// The state that all encoders and containers of one value share.
 final class EncodingSession {
   let options: FastJSONEncoder.Options
   private let hash = NameHash.shared
@@ -82,7 +79,7 @@ final class EncodingSession {
     return handle
   }
 
-  /// Makes the value that is written to an object or an array.
+  /// Makes the current value an object or an array.
   @inline(__always)
   func beginContainer(_ kind: EncodingRecord.Kind) {
     if kind == .object { emitter.beginObject() } else { emitter.beginArray() }
@@ -92,7 +89,7 @@ final class EncodingSession {
     if depth > FastJSONEncoder.maximumDepth { isTooDeep = true }
   }
 
-  /// Ends what is written to: an empty object, where nothing has been.
+  /// Ends the current record; one that has encoded nothing becomes `{}`.
   func endCurrent() {
     let index = Int(current.index)
     switch records[index].kind {
@@ -126,9 +123,9 @@ final class EncodingSession {
     }
   }
 
-  /// Makes a container the one that is written to, by ending those within it.
+  /// Makes a container current by ending those within it.
   ///
-  /// - Returns: false where it has ended itself; what is written to it then is late.
+  /// - Returns: false if it has ended itself; what is written to it then is late.
   /// - Precondition: the value that it belongs to is being encoded.
   @inline(never)
   func enter(_ handle: EncodingHandle) -> Bool {
@@ -147,8 +144,7 @@ final class EncodingSession {
     return records[Int(handle.index)]
   }
 
-  /// Forgets what was written of a member or an element whose encoding has failed, for a type that
-  /// catches the error.
+  /// Removes a member or an element whose encoding has failed, since the type may catch the error.
   func takeBack(to mark: EncodingMark, from handle: EncodingHandle) {
     while current.index > handle.index { endCurrent() }
     records.truncate(to: mark.recordCount)
@@ -162,7 +158,7 @@ final class EncodingSession {
 
   // MARK: Members and elements
 
-  /// Writes the name of a member of the object that is written to.
+  /// Writes a name into the current object.
   @inline(__always)
   func beginMember(_ name: String) {
     let index = Int(current.index)
@@ -206,7 +202,7 @@ final class EncodingSession {
     }
   }
 
-  /// The value of a member that has been begun by hand, to be gone on with, or nil.
+  /// The nested container or superclass encoder that this member has already, or nil.
   ///
   /// Types that share an object (a class and its superclass) may each ask for the same container in it.
   func valueBegun(_ name: String, in container: EncodingHandle) -> EncodingHandle? {
@@ -223,7 +219,7 @@ final class EncodingSession {
     return handle
   }
 
-  /// Counts an element of the array that is written to.
+  /// Counts an element of the current array.
   @inline(__always)
   func beginElement() { records[Int(current.index)].count &+= 1 }
 
@@ -234,7 +230,7 @@ final class EncodingSession {
     endCurrent()
   }
 
-  /// Where things stand before a member or an element of what is written to.
+  /// The state before the next member or element of the current container.
   @inline(__always)
   var mark: EncodingMark {
     EncodingMark(

@@ -4,7 +4,7 @@ import FastJSON
 ///
 ///     let encoder = FastJSONEncoder()
 ///     let line = try encoder.encode(message)       // [UInt8]
-///     try encoder.encode(message, into: &emitter)  // behind what the emitter holds
+///     try encoder.encode(message, into: &emitter)  // after what the emitter holds
 ///
 /// It is used like Foundation's `JSONEncoder`, gives the same values, and takes a fraction of the time: it writes
 /// members as they come and builds no tree.
@@ -40,7 +40,7 @@ public struct FastJSONEncoder: Sendable {
     public static let prettyPrinted = OutputFormatting(rawValue: 1)
     /// The members of each object sorted by their names' UTF-8; those of raw values too.
     public static let sortedKeys = OutputFormatting(rawValue: 2)
-    /// A backslash before each slash in a string, as Foundation does where it is not told otherwise.
+    /// A backslash before each slash in a string, as Foundation does if it is not told otherwise.
     public static let escapingSlashes = OutputFormatting(rawValue: 4)
   }
 
@@ -69,7 +69,6 @@ public struct FastJSONEncoder: Sendable {
     case convertToString(positiveInfinity: String, negativeInfinity: String, nan: String)
   }
 
-  /// What is set for an encoder.
   struct Options: Sendable {
     var outputFormatting: OutputFormatting = []
     var keyEncodingStrategy = KeyEncodingStrategy.useDefaultKeys
@@ -134,8 +133,8 @@ public struct FastJSONEncoder: Sendable {
 
   /// Encodes a value as a text.
   ///
-  /// - Throws: `EncodingError.invalidValue` for a number without a form, where containers are nested
-  ///   deeper than `maximumDepth`, and where the value encodes nothing; otherwise what the type throws.
+  /// - Throws: `EncodingError.invalidValue` for a number without a form, if containers are nested
+  ///   deeper than `maximumDepth`, and if the value encodes nothing; otherwise what the type throws.
   /// - Complexity: O(n) in the bytes; to sort or indent them is a second step of that order.
   public func encode<Value: Encodable>(_ value: Value) throws -> [UInt8] {
     let session = try session(value)
@@ -143,7 +142,7 @@ public struct FastJSONEncoder: Sendable {
     return [UInt8](copying: session.emitter.bytes)
   }
 
-  /// Encodes a value behind what an emitter holds: as the next element of an array, as the value of
+  /// Encodes a value after what an emitter holds: as the next element of an array, as the value of
   /// the name that was emitted last, or as a text.
   ///
   /// - Throws: as above; then nothing has been emitted.
@@ -173,7 +172,7 @@ public struct FastJSONEncoder: Sendable {
     return session
   }
 
-  /// The text of a session that is not what the emitter holds.
+  /// The text of a session that needs patches or a layout.
   private func laidOut(_ session: EncodingSession, _ value: Any) throws -> [UInt8] {
     let text = session.patched()
     guard session.needsLayout else { return text }
@@ -199,6 +198,6 @@ extension EncodingSession {
       || !options.outputFormatting.isDisjoint(with: [.prettyPrinted, .sortedKeys])
   }
 
-  /// Whether what the emitter holds is the text.
+  /// Whether the emitter holds the final text.
   var isDone: Bool { patches.isEmpty && !needsLayout }
 }

@@ -49,10 +49,9 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
 
   private func value(forKey key: Key) -> ValueEncoder { value(named: name(of: key), key) }
 
-  /// An encoder for a member's value, to be used at any time; the one that there is, where the member
-  /// has been begun by this way before.
+  /// An encoder for a member's value, to be used at any time; the same one for the same name.
   private func value(named name: String, _ key: any CodingKey) -> ValueEncoder {
-    let node = session.path.addNode(behind: node, key)
+    let node = session.path.addNode(after: node, key)
     let isCurrent = session.current == handle || session.enter(handle)
     if let begun = session.valueBegun(name, in: handle) {
       return ValueEncoder(session: session, node: node, handle: begun)
@@ -72,7 +71,7 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
 
   // MARK: Members
 
-  /// What a key is called in the text.
+  /// The key's name in the text.
   @inline(__always)
   func name(of key: Key) -> String {
     let name = key.stringValue

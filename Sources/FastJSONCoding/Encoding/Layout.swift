@@ -1,11 +1,10 @@
-// A text laid out anew: indented, its members sorted, or only the last of members of one name kept.
+// A second pass over an encoded text: it indents, sorts members, and drops all but the last of duplicate
+// names.
 //
-// That is a second step over the text that has been encoded. What is only encoded does not pay for it,
-// and what is laid out knows the whole of each object.
+// As a separate pass, it costs plain encoding nothing and sees each object whole.
 
 import FastJSON
 
-/// The layout of a text.
 struct Layout: ~Copyable {
   private let text: TextBytes
   private let entries: [IndexEntry]
@@ -70,8 +69,7 @@ struct Layout: ~Copyable {
     close(index, with: "}", depth: depth)
   }
 
-  /// The names of an object's members, the last of those that are equal, sorted by their UTF-8 where
-  /// they are to be.
+  /// The entries of an object's names in the order of output, without overwritten duplicates.
   private func members(of index: UInt32) -> [UInt32] {
     var members: [(name: String, entry: UInt32)] = []
     var places: [ExactName: Int] = [:]

@@ -44,7 +44,7 @@ struct UnkeyedEncoding: UnkeyedEncodingContainer {
 
   /// An encoder for the next element, to be used at any time.
   private func value() -> ValueEncoder {
-    let node = session.path.addNode(behind: node, ElementKey(index: count))
+    let node = session.path.addNode(after: node, ElementKey(index: count))
     var value = handle
     element { value = session.beginValue() }
     return ValueEncoder(session: session, node: node, handle: value)

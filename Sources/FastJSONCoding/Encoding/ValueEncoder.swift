@@ -1,6 +1,6 @@
 import FastJSON
 
-/// An encoder for one value, and that value where it is a single one.
+/// The encoder of one value, and its single-value container.
 ///
 /// It fits the three words that an existential has room for, so handing it to a type allocates
 /// nothing.

@@ -1,9 +1,9 @@
-// What stands at a place of the text, which the index has found and the scanner has checked.
+// Reading values that the index has found and the scanner has checked.
 
 import FastJSON
 
 extension TextBytes {
-  /// What a string or a name says.
+  /// A string or a name without its escapes.
   func text(of string: JSONString) -> String {
     guard string.hasEscapes else { return String(copying: span.extracting(string.slice)) }
     return JSONScanner(span).text(of: string)
@@ -79,7 +79,7 @@ extension TextBytes {
 
 /// Decimal digits, eight at a time.
 private enum Digits {
-  /// The number that `count` bytes spell; nil where they are not one to sixteen digits.
+  /// The number that `count` bytes spell; nil if they are not one to sixteen digits.
   @inline(__always)
   static func value(of bytes: RawSpan, from start: Int, count: Int) -> UInt64? {
     guard count >= 1, count <= 16 else { return nil }

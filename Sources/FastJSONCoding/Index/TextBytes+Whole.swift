@@ -1,9 +1,8 @@
-// What a whole text is, read without an index; nil where it is something else, or wrong.
+// Reading a whole text without an index. Each gives nil if the text is invalid or of another type.
 
 import FastJSON
 
 extension TextBytes {
-  /// A string.
   var string: String? {
     whole { (scanner) throws(JSONError) in text(of: try scanner.string()) }
   }

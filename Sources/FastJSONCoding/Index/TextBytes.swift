@@ -12,7 +12,7 @@ struct TextBytes {
   var span: RawSpan {
     @_lifetime(borrow self)
     get {
-      // SAFETY: what makes `bytes` unsafe are types with padding; UInt8 has none.
+      // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
       let span = unsafe bytes.span.bytes
       return unsafe _overrideLifetime(span, borrowing: self)
     }
@@ -88,7 +88,7 @@ extension RawSpan {
       "no bytes of the text")
     let unused = UInt64(truncatingIfNeeded: (8 &- count) &* 8)
     if position <= byteCount &- 8 {
-      // SAFETY: 0 ≤ position ≤ byteCount - 8. The bytes behind the last one are shifted out and in.
+      // SAFETY: 0 ≤ position ≤ byteCount - 8. The bytes after the last one are shifted out and in.
       return count == 0 ? 0 : unsafe (word(unchecked: position) &<< unused) &>> unused
     }
     if byteCount >= 8 {

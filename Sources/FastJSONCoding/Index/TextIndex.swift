@@ -8,8 +8,7 @@
 //     index     0   1      2  3     4         5       6
 //     next      7   -      5  4     5         -       7
 //
-// Nothing is built of what a type does not ask for, and what it asks for is read from the text when
-// it asks. An entry has sixteen bytes.
+// A value is read from the text only when a type asks for it. An entry has sixteen bytes.
 //
 // The name of an object's first member has room left in its entry for what is found out about the
 // object while it is decoded: see `DecodingSession+Members.swift`.
@@ -18,11 +17,11 @@ import FastJSON
 
 /// A value or a name of a text.
 struct IndexEntry {
-  /// Byte offset of the first byte; of a string or a name, behind the opening quote.
+  /// Byte offset of the first byte; of a string or a name, after the opening quote.
   var start: UInt32
-  /// Byte offset behind the last byte; of a string or a name, of the closing quote.
+  /// Byte offset after the last byte; of a string or a name, of the closing quote.
   var end: UInt32
-  /// The index of the entry behind this value and all that is in it.
+  /// The index of the entry after this value and all that is in it.
   ///
   /// Of an object's first name: the index of the name that will be asked for next.
   var next: UInt32
@@ -159,8 +158,7 @@ struct TextIndex: ~Copyable {
     append(.null, JSONSlice(start: bytes.byteCount, end: bytes.byteCount), isFlagged: false)
   }
 
-  /// The kind of a value that most values are of, by its first byte; nil where whitespace comes first,
-  /// or another one.
+  /// The kind of a value by its first byte; nil for whitespace and the less common beginnings.
   @inline(__always)
   private static func kind(at position: Int, of bytes: RawSpan) -> JSONKind? {
     guard position < bytes.byteCount else { return nil }

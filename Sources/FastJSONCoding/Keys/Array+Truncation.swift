@@ -1,8 +1,7 @@
 extension Array {
-  /// Removes what stands behind the first `count` elements, of which there are as many at least.
+  /// Keeps only the first `count` elements.
   ///
-  /// One by one: where a stack gives up a few elements, that takes a fraction of the time of
-  /// `removeLast(_:)`, which replaces a range by nothing.
+  /// For a few elements, this loop takes a fraction of the time of `removeLast(_:)`.
   @inline(__always)
   mutating func truncate(to count: Int) {
     while self.count > count { removeLast() }

@@ -1,22 +1,21 @@
-// Where in a value the work is: the keys from its root to here.
+// Coding paths: the keys from the root to the current value.
 //
-// Values are decoded and encoded inside one another, so the keys stand on a stack, and what stands
-// deeper knows how high the stack was for it. That is cheap, and nothing is kept for values that have
-// been done with. A container or a coder for a superclass that is made by hand is beside the stack, and
-// may be used as long as its owner is in work: for these the keys are kept in nodes.
+// Values are coded inside one another, so their keys form a stack, and each coder only remembers its
+// height. Nested containers and coders for a superclass do not follow that order: a type may use them at
+// any time until it returns. Their keys are kept beside the stack, in linked nodes.
 
 /// Keys beside the stack, which lead from where the stack ends to a container that was made by hand.
 ///
-/// A number and no reference: the standard library copies a container at each call, and a second
-/// reference in it would be counted up and down each time.
+/// An index, not a reference: the standard library copies a container at each call, and would retain and
+/// release a reference each time.
 struct PathNode {
-  /// The index of the last key among the nodes, from 1; 0 where there is none.
+  /// The index of the last key among the nodes, from 1; 0 if there is none.
   fileprivate let index: UInt32
 
   static let none = PathNode(index: 0)
 }
 
-/// The keys on the way to the value in work.
+/// The keys on the way to the current value.
 struct CodingPathStack {
   private(set) var keys: [any CodingKey] = []
   /// Keys beside the stack, each with the node before it.
@@ -38,8 +37,8 @@ struct CodingPathStack {
     Array(keys.prefix(Int(depth))) + self.keys(of: node)
   }
 
-  /// A node for a key behind those of another.
-  mutating func addNode(behind parent: PathNode, _ key: any CodingKey) -> PathNode {
+  /// A node for a key after those of another.
+  mutating func addNode(after parent: PathNode, _ key: any CodingKey) -> PathNode {
     nodes.append((parent, key))
     return PathNode(index: UInt32(truncatingIfNeeded: nodes.count))
   }
@@ -58,15 +57,14 @@ struct CodingPathStack {
     nodes.truncate(to: mark.nodeCount)
   }
 
-  /// The keys of a node and those before it; none for one that was forgotten, whose owner has been kept
-  /// longer than it may be.
+  /// The keys of a node and its ancestors; none if its coder has outlived it.
   private func keys(of node: PathNode) -> [any CodingKey] {
     var keys: [any CodingKey] = []
     var index = node.index
     while index > 0, index <= nodes.count {
       let (parent, key) = nodes[Int(index) - 1]
       keys.append(key)
-      // One before it stands before it.
+      // A parent precedes its child, unless the node is stale.
       index = parent.index < index ? parent.index : 0
     }
     return keys.reversed()

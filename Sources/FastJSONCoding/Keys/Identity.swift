@@ -1,7 +1,7 @@
-/// A value taken for one of the type `Target`, which is its own.
+/// Casts a value to its own type.
 ///
-/// Generic code that has found out by a comparison of types what it has in hand needs this; `as!`
-/// would ask the runtime again, at many times the cost.
+/// For generic code that has compared the types already; `as!` would ask the runtime again, at many times
+/// the cost.
 ///
 /// - Precondition: the two types are the same.
 @inline(__always)

@@ -1,8 +1,8 @@
 // Whether a name occurs twice among the names of an object.
 //
-// Nearly never, and so the question must cost little: a name is hashed to 64 bits, six of which choose
-// one of the bits of a word. Where that bit is not set yet, the name is new. Otherwise its hash is
-// looked for among those before it, one by one where they are few, and in a table where they are many.
+// Duplicates are rare, so the check must be cheap. Six bits of a name's 64-bit hash select a bit of a
+// filter. If that bit is clear, the name is new. Otherwise the hash is searched among the earlier ones:
+// linearly if they are few, in a table if they are many.
 //
 // Two names may have the same hash: then the answer is that they may be the same, and the caller
 // compares them. The hash is seeded at random, so that names cannot be chosen to collide.
@@ -12,8 +12,7 @@ struct NameHash {
   private let seed: UInt64
   private let factor: UInt64
 
-  /// The function of this process; a session keeps it, since a variable that is made when it is first
-  /// used is asked for by a call.
+  /// The function of this process; a session copies it, since each access to a lazy global is a call.
   static let shared = NameHash(
     seed: .random(in: 0 ... .max), factor: .random(in: 0 ... .max) | 1)
 

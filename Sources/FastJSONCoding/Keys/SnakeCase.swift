@@ -51,24 +51,24 @@ enum SnakeCase {
     return camel
   }
 
-  /// A word with its first letter in title case and those behind it in lower case.
+  /// A word with its first letter in title case and those after it in lower case.
   ///
-  /// Behind something that is neither a letter nor goes with one (a digit, say) the next letter is a
+  /// After something that is neither a letter nor goes with one (a digit, say) the next letter is a
   /// first one again.
   private static func capitalized(_ word: Substring) -> String {
     var result = ""
     result.reserveCapacity(word.utf8.count)
-    var isBehindLetter = false
+    var isAfterLetter = false
     for scalar in word.unicodeScalars {
       if scalar.isUpperCaseLetter {
-        result += isBehindLetter ? scalar.properties.lowercaseMapping : String(scalar)
-        isBehindLetter = true
+        result += isAfterLetter ? scalar.properties.lowercaseMapping : String(scalar)
+        isAfterLetter = true
       } else if scalar.isLowerCaseLetter {
-        result += isBehindLetter ? String(scalar) : scalar.properties.titlecaseMapping
-        isBehindLetter = true
+        result += isAfterLetter ? String(scalar) : scalar.properties.titlecaseMapping
+        isAfterLetter = true
       } else {
         result.unicodeScalars.append(scalar)
-        if !scalar.goesWithLetters { isBehindLetter = false }
+        if !scalar.goesWithLetters { isAfterLetter = false }
       }
     }
     return result

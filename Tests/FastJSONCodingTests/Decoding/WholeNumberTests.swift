@@ -28,7 +28,7 @@ import Testing
   }
 
   /// Every count of digits, with a sign and without, read eight at a time or not; and every byte that
-  /// is no digit at every place.
+  /// is not a digit at every place.
   @Test func integersOfEveryLengthAreTheStandardLibrarys() {
     var random = SeededGenerator()
     for count in 1...22 {

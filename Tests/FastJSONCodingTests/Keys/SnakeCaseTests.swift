@@ -25,7 +25,7 @@ import Testing
     }
   }
 
-  /// Whether a letter behind it is a first one.
+  /// Whether a letter after it is a first one.
   @Test func everyCharacterBetweenLettersCountsAlike() throws {
     let coders = Coders.snakeCase
     // Most of what lies between these ranges are ideographs and syllables.

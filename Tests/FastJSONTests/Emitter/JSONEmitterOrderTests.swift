@@ -82,7 +82,7 @@ import Testing
     return generator.oneIn(4) ? calls : calls + Self.closing(calls, with: .null)
   }
 
-  /// Calls that end all containers that are open after `calls`, behind a value where one is due.
+  /// Calls that end all containers that are open after `calls`, after a value where one is due.
   private static func closing(_ calls: [Call], with value: Call) -> [Call] {
     var containers: [Call] = []
     for call in calls {

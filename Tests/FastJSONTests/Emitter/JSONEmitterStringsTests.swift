@@ -91,7 +91,7 @@ import Testing
     }
   }
 
-  /// Native strings, those of up to fifteen bytes that need no memory, behind a comma or not.
+  /// Native strings, those of up to fifteen bytes that need no memory, after a comma or not.
   @Test func textsOfEveryLengthAgreeWithTheNaiveTwin() {
     for count in 0...150 {
       let plain = String(repeating: "a", count: count)

@@ -6,7 +6,7 @@ import Testing
 
 /// Doubles as they are read, against the C library, bit by bit.
 @Suite struct JSONScannerDoublesTests {
-  /// At the end of a text, and where enough follows to read it by a vector.
+  /// At the end of a text, and with enough bytes after it for a vector.
   private func checkDouble(_ text: String) {
     for text in [text, text + ",1234567890123456789"] { checkDouble(Array(text.utf8)) }
   }
@@ -111,7 +111,7 @@ import Testing
       "-0.5", "123456789.123456789", "0.1234567890123456", "-118.26539353267071",
       "1.5e3", "1.5E-3", "1e23", "5e-324", "179769313486231e294", "123456789012345.6",
     ] {
-      // At the beginning of a text, and behind something else.
+      // At the beginning of a text, and after something else.
       for before in ["", comma] {
         let bytes = Array((before + text + comma).utf8)
         var scanner = JSONScanner(bytes.span.bytes, from: before.utf8.count)

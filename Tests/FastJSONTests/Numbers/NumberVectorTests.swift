@@ -67,7 +67,7 @@ import Testing
     }
   }
 
-  /// The whole way: what stands before and behind does not matter, nor do signs.
+  /// The whole way: what stands before and after does not matter, nor do signs.
   @Test func numbersInArraysAreSkippedToTheirEnds() {
     var generator = SeededGenerator()
     for _ in 0..<2_000 {

@@ -24,7 +24,7 @@ import Testing
       index < 0 ? 0 : UInt128(words[index / 32] >> UInt32(index % 32) & 1)
     }
 
-    /// The 128 leading bits, with zeros behind a number that has fewer.
+    /// The 128 leading bits, with zeros after a number that has fewer.
     var leadingBits: UInt128 {
       (1...128).reduce(0) { $0 << 1 | bit(bitCount - $1) }
     }

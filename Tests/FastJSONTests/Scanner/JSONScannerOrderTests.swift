@@ -159,7 +159,7 @@ import Testing
     }
   }
 
-  /// The net: whatever is called in whatever order, the scanner gives what the twin gives; and where
+  /// The net: whatever is called in whatever order, the scanner gives what the twin gives; and if
   /// it reaches the end, the text is valid.
   @Test func programsOfCallsGiveWhatTheTwinGives() {
     var random = RandomText()

@@ -40,7 +40,7 @@ import Testing
     }
   }
 
-  /// Members and elements are looked for behind as much whitespace as the last ones had, which may be wrong.
+  /// Members and elements are looked for after as much whitespace as the last ones had, which may be wrong.
   @Test func tokensAreFoundHoweverTheyAreIndented() {
     var generator = SeededGenerator()
     func space(_ countMax: Int) -> [UInt8] {
@@ -63,7 +63,7 @@ import Testing
     }
   }
 
-  /// Whatever stood before a bracket, nothing is read behind the end of the text.
+  /// Whatever stood before a bracket, nothing is read after the end of the text.
   @Test func noWhitespaceIsExpectedBehindTheEnd() {
     for count in 0...70 {
       let space = String(repeating: " ", count: count)

@@ -6,7 +6,7 @@ import Testing
 @Suite struct KnownPiecesTests {
   private enum Follower: UInt8 { case number, word, end }
 
-  /// What follows each piece of a text, as `pieces` find them; nil where no text like it is known.
+  /// What follows each piece of a text, as `pieces` find them; nil if no text like it is known.
   private func followers(
     of text: String, in pieces: KnownPieces<Follower>
   ) -> [Follower]? {
@@ -72,7 +72,7 @@ import Testing
     }
   }
 
-  /// 32 bytes are compared at once, but none behind the text.
+  /// 32 bytes are compared at once, but none after the text.
   @Test func aPieceIsFoundAtEveryDistanceFromTheEnd() {
     let memory = GuardedMemory()
     for count in 1...33 {

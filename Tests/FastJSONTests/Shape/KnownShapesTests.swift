@@ -17,7 +17,7 @@ import Testing
     }
   }
 
-  /// The text with other strings and numbers in the place of those that it has.
+  /// The text with other strings and numbers instead of those that it has.
   private func withOtherScalars(_ text: [UInt8], _ random: inout RandomText) throws -> [UInt8] {
     var scalars: [(range: Range<Int>, isString: Bool)] = []
     func collect(_ value: NaiveJSON) {

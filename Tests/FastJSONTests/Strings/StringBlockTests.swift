@@ -9,7 +9,7 @@ import Testing
 /// That the scanner as a whole agrees with its twin would also hold if blocks gave up at once; here
 /// they are shown to do their work.
 @Suite struct StringBlockTests {
-  /// Scans a text that stands in a string behind three other bytes of it, and counts from the text's
+  /// Scans a text that stands in a string after three other bytes of it, and counts from the text's
   /// beginning.
   private func scan(_ text: [UInt8], after before: String = "abc") -> StringBlock.Scan {
     let string = Array(before.utf8) + text

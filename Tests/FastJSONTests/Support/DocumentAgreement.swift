@@ -2,7 +2,7 @@ import FastJSON
 
 /// Compares what is looked up in a document with the tree of the naive twin.
 enum DocumentAgreement {
-  /// What the two disagree about, in words; nil where they agree.
+  /// What the two disagree about, in words; nil if they agree.
   static func disagreement(on text: RawSpan) -> String? {
     let bytes = text.withUnsafeBytes { Array($0) }
     let twin: NaiveJSON

@@ -2,7 +2,7 @@ import Libc
 
 /// Memory with a page on either side that may not be touched: a read past the text ends the process.
 ///
-/// Texts are put at the end, against the page behind, or at the start, against the page before. A
+/// Texts are put at the end, against the next page, or at the start, against the page before. A
 /// process that reads one byte outside is stopped by SIGSEGV, whatever the byte's value would be.
 final class GuardedMemory {
   private let pages: UnsafeMutableRawPointer
@@ -23,7 +23,7 @@ final class GuardedMemory {
     munmap(pages, byteCount + 2 * pageByteCount)
   }
 
-  /// Calls `body` with a copy of `text` that ends where the page behind begins.
+  /// Calls `body` with a copy of `text` that ends where the next page begins.
   func withTextAtEnd<Result>(_ text: [UInt8], _ body: (RawSpan) throws -> Result) rethrows -> Result
   {
     try body(copy(text, to: pageByteCount + byteCount - text.count).bytes)

@@ -2,7 +2,7 @@ import FastJSON
 
 /// Compares the scanner with its naive twin on one text, whichever way the text is read.
 enum ScannerAgreement {
-  /// What the scanner and the naive twin disagree about, in words; nil where they agree.
+  /// What the scanner and the naive twin disagree about, in words; nil if they agree.
   ///
   /// The text is read four times: by the twin, by walking over every value and name, as one slice,
   /// and by skipping it. All must give the same verdict, for a refusal the same error at the same

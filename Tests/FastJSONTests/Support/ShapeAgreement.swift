@@ -2,7 +2,7 @@ import FastJSON
 
 /// Compares what `KnownShapes` says of a value with what a scanner finds there.
 enum ShapeAgreement {
-  /// What the shape of one text, once it is known, gets wrong about another text, in words; nil where it gets
+  /// What the shape of one text, once it is known, gets wrong about another text, in words; nil if it gets
   /// nothing wrong.
   static func disagreement(on text: RawSpan, knowing known: RawSpan) -> String? {
     var shapes = KnownShapes()
@@ -16,7 +16,7 @@ enum ShapeAgreement {
     return end == expected ? nil : "its shape gives \(end), not \(String(describing: expected))"
   }
 
-  /// Where the value ends with which a text begins; nil where it begins with none.
+  /// Where the value ends with which a text begins; nil if it begins with none.
   private static func end(of text: RawSpan) -> Int? {
     var scanner = JSONScanner(text)
     guard let value = try? scanner.value(), value.start == 0 else { return nil }

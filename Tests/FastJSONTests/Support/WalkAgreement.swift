@@ -35,7 +35,7 @@ extension JSONSlice {
 
 /// Compares the scanner with `NaiveWalk` over a program of calls, whether they belong there or not.
 enum WalkAgreement {
-  /// What the two disagree about, in words; nil where they agree at each step.
+  /// What the two disagree about, in words; nil if they agree at each step.
   ///
   /// Each byte of the program is a step: below 0x40 the call with that number, from 0x40 a call that
   /// belongs there, from 0xF0 a mark that is set, from 0xF8 one that is gone back to. There are two
