@@ -37,14 +37,6 @@ package final class ProcessHost: Host {
     alarm?.ring()
   }
 
-  /// Has the input hold as much as it can be asked to, where so much waits in it as a pipe usually holds: then
-  /// its writer is held up.
-  private func widenInput() {
-    guard !isInputWidened.load(ordering: .relaxed) else { return }
-    isInputWidened.store(true, ordering: .relaxed)
-    System.widenPipe(STDIN_FILENO, to: Descriptor.widestPipeByteCount)
-  }
-
   /// A read of more brings many requests or large ones.
   private static var largeByteCount: Int { 4096 }
 
@@ -52,7 +44,11 @@ package final class ProcessHost: Host {
   private func noteLargeRead(_ byteCount: Int) {
     // The heap grows by little with a few requests.
     Heap.offerGrowth()
-    if byteCount >= Descriptor.usualPipeByteCount { widenInput() }
+    // A full pipe blocks its writer.
+    if byteCount >= Descriptor.usualPipeByteCount, !isInputWidened.load(ordering: .relaxed) {
+      isInputWidened.store(true, ordering: .relaxed)
+      System.widenPipe(STDIN_FILENO, to: Descriptor.widestPipeByteCount)
+    }
   }
 
   package var now: Instant { MonotonicClock.now }

@@ -21,13 +21,13 @@ struct DataDirectoryReport {
       let journal = try Journal.inspect(in: directory, named: name, handingTo: &visitor)
       var section = Self.section(of: journal, visitor.members)
       if journal.refusal != nil { isSound = false }
-      if let remark = NodeDirectory.remark(on: name, ownedBy: journal.owner) {
+      if let remark = NodeDirectory.wrongName(name, ownedBy: journal.owner) {
         section += "\n  " + remark
         isSound = false
       }
       sections.append(section)
     }
-    let remark = names.isEmpty ? NodeDirectory.remark(on: directory) : nil
+    let remark = names.isEmpty ? NodeDirectory.mistakenForDataDirectory(directory) : nil
     text =
       names.isEmpty
       ? remark ?? "there is no journal in \(directory)" : sections.joined(separator: "\n\n")

@@ -20,8 +20,10 @@ extension KafkaNode {
   mutating func openJournal(
     _ options: JournalOptions, of name: [UInt8], among names: [[UInt8]], notes: inout [String]
   ) throws(ServiceFailure) {
-    if let remark = NodeDirectory.remark(on: options.directory) { throw ServiceFailure(remark) }
-    let renamed = NodeDirectory.remark(on: options.directory, withoutDirectoryOf: name)
+    if let remark = NodeDirectory.mistakenForDataDirectory(options.directory) {
+      throw ServiceFailure(remark)
+    }
+    let renamed = NodeDirectory.renamedJournal(of: name, in: options.directory)
     let owner = String(decoding: name, as: UTF8.self)
     var recovery = NodeRecovery(members: NodeMembers(names))
     swap(&recovery.replica, &replica)
@@ -42,7 +44,7 @@ extension KafkaNode {
     let journal: Journal
     do throws(JournalError) { journal = try result.get() } catch { throw refusal(error) }
     let run = System.machineRunName
-    guard !recovery.unsyncedRun.mayHaveLostRecords(in: run) else {
+    guard recovery.unsyncedRun.isEmpty || recovery.unsyncedRun == run else {
       throw refusal(
         "\(owner) was not ended before its machine was switched off or lost its power, and did not "
           + "sync each batch: so it may have forgotten what the other nodes know of it. Start all "
@@ -50,8 +52,8 @@ extension KafkaNode {
     }
     var opening = recovery.opening
     if replica != nil {
-      let unsynced = options.syncPolicy == .always ? .none : UnsyncedRun(name: run)
-      if unsynced != recovery.unsyncedRun { opening.add(.unsyncedRun, unsynced.name.bytes) }
+      let unsynced = options.syncPolicy == .always ? [] : run
+      if unsynced != recovery.unsyncedRun { opening.add(.unsyncedRun, unsynced.bytes) }
       replica?.beginLife(notingIn: &opening)
     }
     do throws(JournalError) {
@@ -60,7 +62,7 @@ extension KafkaNode {
     } catch {
       throw refusal(error)
     }
-    notes.append(journal.recovery.note(of: name, in: options.directory))
+    notes.append(journal.recovery.note(of: owner, in: options.directory))
     if let renamed { notes.append(renamed) }
     self.journal = journal
   }
@@ -90,14 +92,15 @@ extension KafkaNode {
   // MARK: The end
 
   /// Makes everything durable, whatever the policy, and gives the journal back: at the end of a life.
-  mutating func closeJournal() throws(ServiceFailure) {
-    guard let journal else { return }
+  mutating func closeJournal() -> ServiceFailure? {
+    guard let journal else { return nil }
     self.journal = nil
     do throws(JournalError) {
       if replica != nil, journal.options.syncPolicy != .always { try noteEnd(in: journal) }
       try journal.close()
+      return nil
     } catch {
-      throw ServiceFailure("the journal cannot be closed: \(error)")
+      return ServiceFailure("the journal cannot be closed: \(error)")
     }
   }
 
@@ -106,7 +109,7 @@ extension KafkaNode {
   /// Where this entry is found, all that stands before it is there. On a full disk it is left out.
   private func noteEnd(in journal: Journal) throws(JournalError) {
     var end = JournalBatch()
-    end.add(.unsyncedRun, UnsyncedRun.none.name.bytes)
+    end.add(.unsyncedRun, [UInt8]().bytes)
     do throws(JournalError) {
       _ = try journal.write(&end)
     } catch .noRoom {
@@ -118,9 +121,9 @@ extension KafkaNode {
 
 extension JournalRecovery {
   /// A sentence for the person who runs the node.
-  func note(of name: [UInt8], in directory: String) -> String {
+  fileprivate func note(of owner: String, in directory: String) -> String {
     var note =
-      "\(String(decoding: name, as: UTF8.self)) goes on with \(counts.recordCount) records and "
+      "\(owner) goes on with \(counts.recordCount) records and "
       + "\(counts.commitCount) commits in \(directory) (\(byteCount) bytes in \(fileCount) files)"
     if let cut {
       note +=

@@ -1,10 +1,9 @@
 import LogStore
 
-/// The directory of one node's journal, where it was named in the place of the data directory that it
-/// lies in.
+/// Advice for users who have mixed up the directories of journals; each function returns nil if all is well.
 enum NodeDirectory {
-  /// What to name instead; `nil` where a directory is no node's.
-  static func remark(on directory: String) -> String? {
+  /// Names the data directory, if the user gave the directory of one node inside it.
+  static func mistakenForDataDirectory(_ directory: String) -> String? {
     var path = directory[...]
     while path.count > 1, path.hasSuffix("/") { path.removeLast() }
     let parts = path.split(separator: "/", omittingEmptySubsequences: false)
@@ -20,14 +19,14 @@ enum NodeDirectory {
     return "\(path) is itself the journal of \(owner ?? name); name \(parent)"
   }
 
-  /// Where a node's journal is that has none under its own name; `nil` where there is none either.
-  static func remark(on directory: String, withoutDirectoryOf owner: [UInt8]) -> String? {
+  /// Says where a node's journal is, if its directory has another name.
+  static func renamedJournal(of owner: [UInt8], in directory: String) -> String? {
     let ownName = String(decoding: owner, as: UTF8.self)
     guard let names = try? Journal.directoryNames(in: directory), !names.contains(ownName) else {
       return nil
     }
     for name in names
-    where remark(on: name, ownedBy: owner) != nil
+    where wrongName(name, ownedBy: owner) != nil
       && Journal.owner(in: directory, named: name) == owner
     {
       return
@@ -37,8 +36,8 @@ enum NodeDirectory {
     return nil
   }
 
-  /// What is wrong with the name of a journal's directory; `nil` where its owner looks for it there.
-  static func remark(on name: String, ownedBy owner: [UInt8]?) -> String? {
+  /// Asks to rename a journal's directory, if its owner would not find it.
+  static func wrongName(_ name: String, ownedBy owner: [UInt8]?) -> String? {
     guard let owner = owner.map({ String(decoding: $0, as: UTF8.self) }), owner != name,
       // Other characters are written in another way in the directory's name.
       owner.utf8.allSatisfy({ 0x61...0x7A ~= $0 || 0x30...0x39 ~= $0 || $0 == 0x2D || $0 == 0x5F })

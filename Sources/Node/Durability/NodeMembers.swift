@@ -39,8 +39,3 @@ extension NodeMembers: CustomStringConvertible {
     names.map { String(decoding: $0, as: UTF8.self) }.joined(separator: ", ")
   }
 }
-
-extension JournalEntryKind {
-  /// Who the node's journal was written among; its first entry.
-  static var members: JournalEntryKind { JournalEntryKind(16) }
-}

@@ -11,8 +11,8 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
   private let members: NodeMembers
   /// Whether the first entry has come, which says who the journal was written among.
   private(set) var hasMembers = false
-  /// The run of the machine whose end may have taken something from the journal.
-  private(set) var unsyncedRun = UnsyncedRun.none
+  /// The last entry of the kind `unsyncedRun`.
+  private(set) var unsyncedRun: [UInt8] = []
   /// Why the journal is not this node's, in words; nil where it is.
   private(set) var problem: String?
 
@@ -22,14 +22,15 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
 
   mutating func takeRecord(_ payload: RawSpan, of key: RawSpan, at offset: Offset) -> Bool {
     guard hasMembers else { return refuseWithoutMembers() }
-    return replica?.restoreRecord(payload, of: key, at: offset, of: &table)
+    return replica?.logs.restore(payload, at: offset, of: table.logIndex(creating: key), of: &table)
       ?? table.takeRecord(payload, of: key, at: offset)
   }
 
   mutating func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool {
     guard hasMembers else { return refuseWithoutMembers() }
-    return replica?.restoreCommit(offset, of: key, of: &table)
-      ?? table.takeCommit(offset, of: key)
+    guard replica != nil else { return table.takeCommit(offset, of: key) }
+    _ = replica?.logs.commit(offset, of: table.logIndex(creating: key), of: &table)
+    return true
   }
 
   mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool {
@@ -38,7 +39,7 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
       guard kind == .unsyncedRun else {
         return replica?.restore(kind, bytes, of: &table) ?? false
       }
-      unsyncedRun = UnsyncedRun(name: bytes.copy)
+      unsyncedRun = bytes.copy
       return true
     }
     guard !hasMembers, let found = NodeMembers(bytes.copy) else { return false }
@@ -61,4 +62,16 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
     problem = "it was not written by this program: it does not begin with the names of nodes"
     return false
   }
+}
+
+extension JournalEntryKind {
+  /// The `NodeMembers`; the first entry of a journal.
+  static var members: JournalEntryKind { JournalEntryKind(16) }
+
+  /// The name of the machine's run (from boot to shutdown) in which the node does not sync each batch.
+  ///
+  /// A node in a cluster must not forget what it has told its peers. A kill loses nothing that was written, but
+  /// the end of the machine's run may lose unsynced data. So a node that finds the name of another run refuses
+  /// to start. The last such entry counts; an empty one says that everything is durable.
+  static var unsyncedRun: JournalEntryKind { JournalEntryKind(21) }
 }

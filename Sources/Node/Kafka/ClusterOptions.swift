@@ -1,5 +1,3 @@
-import LogStore
-
 /// What a node needs to know beforehand for the case that `init` makes it one of several.
 struct ClusterOptions: Equatable, Sendable {
   var replication = ReplicationOptions()

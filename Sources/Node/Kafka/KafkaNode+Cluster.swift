@@ -13,10 +13,14 @@ extension KafkaNode {
   static func members(
     of nodeID: JSONSlice, among nodeIDs: JSONSlice, _ text: RawSpan
   ) -> (own: [UInt8], all: [[UInt8]]) {
-    let own = names(in: text.extracting(nodeID.start - 1..<nodeID.end + 1)).first ?? []
+    let own = name(nodeID, in: text)
     var all: [[UInt8]] = []
-    for name in names(in: text.extracting(nodeIDs)) where !all.contains(name) {
-      all.append(name)
+    // The decoder has checked that this is an array of strings.
+    var scanner = JSONScanner(text, from: nodeIDs.start)
+    try? scanner.beginArray()
+    while (try? scanner.nextElement()) == true, let string = try? scanner.string() {
+      let name = name(string.slice, in: text)
+      if !all.contains(name) { all.append(name) }
     }
     return (own, all.contains(own) ? all : [own])
   }
@@ -30,27 +34,12 @@ extension KafkaNode {
       options: clusterOptions.replication)
   }
 
-  /// The names in a text that is a string or an array of strings; none in any other.
-  private static func names(in text: RawSpan) -> [[UInt8]] {
-    var names: [[UInt8]] = []
-    var scanner = JSONScanner(text)
-    func decode(_ scanner: inout JSONScanner) throws(JSONError) {
-      let string = try scanner.string()
-      var name: [UInt8] = []
-      scanner.decode(string, into: &name)
-      names.append(name)
-    }
-    do {
-      guard try scanner.peek() == .array else {
-        try decode(&scanner)
-        return names
-      }
-      try scanner.beginArray()
-      while try scanner.nextElement() { try decode(&scanner) }
-      return names
-    } catch {
-      return []
-    }
+  /// Decodes the contents of a valid string.
+  private static func name(_ contents: JSONSlice, in text: RawSpan) -> [UInt8] {
+    var name: [UInt8] = []
+    var scanner = JSONScanner(text, from: contents.start - 1)
+    if let string = try? scanner.string() { scanner.decode(string, into: &name) }
+    return name
   }
 
   /// Serves a message if another node has sent it.
@@ -60,18 +49,21 @@ extension KafkaNode {
     _ batch: borrowing RequestBatch, _ index: Int, of text: RawSpan, into outbox: inout Outbox
   ) -> Bool {
     let request = batch.requests[index]
-    switch request.operation {
-    case .replicate(let body, _):
-      let mail = batch.peerMail.first { $0.request == index }?.mail
-      hear(request, body.slice, mail, text, into: &outbox)
-      return true
-    case .refuse(let refusal) where peer(of: request, text) != nil:
-      // Two nodes that answered each other's errors would never end.
-      outbox.dropped.append(
-        (.uselessMessage(reason: "it is refused with error \(refusal.code)"), request.source.start))
-      return true
-    default: return false
+    do throws(PeerMailFault) {
+      switch request.operation {
+      case .replicate(let body, _):
+        guard let place = peer(of: request, text) else { throw .unknownSender }
+        let decoded = batch.peerMail.first { $0.request == index }?.mail
+        try hear(text.extracting(body.slice), decoded: decoded, from: place)
+      case .refuse(let refusal) where peer(of: request, text) != nil:
+        // Two nodes that answered each other's errors would never end.
+        throw .refused(code: refusal.code)
+      default: return false
+      }
+    } catch {
+      outbox.dropped.append((.uselessMessage(reason: error.description), request.source.start))
     }
+    return true
   }
 
   /// Why a record cannot be taken; nil where it can.
@@ -91,10 +83,10 @@ extension KafkaNode {
       return .tooLargeToReplicate
     }
     // Each level takes two bytes at least.
-    guard payload.byteCount >= 2 * (JSONScanner.maximumDepth - Self.surroundingDepth) else {
+    guard payload.byteCount >= 2 * (JSONScanner.maximumDepth - PeerMail.depthOfPayloads) else {
       return nil
     }
-    var scanner = JSONScanner(payload, depth: Self.surroundingDepth)
+    var scanner = JSONScanner(payload, depth: PeerMail.depthOfPayloads)
     do {
       try scanner.skipValue()
       return nil
@@ -103,8 +95,6 @@ extension KafkaNode {
     }
   }
 
-  /// How deep a record's payload lies in a message to another node.
-  private static let surroundingDepth = 6
   /// More than all else in such a message takes, the names of the nodes and the key not counted.
   private static let surroundingByteCountMax = 512
 
@@ -140,60 +130,37 @@ extension KafkaNode {
 
   /// The node that has sent a message; nil where it is none.
   private func peer(of request: Request, _ text: RawSpan) -> Int? {
-    let source = request.source
-    let name = Self.names(in: text.extracting(source.start - 1..<source.end + 1)).first
-    guard let name else { return nil }
     switch replica {
-    case .some(let replica): return replica.peer(named: name)
-    case .none: return nil
+    case .some(let replica): replica.peer(named: Self.name(request.source, in: text))
+    case .none: nil
     }
   }
 
-  /// Takes a message of another node, or tells why not.
-  ///
-  /// It is decoded before the logs are reserved for it, if it has not been.
+  /// Takes a peer's message, and decodes it first if `PeerMailGuess` has not.
   private mutating func hear(
-    _ request: Request, _ body: JSONSlice, _ decoded: PeerMail?, _ text: RawSpan,
-    into outbox: inout Outbox
-  ) {
-    func drop(_ reason: String, _ outbox: inout Outbox) {
-      outbox.dropped.append((.uselessMessage(reason: reason), request.source.start))
-    }
-    guard let place = peer(of: request, text) else {
-      drop("its sender is not in \"node_ids\"", &outbox)
-      return
-    }
-    let message = text.extracting(body)
-    let outcome: PeerMailOutcome?
+    _ body: RawSpan, decoded: PeerMail?, from place: Int
+  ) throws(PeerMailFault) {
+    if let decoded { return try hear(decoded, in: body, from: place) }
     do throws(PeerMailFault) {
-      if let decoded {
-        outcome = hear(decoded, in: message, from: place)
-      } else {
-        do throws(PeerMailFault) {
-          outcome = hear(try PeerMail(body: message), in: message, from: place)
-        } catch .inexactRecord {
-          // A network that writes messages anew may put white space into records.
-          let compact = PeerMail.withoutWhitespace(message)
-          let message = compact.bytes
-          outcome = hear(try PeerMail(body: message), in: message, from: place)
-        }
-      }
-      if outcome == .impossible { drop("it says what its sender cannot say", &outbox) }
-    } catch {
-      drop(error.description, &outbox)
+      try hear(PeerMail(body: body), in: body, from: place)
+    } catch .inexactRecord {
+      // A network that re-encodes messages may put whitespace into records.
+      let compact = PeerMail.withoutWhitespace(body)
+      try hear(PeerMail(body: compact.bytes), in: compact.bytes, from: place)
     }
   }
 
   private mutating func hear(
-    _ mail: PeerMail, in message: RawSpan, from place: Int
-  ) -> PeerMailOutcome? {
-    logs.write { table in replica?.hear(mail, in: message, from: place, of: &table) }
+    _ mail: PeerMail, in body: RawSpan, from place: Int
+  ) throws(PeerMailFault) {
+    let outcome = logs.write { table in replica?.hear(mail, in: body, from: place, of: &table) }
+    if outcome == .impossible { throw .impossible }
   }
 }
 
 extension Request {
   /// Whether it is to be looked at whether another node has sent this.
-  var mayBeOfANode: Bool {
+  var mayBeFromPeer: Bool {
     switch operation {
     case .replicate, .refuse: true
     default: false

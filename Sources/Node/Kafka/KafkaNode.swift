@@ -86,7 +86,7 @@ struct KafkaNode: ~Copyable {
         return index + 1
       }
       if node.servePeer(batch, index, of: text, into: &outbox) { return index + 1 }
-      let next = (index + 1..<end).first { batch.requests[$0].mayBeOfANode } ?? end
+      let next = (index + 1..<end).first { batch.requests[$0].mayBeFromPeer } ?? end
       let served = node.serve(
         batch, from: index, to: next, of: text, into: &outbox, by: Replicating.self)
       node.replica?.countRequests(served - index)

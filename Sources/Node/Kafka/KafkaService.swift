@@ -73,12 +73,5 @@ struct KafkaService: Service, ~Copyable {
     outbox.notes.append(statistics.line(node.counts, node.logs.statistics) + node.replicaReport)
   }
 
-  mutating func end() -> ServiceFailure? {
-    do throws(ServiceFailure) {
-      try node.closeJournal()
-      return nil
-    } catch {
-      return error
-    }
-  }
+  mutating func end() -> ServiceFailure? { node.closeJournal() }
 }

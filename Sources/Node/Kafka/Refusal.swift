@@ -21,9 +21,13 @@ enum Refusal: Error {
   case tooLargeToReplicate
   case noOffsetLeft
 
-  /// The fields that can be missing or of the wrong kind.
-  enum Field: UInt8 {
-    case dest, body, type, messageID, nodeID, nodeIDs, key, message, offsets, keys
+  /// The fields that can be missing or of the wrong kind, by their names on the wire.
+  enum Field: String {
+    case dest, body, type, key, offsets, keys
+    case messageID = "msg_id"
+    case nodeID = "node_id"
+    case nodeIDs = "node_ids"
+    case message = "msg"
   }
 
   var code: Int64 {
@@ -36,22 +40,6 @@ enum Refusal: Error {
 }
 
 extension Refusal.Field {
-  /// The field by its name on the wire.
-  var name: StaticString {
-    switch self {
-    case .dest: "dest"
-    case .body: "body"
-    case .type: "type"
-    case .messageID: "msg_id"
-    case .nodeID: "node_id"
-    case .nodeIDs: "node_ids"
-    case .key: "key"
-    case .message: "msg"
-    case .offsets: "offsets"
-    case .keys: "keys"
-    }
-  }
-
   /// What its value must be.
   var expectation: StaticString {
     switch self {
@@ -73,9 +61,9 @@ extension Refusal {
     case .invalidJSON(let error):
       emitter.quoted("the line is not valid JSON: \(error.description)")
     case .missing(let field):
-      emitter.quoted("the field \"\(field.name)\" is missing; expected \(field.expectation)")
+      emitter.quoted("the field \"\(field.rawValue)\" is missing; expected \(field.expectation)")
     case .wrongType(let field):
-      emitter.quoted("the field \"\(field.name)\" must be \(field.expectation)")
+      emitter.quoted("the field \"\(field.rawValue)\" must be \(field.expectation)")
     case .unknownType(let name):
       // The name is the contents of a string and so already in the form in which it is sent.
       emitter.literal("\"unknown request type ")

@@ -1,5 +1,4 @@
 import LogStore
-import LinePipeline
 import Platform
 
 /// What a node knows of another one: what that one has, what is on its way there, what it must be told.

@@ -209,20 +209,25 @@ extension HeardRecord {
 }
 
 /// Why a message of another node is dropped.
-enum PeerMailFault: Error {
+enum PeerMailFault: Error, CustomStringConvertible {
   /// A field has a value of another kind than it must have.
   case wrongForm(JSONError)
   case missing(StaticString)
   /// A record has not the form in which it would be stored.
   case inexactRecord
-}
+  case unknownSender
+  case impossible
+  /// A client would get an error reply for it.
+  case refused(code: Int64)
 
-extension PeerMailFault: CustomStringConvertible {
   var description: String {
     switch self {
     case .wrongForm(let error): "its body is not as it must be: \(error)"
     case .missing(let field): "the field \"\(field)\" is missing"
     case .inexactRecord: "a record is not of the form [offset,payload]"
+    case .unknownSender: "its sender is not in \"node_ids\""
+    case .impossible: "it says what its sender cannot say"
+    case .refused(let code): "it is refused with error \(code)"
     }
   }
 }

@@ -52,7 +52,7 @@ enum PeerMailGuess {
 extension PeerMail {
   /// How many containers are open around the payload of a record: message, body, logs, log, records,
   /// record.
-  fileprivate static var depthOfPayloads: Int { 6 }
+  static var depthOfPayloads: Int { 6 }
 
   /// Reads the fields from the value of `session` on, and not the closing brace; nil where they are
   /// others.

@@ -1,5 +1,4 @@
 import LogStore
-import LinePipeline
 import Platform
 
 // What becomes of messages: each is acknowledged, or given up after a while; then what it said is news
@@ -90,7 +89,7 @@ extension Replica {
   }
 
   /// Gives up the messages to a peer that were not acknowledged in time.
-  mutating func giveUp(_ place: Int, at now: Instant) {
+  mutating func giveUpOverdue(_ place: Int, at now: Instant) {
     if let probe = peers[place].nextProbe {
       if probe <= now { giveUpAll(place, at: now) }
     } else if let answer = peers[place].answerDue, answer <= now {

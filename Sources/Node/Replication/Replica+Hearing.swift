@@ -1,6 +1,5 @@
 import FastJSON
 import LogStore
-import LinePipeline
 import Platform
 
 // A message is looked at as a whole before anything of it is believed. What then cannot be used yet,
@@ -95,15 +94,12 @@ extension Replica {
         // Also where the floor was above it before: the peers need not know that yet.
         note(log)
         // Where something was lost all others wait for what this node promises now.
-        if mail.isPrompt, logs.ownFloor(in: log) > floor { hurry() }
+        if mail.isPrompt, logs.ownFloor(in: log) > floor {
+          for other in others { peers[other].isHurried = true }
+        }
       }
     }
     return isAll
-  }
-
-  /// Lets all peers be told soon.
-  private mutating func hurry() {
-    for place in others { peers[place].isHurried = true }
   }
 
   private mutating func acknowledge(_ number: Int64, byteCount: Int, to place: Int) {

@@ -93,24 +93,6 @@ extension Replica {
 
   // MARK: Restoring
 
-  /// Takes a record that was kept, of whichever node.
-  ///
-  /// - Returns: whether it can follow upon what was restored before.
-  mutating func restoreRecord(
-    _ payload: RawSpan, of key: RawSpan, at offset: Offset, of table: inout LogTable
-  ) -> Bool {
-    let log = table.logIndex(creating: key)
-    return logs.restore(payload, at: offset, of: log, of: &table)
-  }
-
-  /// Takes a commit that was kept, and made here; always true.
-  mutating func restoreCommit(
-    _ offset: Offset, of key: RawSpan, of table: inout LogTable
-  ) -> Bool {
-    _ = logs.commit(offset, of: table.logIndex(creating: key), of: &table)
-    return true
-  }
-
   /// Takes what was kept beside records and commits.
   ///
   /// - Returns: whether it is such a thing, and can follow upon what was restored before.

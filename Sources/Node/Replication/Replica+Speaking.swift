@@ -1,6 +1,5 @@
 import FastJSON
 import LogStore
-import LinePipeline
 import Platform
 
 extension Replica {

@@ -1,6 +1,5 @@
 import FastJSON
 import LogStore
-import LinePipeline
 import Platform
 
 // The rules, for each key apart; `ReplicatedLogs` explains why they suffice.
@@ -105,7 +104,7 @@ extension Replica {
 
   mutating func countRequests(_ count: Int) {
     requestCount &+= count
-    if !isStarted { isStarted = true }
+    isStarted = true
   }
 
   /// Notes for all peers that there is news of a log.
@@ -166,7 +165,7 @@ extension Replica {
     countAnswers(at: now)
     for place in others {
       noticeReturn(of: place, at: now)
-      giveUp(place, at: now)
+      giveUpOverdue(place, at: now)
       setAcknowledgementDue(place, at: now)
       if isStarted { speak(to: place, at: now, of: table, into: &lines) }
     }

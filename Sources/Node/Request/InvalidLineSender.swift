@@ -1,5 +1,5 @@
 import FastJSON
-import LinePipeline
+import Platform
 
 // Who sent a line that is not valid JSON? A wrong answer is worse than none: Maelstrom listens no more
 // to a node that answers a client that has not asked, and a client that is told of another request's
@@ -20,44 +20,23 @@ import LinePipeline
 // Each byte is looked at three times at most: as a member of the body, as one of the message, and when
 // it is stepped over. Hardly any line is read in this way, so nothing here is done for speed.
 
-/// The sender of a line that is not valid JSON, and the number of the request.
+/// Finds the sender of a line that is not valid JSON, and the number of the request.
 ///
-/// A payload with a bad escape or a byte that is no UTF-8 makes the whole line invalid, and its
-/// sender would wait five seconds for an answer that does not come.
-struct InvalidLineSender {
-  /// What stands between the quotes of `src`.
-  let source: JSONSlice
-  /// What stands between the quotes of `dest`.
-  let destination: JSONSlice
-  /// The digits of `msg_id`.
-  let messageID: JSONSlice
-
-  /// Looks for the sender of the line of `text` that begins at `start` and ends with the text.
-  ///
-  /// - Returns: nil where the line does not show for certain who sent it.
-  static func find(in text: RawSpan, from start: Int) -> InvalidLineSender? {
-    var members = WholeMembers(text: text, start: start)
-    guard
-      members.readMessage(), let source = members.source, source.count > 0,
-      let destination = members.destination, let messageID = members.messageID
-    else { return nil }
-    return InvalidLineSender(source: source, destination: destination, messageID: messageID)
-  }
-}
-
-/// The members of a line that are whole, and where the next one begins.
-private struct WholeMembers: ~Escapable {
+/// A payload with a bad escape or invalid UTF-8 makes the whole line invalid. Without an error reply, its
+/// sender would wait five seconds.
+struct InvalidLineSender: ~Escapable {
   private let text: RawSpan
   private var position: Int
   /// Whether something has been stepped over.
-  private var isBehindFault = false
+  private var isAfterFault = false
 
-  private(set) var source: JSONSlice?
-  private(set) var destination: JSONSlice?
-  private(set) var messageID: JSONSlice?
+  private var source: JSONSlice?
+  private var destination: JSONSlice?
+  private var messageID: JSONSlice?
 
+  /// The line begins at `start` and ends with the text.
   @_lifetime(copy text)
-  init(text: RawSpan, start: Int) {
+  init(_ text: RawSpan, from start: Int) {
     self.text = text
     position = start
   }
@@ -67,13 +46,15 @@ private struct WholeMembers: ~Escapable {
     case source, destination, body, messageID, other
   }
 
-  /// Reads the line.
-  ///
-  /// - Returns: whether it has the shape of an object and nothing else.
-  mutating func readMessage() -> Bool {
-    guard advance(over: "{"), readMembers(depth: 1) else { return false }
+  /// Reads the line, and returns a request that refuses it; nil if the sender is not certain.
+  mutating func request(refusedFor error: JSONError) -> Request? {
+    guard advance(over: "{"), readMembers(depth: 1) else { return nil }
     skipBlanks()
-    return position == text.byteCount
+    guard position == text.byteCount, let source, source.count > 0, let destination, let messageID
+    else { return nil }
+    return Request(
+      source: source, destination: destination, messageID: messageID,
+      operation: .refuse(.invalidJSON(error)))
   }
 
   /// Reads an object from behind its opening brace to behind its closing one.
@@ -88,7 +69,7 @@ private struct WholeMembers: ~Escapable {
       forget(field)
       if let field, readValue(of: field, depth: depth), isNext(",") || isNext("}") { continue }
       forget(field)
-      isBehindFault = true
+      isAfterFault = true
       guard let end = endOfMember(from: start) else { return false }
       position = end
     } while advance(over: ",")
@@ -118,7 +99,7 @@ private struct WholeMembers: ~Escapable {
     guard let value = try? scanner.value() else { return false }
     position = value.end
     switch field {
-    case .source: if !isBehindFault { source = contents(of: value) }
+    case .source: if !isAfterFault { source = contents(of: value) }
     case .destination: destination = contents(of: value)
     case .messageID: messageID = scanner.integer(in: value)?.digits
     case .body, .other: break

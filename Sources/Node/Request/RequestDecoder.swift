@@ -26,13 +26,9 @@ enum RequestDecoder {
       if error.kind == .expectedObject { throw .notAnObject }
       // The scanner counts from the start of the text; the reader of the message knows only the line.
       let inLine = JSONError(error.kind, at: error.offset - start)
-      guard let sender = InvalidLineSender.find(in: text, from: start) else {
-        throw .invalidJSON(inLine)
-      }
-      batch.requests.append(
-        Request(
-          source: sender.source, destination: sender.destination, messageID: sender.messageID,
-          operation: .refuse(.invalidJSON(inLine))))
+      var sender = InvalidLineSender(text, from: start)
+      guard let request = sender.request(refusedFor: inLine) else { throw .invalidJSON(inLine) }
+      batch.requests.append(request)
       return
     }
     guard case .value(let source) = envelope.source, source.count > 0 else { throw .noSource }
@@ -70,9 +66,7 @@ enum Found<Value> {
 private struct RequestEnvelope {
   var source: Found<JSONSlice> = .missing
   var destination: Found<JSONSlice> = .missing
-  var hasBody: Found<Void> = .missing
-  /// Where the body is, if it is an object.
-  var bodySlice = JSONSlice(start: 0, end: 0)
+  var bodySlice: Found<JSONSlice> = .missing
   var body = RequestBody()
 
   mutating func read(
@@ -88,13 +82,11 @@ private struct RequestEnvelope {
       } else if scanner.matches(name, "body") {
         body = RequestBody()
         if try scanner.peek() == .object {
-          hasBody = .value(())
           let start = scanner.position
           try body.read(&scanner, into: &batch)
-          bodySlice = JSONSlice(start: start, end: scanner.position)
+          bodySlice = .value(JSONSlice(start: start, end: scanner.position))
         } else {
-          hasBody = .wrongType
-          try scanner.skipValue()
+          bodySlice = try scanner.foundOther()
         }
       } else {
         try scanner.skipValue()
@@ -107,7 +99,7 @@ private struct RequestEnvelope {
   func operation(_ text: RawSpan) -> Request.Operation {
     do throws(Refusal) {
       _ = try destination.required(.dest)
-      try hasBody.required(.body)
+      let bodySlice = try bodySlice.required(.body)
       let type = try body.type.required(.type)
       if case .wrongType = body.messageID { throw .wrongType(.messageID) }
       let scanner = JSONScanner(text)

@@ -96,12 +96,4 @@ import Testing
     try run(directory.path, sync: "always", killing: true)
     #expect(try runs(directory.path).last == "")
   }
-
-  @Test func aRunIsLostInAnotherOne() {
-    let run = UnsyncedRun(name: [1, 2])
-    #expect(!run.mayHaveLostRecords(in: [1, 2]))
-    #expect(run.mayHaveLostRecords(in: [1]))
-    #expect(run.mayHaveLostRecords(in: []))
-    #expect(!UnsyncedRun.none.mayHaveLostRecords(in: [1]))
-  }
 }

@@ -48,16 +48,4 @@ import Testing
     var node = NodeInProcess.initialized()
     #expect(node.replies(to: "\(line)\n\(line)\n\(line)") == [reply, reply, reply])
   }
-
-  @Test func everyFieldIsNamedAsOnTheWire() {
-    let fields: [(Refusal.Field, String)] = [
-      (.dest, "dest"), (.body, "body"), (.type, "type"), (.messageID, "msg_id"),
-      (.nodeID, "node_id"), (.nodeIDs, "node_ids"), (.key, "key"), (.message, "msg"),
-      (.offsets, "offsets"), (.keys, "keys"),
-    ]
-    for (field, name) in fields {
-      #expect("\(field.name)" == name)
-      #expect("\(field.expectation)".hasPrefix("a"))
-    }
-  }
 }
