@@ -11,8 +11,7 @@ import Testing
   ])
   func randomTrafficIsAnsweredAsTheNaiveTwinDoes(_ limit: Int, _ wildPercentage: Int) throws {
     let name = "randomTrafficIsAnsweredAsTheNaiveTwinDoes \(limit) \(wildPercentage)"
-    var traffic = Traffic(SeededGenerator(name))
-    traffic.wildPercentage = wildPercentage
+    var traffic = Traffic(SeededGenerator(name), wildPercentage: wildPercentage)
     var naive = NaiveNode(pollByteCountMax: limit)
     var node = NodeInProcess.initialized(pollByteCountMax: limit)
     var lines = ""
@@ -24,12 +23,7 @@ import Testing
       lines += line.text + "\n"
       expected.append(reply)
     }
-    // The guess must have had its share.
-    #expect(node.guessedCount > 0 || wildPercentage == 100)
     var again = NodeInProcess.initialized(pollByteCountMax: limit)
-    let replies = again.replies(to: lines)
-    #expect(replies.count == expected.count)
-    let difference = zip(replies, expected).first { $0 != $1 }
-    #expect(difference == nil)
+    expectSame(again.replies(to: lines), expected)
   }
 }

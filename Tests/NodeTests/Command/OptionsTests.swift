@@ -39,15 +39,11 @@ import Testing
   }
 
   @Test func defaultsDrainAnyRealRun() {
-    #expect(Options().pollByteCountMax == 16 << 20)
-    #expect(Options().lineByteCountMax == 64 << 20)
-    #expect(Options().statisticsInterval == nil)
-    #expect(Options().replyDeadline == nil)
-    #expect(Options().journal == nil)
-    #expect(
-      Options(dataDirectory: "a").journal == JournalOptions(directory: "a", syncPolicy: .always))
-    #expect(Options().threadCountMax == 2)
-    #expect(!Options().isQuiet)
+    let expected = Options(
+      pollByteCountMax: 16 << 20, lineByteCountMax: 64 << 20, statisticsInterval: nil,
+      replyDeadline: nil, threadCountMax: 2, isQuiet: false)
+    #expect(Options() == expected && Options().journal == nil)
+    #expect(Options(dataDirectory: "a").journal == .init(directory: "a", syncPolicy: .always))
   }
 
   private static let wrong: [(name: String, takes: String, texts: [String])] = [
@@ -122,45 +118,28 @@ import Testing
 
   // MARK: The binary
 
-  @Test func helpAndVersionGoToStandardOutput() throws {
-    let help = try NodeProcess(["--help"])
-    #expect(String(decoding: try help.readToEnd(), as: UTF8.self) == Options.table.help + "\n")
-    #expect(try help.waitForExit() == 0)
-    #expect(try help.readErrors() == "")
-    let version = try NodeProcess(["--version"])
-    #expect(
-      String(decoding: try version.readToEnd(), as: UTF8.self)
-        == "maelstrom-kafka \(PackageVersion.text)\n")
-    #expect(try version.waitForExit() == 0)
-  }
-
-  @Test func wrongOptionEndsWithStatus64AndOneLineOnStandardError() throws {
-    let node = try NodeProcess(["--nonsense"])
-    #expect(try node.readToEnd() == [])
-    #expect(try node.waitForExit() == 64)
-    #expect(
-      try node.readErrors()
-        == "maelstrom-kafka: unknown option --nonsense; --help lists them all\n")
+  @Test(arguments: [
+    ("--help", 0, "\(Options.table.help)\n", ""),
+    ("--version", 0, "maelstrom-kafka \(PackageVersion.text)\n", ""),
+    ("--nonsense", 64, "", "maelstrom-kafka: unknown option --nonsense; --help lists them all\n"),
+  ])
+  func theProgramPrintsAndExits(option: String, status: Int32, output: String, errors: String)
+    throws
+  {
+    let node = try NodeProcess([option])
+    #expect(try node.readToEnd().text == output)
+    #expect(try node.expectExit(status) == errors)
   }
 
   @Test func optionsReachTheNode() throws {
-    let node = try ServerTests.started(["--max-poll-bytes", "1", "--quiet"])
-    try node.write(
-      ServerTests.send("1", number: 2) + ServerTests.send("2", number: 3)
-        + ServerTests.poll(#"{"k":0}"#, number: 4) + "nonsense\n")
-    #expect(try node.readLine() == ServerTests.sent(0, number: 2))
-    #expect(try node.readLine() == ServerTests.sent(1, number: 3))
-    #expect(try node.readLine() == ServerTests.polled(#"{"k":[[0,1]]}"#, number: 4))
-    node.closeInput()
-    #expect(try node.waitForExit() == 0)
-    #expect(try node.readErrors() == "")
+    let node = try NodeProcess(["--max-poll-bytes", "1", "--quiet"]).initialized()
+    try node.expect(.sends(at: 0..<2) + [.poll(records: "[0,0]")])
+    try node.write("nonsense\n")
+    #expect(try node.end() == "")
   }
 
   @Test func byDefaultOnlyTheStartIsTold() throws {
-    let node = try NodeProcess()
-    #expect(try node.exchange(Array((ServerTests.initLine + "\n").utf8)).count > 0)
-    #expect(try node.waitForExit() == 0)
-    let lines = try node.readErrors().split(separator: "\n")
+    let lines = try NodeProcess().initialized().end().split(separator: "\n")
     #expect(lines.count == 1)
     #expect(lines.first?.hasPrefix("maelstrom-kafka: ") == true)
   }

@@ -7,30 +7,19 @@ import Testing
 
 /// What `--inspect` says of journals that are whole, torn, damaged, or not there.
 @Suite(.waiting) struct DataDirectoryReportTests {
-  /// A directory with the journal of a node that was killed after two sends and a commit.
-  private func directory() throws -> TemporaryFolder {
-    let directory = try TemporaryFolder()
-    let node = try ServerTests.started(["--quiet", "--data-dir", directory.path])
-    for number in 0..<2 {
-      try node.write(ServerTests.send("1", number: number))
-      _ = try node.readLine()
-    }
-    try node.write(
-      #"{"src":"c1","dest":"n0","body":{"type":"commit_offsets","offsets":{"k":1},"msg_id":1}}"#
-        + "\n")
-    _ = try node.readLine()
-    node.send(SIGKILL)
-    _ = try node.waitForExit()
-    return directory
-  }
+  private let directory: TemporaryFolder
+  private var file: URL { URL(fileURLWithPath: directory.path + "/n0/0000000001.journal") }
 
-  private func file(_ directory: TemporaryFolder) -> URL {
-    URL(fileURLWithPath: directory.path + "/n0/0000000001.journal")
+  /// Leaves the journal of a node that was killed after two sends and a commit.
+  init() throws {
+    directory = try TemporaryFolder()
+    let node = try NodeProcess(["--quiet", "--data-dir", directory.path]).initialized()
+    for turn in [Turn].sends(at: 0..<2) + [.commit(#"{"k":1}"#)] { try node.expect([turn]) }
+    try node.crash()
   }
 
   @Test func aWholeJournalIsToldOf() throws {
-    let directory = try directory()
-    let before = try Data(contentsOf: file(directory))
+    let before = try Data(contentsOf: file)
     let report = try DataDirectoryReport(of: directory.path)
     #expect(report.isSound)
     #expect(
@@ -40,45 +29,33 @@ import Testing
           0000000001.journal           269        4         2         1        1  whole
           whole
         """)
-    #expect(try Data(contentsOf: file(directory)) == before)
+    #expect(try Data(contentsOf: file) == before)
   }
 
   @Test func aTornJournalIsToldOfAndCanBeOpened() throws {
-    let directory = try directory()
-    let bytes = try Data(contentsOf: file(directory))
-    try bytes.dropLast(3).write(to: file(directory))
+    let bytes = try Data(contentsOf: file)
+    try bytes.dropLast(3).write(to: file)
     let report = try DataDirectoryReport(of: directory.path)
     #expect(report.isSound)
     #expect(report.text.contains("0        1  torn\n"))
     #expect(
       report.text.contains("torn at its end, a node cuts off the last 51 bytes, from byte 215 of "))
-    #expect(try Data(contentsOf: file(directory)).count == bytes.count - 3)
+    #expect(try Data(contentsOf: file).count == bytes.count - 3)
   }
 
   @Test func aDamagedJournalIsToldOfAndSpoilsTheReport() throws {
-    let directory = try directory()
-    var bytes = try Data(contentsOf: file(directory))
+    var bytes = try Data(contentsOf: file)
     bytes[100] ^= 1
-    try bytes.write(to: file(directory))
+    try bytes.write(to: file)
     let report = try DataDirectoryReport(of: directory.path)
     #expect(!report.isSound)
     #expect(report.text.contains("  damaged\n"))
-    #expect(
-      report.text.contains("damaged, a node refuses it: \(file(directory).path) is damaged at"))
+    #expect(report.text.contains("damaged, a node refuses it: \(file.path) is damaged at"))
   }
 
   @Test func allJournalsOfADirectoryAreToldOf() throws {
-    let directory = try directory()
-    for node in 1...2 {
-      let process = try NodeProcess(["--quiet", "--data-dir", directory.path])
-      try process.write(
-        ServerTests.initLine.replacingOccurrences(
-          of: #""node_id":"n0""#, with: #""node_id":"N\#(node)""#
-        )
-        .replacingOccurrences(of: #"["n0"]"#, with: #"["N\#(node)"]"#) + "\n")
-      #expect(try process.readLine().contains("init_ok"))
-      process.closeInput()
-      _ = try process.waitForExit()
+    for name in ["N1", "N2"] {
+      try NodeProcess(["--data-dir", directory.path]).initialized(name).end()
     }
     try Data().write(to: URL(fileURLWithPath: directory.path + "/a file"))
     let text = try DataDirectoryReport(of: directory.path).text
@@ -96,22 +73,18 @@ import Testing
   }
 
   @Test func theDirectoryOfOneNodeIsRecognised() throws {
-    let directory = try directory()
     for path in [directory.path + "/n0", directory.path + "/n0/"] {
       let report = try DataDirectoryReport(of: path)
       #expect(!report.isSound)
       #expect(
         report.text == "\(directory.path)/n0 is itself the journal of n0; name \(directory.path)")
-      let node = try NodeProcess(["--data-dir", path])
-      try node.write(ServerTests.initLine + "\n")
-      _ = try node.waitForExit()
-      #expect(try node.readErrors().contains("is itself the journal of n0; name"))
+      let said = try NodeProcess(["--data-dir", path]).failureAtInit()
+      #expect(said.contains("is itself the journal of n0; name"))
     }
     #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path) == ["n0"])
   }
 
   @Test func aDirectoryThatWasRenamedIsNamed() throws {
-    let directory = try directory()
     try FileManager.default.moveItem(
       atPath: directory.path + "/n0", toPath: directory.path + "/n5")
     let report = try DataDirectoryReport(of: directory.path)
@@ -119,22 +92,17 @@ import Testing
     #expect(report.text.hasSuffix("called n5, and n0 will look for it as n0: rename it"))
     let inner = try DataDirectoryReport(of: directory.path + "/n5")
     #expect(inner.text.hasSuffix("/n5 is itself the journal of n0; name \(directory.path)"))
-    let node = try NodeProcess(["--data-dir", directory.path])
-    try node.write(ServerTests.initLine + "\n")
-    node.closeInput()
-    #expect(try node.waitForExit() == 0)
-    #expect(try node.readErrors().contains("\(directory.path)/n5 is a journal of n0 too"))
+    let node = try NodeProcess(["--data-dir", directory.path]).initialized()
+    #expect(try node.end().contains("\(directory.path)/n5 is a journal of n0 too"))
   }
 
   @Test func theProgramPrintsTheReport() throws {
-    let directory = try directory()
     var node = try NodeProcess(["--inspect", directory.path])
-    let text = String(decoding: try node.readToEnd(), as: UTF8.self)
+    let text = try node.readToEnd().text
     #expect(text == (try DataDirectoryReport(of: directory.path).text) + "\n")
-    #expect(try node.waitForExit() == 0)
+    try node.expectExit(0)
     node = try NodeProcess(["--inspect", directory.path + "/missing"])
     #expect(try node.readToEnd().isEmpty)
-    #expect(try node.waitForExit() == 1)
-    #expect(try node.readErrors().contains("No such file or directory"))
+    #expect(try node.expectExit(1).contains("No such file or directory"))
   }
 }

@@ -2,9 +2,6 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Maelstrom
-@testable import Node
-
 /// A node that is killed at random moments under load, and started again on what it has left: nothing
 /// that was acknowledged is lost, no offset is given twice, nothing is found that was not sent.
 ///
@@ -35,15 +32,15 @@ import Testing
   @Test func nothingAcknowledgedIsLostToAKill() throws {
     var random = SeededGenerator()
     let directory = try TemporaryFolder()
+    func start(_ arguments: [String]) throws -> NodeProcess {
+      try NodeProcess(["--quiet", "--data-dir", directory.path] + arguments).initialized()
+    }
     var known = [KnownLog](repeating: KnownLog(), count: Self.keys.count)
     var sentValues: [Int] = []
     var answeredCount = 0
     for round in 0..<Self.killCount {
       let sync = random.pick(["always", "always", "never", "0.002"])
-      let node = try ServerTests.started([
-        "--quiet", "--data-dir", directory.path, "--sync", sync,
-        "--threads", random.pick(["1", "2"]),
-      ])
+      let node = try start(["--sync", sync, "--threads", random.pick(["1", "2"])])
       try check(&known, sentValues, on: node)
 
       var asked: [Asked] = []
@@ -54,14 +51,12 @@ import Testing
           let offset = Int.random(in: 0...(known[key].values.count + 1), using: &random)
           known[key].commitWanted = max(known[key].commitWanted, offset)
           asked.append(.commit(key: key, offset: offset))
-          text +=
-            #"{"src":"c1","dest":"n0","body":{"type":"commit_offsets","offsets":{"#
-            + "\"\(Self.keys[key])\":\(offset)},\"msg_id\":\(number)}}\n"
+          text += Turn.commit("{\"\(Self.keys[key])\":\(offset)}").requestLine(number)
         } else {
           sentValues.append(key)
           asked.append(.send(key: key, value: sentValues.count - 1))
-          text += ServerTests.send(
-            "\(sentValues.count - 1)", to: Self.keys[key], number: number)
+          text += Turn.send("\(sentValues.count - 1)", to: Self.keys[key], at: 0).requestLine(
+            number)
         }
       }
       // From "before it has read anything" to "after it has answered everything".
@@ -72,15 +67,15 @@ import Testing
         kill(id, SIGKILL)
       }
       killer.start()
-      try node.writeWhileItLives(Array(text.utf8))
+      do { try node.write(text) } catch NodeProcess.Failure.systemCall("write", EPIPE) {}
       let replies = try node.readLines()
-      #expect(try node.waitForExit() == 128 + SIGKILL)
+      try node.expectExit(128 + SIGKILL)
       while !killer.isFinished { usleep(100) }
       for (reply, asked) in zip(replies, asked) { try take(reply, to: asked, &known) }
       answeredCount += replies.count
       try #require(replies.count <= asked.count, "round \(round)")
     }
-    let node = try ServerTests.started(["--quiet", "--data-dir", directory.path])
+    let node = try start([])
     try check(&known, sentValues, on: node)
     let recordCount = known.reduce(0) { $0 + $1.values.count }
     #expect(answeredCount > 0)
@@ -107,12 +102,12 @@ import Testing
     _ known: inout [KnownLog], _ sentValues: [Int], on node: NodeProcess
   ) throws {
     for (key, name) in Self.keys.enumerated() {
-      let listed = try listedOffset(of: name, on: node)
+      let listed = try ask(node, .list("[\"\(name)\"]", gives: "")).offsets?[name] ?? -1
       #expect(listed >= known[key].committed && listed <= known[key].commitWanted)
       known[key].committed = listed
 
-      try node.write(ServerTests.poll("{\"\(name)\":0}", number: 1))
-      let found = try Self.records(in: try node.readLine(), of: name)
+      let records = try #require(ask(node, .poll(key: name, records: "")).msgs)[name] ?? []
+      let found = records.map { (offset: $0[0], value: $0[1]) }
       var seen: Set<Int> = []
       for (place, record) in found.enumerated() {
         #expect(record.offset == place)
@@ -128,23 +123,15 @@ import Testing
     }
   }
 
-  private func listedOffset(of name: String, on node: NodeProcess) throws -> Int {
-    try node.write(
-      #"{"src":"c1","dest":"n0","body":{"type":"list_committed_offsets","keys":["\#(name)"],"#
-        + "\"msg_id\":1}}\n")
-    let reply = try node.readLine()
-    guard let digits = reply.firstMatch(of: /"offsets":{"[^"]*":(-?[0-9]+)}/) else { return -1 }
-    return try #require(Int(digits.1))
+  private struct Body: Decodable {
+    let msgs: [String: [[Int]]]?
+    let offsets: [String: Int]?
   }
 
-  private static func records(
-    in reply: String, of name: String
-  ) throws -> [(offset: Int, value: Int)] {
-    struct Reply: Decodable {
-      struct Body: Decodable { let msgs: [String: [[Int]]] }
-      let body: Body
-    }
-    let body = try JSONDecoder().decode(Reply.self, from: Data(reply.utf8)).body
-    return (body.msgs[name] ?? []).map { ($0[0], $0[1]) }
+  /// Sends the request of a turn, and decodes whatever the node replies.
+  private func ask(_ node: NodeProcess, _ turn: Turn) throws -> Body {
+    struct Reply: Decodable { let body: Body }
+    try node.write(turn.requestLine())
+    return try JSONDecoder().decode(Reply.self, from: Data(node.readLine().utf8)).body
   }
 }

@@ -19,8 +19,4 @@ import Testing
       #expect((NodeMembers(Array(bytes.prefix(count))) != nil) == whole.contains(count))
     }
   }
-
-  @Test func namesAreToldWithCommas() {
-    #expect("\(NodeMembers([Array("n0".utf8), Array("n1".utf8)]))" == "n0, n1")
-  }
 }

@@ -17,12 +17,10 @@ import Testing
 
     let node = try NodeProcess(["--quiet", "--data-dir", directory.path])
     let questions = try Data(contentsOf: written.appending(path: "questions.ndjson"))
-    let replies = String(decoding: try node.exchange(Array(questions)), as: UTF8.self)
-    #expect(try node.waitForExit() == 0)
+    let replies = try node.exchange(questions)
+    try node.expectExit(0)
 
     let expected = try Data(contentsOf: written.appending(path: "answers.ndjson"))
-    #expect(
-      replies.split(separator: "\n").filter { $0.contains(#""dest":"c"#) }
-        == String(decoding: expected, as: UTF8.self).split(separator: "\n"))
+    expectSame(replies.filter { $0.contains(#""dest":"c"#) }, Array(expected).lines)
   }
 }

@@ -19,9 +19,7 @@ import Testing
     host = SimulatedHost(clock: clock)
   }
 
-  private func worker(
-    statisticsInterval: Int? = nil
-  ) -> Worker {
+  private func worker(statisticsInterval: Int? = nil) -> Worker {
     let node = KafkaNode(logs: Logs(), pollByteCountMax: Options().pollByteCountMax)
     let schedule = statisticsInterval.map { ReportSchedule(interval: $0, from: clock.now) }
     return Pipeline(KafkaService(node, schedule: schedule), on: host).soleWorker()
@@ -30,10 +28,8 @@ import Testing
   @Test(arguments: [0, 30])
   func randomTrafficInAnyPiecesIsAnsweredAsWithoutAPipeline(wildPercentage: Int) {
     var random = SeededGenerator()
-    var traffic = Traffic(random)
-    traffic.wildPercentage = wildPercentage
-    var text = Array(#"{"src":"c0","dest":"n0","body":\#(NodeInProcess.initBody)}"#.utf8) + [0x0A]
-    for _ in 0..<2_000 { text += Array((traffic.next().text + "\n").utf8) }
+    var traffic = Traffic(random, wildPercentage: wildPercentage)
+    let text = Array((initLine() + "\n" + traffic.text(byteCount: 250_000)).utf8)
     var twin = NodeInProcess()
     let expected = twin.serve(text)
 
@@ -56,18 +52,16 @@ import Testing
 
   @Test func statisticsAreSaidWhenTheyAreDue() throws {
     var worker = worker(statisticsInterval: 10)
-    host.send(#"{"src":"c0","dest":"n0","body":\#(NodeInProcess.initBody)}"#.utf8)
-    host.send([0x0A])
+    host.send((initLine() + "\n").utf8)
     #expect(worker.turn() == .served)
-    clock.move(to: clock.now.advanced(bySeconds: 9.999))
-    #expect(worker.turn() == .idle)
-    #expect(host.notes.isEmpty)
-    clock.move(to: clock.now.advanced(bySeconds: 0.001))
-    #expect(worker.turn() == .served)
+    // Reports that were missed are left out, and do not shift the later ones.
+    let start = clock.now
+    for (seconds, count) in [(9.999, 0), (10, 1), (15, 1), (45, 2), (49.999, 2), (50, 3)] {
+      clock.move(to: start.advanced(bySeconds: seconds))
+      let expected: Worker.Turn = count > host.notes.count ? .served : .idle
+      #expect([worker.turn(), worker.turn()] == [expected, .idle])
+      #expect(host.notes.count == count)
+    }
     #expect(try #require(host.notes.first).hasPrefix("requests=1 init=1 send=0"))
-    clock.move(to: clock.now.advanced(bySeconds: 35))
-    #expect(worker.turn() == .served)
-    #expect(worker.turn() == .idle)
-    #expect(host.notes.count == 2)
   }
 }

@@ -1,5 +1,3 @@
-import Foundation
-import LogStore
 import TestSupport
 import Testing
 
@@ -36,49 +34,31 @@ import Testing
     }
   }
 
-  static func payload(ofRecord index: Int, byteCount: Int) -> String {
-    let letters = Data(
-      repeating: UInt8(ascii: "x"), count: byteCount - "[\(index),\"\"]".utf8.count)
-    return "\"\(String(decoding: letters, as: UTF8.self))\""
-  }
-
-  static func records(_ sizes: ArraySlice<Int>) -> String {
-    "["
-      + sizes.enumerated().map { "[\($0),\(payload(ofRecord: $0, byteCount: $1))]" }
-      .joined(separator: ",") + "]"
-  }
-
-  /// A node that holds an arrangement, under the keys `names`.
-  static func node(holding arrangement: Arrangement, limit: Int) -> NodeInProcess {
-    var node = NodeInProcess.initialized(pollByteCountMax: limit)
-    for (key, sizes) in zip(names, arrangement) {
-      for (index, size) in sizes.enumerated() {
-        let payload = payload(ofRecord: index, byteCount: size)
-        _ = node.replies(
-          to: #"""
-            {"src":"c1","dest":"n0","body":{"type":"send","key":"\#(key)","msg":\#(payload)}}
-            """#)
+  /// Sends the records and polls all keys; each further poll goes on from where the last one ended.
+  static func expectReply(_ arrangement: Arrangement, limit: Int, pollCount: Int = 1) {
+    var turns: [Turn] = []
+    var records: [[String]] = arrangement.map { _ in [] }
+    for (key, sizes) in arrangement.enumerated() {
+      for (offset, size) in sizes.enumerated() {
+        let payload = letters(size - "[\(offset),\"\"]".utf8.count)
+        turns.append(.send(payload, to: "\(key)", at: offset))
+        records[key].append("[\(offset),\(payload)]")
       }
     }
-    return node
-  }
-
-  static let names = ["a", "b", "c", "d"]
-
-  static func expectReply(_ arrangement: Arrangement, limit: Int) {
-    var node = node(holding: arrangement, limit: limit)
-    let offsets = zip(names, arrangement).map { "\"\($0.0)\":0" }.joined(separator: ",")
-    let replies = node.replies(
-      to: #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{\#(offsets)}}}"#)
-    let counts = expectedCounts(arrangement, limit: limit)
-    let members = zip(names, zip(arrangement, counts)).compactMap { name, key in
-      key.1 == 0 ? nil : "\"\(name)\":\(records(key.0.prefix(key.1)))"
+    var next = arrangement.map { _ in 0 }
+    for _ in 0..<pollCount {
+      let offsets = next.enumerated().map { "\"\($0)\":\($1)" }.joined(separator: ",")
+      let counts = expectedCounts(zip(arrangement, next).map { Array($0[$1...]) }, limit: limit)
+      var members: [String] = []
+      for (key, count) in counts.enumerated() where count > 0 {
+        let polled = records[key].dropFirst(next[key]).prefix(count).joined(separator: ",")
+        members.append("\"\(key)\":[\(polled)]")
+        next[key] += count
+      }
+      turns.append(.poll("{\(offsets)}", gives: "{\(members.joined(separator: ","))}"))
     }
-    let expected = #"""
-      {"src":"n0","dest":"c1","body":{"type":"poll_ok","msgs":{\#(members.joined(separator: ","))}}}
-      """#
-    let isExpected = replies == [expected]
-    #expect(isExpected, "records of \(arrangement) bytes, limit \(limit): not \(counts)")
+    var node = NodeInProcess.initialized(pollByteCountMax: limit)
+    expectSame(node.replies(to: turns.requests), turns.replies, "\(arrangement), limit \(limit)")
   }
 
   /// Every limit where what fits changes, and its neighbours.
@@ -122,7 +102,7 @@ import Testing
       let arrangement: Arrangement = (0..<4).map { _ in
         (0..<Int.random(in: 0...4, using: &random)).map { _ in
           let sizes = [7...12, 7...12, 50...300, 16_300...16_400, 65_500...66_000]
-          return Int.random(in: sizes.randomElement(using: &random) ?? 7...7, using: &random)
+          return Int.random(in: random.pick(sizes), using: &random)
         }
       }
       for limit in Self.limits(of: arrangement).shuffled(using: &random).prefix(5) {
@@ -133,32 +113,8 @@ import Testing
 
   /// Whoever polls on from where each key's records ended gets all of them, whatever the limit.
   @Test(arguments: [1, 30, 20_000, 20_013])
-  func pollingSeveralKeysOnDrainsThemAll(limit: Int) throws {
+  func pollingSeveralKeysOnDrainsThemAll(limit: Int) {
     let arrangement = [[10, 20_000, 10, 10], [20_000], [10, 10, 10], [30_000, 7]]
-    var node = Self.node(holding: arrangement, limit: limit)
-    var next = arrangement.map { _ in 0 }
-    var pollCount = 0
-    while next != arrangement.map(\.count) {
-      try #require(pollCount < 20, "no progress at \(next)")
-      let offsets = zip(Self.names, next).map { "\"\($0)\":\($1)" }.joined(separator: ",")
-      let reply = try #require(
-        node.replies(
-          to: #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{\#(offsets)}}}"#
-        ).first)
-      for (key, sizes) in arrangement.enumerated() {
-        let members = reply.split(separator: "\"\(Self.names[key])\":[[")
-        guard members.count == 2 else { continue }
-        var rest = "[" + members[1]
-        while next[key] < sizes.count {
-          let payload = Self.payload(ofRecord: next[key], byteCount: sizes[next[key]])
-          let record = "[\(next[key]),\(payload)]"
-          guard rest.hasPrefix(record) else { break }
-          rest = String(rest.dropFirst(record.count + 1))
-          next[key] += 1
-        }
-      }
-      pollCount += 1
-    }
-    #expect(pollCount > 1)
+    Self.expectReply(arrangement, limit: limit, pollCount: 11)
   }
 }

@@ -22,13 +22,7 @@ import Testing
       report.count(batch)
     }
     report.outputByteCount = 99
-    var counts = RequestCounts()
-    counts.inits = 1
-    counts.sends = 2
-    counts.polls = 3
-    counts.commits = 4
-    counts.lists = 5
-    counts.errors = 6
+    let counts = RequestCounts(inits: 1, sends: 2, polls: 3, commits: 4, lists: 5, errors: 6)
     let line = report.line(
       counts,
       Statistics(logCount: 7, recordCount: 8, recordByteCount: 90, allocatedByteCount: 1_234))
@@ -43,21 +37,19 @@ import Testing
 
   @Test func statisticsAreToldOnStandardErrorSoOften() throws {
     let start = Date.now
-    let node = try ServerTests.started(["--stats", "1"])
-    let send = ServerTests.send("12345", number: 2)
-    let sent = ServerTests.sent(0, number: 2)
-    try node.write(send)
-    #expect(try node.readLine() == sent)
+    let node = try NodeProcess(["--stats", "1"]).initialized()
+    let send = Turn.send("12345", at: 0)
+    try node.expect([send])
     var told = ""
-    _ = try eventually {
-      told += try node.takeErrors()
+    _ = eventually {
+      told += node.readErrors()
       return told.contains("requests=2")
     }
     let lines = told.split(separator: "\n")
     let line = try #require(lines.first { $0.contains("requests=2") })
     #expect(line.hasPrefix("maelstrom-kafka: requests=2 init=1 send=1 poll=0 commit=0 list=0"))
-    let inputByteCount = ServerTests.initLine.utf8.count + 1 + send.utf8.count
-    let outputByteCount = ServerTests.initReply.utf8.count + 1 + sent.utf8.count + 1
+    let inputByteCount = initLine().utf8.count + 1 + send.requestLine().utf8.count
+    let outputByteCount = initReply.utf8.count + 1 + send.replyLine().utf8.count + 1
     #expect(
       line.contains(" bytes_in=\(inputByteCount) bytes_out=\(outputByteCount) logs=1 records=1 "))
     #expect(lines.count <= 3 + Int(Date.now.timeIntervalSince(start)))

@@ -24,13 +24,9 @@ import Testing
 
   @Test(.enabled(if: FileManager.default.fileExists(atPath: "/sys/kernel/mm/transparent_hugepage")))
   func growthIsOfferedAsLargePages() throws {
-    let node = try ServerTests.started()
+    let node = try NodeProcess().initialized()
     // Each too small for the C library to ask the system for its memory alone.
-    let record = "\"\(String(repeating: "x", count: 100_000))\""
-    for number in 0..<500 {
-      try node.write(ServerTests.send(record, number: number))
-      #expect(try node.readLine() == ServerTests.sent(number, number: number))
-    }
+    for offset in 0..<500 { try node.expect([.send(letters(100_000), at: offset)]) }
     let marked = try Self.markedSize(of: node.id)
     #expect(marked > 40_000)
   }

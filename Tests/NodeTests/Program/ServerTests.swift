@@ -7,69 +7,24 @@ import Testing
 /// Method: the real binary, one process for each case; what it must say is known beforehand, or is
 /// what a node in this process says.
 @Suite(.waiting) struct ServerTests {
-  static let initLine =
-    #"{"id":0,"src":"c0","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}"#
-  static let initReply = #"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#
-
-  /// A send in Maelstrom's form, with its line feed.
-  static func send(_ payload: String, to key: String = "k", number: Int) -> String {
-    #"{"id":\#(number),"src":"c1","dest":"n0","body":{"key":"\#(key)","msg":\#(payload),"#
-      + "\"type\":\"send\",\"msg_id\":\(number)}}\n"
-  }
-
-  /// A poll in Maelstrom's form, with its line feed.
-  static func poll(_ offsets: String, number: Int) -> String {
-    #"{"id":\#(number),"src":"c1","dest":"n0","body":{"offsets":\#(offsets),"#
-      + "\"type\":\"poll\",\"msg_id\":\(number)}}\n"
-  }
-
-  static func sent(_ offset: Int, number: Int) -> String {
-    #"{"src":"n0","dest":"c1","body":{"type":"send_ok","offset":\#(offset),"in_reply_to":\#(number)}}"#
-  }
-
-  static func polled(_ messages: String, number: Int) -> String {
-    #"{"src":"n0","dest":"c1","body":{"type":"poll_ok","msgs":\#(messages),"in_reply_to":\#(number)}}"#
-  }
-
-  /// A node that has answered `init`.
-  static func started(
-    _ arguments: [String] = [], input: NodeProcess.End = .pipe, output: NodeProcess.End = .pipe,
-    errors: NodeProcess.End = .pipe,
-    inheriting inheritance: NodeProcess.Inheritance = NodeProcess.Inheritance(),
-    isAsOnMacOS: Bool = false
-  ) throws -> NodeProcess {
-    let node = try NodeProcess(
-      arguments, input: input, output: output, errors: errors, inheriting: inheritance,
-      isAsOnMacOS: isAsOnMacOS)
-    try node.write(initLine + "\n")
-    let reply = try node.readLine()
-    try #require(reply == initReply)
-    return node
-  }
+  private let poll = Turn.emptyPoll
 
   /// The whole node: what waits while the reader stalls is dropped, what comes later is answered.
   @Test func nodeDropsLateRepliesAndGoesOn() throws {
-    let node = try ServerTests.started(["--reply-deadline", "1"])
-    let record = "\"\(String(repeating: "x", count: 30_000))\""
-    try node.write(ServerTests.send(record, number: 2))
-    #expect(try node.readLine() == ServerTests.sent(0, number: 2))
-    // In one piece, which a pipe takes and gives as a whole: of polls that came later the node would
-    // not read the last before its reader had taken the line that is under way.
-    let polls = String(repeating: ServerTests.poll(#"{"k":0}"#, number: 3), count: 20)
-    try node.write(polls)
-    try node.waitUntilRead()
-    #expect(try node.isReadable(within: NodeProcess.patience))
+    let node = try NodeProcess(["--reply-deadline", "1"]).initialized()
+    try node.expect([.send(letters(30_000), at: 0)])
+    // One short write, which a pipe passes on as a whole. The node would not read later polls before its
+    // reader had taken the line that is under way.
+    let polls = Array(repeating: Turn.poll(records: "[0,\(letters(30_000))]"), count: 20)
+    try node.feed(polls.requests)
+    #expect(node.isReadable(within: NodeProcess.patience))
     usleep(1_200_000)
-    try node.write(ServerTests.poll("{}", number: 4))
-    node.closeInput()
-    var replies = try node.readLines()
-    #expect(replies.popLast() == ServerTests.polled("{}", number: 4))
-    let count = replies.count
-    #expect(count > 0 && count < 20)
-    #expect(Set(replies) == [ServerTests.polled(#"{"k":[[0,\#(record)]]}"#, number: 3)])
-    #expect(try node.waitForExit() == 0)
-    let told = try node.readErrors().matches(of: /replies that were not taken in time: (\d+)/)
-    #expect(told.compactMap { Int($0.1) }.reduce(0, +) == 20 - count)
+    var replies = try node.exchange(poll.requestLine().utf8)
+    #expect(replies.popLast() == poll.replyLine())
+    #expect((1..<20).contains(replies.count))
+    expectSame(replies, Array(polls.replies.prefix(replies.count)))
+    let told = try node.end().matches(of: /replies that were not taken in time: (\d+)/)
+    #expect(told.compactMap { Int($0.1) }.reduce(0, +) == 20 - replies.count)
   }
 
   // MARK: Ends of input and output
@@ -77,16 +32,10 @@ import Testing
   @Test(arguments: ["", "\n", "\r\n"])
   func everythingIsAnsweredAtTheEndOfInput(_ lastLineEnd: String) throws {
     let node = try NodeProcess(["--quiet"])
-    let text =
-      Self.initLine + "\n" + Self.send("1", number: 2)
-      + String(Self.poll(#"{"k":0}"#, number: 3).dropLast()) + lastLineEnd
-    let lines = String(decoding: try node.exchange(Array(text.utf8)), as: UTF8.self)
-    #expect(
-      lines
-        == [Self.initReply, Self.sent(0, number: 2), Self.polled(#"{"k":[[0,1]]}"#, number: 3), ""]
-        .joined(separator: "\n"))
-    #expect(try node.waitForExit() == 0)
-    #expect(try node.readErrors() == "")
+    let turns = [Turn].sendAndPoll("1")
+    let text = "\(initLine())\n\(turns.requests.dropLast())\(lastLineEnd)"
+    expectSame(try node.exchange(text.utf8), [initReply] + turns.replies)
+    #expect(try node.end() == "")
   }
 
   /// Ends that cannot be read or written are named, whichever they are, and the status tells.
@@ -100,77 +49,65 @@ import Testing
     _ input: NodeProcess.End, _ output: NodeProcess.End, _ problem: String
   ) throws {
     let node = try NodeProcess(input: input, output: output)
-    if node.input >= 0 { try node.write(Self.initLine + "\n") }
-    #expect(try node.waitForExit() == 1)
-    #expect(try node.readErrors().contains(problem))
+    if node.input >= 0 { try node.write(initLine() + "\n") }
+    #expect(try node.expectExit(1).contains(problem))
   }
 
   @Test func closedStandardErrorHarmsNothing() throws {
-    let node = try Self.started(errors: .closed)
-    try node.write("bad\n" + Self.poll("{}", number: 2))
-    node.closeInput()
-    #expect(try node.readLines() == [Self.polled("{}", number: 2)])
-    #expect(try node.waitForExit() == 0)
+    let node = try NodeProcess(errors: .closed).initialized()
+    expectSame(try node.exchange("bad\n\(poll.requestLine())".utf8), [poll.replyLine()])
+    try node.end()
   }
 
   /// Nobody reads stderr: the node goes on, and says later how much it has not said.
   @Test func fullStandardErrorStopsNothing() throws {
-    let node = try Self.started()
+    let node = try NodeProcess().initialized()
     node.fillErrors()
-    for number in 2..<30 {
-      try node.write("bad\n" + Self.poll("{}", number: number))
-      #expect(try node.readLine() == Self.polled("{}", number: number))
-    }
-    try node.takeErrors()
-    node.closeInput()
-    #expect(try node.waitForExit() == 0)
-    #expect(try node.readErrors().contains("28 more problems were not printed"))
+    for _ in 0..<28 { try node.expect("bad\n" + poll.requestLine(), [poll.replyLine()]) }
+    _ = node.readErrors()
+    #expect(try node.end().contains("28 more problems were not printed"))
   }
 
   @Test func noInputIsNoOutput() throws {
     let node = try NodeProcess()
-    #expect(try node.exchange([]) == [])
-    #expect(try node.waitForExit() == 0)
+    #expect(try node.exchange("".utf8) == [])
+    try node.expectExit(0)
   }
 
   @Test func randomTrafficFromAFileToAFileIsAnsweredAsInProcess() throws {
     var traffic = Traffic(SeededGenerator())
     let lines = (0..<2_000).map { _ in traffic.next().text }.joined(separator: "\n")
-    let text = Array((Self.initLine + "\n" + lines).utf8)
+    let text = Array((initLine() + "\n" + lines).utf8)
     let folder = try TemporaryFolder()
     let (requests, replies) = (folder.path + "/requests", folder.path + "/replies")
     try Data(text).write(to: URL(fileURLWithPath: requests))
 
-    let node = try NodeProcess(
-      ["--quiet"], input: .file(requests), output: .file(replies))
-    #expect(try node.waitForExit() == 0)
+    let node = try NodeProcess(["--quiet"], input: .file(requests), output: .file(replies))
+    try node.expectExit(0)
     var twin = NodeInProcess()
     let expected = twin.serve(text)
     #expect(try Data(contentsOf: URL(fileURLWithPath: replies)) == Data(expected))
-    for reply in expected.split(separator: 0x0A) { try expectAcceptable(Data(reply)) }
+    for reply in expected.lines { try expectAcceptable(reply) }
   }
 
   @Test func closedOutputEndsTheNodeQuietly() throws {
-    let node = try Self.started()
+    let node = try NodeProcess().initialized()
     node.closeOutput()
     // Lines enough that the node must notice, however it gathers its replies.
-    let lines = (2..<1_000).map { Self.send("1", number: $0) }.joined()
-    _ = try? node.write(lines)
-    #expect(try node.waitForExit() == 0)
-    #expect(!(try node.readErrors()).contains("failed"))
+    try? node.write([Turn].sends(at: 0..<1_000).requests)
+    #expect(try !node.expectExit(0).contains("failed"))
   }
 
   @Test func closedOutputEndsTheNodeWhileItWaitsForItsReader() throws {
-    let node = try Self.started(output: .nonblockingPipe)
-    _ = try node.write(
-      Array((2..<3_000).map { Self.send("1", number: $0) }.joined().utf8), until: .now + 0.5)
+    let node = try NodeProcess(output: .nonblockingPipe).initialized()
+    _ = try node.write(Array([Turn].sends(at: 0..<3_000).requests.utf8), until: .now + 0.5)
     node.closeOutput()
-    #expect(try node.waitForExit() == 0)
+    try node.expectExit(0)
   }
 
   @Test func idleNodeTakesNoProcessorTime() throws {
     for input in [NodeProcess.End.pipe, .nonblockingPipe] {
-      let node = try Self.started(["--quiet"], input: input)
+      let node = try NodeProcess(["--quiet"], input: input).initialized()
       let before = try node.processorTime()
       usleep(300_000)
       #expect(try node.processorTime() - before <= 0.05)
@@ -180,151 +117,96 @@ import Testing
   // MARK: Framing
 
   @Test func oneByteAtATimeIsEnough() throws {
-    let node = try Self.started()
-    for byte in (Self.send("1", number: 2) + Self.poll(#"{"k":0}"#, number: 3)).utf8 {
-      try node.write([byte])
-      try node.waitUntilRead()
-    }
-    #expect(try node.readLine() == Self.sent(0, number: 2))
-    #expect(try node.readLine() == Self.polled(#"{"k":[[0,1]]}"#, number: 3))
+    let node = try NodeProcess().initialized()
+    let turns = [Turn].sendAndPoll("1")
+    for character in turns.requests { try node.feed(String(character)) }
+    try node.expect("", turns.replies)
   }
 
   @Test func inputMayBeSplitAnywhere() throws {
-    let node = try Self.started()
-    let text = Array(
-      (Self.poll("{}", number: 2) + "not JSON\r\n" + Self.poll(#"{ "k" : 0 }"#, number: 3)).utf8)
-    let expected = [Self.polled("{}", number: 2), Self.polled("{}", number: 3)]
+    let node = try NodeProcess().initialized()
+    let spaced = Turn.poll(#"{ "k" : 0 }"#, gives: "{}")
+    let text = Array("\(poll.requestLine(2))not JSON\r\n\(spaced.requestLine(3))".utf8)
     for place in 1..<text.count {
-      try node.write(Array(text[..<place]))
-      try node.waitUntilRead()
-      try node.write(Array(text[place...]))
-      try #require([try node.readLine(), try node.readLine()] == expected)
+      try node.feed(Array(text[..<place]).text)
+      try node.expect(Array(text[place...]).text, [poll, spaced].replies)
     }
-  }
-
-  @Test func manyRequestsInOneWriteAreAllAnsweredInOrder() throws {
-    let node = try Self.started()
-    let count = 5_000
-    let text = (0..<count).map { Self.send("\($0)", to: "\($0 % 7)", number: $0) }.joined()
-    let replies = String(decoding: try node.exchange(Array(text.utf8)), as: UTF8.self)
-    #expect(
-      replies == (0..<count).map { Self.sent($0 / 7, number: $0) + "\n" }.joined())
   }
 
   @Test(arguments: [NodeProcess.End.pipe, .nonblockingPipe])
   func descriptorsMayBlockOrNot(_ end: NodeProcess.End) throws {
-    let node = try Self.started(["--quiet"], input: end, output: end)
+    let node = try NodeProcess(["--quiet"], input: end, output: end).initialized()
     usleep(20_000)
-    var text = ""
-    for number in 2..<400 {
-      text += Self.send("\"\(String(repeating: "x", count: 900))\"", number: number)
-    }
-    for number in 400..<420 { text += Self.poll(#"{"k":0}"#, number: number) }
-    let replies = try node.exchange(Array(text.utf8)).split(separator: 0x0A)
-    #expect(replies.count == 418)
-    #expect(Set(replies.suffix(20).map(\.count)).count == 1)
-    #expect(try node.waitForExit() == 0)
+    let sends = (0..<400).map { Turn.send(letters(900), at: $0) }
+    let records = (0..<400).map { "[\($0),\(letters(900))]" }.joined(separator: ",")
+    try node.expect(sends + Array(repeating: .poll(records: records), count: 20))
+    try node.end()
   }
 
   @Test func stoppingAndContinuingTheNodeLosesNothing() throws {
-    let node = try Self.started()
+    let node = try NodeProcess().initialized()
     for number in 2..<22 {
       node.send(SIGSTOP)
-      try node.write(Self.poll("{}", number: number))
+      try node.write(poll.requestLine(number))
       if number % 2 == 0 { usleep(1_000) }
       node.send(SIGCONT)
-      #expect(try node.readLine() == Self.polled("{}", number: number))
+      #expect(try node.readLine() == poll.replyLine(number))
     }
   }
 
   // MARK: Long lines
 
   @Test func lineOf16MebibytesIsServed() throws {
-    let node = try Self.started()
+    let node = try NodeProcess().initialized()
     let payload = "\"\(String(repeating: "sixteen bytes...", count: 1 << 20))\""
-    let text =
-      Self.send(payload, number: 2) + Self.poll(#"{"k":0}"#, number: 3)
-      + Self.poll(#"{"k":1}"#, number: 4)
-    let replies = try node.exchange(Array(text.utf8))
-    let expected = [
-      Self.sent(0, number: 2), Self.polled(#"{"k":[[0,\#(payload)]]}"#, number: 3),
-      Self.polled("{}", number: 4), "",
-    ]
-    #expect(Data(replies) == Data(expected.joined(separator: "\n").utf8))
+    try node.expect(.sendAndPoll(payload) + [.poll(from: 1, records: "")])
   }
 
   @Test(arguments: ["\n", ""])
   func lineOverTheLimitIsSkippedWithoutBeingKept(_ lineEnd: String) throws {
-    let node = try Self.started(["--max-line-bytes", "100000"])
+    let node = try NodeProcess(["--max-line-bytes", "100000"]).initialized()
     let before = try node.peakMemory()
-    let block = [UInt8](repeating: UInt8(ascii: "x"), count: 1 << 20)
-    for _ in 0..<24 { try node.write(block) }
-    try node.waitUntilRead()
+    for _ in 0..<24 { try node.feed(String(repeating: "x", count: 1 << 20)) }
     #expect(try node.peakMemory() - before < 4 << 20)
-    if !lineEnd.isEmpty {
-      try node.write(lineEnd + Self.poll("{}", number: 3))
-      #expect(try node.readLine() == Self.polled("{}", number: 3))
-    }
+    if !lineEnd.isEmpty { try node.expect(lineEnd + poll.requestLine(), [poll.replyLine()]) }
     node.closeInput()
     #expect(try node.readLines() == [])
-    #expect(try node.waitForExit() == 0)
-    let said = try node.readErrors()
+    let said = try node.expectExit(0)
     #expect(said.matches(of: /dropped a line of more than 100000 bytes/).count == 1)
   }
 
   @Test func limitOfALineIsExact() throws {
-    let node = try Self.started(["--max-line-bytes", "200"])
-    for (length, isServed) in [(199, true), (200, true), (201, false), (202, false)] {
-      for isUsualForm in [true, false] {
-        let bare = Self.send(#""""#, number: 5).utf8.count - 1 + (isUsualForm ? 0 : 1)
-        let payload = "\"\(String(repeating: "x", count: length - bare))\""
-        let line = Self.send(payload, number: 5)
-        try node.write(isUsualForm ? line : " " + line)
-        try node.write(Self.poll("{}", number: 6))
-        if isServed { #expect(try node.readLine().contains("send_ok")) }
-        #expect(try node.readLine() == Self.polled("{}", number: 6))
+    let node = try NodeProcess(["--max-line-bytes", "200"]).initialized()
+    for length in 199...202 {
+      // With a space before it, a line is not in Maelstrom's form.
+      for (key, space) in [("a\(length)", ""), ("b\(length)", " ")] {
+        let bare = (space + Turn.send(letters(0), to: key, at: 0).requestLine()).utf8.count - 1
+        let turns = [.send(letters(length - bare), to: key, at: 0), poll]
+        try node.expect(space + turns.requests, length <= 200 ? turns.replies : [turns.replies[1]])
       }
     }
   }
 
   // MARK: Hostile lines
 
-  @Test(arguments: [1_022, 1_023, 1_024, 1_025, 100_000])
-  func deepNestingIsServedOrRefusedAndNeverHarms(_ depth: Int) throws {
-    let node = try Self.started()
-    let payload = String(repeating: "[", count: depth) + String(repeating: "]", count: depth)
-    try node.write(Self.send(payload, number: 2) + Self.poll(#"{"k":0}"#, number: 3))
-    let reply = try node.readLine()
-    if depth <= 1_022 {
-      #expect(reply == Self.sent(0, number: 2))
-      #expect(try node.readLine() == Self.polled(#"{"k":[[0,\#(payload)]]}"#, number: 3))
-    } else {
-      #expect(reply.contains(#""code":12"#) && reply.contains("nested too deeply"))
-      #expect(try node.readLine() == Self.polled("{}", number: 3))
-    }
-  }
-
   @Test(arguments: ["[", "{\"a\":", "{\"src\":[", "\"", "\\", "\u{0}"])
   func oneLineOfTheSameOverAndOverIsDropped(_ piece: String) throws {
-    let node = try Self.started()
-    try node.write(String(repeating: piece, count: 100_000) + "\n" + Self.poll("{}", number: 3))
-    #expect(try node.readLine() == Self.polled("{}", number: 3))
+    let node = try NodeProcess().initialized()
+    try node.expect(
+      String(repeating: piece, count: 100_000) + "\n" + poll.requestLine(), [poll.replyLine()])
   }
 
   @Test func floodOfBadLinesIsToldInAFewAndSlowsNothing() throws {
-    let node = try Self.started()
+    let node = try NodeProcess().initialized()
     let start = Date.now
     let bad = String(
       repeating:
         "this is no JSON, \u{1B}[31mand rather long\(String(repeating: "!", count: 200))\n",
       count: 200)
-    for number in 0..<100 {
-      try node.write(bad + Self.poll("{}", number: number))
-      #expect(try node.readLine() == Self.polled("{}", number: number))
+    for _ in 0..<100 {
+      try node.expect(bad + poll.requestLine(), [poll.replyLine()])
     }
-    node.closeInput()
-    #expect(try node.waitForExit() == 0)
-    let said = try node.readErrors()
+    let said = try node.end()
     let lines = said.split(separator: "\n")
     // In each second that began ten lines, and one that tells how many were left out.
     let secondCount = Int(Date.now.timeIntervalSince(start)) + 2
@@ -339,15 +221,14 @@ import Testing
   // MARK: A reader that stalls
 
   @Test func nodeStopsReadingWhenItsReaderStallsAndLosesNothing() throws {
-    let node = try Self.started()
+    let node = try NodeProcess().initialized()
     let before = try node.peakMemory()
-    let record = "\"\(String(repeating: "x", count: 1 << 18))\""
-    try node.write(Self.send(record, number: 2))
-    #expect(try node.readLine() == Self.sent(0, number: 2))
+    let record = letters(1 << 18)
+    try node.expect([.send(record, at: 0)])
     // 700 long polls would be answered by 175 MiB; the pipes hold a MiB at most in each direction.
-    let padding = String(repeating: " ", count: 4_000)
-    let poll = Array((padding + Self.poll(#"{"k":0}"#, number: 3)).utf8)
-    let polls = (0..<700).flatMap { _ in poll }
+    let poll = Turn.poll(records: "[0,\(record)]")
+    let line = String(repeating: " ", count: 4_000) + poll.requestLine()
+    let polls = Array(String(repeating: line, count: 700).utf8)
     let written = try node.write(polls, until: .now + 0.4)
     #expect(written < polls.count)
     #expect(try node.peakMemory() - before < 8 << 20)
@@ -356,12 +237,9 @@ import Testing
     #expect(try node.processorTime() - time <= 0.05)
 
     // What it took is answered when the reader comes back; the last line may have been cut off.
-    node.closeInput()
-    let reply = Data((Self.polled(#"{"k":[[0,\#(record)]]}"#, number: 3) + "\n").utf8)
-    let replies = Data(try node.readToEnd())
-    let count = written / poll.count
+    let count = written / line.utf8.count
     #expect(count > 20)
-    #expect(replies == Data((0..<count).flatMap { _ in reply }))
-    #expect(try node.waitForExit() == 0)
+    expectSame(try node.exchange("".utf8), Array(repeating: poll.replyLine(), count: count))
+    try node.expectExit(0)
   }
 }

@@ -2,8 +2,6 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Node
-
 /// Two processes that talk to each other, as under Maelstrom, with a router between them.
 @Suite(.waiting) struct TwoNodesTests {
   /// Passes lines between two nodes and keeps those for clients.
@@ -45,7 +43,7 @@ import Testing
     /// Passes on what there is.
     func passOn() throws {
       for node in nodes {
-        while try node.isReadable(within: 0.005) {
+        while node.isReadable(within: 0.005) {
           let isMessage = try passOn(try node.readLine())
           #expect(isMessage)
         }
@@ -80,9 +78,6 @@ import Testing
       for _ in 0..<40 { try router.passOn() }
     } while router.passedCount != count && Date() < end
     #expect(router.passedCount == count)
-    for node in router.nodes {
-      node.closeInput()
-      #expect(try node.waitForExit() == 0)
-    }
+    for node in router.nodes { try node.end() }
   }
 }

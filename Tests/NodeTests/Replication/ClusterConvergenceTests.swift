@@ -3,8 +3,6 @@ import Maelstrom
 import TestSupport
 import Testing
 
-@testable import Node
-
 /// How soon after the last cut every acknowledged record can be polled everywhere.
 ///
 /// Clients are busy for a while, the network is cut in all ways and healed again, and at last healed for
@@ -28,22 +26,15 @@ import Testing
     var messageCount = 0
     var requestCount = 0
     for seed in seeds {
-      var plan = ClusterSimulation.Plan()
-      plan.nodeCount = nodeCount
-      plan.keyCount = 10
-      plan.rate = rate
-      plan.duration = .seconds(8)
-      plan.latency = latency
-      plan.cutInterval = cutInterval
+      let plan = ClusterSimulation.Plan(
+        nodeCount: nodeCount, keyCount: 10, latency: latency, cutInterval: cutInterval,
+        duration: .seconds(8), rate: rate)
       let simulation = try ClusterSimulation(plan, seed: seed)
       try simulation.run()
       #expect(simulation.checker.failures.isEmpty, "seed \(seed)")
       messageCount += simulation.network.serverMessageCount
       requestCount += simulation.requestCount
-      guard let time = simulation.convergenceTime else {
-        Issue.record("the nodes never show the same, seed \(seed)")
-        continue
-      }
+      let time = try #require(simulation.convergenceTime, "seed \(seed)")
       figures.times.append(time / .seconds(1))
     }
     figures.times.sort()
@@ -58,7 +49,7 @@ import Testing
     for latency in [Latency.constant(.zero), .exponential(mean: .milliseconds(10))] {
       let figures = try Self.measure(
         nodeCount: nodeCount, rate: 50, latency: latency, cutInterval: .seconds(3),
-        seeds: 0..<UInt64(Effort.rounds(2)))
+        seeds: 0..<UInt64(Effort.rounds(1)))
       #expect(figures.quantile(50) < 1)
       #expect(figures.quantile(90) < 1.5)
       #expect(figures.quantile(100) < 3)

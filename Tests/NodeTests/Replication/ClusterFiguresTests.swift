@@ -1,5 +1,6 @@
 import Foundation
 import Maelstrom
+import TestSupport
 import Testing
 
 @testable import Node
@@ -22,12 +23,9 @@ import Testing
     nodeCount: Int, rate: Int, interval: Int64 = 45, latency: Latency = .constant(.zero),
     seconds: Int = 20
   ) throws -> Figures {
-    var plan = ClusterSimulation.Plan()
-    plan.nodeCount = nodeCount
-    plan.keyCount = 10
-    plan.rate = rate
+    var plan = ClusterSimulation.Plan(
+      nodeCount: nodeCount, keyCount: 10, latency: latency, rate: rate)
     plan.duration = .seconds(min(seconds, 20_000 / rate + 2))
-    plan.latency = latency
     plan.options.interval = interval * 1_000_000
     let simulation = try ClusterSimulation(plan, seed: 1)
     var waiting: (key: String, offset: Int64, since: Duration)?
@@ -64,7 +62,9 @@ import Testing
 
   @Test(arguments: [2, 3, 5])
   func aTenthOfAMessageAnOperationIsEnough(nodeCount: Int) throws {
-    let figures = try Self.measure(nodeCount: nodeCount, rate: 1_000, seconds: 4)
+    // The first and last messages of a run weigh more in a larger cluster, so it runs longer.
+    let seconds = Effort.rounds(nodeCount < 5 ? 2 : 4)
+    let figures = try Self.measure(nodeCount: nodeCount, rate: 1_000, seconds: seconds)
     #expect(figures.messagesAnOperation <= 0.1)
     // Offsets stay as dense as the traffic allows.
     #expect(figures.offsetsARecord <= 2)

@@ -86,9 +86,7 @@ final class ClusterSimulation {
     self.logs = logs
     network = try Network(seed: seed, nodes: plan.nodeCount) { name, clock, _ in
       let place = Int(name.dropFirst()) ?? 0
-      var cluster = ClusterOptions()
-      cluster.replication = plan.options
-      cluster.session = Int64(place + 1)
+      let cluster = ClusterOptions(replication: plan.options, session: Int64(place + 1))
       return SimulatedNode(on: clock, cluster, logs[place])
     }
     client = network.client()

@@ -14,12 +14,11 @@ import Testing
     ProcessInfo.processInfo.environment[name].flatMap { UInt64($0) }
   }
 
-  /// What is wrong with the run of a seed.
-  static func failures(_ seed: UInt64) throws -> [String] {
+  static func run(_ seed: UInt64) throws -> ClusterSimulation {
     var random = SeededGenerator(seed: seed)
     let simulation = try ClusterSimulation(.random(&random), seed: seed)
     try simulation.run()
-    return simulation.checker.failures
+    return simulation
   }
 
   @Test func clustersAreValidUnderEveryFault() throws {
@@ -28,7 +27,7 @@ import Testing
     let count = Self.number("SEED") == nil ? Self.number("SIMULATIONS") ?? 20 : 1
     print("clustersAreValidUnderEveryFault: SEED=\(first) and \(count - 1) more")
     for seed in first..<first + count {
-      let failures = try Self.failures(seed)
+      let failures = try Self.run(seed).checker.failures
       try #require(failures.isEmpty, "SEED=\(seed): \(failures.prefix(3))")
     }
   }
@@ -37,18 +36,12 @@ import Testing
   /// other, and the other one keeps half a kilobyte of what comes too early: most are lost, and told again.
   @Test(arguments: 0..<5 as Range<UInt64>)
   func manyShortMessagesThatOvertakeEachOtherArriveInTime(seed: UInt64) throws {
-    var plan = ClusterSimulation.Plan()
-    plan.keyCount = 1
-    plan.latency = .exponential(mean: .milliseconds(400))
-    plan.cutInterval = .seconds(3)
-    plan.duration = .seconds(12)
-    plan.rate = 60
-    plan.skew = 100
-    plan.paddingMax = 60
-    plan.options.messageByteCountMax = 300
-    plan.options.windowByteCountMax = 3_000
-    plan.options.heldByteCountMax = 500
-    plan.options.probeByteCountMax = 150
+    let options = ReplicationOptions(
+      messageByteCountMax: 300, windowByteCountMax: 3_000, heldByteCountMax: 500,
+      probeByteCountMax: 150)
+    let plan = ClusterSimulation.Plan(
+      keyCount: 1, latency: .exponential(mean: .milliseconds(400)), cutInterval: .seconds(3),
+      options: options, duration: .seconds(12), rate: 60, skew: 100, paddingMax: 60)
     let simulation = try ClusterSimulation(plan, seed: seed)
     try simulation.run()
     #expect(simulation.checker.failures.isEmpty)
@@ -57,9 +50,7 @@ import Testing
   @Test func aSeedRepeatsARunExactly() throws {
     for seed in 0..<3 as Range<UInt64> {
       let runs = try (0..<2).map { _ in
-        var random = SeededGenerator(seed: seed)
-        let simulation = try ClusterSimulation(.random(&random), seed: seed)
-        try simulation.run()
+        let simulation = try Self.run(seed)
         return [
           simulation.network.serverMessageCount, simulation.checker.acknowledgedCount,
           Int(simulation.network.time / .nanoseconds(1)),

@@ -127,7 +127,7 @@ private struct KeptService: Service, ~Copyable {
   /// - Parameter isSpeaking: whether something is about to leave the node.
   private mutating func keep(before isSpeaking: Bool) {
     guard let logs else { return }
-    if !isRestored, !service.node.isAlone, service.node.hasReplica {
+    if !isRestored, service.node.replica != nil {
       isRestored = true
       logs.restore(&service.node)
     }
@@ -139,15 +139,6 @@ private struct KeptService: Service, ~Copyable {
       crash()
     } else if isSpeaking {
       logs.makeDurable()
-    }
-  }
-}
-
-extension KafkaNode {
-  fileprivate var hasReplica: Bool {
-    switch replica {
-    case .some: true
-    case .none: false
     }
   }
 }

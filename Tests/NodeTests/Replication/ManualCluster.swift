@@ -1,5 +1,7 @@
 import Maelstrom
 import Platform
+import TestSupport
+import Testing
 
 @testable import Node
 
@@ -9,7 +11,6 @@ final class ManualCluster {
   let nodes: [SimulatedNode]
   /// Messages of nodes to nodes that were not passed on yet.
   var mail: [(to: Int, line: String)] = []
-  private var number = 1
 
   /// Nodes n0, n1 and so on, whose lives are numbered from 100 on.
   init(nodeCount: Int, _ configure: (inout ClusterOptions) -> Void = { _ in }) {
@@ -27,17 +28,14 @@ final class ManualCluster {
     }
   }
 
-  /// Asks a node as a client, and gives the body of its reply without its number.
-  func ask(_ node: Int, _ body: String) -> String {
-    number += 1
-    let line = #"{"src":"c1","dest":"n\#(node)","body":{\#(body),"msg_id":\#(number)}}"#
-    let replies = give(line, to: node)
-    let opening = #"{"src":"n\#(node)","dest":"c1","body":{"#
-    let closing = #","in_reply_to":\#(number)}}"#
-    guard replies.count == 1, let reply = replies.first, reply.hasPrefix(opening),
-      reply.hasSuffix(closing)
-    else { return replies.joined(separator: "\n") }
-    return String(reply.dropFirst(opening.count).dropLast(closing.count))
+  /// Sends the members of a body to a node as a client, and returns the replies.
+  func ask(_ node: Int, _ body: String) -> [String] {
+    give(#"{"src":"c1","dest":"n\#(node)","body":{\#(body),"msg_id":2}}"#, to: node)
+  }
+
+  func expect(_ node: Int, _ turn: Turn, at location: SourceLocation = #_sourceLocation) {
+    let reply = #"{"src":"n\#(node)","dest":"c1","body":{\#(turn.reply),"in_reply_to":2}}"#
+    expectSame(ask(node, turn.request), [reply], at: location)
   }
 
   /// Gives a node a line; its messages to nodes are kept, all others returned.
@@ -47,11 +45,11 @@ final class ManualCluster {
 
   private func sort(_ output: [UInt8]) -> [String] {
     var others: [String] = []
-    for line in String(decoding: output, as: UTF8.self).split(separator: "\n") {
+    for line in output.lines {
       if let receiver = line.firstMatch(of: /"dest":"n(\d)"/), let place = Int(receiver.1) {
-        mail.append((place, String(line)))
+        mail.append((place, line))
       } else {
-        others.append(String(line))
+        others.append(line)
       }
     }
     return others

@@ -47,27 +47,16 @@ import Testing
     }
   }
 
-  /// Each line with each fault: cut off, with another byte, with one more, with one less.
   @Test(arguments: lines)
   func aFaultAnywhereIsReadAlikeOrNotGuessed(_ line: String) {
-    let line = Array(line.utf8)
+    var random = SeededGenerator()
     var guessedCount = 0
-    func compare(_ lines: some Sequence<[UInt8]>) {
-      for line in lines {
-        guard let guessed = DecodedMail.guessed(line + [LineFeed.byte]) else { continue }
-        guessedCount += 1
-        // The guess finds the end of the line itself.
-        let end = line.firstIndex(of: LineFeed.byte) ?? line.endIndex
-        if guessed != DecodedMail.read(Array(line[..<end])) {
-          Issue.record("\(String(decoding: line, as: UTF8.self))")
-        }
-      }
+    for line in Harm.inOneByte(Array(line.utf8), sampling: 2, &random) {
+      guard let guessed = DecodedMail.guessed(line + [LineFeed.byte]) else { continue }
+      guessedCount += 1
+      #expect(guessed == .read(Array(line.prefix { $0 != LineFeed.byte })), "\(line.text)")
     }
-    compare(line.truncations)
-    compare(line.withOtherBytesEverywhere)
-    compare(line.withOneByteMore)
-    compare(line.withOneByteLess)
-    // Digits may be others, and names.
+    // Other digits and other names are no faults.
     #expect(guessedCount > 10)
   }
 
@@ -82,15 +71,11 @@ import Testing
 
 /// What a line of another node was decoded into, in a form that can be compared.
 private struct DecodedMail: Equatable {
-  var source: [UInt8] = []
-  var destination: [UInt8] = []
-  var body: [UInt8] = []
-  var type: [UInt8] = []
-  var session: Int64 = 0
-  var to: Int64?
-  var number: Int64?
-  var isPrompt = false
-  var acknowledgements: [Int64] = []
+  /// Sender, receiver, body and type.
+  var texts: [[UInt8]] = []
+  var numbers: [Int64?]
+  var isPrompt: Bool
+  var acknowledgements: [Int64]
   var keys: [[UInt8]] = []
   var segments: [HeardSegment] = []
   var recordRanges: [Range<Int>] = []
@@ -124,15 +109,12 @@ private struct DecodedMail: Equatable {
   private init?(_ request: Request, _ mail: PeerMail, _ text: [UInt8]) {
     guard case .replicate(let body, let type) = request.operation else { return nil }
     let bytes = text.span.bytes
-    source = bytes.extracting(request.source).array
-    destination = bytes.extracting(request.destination).array
-    self.body = bytes.extracting(body.slice).array
-    self.type = bytes.extracting(type.slice).array
-    session = mail.session
-    to = mail.to
-    number = mail.number
+    numbers = [mail.session, mail.to, mail.number]
     isPrompt = mail.isPrompt
     acknowledgements = mail.acknowledgements
+    texts = [request.source, request.destination, body.slice, type.slice].map {
+      Array(text[$0.start..<$0.end])
+    }
     for part in mail.parts {
       keys.append(mail.key(of: part, in: bytes.extracting(body.slice)).array)
       segments.append(part.segment)

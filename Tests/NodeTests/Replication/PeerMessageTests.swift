@@ -6,9 +6,10 @@ import Testing
 
 /// Messages of other nodes: the lines of docs/formats.md, and what is told and dropped.
 @Suite struct PeerMessageTests {
+  private let cluster = ManualCluster(nodeCount: 2)
+
   /// The lines are those of the page.
   @Test func theExchangeOfThePageIsWhatNodesSay() {
-    let cluster = ManualCluster(nodeCount: 2)
     _ = cluster.ask(0, #""type":"send","key":"k1","msg":"hello""#)
     let first = cluster.passOn(milliseconds: 1_500)
     #expect(
@@ -59,7 +60,6 @@ import Testing
     (#""type":"error","code":12"#, "it is refused with error 10"),
   ])
   func aWrongMessageIsToldAndDroppedAndHurtsNothing(_ body: String, _ reason: String) {
-    let cluster = ManualCluster(nodeCount: 2)
     #expect(cluster.give(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)
     #expect(cluster.mail.isEmpty)
     let notes = cluster.nodes[1].host.notes
@@ -68,14 +68,11 @@ import Testing
     // What the node says truly is taken as if nothing had been.
     _ = cluster.ask(0, #""type":"send","key":"k","msg":1"#)
     cluster.passOn()
-    let polled = cluster.ask(1, #""type":"poll","offsets":{"k":0}"#)
-    #expect(polled == #""type":"poll_ok","msgs":{"k":[[0,1]]}"#)
+    cluster.expect(1, .poll(records: "[0,1]"))
   }
 
-  @Test(arguments: ["n2", "n1", "c1", "", "n\\u0031"])
+  @Test(arguments: ["n2", "n1", "c1", "n\\u0031"])
   func aStrangerIsToldAndDropped(source: String) {
-    guard !source.isEmpty else { return }
-    let cluster = ManualCluster(nodeCount: 2)
     let body = Self.log(#""key":"k","floor":4,"records":[[0,5]]"#)
     #expect(cluster.give(#"{"src":"\#(source)","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)
     #expect(
@@ -84,21 +81,18 @@ import Testing
   }
 
   @Test func aNodeThatIsAloneKnowsNoSuchRequest() {
-    let cluster = ManualCluster(nodeCount: 1)
-    let reply = cluster.ask(0, Self.log(#""key":"k","floor":4"#))
-    #expect(reply == #""type":"error","code":10,"text":"unknown request type \"replicate\"""#)
+    let request = Self.log(#""key":"k","floor":4"#)
+    expectConversation([.refused(request, code: 10, #"unknown request type \"replicate\""#)])
   }
 
   @Test func fieldsMayComeInAnyOrderWithEscapesAndSpace() {
-    let cluster = ManualCluster(nodeCount: 2)
     let line = #"""
       {"body": { "logs" : [ {"floor":2 , "x":[{}], "records":[ [0,"a ]" ] ], "k\u0065y":"k" , "from":0}],
       "batch":1,"session":9,"type":"replic\u0061te"},"dest":"n1","src":"n\u0030"}
       """#.split(separator: "\n").joined().replacing(#""a ]" ]"#, with: #""a ]"]"#)
     _ = cluster.give(line, to: 1)
     #expect(cluster.nodes[1].host.notes.isEmpty)
-    let polled = cluster.ask(1, #""type":"poll","offsets":{"k":0}"#)
-    #expect(polled == #""type":"poll_ok","msgs":{"k":[[0,"a ]"]]}"#)
+    cluster.expect(1, .poll(records: #"[0,"a ]"]"#))
   }
 
   /// A network may write messages anew, as Python's json.dumps does: with spaces.
@@ -106,12 +100,10 @@ import Testing
     #"[0, "a \\\" b"]"#, #"[0,"a \\\" b" ]"#, #"[ 0,"a \\\" b"]"#, #"[0 ,"a \\\" b"]"#,
   ])
   func recordsMayComeWithSpace(record: String) {
-    let cluster = ManualCluster(nodeCount: 2)
     let body = Self.log(#""key":"k","floor":4,"records":[\#(record)]"#)
     _ = cluster.give(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1)
     #expect(cluster.nodes[1].host.notes.isEmpty)
-    let polled = cluster.ask(1, #""type":"poll","offsets":{"k":0}"#)
-    #expect(polled == #""type":"poll_ok","msgs":{"k":[[0,"a \\\" b"]]}"#)
+    cluster.expect(1, .poll(records: #"[0,"a \\\" b"]"#))
   }
 
   /// A byte of a message is replaced: the node takes it or tells it, goes on, and writes valid lines.
@@ -124,11 +116,8 @@ import Testing
       let cluster = ManualCluster(nodeCount: 2)
       var harmed = line
       harmed[place] = random.pick(Array("0123456789-,:[]{}\"\\ xnk".utf8) + [0, 0x80, 0xFF])
-      _ = cluster.give(String(decoding: harmed, as: UTF8.self), to: 1)
-      let reply = cluster.nodes[1].serve(
-        Array(
-          #"{"src":"c1","dest":"n1","body":{"type":"send","key":"k","msg":"1 ","msg_id":5}}"#.utf8)
-          + [0x0A])
+      _ = cluster.give(harmed.text, to: 1)
+      let reply = cluster.nodes[1].serve(Array(Turn.send("1", at: 1).requestLine().utf8))
       for line in reply.split(separator: 0x0A).map(Array.init) {
         var scanner = JSONScanner(line.span.bytes)
         try scanner.skipValue()
@@ -142,41 +131,30 @@ import Testing
 
   @Test func aRecordThatOtherNodesCouldNotReadIsRefused() {
     let cluster = ManualCluster(nodeCount: 2) { $0.lineByteCountMax = 4_000 }
-    func send(_ payload: String) -> String {
-      cluster.ask(0, #""type":"send","key":"k","msg":\#(payload)"#)
+    let text = #"\"msg\" is too long or too deep to be passed on to other nodes"#
+    for payload in [letters(3_600), nestedArrays(1_019)] {
+      cluster.expect(0, .refused(Turn.send(payload, at: 0).request, text))
     }
-    let refusal =
-      #""type":"error","code":12,"text":"\"msg\" is too long or too deep to be passed on to other nodes""#
-    #expect(send("\"" + String(repeating: "x", count: 3_600) + "\"") == refusal)
-    let long = "\"" + String(repeating: "x", count: 3_400) + "\""
-    #expect(send(long) == #""type":"send_ok","offset":0"#)
-    #expect(send(Self.nested(1_018)) == #""type":"send_ok","offset":2"#)
-    #expect(send(Self.nested(1_019)) == refusal)
+    let long = letters(3_400)
+    cluster.expect(0, .send(long, at: 0))
+    cluster.expect(0, .send(nestedArrays(1_018), at: 2))
     cluster.passOn()
-    let polled = cluster.ask(1, #""type":"poll","offsets":{"k":0}"#)
-    #expect(polled == #""type":"poll_ok","msgs":{"k":[[0,\#(long)],[2,\#(Self.nested(1_018))]]}"#)
-  }
-
-  private static func nested(_ depth: Int) -> String {
-    String(repeating: "[", count: depth) + String(repeating: "]", count: depth)
+    cluster.expect(1, .poll(records: "[0,\(long)],[2,\(nestedArrays(1_018))]"))
   }
 
   @Test func sendsAreRefusedWhileTooMuchWaitsAndOnlyThen() {
     let cluster = ManualCluster(nodeCount: 2) { $0.replication.waitingByteCountMax = 20 }
-    func send(_ node: Int) -> String { cluster.ask(node, #""type":"send","key":"k","msg":1"#) }
     // Of six bytes each.
-    for offset in [0, 2, 4, 6] { #expect(send(0) == #""type":"send_ok","offset":\#(offset)"#) }
-    #expect(
-      send(0)
-        == #""type":"error","code":11,"text":"too many records wait for other nodes, which do not answer""#
-    )
-    #expect(cluster.ask(0, #""type":"poll","offsets":{"k":0}"#) == #""type":"poll_ok","msgs":{}"#)
+    for offset in [0, 2, 4, 6] { cluster.expect(0, .send("1", at: offset)) }
+    let send = Turn.send("1", at: 8)
+    let text = "too many records wait for other nodes, which do not answer"
+    cluster.expect(0, .refused(send.request, code: 11, text))
+    cluster.expect(0, .poll(records: ""))
     cluster.passOn()
-    #expect(send(0) == #""type":"send_ok","offset":8"#)
+    cluster.expect(0, send)
   }
 
   @Test func aNodeWithoutItsMemoryIsToldEverythingAgain() {
-    let cluster = ManualCluster(nodeCount: 2)
     for value in 0..<3 { _ = cluster.ask(0, #""type":"send","key":"k","msg":\#(value)"#) }
     cluster.passOn()
     let hello =

@@ -6,7 +6,7 @@ import Testing
 @testable import Node
 
 @Suite struct ReplicaReportTests {
-  @Test func theLagOfEachPeerIsToldWithTheKeyThatIsFurthestBehind() {
+  @Test func theLagOfEachPeerIsToldWithTheKeyThatIsFurthestBehind() throws {
     var table = LogTable(seed: 1)
     var replica = Replica(
       names: ["n0", "n1", "n2"].map { Array($0.utf8) }, own: 0, session: 7,
@@ -27,13 +27,8 @@ import Testing
     // n1 promises, n2 does not.
     let text = Array(
       #"{"session":1,"batch":1,"logs":[{"key":"a \n","from":0,"records":[],"floor":10}]}"#.utf8)
-    do {
-      let mail = try PeerMail(body: text.bytes)
-      let outcome = replica.hear(mail, in: text.bytes, from: 1, of: &table)
-      #expect(outcome == .taken)
-    } catch {
-      Issue.record("\(error)")
-    }
+    let outcome = replica.hear(try PeerMail(body: text.bytes), in: text.bytes, from: 1, of: &table)
+    #expect(outcome == .taken)
     let heard = replica.report(of: table)
     #expect(heard.contains(#" n1=answers lag_logs=1 lag_offsets=1 lag_key="k" "#))
     #expect(heard.contains(#" n2=answers lag_logs=2 lag_offsets=7 lag_key="a \n" "#))

@@ -8,19 +8,17 @@ import Testing
 @Suite struct SlowReaderTests {
   /// Has a client ask the first node, whose output is read slowly, and another one four times a second each.
   static func run(
-    nodes: Int, linesPerSecond: Int?, seconds: Int = 20
+    nodes: Int, linesPerSecond: Int?
   ) throws -> (wait: Duration, openCount: Int, messageCount: Int) {
     let network = try Network(seed: 1, nodes: nodes) { _, clock, session in
-      var cluster = ClusterOptions()
-      cluster.session = Int64(session >> 12)
-      return SimulatedNode(on: clock, cluster)
+      SimulatedNode(on: clock, ClusterOptions(session: Int64(session >> 12)))
     }
     network.latency = .constant(.milliseconds(10))
     if let linesPerSecond {
       network.readOutput(of: "n0", every: .seconds(1) / linesPerSecond)
     }
     let client = network.client()
-    for second in 0..<2 * seconds {
+    for second in 0..<40 {
       for name in ["n0", network.names[second % nodes]] {
         try client.send("send", ["key": "k", "msg": second], to: name)
         try client.send("poll", ["offsets": ["k": 0]], to: name)

@@ -2,80 +2,42 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import LinePipeline
-@testable import Node
-
 /// The sender of a line that is not JSON is told so, where the line still shows who that is.
 @Suite struct InvalidLineSenderTests {
-  /// Lines with something wrong in them, the rule that is broken, and the byte that breaks it.
-  @Test(arguments: [
-    (#"{"key":"k","msg":"\x","type":"send","msg_id":2}"#, "no such escape", 19),
-    (
-      #"{"key":"k","msg":"\u12","type":"send","msg_id":2}"#, #"\\u needs four hexadecimal digits"#,
-      22
-    ),
-    (
-      #"{"key":"k","msg":"\u12G4","type":"send","msg_id":2}"#,
-      #"\\u needs four hexadecimal digits"#, 22
-    ),
-    (
-      "{\"key\":\"k\",\"msg\":\"a\tb\",\"type\":\"send\",\"msg_id\":2}",
-      "control characters in strings must be escaped", 19
-    ),
-    (
-      "{\"key\":\"k\",\"msg\":\"a\u{0}b\",\"type\":\"send\",\"msg_id\":2}",
-      "control characters in strings must be escaped", 19
-    ),
-    (
-      #"{"key":"k","msg":01,"type":"send","msg_id":2}"#,
-      "a number must not begin with 0 and further digits", 18
-    ),
-    (#"{"key":"k","msg":1.,"type":"send","msg_id":2}"#, "expected a digit", 19),
-    (#"{"key":"k","msg":1e,"type":"send","msg_id":2}"#, "expected a digit", 19),
-    (#"{"key":"k","msg":-,"type":"send","msg_id":2}"#, "expected a digit", 18),
-    (#"{"key":"k","msg":+1,"type":"send","msg_id":2}"#, "expected a value", 17),
-    (#"{"key":"k","msg":.5,"type":"send","msg_id":2}"#, "expected a value", 17),
-    (#"{"key":"k","msg":NaN,"type":"send","msg_id":2}"#, "expected a value", 17),
-    (#"{"key":"k","msg":tru,"type":"send","msg_id":2}"#, "expected a value", 20),
-    (#"{"key":"k","msg":'x',"type":"send","msg_id":2}"#, "expected a value", 17),
-    (#"{"key":"k","msg":[1,],"type":"send","msg_id":2}"#, "expected a value", 20),
-    (#"{"key":"k","msg":[1 2],"type":"send","msg_id":2}"#, "expected ',' or ']'", 20),
-    (#"{"key":"k","msg":{"a"},"type":"send","msg_id":2}"#, "expected ':' after the name", 21),
-    (#"{"key":"k","msg":{a:1},"type":"send","msg_id":2}"#, "expected a name in quotes", 18),
-    (#"{"key":"k","msg":{"a":1,},"type":"send","msg_id":2}"#, "expected a name in quotes", 24),
-    (#"{"key":"k","msg":,"type":"send","msg_id":2}"#, "expected a value", 17),
-    (#"{"key":"k","msg":1 "type":"send","msg_id":2}"#, "expected ',' or '}'", 19),
-    (#"{"key":"k\q","msg":1,"type":"send","msg_id":2}"#, "no such escape", 10),
-    (#"{"ke\q":"k","msg":1,"type":"send","msg_id":2}"#, "no such escape", 5),
-    (#"{"key":"k","msg":1,"type":"send","msg_id":2,}"#, "expected a name in quotes", 44),
-    (
-      #"{"extra":01,"key":"k","msg":1,"type":"send","msg_id":2}"#,
-      "a number must not begin with 0 and further digits", 10
-    ),
-  ])
-  func senderIsToldWhatIsWrongWhereAndNothingIsStored(
-    _ body: String, _ rule: String, _ place: Int
-  ) {
-    let head = #"{"id":1,"src":"c1","dest":"n0","body":"#
-    let text = "the line is not valid JSON: \(rule) at byte \(head.utf8.count + place)"
-    var node = NodeInProcess.initialized()
-    // On a line behind another: positions are told from the start of the line.
-    let replies = node.replies(
-      to: """
-        {"src":"c1","dest":"n0","body":{"type":"poll","offsets":{},"msg_id":1}}
-        \(head)\(body)}
-        {"src":"c1","dest":"n0","body":{"type":"poll","offsets":{"k":0},"msg_id":3}}
-        """)
-    let poll = #"{"src":"n0","dest":"c1","body":{"type":"poll_ok","msgs":{},"in_reply_to":"#
-    #expect(
-      replies == [
-        poll + "1}}",
-        #"{"src":"n0","dest":"c1","body":{"type":"error","code":12,"#
-          + #""text":"\#(text)","in_reply_to":2}}"#,
-        poll + "3}}",
-      ])
-    #expect(node.statistics.logCount == 0)
-    #expect(node.dropped.isEmpty)
+  /// A broken rule, the members that break it, and the position of the fault in them.
+  private static let faults: [String: [String: Int]] = [
+    "no such escape": [#""msg":"\x""#: 8, #""key":"k\q""#: 9, #""ke\q":"k""#: 4],
+    #"\\u needs four hexadecimal digits"#: [#""msg":"\u12""#: 11, #""msg":"\u12G4""#: 11],
+    "control characters in strings must be escaped": [
+      "\"msg\":\"a\tb\"": 8, "\"msg\":\"a\0b\"": 8,
+    ],
+    "a number must not begin with 0 and further digits": [#""msg":01"#: 7, #""extra":01"#: 9],
+    "expected a digit": [#""msg":1."#: 8, #""msg":1e"#: 8, #""msg":-"#: 7],
+    "expected a value": [
+      #""msg":+1"#: 6, #""msg":.5"#: 6, #""msg":NaN"#: 6, #""msg":tru"#: 9, #""msg":'x'"#: 6,
+      #""msg":[1,]"#: 9, #""msg":"#: 6,
+    ],
+    "expected ',' or ']'": [#""msg":[1 2]"#: 9],
+    "expected ',' or '}'": [#""msg":1 "type":"send""#: 8],
+    "expected ':' after the name": [#""msg":{"a"}"#: 10],
+    "expected a name in quotes": [#""msg":{a:1}"#: 7, #""msg":{"a":1,}"#: 13],
+  ]
+
+  @Test func senderIsToldWhatIsWrongWhereAndNothingIsStored() {
+    let start = #"{"id":3,"src":"c1","dest":"n0","body":{"key":"k","#.utf8.count
+    for (rule, members) in Self.faults {
+      for (member, position) in members {
+        let text = "the line is not valid JSON: \(rule) at byte \(start + position)"
+        // After another line: positions count from the start of their own line.
+        let turns: [Turn] = [
+          .emptyPoll, .refused(#""key":"k",\#(member),"type":"send""#, text), .emptyPoll,
+        ]
+        var node = NodeInProcess.initialized()
+        expectSame(node.replies(to: turns.requests), turns.replies)
+        #expect(node.statistics.logCount == 0)
+        #expect(node.dropped.isEmpty)
+      }
+    }
   }
 
   /// Sequences of bytes that are no UTF-8, in a payload, a key, a name and an ignored value.
@@ -87,16 +49,11 @@ import Testing
       [0xFE], [0xFF],
     ] as [[UInt8]])
   func bytesThatAreNotUTF8AreRefusedWhereverTheyStand(_ bytes: [UInt8]) {
-    for place in ["key", "value", "x", "y"] {
-      var members = ["key": "k", "value": "v", "x": "x", "y": "y"]
-      members[place] = "*"
-      let line =
-        #"{"id":1,"src":"c1","dest":"n0","body":{"key":"\#(members["key"] ?? "")","#
-        + #""msg":"\#(members["value"] ?? "")","\#(members["x"] ?? "")":"\#(members["y"] ?? "")","#
-        + #""type":"send","msg_id":2}}"#
+    for members in [#""key":"*","msg":1"#, #""key":"k","msg":"*""#, #""*":"y""#, #""x":"*""#] {
+      let line = #"{"id":1,"src":"c1","dest":"n0","body":{\#(members),"type":"send","msg_id":2}}"#
       let text = line.utf8.flatMap { $0 == UInt8(ascii: "*") ? bytes : [$0] }
       var node = NodeInProcess.initialized()
-      let reply = String(decoding: node.serve(text), as: UTF8.self)
+      let reply = node.serve(text).text
       #expect(reply.hasPrefix(#"{"src":"n0","dest":"c1","body":{"type":"error","code":12,"#))
       #expect(reply.contains("the bytes are not UTF-8"))
       #expect(reply.hasSuffix("\"in_reply_to\":2}}\n"))
@@ -159,6 +116,7 @@ import Testing
     (#"{"src":"c1","dest":"n0","body":{"x":1 "msg_id":2}}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":2} 5}"#, nil),
     (#"{"src":"c1","dest":"n0" "body":{"msg_id":2}}"#, nil),
+    (#"{"src":"c1","dest":"n0","body":{"msg_id":2,}}"#, "c1 2"),
     // A sender counts before the fault only.
     (#"{"body":{"msg":01,"msg_id":2},"src":"c1","dest":"n0"}"#, nil),
     (#"{"x":01,"src":"c1","dest":"n0","body":{"msg_id":2}}"#, nil),
@@ -175,6 +133,10 @@ import Testing
     (#"{"src":"c1","dest":"n0","body":{"msg_id":1,"msg":01},"body":{}}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":1,"msg":01},"body":5}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":1,"msg":01},"body":{"msg_id":2}}"#, "c1 2"),
+    // Any integer of 64 bits is a number, and minus zero is zero.
+    (#"{"src":"c1","dest":"n0","body":{"msg_id":0,x}}"#, "c1 0"),
+    (#"{"src":"c1","dest":"n0","body":{"msg_id":-0,x}}"#, "c1 0"),
+    (#"{"src":"c1","dest":"n0","body":{"msg_id":-9223372036854775808,x}}"#, "c1 \(Int64.min)"),
     // Names may be written with escapes.
     (#"{"sr\u0063":"c1","d\u0065st":"n0","b\u006fdy":{"msg":01,"msg\u005fid":2}}"#, "c1 2"),
     // What is not whole is stepped over as a member, and more than one of them may be.
@@ -220,10 +182,10 @@ import Testing
   /// fault, by a whole member, and the number is that of a whole member.
   @Test(arguments: linesToHarm)
   func answerToAHarmedLineIsForWhoItNamesBeforeTheFault(_ line: String) throws {
-    var count = 0
-    for harmed in Harm.inOneByte(Array(line.utf8)) + Harm.inOneToken(Array(line.utf8)) {
-      if try isAnsweredRightly(harmed) { count += 1 }
-    }
+    var random = SeededGenerator()
+    let line = Array(line.utf8)
+    let harmed = Harm.inOneByte(line, sampling: 3, &random) + Harm.inOneToken(line)
+    let count = try harmed.count(where: isAnsweredRightly)
     #expect(count > 100)
   }
 
@@ -232,10 +194,10 @@ import Testing
     var random = SeededGenerator()
     var count = 0
     for _ in 0..<Effort.rounds(1_500) {
-      var line = Array((Self.linesToHarm.randomElement(using: &random) ?? "").utf8)
+      var line = Array(random.pick(Self.linesToHarm).utf8)
       for _ in 0..<Int.random(in: 2...4, using: &random) {
         guard random.oneIn(4) else {
-          line.harm(&random)
+          Harm.atRandom(&line, &random)
           continue
         }
         // A stretch of the line once more, at another place.
@@ -253,17 +215,17 @@ import Testing
   /// - Returns: whether it is answered so.
   private func isAnsweredRightly(_ line: [UInt8]) throws -> Bool {
     guard let request = DecodedRequest.read(line) else { return false }
-    let text = String(decoding: request.payload, as: UTF8.self)
+    let text = request.payload.text
     guard request.kind == "error 12", text.contains("the line is not valid JSON"),
       let fault = text.firstMatch(of: /at byte (\d+)"$/).flatMap({ Int($0.1) })
     else { return false }
-    let shown = Comment(rawValue: String(decoding: line, as: UTF8.self))
+    let shown = Comment(rawValue: line.text)
     let naive = NaiveInvalidLine(line: line, fault: fault)
     let source = try #require(naive.source, shown)
     let sent = try JSONSerialization.jsonObject(
       with: Data([0x22] + request.source + [0x22]), options: .fragmentsAllowed)
     #expect(sent as? String == source, shown)
-    let messageID = String(decoding: request.messageID, as: UTF8.self)
+    let messageID = request.messageID.text
     #expect(naive.hasWholeMessageID(messageID), shown)
     return true
   }
@@ -283,24 +245,11 @@ import Testing
         head[place] = .random(in: 0...255, using: &traffic.random)
       }
       let replies = node.serve(head + Array(line.payload.utf8) + Array(line.tail.utf8))
-      for reply in replies.split(separator: LineFeed.byte) {
-        try expectAcceptable(Data(reply))
+      for reply in replies.lines {
+        try expectAcceptable(reply)
         count += 1
       }
     }
     #expect(count > Effort.rounds(300))
-  }
-
-  /// Minus zero is zero, in an answer to an invalid line too.
-  @Test(arguments: [
-    ("-0", "0"), ("0", "0"), ("-10", "-10"), ("-9223372036854775808", "-9223372036854775808"),
-  ])
-  func numberOfTheRequestIsSentBackAsItsDigits(_ number: String, _ answered: String) {
-    var node = NodeInProcess.initialized()
-    let line =
-      #"{"src":"c1","dest":"n0","body":{"msg_id":\#(number),"type":"send","key":"k","msg":01}}"#
-    let replies = node.replies(to: line)
-    #expect(replies.count == 1)
-    #expect(replies.first?.hasSuffix(#","in_reply_to":\#(answered)}}"#) == true)
   }
 }

@@ -53,7 +53,7 @@ import Testing
   /// The message and its body are around a payload.
   @Test func aPayloadMayBeAsDeepAsALineAllows() {
     for depth in 1021...1023 {
-      let text = String(repeating: "[", count: depth) + String(repeating: "]", count: depth) + "\n"
+      let text = nestedArrays(depth) + "\n"
       #expect((value(text) != nil) == (depth <= JSONScanner.maximumDepth - 2))
     }
   }

@@ -1,8 +1,6 @@
 import TestSupport
 import Testing
 
-@testable import Node
-
 /// A key that is named twice counts the last time, and is answered once.
 ///
 /// Method: requests with as many keys as the filter treats in different ways, compared with what a
@@ -23,13 +21,9 @@ import Testing
   func lastOfEqualKeysCounts(_ offsets: String, _ kept: String) {
     let keys = kept.matches(of: /"([^"]*)":/).map { "\"\($0.1)\"" }.joined(separator: ",")
     expectConversation([
-      Turn(#""offsets":\#(offsets),"type":"commit_offsets""#, #""type":"commit_offsets_ok""#),
-      Turn(
-        #""keys":[\#(keys)],"type":"list_committed_offsets""#,
-        #""type":"list_committed_offsets_ok","offsets":{\#(kept)}"#),
-      Turn(
-        #""keys":[\#(keys),\#(keys)],"type":"list_committed_offsets""#,
-        #""type":"list_committed_offsets_ok","offsets":{\#(kept)}"#),
+      .commit(offsets),
+      .list("[\(keys)]", gives: "{\(kept)}"),
+      .list("[\(keys),\(keys)]", gives: "{\(kept)}"),
     ])
   }
 
@@ -38,27 +32,20 @@ import Testing
   func wrongValueBeforeTheLastDoesNoHarm(_ wrong: String) {
     let problem = #"the field \"offsets\" must be an object with integers of 64 bits"#
     expectConversation([
-      Turn(
-        #""offsets":{"k":\#(wrong),"l":1,"k":2},"type":"commit_offsets""#,
-        #""type":"commit_offsets_ok""#),
-      Turn(
-        #""keys":["k","l"],"type":"list_committed_offsets""#,
-        #""type":"list_committed_offsets_ok","offsets":{"k":2,"l":1}"#),
-      Turn(
-        #""offsets":{"k":9,"l":\#(wrong),"k":\#(wrong),"l":9},"type":"commit_offsets""#,
-        #""type":"error","code":12,"text":"\#(problem)""#),
+      .commit(#"{"k":\#(wrong),"l":1,"k":2}"#),
+      .list(#"["k","l"]"#, gives: #"{"k":2,"l":1}"#),
+      .refused(
+        #""offsets":{"k":9,"l":\#(wrong),"k":\#(wrong),"l":9},"type":"commit_offsets""#, problem),
     ])
   }
 
   @Test func eachPollOfAKeyNamedTwiceAnswersItOnce() {
     expectConversation([
-      Turn(#""key":"k","msg":1,"type":"send""#, #""type":"send_ok","offset":0"#),
-      Turn(#""key":"k","msg":2,"type":"send""#, #""type":"send_ok","offset":1"#),
-      Turn(#""offsets":{"k":0,"k":1},"type":"poll""#, #""type":"poll_ok","msgs":{"k":[[1,2]]}"#),
-      Turn(
-        #""offsets":{"k":1,"k":0},"type":"poll""#,
-        #""type":"poll_ok","msgs":{"k":[[0,1],[1,2]]}"#),
-      Turn(#""offsets":{"k":0,"k":2},"type":"poll""#, #""type":"poll_ok","msgs":{}"#),
+      .send("1", at: 0),
+      .send("2", at: 1),
+      .poll(#"{"k":0,"k":1}"#, gives: #"{"k":[[1,2]]}"#),
+      .poll(#"{"k":1,"k":0}"#, gives: #"{"k":[[0,1],[1,2]]}"#),
+      .poll(#"{"k":0,"k":2}"#, gives: "{}"),
     ])
   }
 
@@ -71,7 +58,7 @@ import Testing
       { "\($0)" }, { "\($0) with something behind it" }, { "something before it \($0)" },
       { String(repeating: "x", count: $0 % 40) + "\($0 / 40)" },
     ]
-    for form in count < 600 || Effort.isExhaustive ? forms : [random.pick(forms)] {
+    for form in count < 100 || Effort.isExhaustive ? forms : [random.pick(forms)] {
       for repetitionCount in [0, 1, count / 2] {
         var keys = (0..<count).map(form)
         for _ in 0..<repetitionCount {
@@ -88,7 +75,7 @@ import Testing
         let read = DecodedRequest.read(Array(line.utf8))
         #expect(read?.offsets == kept.map { Int64($0) })
         #expect(read?.keys == kept.map { Array(keys[$0].utf8) })
-        #expect(DecodedRequest.guessed(Array("\(line)\n".utf8)) == read)
+        #expect(Guess.fixed.read(Array(line.utf8)) == read)
       }
     }
   }

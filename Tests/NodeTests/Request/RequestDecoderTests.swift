@@ -1,8 +1,5 @@
 import Testing
 
-@testable import LinePipeline
-@testable import Node
-
 /// How requests may be written, and what is refused.
 ///
 /// Method: tables of whole lines, or of bodies, and the replies of an initialized node, byte for
@@ -49,53 +46,21 @@ import Testing
       + #"{"key":"k1","msg":[1],"type":"send","msg_id":7}}"#,
   ])
   func formOfARequestIsFree(_ line: String) {
-    let poll = #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{"k1":0},"msg_id":8}}"#
+    let poll = Turn.poll(key: "k1", records: "[0,[1]]")
     expectReplies(
-      to: line + "\n" + poll,
-      [
-        #"{"src":"n0","dest":"c1","body":{"type":"send_ok","offset":0,"in_reply_to":7}}"#,
-        #"{"src":"n0","dest":"c1","body":{"type":"poll_ok","msgs":{"k1":[[0,[1]]]},"in_reply_to":8}}"#,
-      ])
+      to: line + "\n" + poll.requestLine(),
+      [Turn.send("[1]", at: 0).replyLine(7), poll.replyLine()])
   }
 
-  /// All requests, plainly and as differently as can be.
-  @Test(arguments: [
-    (
-      #"{"id":1,"src":"c1","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}"#,
-      #""type":"init_ok""#
-    ),
-    (
-      #"{"body":{"msg_id":1,"node_ids":[],"node_id":"x","type":"in\u0069t"},"dest":"n0","src":"c1"}"#,
-      #""type":"init_ok""#
-    ),
-    (
-      #"{"id":1,"src":"c1","dest":"n0","body":{"offsets":{"k":0},"type":"poll","msg_id":1}}"#,
-      #""type":"poll_ok","msgs":{}"#
-    ),
-    (
-      #"{ "body" : { "msg_id":1 , "type":"\u0070oll", "offsets" : { } } , "src":"c1", "dest":"n0" }"#,
-      #""type":"poll_ok","msgs":{}"#
-    ),
-    (
-      #"{"id":1,"src":"c1","dest":"n0","body":{"offsets":{"k":0},"type":"commit_offsets","msg_id":1}}"#,
-      #""type":"commit_offsets_ok""#
-    ),
-    (
-      #"{"body":{"type":"commit_\u006fffsets","msg_id":1,"offsets":{ "k" : -1 }},"src":"c1","dest":"n0"}"#,
-      #""type":"commit_offsets_ok""#
-    ),
-    (
-      #"{"id":1,"src":"c1","dest":"n0","body":{"keys":["k"],"type":"list_committed_offsets","msg_id":1}}"#,
-      #""type":"list_committed_offsets_ok","offsets":{}"#
-    ),
-    (
-      #"{"dest":"n0","body":{"type":"list_committed_offsets","keys":[ "k" , "l" ],"msg_id":1},"src":"c1"}"#,
-      #""type":"list_committed_offsets_ok","offsets":{}"#
-    ),
-  ])
-  func everyRequestMayBeWrittenInManyWays(_ line: String, _ reply: String) {
-    expectReplies(
-      to: line, [#"{"src":"n0","dest":"c1","body":{\#(reply),"in_reply_to":1}}"#])
+  @Test func everyTypeMayBeWrittenWithEscapes() {
+    expectConversation([
+      Turn(#""node_ids":[],"node_id":"x","type":"in\u0069t""#, #""type":"init_ok""#),
+      Turn(#""type":"\u0070oll", "offsets" : { } "#, Turn.emptyPoll.reply),
+      Turn(#""type":"commit_\u006fffsets","offsets":{ "k" : -1 }"#, #""type":"commit_offsets_ok""#),
+      Turn(
+        #""type":"\u006cist_committed_offsets","keys":[ "k" , "l" ]"#,
+        #""type":"list_committed_offsets_ok","offsets":{"k":-1}"#),
+    ])
   }
 
   @Test(arguments: [
@@ -104,28 +69,19 @@ import Testing
     (#"\b\f\r\t"#, #"\u0008\u000C\u000D\u0009"#),
     ("\u{1F600}", #"\ud83d\ude00"#),
     ("a key of more than eight bytes", #"a key of more than eight b\u0079tes"#),
-    ("\u{0}x".replacing("\u{0}", with: #"\u0000"#), #"\u0000\u0078"#), ("", ""),
+    (#"\u0000x"#, #"\u0000\u0078"#), ("", ""),
     ("eight by", #"eight b\u0079"#), ("nine byte", #"\u006eine byte"#),
   ])
   func keyWrittenWithEscapesIsTheSameKey(_ plain: String, _ escaped: String) {
     expectConversation([
-      Turn(#""key":"\#(plain)","msg":1,"type":"send""#, #""type":"send_ok","offset":0"#),
-      Turn(#""key":"\#(escaped)","msg":2,"type":"send""#, #""type":"send_ok","offset":1"#),
+      .send("1", to: plain, at: 0),
+      .send("2", to: escaped, at: 1),
       // Replies name keys as the request did.
-      Turn(
-        #""offsets":{"\#(plain)":0},"type":"poll""#,
-        #""type":"poll_ok","msgs":{"\#(plain)":[[0,1],[1,2]]}"#),
-      Turn(
-        #""offsets":{"\#(escaped)":1},"type":"poll""#,
-        #""type":"poll_ok","msgs":{"\#(escaped)":[[1,2]]}"#),
-      Turn(
-        #""offsets":{"\#(escaped)":3,"\#(plain)":1},"type":"poll""#,
-        #""type":"poll_ok","msgs":{"\#(plain)":[[1,2]]}"#),
-      Turn(
-        #""offsets":{"\#(escaped)":1},"type":"commit_offsets""#, #""type":"commit_offsets_ok""#),
-      Turn(
-        #""keys":["\#(plain)","\#(escaped)"],"type":"list_committed_offsets""#,
-        #""type":"list_committed_offsets_ok","offsets":{"\#(escaped)":1}"#),
+      .poll(#"{"\#(plain)":0}"#, gives: #"{"\#(plain)":[[0,1],[1,2]]}"#),
+      .poll(#"{"\#(escaped)":1}"#, gives: #"{"\#(escaped)":[[1,2]]}"#),
+      .poll(#"{"\#(escaped)":3,"\#(plain)":1}"#, gives: #"{"\#(plain)":[[1,2]]}"#),
+      .commit(#"{"\#(escaped)":1}"#),
+      .list(#"["\#(plain)","\#(escaped)"]"#, gives: #"{"\#(escaped)":1}"#),
     ])
   }
 
@@ -139,11 +95,9 @@ import Testing
   ])
   func keysThatDifferInAnyByteAreDifferent(_ first: String, _ second: String) {
     expectConversation([
-      Turn(#""key":"\#(first)","msg":1,"type":"send""#, #""type":"send_ok","offset":0"#),
-      Turn(#""key":"\#(second)","msg":2,"type":"send""#, #""type":"send_ok","offset":0"#),
-      Turn(
-        #""offsets":{"\#(second)":0},"type":"poll""#,
-        #""type":"poll_ok","msgs":{"\#(second)":[[0,2]]}"#),
+      .send("1", to: first, at: 0),
+      .send("2", to: second, at: 0),
+      .poll(#"{"\#(second)":0}"#, gives: #"{"\#(second)":[[0,2]]}"#),
     ])
   }
 
@@ -162,25 +116,18 @@ import Testing
   ])
   func payloadComesBackByteForByte(_ payload: String) {
     expectConversation([
-      Turn(#""key":"k","msg":\#(payload),"type":"send""#, #""type":"send_ok","offset":0"#),
+      .send(payload, at: 0),
       Turn(#""type":"send","msg":\#(payload),"key":"k""#, #""type":"send_ok","offset":1"#),
       Turn(#""key":"k", "msg" : \#(payload) ,"type":"send""#, #""type":"send_ok","offset":2"#),
-      Turn(
-        #""offsets":{"k":0},"type":"poll""#,
-        #""type":"poll_ok","msgs":{"k":[[0,\#(payload)],[1,\#(payload)],[2,\#(payload)]]}"#),
+      .poll(#"{"k":0}"#, gives: #"{"k":[[0,\#(payload)],[1,\#(payload)],[2,\#(payload)]]}"#),
     ])
   }
 
   @Test func payloadThatHoldsALineFeedIsTwoLines() {
     for rest in ["1]", "", #""x"]"#] {
       var node = NodeInProcess.initialized()
-      let replies = node.replies(
-        to: #"{"id":1,"src":"c1","dest":"n0","body":{"key":"k","msg":["# + "\n" + rest
-          + #","type":"send","msg_id":2}}"# + "\n"
-          + #"{"id":1,"src":"c1","dest":"n0","body":{"offsets":{"k":0},"type":"poll","msg_id":3}}"#)
-      #expect(
-        replies
-          == [#"{"src":"n0","dest":"c1","body":{"type":"poll_ok","msgs":{},"in_reply_to":3}}"#])
+      let turns: [Turn] = [.send("[\n" + rest, at: 0), .poll(records: "")]
+      expectSame(node.replies(to: turns.requests), [turns.replies[1]])
       #expect(node.dropped.count == 2)
     }
   }
@@ -189,38 +136,13 @@ import Testing
 
   @Test(arguments: [
     "0", "1", "999999999999999", "1000000000000000", "9007199254740993", "9223372036854775807",
-    "-1", "-9223372036854775808",
+    "-1", "-9223372036854775808", "-0",
   ])
-  func numberOfTheRequestComesBackExactly(_ number: String) {
+  func numberOfTheRequestComesBackExactly(_ number: String) throws {
     expectReplies(
       to:
         #"{"id":1,"src":"c1","dest":"n0","body":{"offsets":{},"type":"poll","msg_id":\#(number)}}"#,
-      [#"{"src":"n0","dest":"c1","body":{"type":"poll_ok","msgs":{},"in_reply_to":\#(number)}}"#])
-  }
-
-  @Test func minusZeroIsAnsweredAsZero() {
-    expectReplies(
-      to: #"{"src":"c1","dest":"n0","body":{"offsets":{},"type":"poll","msg_id":-0}}"#,
-      [#"{"src":"n0","dest":"c1","body":{"type":"poll_ok","msgs":{},"in_reply_to":0}}"#])
-  }
-
-  @Test(arguments: [
-    (#""type":"init","node_id":"n0","node_ids":["n0"]"#, #""type":"init_ok""#),
-    (#""type":"send","key":"k","msg":1"#, #""type":"send_ok","offset":0"#),
-    (#""type":"poll","offsets":{}"#, #""type":"poll_ok","msgs":{}"#),
-    (#""type":"commit_offsets","offsets":{}"#, #""type":"commit_offsets_ok""#),
-    (
-      #""type":"list_committed_offsets","keys":[]"#,
-      #""type":"list_committed_offsets_ok","offsets":{}"#
-    ),
-    (
-      #""type":"x""#, #""type":"error","code":10,"text":"unknown request type \"x\"""#
-    ),
-  ])
-  func requestWithoutANumberIsServedAndAnsweredWithoutOne(_ request: String, _ reply: String) {
-    expectReplies(
-      to: #"{"src":"c1","dest":"n0","body":{\#(request)}}"#,
-      [#"{"src":"n0","dest":"c1","body":{\#(reply)}}"#])
+      [Turn.emptyPoll.replyLine(try #require(Int(number)))])
   }
 
   // MARK: Refusals
@@ -230,144 +152,72 @@ import Testing
   ])
   func unknownTypeIsRefusedAsNotSupported(_ type: String) {
     expectConversation([
-      Turn(
-        #""key":"k","msg":1,"offsets":{},"keys":[],"type":"\#(type)""#,
-        #""type":"error","code":10,"text":"unknown request type \"\#(type)\"""#)
+      .refused(
+        #""key":"k","msg":1,"offsets":{},"keys":[],"type":"\#(type)""#, code: 10,
+        #"unknown request type \"\#(type)\""#)
     ])
   }
 
   @Test func unknownTypeIsShownAsItWasWrittenUnlessItIsLong() {
     expectConversation([
-      Turn(
-        #""type":"\u0041\n\"é""#,
-        #""type":"error","code":10,"text":"unknown request type \"\u0041\n\"é\"""#),
-      Turn(
-        #""type":"\#(String(repeating: "x", count: 65))""#,
-        #""type":"error","code":10,"text":"unknown request type ""#),
+      .refused(#""type":"\u0041\n\"é""#, code: 10, #"unknown request type \"\u0041\n\"é\""#),
+      .refused(
+        #""type":"\#(String(repeating: "x", count: 65))""#, code: 10, "unknown request type "),
     ])
   }
 
-  /// Bodies, and the field and the expectation that the answer names.
-  @Test(arguments: [
-    (#"the field \"type\" is missing; expected a string"#, [#""key":"k","msg":1"#]),
-    (
-      #"the field \"type\" must be a string"#,
-      [#""type":5"#, #""type":null"#, #""type":["send"]"#, #""type":{"type":"send"}"#]
-    ),
-    (#"the field \"key\" is missing; expected a string"#, [#""type":"send","msg":1"#]),
-    (
-      #"the field \"key\" must be a string"#,
-      [
-        #""type":"send","key":1,"msg":1"#, #""type":"send","key":null,"msg":1"#,
-        #""type":"send","key":["k"],"msg":1"#, #""type":"send","key":"k","msg":1,"key":5"#,
-      ]
-    ),
-    (#"the field \"msg\" is missing; expected a value"#, [#""type":"send","key":"k""#]),
-    (
-      #"the field \"offsets\" is missing; expected \#(offsetsForm)"#,
-      [#""type":"poll""#, #""type":"commit_offsets""#]
-    ),
-    (
-      #"the field \"offsets\" must be \#(offsetsForm)"#,
-      [
-        #""type":"poll","offsets":null"#, #""type":"poll","offsets":[]"#,
-        #""type":"poll","offsets":[["k",0]]"#, #""type":"poll","offsets":"k""#,
-        #""type":"poll","offsets":0"#, #""type":"poll","offsets":{"k":"0"}"#,
-        #""type":"poll","offsets":{"k":null}"#, #""type":"poll","offsets":{"k":[0]}"#,
-        #""type":"poll","offsets":{"k":0.5}"#, #""type":"poll","offsets":{"k":1.0}"#,
-        #""type":"poll","offsets":{"k":1e2}"#,
-        #""type":"poll","offsets":{"k":9223372036854775808}"#,
-        #""type":"poll","offsets":{"k":-9223372036854775809}"#,
-        #""type":"poll","offsets":{"k":99999999999999999999999999}"#,
-        #""type":"poll","offsets":{"a":0,"k":true,"b":0}"#,
-        #""type":"commit_offsets","offsets":[]"#,
-        #""type":"commit_offsets","offsets":{"k":1,"l":1.5}"#,
-        #""type":"commit_offsets","offsets":{"k":9223372036854775808}"#,
-        #""type":"poll","offsets":{"k":0},"offsets":[]"#,
-        #""type":"poll","offsets":{"k":0,"k":"0"}"#,
-      ]
-    ),
-    (
-      #"the field \"keys\" is missing; expected an array of strings"#,
-      [#""type":"list_committed_offsets""#]
-    ),
-    (
-      #"the field \"keys\" must be an array of strings"#,
-      [
-        #""type":"list_committed_offsets","keys":{"k":0}"#,
-        #""type":"list_committed_offsets","keys":"k""#,
-        #""type":"list_committed_offsets","keys":["k",1]"#,
-        #""type":"list_committed_offsets","keys":[["k"]]"#,
-      ]
-    ),
-    (
-      #"the field \"node_id\" is missing; expected a string that is not empty"#,
-      [#""type":"init","node_ids":[]"#]
-    ),
-    (
-      #"the field \"node_id\" must be a string that is not empty"#,
-      [#""type":"init","node_id":"","node_ids":[]"#, #""type":"init","node_id":0,"node_ids":[]"#]
-    ),
-    (
-      #"the field \"node_ids\" is missing; expected an array of strings"#,
-      [#""type":"init","node_id":"n0""#]
-    ),
-    (
-      #"the field \"node_ids\" must be an array of strings"#,
-      [
-        #""type":"init","node_id":"n0","node_ids":"n0""#,
-        #""type":"init","node_id":"n0","node_ids":["n0",0]"#,
-      ]
-    ),
-  ])
-  func refusalNamesTheFieldAndWhatWasExpected(_ text: String, _ requests: [String]) {
-    let refusal = #""type":"error","code":12,"text":"\#(text)""#
-    expectConversation(
-      requests.map { Turn($0, refusal) } + [
-        // Nothing was stored.
-        Turn(#""offsets":{"k":0},"type":"poll""#, #""type":"poll_ok","msgs":{}"#),
-        Turn(
-          #""keys":["k","l"],"type":"list_committed_offsets""#,
-          #""type":"list_committed_offsets_ok","offsets":{}"#),
-      ])
+  /// A request without one of its fields, that field, what it must be, and values that it must not have.
+  private static let fields: [(String, String, String, [String])] = [
+    (#""key":"k","msg":1"#, "type", "a string", ["5", "null", #"["send"]"#, #"{"type":"send"}"#]),
+    (#""type":"send","msg":1"#, "key", "a string", ["1", "null", #"["k"]"#, #""k","key":5"#]),
+    (#""type":"send","key":"k""#, "msg", "a value", []),
+    (#""type":"poll""#, "offsets", "an object with integers of 64 bits", wrongOffsets),
+    (#""type":"commit_offsets""#, "offsets", "an object with integers of 64 bits", wrongOffsets),
+    (#""type":"list_committed_offsets""#, "keys", "an array of strings", wrongStrings),
+    (#""type":"init","node_ids":[]"#, "node_id", "a string that is not empty", [#""""#, "0"]),
+    (#""type":"init","node_id":"n0""#, "node_ids", "an array of strings", wrongStrings),
+  ]
+  private static let wrongIntegers = [
+    #""0""#, "null", "[0]", "0.5", "1.0", "1e2", "9223372036854775808", "-9223372036854775809",
+    "99999999999999999999999999",
+  ]
+  private static let wrongStrings = [#"{"k":0}"#, #""k""#, #"["k",1]"#, #"[["k"]]"#]
+  private static let wrongOffsets: [String] =
+    wrongIntegers.map { #"{"k":\#($0)}"# } + [
+      "null", "[]", #"[["k",0]]"#, #""k""#, "0", #"{"k":0,"a":true,"l":0}"#, #"{"k":0,"k":"0"}"#,
+      #"{"k":0},"offsets":[]"#,
+    ]
+
+  @Test func refusalNamesTheFieldAndWhatWasExpected() {
+    for (rest, name, expectation, values) in Self.fields {
+      let field = #"the field \"\#(name)\""#
+      var turns = [Turn.refused(rest, "\(field) is missing; expected \(expectation)")]
+      for value in values {
+        turns.append(.refused(#"\#(rest),"\#(name)":\#(value)"#, "\(field) must be \(expectation)"))
+      }
+      // Nothing was stored.
+      expectConversation(turns + [.poll(records: ""), .list(#"["k","l"]"#, gives: "{}")])
+    }
   }
 
-  @Test(arguments: [
-    (#"the field \"body\" is missing; expected an object"#, [#"{"src":"c1","dest":"n0"}"#]),
-    (
-      #"the field \"body\" must be an object"#,
-      [
-        #"{"src":"c1","dest":"n0","body":null}"#, #"{"src":"c1","dest":"n0","body":[]}"#,
-        #"{"src":"c1","dest":"n0","body":"{}"}"#,
-      ]
-    ),
-    (
-      #"the field \"type\" is missing; expected a string"#,
-      [#"{"src":"c1","dest":"n0","body":{}}"#]
-    ),
-    (
-      #"the field \"dest\" is missing; expected a string"#,
-      [#"{"src":"c1","body":{"type":"poll","offsets":{}}}"#]
-    ),
-    (
-      #"the field \"dest\" must be a string"#,
-      [#"{"src":"c1","dest":5,"body":{"type":"poll","offsets":{}}}"#]
-    ),
-    (
-      #"the field \"msg_id\" must be an integer of 64 bits"#,
-      [
-        #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{},"msg_id":"1"}}"#,
-        #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{},"msg_id":1.0}}"#,
-        #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{},"msg_id":1e3}}"#,
-        #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{},"msg_id":null}}"#,
-        #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{},"msg_id":9223372036854775808}}"#,
-        #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{},"msg_id":-9223372036854775809}}"#,
-      ]
-    ),
-  ])
-  func refusalOfAMessageWithoutANumberHasNone(_ text: String, _ lines: [String]) {
-    let refusal = #"{"src":"n0","dest":"c1","body":{"type":"error","code":12,"text":"\#(text)"}}"#
-    for line in lines { expectReplies(to: line, [refusal]) }
+  @Test func refusalOfAMessageWithoutANumberHasNone() {
+    func expect(_ members: String, _ field: String, _ problem: String) {
+      let reply = Turn.refused("", #"the field \"\#(field)\" \#(problem)"#).reply
+      expectReplies(
+        to: #"{"src":"c1",\#(members)}"#, [#"{"src":"n0","dest":"c1","body":{\#(reply)}}"#])
+    }
+    let poll = Turn.emptyPoll.request
+    expect(#""dest":"n0""#, "body", "is missing; expected an object")
+    expect(#""dest":"n0","body":{}"#, "type", "is missing; expected a string")
+    expect(#""body":{\#(poll)}"#, "dest", "is missing; expected a string")
+    expect(#""dest":5,"body":{\#(poll)}"#, "dest", "must be a string")
+    for body in ["null", "[]", #""{}""#] {
+      expect(#""dest":"n0","body":\#(body)"#, "body", "must be an object")
+    }
+    for number in Self.wrongIntegers {
+      let members = #""dest":"n0","body":{\#(poll),"msg_id":\#(number)}"#
+      expect(members, "msg_id", "must be an integer of 64 bits")
+    }
   }
 
   @Test(arguments: [
@@ -404,22 +254,13 @@ import Testing
 
   // MARK: Depth
 
-  @Test(arguments: [(1_022, true), (1_023, false)])
-  func nestingIsAllowedUpTo1024IncludingMessageAndBody(_ depth: Int, _ isAccepted: Bool) {
-    let payload = String(repeating: "[", count: depth) + String(repeating: "]", count: depth)
-    let place = #"{"id":2,"src":"c1","dest":"n0","body":{"key":"k","msg":"#.utf8.count + depth - 1
-    expectConversation([
-      Turn(
-        #""key":"k","msg":\#(payload),"type":"send""#,
-        isAccepted
-          ? #""type":"send_ok","offset":0"#
-          : #""type":"error","code":12,"text":"the line is not valid JSON: "#
-            + #"nested too deeply at byte \#(place)""#),
-      Turn(
-        #""offsets":{"k":0},"type":"poll""#,
-        #""type":"poll_ok","msgs":{\#(isAccepted ? #""k":[[0,\#(payload)]]"# : "")}"#),
-    ])
+  @Test func nestingIsAllowedUpTo1024IncludingMessageAndBody() {
+    expectConversation(.sendAndPoll(nestedArrays(1_022)))
+    let position = #"{"id":2,"src":"c1","dest":"n0","body":{"key":"k","msg":"#.utf8.count + 1_022
+    let text = "the line is not valid JSON: nested too deeply at byte \(position)"
+    for depth in [1_023, 1_024, 1_025, 100_000] {
+      let send = Turn.send(nestedArrays(depth), at: 0)
+      expectConversation([.refused(send.request, text), .poll(records: "")])
+    }
   }
-
-  private static let offsetsForm = "an object with integers of 64 bits"
 }

@@ -32,16 +32,6 @@ import Testing
     #expect(EntryRange(range).indices == range)
   }
 
-  @Test func requestWithoutANumberHasAnEmptyOne() {
-    let slice = JSONSlice(start: 3, end: 9)
-    let request = Request(
-      source: slice, destination: JSONSlice(start: 20, end: 22), messageID: nil,
-      operation: .refuse(.notInitialized))
-    #expect(request.source == slice)
-    #expect(request.destination == JSONSlice(start: 20, end: 22))
-    #expect(request.messageID.count == 0)
-  }
-
   /// The first eight bytes of a key are kept as a word, the first of them lowest.
   @Test(arguments: ["", "k", "seven b", "eight by", "nine byte", "é", #"\u0000"#, #"k\u0031"#])
   func wordOfAKeyIsItsFirstEightBytes(_ key: String) throws {

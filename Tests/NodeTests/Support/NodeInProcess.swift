@@ -2,14 +2,12 @@ import FastJSON
 import LinePipeline
 import LogStore
 import TestSupport
-import Testing
 
 @testable import Node
 
 /// A node in this process: bytes in, bytes out.
 ///
-/// It puts together what the pipeline puts together, without the descriptors. All tests that know the
-/// inside of the node know it through this file.
+/// It joins decoder, node and outbox as the pipeline does, without descriptors.
 struct NodeInProcess: ~Copyable {
   /// How lines are decoded.
   enum Reading {
@@ -21,12 +19,9 @@ struct NodeInProcess: ~Copyable {
 
   /// The lines that were answered by nobody, and why.
   private(set) var dropped: [LineProblem] = []
-  /// How many lines the guess accepted.
-  private(set) var guessedCount = 0
 
   private let reading: Reading
   private var node: KafkaNode
-  private var guess = RequestGuess()
   private var decoder = KafkaDecoder(lineByteCountMax: .max)
   private var batch = RequestBatch()
   private var outbox = Outbox()
@@ -42,11 +37,9 @@ struct NodeInProcess: ~Copyable {
     _ reading: Reading = .guessing, pollByteCountMax: Int = Options().pollByteCountMax
   ) -> NodeInProcess {
     var node = NodeInProcess(reading, pollByteCountMax: pollByteCountMax)
-    _ = node.serve(Array(#"{"src":"c0","dest":"n0","body":\#(Self.initBody)}"#.utf8))
+    _ = node.replies(to: initLine())
     return node
   }
-
-  static let initBody = #"{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}"#
 
   /// How many requests were served, by kind.
   var counts: RequestCounts { node.counts }
@@ -65,7 +58,7 @@ struct NodeInProcess: ~Copyable {
     guard text.last == LineFeed.byte else {
       return serve(text + [LineFeed.byte], handOut)
     }
-    let padded = text.withSlack
+    let padded = text + slack
     let bytes = padded.span.bytes
     var position = 0
     while position < text.count {
@@ -88,19 +81,10 @@ struct NodeInProcess: ~Copyable {
   }
 
   private mutating func decode(_ text: RawSpan, from start: Int, to linesEnd: Int) -> Int {
-    if reading == .guessing,
-      let end = guess.decode(text, from: start, lineByteCountMax: .max, into: &batch)
-    {
-      guessedCount += 1
-      return end
-    }
     if reading == .guessing {
-      var problems: [LineProblem] = []
-      let end = decoder.decode(
-        text, from: start, to: linesEnd, atMost: batch.requests.count + 1, into: &batch
-      ) { problem, _ in problems.append(problem) }
-      dropped += problems
-      return end
+      return decoder.decode(text, from: start, to: linesEnd, atMost: 256, into: &batch) {
+        problem, _ in dropped.append(problem)
+      }
     }
     guard let end = LineFeed.firstPosition(in: text, from: start) else { return text.byteCount }
     do {
@@ -112,12 +96,8 @@ struct NodeInProcess: ~Copyable {
   }
 }
 
-extension [UInt8] {
-  /// Lines as a pipeline hands them over: with bytes behind them that mean nothing, but might.
-  var withSlack: [UInt8] {
-    self + [UInt8](repeating: UInt8(ascii: "1"), count: LineFeed.slackByteCount)
-  }
-}
+/// The bytes after the lines that a pipeline hands over; a careless reader would take them for digits.
+let slack = [UInt8](repeating: UInt8(ascii: "1"), count: LineFeed.slackByteCount)
 
 /// What a line was decoded into, in a form that can be compared.
 struct DecodedRequest: Equatable {
@@ -133,63 +113,15 @@ struct DecodedRequest: Equatable {
   var offsets: [Int64] = []
   var payload: [UInt8] = []
 
-  /// What the guess makes of the first line of `text`, which ends with a line feed; nil if it is not
-  /// of the form that is guessed.
-  static func guessed(_ text: [UInt8]) -> DecodedRequest? {
-    let first = guessed(text, by: RequestGuess())
-    // What a guess remembers of other lines, or of this one, changes nothing.
-    for line in RequestGuessTests.lines + [String(decoding: text.dropLast(), as: UTF8.self)] {
-      var guess = RequestGuess()
-      var batch = RequestBatch()
-      let other = Array("\(line)\n".utf8).withSlack
-      _ = guess.decode(other.span.bytes, from: 0, lineByteCountMax: .max, into: &batch)
-      let again = guessed(text, by: guess)
-      if again != first { Issue.record("after \(line): \(String(describing: again))") }
-    }
-    return first
-  }
-
-  private static func guessed(_ text: [UInt8], by guess: RequestGuess) -> DecodedRequest? {
-    var guess = guess
-    var batch = RequestBatch()
-    let padded = text.withSlack
-    let bytes = padded.span.bytes
-    guard guess.decode(bytes, from: 0, lineByteCountMax: .max, into: &batch) != nil
-    else { return nil }
-    return DecodedRequest(batch, bytes)
-  }
-
-  /// What the guess at any order makes of the first line of `text`, which ends with a line feed; nil
-  /// where that is left to the general decoder.
-  static func guessedInAnyOrder(_ text: [UInt8]) -> DecodedRequest? {
-    var guess = UnorderedRequestGuess()
-    return decoded(text) { text, batch in
-      guess.decode(text, from: 0, lineByteCountMax: .max, into: &batch)
-    }
-  }
-
-  /// What `decode` makes of the first line of `text`; nil where it says that it is none for it.
-  static func decoded(
-    _ text: [UInt8], by decode: (RawSpan, inout RequestBatch) -> Int?
-  ) -> DecodedRequest? {
-    var batch = RequestBatch()
-    let bytes = text.span.bytes
-    return decode(bytes, &batch) == nil ? nil : DecodedRequest(batch, bytes)
-  }
-
   /// What the general decoder makes of `line`, which has no line feed; nil if nobody can be answered.
   static func read(_ line: [UInt8]) -> DecodedRequest? {
     var batch = RequestBatch()
     let bytes = line.span.bytes
-    do {
-      try RequestDecoder.decode(bytes, from: 0, into: &batch)
-    } catch {
-      return nil
-    }
+    try? RequestDecoder.decode(bytes, from: 0, into: &batch)
     return DecodedRequest(batch, bytes)
   }
 
-  private init?(_ batch: borrowing RequestBatch, _ text: RawSpan) {
+  init?(_ batch: borrowing RequestBatch, _ text: RawSpan) {
     guard batch.requests.count == 1 else { return nil }
     let request = batch.requests[0]
     source = text.extracting(request.source).array

@@ -44,7 +44,7 @@ final class NodeProcess {
   /// Where replies are read; -1 when it is closed.
   private(set) var output: Int32 = -1
   private var errors: Int32 = -1
-  private var status: Int32?
+  private var hasExited = false
   private var unread: [UInt8] = []
 
   /// Starts the node.
@@ -87,7 +87,7 @@ final class NodeProcess {
     closeInput()
     closeOutput()
     close(errors)
-    if status == nil {
+    if !hasExited {
       kill(id, SIGKILL)
       waitpid(id, nil, 0)
     }
@@ -102,14 +102,10 @@ final class NodeProcess {
 
   // MARK: Writing
 
-  /// Writes all bytes, for which the node must read.
-  func write(_ bytes: [UInt8]) throws {
-    let written = try write(bytes, until: .now + Self.patience)
-    guard written == bytes.count else { throw Failure.tookTooLong("writing") }
-  }
-
+  /// Writes all of a text, for which the node must read.
   func write(_ text: String) throws {
-    try write(Array(text.utf8))
+    let written = try write(Array(text.utf8), until: .now + Self.patience)
+    guard written == text.utf8.count else { throw Failure.tookTooLong("writing") }
   }
 
   /// Writes what the node takes until a moment.
@@ -127,15 +123,9 @@ final class NodeProcess {
     return written
   }
 
-  /// Writes all bytes, or as many as the node takes before it is killed.
-  func writeWhileItLives(_ bytes: [UInt8]) throws {
-    do { _ = try write(bytes, until: .now + Self.patience) } catch Failure.systemCall(
-      "write", EPIPE)
-    {}
-  }
-
-  /// Waits until the node has read everything that was written.
-  func waitUntilRead() throws {
+  /// Writes a text, and waits until the node has read all of it.
+  func feed(_ text: some StringProtocol) throws {
+    try write(String(text))
     let end = Date.now + Self.patience
     var count: Int32 = 1
     while count > 0 {
@@ -170,7 +160,7 @@ final class NodeProcess {
         unread.removeSubrange(...feed)
         return line
       }
-      guard let block = try readBlock(output, until: .now + Self.patience), !block.isEmpty else {
+      guard let block = readBlock(output, until: .now + Self.patience), !block.isEmpty else {
         throw Failure.tookTooLong("reading a line")
       }
       unread += block
@@ -178,7 +168,7 @@ final class NodeProcess {
   }
 
   /// Whether there is something to read, now or soon.
-  func isReadable(within seconds: Double) throws -> Bool {
+  func isReadable(within seconds: Double) -> Bool {
     if !unread.isEmpty { return true }
     return wait(for: output, POLLIN, until: .now + seconds)
   }
@@ -186,8 +176,9 @@ final class NodeProcess {
   /// All output up to its end.
   func readToEnd(pauseMicroseconds: UInt32 = 0) throws -> [UInt8] {
     let end = Date.now + Self.patience
-    while let block = try readBlock(output, until: end) {
-      guard !block.isEmpty else { return take() }
+    defer { unread = [] }
+    while let block = readBlock(output, until: end) {
+      guard !block.isEmpty else { return unread }
       unread += block
       usleep(pauseMicroseconds)
     }
@@ -195,7 +186,7 @@ final class NodeProcess {
   }
 
   /// Reads so many bytes at a time, each after a pause, until a moment or the end of the output.
-  func readSlowly(byteCount: Int, pauseMicroseconds: UInt32, until end: Date) throws {
+  func readSlowly(byteCount: Int, pauseMicroseconds: UInt32, until end: Date) {
     var block = [UInt8](repeating: 0, count: byteCount)
     while Date.now < end, wait(for: output, POLLIN, until: end) {
       let count = max(Glibc.read(output, &block, byteCount), 0)
@@ -205,37 +196,37 @@ final class NodeProcess {
     }
   }
 
-  /// All lines up to the end of the output.
-  ///
-  /// - Parameter pauseMicroseconds: how long to wait after each block.
-  func readLines(pauseMicroseconds: UInt32 = 0) throws -> [String] {
-    try readToEnd(pauseMicroseconds: pauseMicroseconds).lines
-  }
+  func readLines() throws -> [String] { try readToEnd().lines }
 
-  /// Writes all bytes, ends the input and reads all output, both at once.
-  func exchange(_ bytes: [UInt8]) throws -> [UInt8] {
-    try write(bytes, readingLines: 0)
+  /// Writes all bytes and reads all output at the same time, and ends the input.
+  @discardableResult
+  func exchange(_ bytes: some Sequence<UInt8>) throws -> [String] {
+    try write(Array(bytes), readingLines: 0)
     closeInput()
-    return try readToEnd()
+    let output = try readToEnd()
+    #expect(output.last ?? 0x0A == 0x0A, "the last line is not whole")
+    return output.lines
   }
 
-  /// Writes all bytes and reads so many lines, both at once, and hands each line out with its number.
-  func writeAndRead(
-    _ bytes: [UInt8], lineCount: Int, _ handOut: (Int, String) throws -> Void
-  ) throws {
-    try write(bytes, readingLines: lineCount)
-    let lines = unread.split(separator: 0x0A, omittingEmptySubsequences: false)
-    for (number, line) in lines.prefix(lineCount).enumerated() {
-      try handOut(number, String(decoding: line, as: UTF8.self))
-    }
-    unread = Array(lines.dropFirst(lineCount).joined(separator: [0x0A]))
+  /// Writes a text and reads as many lines as are expected, at the same time.
+  func expect(_ text: String, _ replies: [String], at location: SourceLocation = #_sourceLocation)
+    throws
+  {
+    try write(Array(text.utf8), readingLines: replies.count)
+    let lines = Array(unread.lines.prefix(replies.count))
+    unread.removeFirst(lines.reduce(0) { $0 + $1.utf8.count + 1 })
+    expectSame(lines, replies, at: location)
+  }
+
+  func expect(_ turns: [Turn], at location: SourceLocation = #_sourceLocation) throws {
+    try expect(turns.requests, turns.replies, at: location)
   }
 
   /// Writes all bytes, and reads what comes meanwhile until there are so many lines.
   private func write(_ bytes: [UInt8], readingLines lineCount: Int) throws {
     var written = 0
     let end = Date.now + Self.patience
-    var feedCount = unread.count { $0 == 0x0A }
+    var feedCount = unread.lines.count
     while written < bytes.count || feedCount < lineCount {
       guard Date.now < end else { throw Failure.tookTooLong("writing and reading") }
       var entries = [
@@ -243,8 +234,8 @@ final class NodeProcess {
         pollfd(fd: output, events: Int16(POLLIN), revents: 0),
       ]
       poll(&entries, 2, 100)
-      if entries[1].revents != 0, let block = try readBlock(output, until: .now) {
-        feedCount += block.count { $0 == 0x0A }
+      if entries[1].revents != 0, let block = readBlock(output, until: .now) {
+        feedCount += block.lines.count
         unread += block
       }
       if entries[0].revents != 0 {
@@ -254,25 +245,11 @@ final class NodeProcess {
     }
   }
 
-  /// All that the node has said and will say on stderr; to be asked after its end.
-  func readErrors() throws -> String {
+  /// Takes what the node has written to stderr so far.
+  func readErrors() -> String {
     var bytes: [UInt8] = []
-    let end = Date.now + Self.patience
-    while let block = try readBlock(errors, until: end), !block.isEmpty { bytes += block }
-    return String(decoding: bytes, as: UTF8.self)
-  }
-
-  /// Whether the node says something on stderr, now or soon.
-  func isTelling(within seconds: Double) throws -> Bool {
-    wait(for: errors, POLLIN, until: .now + seconds)
-  }
-
-  /// Takes what lies in the node's stderr now.
-  @discardableResult
-  func takeErrors() throws -> String {
-    var bytes: [UInt8] = []
-    while let block = try readBlock(errors, until: .now), !block.isEmpty { bytes += block }
-    return String(decoding: bytes, as: UTF8.self)
+    while let block = readBlock(errors, until: .now), !block.isEmpty { bytes += block }
+    return bytes.text
   }
 
   /// Fills the node's stderr, as somebody does who shares it, so that nothing more can be written.
@@ -283,18 +260,12 @@ final class NodeProcess {
     while Glibc.write(shared, page, page.count) > 0 {}
   }
 
-  private func take() -> [UInt8] {
-    defer { unread = [] }
-    return unread
-  }
-
   /// What can be read at once; empty at the end, nil if nothing comes in time.
-  private func readBlock(_ descriptor: Int32, until end: Date) throws -> [UInt8]? {
+  private func readBlock(_ descriptor: Int32, until end: Date) -> [UInt8]? {
     guard wait(for: descriptor, POLLIN, until: end) else { return nil }
-    let block = [UInt8](unsafeUninitializedCapacity: 65_536) { buffer, count in
+    return [UInt8](unsafeUninitializedCapacity: 65_536) { buffer, count in
       count = max(Glibc.read(descriptor, buffer.baseAddress, buffer.count), 0)
     }
-    return block
   }
 
   private func wait(for descriptor: Int32, _ events: Int32, until end: Date) -> Bool {
@@ -313,20 +284,49 @@ final class NodeProcess {
     kill(id, signal)
   }
 
-  /// Waits for the node's end.
+  /// Waits for the node's end, and expects its exit status, or 128 plus the signal that ended it.
   ///
-  /// - Returns: its exit status, or 128 and the signal that ended it.
-  func waitForExit() throws -> Int32 {
-    if let status { return status }
+  /// - Returns: what it wrote to stderr.
+  @discardableResult
+  func expectExit(_ expected: Int32, at location: SourceLocation = #_sourceLocation) throws
+    -> String
+  {
     let end = Date.now + Self.patience
     var word: Int32 = 0
     while waitpid(id, &word, WNOHANG) == 0 {
       guard Date.now < end else { throw Failure.tookTooLong("waiting for the end") }
       usleep(500)
     }
-    let result = word & 0x7F == 0 ? word >> 8 & 0xFF : 128 + word & 0x7F
-    status = result
-    return result
+    hasExited = true
+    let status = word & 0x7F == 0 ? word >> 8 & 0xFF : 128 + word & 0x7F
+    let said = readErrors()
+    #expect(status == expected, "\(said)", sourceLocation: location)
+    return said
+  }
+
+  /// Closes the input, expects success, and returns what the node wrote to stderr.
+  @discardableResult
+  func end(at location: SourceLocation = #_sourceLocation) throws -> String {
+    closeInput()
+    return try expectExit(0, at: location)
+  }
+
+  func crash() throws {
+    send(SIGKILL)
+    try expectExit(128 + SIGKILL)
+  }
+
+  /// Sends `init`, and waits for the reply.
+  func initialized(_ name: String = "n0", peers: [String] = []) throws -> NodeProcess {
+    try expect(initLine(name, peers: peers) + "\n", [initReply.replacing("n0", with: name)])
+    return self
+  }
+
+  /// Sends `init` and a record, expects a failure instead of replies, and returns what the node wrote to stderr.
+  func failureAtInit(peers: [String] = []) throws -> String {
+    try write(initLine(peers: peers) + "\n" + Turn.send("1", at: 0).requestLine())
+    #expect(try readToEnd().isEmpty)
+    return try expectExit(1)
   }
 
   /// The most memory that the node has had, in bytes.

@@ -19,12 +19,13 @@ struct TrafficLine {
 struct Traffic {
   var random: SeededGenerator
   /// How many of a hundred lines are not in Maelstrom's form.
-  var wildPercentage = 50
+  private let wildPercentage: Int
 
   private var number: Int64 = 1
 
-  init(_ random: SeededGenerator) {
+  init(_ random: SeededGenerator, wildPercentage: Int = 50) {
     self.random = random
+    self.wildPercentage = wildPercentage
   }
 
   /// Keys of all sorts: short, long, of exactly a word, not ASCII, in need of escapes, equivalent in
@@ -48,7 +49,13 @@ struct Traffic {
     "-9223372036854775809", "99999999999999999999999999",
   ]
 
-  /// Makes the next line.
+  /// Whole lines of `byteCount` bytes or a few more.
+  mutating func text(byteCount: Int) -> String {
+    var text = ""
+    while text.utf8.count < byteCount { text += next().text + "\n" }
+    return text
+  }
+
   mutating func next() -> TrafficLine {
     number += 1
     let isWild = chance(wildPercentage)
@@ -59,8 +66,8 @@ struct Traffic {
     switch Int.random(in: 0..<100, using: &random) {
     case 0..<45:
       type = "send"
-      keys = named([key()], isWild)
-      payload = chance(50) ? "\(number)" : pick(Self.payloads)
+      keys = named([random.pick(Self.keys)], isWild)
+      payload = chance(50) ? "\(number)" : random.pick(Self.payloads)
       body = [("key", keys[0].name), ("msg", "\u{1}")]
     case 45..<75:
       type = "poll"
@@ -87,7 +94,7 @@ struct Traffic {
     ]
     if isWild {
       if chance(20) { top.removeFirst() }
-      if chance(20) { top.append(("extra", pick(Self.wrongValues))) }
+      if chance(20) { top.append(("extra", random.pick(Self.wrongValues))) }
       top.shuffle(using: &random)
     }
     let line = object(top, isWild)
@@ -102,7 +109,7 @@ struct Traffic {
   /// Turns the members of a body around, adds some, and does some harm.
   private mutating func disturb(_ body: inout [(name: String, value: String)]) {
     body.shuffle(using: &random)
-    if chance(20) { body.insert(("x", pick(Self.wrongValues)), at: 0) }
+    if chance(20) { body.insert(("x", random.pick(Self.wrongValues)), at: 0) }
     if chance(10) { body.removeAll { $0.name == "msg_id" } }
     if chance(10),
       let place = body.indices.filter({ body[$0].name != "msg" }).randomElement(using: &random)
@@ -110,11 +117,11 @@ struct Traffic {
       if chance(50) {
         body.remove(at: place)
       } else {
-        body[place].value = pick(Self.wrongValues)
+        body[place].value = random.pick(Self.wrongValues)
       }
     }
     if chance(3), let place = body.firstIndex(where: { $0.name == "msg_id" }) {
-      body[place].value = pick(["0", "-1", "9223372036854775807", "-9223372036854775808"])
+      body[place].value = random.pick(["0", "-1", "9223372036854775807", "-9223372036854775808"])
     }
   }
 
@@ -125,7 +132,7 @@ struct Traffic {
         case 0: "-1"
         case 1: "9223372036854775807"
         case 2: "-9223372036854775808"
-        case 3 where isWild: pick(Self.wrongValues)
+        case 3 where isWild: random.pick(Self.wrongValues)
         case 4..<20: "0"
         default: "\(Int.random(in: 0..<60, using: &random))"
         }
@@ -149,7 +156,7 @@ struct Traffic {
   }
 
   private mutating func space(_ isWild: Bool) -> String {
-    isWild && chance(10) ? pick([" ", "  ", "\t", "\r", "                    "]) : ""
+    isWild && chance(10) ? random.pick([" ", "  ", "\t", "\r", "                    "]) : ""
   }
 
   /// A string of JSON, in wild lines with an escape that is not needed now and then.
@@ -175,19 +182,11 @@ struct Traffic {
   private mutating func someKeys() -> [String] {
     var keys: [String] = []
     for _ in 0..<Int.random(in: 0...(chance(5) ? 30 : 4), using: &random) {
-      let key = key()
+      let key = random.pick(Self.keys)
       // By Unicode's equivalence: Foundation's dictionary would hold only one of them.
       if !keys.contains(key) { keys.append(key) }
     }
     return keys
-  }
-
-  private mutating func key() -> String {
-    pick(Self.keys)
-  }
-
-  private mutating func pick(_ choices: [String]) -> String {
-    choices[Int.random(in: 0..<choices.count, using: &random)]
   }
 
   private mutating func chance(_ percentage: Int) -> Bool {

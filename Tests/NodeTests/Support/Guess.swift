@@ -1,0 +1,70 @@
+import LinePipeline
+import Testing
+
+@testable import Node
+
+/// The three fast readers of requests.
+enum Guess: CaseIterable {
+  case fixed, unordered, known
+
+  /// One line of each kind; together they reach every part of the guess.
+  var lines: [[UInt8]] {
+    (self == .fixed ? Self.maelstromLines : Self.unorderedLines).map { Array($0.utf8) }
+  }
+
+  private static let maelstromLines = [
+    #"{"id":12,"src":"c2","dest":"n0","body":{"key":"k1","msg":17,"type":"send","msg_id":3}}"#,
+    #"{"id":3,"src":"c2","dest":"n0","body":{"key":"a long key","msg":["é\n",{"a":-1.5e3}],"#
+      + #""type":"send","msg_id":4}}"#,
+    #"{"id":4,"src":"c13","dest":"n0","body":{"offsets":{"k1":0,"a long key":12},"type":"poll","#
+      + #""msg_id":123456789}}"#,
+    #"{"id":5,"src":"c2","dest":"n0","body":{"offsets":{"k1":7},"type":"commit_offsets","msg_id":6}}"#,
+    #"{"id":6,"src":"c2","dest":"n0","body":{"keys":["k1","k2"],"type":"list_committed_offsets","#
+      + #""msg_id":7}}"#,
+  ]
+
+  private static let unorderedLines = [
+    #"{ "src": "c2", "body": { "msg": 1, "msg_id": 2, "type": "send", "key": "5" }, "dest": "n0" }"#,
+    #"{"body":{"type":"send","key":"a long key","msg":["é\n",{"a":-1.5e3}],"msg_id":4},"#
+      + #""dest":"n0","id":3,"src":"c2"}"#,
+    #"{ "dest" : "n0" , "id" : 4 , "body" : { "offsets" : { "k1" : 0 , "a long key" : 12 } ,"#
+      + #" "msg_id" : 1234567890 , "type" : "poll" } , "src" : "c13" } "#,
+    "{\t\"id\":5,\r\"src\":\"c2\",          \"dest\":\"n0\",\"body\":{\"type\":\"commit_offsets\","
+      + "\"offsets\":{\"12\": 12345678, \"k1\":7},\"msg_id\":6}}\r",
+    #"{"src":"c2","dest":"n0","body":{"type":"list_committed_offsets","keys":["k1", "k2"]}}"#,
+    #"{"src":"c2","dest":"n0","body":{"type":"poll","offsets":{ },"msg_id":7}}"#,
+    #"{"src":"c2","dest":"n0","body":{"msg":"text","key":"eight by","type":"send","msg_id":7}}"#,
+  ]
+
+  private static let trained = unorderedLines.reduce(into: KnownRequestGuess()) { guess, line in
+    guess.learn(Array("\(line)\n".utf8).span.bytes)
+  }
+
+  /// Reads a line up to its first line feed; nil if the guess leaves it to the general decoder.
+  ///
+  /// - Parameter earlier: a line that the fixed guess reads first, and whose lengths it remembers.
+  func read(_ line: [UInt8], after earlier: [UInt8] = [], limit: Int = .max) -> DecodedRequest? {
+    let bytes = line + [LineFeed.byte] + (self == .fixed ? slack : [])
+    let text = bytes.span.bytes
+    var batch = RequestBatch()
+    let end: Int?
+    switch self {
+    case .fixed:
+      var guess = RequestGuess()
+      let earlier = earlier + [LineFeed.byte] + slack
+      _ = guess.decode(earlier.span.bytes, from: 0, lineByteCountMax: .max, into: &batch)
+      batch.removeAll()
+      end = guess.decode(text, from: 0, lineByteCountMax: limit, into: &batch)
+    case .unordered:
+      var guess = UnorderedRequestGuess()
+      end = guess.decode(text, from: 0, lineByteCountMax: limit, into: &batch)
+    case .known:
+      var guess = Self.trained
+      end = guess.decode(text, from: 0, lineByteCountMax: limit, into: &batch)
+    }
+    let request = DecodedRequest(batch, text)
+    let feed = request == nil ? nil : LineFeed.firstPosition(in: text, from: 0)
+    if end != feed.map({ $0 + 1 }) { Issue.record("\(self) ends elsewhere: \(line.text)") }
+    return request
+  }
+}
