@@ -41,7 +41,7 @@ func serve(_ options: Options) -> Int32 {
 
 /// Prints what is kept in a directory.
 ///
-/// - Returns: the exit status: success where all of it can be opened.
+/// - Returns: the exit status: success if all of it can be opened.
 func inspect(_ directory: String) -> Int32 {
   do throws(JournalError) {
     let report = try DataDirectoryReport(of: directory)

@@ -2,16 +2,15 @@ import Platform
 
 /// A service of any type: closures that are called once a block.
 ///
-/// They are made where a service is handed over, and compiled there for its type, with all that they call. A
-/// generic pipeline would look for the metadata of its types at each request, since it is compiled in a module
-/// that does not know them.
+/// The closures are made in the caller's module, so they are specialised for the service's type. A generic
+/// pipeline is compiled without knowing that type, and would look up its metadata for each request.
 @usableFromInline
 package struct AnyService: Sendable {
   let nextDeadline: @Sendable () -> Instant?
   let isShareable: @Sendable () -> Bool
   let serveTimers: @Sendable (Instant, inout Outbox) -> Void
   let end: @Sendable () -> ServiceFailure?
-  /// Makes what one worker serves lines with; it is told of each line that cannot be answered.
+  /// Makes the line server of one worker.
   let makeLineServer: @Sendable (@escaping LineDrop) -> AnyLineServer
 
   @usableFromInline
@@ -53,7 +52,7 @@ package struct AnyService: Sendable {
   }
 }
 
-/// Is told of a line that cannot be answered.
+/// Receives a line that cannot be answered, and the reason.
 @usableFromInline
 typealias LineDrop = (LineProblem, RawSpan) -> Void
 

@@ -1,18 +1,17 @@
 import FastJSON
 import Platform
 
-/// Has the lines of a block served, has what must be kept kept, and writes what comes of it: what one worker
-/// does with a block once it has been read.
+/// Takes a block that a worker has read through the other stages: serving, keeping and writing.
 struct BlockServer: ~Copyable {
   private let stages: Stages
   private let host: any Host
   private let lineServer: AnyLineServer
   private var outbox = Outbox()
-  /// When lines that have not been taken are dropped; nil: never.
+  /// The deadline for the reader to take the replies; nil: none.
   private var due: Instant?
   /// Whether something was served since `keep` was called.
   private var isUnkept = false
-  /// Why what is in the outbox must not be written; nil where it may be.
+  /// The failure that forbids writing the outbox, if any.
   private var failure: ServiceFailure?
 
   init(_ stages: Stages) {
@@ -21,7 +20,7 @@ struct BlockServer: ~Copyable {
     lineServer = stages.makeLineServer { problem, line in stages.tell(problem, line: line) }
   }
 
-  /// Notes that what is served next has come just now.
+  /// Starts the reply deadline for the input that has just arrived.
   @inline(__always)
   mutating func noteArrival() {
     if stages.options.replyDeadline != nil { setDue() }
@@ -32,12 +31,12 @@ struct BlockServer: ~Copyable {
     due = stages.options.replyDeadline.map { host.now.advanced(bySeconds: $0) }
   }
 
-  /// Decodes all lines of a block: what can be done before it is its turn to be served.
+  /// Decodes all lines of a block; this need not wait for the block's turn.
   mutating func decode(_ input: borrowing LineBlock) {
     lineServer.decode(input.text, input.lineByteCount)
   }
 
-  /// Serves the complete lines of a block, and writes what comes of it.
+  /// Serves the complete lines of a block, and writes the replies.
   @inline(__always)
   mutating func serveAndFinish(_ input: borrowing LineBlock, in block: Int) {
     serveLines(input, in: block)
@@ -49,13 +48,13 @@ struct BlockServer: ~Copyable {
     }
   }
 
-  /// Serves the complete lines of a block, and leaves what comes of it in the outbox.
+  /// Serves the complete lines of a block, and leaves the replies in the outbox.
   mutating func serve(_ input: borrowing LineBlock, in block: Int) {
     serveLines(input, in: block)
     noteServed(input)
   }
 
-  /// What is too much for the outbox is kept and written meanwhile.
+  /// Writes the outbox whenever it is full.
   @inline(__always)
   private mutating func serveLines(_ input: borrowing LineBlock, in block: Int) {
     stages.serving.enter(block)
@@ -73,7 +72,7 @@ struct BlockServer: ~Copyable {
   /// Whether the service wants something kept before its lines leave, or cannot go on.
   private var hasConditions: Bool { outbox.ledger != nil || outbox.failure != nil }
 
-  /// Has everything that was served up to here kept, so that its lines may be written.
+  /// Keeps the ledger, so that the replies so far may be written.
   @inline(never)
   mutating func keep(in block: Int) {
     guard hasConditions, isUnkept else { return }
@@ -92,7 +91,7 @@ struct BlockServer: ~Copyable {
     }
   }
 
-  /// Writes what is in the outbox, after it has been kept, and says what is to be said.
+  /// Keeps the ledger, writes the replies, and prints the notes.
   @inline(never)
   mutating func finish(in block: Int) {
     write(in: block)
@@ -114,19 +113,19 @@ struct BlockServer: ~Copyable {
     return next
   }
 
-  /// Gives up memory that was needed for once.
+  /// Frees the memory of unusually large replies.
   mutating func shrink() {
     outbox.shrink()
   }
 
-  /// Writes what is too much for the outbox.
+  /// Writes a full outbox in the middle of a block.
   @inline(never)
   private mutating func writeMeanwhile(in block: Int) {
     isUnkept = true
     write(in: block)
   }
 
-  /// Writes what is in the outbox once it has been kept.
+  /// Keeps the ledger, and then writes the replies.
   private mutating func write(in block: Int) {
     if hasConditions {
       keep(in: block)
@@ -177,7 +176,7 @@ struct BlockServer: ~Copyable {
     outbox.removeLines()
   }
 
-  /// Tells of the messages that the service has dropped.
+  /// Reports the messages that the service has dropped.
   @inline(never)
   private mutating func tellDropped(of lines: RawSpan) {
     for (problem, position) in outbox.dropped {

@@ -1,10 +1,10 @@
 import Platform
 
-/// What the node says on stderr, where Maelstrom keeps it as the node's log.
+/// Reports problems on stderr, which Maelstrom keeps as the node's log.
 ///
-/// Problems are told one line each, but not more than a few a second: a flood of bad input must
-/// neither fill a disk nor slow the node down. Nor does the node wait for the reader of stderr: a line
-/// that is not taken at once is left out. How many problems were left out is told later.
+/// Each problem gets one line, but only a few lines are printed each second: a flood of bad input must
+/// neither fill a disk nor slow the node down. A line is also left out if writing it would block. The number
+/// of omitted problems is printed later.
 package struct Diagnostics {
   static let problemCountMaxPerSecond = 10
   /// How much of a line is shown, in bytes.
@@ -20,8 +20,7 @@ package struct Diagnostics {
     self.isQuiet = isQuiet
   }
 
-  /// Tells a problem, with the beginning of the line that has it, unless there were too many in this
-  /// second.
+  /// Prints a problem and the start of its line, unless there were too many in this second.
   mutating func tell(
     _ problem: LineProblem, line: RawSpan?, at now: Instant, say: (String) -> Bool
   ) {

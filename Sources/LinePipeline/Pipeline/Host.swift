@@ -7,7 +7,6 @@ import Platform
 /// process.
 @usableFromInline
 package protocol Host: AnyObject, Sendable {
-  /// This very moment.
   var now: Instant { get }
 
   /// Waits until there is input, or until `deadline` (nil: without limit), and reads what there is, as
@@ -19,7 +18,7 @@ package protocol Host: AnyObject, Sendable {
   /// - Parameter due: when lines that have not been taken are dropped; nil: never.
   func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome
 
-  /// Writes all of `bytes` with what was lent in its places, which together are whole lines.
+  /// Writes `bytes` with the lent bytes inserted; together they are whole lines.
   func write(_ bytes: RawSpan, with lent: LentBytes, before due: Instant?) -> OutputOutcome
 
   /// Ends the input: a read that waits, and each one that follows, returns `.ended`. Any thread may
@@ -31,7 +30,7 @@ package protocol Host: AnyObject, Sendable {
   /// - Returns: whether there is one.
   func startThread(_ body: @escaping @Sendable () -> Void) -> Bool
 
-  /// Says a line to the person who runs the node; it is not part of the output.
+  /// Prints a line for the operator; it is not part of the output.
   ///
   /// - Returns: whether it was taken at once; there is no wait for that.
   @discardableResult
@@ -47,7 +46,6 @@ extension Host {
   }
 }
 
-/// What came of reading.
 @usableFromInline
 package enum InputOutcome: Equatable, Sendable {
   /// So many bytes came, at least one.
@@ -60,12 +58,10 @@ package enum InputOutcome: Equatable, Sendable {
   case failed(Int32)
 }
 
-/// What came of writing.
 @usableFromInline
 package enum OutputOutcome: Equatable, Sendable {
   case written
-  /// So many lines at the end were dropped, since they had not been taken when they were due; all before
-  /// them was written.
+  /// The last lines were dropped, because the reader had not taken them by the deadline.
   case late(lineCount: Int)
   /// The reader has closed its end.
   case closed

@@ -1,12 +1,11 @@
 import Platform
 
-/// Bytes that belong into a text of lines, and are written from where their owner keeps them.
+/// Parts of replies that are written straight from their owner's memory.
 ///
 ///     lines    …"msgs":{"k1":[]}}}⏎…
 ///     lent                    ▲ [0,"…"],[1,"…"],…    in the memory of a log
 ///
-/// To copy a few is quicker than to list them; many are copied once less in this way, since the system
-/// copies them anyhow.
+/// This saves one copy of large parts. Small parts are quicker to copy than to list.
 @usableFromInline
 package struct LentBytes {
   private var pieces: [(bytes: SettledBytes, position: Int)] = []
@@ -16,8 +15,8 @@ package struct LentBytes {
 
   package var isEmpty: Bool { pieces.isEmpty }
 
-  /// Adds bytes that belong behind the first `position` ones of the text, and behind all that were added
-  /// before; they are settled until the text has been written or dropped.
+  /// Inserts bytes at `position` of the text, after all earlier pieces; they must not move or change until
+  /// the text has been written or dropped.
   package mutating func append(_ bytes: SettledBytes, at position: Int) {
     pieces.append((bytes, position))
     byteCount += bytes.byteCount

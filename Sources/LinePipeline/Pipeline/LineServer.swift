@@ -1,5 +1,4 @@
-/// Decodes the lines of a text in batches and has a service serve them: what one worker does between reading
-/// and writing.
+/// Decodes the lines of a text in batches, and passes the batches to the service.
 @usableFromInline
 struct LineServer<S: Service & ~Copyable>: ~Copyable {
   /// How many messages make a usual batch: enough that what is done once for each batch costs nothing,
@@ -9,10 +8,10 @@ struct LineServer<S: Service & ~Copyable>: ~Copyable {
   @usableFromInline var decoder: S.Decoder
   @usableFromInline let service: Shared<S>
   @usableFromInline let drop: LineDrop
-  /// What was decoded last, and which message is the first that has not been served.
+  /// The current batch, and the index of its first unserved message.
   @usableFromInline var batch = S.Decoder.Batch()
   @usableFromInline var index = 0
-  /// Where the first line begins that has not been decoded.
+  /// The start of the first line that is not decoded yet.
   @usableFromInline var position = 0
 
   @usableFromInline
@@ -22,7 +21,7 @@ struct LineServer<S: Service & ~Copyable>: ~Copyable {
     self.drop = drop
   }
 
-  /// Decodes lines that have not been, in the place of what was served.
+  /// Replaces the batch with the next lines.
   @inlinable
   @inline(__always)
   mutating func decode(_ text: RawSpan, to end: Int, atMost messageCountMax: Int) {
@@ -54,7 +53,7 @@ struct LineServer<S: Service & ~Copyable>: ~Copyable {
     return true
   }
 
-  /// The same for what takes more than one batch, or more room than the outbox has.
+  /// Continues `serve` if the lines need several batches, or the outbox fills up.
   @inlinable
   @inline(never)
   mutating func serveRest(_ text: RawSpan, to end: Int, into outbox: inout Outbox) -> Bool {

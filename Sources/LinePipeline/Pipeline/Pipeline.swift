@@ -1,16 +1,14 @@
-/// Serves what comes in: the life of a node, whatever it serves.
+/// The main loop of a node, for any service.
 ///
 ///     read ─▶ decode ─▶ serve ─▶ keep ─▶ write
 ///
-/// Reading, serving, keeping (`Ledger`) and writing are done for one block of input after the other, in the order in which
-/// the blocks came, so that the replies leave in the order of the requests; decoding needs nothing that
-/// is shared. While there is little to do one worker does everything; when much input
-/// waits a second one is started, and the two take the blocks in turns (`Worker`).
+/// Blocks of input pass reading, serving, keeping (`Ledger`) and writing in their order of arrival, so
+/// replies leave in the order of the requests. Decoding needs no shared state. One worker does everything
+/// until much input waits; then a second one starts, and the two take blocks in turns (`Worker`).
 @usableFromInline
 package struct Pipeline {
   private let stages: Stages
 
-  /// A pipeline that has read nothing yet.
   @inlinable
   package init<S: Service & ~Copyable>(
     _ service: consuming S, on host: any Host, _ options: PipelineOptions = PipelineOptions()
@@ -37,26 +35,25 @@ package struct Pipeline {
     return .serviceFailed(failure)
   }
 
-  /// A worker that does everything, for a host that does not wait: each turn is asked for.
+  /// A single worker whose turns the caller drives, for a host that does not wait.
   package func soleWorker() -> Worker {
     Worker(stages, firstBlock: 0, startSecondWorker: nil)
   }
 }
 
-/// What may be chosen of a pipeline.
 @usableFromInline
 package struct PipelineOptions: Sendable {
   /// How long a line may be, in bytes, without its line feed.
   @usableFromInline package var lineByteCountMax = 64 << 20
-  /// How many bytes are read at once where so many are at hand.
+  /// How many bytes one read takes, if that many are available.
   ///
-  /// What comes with one read is served and kept together.
+  /// The lines of one read are served and kept together.
   package var readByteCount = LineBlock.usualByteCount
   /// Seconds after which a reply that its reader has not taken is dropped; nil: never.
   package var replyDeadline: Double?
   /// How many threads may serve when much input waits: 1 or 2.
   package var threadCountMax = 1
-  /// Whether to say nothing to the person who runs the node.
+  /// Whether to say nothing to the operator.
   package var isQuiet = false
 
   @usableFromInline

@@ -9,7 +9,7 @@ struct PipelineStage<State: ~Copyable>: ~Copyable, @unchecked Sendable {
   private let gate = TicketGate()
   private let state: UnsafeMutablePointer<State>
 
-  /// A stage in which the block of number 0 is.
+  /// Block 0 is in the stage at first.
   init(_ state: consuming State) {
     // SAFETY: initialised here, before it is shared, and until `deinit`.
     unsafe self.state = .allocate(capacity: 1)
@@ -28,25 +28,25 @@ struct PipelineStage<State: ~Copyable>: ~Copyable, @unchecked Sendable {
     gate.wait(for: block)
   }
 
-  /// Waits until a block is in the stage, and runs `body` with what belongs to it.
+  /// Waits until a block is in the stage, and runs `body` with the state.
   ///
   /// Called by the worker of the block, any number of times before the block passes, and not within
   /// `body`.
   @inline(__always)
   func use<Result: ~Copyable>(in block: Int, _ body: (inout State) -> Result) -> Result {
     enter(block)
-    // SAFETY: blocks before this one have passed, those behind it wait, and this one's worker is here;
+    // SAFETY: blocks before this one have passed, those after it wait, and this one's worker is here;
     // waiting has ordered what the others did before what is done here.
     return unsafe body(&state.pointee)
   }
 
-  /// Lets the block that is in the stage pass, once, and so the next one in.
+  /// Lets the current block leave the stage and the next one enter; called once for each block.
   func pass(_ block: Int) {
     enter(block)
     gate.pass()
   }
 
-  /// Runs `body` with what belongs to the stage.
+  /// Runs `body` with the state, without waiting.
   ///
   /// - Precondition: no other thread uses the stage meanwhile.
   func useAlone<Result: ~Copyable>(_ body: (inout State) -> Result) -> Result {

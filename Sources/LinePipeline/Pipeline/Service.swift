@@ -3,15 +3,14 @@ import Platform
 
 /// What a node does with the lines that it gets: the part that differs from node to node.
 ///
-/// A pipeline reads blocks and has their lines decoded, the batches served, and what they left in the
-/// outbox written. Decoding shares nothing, so that it may be done on either of two threads; serving is
-/// done in the order of the lines, by one thread at a time, so that a service needs no lock of its own.
+/// The pipeline reads blocks, has them decoded and served, and writes the outbox. Decoding shares no state,
+/// so two threads may do it at once. Only one thread at a time serves, in the order of the lines, so a
+/// service needs no lock.
 ///
 /// The pipeline calls a service once a batch and not once a request: the loops over lines and over
 /// requests are the service's own, and compiled together with what they call.
 @usableFromInline
 package protocol Service: ~Copyable, SendableMetatype {
-  /// Decodes lines for this service.
   associatedtype Decoder: LineDecoder, ~Copyable
 
   /// Whether two threads may share the work from now on.
@@ -20,7 +19,7 @@ package protocol Service: ~Copyable, SendableMetatype {
   /// when the next is due.
   var isShareable: Bool { get }
 
-  /// When the next timer is due; nil where none is set.
+  /// When the next timer is due; nil if none is set.
   var nextDeadline: Instant? { get }
 
   /// Serves messages of a batch, in order, from the one at `index` on, until the batch or the room in
@@ -36,9 +35,9 @@ package protocol Service: ~Copyable, SendableMetatype {
   /// Serves the timers that are due at `now`.
   mutating func serveTimers(at now: Instant, into outbox: inout Outbox)
 
-  /// Gives back what the service holds; called once, when all is served and written.
+  /// Releases the service's resources; called once, after the last reply is written.
   ///
-  /// - Returns: what could not be kept; nil where nothing is lost.
+  /// - Returns: what could not be kept; nil if nothing is lost.
   mutating func end() -> ServiceFailure?
 }
 
@@ -58,7 +57,7 @@ package protocol LineDecoder: ~Copyable {
   /// in the batch or no line is left.
   ///
   /// - Parameters:
-  ///   - text: complete lines, each with its line feed; bytes that lie behind them mean nothing. A pipeline
+  ///   - text: complete lines, each with its line feed; bytes that lie after them mean nothing. A pipeline
   ///     sees to it that there are `LineFeed.slackByteCount` at least.
   ///   - drop: is told of each line that cannot be answered.
   /// - Returns: the position of the first line that was not decoded.
@@ -68,7 +67,7 @@ package protocol LineDecoder: ~Copyable {
   ) -> Int
 }
 
-/// Messages that wait in order to be served.
+/// Decoded messages that wait to be served.
 @usableFromInline
 package protocol MessageBatch: ~Copyable {
   /// An empty batch.
@@ -78,28 +77,27 @@ package protocol MessageBatch: ~Copyable {
   mutating func removeAll()
 }
 
-/// What a service hands over to the pipeline: lines to be written to the output, and notes for the
-/// person who runs the node.
+/// The results of serving: lines for the output, and notes for the operator.
 ///
 /// It may be used on any thread, by one at a time: it is the only owner of all that is in it.
 @usableFromInline
 package struct Outbox: ~Copyable, @unchecked Sendable {
-  /// Replies are written when they are so many bytes, also if lines are left to serve: it bounds what
-  /// the node holds when requests are small and replies are large.
+  /// Replies are written once they reach this size, even in the middle of a block; this bounds the memory for
+  /// large replies to small requests.
   @inlinable package static var byteCountMax: Int { 512 * 1024 }
-  /// The same for what is lent.
+  /// The same limit for lent bytes.
   ///
-  /// It takes no memory as long as it need not be copied, and less time the more is written at once.
+  /// It is higher, because lent bytes take no memory and larger writes are faster.
   @inlinable package static var lentByteCountMax: Int { 2 * byteCountMax }
-  /// So much room is kept for the next ones, and four times what these took: where all are huge none
-  /// should ask for it anew, and the first small one gives it back.
+  /// The buffer keeps this capacity, or four times the size of the last replies: a series of huge replies
+  /// allocates once, and the first small one frees the memory.
   private static var keptByteCountMin: Int { 4 * byteCountMax }
 
   /// Whole messages, each with its line feed.
   @usableFromInline package var lines = JSONEmitter(capacity: 2 * byteCountMax)
-  /// What stands between the bytes of `lines` and has not been copied there.
+  /// Parts of the messages that are not copied into `lines`.
   @usableFromInline package var lent = LentBytes()
-  /// What is to be said to the person who runs the node, a line each.
+  /// Lines for the operator.
   package var notes: [String] = [] { didSet { noteChange() } }
   /// Messages that cannot be answered, each with a position in its line.
   package var dropped: [(problem: LineProblem, position: Int)] = [] { didSet { noteChange() } }
@@ -109,7 +107,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   ///
   /// The lines are dropped then, and the pipeline ends.
   package var failure: ServiceFailure? { didSet { noteChange() } }
-  /// Whether there is nothing but lines, which may leave at once: one question in the place of four.
+  /// Whether the four properties above are empty; the hot path checks only this.
   private(set) var hasOnlyLines = true
   private let anchor = Anchor()
 
@@ -118,7 +116,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   /// How many bytes will be written.
   @inlinable package var byteCount: Int { lines.count &+ lent.byteCount }
 
-  /// Whether what there is should be written before more is served.
+  /// Whether the lines should be written before more is served.
   @inlinable package var isFull: Bool {
     lines.count >= Self.byteCountMax || lent.byteCount >= Self.lentByteCountMax
   }

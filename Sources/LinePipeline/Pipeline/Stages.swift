@@ -11,7 +11,6 @@ final class Stages: Sendable {
   let reading: PipelineStage<Reading>
   /// The service is used in this stage alone.
   let serving: PipelineStage<AnyService>
-  /// Makes what a worker serves lines with.
   let makeLineServer: @Sendable (@escaping LineDrop) -> AnyLineServer
   let keeping: PipelineStage<Keeping>
   let writing: PipelineStage<Writing>
@@ -23,14 +22,13 @@ final class Stages: Sendable {
     /// When the next timer is due; nil: never.
     var deadline: Instant?
     var workerCount = 1
-    /// Whether a second worker was to be started.
     var hasTriedSecondWorker = false
     /// How the pipeline has ended; nil while it has not.
     var end: PipelineEnd?
   }
 
   struct Keeping {
-    /// Whether something could not be kept, so that nothing behind it may be either.
+    /// Whether something could not be kept, so that nothing after it may be either.
     var hasFailed = false
   }
 
@@ -50,12 +48,12 @@ final class Stages: Sendable {
     diagnostics = Mutex(Diagnostics(isQuiet: options.isQuiet))
   }
 
-  /// Tells of a line that is dropped.
+  /// Reports a dropped line.
   func tell(_ problem: LineProblem, line: RawSpan?) {
     diagnostics.withLock { $0.tell(problem, line: line, at: host.now) { host.say($0) } }
   }
 
-  /// Says something that is no problem.
+  /// Prints a note, without the rate limit for problems.
   func say(_ note: String) {
     if !options.isQuiet { host.say(note) }
   }

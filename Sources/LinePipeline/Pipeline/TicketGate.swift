@@ -3,7 +3,7 @@ import Synchronization
 
 // The state is two words: whose turn it is, and how many sleep until that changes.
 //
-// Passing on is one store where no thread sleeps, and waiting is one load where the turn has come. A
+// Passing on is one store if no thread sleeps, and waiting is one load if the turn has come. A
 // thread that has to wait looks again for a moment, since a turn mostly takes microseconds, and then
 // sleeps on a condition.
 //
@@ -25,12 +25,11 @@ struct TicketGate: ~Copyable, @unchecked Sendable {
   private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
   private let turnHasChanged = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
 
-  /// How often to look again before sleeping, and after how many looks in vain to let another thread
-  /// run before the next: a microsecond or so, then about a tenth of a millisecond, which is as long
-  /// as a block takes.
+  /// A waiting thread spins for `hastyLookCount` looks (about a microsecond), and then yields between looks
+  /// until `lookCountMax` (about 0.1 ms, the time of a block).
   ///
-  /// A thread that sleeps may be woken on the processor of the thread that wakes it, and then both take
-  /// turns there while another processor is idle; of two threads that are awake the system moves one.
+  /// It sleeps only after that, because a sleeper may be woken on its waker's processor while another one is
+  /// idle. If both threads stay awake, the system moves one.
   private static let lookCountMax = 2_300
   private static let hastyLookCount = 2_000
 
@@ -49,7 +48,7 @@ struct TicketGate: ~Copyable, @unchecked Sendable {
     unsafe mutex.deallocate()
   }
 
-  /// Waits until it is the turn of `number`; returns at once where it is already.
+  /// Waits until it is the turn of `number`; returns at once if it is already.
   @inline(__always)
   func wait(for number: Int) {
     if turn.load(ordering: .acquiring) != number { waitLonger(for: number) }

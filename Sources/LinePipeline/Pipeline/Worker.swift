@@ -8,12 +8,10 @@ import Platform
 ///      ▲                └── until the lines are done ──┘       │
 ///      └────────────────────────────────────────────────────────┘
 ///
-/// Where requests come one at a time, each takes one read and one write, and no other thread has a part
-/// in it: the worker that may read goes on reading. Only when one read brings so much that more is
-/// likely to wait does the worker let the other one read, and takes this block through the stages in
-/// its turn.
+/// If requests come one at a time, one worker does everything, with one read and one write for each. Only if
+/// a read is so large that more input is likely to wait does it let the other worker read, while it takes its
+/// own block through the stages.
 package struct Worker: ~Copyable {
-  /// What came of a turn.
   package enum Turn: Equatable {
     /// Something was read, or a timer was served.
     case served
@@ -28,7 +26,7 @@ package struct Worker: ~Copyable {
 
   private let stages: Stages
   private let host: any Host
-  /// Starts the other worker, for blocks from the given one on; nil where there must be none.
+  /// Starts the other worker, for blocks from the given one on; nil if there must be none.
   private let startSecondWorker: ((Int) -> Bool)?
   /// The number of the block that is this worker's to read, or the one it has read.
   private var block: Int
@@ -36,7 +34,7 @@ package struct Worker: ~Copyable {
   private var isReading = false
   /// When the next timer is due, while this worker has the reading stage; nil: never.
   private var deadline: Instant?
-  /// Whether serving may set timers: not where two workers may share it.
+  /// Whether serving may set timers: not if two workers may share it.
   private var setsTimers = true
   /// How it has ended; nil while it has not.
   private var end: PipelineEnd?
@@ -64,8 +62,8 @@ package struct Worker: ~Copyable {
 
   /// Serves the timers that are due, reads once, and serves and writes what came.
   ///
-  /// It reads also where the next timer is due already: a node whose timers take long, because its output
-  /// is taken slowly, would otherwise hear nothing.
+  /// It reads even if the next timer is due already. Otherwise a node whose timers are slowed down by its
+  /// output would never read.
   @inline(__always)
   package mutating func turn() -> Turn {
     if !isReading {
@@ -82,7 +80,7 @@ package struct Worker: ~Copyable {
     return .served
   }
 
-  /// Does what is left of a turn that has read much, or something else than lines.
+  /// Finishes a turn that has read a large block, or no lines at all.
   @inline(never)
   private mutating func endTurn(after outcome: LineBlock.Outcome, isTimerDue: Bool) -> Turn {
     server.noteArrival()
@@ -125,8 +123,7 @@ package struct Worker: ~Copyable {
 
   // MARK: Reading
 
-  /// Waits until this worker's block may be read, and takes up what belongs to the reader; ends where the
-  /// other worker has come to the end.
+  /// Enters the reading stage and takes over its state, which may say that the pipeline has ended.
   @inline(never)
   private mutating func beginReading() {
     guard end == nil else { return }

@@ -25,8 +25,7 @@ enum Heap {
     end.store(System.heapEnd, ordering: .relaxed)
   }
 
-  /// Lets the system give large pages for what the heap has grown by since it was last asked, where it
-  /// has them (madvise(2), MADV_HUGEPAGE).
+  /// Asks for large pages for the heap's growth since the last call (madvise(2), MADV_HUGEPAGE).
   ///
   /// Called between two blocks of input, it costs nothing while the heap stays as it is.
   static func offerGrowth() {

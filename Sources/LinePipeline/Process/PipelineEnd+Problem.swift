@@ -1,7 +1,7 @@
 import Platform
 
 extension PipelineEnd {
-  /// What went wrong, in words; nil where the end is one that is wished for.
+  /// The error message; nil after a normal end.
   package var problem: String? {
     switch self {
     case .inputEnded, .outputClosed: nil

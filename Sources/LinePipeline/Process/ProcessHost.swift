@@ -7,12 +7,12 @@ import Synchronization
 /// There is one in a process: descriptors and signals are the process's own.
 package final class ProcessHost: Host {
   private let name: String
-  /// What wakes a read that waits; nil where `wake` is not called.
+  /// Interrupts a waiting read; nil if the host is not wakeable.
   private let alarm: Alarm?
   // SAFETY: one thread at a time writes (`Host.write`).
   private nonisolated(unsafe) let output = StandardOutput()
   private let isOutputPipe: Bool
-  /// Whether the input has been made to hold as much as it can.
+  /// Whether the input pipe has been enlarged.
   private let isInputWidened = Atomic(false)
 
   /// Takes the process over: from now on signals end the input.
@@ -101,7 +101,7 @@ package final class ProcessHost: Host {
 
   /// Waits until there is input, or until `deadline`.
   ///
-  /// - Returns: `.timeout` only where the deadline has come.
+  /// - Returns: `.timeout` only if the deadline has come.
   private func wait(before deadline: Instant?) -> Alarm.Outcome {
     let timeout = deadline.map { now.milliseconds(until: $0) } ?? -1
     let outcome =
@@ -111,8 +111,8 @@ package final class ProcessHost: Host {
     return outcome
   }
 
-  /// How much of what was written waits to be read, in bytes; 0 where the output is no pipe, since others
-  /// do not count just that, and where the system does not say it.
+  /// How many written bytes the reader has not taken; 0 if the system cannot tell, or the output is not a
+  /// pipe.
   package var unreadByteCount: Int {
     isOutputPipe ? Int(System.unreadByteCount(STDOUT_FILENO) ?? 0) : 0
   }
@@ -142,7 +142,7 @@ package final class ProcessHost: Host {
   }
 }
 
-/// One read(2) of standard input, whose name `ProcessHost` has for a method of its own.
+/// Calls read(2) on standard input; inside `ProcessHost` a method hides that name.
 ///
 /// SAFETY: the caller has shown that the room is as large as it says.
 @unsafe

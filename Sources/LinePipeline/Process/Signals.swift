@@ -8,18 +8,15 @@ import Synchronization
 /// input that comes from elsewhere: a read that waits is interrupted and the next one finds the input
 /// ended; what was read is answered, and the node ends by the way it always ends.
 ///
-/// What is owed then may be more than its reader takes in a while, and a reader that has stalled could
-/// keep the node for ever. So from the first signal on a timer ticks, and each tick interrupts a thread
-/// that waits in a system call: a write that waits for its reader returns, however much it was to
-/// write, and says how much was taken. Whether the reader has stalled is then a question of the clock,
-/// which `StandardOutput` decides. A tick that comes just before a write begins to wait is followed by
-/// another one.
+/// A reader that has stalled could keep the node alive for ever. So the first signal starts a timer, and each
+/// tick interrupts blocked system calls: a blocked write returns with the number of bytes that were taken.
+/// `StandardOutput` then decides by the clock whether the reader has stalled. If a tick comes just before a
+/// write blocks, the next one interrupts it.
 ///
-/// The first thread handles the signals, and passes on to a second one what is to interrupt it.
+/// The first thread handles the signals, and interrupts the second one.
 ///
-/// How the node is started decides little: the signals are taken also if they were blocked, and
-/// SIGTERM if it was ignored. Only a SIGINT that was ignored stays so, since that is how a shell keeps
-/// Ctrl-C from what runs in its background.
+/// The node handles the signals even if it inherits them as blocked, and SIGTERM even if it was ignored. An
+/// ignored SIGINT stays ignored, since that is how a shell keeps Ctrl-C from background jobs.
 enum Signals {
   /// How often a thread that waits is interrupted, once a signal has ended the input.
   private static let tickNanoseconds = 50_000_000
@@ -48,8 +45,8 @@ enum Signals {
   /// The signals that the first thread handles; the second one is interrupted by SIGUSR1.
   static let ending = [SIGTERM, SIGINT, SIGALRM]
 
-  /// Ends the input: in the handler of a signal, so that only calls are made that are allowed there
-  /// (signal-safety(7); POSIX.1-2024, § 2.4.3), or where the output has been closed.
+  /// Ends the input after a signal or a closed output, using only calls that are allowed in a signal handler
+  /// (signal-safety(7); POSIX.1-2024, § 2.4.3).
   static func endInput() {
     // The code that was interrupted may be about to look at it.
     let error = errno

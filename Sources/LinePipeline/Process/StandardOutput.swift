@@ -6,11 +6,11 @@ package final class StandardOutput {
   private let descriptor: Int32
   /// How much is written at once.
   private let writeByteCountMax: Int
-  /// The same where a pipe has its usual size.
+  /// The same if a pipe has its usual size.
   private let usualByteCountMax: Int
-  /// Whether the output has been made to take more at once, or that has been tried.
+  /// Whether `widen` has been called.
   private var isWidened = false
-  /// What was seen of the reader when it last took something; nil while no signal has ended the input.
+  /// The reader's last progress; nil until a signal has ended the input.
   private var lastProgress: Progress?
 
   init(descriptor: Int32 = STDOUT_FILENO) {
@@ -19,11 +19,11 @@ package final class StandardOutput {
     usualByteCountMax = min(writeByteCountMax, Descriptor.usualPipeByteCount)
   }
 
-  /// Writes all bytes; where the reader stalls, waits for it.
+  /// Writes all bytes; if the reader stalls, waits for it.
   ///
   /// While it waits no more than one further block is read, by the other worker: so what has not been
   /// written is bounded. Once a signal has ended the input every wait is interrupted now and then
-  /// (`Signals`), and is given up where the reader has stalled.
+  /// (`Signals`), and is given up if the reader has stalled.
   ///
   /// - Parameter due: when what has not been taken is dropped; nil: never. Maelstrom gives a client
   ///   up after 5 s, and a node that answers a client which is gone is not listened to for the rest
@@ -78,8 +78,7 @@ package final class StandardOutput {
     return lateLineCount == 0 ? .written : .late(lineCount: lateLineCount)
   }
 
-  /// Writes what was lent from where it lies; but copies it where lines may have to be dropped, or only a
-  /// page is written at once.
+  /// Writes lent bytes without copying them, unless there is a deadline or the output is a socket.
   package func write(
     _ bytes: RawSpan, with lent: LentBytes, before due: Instant?
   ) -> OutputOutcome {
@@ -100,7 +99,7 @@ package final class StandardOutput {
     return .written
   }
 
-  /// What an error of a write means for all of it; nil where it is to be tried again.
+  /// The outcome of a failed write; nil if it should be retried.
   private func outcome(of error: SystemError) -> OutputOutcome? {
     switch error.number {
     case EINTR: break
@@ -113,17 +112,16 @@ package final class StandardOutput {
 
   /// How long the reader may take nothing once a signal has ended the input, in seconds.
   ///
-  /// The sender of the signal waits for the end; a second is a usual measure of its patience. Where the
+  /// The sender of the signal waits for the end; a second is a usual measure of its patience. If the
   /// system does not say what lies in a pipe, only a write shows that the reader reads, and that may take
   /// longer.
   private static func gracePeriod(isWatched: Bool) -> Double { isWatched ? 0.7 : 5 }
 
   /// When the reader took something, and how much it left.
   ///
-  /// A pipe has room for another write only when a whole page of it has been read. A slow reader may
-  /// take longer for that than the grace, and is seen to read all the same by what lies in the pipe.
-  /// A socket of this machine counts what was written at once until all of it has been read; so into
-  /// sockets no more than a page is written at once.
+  /// A pipe accepts another write only after a whole page has been read. A slow reader may need more than the
+  /// grace period for that, but the count of unread bytes shows its progress. A local socket lowers that
+  /// count only by whole writes, so sockets get at most a page at once.
   private struct Progress {
     let instant = MonotonicClock.now
     let unreadByteCount: Int32?
@@ -133,8 +131,8 @@ package final class StandardOutput {
     }
   }
 
-  /// Whether the reader has taken nothing for the grace period since a signal has ended the input, as far
-  /// as has been looked; called whenever a wait for it was in vain.
+  /// Whether, after a signal, the reader has taken nothing for the grace period; called after each failed
+  /// wait.
   private func hasStalled() -> Bool {
     guard Signals.hasEndedInput else { return false }
     let current = Progress(descriptor)
@@ -147,11 +145,9 @@ package final class StandardOutput {
         bySeconds: Self.gracePeriod(isWatched: current.unreadByteCount != nil))
   }
 
-  /// Has a pipe hold as much as it can be asked to, so that its writer and its reader seldom wait for each
-  /// other.
+  /// Enlarges a pipe as far as possible, so that writer and reader seldom wait for each other.
   ///
-  /// It is asked for when there is more than a pipe usually holds, but not where replies must not lie
-  /// in it for long.
+  /// This is done for writes that exceed the usual size of a pipe, unless replies have a deadline.
   private func widen() {
     isWidened = true
     System.widenPipe(descriptor, to: Descriptor.widestPipeByteCount)
@@ -161,7 +157,7 @@ package final class StandardOutput {
   /// it is taken, whatever the deadline.
   private static let readyByteCount = System.readyPipeByteCount
 
-  /// Where the line ends that is being written when everything before `start` is; `start` if none is.
+  /// The end of the line that is partly written up to `start`; `start` itself between two lines.
   private static func endOfLine(at start: Int, of bytes: RawSpan) -> Int {
     guard start > 0, bytes.byte(at: start - 1) != LineFeed.byte else { return start }
     return LineFeed.firstPosition(in: bytes, from: start).map { $0 + 1 } ?? bytes.byteCount

@@ -24,7 +24,6 @@ struct LineBlock: ~Copyable {
   /// What a pipe holds, unless it is asked to hold more (pipe(7)).
   static var usualByteCount: Int { 64 * 1024 }
 
-  /// What came of a read.
   enum Outcome: Equatable {
     /// Bytes came; there may be complete lines now.
     case filled
@@ -52,7 +51,7 @@ struct LineBlock: ~Copyable {
 
   /// A block for lines of at most `lineByteCountMax` bytes, without their line feed.
   ///
-  /// - Parameter readByteCount: how much is read at once where so much is at hand.
+  /// - Parameter readByteCount: how much is read at once if so much is at hand.
   init(lineByteCountMax: Int, readByteCount: Int = usualByteCount) {
     self.lineByteCountMax = lineByteCountMax
     self.readByteCount = readByteCount
@@ -80,7 +79,7 @@ struct LineBlock: ~Copyable {
   var text: RawSpan {
     @_lifetime(borrow self)
     get {
-      // SAFETY: start ≤ end ≤ capacity, and the slack lies behind the capacity; the span borrows self, so
+      // SAFETY: start ≤ end ≤ capacity, and the slack lies after the capacity; the span borrows self, so
       // the bytes are neither moved nor overwritten while it exists.
       let span = unsafe RawSpan(
         _unsafeStart: base + start, byteCount: end &- start &+ LineFeed.slackByteCount)
@@ -123,7 +122,7 @@ struct LineBlock: ~Copyable {
     line.bytes.removeAll(keepingCapacity: line.bytes.count <= readByteCount)
   }
 
-  /// Gives the memory of a long line back; there must be nothing here.
+  /// Frees the memory of a long line; the block must be empty.
   mutating func shrink() {
     precondition(start == end, "bytes would be lost")
     // So the next read finds all room as it is.
@@ -131,7 +130,7 @@ struct LineBlock: ~Copyable {
     if capacity > usualCapacity { makeRoom() }
   }
 
-  /// Reads a block behind what is there.
+  /// Reads a block after what is there.
   ///
   /// The complete lines must have been removed.
   @inline(__always)
@@ -149,13 +148,13 @@ struct LineBlock: ~Copyable {
     }
   }
 
-  /// Counts in bytes that have been read to `end`, and finds the lines that they complete.
+  /// Adds the bytes that were just read, and finds the lines that they complete.
   @inline(__always)
   private mutating func take(_ count: Int) -> Outcome {
     let new = end
     end &+= count
     // The same word follows every last line: guesses compare a number with what stood around the last one.
-    // SAFETY: end ≤ capacity, and the slack lies behind the capacity.
+    // SAFETY: end ≤ capacity, and the slack lies after the capacity.
     unsafe base.storeBytes(of: 0, toByteOffset: end, as: UInt64.self)
     // SAFETY: `count` is not 0, and so `end` is not either.
     let last = unsafe base.load(fromByteOffset: end &- 1, as: UInt8.self)
@@ -167,7 +166,7 @@ struct LineBlock: ~Copyable {
     return .filled
   }
 
-  /// Finds the lines that the bytes from `new` on complete, where a part of another one is among them.
+  /// Finds the lines that the bytes from `new` on complete, if they include part of a line.
   @inline(never)
   private mutating func findLines(from new: Int) -> Outcome {
     if isDropping {
@@ -204,13 +203,13 @@ struct LineBlock: ~Copyable {
   }
 
   /// Moves the unfinished line to the front, and makes room for a block and `byteCount` further bytes
-  /// behind it.
+  /// after it.
   @inline(never)
   private mutating func makeRoom(for byteCount: Int = 0) {
     precondition(start == complete, "lines would be lost")
     let unfinished = end - start
     let needed = unfinished + byteCount + readByteCount
-    // Twice the room where it is too small, so that a long line is moved few times; and back to the
+    // Twice the room if it is too small, so that a long line is moved few times; and back to the
     // usual size when the line has gone.
     let isOversized = capacity > usualCapacity && needed <= usualCapacity
     if needed > capacity || isOversized {

@@ -11,7 +11,7 @@ package enum LineFeed {
   /// So a reader that looks at many bytes at once need not ask how many there are.
   @inlinable package static var slackByteCount: Int { 256 }
 
-  /// Position of the first one at or after `start`; nil where there is none.
+  /// Position of the first one at or after `start`; nil if there is none.
   ///
   /// - Precondition: `start` is in `0...bytes.byteCount`.
   package static func firstPosition(in bytes: RawSpan, from start: Int) -> Int? {
@@ -48,7 +48,7 @@ package enum LineFeed {
     return count
   }
 
-  /// Position of the last one at or after `start`; nil where there is none.
+  /// Position of the last one at or after `start`; nil if there is none.
   ///
   /// - Precondition: `start` is in `0...bytes.byteCount`.
   package static func lastPosition(in bytes: RawSpan, from start: Int) -> Int? {

@@ -15,7 +15,7 @@ package enum LineProblem: Error, Equatable, Sendable {
   case noDestinationBeforeInit
   /// So many lines of the node's own were not taken by their reader in time.
   case notTakenInTime(lineCount: Int)
-  /// It is a message such as nodes send each other, and of no use, for this reason.
+  /// It is a message between nodes that cannot be used.
   case uselessMessage(reason: String)
 }
 

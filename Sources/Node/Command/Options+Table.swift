@@ -80,11 +80,10 @@ extension Options {
   /// The longest line that may be asked for: 1 GiB.
   private static let lineByteCountLimit = 1 << 30
 
-  /// The longest line that may be asked for where everything is kept on disk: what comes of a block of
-  /// lines is one batch of the journal, which is larger than they are by less than half.
+  /// The limit with a journal: a block of lines becomes one batch of the journal, up to 1.5 times its size.
   private static let keptLineByteCountLimit = 1 << 28
 
-  /// Throws where options do not go together.
+  /// Throws if options do not go together.
   private static func checkTogether(
     _ options: Options, _ given: Set<String>
   ) throws(UsageError) {

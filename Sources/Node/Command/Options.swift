@@ -13,9 +13,9 @@ struct Options: Equatable, Sendable {
   var waitingByteCountMax = 1 << 30
   /// The directory in which each node keeps its logs in a directory of its own; nil: in memory alone.
   var dataDirectory: String?
-  /// When what was kept is made durable.
+  /// When the journal is synced.
   var syncPolicy: Journal.SyncPolicy?
-  /// The directory whose journals are to be told of, instead of serving.
+  /// The directory to report on, instead of serving.
   var inspectedDirectory: String?
   /// Seconds between two lines of statistics on stderr; nil: none.
   var statisticsInterval: Int?
@@ -26,11 +26,10 @@ struct Options: Equatable, Sendable {
   /// Whether to keep silent on stderr.
   var isQuiet = false
 
-  /// How many bytes are read at once where each block is synced: a sync takes as long for one request as
+  /// How many bytes are read at once if each block is synced: a sync takes as long for one request as
   /// for thousands, and a user's pipes may hold so much (pipe(7)).
   private static let syncedByteCount = 1 << 20
 
-  /// The part that is the pipeline's.
   var pipeline: PipelineOptions {
     var pipeline = PipelineOptions()
     pipeline.lineByteCountMax = lineByteCountMax
@@ -46,7 +45,7 @@ struct Options: Equatable, Sendable {
     dataDirectory.map { JournalOptions(directory: $0, syncPolicy: syncPolicy ?? .always) }
   }
 
-  /// The part that matters where `init` names other nodes.
+  /// The part that matters if `init` names other nodes.
   var cluster: ClusterOptions {
     var cluster = ClusterOptions()
     cluster.lineByteCountMax = lineByteCountMax

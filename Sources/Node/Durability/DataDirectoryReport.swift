@@ -1,17 +1,16 @@
 import LogStore
 import Platform
 
-/// What `--inspect` says of a data directory: for each node's journal what is in it, and whether it is
-/// whole.
+/// The output of `--inspect`: the contents and the state of each journal in a data directory.
 struct DataDirectoryReport {
-  /// The report, lines without a line feed behind the last.
+  /// The report, without a final line feed.
   let text: String
   /// Whether every journal can be opened.
   let isSound: Bool
 
   /// Reads all journals in `directory`, and changes nothing.
   ///
-  /// - Throws: where the directory, or one in it, cannot be read.
+  /// - Throws: if the directory, or one in it, cannot be read.
   init(of directory: String) throws(JournalError) {
     let names = try Journal.directoryNames(in: directory)
     var sections: [String] = []
@@ -89,7 +88,7 @@ struct DataDirectoryReport {
   }
 }
 
-/// Takes everything, and remembers who the journal was written among.
+/// Accepts all entries, and remembers the members of the cluster.
 private struct MembersVisitor: JournalVisitor {
   var members: NodeMembers?
 

@@ -1,7 +1,7 @@
 import LogStore
 import LinePipeline
 
-/// What was served for one outbox and has to be in the journal before the lines in it leave.
+/// The journal entries that must be written before the replies of one outbox.
 final class JournalLedger: Ledger {
   private let journal: Journal
   /// The entries, in the order in which they were served.
@@ -11,8 +11,7 @@ final class JournalLedger: Ledger {
     self.journal = journal
   }
 
-  /// Writes the entries with one call and, if that is the policy, makes them durable with one more:
-  /// these, and all that were written before.
+  /// Writes the entries with one system call, and syncs the journal if the policy asks for it.
   func keep() throws(ServiceFailure) {
     do throws(JournalError) {
       try journal.append(&batch)

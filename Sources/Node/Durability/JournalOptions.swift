@@ -1,9 +1,8 @@
 import LogStore
 
-/// Where the node keeps what it is sent, and how well.
+/// Where the node keeps its journal, and when it syncs it.
 struct JournalOptions: Equatable, Sendable {
-  /// The directory that has one for each node.
+  /// The data directory, which has a subdirectory for each node.
   var directory: String
-  /// When it is made durable.
   var syncPolicy = Journal.SyncPolicy.always
 }

@@ -3,20 +3,19 @@ import LogStore
 import LinePipeline
 import Platform
 
-// What differs where the node has a journal: it is opened before `init` is answered, and what changes
-// the logs is noted in the outbox's ledger, which the pipeline has kept before the replies leave.
+// A node with a journal opens it before it answers `init`. It notes each change of the logs in the outbox's
+// ledger, which the pipeline writes before the replies.
 //
-// The logs hold a record before the journal does. So a poll may find what is not kept yet; its reply is
-// behind that in the same order, and does not leave either before that is kept. What cannot be kept
-// ends the node with all its logs.
+// A record is in the logs before it is in the journal, so a poll may find it early. But replies leave in
+// order, so the poll's reply also waits until the record is kept. If the journal fails, the node ends.
 
 extension KafkaNode {
-  /// Opens the journal of the node, fills the logs from it, and notes who it is in a new one.
+  /// Opens the journal and replays it into the logs; a new journal gets the names of the nodes.
   ///
   /// - Parameters:
   ///   - name: the node's own.
   ///   - names: all nodes, this one too, in the order of `init`.
-  ///   - notes: where is added what was found.
+  ///   - notes: receives a summary of the recovery.
   mutating func openJournal(
     _ options: JournalOptions, of name: [UInt8], among names: [[UInt8]], notes: inout [String]
   ) throws(ServiceFailure) {
@@ -67,12 +66,10 @@ extension KafkaNode {
     self.journal = journal
   }
 
-  /// Does what changes the logs, and has it in the outbox's ledger before a line leaves that could tell of
-  /// it, where there is a journal.
+  /// Runs `body`, and moves its journal entries into the outbox's ledger if there are lines to write.
   ///
-  /// Without such a line the entries wait: so what comes from other nodes is kept once before it is
-  /// acknowledged, and not for each message. Either the node's entries or the ledger's are none, since both
-  /// are written together.
+  /// Otherwise the entries wait, so messages of peers are written to the journal once before they are
+  /// acknowledged, not one by one. Either the node's batch or the ledger's is always empty.
   mutating func noting<Result>(
     in outbox: inout Outbox, _ body: (inout KafkaNode, inout Outbox) -> Result
   ) -> Result {
@@ -91,7 +88,7 @@ extension KafkaNode {
 
   // MARK: The end
 
-  /// Makes everything durable, whatever the policy, and gives the journal back: at the end of a life.
+  /// Syncs the journal, whatever the policy, and closes it.
   mutating func closeJournal() -> ServiceFailure? {
     guard let journal else { return nil }
     self.journal = nil
@@ -104,9 +101,9 @@ extension KafkaNode {
     }
   }
 
-  /// Notes that the end of the machine's run takes nothing any more.
+  /// Notes that a shutdown of the machine can no longer lose anything.
   ///
-  /// Where this entry is found, all that stands before it is there. On a full disk it is left out.
+  /// If this entry survives, so do all earlier ones. On a full disk it is left out.
   private func noteEnd(in journal: Journal) throws(JournalError) {
     var end = JournalBatch()
     end.add(.unsyncedRun, [UInt8]().bytes)
@@ -120,7 +117,7 @@ extension KafkaNode {
 }
 
 extension JournalRecovery {
-  /// A sentence for the person who runs the node.
+  /// A sentence for the operator.
   fileprivate func note(of owner: String, in directory: String) -> String {
     var note =
       "\(owner) goes on with \(counts.recordCount) records and "

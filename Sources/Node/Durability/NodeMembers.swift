@@ -1,7 +1,7 @@
 import LogStore
 
-/// The nodes among which a journal was written, in the order of `init`: it decides whose an offset is,
-/// so what was kept is of no use among others.
+/// The nodes of a cluster, in the order of `init`; that order assigns the offsets, so a journal is useless in
+/// any other cluster.
 ///
 /// In the journal each name is its length, in four bytes, little-endian, and its bytes.
 struct NodeMembers: Equatable {
@@ -11,7 +11,7 @@ struct NodeMembers: Equatable {
     self.names = names
   }
 
-  /// Reads what `bytes` gives; nil where it is nothing of the kind.
+  /// Decodes the journal's form; nil if it is malformed.
   init?(_ bytes: [UInt8]) {
     var names: [[UInt8]] = []
     var rest = bytes[...]

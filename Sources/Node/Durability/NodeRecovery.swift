@@ -1,19 +1,19 @@
 import LogStore
 import Platform
 
-/// Takes what a node's journal holds, entry by entry, and makes the logs of it as they were.
+/// Rebuilds the logs of a node from the entries of its journal.
 struct NodeRecovery: JournalVisitor, ~Copyable {
   /// The logs; swapped in before the journal is read, and out after it.
   var table = LogTable(seed: 0)
-  /// What the node knows of the others beside the logs; nil where there are none.
+  /// The state of replication; nil if the node is alone.
   var replica: Replica?
   /// The nodes that `init` names.
   private let members: NodeMembers
-  /// Whether the first entry has come, which says who the journal was written among.
+  /// Whether the first entry, which lists the members, has been read.
   private(set) var hasMembers = false
   /// The last entry of the kind `unsyncedRun`.
   private(set) var unsyncedRun: [UInt8] = []
-  /// Why the journal is not this node's, in words; nil where it is.
+  /// Why the journal is not this node's, in words; nil if it is.
   private(set) var problem: String?
 
   init(members: NodeMembers) {
@@ -51,7 +51,7 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
     return true
   }
 
-  /// What has to stand before everything else, where nothing was there.
+  /// The first entry of a new journal; empty if the journal has one.
   var opening: JournalBatch {
     var batch = JournalBatch()
     if !hasMembers { batch.add(.members, members.bytes.bytes) }

@@ -3,13 +3,12 @@ import LogStore
 import LinePipeline
 import Platform
 
-// What differs where `init` names several nodes: a record is given an offset of this node's share and
-// waits until it can be polled, commits are passed on (`Replicating`), and other nodes' messages are
-// served. Polls and lists are the same, since what may be seen is in the logs, and nothing else.
+// In a cluster, a record gets an offset from this node's share and waits until it can be polled, commits are
+// passed on (`Replicating`), and messages of peers are served. Polls and lists work as on a single node,
+// since the logs hold exactly the visible records.
 
 extension KafkaNode {
-  /// What `init` says of the nodes: this one's name, and all names in order, each once; this one's alone
-  /// where it is not among them.
+  /// This node's name and all distinct names of `init`, in order; a node that is not listed is alone.
   static func members(
     of nodeID: JSONSlice, among nodeIDs: JSONSlice, _ text: RawSpan
   ) -> (own: [UInt8], all: [[UInt8]]) {
@@ -25,7 +24,7 @@ extension KafkaNode {
     return (own, all.contains(own) ? all : [own])
   }
 
-  /// The node's part in a cluster; nil where there is no other node.
+  /// The node's part in a cluster; nil if there is no other node.
   func makeReplica(of own: [UInt8], among names: [[UInt8]]) -> Replica? {
     guard names.count > 1, let place = names.firstIndex(of: own) else { return nil }
     return Replica(
@@ -66,7 +65,7 @@ extension KafkaNode {
     return true
   }
 
-  /// Why a record cannot be taken; nil where it can.
+  /// Why a record cannot be taken; nil if it can.
   ///
   /// In a message to another node a record lies deeper than in a request, and has more around it. One
   /// that the others could not read would keep all later ones of its key from them.
@@ -95,7 +94,7 @@ extension KafkaNode {
     }
   }
 
-  /// More than all else in such a message takes, the names of the nodes and the key not counted.
+  /// An upper bound for the rest of such a message, without the names of the nodes and the key.
   private static let surroundingByteCountMax = 512
 
   // MARK: Time
@@ -108,7 +107,7 @@ extension KafkaNode {
     }
   }
 
-  /// Says to other nodes what is due.
+  /// Sends the messages that are due to other nodes.
   mutating func tick(at now: Instant, into outbox: inout Outbox) {
     guard nextDeadline.map({ $0 <= now }) ?? false else { return }
     noting(in: &outbox) { node, outbox in
@@ -116,7 +115,7 @@ extension KafkaNode {
     }
   }
 
-  /// What statistics tell of the other nodes; empty where there are none.
+  /// The statistics of replication; empty if the node is alone.
   var replicaReport: String {
     logs.read { table in
       switch replica {
@@ -128,7 +127,7 @@ extension KafkaNode {
 
   // MARK: Other nodes
 
-  /// The node that has sent a message; nil where it is none.
+  /// The peer that has sent a message; nil if the sender is not a peer.
   private func peer(of request: Request, _ text: RawSpan) -> Int? {
     switch replica {
     case .some(let replica): replica.peer(named: Self.name(request.source, in: text))
@@ -159,7 +158,7 @@ extension KafkaNode {
 }
 
 extension Request {
-  /// Whether it is to be looked at whether another node has sent this.
+  /// Whether the sender must be checked against the peers.
   var mayBeFromPeer: Bool {
     switch operation {
     case .replicate, .refuse: true

@@ -3,7 +3,7 @@ import LogStore
 import LinePipeline
 import Platform
 
-// What polls and lists are answered with.
+// The replies to polls and lists.
 
 extension KafkaNode {
   /// Emits the members of `msgs`: `"k1":[[0,1],[1,2]],"k2":[[7,5]]`.
@@ -44,13 +44,13 @@ extension KafkaNode {
     }
   }
 
-  /// More bytes of records at once are not copied, if they lie where they stay.
+  /// Longer ranges of records are lent instead of copied, if they will not move.
   private static let copiedByteCountMax = 1024
 
   /// Emits the member of a key whose records are many, do not all fit, or lie in several segments.
   ///
-  /// That is no member if not even one record fits. The first of the reply always does, or a reader
-  /// would never get on. Out of the way of the usual poll, whose loop is 1.5 % shorter without it.
+  /// Emits nothing if no record fits. The first record of a reply always fits, or a reader would be stuck.
+  /// This is not inlined: the loop of the usual poll is 1.5 % shorter without it.
   @inline(never)
   private func emitRangesOfRecords(
     named name: JSONSlice, of log: LogIndex, from start: Offset, byteLimit: Int, commaCount: Int,
@@ -115,8 +115,7 @@ extension EmitterRun {
 
   /// Writes what stands before the records of a key: `,"k1":[`.
   ///
-  /// No branch tells whether there is a comma: which key of a poll is the first that has something new
-  /// is nothing that a processor can guess.
+  /// The comma is written without a branch: a processor cannot predict which key is the first with records.
   @inline(__always)
   fileprivate mutating func openMember(_ name: JSONSlice, of text: RawSpan, commaCount: Int) {
     word(UInt64(UInt8(ascii: ",")), count: commaCount)

@@ -23,13 +23,13 @@ struct KafkaNode: ~Copyable {
   let pollByteCountMax: Int
   /// Whether `init` has come, and named no other node.
   private(set) var isAlone = false
-  /// Where the logs are kept on disk; nil before `init`, and where they are not.
+  /// Nil before `init`, and if the logs are only in memory.
   var journal: Journal?
-  /// What has changed in the logs and is not in an outbox's ledger yet.
+  /// Journal entries that are not in an outbox's ledger yet.
   var entries = JournalBatch()
-  /// How they are to be kept; nil: not at all.
+  /// Nil if the logs are only in memory.
   private let journalOptions: JournalOptions?
-  /// The node's part in a cluster; nil before `init`, and where there is no other node.
+  /// The node's part in a cluster; nil before `init`, and if there is no other node.
   var replica: Replica?
   let clusterOptions: ClusterOptions
   /// The node's own name in replies; empty before `init`.
@@ -68,9 +68,9 @@ struct KafkaNode: ~Copyable {
     return serveAndNote(batch, from: index, of: text, into: &outbox)
   }
 
-  /// Serves messages where changes of the logs are noted, or there are other nodes, or `init` has not come.
+  /// Serves messages with a journal, in a cluster, or before `init`.
   ///
-  /// Out of the way of the usual node, which would find room for all of this at each call.
+  /// This is not inlined: the usual node would set up its stack frame at each call.
   @inline(never)
   private mutating func serveAndNote(
     _ batch: borrowing RequestBatch, from index: Int, of text: RawSpan,
@@ -166,10 +166,9 @@ struct KafkaNode: ~Copyable {
     }
   }
 
-  /// Serves what few requests ask for, out of the way of the others.
+  /// Serves the rare kinds of request, outside the hot loop.
   ///
-  /// It gets no more of the node than it needs: the compiler counts a reference to the logs for each call that
-  /// may change the node.
+  /// It is static, because the compiler retains the logs around each call that may change the node.
   @inline(never)
   private static func serveRareKind(
     _ index: Int, of batch: borrowing RequestBatch, _ text: RawSpan,
@@ -200,7 +199,6 @@ struct KafkaNode: ~Copyable {
     }
   }
 
-  /// Answers a request with an error.
   private static func refuse(
     _ request: Request, _ refusal: Refusal, _ text: RawSpan, from opening: borrowing ReplyOpening,
     into replies: inout JSONEmitter, _ counts: inout RequestCounts
@@ -255,7 +253,7 @@ struct KafkaNode: ~Copyable {
 }
 
 extension LogTable {
-  /// The log of a key, or nil where there is none.
+  /// The log of a key, or nil if there is none.
   @inline(__always)
   borrowing func logIndex(
     of key: Key, of batch: borrowing RequestBatch, _ text: RawSpan
@@ -265,7 +263,7 @@ extension LogTable {
       : logIndex(of: batch.bytes(of: key, in: text))
   }
 
-  /// The log of a key, which is made where there is none.
+  /// The log of a key, which is made if there is none.
   @inline(__always)
   mutating func logIndex(
     creating key: Key, of batch: borrowing RequestBatch, _ text: RawSpan

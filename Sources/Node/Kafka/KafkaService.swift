@@ -3,8 +3,7 @@ import LogStore
 import LinePipeline
 import Platform
 
-/// The kafka node as the pipeline sees it: requests are served by `KafkaNode`, and now and then a line
-/// of statistics is said.
+/// Connects `KafkaNode` to the pipeline, and prints statistics on a schedule.
 struct KafkaService: Service, ~Copyable {
   typealias Decoder = KafkaDecoder
 
@@ -25,7 +24,7 @@ struct KafkaService: Service, ~Copyable {
     news = UnreadNews(unreadByteCount: unreadByteCount)
   }
 
-  /// Where there are no other nodes the schedule is the only timer, and it is set again only when it
+  /// If there are no other nodes the schedule is the only timer, and it is set again only when it
   /// is served.
   var isShareable: Bool { node.isAlone }
 
@@ -40,7 +39,7 @@ struct KafkaService: Service, ~Copyable {
     _ batch: borrowing RequestBatch, from index: Int, of lines: RawSpan,
     into outbox: inout Outbox
   ) -> Int {
-    // Nobody asks what a node has read and written that has no peers and tells no statistics.
+    // Only statistics and replication need the counts of bytes.
     if schedule == nil, node.isAlone {
       return node.serve(batch, from: index, of: lines, into: &outbox)
     }

@@ -1,10 +1,9 @@
 import FastJSON
 import LogStore
 
-/// What a node does to keep a record or a committed offset of a client.
+/// A way to store the records and commits of clients.
 ///
-/// The conformers have no values. They are parameters of the node's loop over requests, which the compiler
-/// makes once for each of them.
+/// The conforming types are generic parameters of the node's request loop, which is specialised for each.
 protocol RecordKeeper {
   /// Appends a record to the log of a key.
   ///
@@ -14,7 +13,6 @@ protocol RecordKeeper {
     in table: inout LogTable, of node: inout KafkaNode
   ) throws(Refusal) -> Appended
 
-  /// Commits an offset of a key.
   static func commit(
     _ offset: Offset, of key: Key, of batch: borrowing RequestBatch, _ text: RawSpan,
     in table: inout LogTable, of node: inout KafkaNode
@@ -67,7 +65,7 @@ enum Noting: RecordKeeper {
   }
 }
 
-/// Has the replica change the logs, pass the change on to other nodes, and note it where there is a
+/// Has the replica change the logs, pass the change on to other nodes, and note it if there is a
 /// journal.
 enum Replicating: RecordKeeper {
   static func append(

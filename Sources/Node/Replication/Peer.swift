@@ -1,7 +1,7 @@
 import LogStore
 import Platform
 
-/// What a node knows of another one: what that one has, what is on its way there, what it must be told.
+/// The state of the exchange with one other node: acknowledged, in flight, and still to be sent.
 struct Peer {
   /// Its name, decoded.
   let name: [UInt8]
@@ -25,23 +25,22 @@ struct Peer {
   var roundTrip: RoundTrip
   /// The same for messages that ask to be acknowledged at once.
   var promptRoundTrip = RoundTrip(acknowledgementDelay: 0)
-  /// Until when it is taken to be coming back, since something was lost: messages to it ask to be
-  /// acknowledged at once, so that another loss is soon noticed.
+  /// The end of the recovery after a loss; until then messages ask for a prompt acknowledgement, so that
+  /// another loss is noticed soon.
   var recovery: Instant?
-  /// Messages from this number on tell how long the way is.
+  /// Messages from this number on are used to measure the round trip.
   ///
-  /// Those before were sent when one had been
-  /// lost, so that the peer may have waited for that one before it acknowledged them.
+  /// Earlier ones were sent during a loss, so the peer may have held them before it acknowledged them.
   var firstMeasuredNumber: Int64 = 0
   /// When the last message was sent, and how many requests had been served by then.
   var lastSent: Instant?
   var requestCountAtLastSent = 0
-  /// Whether there was more to say than may be on its way at once.
+  /// Whether there was more news than the window allows.
   var isBacklogged = false
   /// Whether the next message is to be sent after the short interval in any case.
   var isHurried = false
 
-  // MARK: Where the peer does not answer
+  // MARK: If the peer does not answer
 
   /// When to try again; nil: it answers.
   var nextProbe: Instant?
@@ -93,8 +92,7 @@ struct Peer {
     return batch.time.advanced(byNanoseconds: timeout)
   }
 
-  /// When to ask whether the peer has what was last sent to it: where there is nothing more to say to
-  /// it, and it may wait long with its acknowledgement for something to go with.
+  /// When to ask for an acknowledgement: if there is no more news, the peer might delay it for long.
   var askDue: Instant? {
     let delay = promptRoundTrip.timeout + ReplicationOptions.quietTime
     guard asked == nil, nextProbe == nil, !hasNews, delay < roundTrip.timeout,
@@ -138,7 +136,7 @@ struct SentBatch {
   let isPrompt: Bool
   var isGivenUp = false
 
-  /// What was said of a log.
+  /// The news of one log.
   struct Part {
     let log: LogIndex
     let floor: Offset

@@ -2,15 +2,15 @@ import FastJSON
 import LogStore
 import Platform
 
-/// What another node says, decoded (`docs/formats.md`).
+/// A decoded message of another node (`docs/formats.md`).
 ///
 /// Positions are those of the text that it was decoded from.
 struct PeerMail {
-  /// A number that the sender has drawn when it started.
+  /// A random number that identifies the sender's life.
   var session: Int64 = 0
-  /// The receiver's such number, if the sender knows it.
+  /// The receiver's session, if the sender knows it.
   var to: Int64?
-  /// The number by which this message is acknowledged; nil where it needs not be.
+  /// The number to acknowledge; nil if the message needs no acknowledgement.
   var number: Int64?
   /// Whether the sender waits for this message to be acknowledged.
   var isPrompt = false
@@ -21,7 +21,7 @@ struct PeerMail {
   /// Keys that held escapes, decoded.
   private(set) var decodedKeys: [UInt8] = []
 
-  /// What is said of a log.
+  /// The news of one log.
   struct Part {
     var segment = HeardSegment(from: .first, floor: .first, commit: nil)
     /// Which of the message's records are this log's.
@@ -34,7 +34,7 @@ struct PeerMail {
 
     fileprivate init() {}
 
-    /// What is said of the log with this key, which holds no escapes.
+    /// A part whose key has no escapes.
     init(key: JSONSlice, _ segment: HeardSegment, records: Range<Int>) {
       self.key = key
       self.segment = segment
@@ -44,7 +44,6 @@ struct PeerMail {
     }
   }
 
-  /// The key of a part.
   @_lifetime(borrow self, copy text)
   func key(of part: Part, in text: RawSpan) -> RawSpan {
     part.isKeyDecoded
@@ -210,10 +209,10 @@ extension HeardRecord {
 
 /// Why a message of another node is dropped.
 enum PeerMailFault: Error, CustomStringConvertible {
-  /// A field has a value of another kind than it must have.
+  /// A field has a value of the wrong type.
   case wrongForm(JSONError)
   case missing(StaticString)
-  /// A record has not the form in which it would be stored.
+  /// A record is not in the form in which it would be stored.
   case inexactRecord
   case unknownSender
   case impossible

@@ -2,18 +2,17 @@ import FastJSON
 import LogStore
 import LinePipeline
 
-/// Reads messages of other nodes that have the very form in which nodes write them.
+/// Reads messages of other nodes in the exact form in which nodes write them.
 ///
 ///     {"src":"n1","dest":"n0","body":{"type":"replicate","session":5,"to":6,"acks":[3],"batch":4,
 ///     "logs":[{"key":"k1","from":0,"records":[[0,17],[2,"x"]],"floor":4,"commit":0}]}}
 ///
-/// all on one line, with or without an `id` before `src`, as who passes messages on adds one. Each byte is
-/// compared with what it must be, and read once. A message of any other form is left to `RequestDecoder`
-/// and `PeerMail.init(body:)`, which read it from its start; so this is no looser than they are.
+/// The message is one line, and the network may add an `id` before `src`. Each byte is read once and checked,
+/// so this accepts no more than `RequestDecoder` and `PeerMail.init(body:)`, which read all other forms.
 enum PeerMailGuess {
   /// Decodes the message that begins at `start` and its line feed.
   ///
-  /// - Returns: the position behind the line feed; nil, with the batch as it was, where the line is
+  /// - Returns: the position after the line feed; nil, with the batch as it was, if the line is
   ///   another.
   static func decode(
     _ text: RawSpan, from start: Int, lineByteCountMax: Int, into batch: inout RequestBatch
@@ -54,7 +53,7 @@ extension PeerMail {
   /// record.
   static var depthOfPayloads: Int { 6 }
 
-  /// Reads the fields from the value of `session` on, and not the closing brace; nil where they are
+  /// Reads the fields from the value of `session` on, and not the closing brace; nil if they are
   /// others.
   fileprivate init?(_ guess: inout JSONGuess, body: Int) {
     self.init()
@@ -112,7 +111,7 @@ extension PeerMail {
 }
 
 extension JSONGuess {
-  /// Reads an integer of 64 bits; nil where there is none.
+  /// Reads an integer of 64 bits; nil if there is none.
   @inline(__always)
   fileprivate mutating func integer() -> Int64? {
     plainInteger() ?? longInteger()
@@ -126,7 +125,7 @@ extension JSONGuess {
     return try? scanner.integer()
   }
 
-  /// Reads a record, `[5,"a"]`; nil where there is none, or not in this form.
+  /// Reads a record, `[5,"a"]`; nil if there is none, or not in this form.
   @inline(__always)
   fileprivate mutating func record(body: Int) -> HeardRecord? {
     let start = position

@@ -2,14 +2,14 @@ import LogStore
 
 /// What a peer has of each log, by the number of the log.
 ///
-/// They lie in pages of 1,024, each made when the first of its logs is spoken of; so adding a log never
-/// copies those of a million others. That is 48 bytes for each log and peer.
+/// The tails are stored in pages of 1,024, allocated on first use, so adding a log never copies a million
+/// others. Each takes 48 bytes.
 struct PeerTails {
   private var pages: [[PeerTail]] = []
   private static let pageShift = 10
   private static let pageCount = 1 << pageShift
 
-  /// The tail of a log; of one that was not spoken of, that of a peer that has nothing.
+  /// The tail of a log; at first the peer has nothing.
   subscript(log: LogIndex) -> PeerTail {
     get {
       let page = log.number >> Self.pageShift
@@ -29,11 +29,11 @@ struct PeerTails {
 
 /// What a peer has of this node's part of a log.
 struct PeerTail: Equatable {
-  /// Up to where it was sent: what is given up is to be sent again, so this goes back.
+  /// The end of the sent records; it moves back when a message is given up.
   var sentFloor = Offset.first
-  /// Up to where the peer has it.
+  /// The end of the acknowledged records.
   var acknowledgedFloor = Offset.first
-  /// The last message that began with what the peer did not have; what comes later builds on it.
+  /// The last message that started at the acknowledged floor; later ones build on it.
   var chainStart: Int64 = 0
   // Optional offsets would take 16 bytes each.
   private var lastSentCommit = Offset.first

@@ -1,12 +1,11 @@
 import LogStore
 import Platform
 
-// What becomes of messages: each is acknowledged, or given up after a while; then what it said is news
-// again. A peer that has acknowledged nothing since the oldest of them is taken to be cut off: all that
-// was sent to it is given up, and it gets a short message now and then until it answers.
+// Each message is acknowledged, or given up after a timeout; then its contents are news again. A peer that
+// has acknowledged nothing since the oldest overdue message counts as cut off: all messages to it are given
+// up, and it gets a short probe now and then until it answers.
 
 extension Replica {
-  /// Takes the acknowledgements of a message.
   mutating func takeAcknowledgements(
     _ mail: PeerMail, from place: Int, of table: borrowing LogTable
   ) {
@@ -25,8 +24,7 @@ extension Replica {
     }
   }
 
-  /// Learns from the acknowledgements that came since the last time how long the way is, and that the
-  /// peers are there.
+  /// Updates round trips, windows and probes from the acknowledgements since the last tick.
   mutating func countAnswers(at now: Instant) {
     for (place, batch) in answers {
       let time = Int64(clamping: now.since(batch.time))
@@ -51,8 +49,7 @@ extension Replica {
     answers.removeAll()
   }
 
-  /// Goes on at once with a peer that had not answered, or that had not heard of this node, where it
-  /// is heard again.
+  /// Resumes the exchange at once if a peer is heard again after a loss in either direction.
   ///
   /// A peer that was thought silent is tried now, and not when the pause is over. One that asks for a
   /// prompt answer has missed answers itself; what it could have acknowledged by then is lost.

@@ -2,8 +2,8 @@ import FastJSON
 import LogStore
 import Platform
 
-// A message is looked at as a whole before anything of it is believed. What then cannot be used yet,
-// since records before it are missing, is kept for when they have come.
+// A message is checked as a whole before any part is used. If earlier records are missing, it is held until
+// they arrive.
 
 /// What became of a peer's message.
 enum PeerMailOutcome: Equatable {

@@ -29,7 +29,7 @@ extension Replica {
 
   // MARK: Noting
 
-  /// Hands over what was noted, and takes an empty batch to note more in.
+  /// Swaps the noted entries for an empty batch.
   mutating func exchangeEntries(with batch: inout JournalBatch) { swap(&entries, &batch) }
 
   /// Notes a record that was given here.
@@ -93,7 +93,7 @@ extension Replica {
 
   // MARK: Restoring
 
-  /// Takes what was kept beside records and commits.
+  /// Replays a journal entry that is neither a record nor a commit.
   ///
   /// - Returns: whether it is such a thing, and can follow upon what was restored before.
   mutating func restore(
@@ -134,7 +134,7 @@ extension Replica {
     precondition(lifeCount < 1 << 30, "more lives than message numbers are there for")
     isKept = true
     batch.add(ReplicationEntry(.life, node: own, value: session))
-    // What is no news is found out when it would be said.
+    // Logs without news are skipped when the next message is built.
     for number in 0..<logs.logCount { note(LogIndex(number: number)) }
     for place in others {
       peers[place].nextNumber = Int64(lifeCount) * Self.messageCountMax + 1

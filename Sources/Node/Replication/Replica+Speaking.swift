@@ -3,7 +3,7 @@ import LogStore
 import Platform
 
 extension Replica {
-  /// Sees to it that what came from a peer is acknowledged: soon where it waits for that, else later.
+  /// Schedules the acknowledgements for a peer: at once if it may be waiting for them, otherwise later.
   mutating func setAcknowledgementDue(_ place: Int, at now: Instant) {
     guard !peers[place].acknowledgements.isEmpty else { return }
     if peers[place].unacknowledgedByteCount >= options.promptByteCount {
@@ -113,7 +113,7 @@ extension Replica {
     peers[place].nextNumber += 1
   }
 
-  /// What is to be said of a log to a peer: from where on, and a commit that is new to it; nil: nothing.
+  /// The first offset and the commit of a log that a peer has not been sent; nil if there is no news.
   private func news(of log: LogIndex, for place: Int) -> (from: Offset, commit: Offset?)? {
     let tail = peers[place].tails[log]
     let commit = logs.ownCommit(of: log).flatMap { commit in
@@ -123,7 +123,7 @@ extension Replica {
     return (tail.sentFloor, commit)
   }
 
-  /// Removes noted logs from the front of which there is nothing to say, since that was said.
+  /// Removes logs from the front of the queue whose news has been sent already.
   private mutating func removeStaleNews(to place: Int) {
     while let log = peers[place].firstNews, news(of: log, for: place) == nil {
       peers[place].removeFirstNews()
@@ -174,7 +174,7 @@ extension Replica {
     lines.name("records")
     lines.beginArray()
     let own = logs.forEachOwnRange(of: log, from: from, byteLimit: byteLimit, of: table) { range in
-      // The comma behind the last record is the emitter's to place.
+      // The comma after the last record is the emitter's to place.
       lines.raw(range.extracting(0..<range.byteCount - 1))
     }
     lines.endArray()

@@ -8,7 +8,7 @@ import Platform
 //   the sender's records up to `from` or further takes it; others keep it until what is missing has
 //   come. So messages may come in any order, more than once, or not at all.
 // - Each message has a number of its own, by which it is acknowledged with the next message the other
-//   way, or alone where there is none for a while. What is not acknowledged in time is said again from
+//   way, or alone if there is none for a while. What is not acknowledged in time is said again from
 //   where the peer is known to be, in a new message.
 // - Records, and commits that are news, make news for every peer. So does hearing of a record, since
 //   it raises the floor. Hearing of a floor makes none; so exchanges end, and a quiet cluster is
@@ -20,14 +20,14 @@ import Platform
 
 /// One node of several: what it has of the logs, and its exchange with the others.
 struct Replica: ~Copyable {
-  /// What is known of the logs beside what is in them.
+  /// The floors and waiting records of the logs.
   var logs: ReplicatedLogs
   let options: ReplicationOptions
-  /// All nodes, this one too, with which nothing is exchanged.
+  /// All nodes; this node's own entry is used only for its name.
   var peers: [Peer]
-  /// Bytes of the longest name, escaped, at most.
+  /// An upper bound for the longest name, with escapes.
   let longestNameByteCount: Int
-  /// The number of this life of the node: a node that knows another one has to start anew.
+  /// The number of this life of the node; a peer that sees it change sends everything again.
   var session: Int64
   /// When to speak at the latest, if no other has spoken to this node; nil: not known yet.
   var start: Instant?
@@ -44,9 +44,9 @@ struct Replica: ~Copyable {
 
   // MARK: What is kept
 
-  /// Whether what changes is noted in `entries`.
+  /// Whether changes are noted in `entries`.
   var isKept = false
-  /// What must be kept before any line leaves that was written later.
+  /// Journal entries that must be written before any later line leaves.
   var entries = JournalBatch()
   /// How many lives of the node have been restored.
   var lifeCount = 0
@@ -75,7 +75,7 @@ struct Replica: ~Copyable {
     return peers.indices.lazy.filter { $0 != own }
   }
 
-  /// The place of a node of this name; nil where it is a stranger, or this node itself.
+  /// The place of a node of this name; nil if it is a stranger, or this node itself.
   func peer(named name: [UInt8]) -> Int? {
     others.first { peers[$0].name == name }
   }
@@ -89,7 +89,7 @@ extension Replica {
 
   /// Takes a record of a client.
   ///
-  /// - Returns: the offset it was given; nil where the node has none left.
+  /// - Returns: the offset it was given; nil if the node has none left.
   mutating func send(_ payload: RawSpan, to log: LogIndex, of table: inout LogTable) -> Appended? {
     guard let appended = logs.send(payload, to: log, of: &table) else { return nil }
     note(log)

@@ -1,4 +1,4 @@
-/// How a node of several spreads its news.
+/// How a node in a cluster spreads its news.
 struct ReplicationOptions: Equatable, Sendable {
   /// Nanoseconds between two messages to one peer while there is news for it.
   var interval: Int64 = 45_000_000
@@ -13,14 +13,14 @@ struct ReplicationOptions: Equatable, Sendable {
   var windowByteCountMax = 4_000_000
   /// How many bytes of messages that came too early are kept for each peer.
   var heldByteCountMax = 8_000_000
-  /// How much a message to a peer that does not answer is to hold.
+  /// The size of a message to a peer that does not answer.
   var probeByteCountMax = 4_000
   /// So many bytes are acknowledged at once, since the sender may be waiting for it.
   var promptByteCount = 250_000
 
   /// So many requests of clients are worth a message to a peer.
   static let requestCountPerMessage = 12
-  /// After so many a message more costs next to nothing.
+  /// After this many requests, one more message costs almost nothing.
   static let requestCountPerQuickMessage = 100
   /// Nanoseconds between two messages to one peer at most, unless a longer interval was asked for.
   static let longestInterval: Int64 = 2_000_000_000
@@ -40,7 +40,7 @@ struct ReplicationOptions: Equatable, Sendable {
   /// Nanoseconds between two messages to one peer, if the node has served so many requests since the
   /// last one.
   ///
-  /// The sooner the better where that costs little: clients that poll ask for each key whose newest
+  /// The sooner the better if that costs little: clients that poll ask for each key whose newest
   /// records they have not seen yet, so late records make long polls.
   func interval(afterRequests requestCount: Int, nodeCount: Int) -> Int64 {
     switch requestCount / (nodeCount - 1) {
@@ -52,15 +52,14 @@ struct ReplicationOptions: Equatable, Sendable {
 
   /// Nanoseconds between two messages to one peer of a node that serves few requests.
   ///
-  /// A cluster has n × (n − 1) pairs, and so many messages in each interval; this is how long the
-  /// interval must be for so many messages as two nodes have. It ends at two seconds, or at the interval
-  /// where that is longer: a record is seen everywhere after two of them, and so soon enough.
+  /// A cluster sends n × (n − 1) messages in each interval, so the interval grows to keep the rate of two
+  /// nodes. A record is visible everywhere after two intervals, so the growth stops at two seconds.
   func longInterval(nodeCount: Int) -> Int64 {
     let pairCount = Int64(nodeCount * (nodeCount - 1) / 2)
     return max(interval, min(interval * pairCount, Self.longestInterval))
   }
 
-  /// Nanoseconds that an acknowledgement waits for something to go with.
+  /// Nanoseconds that an acknowledgement waits for a message to travel with.
   func acknowledgementDelay(nodeCount: Int) -> Int64 {
     min(2 * longInterval(nodeCount: nodeCount), 500_000_000)
   }

@@ -1,6 +1,6 @@
 // As TCP does it (RFC 6298): the mean and the mean deviation of what was measured, each new time
 // counted by an eighth and a quarter. Each message has a number of its own, so it is always known
-// which one an acknowledgement is for, also if it comes late; and so the time is not doubled blindly
+// which one an acknowledgement is for, even if it comes late; and so the time is not doubled blindly
 // after each loss, as TCP must, but made longer when an answer was late, by as much as it was.
 
 /// How long to wait for an acknowledgement.

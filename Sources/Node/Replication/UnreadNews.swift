@@ -1,9 +1,9 @@
 import Platform
 
-/// Whether what a node last told others still waits in its output, since that is read slowly.
+/// Tracks whether the last message to peers is still unread in the node's output.
 ///
-/// More news would only wait behind it, and replies to clients behind both. So the node looks again a moment
-/// later, and says then what is news by then.
+/// More news would only queue up and delay the replies to clients. So the node checks again a moment later,
+/// and then sends all news together.
 struct UnreadNews {
   private static let pause: UInt64 = 2_000_000
 

@@ -5,14 +5,14 @@ import Platform
 // to a node that answers a client that has not asked, and a client that is told of another request's
 // failure believes it. So the line is read as a sequence of members, and what is believed is this:
 //
-// - A member counts if it is whole: behind `{` or `,` a name, a colon and a value, each valid by itself,
+// - A member counts if it is whole: after `{` or `,` a name, a colon and a value, each valid by itself,
 //   and then `,` or `}`. So `"src":"c1" "c9",` names no sender.
 // - `src` counts only before the first fault: up to there the line is valid, and where it stands is
-//   certain. Behind a fault the brackets may be other ones than the sender meant.
+//   certain. After a fault the brackets may be other ones than the sender meant.
 // - What is not whole is stepped over as one member, from the `{` or `,` before it to the `,` or `}`
-//   behind it, as quotes and brackets show, which have to match in kind. A backslash outside of quotes
+//   after it, as quotes and brackets show, which have to match in kind. A backslash outside of quotes
 //   shows that the quotes are out of step, and then nothing is believed.
-// - Of a name that occurs twice the last counts, as in a line that is valid; also if that one is not
+// - Of a name that occurs twice the last counts, as in a line that is valid; even if that one is not
 //   whole or of a wrong kind, and then there is none.
 // - `msg_id` is a member of `body`, which is a member of the message; names may be written with escapes,
 //   as everywhere. The message ends with the line. A line that was cut off is not answered.
@@ -57,7 +57,7 @@ struct InvalidLineSender: ~Escapable {
       operation: .refuse(.invalidJSON(error)))
   }
 
-  /// Reads an object from behind its opening brace to behind its closing one.
+  /// Reads an object from after its opening brace to after its closing one.
   ///
   /// - Parameter depth: 1 for the message, 2 for its body.
   /// - Returns: whether it has the shape of an object.
@@ -76,7 +76,7 @@ struct InvalidLineSender: ~Escapable {
     return advance(over: "}")
   }
 
-  /// Reads the name of a member; nil where there is none that is valid.
+  /// Reads the name of a member; nil if there is none that is valid.
   private mutating func readName(depth: Int) -> Field? {
     skipBlanks()
     var scanner = JSONScanner(text, from: position)
@@ -123,7 +123,7 @@ struct InvalidLineSender: ~Escapable {
     return JSONSlice(start: value.start + 1, end: value.end - 1)
   }
 
-  /// Where a member ends that begins at `start`, whatever it holds: at the comma behind it, or at the
+  /// Where a member ends that begins at `start`, whatever it holds: at the comma after it, or at the
   /// brace that closes what it is a member of.
   private func endOfMember(from start: Int) -> Int? {
     var next = start
@@ -152,7 +152,7 @@ struct InvalidLineSender: ~Escapable {
     return nil
   }
 
-  /// The position behind the closing quote of what begins with a quote at `start`.
+  /// The position after the closing quote of what begins with a quote at `start`.
   private func endOfString(from start: Int) -> Int? {
     var next = start + 1
     while next < text.byteCount {
@@ -165,7 +165,7 @@ struct InvalidLineSender: ~Escapable {
     return nil
   }
 
-  /// Steps over whitespace and, where it comes next, a byte.
+  /// Steps over whitespace and, if it comes next, a byte.
   private mutating func advance(over byte: Unicode.Scalar) -> Bool {
     guard isNext(byte) else { return false }
     position += 1

@@ -1,4 +1,4 @@
-/// Tells quickly that keys are all different: a word with a bit for each key that was added.
+/// A quick test that keys are distinct: a word with one bit for each key.
 ///
 /// A key's bit is its last byte, ten times the one before, a hundred times the one before that and
 /// so on. For a key that is a number this is its value, so that consecutive numbers, which is what

@@ -19,7 +19,7 @@ struct KnownRequestGuess {
     case id, source, destination, messageID, key, message, offsets, keys
   }
 
-  /// What comes behind a piece.
+  /// What comes after a piece.
   private enum Follower: Equatable {
     case value(Field)
     /// The next line; the pieces of this one are those of a request of this type.
@@ -37,7 +37,7 @@ struct KnownRequestGuess {
 
   /// Reads the request that begins at `lineStart` and its line feed.
   ///
-  /// - Returns: the position behind the line feed, or nil where no line like this one is known; entries
+  /// - Returns: the position after the line feed, or nil if no line like this one is known; entries
   ///   may then have been added to the batch that belong to no request.
   @inline(__always)
   mutating func decode(
@@ -47,7 +47,7 @@ struct KnownRequestGuess {
     return compare(text, from: lineStart, lineByteCountMax: lineByteCountMax, into: &batch)
   }
 
-  /// Reads the request, where it is worth the time to compare the line.
+  /// Reads the request, if it is worth the time to compare the line.
   @inline(never)
   private mutating func compare(
     _ text: RawSpan, from lineStart: Int, lineByteCountMax: Int, into batch: inout RequestBatch
@@ -144,7 +144,7 @@ struct KnownRequestGuess {
 
   /// Takes a line apart: what stands between its values, and which value comes behind.
   ///
-  /// - Returns: nil where it has other fields than a request.
+  /// - Returns: nil if it has other fields than a request.
   private static func parts(
     of line: RawSpan
   ) throws(JSONError) -> [(piece: JSONSlice, follower: Follower)]? {
@@ -169,8 +169,8 @@ struct KnownRequestGuess {
       case let name:
         guard let field = fields[name] else { return nil }
         let value = try scanner.value()
-        // The quote, brace or bracket that opens a value belongs to the piece before it, but where the value
-        // may be any.
+        // The quote, brace or bracket that opens a value belongs to the piece before it, unless the value
+        // is a payload.
         let isOpened = field != .message && field != .id && field != .messageID
         let end = isOpened ? value.start + 1 : value.start
         parts.append((JSONSlice(start: start, end: end), .value(field)))

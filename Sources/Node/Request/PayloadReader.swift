@@ -26,7 +26,7 @@ struct PayloadReader {
   /// is two lines. So a value of many tokens is read by a scanner that sees this line only. Within a
   /// string there are no line feeds, and none is in what is known of a value's shape.
   ///
-  /// - Returns: nil where no valid value begins there and ends in the line.
+  /// - Returns: nil if no valid value begins there and ends in the line.
   @inline(never)
   mutating func value(in text: RawSpan, from start: Int) -> JSONSlice? {
     if JSONGuess(text, from: start).isNext("\"") {

@@ -1,9 +1,8 @@
 import FastJSON
 
-/// Reads what polls, commits and lists name, with any whitespace, where keys are plain strings and offsets plain
-/// integers: what the guesses at requests have in common.
+/// Reads `offsets` and `keys` for the guesses: plain strings and integers, with any whitespace.
 enum PlainLists {
-  /// Reads an object whose members are plain, from behind its opening brace on.
+  /// Reads an object whose members are plain, from after its opening brace on.
   @inline(never)
   static func offsets(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
@@ -14,7 +13,7 @@ enum PlainLists {
     }
   }
 
-  /// Reads an array of plain strings, from behind its opening bracket on.
+  /// Reads an array of plain strings, from after its opening bracket on.
   @inline(never)
   static func keys(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
@@ -25,7 +24,7 @@ enum PlainLists {
     }
   }
 
-  /// Reads entries with commas between them, each from behind its opening quote on by `next`.
+  /// Reads entries with commas between them, each from after its opening quote on by `next`.
   @inline(__always)
   private static func entries(
     _ text: RawSpan, from start: Int, endingWith close: Unicode.Scalar,

@@ -26,7 +26,7 @@ struct Request {
   /// The node it is meant for, as it stands between the quotes of `dest`.
   var destination: JSONSlice { packedDestination.slice }
 
-  /// The digits of `msg_id`; empty where the request has none.
+  /// The digits of `msg_id`; empty if the request has none.
   var messageID: JSONSlice { packedMessageID.slice }
 
   /// The requests of Maelstrom's kafka workload (`doc/workloads.md`, § Kafka).

@@ -17,11 +17,10 @@ extension RequestBatch {
   /// Up to so many entries a filter of 64 words holds a bit for each, then one of 1,024 does.
   private static let smallFilterCountMax = 512
   private static let largeFilterCountMax = 2_048
-  /// So many times the filters compare keys that turn out to be different: at 2,048 entries about
-  /// 32 times by chance.
+  /// The limit for false alarms of a filter; 2,048 entries cause about 32 by chance.
   private static let comparisonCountMax = 100
 
-  /// Leaves of the entries from `first` on that name the same key only the last.
+  /// Keeps only the last entry of each key, among the entries from `first` on.
   ///
   /// - Complexity: O(n) expected.
   @inline(never)
@@ -30,7 +29,7 @@ extension RequestBatch {
     if !areDifferent(from: first, in: text) { keepLast(from: first, in: text) }
   }
 
-  /// Whether the entries have different keys; false also where finding out would cost much.
+  /// Whether the entries have different keys; false even if finding out would cost much.
   private func areDifferent(from first: Int, in text: RawSpan) -> Bool {
     switch entries.count - first {
     case ...Self.smallFilterCountMax:

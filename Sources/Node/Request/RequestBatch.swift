@@ -2,7 +2,7 @@ import FastJSON
 import LinePipeline
 import Platform
 
-/// Requests that wait in order to be served, and the keys that they name.
+/// Decoded requests that wait to be served, and the keys that they name.
 ///
 /// A batch is filled from one text and served before that text is given up. Its memory is used again
 /// for the next one, so that once it has grown to the size of the traffic nothing is allocated.
@@ -20,7 +20,7 @@ struct RequestBatch: MessageBatch, ~Copyable {
   var entries = BatchColumn<KeyAndOffset>(capacity: initialCapacity)
   /// The bytes of keys that held escapes.
   var decodedKeys: [UInt8] = [] { didSet { hasMore = true } }
-  /// What other nodes say, where it has been decoded, and which requests that are.
+  /// Messages of peers that are decoded already, with the indices of their requests.
   var peerMail: [(request: Int, mail: PeerMail)] = [] { didSet { hasMore = true } }
   /// Whether there may be decoded keys or mail, which is rare.
   private var hasMore = false

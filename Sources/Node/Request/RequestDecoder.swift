@@ -10,7 +10,7 @@ import LinePipeline
 enum RequestDecoder {
   /// Decodes the line of `text` that begins at `start` and ends with the text.
   ///
-  /// - Throws: `LineProblem` where the line names no sender. Other faults are answered: the request is
+  /// - Throws: `LineProblem` if the line names no sender. Other faults are answered: the request is
   ///   then one that is refused.
   static func decode(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
@@ -52,7 +52,7 @@ enum Found<Value> {
   case wrongType
   case value(Value)
 
-  /// The value, or what to answer where there is none.
+  /// The value; throws a refusal if there is none.
   func required(_ field: Refusal.Field) throws(Refusal) -> Value {
     switch self {
     case .missing: throw .missing(field)
@@ -202,8 +202,7 @@ extension JSONScanner {
     return integer(in: try value()).map { .value($0) } ?? .wrongType
   }
 
-  /// The integer of 64 bits that a value of the text is, and the digits in which it is sent back; nil where it
-  /// is none.
+  /// Reads a value as an integer of 64 bits, with the digits to send back; nil if it is not one.
   func integer(in value: JSONSlice) -> (digits: JSONSlice, number: Int64)? {
     var scanner = JSONScanner(bytes.extracting(value))
     guard let number = try? scanner.integer(as: Int64.self) else { return nil }
@@ -255,7 +254,7 @@ extension RequestBatch {
   ) throws(JSONError) -> Found<EntryRange> {
     guard try scanner.peek() == .object else { return try scanner.foundOther() }
     let first = entries.count
-    // Where a name occurs twice only the last value counts, also in that it may be a wrong one.
+    // If a name occurs twice only the last value counts, also in that it may be a wrong one.
     var wrongNames: Set<Int> = []
     try scanner.beginObject()
     while let name = try scanner.nextName() {

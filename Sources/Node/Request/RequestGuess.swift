@@ -1,7 +1,7 @@
 import FastJSON
 import LinePipeline
 
-/// Reads the very form in which Maelstrom writes its requests, several times faster than the general
+/// Reads the exact form in which Maelstrom writes its requests, several times faster than the general
 /// decoder; for any other form it says so, and `RequestDecoder` reads the line from its start.
 ///
 ///     {"id":5,"src":"c2","dest":"n0","body":{"key":"5","msg":1,"type":"send","msg_id":2}}⏎
@@ -18,8 +18,8 @@ import LinePipeline
 /// from line to line what the node is called and how long the numbers are, so as not to wait for
 /// them.
 ///
-/// It looks at the text through windows of constant size. So the compiler knows of most reads that they lie
-/// within, once it knows that a position is below some number (`isBefore`), and leaves their checks out.
+/// It reads the text through windows of constant size. Once a position has a known bound (`isBefore`), the
+/// compiler can leave out most bounds checks.
 struct RequestGuess {
   private var idLength = ExpectedLength()
   private var destinationLength = ExpectedLength()
@@ -29,7 +29,7 @@ struct RequestGuess {
 
   /// Reads the request that begins at `start` and its line feed.
   ///
-  /// - Returns: the position behind the line feed, or nil where the line has another form, or no window
+  /// - Returns: the position after the line feed, or nil if the line has another form, or no window
   ///   follows; entries may then have been added to the batch that belong to no request.
   @inline(__always)
   mutating func decode(
@@ -146,7 +146,7 @@ struct RequestGuess {
 }
 
 extension RawSpan {
-  /// The next bytes from `position` on, always as many: there are so many behind each line of a pipeline.
+  /// A fixed number of bytes from `position` on; the pipeline leaves that many after each line.
   @inline(__always)
   @_lifetime(copy self)
   fileprivate func window(at position: Int) -> RawSpan? {
@@ -158,13 +158,13 @@ extension RawSpan {
 }
 
 extension JSONGuess {
-  /// Whether the cursor is there; a negative position would be a large number.
+  /// Whether the position is in `0..<limit`, in one comparison.
   @inline(__always)
   fileprivate func isBefore(_ limit: UInt) -> Bool { UInt(bitPattern: position) < limit }
 }
 
 extension JSONSlice {
-  /// The slice of a text that this is of the text from `distance` on.
+  /// Converts a slice of a window at `distance` into a slice of the text.
   @inline(__always)
   fileprivate func moved(by distance: Int) -> JSONSlice {
     JSONSlice(start: start &+ distance, end: end &+ distance)

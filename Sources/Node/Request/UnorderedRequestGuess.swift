@@ -16,7 +16,7 @@ struct UnorderedRequestGuess {
 
   /// Reads the request that begins at `start` and its line feed.
   ///
-  /// - Returns: the position behind the line feed, or nil where the line has another form; entries
+  /// - Returns: the position after the line feed, or nil if the line has another form; entries
   ///   may then have been added to the batch that belong to no request.
   mutating func decode(
     _ text: RawSpan, from start: Int, lineByteCountMax: Int, into batch: inout RequestBatch
@@ -140,8 +140,8 @@ private struct PlainBody {
 
   /// Reads the fields and the closing brace.
   ///
-  /// - Parameter start: the position behind the opening brace.
-  /// - Returns: the position behind the closing brace; nil where the body is another.
+  /// - Parameter start: the position after the opening brace.
+  /// - Returns: the position after the closing brace; nil if the body is another.
   @inline(__always)
   mutating func read(
     _ text: RawSpan, from start: Int, payloads: inout PayloadReader,
@@ -186,7 +186,7 @@ private struct PlainBody {
     return guess.advance(overSpacesAnd: "}") ? guess.position : nil
   }
 
-  /// What the fields ask for; nil where they are not those of one request.
+  /// What the fields ask for; nil if they are not those of one request.
   @inline(__always)
   func operation(_ text: RawSpan) -> Request.Operation? {
     let type = JSONGuess(text, from: type.start)

@@ -16,7 +16,7 @@ import Testing
     try NodeProcess(["--data-dir", directory.path] + arguments).initialized()
   }
 
-  /// Two threads, blocks of every measure, kept with every policy.
+  /// Two threads, blocks of every size, kept with every policy.
   @Test(arguments: ["always", "never", "0.01"], [1, 2])
   func whatWasAnsweredIsThereAfterAKill(sync: String, threadCount: Int) throws {
     let arguments = ["--sync", sync, "--threads", "\(threadCount)"]

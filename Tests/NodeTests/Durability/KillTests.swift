@@ -5,7 +5,7 @@ import Testing
 /// A node that is killed at random moments under load, and started again on what it has left: nothing
 /// that was acknowledged is lost, no offset is given twice, nothing is found that was not sent.
 ///
-/// Method: the real binary, which gets batches of sends and commits of every measure and is killed while
+/// Method: the real binary, which gets batches of sends and commits of every size and is killed while
 /// it is at them; what it had answered until then is what it has to know. `KILLS=1000` kills so often.
 @Suite(.waiting) struct KillTests {
   /// What a client knows of one key.

@@ -6,7 +6,7 @@ import Testing
 @testable import Node
 @testable import Platform
 
-/// A node of several whose machine lost its power may have forgotten what the others know of it, and does
+/// A node in a cluster whose machine lost its power may have forgotten what the others know of it, and does
 /// not go on; unless it had synced everything.
 ///
 /// Method: the real binary, ended in each way; another run of the machine is put in by writing its name

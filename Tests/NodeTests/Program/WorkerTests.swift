@@ -9,7 +9,7 @@ import Testing
 /// ends.
 ///
 /// Method: the real binary. So much is written at once that the second worker is started, and then
-/// more in every measure, so that the two change places again and again. On a machine with one
+/// more in every size, so that the two change places again and again. On a machine with one
 /// processor there is only one worker, and the tests hold of it.
 @Suite(.waiting) struct WorkerTests {
   @Test(arguments: [0, 5, 60])

@@ -201,7 +201,7 @@ final class ClusterSimulation {
     }
   }
 
-  /// A node that serves clients; nil where the one that was drawn does not.
+  /// A node that serves clients; nil if the one that was drawn does not.
   private func drawNode() -> Int? {
     let node = Int.random(in: 0..<plan.nodeCount, using: &random)
     return serves(node) ? node : nil

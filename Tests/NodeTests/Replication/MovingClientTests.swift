@@ -18,7 +18,7 @@ import Testing
     for value in 0..<4 { cluster.expect(0, .send("\(value)", at: 2 * value)) }
     cluster.passOn()
     cluster.expect(0, .poll(records: "[0,0],[2,1],[4,2],[6,3]"))
-    // What the other node is given lies behind all that was seen, also while it is cut off.
+    // What the other node is given lies after all that was seen, also while it is cut off.
     cluster.expect(1, .send("8", at: 7))
     cluster.expect(1, .send("9", at: 9))
     cluster.expect(1, .poll(from: 3, records: "[4,2],[6,3],[7,8]"))

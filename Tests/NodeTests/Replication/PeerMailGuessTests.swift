@@ -81,7 +81,7 @@ private struct DecodedMail: Equatable {
   var recordRanges: [Range<Int>] = []
   var records: [HeardRecord] = []
 
-  /// What the guess makes of a text that ends with a line feed; nil where it accepts nothing.
+  /// What the guess makes of a text that ends with a line feed; nil if it accepts nothing.
   static func guessed(_ text: [UInt8], lineByteCountMax: Int = .max) -> DecodedMail? {
     var batch = RequestBatch()
     let end = PeerMailGuess.decode(
@@ -96,7 +96,7 @@ private struct DecodedMail: Equatable {
     return batch.peerMail.first.flatMap { DecodedMail(batch.requests[0], $0.mail, text) }
   }
 
-  /// What the general decoder makes of a line; nil where it is no message of a node, or a wrong one.
+  /// What the general decoder makes of a line; nil if it is no message of a node, or a wrong one.
   static func read(_ line: [UInt8]) -> DecodedMail? {
     var batch = RequestBatch()
     guard (try? RequestDecoder.decode(line.span.bytes, from: 0, into: &batch)) != nil,

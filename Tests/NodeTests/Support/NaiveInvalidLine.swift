@@ -7,7 +7,7 @@ struct NaiveInvalidLine {
   /// The first byte that cannot be right.
   let fault: Int
 
-  /// The sender that the line names before its fault; nil where it names none.
+  /// The sender that the line names before its fault; nil if it names none.
   ///
   /// What ends at a comma between two members of the message is, with a brace, a valid object; Foundation
   /// says what is in it.
@@ -20,7 +20,7 @@ struct NaiveInvalidLine {
   }
 
   /// Whether a member `msg_id` with these digits stands somewhere, whole: with what must be before it
-  /// and behind it.
+  /// and after it.
   func hasWholeMessageID(_ digits: String) -> Bool {
     // A name may be written with escapes; here one of its letters is.
     let names = [#""msg_id""#, #""msg\u005fid""#]

@@ -104,7 +104,7 @@ struct DecodedRequest: Equatable {
   var kind: String
   var source: [UInt8]
   var destination: [UInt8]
-  /// Empty where the request has none.
+  /// Empty if the request has none.
   var messageID: [UInt8]
   var keys: [[UInt8]] = []
   /// The keys as they are written in the line.
