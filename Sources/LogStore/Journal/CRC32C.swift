@@ -33,11 +33,10 @@ enum CRC32C {
 
   /// The checksum of `bytes`.
   ///
-  /// - Parameter before: the checksum of what stands before them, to get that of both together.
   /// - Complexity: O(n); some 3 bytes a nanosecond.
-  static func checksum(_ bytes: RawSpan, continuing before: UInt32 = 0) -> UInt32 {
+  static func checksum(_ bytes: RawSpan) -> UInt32 {
     let tables = tables.span
-    var remainder = ~before
+    var remainder = UInt32.max
     var position = 0
     let byteCount = bytes.byteCount
     // SAFETY: for the loads from `bytes`, `position + 16 ≤ byteCount` in the first loop and

@@ -1,3 +1,5 @@
+import Libc
+
 /// What a journal asks of the system, one operation a call.
 ///
 /// `SystemFiles` makes the calls; the tests put a disk of their own in its place, which records them,
@@ -63,9 +65,7 @@ extension FileLayer {
       let rest = bytes.extracting(written..<bytes.byteCount)
       let count = try write(rest, to: file, at: position + written)
       // A call that writes nothing and does not fail would do so for ever.
-      guard count > 0 else {
-        throw FileFailure("write to", file.path, code: FileFailure.noRoomCode)
-      }
+      guard count > 0 else { throw FileFailure("write to", file.path, code: ENOSPC) }
       written += count
     }
   }

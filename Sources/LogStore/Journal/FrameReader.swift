@@ -39,28 +39,10 @@ struct FrameReader {
     var window = [UInt8](repeating: 0, count: min(byteCount, Self.windowByteCount))
     loadedByteCount = try asking(
       files.read(file, at: 0, count: window.count, into: &window, from: 0))
-    header = try Self.header(window.bytes.extracting(0..<loadedByteCount), file.path)
+    header = try JournalFileHeader(window.bytes.extracting(0..<loadedByteCount), of: file.path)
     self.window = window
     position = header.byteCount
     nextNumber = header.firstFrameNumber
-  }
-
-  private static func header(
-    _ bytes: RawSpan, _ path: String
-  ) throws(JournalError) -> JournalFileHeader {
-    do throws(JournalFileHeader.Failure) {
-      guard bytes.byteCount >= JournalFileHeader.leadingByteCount else {
-        throw .damaged("its header is cut short")
-      }
-      let byteCount = try JournalFileHeader.byteCount(of: bytes)
-      guard byteCount <= bytes.byteCount else { throw .damaged("its header is cut short") }
-      return try JournalFileHeader(bytes.extracting(0..<byteCount))
-    } catch {
-      switch error {
-      case .damaged(let reason): throw .damaged(file: path, position: 0, reason: reason)
-      case .unknownVersion(let version): throw .unknownVersion(file: path, version: version)
-      }
-    }
   }
 
   /// What there is at `position`.
@@ -107,7 +89,7 @@ struct FrameReader {
   var entriesPosition: Int { entryRange.lowerBound }
 
   /// What the bytes behind `position`, where there is no frame, say.
-  struct Rest: Equatable {
+  struct Rest {
     /// Whether a frame says that the one that should be at `position` was durable when it was written.
     var isVouching = false
     var wholeFrameCount = 0

@@ -87,6 +87,12 @@ public final class Journal: Sendable {
     /// Why nothing can be written any more.
     var failure: FileFailure?
     var isOpen = true
+
+    /// Ends all writing, and returns the error for the batch at hand.
+    mutating func fail(_ failure: FileFailure) -> JournalError {
+      self.failure = failure
+      return .notWritten(failure)
+    }
   }
 
   init(
@@ -102,16 +108,15 @@ public final class Journal: Sendable {
     self.recovery = recovery
   }
 
-  deinit {
-    appending.withLock { state in
-      if state.isOpen { release(&state) }
-    }
-  }
+  deinit { release() }
 
-  private func release(_ state: inout Appending) {
-    state.isOpen = false
-    files.close(state.file)
-    files.close(lockFile)
+  private func release() {
+    appending.withLock { state in
+      guard state.isOpen else { return }
+      state.isOpen = false
+      files.close(state.file)
+      files.close(lockFile)
+    }
   }
 }
 
@@ -161,14 +166,13 @@ extension Journal {
       }
       guard let (file, lastNumber) = wanted else { return }
       // No other thread can begin a new file and close this one meanwhile: that takes `syncing`.
-      let failure = sync(file)
-      try appending.withLock { (state) throws(JournalError) in
-        if let failure {
-          state.failure = failure
-          throw .notDurable(failure)
-        }
-        state.durableNumber = max(state.durableNumber, lastNumber)
+      do throws(FileFailure) {
+        try files.sync(file)
+      } catch {
+        appending.withLock { $0.failure = error }
+        throw .notDurable(error)
       }
+      appending.withLock { $0.durableNumber = max($0.durableNumber, lastNumber) }
     }
   }
 
@@ -187,49 +191,30 @@ extension Journal {
   ///
   /// - Throws: what kept it from doing so; it is closed nevertheless.
   public func close() throws(JournalError) {
-    let result = Result { () throws(JournalError) in
-      try makeDurable()
-      try vouchIfThereIsRoom()
-    }
-    appending.withLock { state in
-      if state.isOpen { release(&state) }
-    }
-    try result.get()
+    defer { release() }
+    try makeDurable()
+    try vouchIfThereIsRoom()
   }
 
-  /// Does the same as `vouch`, unless the disk is full: all is durable without it.
+  /// Writes and syncs a mark, which says that all frames before it are durable.
+  ///
+  /// A full disk is no error: the frames are durable without the mark.
   func vouchIfThereIsRoom() throws(JournalError) {
     do throws(JournalError) {
-      try vouch()
-    } catch .noRoom {
+      let number = try appending.withLock { (state) throws(JournalError) -> UInt64 in
+        guard !state.endsWithMark else { return state.durableNumber }
+        var mark = JournalBatch()
+        return try write(&mark, to: &state)
+      }
+      try makeDurable(through: number)
     } catch {
-      throw error
+      guard case .noRoom = error else { throw error }
     }
-  }
-
-  /// Writes a frame that says that all before it are durable, which they are, and makes it durable.
-  private func vouch() throws(JournalError) {
-    let number = try appending.withLock { (state) throws(JournalError) -> UInt64 in
-      guard !state.endsWithMark else { return state.durableNumber }
-      var mark = JournalBatch()
-      return try write(&mark, to: &state)
-    }
-    try makeDurable(through: number)
   }
 
   private func requireUsable(_ state: Appending) throws(JournalError) {
     guard state.isOpen else { throw .closed }
     if let failure = state.failure { throw .notDurable(failure) }
-  }
-
-  /// The failure of a sync, if it fails.
-  private func sync(_ file: OpenFile) -> FileFailure? {
-    do throws(FileFailure) {
-      try files.sync(file)
-      return nil
-    } catch {
-      return error
-    }
   }
 
   /// Writes a batch, or a mark if it is empty, as the next frame of the last file.
@@ -267,8 +252,7 @@ extension Journal {
         return .noRoom(failure)
       }
     } catch {}
-    state.failure = failure
-    return .notWritten(failure)
+    return state.fail(failure)
   }
 }
 
@@ -284,8 +268,7 @@ extension Journal {
     do throws(FileFailure) {
       try files.sync(state.file)
     } catch {
-      state.failure = error
-      throw .notWritten(error)
+      throw state.fail(error)
     }
     state.durableNumber = state.lastNumber
     let header = JournalFileHeader(
@@ -295,9 +278,7 @@ extension Journal {
     do throws(FileFailure) {
       unnamed = try Self.makeUnnamedFile(files, directory, header)
     } catch {
-      if error.isForWantOfRoom { throw .noRoom(error) }
-      state.failure = error
-      throw .notWritten(error)
+      throw error.isForWantOfRoom ? .noRoom(error) : state.fail(error)
     }
     do throws(FileFailure) {
       let file = try Self.nameFile(unnamed, files, directory, header)
@@ -305,9 +286,7 @@ extension Journal {
       state.file = file
     } catch {
       // The new file may have its name, so nothing may be written to the old one any more.
-      files.close(unnamed)
-      state.failure = error
-      throw .notWritten(error)
+      throw state.fail(error)
     }
     state.fileNumber = header.fileNumber
     state.marker = header.marker
@@ -330,14 +309,19 @@ extension Journal {
     return file
   }
 
-  /// Gives a new file its name, durably.
+  /// Gives a new file its name, durably; closes the file if that fails.
   static func nameFile(
     _ file: OpenFile, _ files: any FileLayer, _ directory: JournalDirectory,
     _ header: JournalFileHeader
   ) throws(FileFailure) -> OpenFile {
     let path = directory.filePath(header.fileNumber)
-    try files.rename(file.path, to: path)
-    try files.syncDirectory(directory.path)
+    do throws(FileFailure) {
+      try files.rename(file.path, to: path)
+      try files.syncDirectory(directory.path)
+    } catch {
+      files.close(file)
+      throw error
+    }
     return OpenFile(descriptor: file.descriptor, path: path)
   }
 }

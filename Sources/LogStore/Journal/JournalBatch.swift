@@ -146,9 +146,7 @@ public struct JournalBatch: ~Copyable {
     }
     block = larger
   }
-}
 
-extension JournalBatch {
   /// Completes the frame: puts a header in front of the entries.
   ///
   /// - Returns: how many bytes the frame has, from the beginning of `block`.
@@ -157,7 +155,6 @@ extension JournalBatch {
     let end = FrameHeader.byteCount + byteCount
     let header = FrameHeader(
       number: number, durableNumber: durableNumber, entryByteCount: UInt32(byteCount),
-      kind: isEmpty ? .mark : .entries,
       entryChecksum: CRC32C.checksum(block.bytes(from: FrameHeader.byteCount, to: end)))
     header.store(in: &block, marker: marker)
     return end

@@ -26,10 +26,7 @@ struct JournalDirectory: Equatable, Sendable {
   private static let suffix = ".journal"
   static let unfinishedSuffix = ".new"
 
-  static func fileName(_ number: UInt64) -> String {
-    let digits = String(number)
-    return String(repeating: "0", count: max(0, 10 - digits.count)) + digits + suffix
-  }
+  static func fileName(_ number: UInt64) -> String { digits(number, 10, radix: 10) + suffix }
 
   /// The number of the file with this name; nil if it is no journal's.
   static func fileNumber(_ name: String) -> UInt64? {
@@ -47,32 +44,23 @@ struct JournalDirectory: Equatable, Sendable {
   /// both, the header of each file tells whose it is.
   static func name(of owner: [UInt8]) -> String {
     guard !owner.isEmpty else { return "%" }
-    var name: [UInt8] = []
+    let plain = "abcdefghijklmnopqrstuvwxyz0123456789-_".utf8
+    var name = ""
     for byte in owner {
-      switch byte {
-      case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"),
-        UInt8(ascii: "-"), UInt8(ascii: "_"):
-        name.append(byte)
-      default:
-        name += [UInt8(ascii: "%"), hexadecimal(byte >> 4), hexadecimal(byte & 0xF)]
-      }
+      name += plain.contains(byte) ? String(UnicodeScalar(byte)) : "%" + digits(UInt64(byte), 2)
     }
-    if name.count > nameByteCountMax {
-      // `%` is followed by two digits everywhere else, so no short name looks like this.
-      let digest = fingerprint(owner)
-      name = name.prefix(nameByteCountMax - 18) + [UInt8(ascii: "%"), UInt8(ascii: "-")]
-      for shift in stride(from: 60, through: 0, by: -4) {
-        name.append(hexadecimal(UInt8(digest >> shift & 0xF)))
-      }
-    }
-    return String(decoding: name, as: UTF8.self)
+    guard name.utf8.count > nameByteCountMax else { return name }
+    // `%` is followed by two digits everywhere else, so no short name looks like this.
+    return "\(name.prefix(nameByteCountMax - 18))%-\(digits(fingerprint(owner), 16))"
   }
 
   /// File systems take names of 255 bytes.
   private static let nameByteCountMax = 200
 
-  private static func hexadecimal(_ digit: UInt8) -> UInt8 {
-    digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10
+  /// At least `count` digits, with leading zeros.
+  private static func digits(_ number: UInt64, _ count: Int, radix: Int = 16) -> String {
+    let digits = String(number, radix: radix)
+    return String(repeating: "0", count: max(0, count - digits.count)) + digits
   }
 
   /// FNV-1a of 64 bits.

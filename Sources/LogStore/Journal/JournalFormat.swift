@@ -17,7 +17,7 @@ import Platform
 ///     32   8   marker
 ///     40   …   the owner's name
 ///      …   4   CRC-32C of all that
-struct JournalFileHeader: Equatable {
+struct JournalFileHeader {
   /// The number of the file, from 1.
   var fileNumber: UInt64
   /// The number that its first frame has, once there is one.
@@ -55,54 +55,37 @@ struct JournalFileHeader: Equatable {
     block.store(CRC32C.checksum(block.bytes(from: 0, to: end)), at: end)
     return block.bytes(from: 0, to: byteCount).copy
   }
+}
 
-  /// Why a header cannot be read.
-  enum Failure: Error, Equatable {
-    case damaged(String)
-    case unknownVersion(UInt32)
-  }
-
-  /// How many bytes the header has that begins so, as far as it may be believed before it has been
-  /// checked.
-  ///
-  /// - Precondition: there are `leadingByteCount` bytes.
-  static func byteCount(of leading: RawSpan) throws(Failure) -> Int {
-    guard leading.extracting(0..<8).isEqual(to: magic.bytes) else {
-      throw .damaged("it does not begin with \"LogStore\"")
+extension JournalFileHeader {
+  /// Reads the header at the beginning of `bytes`, which come from the file at `path`.
+  init(_ bytes: RawSpan, of path: String) throws(JournalError) {
+    func damaged(_ reason: String) -> JournalError {
+      .damaged(file: path, position: 0, reason: reason)
     }
-    // Of another version nothing else is known, not even where its checksum stands.
-    let version = leading.load32(at: 8)
-    guard version == Self.version else { throw .unknownVersion(version) }
-    let byteCount = Int(leading.load32(at: 12))
-    let least = leadingByteCount + checksumByteCount
-    guard byteCount >= least, byteCount <= least + ownerByteCountMax else {
-      throw .damaged("its header cannot be so long")
+    guard bytes.byteCount >= Self.leadingByteCount else { throw damaged("its header is cut short") }
+    guard bytes.extracting(0..<8).isEqual(to: Self.magic.bytes) else {
+      throw damaged("it does not begin with \"LogStore\"")
     }
-    return byteCount
-  }
-
-  /// Reads a header that takes up all of `bytes`.
-  init(_ bytes: RawSpan) throws(Failure) {
-    let byteCount = try Self.byteCount(of: bytes)
-    guard byteCount == bytes.byteCount else { throw .damaged("its header is cut short") }
+    // Nothing else is known about another version, not even where its checksum is.
+    let version = bytes.load32(at: 8)
+    guard version == Self.version else { throw .unknownVersion(file: path, version: version) }
+    let byteCount = Int(bytes.load32(at: 12))
     let end = byteCount - Self.checksumByteCount
+    guard (0...Self.ownerByteCountMax).contains(end - Self.leadingByteCount) else {
+      throw damaged("its header cannot be so long")
+    }
+    guard byteCount <= bytes.byteCount else { throw damaged("its header is cut short") }
     guard CRC32C.checksum(bytes.extracting(0..<end)) == bytes.load32(at: end) else {
-      throw .damaged("the checksum of its header is wrong")
+      throw damaged("the checksum of its header is wrong")
     }
     fileNumber = bytes.load64(at: 16)
     firstFrameNumber = bytes.load64(at: 24)
     marker = bytes.load64(at: 32)
-    guard fileNumber > 0, firstFrameNumber > 0, firstFrameNumber <= Self.frameNumberMax else {
-      throw .damaged("its header has a number that is never given")
-    }
     owner = bytes.extracting(Self.leadingByteCount..<end).copy
-  }
-
-  init(fileNumber: UInt64, firstFrameNumber: UInt64, marker: UInt64, owner: [UInt8]) {
-    self.fileNumber = fileNumber
-    self.firstFrameNumber = firstFrameNumber
-    self.marker = marker
-    self.owner = owner
+    guard fileNumber > 0, firstFrameNumber > 0, firstFrameNumber <= Self.frameNumberMax else {
+      throw damaged("its header has a number that is never given")
+    }
   }
 }
 
@@ -116,12 +99,15 @@ struct JournalFileHeader: Equatable {
 ///     29   3   zero
 ///     32   4   CRC-32C of the entries
 ///     36   4   CRC-32C of the 36 bytes before
-struct FrameHeader: Equatable {
+struct FrameHeader {
   var number: UInt64
   var durableNumber: UInt64
   var entryByteCount: UInt32
-  var kind: FrameKind
   var entryChecksum: UInt32
+
+  /// A mark has no entries. Its header vouches for the frames before it.
+  var isMark: Bool { entryByteCount == 0 }
+  private var kind: UInt32 { isMark ? 2 : 1 }
 
   static var byteCount: Int { 40 }
   private static var checkedByteCount: Int { 36 }
@@ -132,45 +118,26 @@ struct FrameHeader: Equatable {
     block.store(number, at: 8)
     block.store(durableNumber, at: 16)
     block.store(entryByteCount, at: 24)
-    block.store(UInt32(kind.rawValue), at: 28)
+    block.store(kind, at: 28)
     block.store(entryChecksum, at: 32)
     block.store(CRC32C.checksum(block.bytes(from: 0, to: Self.checkedByteCount)), at: 36)
   }
+}
 
-  /// Reads a header; nil if these bytes are none.
+extension FrameHeader {
+  /// Reads a header; nil if the bytes are not a valid one.
   ///
   /// - Precondition: there are `byteCount` bytes.
   init?(_ bytes: RawSpan, marker: UInt64) {
     guard bytes.load64(at: 0) == marker else { return nil }
     let checked = bytes.extracting(0..<Self.checkedByteCount)
     guard CRC32C.checksum(checked) == bytes.load32(at: 36) else { return nil }
-    let kind = bytes.load32(at: 28)
-    guard kind <= 0xFF, let kind = FrameKind(rawValue: UInt8(kind)) else { return nil }
     number = bytes.load64(at: 8)
     durableNumber = bytes.load64(at: 16)
     entryByteCount = bytes.load32(at: 24)
-    self.kind = kind
     entryChecksum = bytes.load32(at: 32)
-    guard durableNumber < number, (kind == .mark) == (entryByteCount == 0) else { return nil }
+    guard durableNumber < number, bytes.load32(at: 28) == kind else { return nil }
   }
-
-  init(
-    number: UInt64, durableNumber: UInt64, entryByteCount: UInt32, kind: FrameKind,
-    entryChecksum: UInt32
-  ) {
-    self.number = number
-    self.durableNumber = durableNumber
-    self.entryByteCount = entryByteCount
-    self.kind = kind
-    self.entryChecksum = entryChecksum
-  }
-}
-
-/// What a frame is for.
-enum FrameKind: UInt8 {
-  case entries = 1
-  /// It holds nothing, and is there for its header: it vouches for the frames before it.
-  case mark = 2
 }
 
 /// The kind of an entry of a journal.

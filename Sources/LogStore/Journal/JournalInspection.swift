@@ -17,9 +17,7 @@ public struct JournalInspection: Equatable, Sendable {
 
   /// The entries of those frames.
   public var counts: JournalCounts {
-    var counts = JournalCounts()
-    for file in files { counts += file.counts }
-    return counts
+    files.reduce(into: JournalCounts()) { $0 += $1.counts }
   }
 
   /// Why opening the journal would be refused; nil if it would not.
@@ -52,7 +50,9 @@ extension Journal {
   public static func inspect<Visitor: JournalVisitor & ~Copyable>(
     in parent: String, owner: String, handingTo visitor: inout Visitor
   ) throws(JournalError) -> JournalInspection {
-    try inspect(in: parent, owner: Array(owner.utf8), by: SystemFiles(), handingTo: &visitor)
+    let owner = Array(owner.utf8)
+    return try inspect(
+      JournalDirectory(in: parent, of: owner), owner: owner, by: SystemFiles(), handingTo: &visitor)
   }
 
   /// The same, where only matters whether all is whole.
@@ -63,20 +63,12 @@ extension Journal {
     return try inspect(in: parent, owner: owner, handingTo: &visitor)
   }
 
-  static func inspect<Visitor: JournalVisitor & ~Copyable>(
-    in parent: String, owner: [UInt8], by files: any FileLayer, handingTo visitor: inout Visitor
-  ) throws(JournalError) -> JournalInspection {
-    try inspect(
-      JournalDirectory(in: parent, of: owner), owner: owner, by: files, handingTo: &visitor)
-  }
-
   /// Reads a journal in a directory that is there; its files tell whose it is, unless that is given.
-  private static func inspect<Visitor: JournalVisitor & ~Copyable>(
+  static func inspect<Visitor: JournalVisitor & ~Copyable>(
     _ directory: JournalDirectory, owner: [UInt8]?, by files: any FileLayer,
     handingTo visitor: inout Visitor
   ) throws(JournalError) -> JournalInspection {
-    var inspection = JournalInspection(path: directory.path)
-    inspection.owner = owner
+    var inspection = JournalInspection(path: directory.path, owner: owner)
     let names = JournalNames(try asking(files.names(in: directory.path)))
     inspection.missingFileNumber = names.missingNumber
     var firstFrameNumber: UInt64? = 1
@@ -84,11 +76,8 @@ extension Journal {
       let file = try asking(files.open(directory.filePath(number), .reading))
       defer { files.close(file) }
       let scan = JournalScan(
-        file,
-        JournalScan.Expectation(
-          number: number, firstFrameNumber: firstFrameNumber,
-          isLast: number == names.numbers.last, owner: inspection.owner),
-        by: files, into: &visitor)
+        file, number: number, firstFrameNumber: firstFrameNumber, owner: inspection.owner,
+        isLast: number == names.numbers.last, by: files, into: &visitor)
       inspection.files.append(scan.report)
       if inspection.owner == nil { inspection.owner = scan.header?.owner }
       // Behind a file that cannot be read to its end, or is missing, any number may be right.
@@ -140,12 +129,8 @@ extension Journal {
 }
 
 /// Takes everything, and does nothing with it.
-struct IdleVisitor: JournalVisitor {
-  mutating func takeRecord(_ payload: RawSpan, of key: RawSpan, at offset: Offset) -> Bool {
-    true
-  }
-
-  mutating func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool { true }
-
-  mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool { true }
+private struct IdleVisitor: JournalVisitor {
+  func takeRecord(_ payload: RawSpan, of key: RawSpan, at offset: Offset) -> Bool { true }
+  func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool { true }
+  func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool { true }
 }

@@ -1,3 +1,4 @@
+import Libc
 import Platform
 
 /// What was found when a journal was opened.
@@ -56,7 +57,7 @@ extension Journal {
       files, directory, owner: owner, options, lockFile: lockFile, appending, recovery)
     try journal.vouchIfThereIsRoom()
     if case .every(let interval) = options.syncPolicy {
-      try asking(PeriodicSync.start(every: interval, journal))
+      try asking(journal.startSyncing(every: interval))
     }
     return journal
   }
@@ -91,9 +92,7 @@ extension Journal {
       let file = try asking(files.open(directory.filePath(number), .reading))
       defer { files.close(file) }
       let scan = JournalScan(
-        file,
-        JournalScan.Expectation(
-          number: number, firstFrameNumber: nextFrameNumber, isLast: false, owner: owner),
+        file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, isLast: false,
         by: files, into: &visitor)
       try recovery.add(scan)
       nextFrameNumber = scan.report.nextFrameNumber
@@ -107,17 +106,14 @@ extension Journal {
     let file = try asking(files.open(directory.filePath(number), .writing))
     do throws(JournalError) {
       let scan = JournalScan(
-        file,
-        JournalScan.Expectation(
-          number: number, firstFrameNumber: nextFrameNumber, isLast: true, owner: owner),
+        file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, isLast: true,
         by: files, into: &visitor)
       try recovery.add(scan)
       try makeDurable(scan, file, directory, files)
+      let lastNumber = scan.report.nextFrameNumber - 1
       return Appending(
         file: file, fileNumber: number, marker: scan.header?.marker ?? 0, position: scan.end,
-        lastNumber: scan.report.nextFrameNumber - 1,
-        durableNumber: scan.report.nextFrameNumber - 1,
-        endsWithMark: scan.endsWithMark)
+        lastNumber: lastNumber, durableNumber: lastNumber, endsWithMark: scan.endsWithMark)
     } catch {
       files.close(file)
       throw error
@@ -131,17 +127,12 @@ extension Journal {
     let header = JournalFileHeader(
       fileNumber: 1, firstFrameNumber: 1, marker: .random(in: .min ... .max), owner: owner)
     let unnamed = try asking(makeUnnamedFile(files, directory, header))
-    do throws(FileFailure) {
-      let file = try nameFile(unnamed, files, directory, header)
-      recovery.fileCount = 1
-      recovery.byteCount = header.byteCount
-      return Appending(
-        file: file, fileNumber: 1, marker: header.marker, position: header.byteCount,
-        lastNumber: 0, durableNumber: 0, endsWithMark: true)
-    } catch {
-      files.close(unnamed)
-      throw .system(error)
-    }
+    let file = try asking(nameFile(unnamed, files, directory, header))
+    recovery.fileCount = 1
+    recovery.byteCount = header.byteCount
+    return Appending(
+      file: file, fileNumber: 1, marker: header.marker, position: header.byteCount,
+      lastNumber: 0, durableNumber: 0, endsWithMark: true)
   }
 
   /// Cuts off what is torn, and makes durable all that was read and is not known to be so: also what an
@@ -168,9 +159,7 @@ extension Journal {
     while position < range.upperBound {
       let wanted = min(buffer.count, range.upperBound - position)
       let count = try files.read(file, at: position, count: wanted, into: &buffer, from: 0)
-      guard count == wanted else {
-        throw FileFailure("read", file.path, code: FileFailure.inputOutputCode)
-      }
+      guard count == wanted else { throw FileFailure("read", file.path, code: EIO) }
       try files.writeAll(buffer.bytes.extracting(0..<count), to: file, at: position)
       position += count
     }
@@ -195,25 +184,19 @@ extension JournalRecovery {
 }
 
 /// The names in a journal's directory.
-struct JournalNames: Equatable {
+struct JournalNames {
   /// The numbers of the files, in order.
-  private(set) var numbers: [UInt64] = []
+  let numbers: [UInt64]
   /// Names of files that never became complete.
-  private(set) var unfinished: [String] = []
+  let unfinished: [String]
 
   init(_ names: [String]) {
-    for name in names {
-      if let number = JournalDirectory.fileNumber(name) { numbers.append(number) }
-      if name.hasSuffix(JournalDirectory.unfinishedSuffix) { unfinished.append(name) }
-    }
-    numbers.sort()
+    numbers = names.compactMap(JournalDirectory.fileNumber).sorted()
+    unfinished = names.filter { $0.hasSuffix(JournalDirectory.unfinishedSuffix) }
   }
 
   /// The first number, from 1 on, that is missing before the last file.
   var missingNumber: UInt64? {
-    for (index, number) in numbers.enumerated() where number != UInt64(index) + 1 {
-      return UInt64(index) + 1
-    }
-    return nil
+    numbers.indices.first { numbers[$0] != $0 + 1 }.map { UInt64($0 + 1) }
   }
 }

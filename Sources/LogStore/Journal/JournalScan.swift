@@ -72,45 +72,37 @@ struct JournalScan {
   /// Before this position all is known to have been durable.
   var durableEnd = 0
 
-  /// Which file is expected.
-  struct Expectation {
-    var number: UInt64
-    /// The number of the file's first frame; nil if the file before it cannot tell.
-    var firstFrameNumber: UInt64?
-    var isLast: Bool
-    /// Whose the journal is; nil: the file tells.
-    var owner: [UInt8]?
-  }
-
-  /// Reads a file from its beginning as far as it is whole, handing each entry to `visitor`.
+  /// Reads the whole frames of a file, and hands their entries to `visitor`.
+  ///
+  /// The file is refused if its header has another `number`, `firstFrameNumber` or `owner`; nil accepts any.
   init<Visitor: JournalVisitor & ~Copyable>(
-    _ file: OpenFile, _ expected: Expectation, by files: any FileLayer,
-    into visitor: inout Visitor
+    _ file: OpenFile, number: UInt64, firstFrameNumber: UInt64?, owner: [UInt8]?, isLast: Bool,
+    by files: any FileLayer, into visitor: inout Visitor
   ) {
-    report = JournalFileReport(path: file.path, number: expected.number)
+    report = JournalFileReport(path: file.path, number: number)
     do throws(JournalError) {
       var reader = try FrameReader(files, file)
-      try check(reader.header, expected)
+      try check(reader.header, firstFrameNumber: firstFrameNumber, owner: owner)
       header = reader.header
       report.byteCount = reader.byteCount
-      try readFrames(&reader, expected, into: &visitor)
+      try readFrames(&reader, isLast: isLast, into: &visitor)
     } catch {
       report.state = .refused(error)
     }
   }
 
   private func check(
-    _ header: JournalFileHeader, _ expected: Expectation
+    _ header: JournalFileHeader, firstFrameNumber: UInt64?, owner: [UInt8]?
   ) throws(JournalError) {
-    guard header.owner == expected.owner ?? header.owner else {
+    guard header.owner == owner ?? header.owner else {
       throw damaged(
         at: JournalFileHeader.leadingByteCount,
         "it belongs to \"\(String(decoding: header.owner, as: UTF8.self))\"")
     }
-    guard header.fileNumber == expected.number else {
+    guard header.fileNumber == report.number else {
       throw damaged(at: 16, "it says that it is file \(header.fileNumber)")
     }
-    let first = expected.firstFrameNumber ?? header.firstFrameNumber
+    let first = firstFrameNumber ?? header.firstFrameNumber
     guard header.firstFrameNumber == first else {
       throw damaged(
         at: 24,
@@ -119,7 +111,7 @@ struct JournalScan {
   }
 
   private mutating func readFrames<Visitor: JournalVisitor & ~Copyable>(
-    _ reader: inout FrameReader, _ expected: Expectation, into visitor: inout Visitor
+    _ reader: inout FrameReader, isLast: Bool, into visitor: inout Visitor
   ) throws(JournalError) {
     end = reader.position
     durableEnd = end
@@ -128,8 +120,7 @@ struct JournalScan {
     var candidate = (number: reader.nextNumber - 1, end: end)
     var entries = EntryReader()
     while true {
-      let step = try reader.next()
-      switch step {
+      switch try reader.next() {
       case .frame(let frame):
         do throws(EntryReader.Failure) {
           try entries.read(reader.entries, into: &visitor)
@@ -142,14 +133,14 @@ struct JournalScan {
           candidate = (frame.number, reader.position)
         }
         end = reader.position
-        endsWithMark = frame.kind == .mark
+        endsWithMark = frame.isMark
         report.frameCount += 1
         report.nextFrameNumber = reader.nextNumber
         report.counts = entries.counts
       case .end:
         return
       case .bad(let reason):
-        guard expected.isLast else { throw damaged(at: end, reason) }
+        guard isLast else { throw damaged(at: end, reason) }
         let rest = try reader.rest()
         guard !rest.isVouching else {
           throw damaged(at: end, "\(reason), and it was durable, as a frame behind it says")

@@ -77,10 +77,7 @@ struct SystemFiles: FileLayer {
   private func open(
     _ path: String, flags: Int32, _ action: String
   ) throws(FileFailure) -> OpenFile {
-    let descriptor = uninterrupted {
-      // SAFETY: the path lives through the call; see the head of this file.
-      unsafe Libc.open(path, flags | O_CLOEXEC, 0o666)
-    }
+    let descriptor = uninterrupted { Paths.openFile(path, flags | O_CLOEXEC, mode: 0o666) }
     guard descriptor >= 0 else { throw FileFailure(action, path, code: errno) }
     return OpenFile(descriptor: descriptor, path: path)
   }
@@ -156,8 +153,7 @@ struct SystemFiles: FileLayer {
   }
 
   func rename(_ path: String, to newPath: String) throws(FileFailure) {
-    // SAFETY: both paths live through the call; see the head of this file.
-    let isDone = unsafe Libc.rename(path, newPath) == 0
+    let isDone = Paths.renameFile(path, to: newPath)
     guard isDone else { throw FileFailure("rename", path, code: errno) }
   }
 
@@ -172,17 +168,7 @@ extension FileFailure: CustomStringConvertible {
   public var description: String { "cannot \(action) \(path): \(reason)" }
 
   /// The system's words for the error.
-  public var reason: String {
-    // SAFETY: strerror returns a string that ends with a zero. It may be overwritten by the next call
-    // in another thread where the number is unknown to the system, which one of its own is not.
-    unsafe String(cString: strerror(code))
-  }
-
-  /// The error number for a disk that is full.
-  static var noRoomCode: Int32 { ENOSPC }
-
-  /// The error number for a file that does not give what it holds.
-  static var inputOutputCode: Int32 { EIO }
+  public var reason: String { SystemError.text(of: code) }
 
   /// Whether there was no room: on the disk, in the user's share, or in a file.
   var isForWantOfRoom: Bool { code == ENOSPC || code == EDQUOT || code == EFBIG }

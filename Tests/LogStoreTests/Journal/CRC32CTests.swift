@@ -18,7 +18,7 @@ import Testing
     ] as [(bytes: [UInt8], checksum: UInt32)])
   func knownBytesHaveTheirKnownChecksum(bytes: [UInt8], checksum: UInt32) {
     #expect(CRC32C.checksum(bytes.bytes) == checksum)
-    #expect(Self.naive(bytes) == checksum)
+    #expect(NaiveJournal.checksum(bytes[...]) == UInt64(checksum))
   }
 
   @Test func everyLengthAgreesWithTheNaiveTwin() {
@@ -26,25 +26,8 @@ import Testing
     let bytes = (0..<200).map { _ in UInt8.random(in: 0...255, using: &random) }
     for start in 0..<9 {
       for end in start...bytes.count {
-        let part = Array(bytes[start..<end])
-        #expect(CRC32C.checksum(bytes.bytes.extracting(start..<end)) == Self.naive(part))
-      }
-    }
-  }
-
-  @Test func aChecksumGoesOnWhereAnotherEnded() {
-    let bytes = (0..<100).map { UInt8($0 * 7 & 0xFF) }
-    let whole = CRC32C.checksum(bytes.bytes)
-    for cut in 0...100 {
-      let first = CRC32C.checksum(bytes.bytes.extracting(0..<cut))
-      #expect(CRC32C.checksum(bytes.bytes.extracting(cut..<100), continuing: first) == whole)
-    }
-  }
-
-  private static func naive(_ bytes: [UInt8]) -> UInt32 {
-    ~bytes.reduce(~0) { before, byte in
-      (0..<8).reduce(before ^ UInt32(byte)) { remainder, _ in
-        remainder & 1 == 1 ? remainder >> 1 ^ CRC32C.polynomial : remainder >> 1
+        let expected = UInt32(NaiveJournal.checksum(bytes[start..<end]))
+        #expect(CRC32C.checksum(bytes.bytes.extracting(start..<end)) == expected)
       }
     }
   }

@@ -8,6 +8,7 @@ import Testing
     ("n0", "n0"), ("a-b_9", "a-b_9"), ("", "%"), (".", "%2e"), ("..", "%2e%2e"),
     ("../../etc", "%2e%2e%2f%2e%2e%2fetc"), ("N0", "%4e0"), ("%", "%25"), ("a b", "a%20b"),
     ("\u{0}", "%00"), ("é", "%c3%a9"), ("%2e", "%252e"),
+    (String(repeating: "a", count: 201), String(repeating: "a", count: 182) + "%-9a253eda0ce95884"),
   ])
   func anOwnersNameIsWrittenSafely(owner: String, name: String) {
     #expect(JournalDirectory.name(of: Array(owner.utf8)) == name)

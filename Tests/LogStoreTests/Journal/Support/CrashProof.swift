@@ -4,64 +4,49 @@ import TestSupport
 
 /// Runs a journal on a simulated disk, stops it after each call, and looks at what is left.
 ///
-/// Three things may happen at each moment: the process is killed, and what the system shows is all
-/// there; or the power is cut, and any mixture is left; and then a second process opens the journal,
-/// goes on, and the same happens to it. In each case what is found must be the first so many of the
-/// batches that were sent, and all that had been promised must be among them.
+/// At each moment the process may be killed, which loses nothing, or the power may be cut, which leaves
+/// any mixture of old and new sectors. Then a second process opens the journal, goes on, and suffers the
+/// same. Recovery must always find a prefix of the batches that were sent, with all that were promised.
 struct CrashProof {
-  /// What was found wrong, in words.
-  private(set) var complaints: [String] = []
+  struct Scenario {
+    var name: String
+    var policy = Journal.SyncPolicy.always
+    /// How many syncs succeed before one fails; nil: all.
+    var failingSync: Int?
+    var capacity = Int.max
+    var pieceByteCount = Int.max
+  }
+
+  /// The first thing that was found wrong; the proof stops there.
+  private(set) var complaint: String?
   /// How many states were recovered from.
   private(set) var stateCount = 0
 
-  var random: SeededGenerator
-  var mutation: SimulatedFiles.Mutation?
-  var policy = Journal.SyncPolicy.always
-  /// A sync that fails, and after how many that do not; a disk of so many bytes.
-  var failingSync: Int?
-  var capacity = Int.max
-  var pieceByteCount = Int.max
-  var batchCount = 10
-  /// How much is found wrong before it looks no further.
-  var complaintCountMax = 5
-  /// Power cuts looked at after each call of the first process, and how many of them go on with a
-  /// second one.
-  var stateLimit = Effort.rounds(16)
-  var secondLifeCount = 1
-
-  private let options: Journal.Options
+  private let scenario: Scenario
+  private let mutation: SimulatedFiles.Mutation?
+  private var random: SeededGenerator
   private var batches = RandomBatches()
-  static let owner: [UInt8] = Array("n0".utf8)
+  private let batchCount = 10
 
-  init(_ random: SeededGenerator, policy: Journal.SyncPolicy = .always) {
+  /// Runs the proof.
+  init(_ scenario: Scenario, mutation: SimulatedFiles.Mutation? = nil, _ random: SeededGenerator) {
+    self.scenario = scenario
+    self.mutation = mutation
     self.random = random
-    self.policy = policy
-    options = Journal.Options(syncPolicy: policy, fileByteCountMax: 1_500)
-  }
-
-  /// Two processes, one after the other.
-  mutating func run() {
     var sent: [[JournalEntry]] = []
-    let first = live(
-      on: SimulatedDisk(directory: "data"), sent: &sent, .init(), promised: 0, isFirst: true)
-    for moment in first.moments where complaints.count < complaintCountMax {
-      let cached = moment.disk
-      check(cached, sent, moment.progress, isKilled: true)
-      for _ in 0..<secondLifeCount {
-        liveAgain(on: cached, after: sent, moment.progress, isKilled: true)
-      }
-      var cuts: [SimulatedDisk] = []
-      var random = self.random
-      moment.disk.forEachPowerCut(limit: stateLimit, &random) { cuts.append($0) }
-      self.random = random
+    let first = live(on: SimulatedDisk(), sent: &sent, .init(), promised: 0, isFirst: true)
+    for moment in first.moments where complaint == nil {
+      check(moment.disk, sent, moment.progress, isKilled: true)
+      let cuts = moment.disk.powerCuts(limit: Effort.rounds(16), &self.random)
       for cut in cuts { check(cut, sent, moment.progress, isKilled: false) }
-      for _ in 0..<secondLifeCount {
-        if let cut = cuts.randomElement(using: &self.random) {
-          liveAgain(on: cut, after: sent, moment.progress, isKilled: false)
-        }
-      }
+      // Second processes take most of the time.
+      guard Effort.isExhaustive || mutation != nil || self.random.oneIn(3) else { continue }
+      liveAgain(on: moment.disk, after: sent, moment.progress, isKilled: true)
+      liveAgain(on: self.random.pick(cuts), after: sent, moment.progress, isKilled: false)
     }
   }
+
+  private mutating func complain(_ text: String) { complaint = complaint ?? text }
 
   /// Opens the journal on a disk, where it has to find `promised` batches at least, and appends more,
   /// recording every moment.
@@ -72,26 +57,27 @@ struct CrashProof {
     let files = SimulatedFiles(disk, mutation: mutation)
     files.isRecording = true
     files.progress = before
-    files.pieceByteCount = pieceByteCount
+    files.pieceByteCount = scenario.pieceByteCount
     var found = JournalCollector()
-    guard let journal = try? found.open(files, options, owner: Self.owner) else {
-      complaints.append("the journal cannot be opened")
+    let options = Journal.Options(syncPolicy: scenario.policy, fileByteCountMax: 1_500)
+    guard let journal = try? found.open(files, options) else {
+      complain("the journal cannot be opened")
       return files
     }
     guard let count = Self.count(of: found.entries, in: sent), count >= promised else {
-      complaints.append("a second process finds other entries than were sent")
+      complain("a second process finds other entries than were sent")
       return files
     }
     // What was handed over when the journal was opened may be polled from now on.
     sent.removeLast(sent.count - count)
     files.progress = .init(sentCount: count, acknowledgedCount: count, durableCount: count)
     if isFirst {
-      if let failingSync { files.fault = (.sync, failingSync, 5) }
-      files.capacity = capacity
+      if let failingSync = scenario.failingSync { files.fault = (.sync, failingSync, 5) }
+      files.capacity = scenario.capacity
     }
     for index in 0..<(isFirst ? batchCount : 2) {
       append(batches.next(&random), to: journal, files, &sent)
-      if policy != .always, index % 3 == 2 {
+      if scenario.policy != .always, index % 3 == 2 {
         let written = files.progress.acknowledgedCount
         if (try? journal.makeDurable()) != nil { files.progress.durableCount = written }
       }
@@ -108,14 +94,12 @@ struct CrashProof {
     _ entries: [JournalEntry], to journal: Journal, _ files: SimulatedFiles,
     _ sent: inout [[JournalEntry]]
   ) {
-    var batch = JournalBatch()
-    for entry in entries { batch.add(entry) }
     sent.append(entries)
     files.progress.sentCount = sent.count
     do throws(JournalError) {
-      try journal.append(&batch)
+      try journal.append(entries)
       files.progress.acknowledgedCount = sent.count
-      if policy == .always { files.progress.durableCount = sent.count }
+      if scenario.policy == .always { files.progress.durableCount = sent.count }
     } catch {
       // Of what is certainly not there nothing may be found from now on. If nobody knows, either may be
       // true, and nothing more is written.
@@ -134,13 +118,9 @@ struct CrashProof {
     var sent = Array(sent.prefix(progress.sentCount))
     let promised = isKilled ? progress.acknowledgedCount : progress.durableCount
     let second = live(on: disk, sent: &sent, progress, promised: promised, isFirst: false)
-    for moment in second.moments where complaints.count < complaintCountMax {
-      var random = self.random
-      var cuts: [SimulatedDisk] = []
-      // Opening is what this process does that the first one did not.
-      let limit = moment.progress == progress ? 48 : 4
-      moment.disk.forEachPowerCut(limit: limit, &random) { cuts.append($0) }
-      self.random = random
+    for moment in second.moments where complaint == nil {
+      // Recovery is new in this process, so it gets more power cuts than appending.
+      let cuts = moment.disk.powerCuts(limit: moment.progress == progress ? 48 : 4, &random)
       for cut in cuts { check(cut, sent, moment.progress, isKilled: false) }
     }
   }
@@ -152,24 +132,21 @@ struct CrashProof {
   ) {
     stateCount += 1
     let event = isKilled ? "a kill" : "a power cut"
-    let files = SimulatedFiles(disk)
-    var found = JournalCollector()
-    do throws(JournalError) {
-      _ = try found.open(files, options, owner: Self.owner)
-    } catch {
-      complaints.append("after \(event) the journal is refused: \(error)")
+    let found = disk.recover()
+    if let error = found.error {
+      complain("after \(event) the journal is refused: \(error)")
       return
     }
     guard let count = Self.count(of: found.entries, in: sent) else {
-      complaints.append("after \(event) something was found that was not sent in this order")
+      complain("after \(event) something was found that was not sent in this order")
       return
     }
     let promised = isKilled ? progress.acknowledgedCount : progress.durableCount
     if count < promised {
-      complaints.append("after \(event) \(count) of \(promised) batches were found")
+      complain("after \(event) \(count) of \(promised) batches were found")
     }
     if count > progress.sentCount {
-      complaints.append("after \(event) a batch was found that had not been sent, or was refused")
+      complain("after \(event) a batch was found that had not been sent, or was refused")
     }
   }
 

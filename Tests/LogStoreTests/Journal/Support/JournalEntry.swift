@@ -22,15 +22,15 @@ struct JournalCollector: JournalVisitor {
   }
 
   mutating func takeRecord(_ payload: RawSpan, of key: RawSpan, at offset: Offset) -> Bool {
-    take(.record(key: [UInt8](key), payload: [UInt8](payload), offset: offset.rawValue))
+    take(.record(key: key.copy, payload: payload.copy, offset: offset.rawValue))
   }
 
   mutating func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool {
-    take(.commit(key: [UInt8](key), offset: offset.rawValue))
+    take(.commit(key: key.copy, offset: offset.rawValue))
   }
 
   mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool {
-    take(.other(kind: kind.rawValue, bytes: [UInt8](bytes)))
+    take(.other(kind: kind.rawValue, bytes: bytes.copy))
   }
 
   /// Opens the journal of a node on a simulated disk, which hands over what it holds.
@@ -42,10 +42,36 @@ struct JournalCollector: JournalVisitor {
   }
 }
 
-extension [UInt8] {
-  init(_ bytes: RawSpan) {
-    self = []
-    append(copying: bytes)
+extension SimulatedDisk {
+  /// Opens the journal on a copy of the disk, and returns what recovery has found.
+  func recover(
+    owner: [UInt8] = [0x6E], refusedIndex: Int? = nil
+  ) -> (entries: [JournalEntry], cut: JournalCut?, error: JournalError?, disk: SimulatedDisk) {
+    let files = SimulatedFiles(self)
+    var found = JournalCollector(refusedIndex: refusedIndex)
+    do {
+      let journal = try found.open(files, owner: owner)
+      return (found.entries, journal.recovery.cut, nil, files.disk)
+    } catch {
+      return (found.entries, nil, error, files.disk)
+    }
+  }
+}
+
+extension Journal {
+  /// Opens the journal on a simulated disk, and ignores its entries.
+  static func open(
+    _ files: SimulatedFiles, _ options: Options = Options()
+  ) throws(JournalError) -> Journal {
+    var found = JournalCollector()
+    return try found.open(files, options)
+  }
+
+  /// Appends entries as one batch.
+  func append(_ entries: [JournalEntry]) throws(JournalError) {
+    var batch = JournalBatch()
+    for entry in entries { batch.add(entry) }
+    try append(&batch)
   }
 }
 

@@ -37,7 +37,6 @@ enum JournalForgery {
       var block = Block(capacity: FrameHeader.byteCount)
       FrameHeader(
         number: number, durableNumber: durable, entryByteCount: UInt32(entries.count),
-        kind: entries.isEmpty ? .mark : .entries,
         entryChecksum: CRC32C.checksum(entries.bytes)
       ).store(in: &block, marker: marker)
       file.append(copying: block.bytes(from: 0, to: FrameHeader.byteCount))

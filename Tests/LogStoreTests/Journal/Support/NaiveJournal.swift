@@ -37,9 +37,10 @@ struct NaiveJournal: Equatable {
     (0..<count).reduce(0) { $0 | UInt64(bytes[position + $1]) << UInt64(8 * $1) }
   }
 
-  private func checksum(_ range: Range<Int>) -> UInt64 {
+  /// CRC-32C, bit by bit.
+  static func checksum(_ bytes: ArraySlice<UInt8>) -> UInt64 {
     var remainder: UInt32 = ~0
-    for byte in bytes[range] {
+    for byte in bytes {
       remainder ^= UInt32(byte)
       for _ in 0..<8 {
         remainder = remainder & 1 == 1 ? remainder >> 1 ^ 0x82F6_3B78 : remainder >> 1
@@ -57,7 +58,7 @@ struct NaiveJournal: Equatable {
     }
     let count = Int(number(at: 12, 4))
     guard count >= 44, count <= bytes.count, count <= 44 + 65_536 else { return nil }
-    guard number(at: count - 4, 4) == checksum(0..<count - 4) else { return nil }
+    guard number(at: count - 4, 4) == Self.checksum(bytes[0..<count - 4]) else { return nil }
     let file = number(at: 16, 8)
     let first = number(at: 24, 8)
     guard file > 0, first > 0, first <= 1 << 62 else { return nil }
@@ -75,7 +76,9 @@ struct NaiveJournal: Equatable {
     at position: Int, _ marker: UInt64
   ) -> (number: UInt64, durable: UInt64, end: Int, isWhole: Bool)? {
     guard position + 40 <= bytes.count, number(at: position, 8) == marker else { return nil }
-    guard number(at: position + 36, 4) == checksum(position..<position + 36) else { return nil }
+    guard number(at: position + 36, 4) == Self.checksum(bytes[position..<position + 36]) else {
+      return nil
+    }
     let frame = number(at: position + 8, 8)
     let durable = number(at: position + 16, 8)
     let count = Int(number(at: position + 24, 4))
@@ -83,7 +86,8 @@ struct NaiveJournal: Equatable {
     guard durable < frame, kind == 1 && count > 0 || kind == 2 && count == 0 else { return nil }
     let end = position + 40 + count
     let isWhole =
-      end <= bytes.count && checksum(position + 40..<end) == number(at: position + 32, 4)
+      end <= bytes.count
+      && Self.checksum(bytes[position + 40..<end]) == number(at: position + 32, 4)
     return (frame, durable, end, isWhole)
   }
 
@@ -160,38 +164,28 @@ extension NaiveJournal {
   /// if nothing is.
   func difference(owner: [UInt8]) -> String? {
     let directory = JournalDirectory(in: "data", of: owner)
-    var disk = SimulatedDisk(directory: "data")
+    var disk = SimulatedDisk()
     disk.files = [.init(durable: bytes, shown: bytes)]
     disk.durableNames[directory.path] = .directory
     disk.durableNames[directory.filePath(1)] = .file(0)
     disk.shownNames = disk.durableNames
-    let files = SimulatedFiles(disk)
-    var found = JournalCollector()
-    do throws(JournalError) {
-      let journal = try found.open(files, owner: owner)
-      guard found.entries == entries else { return "other entries are recovered" }
-      let cut = journal.recovery.cut
-      let expected: End =
-        cut.map { .cut(position: $0.position, wholeFrameCount: $0.wholeFrameCount) } ?? .whole
-      guard end == expected else { return "the journal says \(expected), the twin \(end)" }
-    } catch {
-      // What was handed over before is of no use to anybody, but it was in the file.
-      guard found.entries == entries else { return "other entries are handed over" }
-      switch (error, end) {
-      case (.damaged(_, let position, _), .refused(let expected)) where position == expected: break
-      case (.unknownVersion, .refused(nil)): break
-      default: return "the journal says \(error), the twin \(end)"
-      }
-      return nil
+    let found = disk.recover(owner: owner)
+    guard found.entries == entries else { return "other entries are recovered" }
+    let foundEnd: End
+    switch (found.error, found.cut) {
+    case (nil, nil): foundEnd = .whole
+    case (nil, let cut?):
+      foundEnd = .cut(position: cut.position, wholeFrameCount: cut.wholeFrameCount)
+    case (.damaged(_, let position, _), _): foundEnd = .refused(position: position)
+    case (.unknownVersion, _): foundEnd = .refused(position: nil)
+    case (let error?, _): return "the journal says \(error), the twin \(end)"
     }
-    // Whatever it was, it is now a journal that is whole and has the same entries.
-    var again = JournalCollector()
-    do throws(JournalError) {
-      let journal = try again.open(SimulatedFiles(files.disk), owner: owner)
-      guard journal.recovery.cut == nil else { return "what was cut off is cut off again" }
-    } catch {
-      return "what was recovered is refused: \(error)"
-    }
+    guard foundEnd == end else { return "the journal says \(foundEnd), the twin \(end)" }
+    guard found.error == nil else { return nil }
+    // Recovery has left a whole journal with the same entries.
+    let again = found.disk.recover(owner: owner)
+    if let error = again.error { return "what was recovered is refused: \(error)" }
+    guard again.cut == nil else { return "what was cut off is cut off again" }
     return again.entries == entries ? nil : "the second recovery has other entries"
   }
 }

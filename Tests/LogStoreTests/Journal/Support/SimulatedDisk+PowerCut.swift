@@ -35,43 +35,31 @@ extension SimulatedDisk {
     return (pendingNames.count, sizes, sectors)
   }
 
-  /// Calls `body` with what is left after each power cut that is possible now: with all of them if they
-  /// are at most `limit`, else with so many, drawn at random.
-  func forEachPowerCut(
-    limit: Int, _ random: inout SeededGenerator, _ body: (SimulatedDisk) -> Void
-  ) {
+  /// The disks that a power cut can leave now; a random sample if there are more than `limit`.
+  func powerCuts(limit: Int, _ random: inout SeededGenerator) -> [SimulatedDisk] {
     let choices = choices
     let radixes =
       [Int](repeating: 2, count: choices.names) + choices.sizes + choices.sectors.map(\.ways.count)
     var total = 1
     for radix in radixes where total <= limit { total *= radix }
     if total <= limit {
-      for number in 0..<total {
+      return (0..<total).map { number in
         var rest = number
         let digits = radixes.map { radix in
           defer { rest /= radix }
           return rest % radix
         }
-        body(afterPowerCut(choosing: digits, choices.sectors))
+        return afterPowerCut(choosing: digits, choices.sectors)
       }
-      return
     }
-    for round in 0..<limit {
+    return (0..<limit).map { round in
       let digits = radixes.map { radix in
-        switch round {
-        case 0: return 0
-        case 1: return radix - 1
-        // Nearly all is there, or nearly nothing, as often as anything else.
-        case let odd where odd % 3 == 1:
-          return Int.random(in: 0..<8, using: &random) == 0
-            ? Int.random(in: 0..<radix, using: &random) : radix - 1
-        case let odd where odd % 3 == 2:
-          return Int.random(in: 0..<8, using: &random) == 0
-            ? Int.random(in: 0..<radix, using: &random) : 0
-        default: return Int.random(in: 0..<radix, using: &random)
-        }
+        // First nothing is left, then all; then in turn nearly nothing, anything, and nearly all.
+        let isRandom = round >= 2 && (round % 3 == 0 || random.oneIn(8))
+        if isRandom { return Int.random(in: 0..<radix, using: &random) }
+        return round % 3 == 1 ? radix - 1 : 0
       }
-      body(afterPowerCut(choosing: digits, choices.sectors))
+      return afterPowerCut(choosing: digits, choices.sectors)
     }
   }
 
@@ -90,11 +78,7 @@ extension SimulatedDisk {
       !path.contains("/") || names[Self.parent(of: path)] == .directory
     }
     disk.shownNames = disk.durableNames
-    var sizes: [Int] = []
-    for file in files {
-      let versions = [file.durable] + file.pending
-      sizes.append(versions[digits.removeFirst()].count)
-    }
+    let sizes = files.map { ([$0.durable] + $0.pending)[digits.removeFirst()].count }
     for (index, file) in files.enumerated() {
       let end = ([file.durable] + file.pending).map(\.count).max() ?? 0
       disk.files[index].durable += [UInt8](repeating: 0, count: end - file.durable.count)
@@ -106,10 +90,8 @@ extension SimulatedDisk {
       disk.files[choice.file].durable.replaceSubrange(start..<end, with: way[..<(end - start)])
     }
     for index in disk.files.indices {
-      disk.files[index].durable = Array(disk.files[index].durable.prefix(sizes[index]))
-      disk.files[index].pending = []
-      disk.files[index].forgotten = []
-      disk.files[index].shown = disk.files[index].durable
+      let content = Array(disk.files[index].durable.prefix(sizes[index]))
+      disk.files[index] = File(durable: content, shown: content)
     }
     return disk
   }

@@ -43,24 +43,16 @@ struct SimulatedDisk {
   }
 
   var files: [File] = []
-  var durableNames: [String: Entry]
-  var shownNames: [String: Entry]
+  var durableNames = ["data": Entry.directory]
+  var shownNames = ["data": Entry.directory]
   var pendingNames: [NameChange] = []
-
-  init(directory: String) {
-    durableNames = [directory: .directory]
-    shownNames = durableNames
-  }
 
   // MARK: What the system does
 
   /// Changes the bytes of `range`, or the size, so that `content` is shown.
   mutating func change(_ file: Int, in range: Range<Int>, to content: [UInt8]) {
-    for sector in range.lowerBound / Self.sectorByteCount..<range.upperBound
-      / Self.sectorByteCount + 1
-    {
-      files[file].forgotten.remove(sector)
-    }
+    files[file].forgotten.subtract(
+      range.lowerBound / Self.sectorByteCount...range.upperBound / Self.sectorByteCount)
     files[file].shown = content
     files[file].pending.append(files[file].persistent(content))
   }

@@ -21,7 +21,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
   /// Takes writes in pieces of so many bytes.
   var pieceByteCount = Int.max
   private(set) var syncCount = 0
-  private var openFiles: [Int32: (file: Int, path: String)] = [:]
+  private var openFiles: [Int32: Int] = [:]
   private var nextDescriptor: Int32 = 3
   private var lockedFiles: Set<Int> = []
   private var syncedDirectories: Set<String> = []
@@ -78,7 +78,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     case lastByteLeftOut
   }
 
-  init(_ disk: SimulatedDisk, mutation: Mutation? = nil) {
+  init(_ disk: SimulatedDisk = SimulatedDisk(), mutation: Mutation? = nil) {
     self.disk = disk
     self.mutation = mutation
   }
@@ -101,16 +101,8 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
 
   func makeDirectory(_ path: String) throws(FileFailure) {
     try failIfDue(.makeDirectory, path)
-    switch disk.shownNames[path] {
-    case .directory: return
-    case .file: throw FileFailure("use as a directory", path, code: ENOTDIR)
-    case nil: break
-    }
-    let parent = SimulatedDisk.parent(of: path)
-    guard disk.shownNames[parent] == .directory else {
-      throw FileFailure("use as a directory", parent, code: ENOENT)
-    }
-    disk.change(.init(directory: parent, added: (path, .directory)))
+    guard disk.shownNames[path] == nil else { return }
+    disk.change(.init(directory: SimulatedDisk.parent(of: path), added: (path, .directory)))
     record()
   }
 
@@ -177,12 +169,12 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
       record()
     }
     nextDescriptor += 1
-    openFiles[nextDescriptor] = (file, name)
+    openFiles[nextDescriptor] = file
     return OpenFile(descriptor: nextDescriptor, path: path)
   }
 
   func close(_ file: OpenFile) {
-    if let open = openFiles.removeValue(forKey: file.descriptor) { lockedFiles.remove(open.file) }
+    if let open = openFiles.removeValue(forKey: file.descriptor) { lockedFiles.remove(open) }
   }
 
   /// How many files have not been closed.
@@ -192,7 +184,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     guard let open = openFiles[file.descriptor] else {
       throw FileFailure("use", file.path, code: EBADF)
     }
-    return open.file
+    return open
   }
 
   func lock(_ file: OpenFile) throws(FileFailure) -> Bool {
@@ -219,8 +211,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     try failIfDue(.write, file.path)
     let index = try index(file)
     var content = disk.files[index].shown
-    var new: [UInt8] = []
-    new.append(copying: bytes)
+    var new = bytes.copy
     var start = position
     if mutation == .noTakingBack { start = max(start, content.count) }
     if mutation == .noRewriting, start + new.count <= content.count { return new.count }
@@ -282,8 +273,6 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     header.durableNumber = header.number - 1
     var block = Block(capacity: 40)
     header.store(in: &block, marker: marker)
-    var new: [UInt8] = []
-    new.append(copying: block.bytes(from: 0, to: 40))
-    bytes.replaceSubrange(0..<40, with: new)
+    bytes.replaceSubrange(0..<40, with: block.bytes(from: 0, to: 40).copy)
   }
 }
