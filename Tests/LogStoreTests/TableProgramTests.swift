@@ -9,17 +9,13 @@ import Testing
 /// Method: see `TableProgram`. A program that fails is printed; it becomes a seed of the fuzz target,
 /// and all seeds are run here.
 @Suite struct TableProgramTests {
-  @Test func shortProgramsAtRandomAnswerAsTheNaiveTwin() {
+  @Test(arguments: [(40, 60), (1, 1_000)])
+  func randomProgramsAnswerAsTheNaiveTwin(count: Int, operationCount: Int) {
     var random = SeededGenerator()
-    for _ in 0..<Effort.rounds(40) {
-      Self.expectAgreement(onBytes: 360, operationCountMax: 60, &random)
-    }
-  }
-
-  @Test func longProgramsAtRandomAnswerAsTheNaiveTwin() {
-    var random = SeededGenerator()
-    for _ in 0..<Effort.rounds(1) {
-      Self.expectAgreement(onBytes: 5_000, operationCountMax: 1_000, &random)
+    for _ in 0..<Effort.rounds(count) {
+      let program = (0..<6 * operationCount).map { _ in UInt8.random(in: 0...255, using: &random) }
+      let complaint = TableProgram.complaint(about: program, operationCountMax: operationCount)
+      #expect(complaint == nil, "\(program)")
     }
   }
 
@@ -33,13 +29,5 @@ import Testing
       let complaint = TableProgram.complaint(about: program, operationCountMax: 100)
       #expect(complaint == nil, "\(seed.lastPathComponent)")
     }
-  }
-
-  static func expectAgreement(
-    onBytes byteCount: Int, operationCountMax: Int, _ random: inout SeededGenerator
-  ) {
-    let program = (0..<byteCount).map { _ in UInt8.random(in: 0...255, using: &random) }
-    let complaint = TableProgram.complaint(about: program, operationCountMax: operationCountMax)
-    #expect(complaint == nil, "\(program)")
   }
 }

@@ -81,15 +81,6 @@ struct Block: ~Copyable {
       littleEndian: unsafe address(position, byteCount: 8).loadUnaligned(as: UInt64.self))
   }
 
-  /// The 4 bytes from `position`, the first one lowest.
-  @inlinable
-  @inline(__always)
-  func load32(at position: Int) -> UInt32 {
-    // SAFETY: as in `load64`.
-    UInt32(
-      littleEndian: unsafe address(position, byteCount: 4).loadUnaligned(as: UInt32.self))
-  }
-
   /// The 2 bytes from `position`, the first one lowest.
   @inlinable
   @inline(__always)

@@ -5,18 +5,10 @@
 /// in the lower; the length is the caller's to keep.
 struct ByteArena: ~Copyable {
   private(set) var chunks = OwnedArray<Block>()
-  /// The chunk that is being filled; `nil` until the first string comes that shares one.
-  private var open: OpenChunk?
+  /// The shared chunk that is being filled; `nil` until there is one.
+  private var open: (chunk: Int, usedByteCount: Int)?
   /// Bytes allocated for the strings.
   private var chunkFootprint = 0
-
-  /// A chunk of the arena that has room.
-  private struct OpenChunk {
-    var chunk: Int
-    var usedByteCount = 0
-  }
-
-  init() {}
 
   static var chunkByteCount: Int { (1 << 16) - 8 }
 
@@ -39,14 +31,12 @@ struct ByteArena: ~Copyable {
     guard byteCount <= Self.largestSharedByteCount else {
       return store(bytes, in: newChunk(byteCount), at: 0)
     }
-    var target = open ?? OpenChunk(chunk: newChunk(Self.chunkByteCount))
-    if target.usedByteCount + byteCount > Self.chunkByteCount {
-      target = OpenChunk(chunk: newChunk(Self.chunkByteCount))
+    var (chunk, position) = open ?? (newChunk(Self.chunkByteCount), 0)
+    if position + byteCount > Self.chunkByteCount {
+      (chunk, position) = (newChunk(Self.chunkByteCount), 0)
     }
-    let place = store(bytes, in: target.chunk, at: target.usedByteCount)
-    target.usedByteCount += byteCount
-    open = target
-    return place
+    open = (chunk, position + byteCount)
+    return store(bytes, in: chunk, at: position)
   }
 
   private mutating func store(_ bytes: RawSpan, in chunk: Int, at position: Int) -> UInt64 {

@@ -79,24 +79,6 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
     }
   }
 
-  /// The element at `index`, in place and unchecked.
-  ///
-  /// SAFETY: the caller has shown that `index` is in `0..<count`.
-  @inlinable
-  @unsafe
-  subscript(unchecked index: Int) -> Element {
-    @inline(__always)
-    unsafeAddress {
-      assert(UInt(bitPattern: index) < UInt(bitPattern: count), "no such element")
-      return unsafe UnsafePointer(address(unchecked: index))
-    }
-    @inline(__always)
-    unsafeMutableAddress {
-      assert(UInt(bitPattern: index) < UInt(bitPattern: count), "no such element")
-      return unsafe address(unchecked: index)
-    }
-  }
-
   /// SAFETY: the caller has shown that `index` is in `0..<count`.
   @inlinable
   @inline(__always)

@@ -84,7 +84,6 @@ extension JournalBatch {
   ///
   /// - Precondition: the batch does not come to hold more than `byteCountMax` bytes.
   public mutating func add(_ entry: ReplicationEntry) {
-    let none: [UInt8] = []
-    add(entry, of: none.bytes)
+    add(entry, of: RawSpan())
   }
 }

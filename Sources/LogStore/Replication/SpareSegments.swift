@@ -24,7 +24,9 @@ struct SpareSegments: ~Copyable {
     if count > 0 {
       count -= 1
       swap(&segment, &segments[count])
-      segment.removeAll(beginningAt: base)
+      segment.recordByteCount = 0
+      segment.count = 0
+      segment.base = base
     }
     // A node's own records never have neighbouring offsets.
     segment.slotByteCount = UInt8(Segment.sparseSlotByteCount)
@@ -44,14 +46,5 @@ struct SpareSegments: ~Copyable {
       swap(&used, &segments[count])
     }
     count += 1
-  }
-}
-
-extension Segment {
-  /// Forgets all records, and keeps the memory.
-  fileprivate mutating func removeAll(beginningAt base: Offset) {
-    recordByteCount = 0
-    count = 0
-    self.base = base
   }
 }

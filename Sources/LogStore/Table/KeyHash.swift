@@ -1,3 +1,5 @@
+import Platform
+
 // A hash in the manner of wyhash: each step multiplies two 64-bit words to 128 bits and folds the
 // halves into each other. Both factors are mixed with secrets drawn at random when the table is
 // made, so that keys that collide cannot be chosen without knowing them.
@@ -9,19 +11,12 @@ struct KeyHash: Sendable {
   @usableFromInline let second: UInt64
   @usableFromInline let third: UInt64
 
-  /// Derives the secrets from `seed` by splitmix64.
+  /// Derives the secrets from `seed`.
   init(seed: UInt64) {
-    var state = seed
-    func next() -> UInt64 {
-      state &+= 0x9E37_79B9_7F4A_7C15
-      var word = state
-      word = (word ^ word >> 30) &* 0xBF58_476D_1CE4_E5B9
-      word = (word ^ word >> 27) &* 0x94D0_49BB_1331_11EB
-      return word ^ word >> 31
-    }
-    first = next()
-    second = next() | 1
-    third = next() | 1
+    var random = SplitMix64(seed: seed)
+    first = random.next()
+    second = random.next() | 1
+    third = random.next() | 1
   }
 
   /// The hash of a key of up to 8 bytes, packed.

@@ -1,5 +1,4 @@
 import Platform
-import Synchronization
 
 /// All logs by their keys, without a lock.
 ///
@@ -20,11 +19,7 @@ public struct LogTable: ~Copyable {
   @usableFromInline var recordByteCount = 0
   /// Bytes allocated for segments.
   @usableFromInline var segmentFootprint = 0
-  /// Keeps the table at its address.
-  ///
-  /// A type with an atomic is passed by reference; without it each call of a method that only reads
-  /// was given a copy of the 150 bytes above.
-  private let anchor = Atomic(false)
+  private let anchor = Anchor()
 
   /// Makes a table without logs.
   ///
@@ -143,9 +138,7 @@ extension LogTable {
     index.insert(hash, logIndex)
     return logIndex
   }
-}
 
-extension LogTable {
   /// Adds the key of a log to `bytes`.
   ///
   /// - Complexity: O(n) in its bytes.

@@ -17,15 +17,14 @@ import Testing
 
   /// Runs `body` on `count` threads and waits for all.
   static func onThreads(_ count: Int, _ body: @escaping @Sendable (Int) -> Void) {
-    let threads = (0..<count).map { index in
-      let done = DispatchSemaphore(value: 0)
+    let done = DispatchSemaphore(value: 0)
+    for index in 0..<count {
       Thread.detachNewThread {
         body(index)
         done.signal()
       }
-      return done
     }
-    for done in threads { done.wait() }
+    for _ in 0..<count { done.wait() }
   }
 
   @Test(arguments: [(1, 1), (1, 3), (3, 1), (4, 4), (0, 4), (4, 0)])

@@ -12,8 +12,6 @@ import Testing
     return sum
   }
 
-  static func makeLog() -> Log { Log(keyWord: 0, keyByteCount: 0) }
-
   @Test func aLogIsOneCacheLine() {
     #expect(MemoryLayout<Log>.size == 64)
     #expect(MemoryLayout<Segment>.stride == 32)
@@ -22,13 +20,13 @@ import Testing
   @Test(arguments: [0, 1, 2, 3])
   func recordsOfAllSizesAreSealedInOrderAndEveryByteIsCounted(round: Int) {
     var random = SeededGenerator("recordsOfAllSizesAreSealedInOrderAndEveryByteIsCounted \(round)")
-    var log = Self.makeLog()
+    var log = Log(keyWord: 0, keyByteCount: 0)
     var allocated = 0
     var next: Int64 = 0
     for _ in 0..<300 {
       next += [0, 0, 0, 1, 1 << 33].randomElement(using: &random) ?? 0
       let sizes = [0...20, 900...1_100, 16_000...16_400, 65_400...65_700, 100_000...100_000]
-      let size = sizes.randomElement(using: &random).map { Int.random(in: $0, using: &random) } ?? 0
+      let size = Int.random(in: random.pick(sizes), using: &random)
       let payload = Array(repeating: UInt8(0x61), count: size)
       let added = log.append(payload.span.bytes, at: Offset(next))
       #expect(added.recordByteCount == NaiveTable.form((next, payload)).count + 1)
@@ -45,7 +43,7 @@ import Testing
   }
 
   @Test func aRecordOfMoreThanAQuarterSegmentStandsAlone() {
-    var log = Self.makeLog()
+    var log = Log(keyWord: 0, keyByteCount: 0)
     let small: [UInt8] = [0x31]
     let large = Array(repeating: UInt8(0x61), count: 70_000)
     for offset in 0..<6 {
@@ -60,7 +58,7 @@ import Testing
   }
 
   @Test func fullSegmentsNeverMoveAndTheNextBeginsAtFullSize() {
-    var log = Self.makeLog()
+    var log = Log(keyWord: 0, keyByteCount: 0)
     let payload = Array(repeating: UInt8(0x61), count: 100)
     while log.sealed.count < 2 { _ = log.append(payload.span.bytes, at: log.endOffset) }
     let first = unsafe log.sealed[0].block.start
@@ -70,7 +68,7 @@ import Testing
   }
 
   @Test func offsetsFarApartDoNotEachTakeAFullSegment() {
-    var log = Self.makeLog()
+    var log = Log(keyWord: 0, keyByteCount: 0)
     let payload: [UInt8] = [0x31]
     for index in 0..<1_000 as Range<Int64> {
       _ = log.append(payload.span.bytes, at: Offset(index << 40))
@@ -79,7 +77,7 @@ import Testing
   }
 
   @Test func aCommittedOffsetOnlyMovesForward() {
-    var log = Self.makeLog()
+    var log = Log(keyWord: 0, keyByteCount: 0)
     for (committed, expected) in [(-5, -5), (3, 3), (2, 3), (3, 3), (.max, .max), (0, .max)]
       as [(Int64, Int64)]
     {

@@ -5,8 +5,6 @@ import Testing
 
 /// Records that are added in one piece stand there as if they had been added one by one.
 @Suite struct SegmentCopyingTests {
-  typealias Record = SegmentTests.Record
-
   /// Records from an offset on, with gaps where they are sparse.
   private static func records(
     from offset: Int64, count: Int, isSparse: Bool, _ random: inout SeededGenerator
@@ -19,27 +17,17 @@ import Testing
     }
   }
 
-  private static func segment(_ records: [Record], base: Int64 = 0) -> Segment {
-    var segment = Segment(base: Offset(base))
-    for record in records { #expect(append(record, to: &segment)) }
-    return segment
-  }
-
-  private static func append(_ record: Record, to segment: inout Segment) -> Bool {
-    SegmentTests.append(record, to: &segment)
-  }
-
   @Test(arguments: [false, true], [false, true])
   func recordsAddedInOnePieceStandAsIfAddedOneByOne(isSparse: Bool, isOtherSparse: Bool) {
     var random = SeededGenerator("recordsAddedInOnePiece \(isSparse) \(isOtherSparse)")
     for _ in 0..<40 {
       let count = random.pick([0, 1, 2, 16, 100])
       var expected = Self.records(from: 5, count: count, isSparse: isSparse, &random)
-      var segment = Self.segment(expected, base: 5)
+      var segment = Segment(expected)
       let next = (expected.last?.offset ?? 4) + 1 + (random.oneIn(2) ? 0 : 7)
       let others = Self.records(
         from: next, count: Int.random(in: 1...60, using: &random), isSparse: isOtherSparse, &random)
-      let other = Self.segment(others, base: next)
+      let other = Segment(others)
       let first = Int.random(in: 0..<others.count, using: &random)
       let range = first..<Int.random(in: first + 1...others.count, using: &random)
 
@@ -47,11 +35,11 @@ import Testing
       let added = others[range]
       #expect(byteCount == added.reduce(0) { $0 + NaiveTable.form($1).count + 1 })
       expected += added
-      SegmentTests.expect(segment, holds: expected)
+      segment.expect(expected)
       // It can go on as any other.
       let last = Record((expected.last?.offset ?? 0) + 1, [0x39])
-      #expect(Self.append(last, to: &segment) == true)
-      SegmentTests.expect(segment, holds: expected + [last])
+      #expect(segment.append(last) == true)
+      segment.expect(expected + [last])
     }
   }
 
@@ -74,25 +62,23 @@ import Testing
     let payload: [UInt8] = [0x31]
     for (room, isTaken) in [(40, true), (39, false)] {
       let records = Self.records(leaving: room)
-      var segment = Self.segment(records)
+      var segment = Segment(records)
       let next = Int64(records.count)
       // Four records of `[66,1],` and slots of two bytes, the last one with a longer payload: 40 bytes.
       var others: [Record] = (0..<4).map { (next + $0, payload) }
       others[3].payload = [0x31, 0x31, 0x31, 0x31, 0x31]
-      let other = Self.segment(others, base: next)
-      #expect((segment.append(0..<4, of: other) != nil) == isTaken)
-      SegmentTests.expect(segment, holds: isTaken ? records + others : records)
+      #expect((segment.append(0..<4, of: Segment(others)) != nil) == isTaken)
+      segment.expect(isTaken ? records + others : records)
     }
   }
 
   @Test func offsetsTooFarApartAreLeftToAnotherSegment() {
     for (distance, isTaken) in [(Int64(UInt16.max), true), (Int64(UInt16.max) + 1, false)] {
       let records: [Record] = [(3, [0x31])]
-      var segment = Self.segment(records, base: 3)
+      var segment = Segment(records)
       let others: [Record] = [(3 + distance - 1, [0x32]), (3 + distance, [0x33])]
-      let other = Self.segment(others, base: 3 + distance - 1)
-      #expect((segment.append(0..<2, of: other) != nil) == isTaken)
-      SegmentTests.expect(segment, holds: isTaken ? records + others : records)
+      #expect((segment.append(0..<2, of: Segment(others)) != nil) == isTaken)
+      segment.expect(isTaken ? records + others : records)
     }
   }
 
@@ -100,10 +86,10 @@ import Testing
   @Test func moreThanASegmentTakesOfOneRecordIsLeftToBeAddedOneByOne() {
     var segment = Segment(base: 0)
     let others: [Record] = (0..<17).map { ($0, Array(repeating: 0x61, count: 1_000)) }
-    let other = Self.segment(others)
+    let other = Segment(others)
     #expect(segment.append(0..<17, of: other) == nil)
     #expect(segment.recordCount == 0)
     #expect(segment.append(0..<16, of: other) != nil)
-    SegmentTests.expect(segment, holds: Array(others.prefix(16)))
+    segment.expect(Array(others.prefix(16)))
   }
 }

@@ -24,41 +24,32 @@ import Testing
   }
 
   @Test func sixteenSmallRecordsFitTheThirdSize() {
-    var segment = Segment(base: 0)
-    for value in 1...16 {
-      let payload = Array(String(value).utf8)
-      #expect(SegmentTests.append((Int64(value - 1), payload), to: &segment) == true)
-    }
+    let segment = Segment((0..<16).map { ($0, Array(String($0 + 1).utf8)) })
     #expect(segment.block.byteCount == 152)
   }
 
   @Test func aRecordThatWouldOutgrowTheLimitIsRefusedUnchanged() {
     for isSparse in [false, true] {
       var segment = Segment(base: 0)
-      var records: [SegmentTests.Record] = []
+      var records: [Record] = []
       while true {
         let offset = Int64(records.count) + (isSparse && records.count > 2 ? 5 : 0)
         let record = (offset, Array(repeating: UInt8(0x61), count: 1_000))
-        guard SegmentTests.append(record, to: &segment) else { break }
+        guard segment.append(record) else { break }
         records.append(record)
       }
       #expect(segment.isDense == !isSparse)
       #expect(segment.block.byteCount <= Segment.largestByteCount)
       #expect(Segment.largestByteCount - Int(segment.recordByteCount) < 2_000)
-      SegmentTests.expect(segment, holds: records)
+      segment.expect(records)
     }
   }
 
   @Test func aFullDenseSegmentRefusesToBecomeSparse() {
-    var segment = Segment(base: 0)
-    var records: [SegmentTests.Record] = []
-    // Of 13 bytes and a slot of 2 each: with slots of 4 they would not fit 64 KiB.
-    for offset in 0..<4_000 as Range<Int64> {
-      let payload = Array(repeating: UInt8(0x61), count: 10 - String(offset).count)
-      records.append((offset, payload))
-      #expect(SegmentTests.append((offset, payload), to: &segment) == true)
-    }
-    #expect(SegmentTests.append((5_000, [0x31]), to: &segment) == false)
+    // Each takes 14 bytes and a slot of 2; with slots of 4 they would not fit into 64 KiB.
+    let records = (0..<4_000).map { record(at: $0, size: 10 - String($0).count) }
+    var segment = Segment(records)
+    #expect(segment.append((5_000, [0x31])) == false)
     #expect(segment.isDense == true)
     #expect(segment.recordCount == records.count)
     #expect(segment.endOffset == 4_000)
@@ -66,11 +57,10 @@ import Testing
 
   @Test func anOffsetMoreThan16BitsAboveTheBaseIsRefused() {
     for (distance, isTaken) in [(Int64(UInt16.max), true), (Int64(UInt16.max) + 1, false)] {
-      var segment = Segment(base: 0)
-      #expect(SegmentTests.append((100, [0x31]), to: &segment) == true)
-      #expect(SegmentTests.append((100 + distance, [0x32]), to: &segment) == isTaken)
+      var segment = Segment([(100, [0x31])])
+      #expect(segment.append((100 + distance, [0x32])) == isTaken)
       let last = isTaken ? [(offset: 100 + distance, payload: [UInt8(0x32)])] : []
-      SegmentTests.expect(segment, holds: [(100, [0x31])] + last)
+      segment.expect([(100, [0x31])] + last)
     }
   }
 }

@@ -5,13 +5,11 @@ import Testing
 /// A range ends with the last record that fits, for every start and every limit.
 @Suite struct SegmentRangeTests {
   @Test func everyLimitFromEveryStartGivesWhatFits() {
-    var segment = Segment(base: 0)
-    let forms = (0..<12).map { NaiveTable.form((Int64($0), Array(repeating: 0x61, count: $0))) }
-    for offset in 0..<forms.count {
-      let payload = Array(repeating: UInt8(0x61), count: offset)
-      #expect(SegmentTests.append((Int64(offset), payload), to: &segment) == true)
-    }
-    for first in 0..<forms.count {
+    #expect(Segment(base: 0).range(from: 0, byteLimit: .max, atLeast: 1).recordCount == 0)
+    let records = (0..<12).map { record(at: $0, size: $0) }
+    let segment = Segment(records)
+    let forms = records.map(NaiveTable.form)
+    for first in 0...forms.count {
       for byteLimit in -1...Int(segment.recordByteCount) {
         for least in [0, 1, 2, 3, .max, .min] {
           var expected: [UInt8] = []
@@ -29,12 +27,5 @@ import Testing
         }
       }
     }
-  }
-
-  @Test func behindTheLastRecordThereIsNothing() {
-    var segment = Segment(base: 0)
-    #expect(segment.range(from: 0, byteLimit: .max, atLeast: 1).recordCount == 0)
-    #expect(SegmentTests.append((0, [0x31]), to: &segment) == true)
-    #expect(segment.range(from: 1, byteLimit: .max, atLeast: 1).recordCount == 0)
   }
 }

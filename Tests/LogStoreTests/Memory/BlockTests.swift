@@ -6,6 +6,8 @@ import Testing
 @Suite struct BlockTests {
   static let guardByte: UInt8 = 0xEE
 
+  func guards(_ count: Int) -> [UInt8] { Array(repeating: Self.guardByte, count: count) }
+
   static func filledBlock(_ byteCount: Int) -> Block {
     var block = Block(capacity: byteCount)
     for position in 0..<byteCount { block.store(guardByte, at: position) }
@@ -15,22 +17,11 @@ import Testing
   @Test(arguments: 0...70)
   func aCopyWritesItsBytesAndNoOthers(byteCount: Int) {
     let source = (0..<byteCount).map { UInt8($0 + 1) }
-    for position in 0...17 {
+    for position in Array(0...17) + [40] {
       var block = Self.filledBlock(byteCount + 40)
       block.copy(source.span.bytes, to: position)
-      let expected =
-        Array(repeating: Self.guardByte, count: position) + source
-        + Array(repeating: Self.guardByte, count: 40 - position)
+      let expected = guards(position) + source + guards(40 - position)
       #expect(block.bytes(from: 0, to: block.byteCount).array == expected)
-    }
-  }
-
-  @Test func aCopyMayEndWithTheBlock() {
-    for byteCount in 1...70 {
-      var block = Self.filledBlock(byteCount)
-      let source = (0..<byteCount).map { UInt8($0) }
-      block.copy(source.span.bytes, to: 0)
-      #expect(block.bytes(from: 0, to: byteCount).array == source)
     }
   }
 
@@ -39,7 +30,6 @@ import Testing
     block.store(UInt64(0x0807_0605_0403_0201), at: 3)
     #expect(block.bytes(from: 2, to: 12).array == [0xEE, 1, 2, 3, 4, 5, 6, 7, 8, 0xEE])
     #expect(block.load64(at: 3) == 0x0807_0605_0403_0201)
-    #expect(block.load32(at: 3) == 0x0403_0201)
     #expect(block.load16(at: 3) == 0x0201)
   }
 
@@ -57,9 +47,7 @@ import Testing
         digits: 0x3231, digitCount: 2, payload.span.bytes, at: 0, slotDistance: 2)
       #expect(end == (capacity >= 18 ? 13 : nil))
       if end == nil {
-        #expect(
-          block.bytes(from: 0, to: capacity).array
-            == Array(repeating: Self.guardByte, count: capacity))
+        #expect(block.bytes(from: 0, to: capacity).array == guards(capacity))
       } else {
         #expect(block.bytes(from: 0, to: 13).array == Array("[12,payload],".utf8))
         #expect(block.load16(at: capacity - 2) == 13)
@@ -78,24 +66,17 @@ import Testing
           at: 10, slotDistance: 20)
         let record = Array("[".utf8) + digits + Array(",".utf8) + payload + Array("],".utf8)
         #expect(end == 10 + record.count)
-        #expect(block.bytes(from: 0, to: 10).array == Array(repeating: Self.guardByte, count: 10))
+        #expect(block.bytes(from: 0, to: 10).array == guards(10))
         #expect(block.bytes(from: 10, to: 10 + record.count).array == record)
         #expect(Int(block.load16(at: 80)) == 10 + record.count)
-        #expect(
-          block.bytes(from: 82, to: 100).array == Array(repeating: Self.guardByte, count: 18))
+        #expect(block.bytes(from: 82, to: 100).array == guards(18))
       }
     }
   }
 
   @Test func accessOutsideOfTheBlockStopsTheProcess() async {
-    await #expect(processExitsWith: .failure) {
-      let block = Block(capacity: 8)
-      _ = block.load64(at: 1)
-    }
-    await #expect(processExitsWith: .failure) {
-      let block = Block(capacity: 8)
-      _ = block.load16(at: -1)
-    }
+    await #expect(processExitsWith: .failure) { _ = Block(capacity: 8).load64(at: 1) }
+    await #expect(processExitsWith: .failure) { _ = Block(capacity: 8).load16(at: -1) }
     await #expect(processExitsWith: .failure) {
       var block = Block(capacity: 8)
       block.store(UInt32(0), at: 5)
@@ -106,24 +87,16 @@ import Testing
       block.copy(bytes.span.bytes, to: 6)
     }
     await #expect(processExitsWith: .failure) {
-      let block = Block(capacity: 8)
-      _ = block.bytes(from: 4, to: 9).byteCount
+      _ = Block(capacity: 8).bytes(from: 4, to: 9).byteCount
     }
+    await #expect(processExitsWith: .failure) { _ = Block(capacity: 0).load16(at: 0) }
     await #expect(processExitsWith: .failure) {
-      let block = Block(capacity: 0)
-      _ = block.load16(at: 0)
+      var block = Block(capacity: 64)
+      _ = block.storeRecord(digits: 0, digitCount: 9, RawSpan(), at: 0, slotDistance: 2)
     }
     await #expect(processExitsWith: .failure) {
       var block = Block(capacity: 64)
-      let bytes: [UInt8] = [1]
-      _ = block.storeRecord(
-        digits: 0, digitCount: 9, bytes.span.bytes, at: 0, slotDistance: 2)
-    }
-    await #expect(processExitsWith: .failure) {
-      var block = Block(capacity: 64)
-      let bytes: [UInt8] = [1]
-      _ = block.storeRecord(
-        digits: 0, digitCount: 1, bytes.span.bytes, at: 0, slotDistance: 1)
+      _ = block.storeRecord(digits: 0, digitCount: 1, RawSpan(), at: 0, slotDistance: 1)
     }
   }
 }

@@ -40,8 +40,7 @@ import Testing
   @Test func stringsAreFoundAgainInAnyOrderAtRandom() {
     var random = SeededGenerator()
     for _ in 0..<50 {
-      Self.expectAllFoundAgain(
-        (0..<60).map { _ in Self.sizes[Int.random(in: 0..<Self.sizes.count, using: &random)] })
+      Self.expectAllFoundAgain((0..<60).map { _ in random.pick(Self.sizes) })
     }
   }
 

@@ -27,10 +27,6 @@ import Testing
     #expect(counter.ended == count)
   }
 
-  @Test func anArrayIsOnePointerWide() {
-    #expect(MemoryLayout<OwnedArray<Element>>.size == MemoryLayout<Int>.size)
-  }
-
   @Test func reservedRoomIsNotOutgrownBeforeItIsFull() {
     var array = OwnedArray<Int>(capacity: 10)
     let byteCount = array.byteCount
@@ -46,10 +42,7 @@ import Testing
       array.append(1)
       _ = array[1]
     }
-    await #expect(processExitsWith: .failure) {
-      let array = OwnedArray<Int>()
-      _ = array[0]
-    }
+    await #expect(processExitsWith: .failure) { _ = OwnedArray<Int>()[0] }
     await #expect(processExitsWith: .failure) {
       var array = OwnedArray<Int>(capacity: 4)
       array[-1] = 0

@@ -30,9 +30,6 @@ import Testing
       pages.append(1)
       _ = pages[1]
     }
-    await #expect(processExitsWith: .failure) {
-      let pages = Pages<Int>()
-      _ = pages[-1]
-    }
+    await #expect(processExitsWith: .failure) { _ = Pages<Int>()[-1] }
   }
 }

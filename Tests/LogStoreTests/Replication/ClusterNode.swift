@@ -1,36 +1,34 @@
 @testable import LogStore
 
+private let key: [UInt8] = [0x6B]
+
 /// One node of a cluster in a test.
 struct ClusterNode: ~Copyable {
   var table = LogTable(seed: 1)
   var logs: ReplicatedLogs
-  /// What it has to keep so that it can be restored.
-  private(set) var kept: [Kept] = []
-
-  /// Something that a node keeps, of its only log.
-  enum Kept {
-    case record([UInt8], at: Int64)
-    case commit(Int64)
-    case heard(floor: Int64, commit: Int64?, of: Int)
-  }
+  /// The only log.
+  let log = LogIndex(0)
+  /// The journal entries from which the node can be restored.
+  private var kept = JournalBatch()
 
   init(_ node: Int, of nodeCount: Int) {
     logs = ReplicatedLogs(own: NodeShare(of: node, among: nodeCount))
+    _ = table.logIndex(creating: key.span.bytes)
   }
 
-  mutating func send(_ payload: [UInt8], to log: LogIndex) -> Int64? {
+  mutating func send(_ payload: [UInt8]) -> Int64? {
     let offset = logs.send(payload.span.bytes, to: log, of: &table)?.offset.rawValue
-    if let offset { kept.append(.record(payload, at: offset)) }
+    if let offset { kept.add(.record(key: key, payload: payload, offset: offset)) }
     return offset
   }
 
-  mutating func commit(_ offset: Int64, of log: LogIndex) -> Bool {
-    kept.append(.commit(offset))
+  mutating func commit(_ offset: Int64) -> Bool {
+    kept.add(.commit(key: key, offset: offset))
     return logs.commit(Offset(offset), of: log, of: &table)
   }
 
   /// What this node would say about a log.
-  func said(_ log: LogIndex, from offset: Int64, byteLimit: Int = .max) -> Said {
+  func said(from offset: Int64, byteLimit: Int = .max) -> Said {
     var text: [UInt8] = []
     let own = logs.forEachOwnRange(
       of: log, from: Offset(offset), byteLimit: byteLimit, of: table
@@ -40,9 +38,7 @@ struct ClusterNode: ~Copyable {
     return Said(text: text, from: offset, end: own.end.rawValue)
   }
 
-  mutating func hear(
-    _ said: Said, commit: Int64?, of speaker: Int, _ log: LogIndex
-  ) -> Hearing? {
+  mutating func hear(_ said: Said, commit: Int64?, of speaker: Int) -> Hearing? {
     let segment = HeardSegment(
       from: Offset(said.from), floor: Offset(said.end), commit: commit.map { Offset($0) })
     let records = said.records
@@ -53,51 +49,30 @@ struct ClusterNode: ~Copyable {
     guard hearing == .taken else { return hearing }
     for record in records where record.offset >= known {
       let digitCount = String(record.offset.rawValue).count
-      kept.append(
-        .record(
-          Array(said.text[(record.start + 2 + digitCount)..<record.end - 1]),
-          at: record.offset.rawValue))
+      let payload = Array(said.text[(record.start + 2 + digitCount)..<record.end - 1])
+      kept.add(.record(key: key, payload: payload, offset: record.offset.rawValue))
     }
     let floor = logs.floor(of: speaker, in: log).rawValue
-    kept.append(.heard(floor: floor, commit: commit, of: speaker))
+    let entry = ReplicationEntry(.heard, node: speaker, value: floor, commit: segment.commit)
+    kept.add(entry, of: key.span.bytes)
     return hearing
   }
 
   /// The same node after a restart: all that it has kept, written to a journal and read again.
-  func restored(_ log: LogIndex) -> ClusterNode {
-    let key: [UInt8] = [0x6B]
-    var batch = JournalBatch()
-    for kept in kept {
-      switch kept {
-      case .record(let payload, let offset):
-        batch.addRecord(payload.span.bytes, to: key.span.bytes, at: Offset(offset))
-      case .commit(let offset): batch.addCommit(Offset(offset), of: key.span.bytes)
-      case .heard(let floor, let commit, let node):
-        batch.add(
-          ReplicationEntry(
-            .heard, node: node, value: floor, commit: commit.map { Offset($0) }),
-          of: key.span.bytes)
-      }
-    }
+  func restored() throws -> ClusterNode {
     var recovery = Recovery(node: ClusterNode(logs.own.node, of: logs.own.nodeCount))
-    _ = recovery.node.table.logIndex(creating: key.span.bytes)
     var reader = EntryReader()
     let start = FrameHeader.byteCount
-    do {
-      try reader.read(
-        batch.block.bytes(from: start, to: start + batch.byteCount), into: &recovery)
-    } catch {
-      preconditionFailure("what was kept cannot be restored: \(error)")
-    }
+    try reader.read(kept.block.bytes(from: start, to: start + kept.byteCount), into: &recovery)
     return recovery.node
   }
 
-  mutating func restore(at offset: Int64, in log: LogIndex) -> Bool {
+  mutating func restore(at offset: Int64) -> Bool {
     let payload: [UInt8] = [0x31]
     return logs.restore(payload.span.bytes, at: Offset(offset), of: log, of: &table)
   }
 
-  mutating func restore(floor: Int64, of node: Int, in log: LogIndex) -> Bool {
+  mutating func restore(floor: Int64, of node: Int) -> Bool {
     logs.restore(floor: Offset(floor), commit: nil, of: node, in: log, of: &table)
   }
 

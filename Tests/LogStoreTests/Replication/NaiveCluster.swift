@@ -3,11 +3,6 @@
 /// The twin of several `ReplicatedLogs` and one key: every record in one list, floors in arrays, and
 /// what can be polled by definition.
 struct NaiveCluster {
-  struct Record: Equatable {
-    var offset: Int64
-    var payload: [UInt8]
-  }
-
   let nodeCount: Int
   /// Every record that was ever given an offset, by the node that gave it.
   var records: [[Record]]
@@ -17,7 +12,7 @@ struct NaiveCluster {
   var highest: [Int64]
   var committed: [Int64?]
   /// A commit that was heard of and not reached yet, at each node.
-  var held: [[Int64]]
+  var held: [Int64?]
 
   init(nodeCount: Int) {
     self.nodeCount = nodeCount
@@ -27,7 +22,7 @@ struct NaiveCluster {
     }
     highest = Array(repeating: -1, count: nodeCount)
     committed = Array(repeating: nil, count: nodeCount)
-    held = Array(repeating: [], count: nodeCount)
+    held = Array(repeating: nil, count: nodeCount)
   }
 
   /// The lowest offset of a node's share above all that it knows.
@@ -39,34 +34,31 @@ struct NaiveCluster {
 
   mutating func send(_ payload: [UInt8], to node: Int) -> Int64 {
     let offset = next(node)
-    records[node].append(Record(offset: offset, payload: payload))
+    records[node].append((offset, payload))
     highest[node] = offset
     settle(node)
     return offset
   }
 
   mutating func hear(from: Int64, floor: Int64, commit: Int64?, of speaker: Int, at node: Int) {
-    if from <= floors[node][speaker] {
-      floors[node][speaker] = max(floors[node][speaker], floor)
-      let said = records[speaker].filter { $0.offset >= from && $0.offset < floor }
-      highest[node] = max(highest[node], said.last?.offset ?? -1)
-      settle(node)
-      if let commit {
-        if commit < visibleEnd(node) {
-          committed[node] = max(committed[node] ?? commit, commit)
-        } else {
-          held[node] = [max(commit, held[node].first ?? commit)]
-        }
-      }
-    }
+    guard from <= floors[node][speaker] else { return }
+    floors[node][speaker] = max(floors[node][speaker], floor)
+    let said = records[speaker].filter { $0.offset >= from && $0.offset < floor }
+    highest[node] = max(highest[node], said.last?.offset ?? -1)
     settle(node)
+    guard let commit else { return }
+    if commit < visibleEnd(node) {
+      committed[node] = max(committed[node] ?? commit, commit)
+    } else {
+      held[node] = max(commit, held[node] ?? commit)
+    }
   }
 
   mutating func settle(_ node: Int) {
     floors[node][node] = next(node)
-    if let commit = held[node].first, commit < visibleEnd(node) {
+    if let commit = held[node], commit < visibleEnd(node) {
       committed[node] = max(committed[node] ?? commit, commit)
-      held[node] = []
+      held[node] = nil
     }
   }
 
@@ -78,6 +70,6 @@ struct NaiveCluster {
   }
 
   static func form(_ records: some Sequence<Record>) -> [UInt8] {
-    Array(records.map { NaiveTable.form(($0.offset, $0.payload)) }.joined(separator: [0x2C]))
+    Array(records.map(NaiveTable.form).joined(separator: [0x2C]))
   }
 }

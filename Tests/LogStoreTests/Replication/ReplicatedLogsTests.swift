@@ -10,14 +10,12 @@ import Testing
 /// gaps; compared after each step with a twin that keeps all records in one list.
 @Suite struct ReplicatedLogsTests {
   @Test(arguments: [2, 3, 5, 7], 0..<Effort.rounds(2))
-  func everyNodeShowsWhatLiesBelowTheLowestFloor(nodeCount: Int, round: Int) {
+  func everyNodeShowsWhatLiesBelowTheLowestFloor(nodeCount: Int, round: Int) throws {
     var random = SeededGenerator("everyNodeShowsWhatLiesBelowTheLowestFloor \(nodeCount) \(round)")
     var nodes = OwnedArray<ClusterNode>(capacity: nodeCount)
     for node in 0..<nodeCount { nodes.append(ClusterNode(node, of: nodeCount)) }
     var twin = NaiveCluster(nodeCount: nodeCount)
-    let key: [UInt8] = [0x6B]
-    var log = LogIndex(0)
-    for node in 0..<nodeCount { log = nodes[node].table.logIndex(creating: key.span.bytes) }
+    let log = nodes[0].log
     /// Some runs have records of all sizes, most small ones.
     let sizes = round == 0 ? [3, 3, 900, 20_000] : [1, 2, 3]
     // One node has more to do than the others, so that runs of one node's records arise.
@@ -29,12 +27,12 @@ import Testing
       case 0..<4:
         let size = sizes.randomElement(using: &random) ?? 1
         let payload = Array(repeating: UInt8(0x30 + step % 10), count: size)
-        let offset = nodes[node].send(payload, to: log)
+        let offset = nodes[node].send(payload)
         #expect(offset == twin.send(payload, to: node))
       case 4:
         let commit = Int64.random(in: -1...twin.next(node) + 3, using: &random)
-        let known = [[twin.committed[node]].compactMap(\.self), twin.held[node]].joined().max()
-        let isNews = nodes[node].commit(commit, of: log)
+        let known = [twin.committed[node], twin.held[node]].compactMap(\.self).max()
+        let isNews = nodes[node].commit(commit)
         #expect(isNews == (known.map { commit > $0 } ?? true))
         twin.committed[node] = max(twin.committed[node] ?? commit, commit)
         if isNews { #expect(nodes[node].logs.ownCommit(of: log)?.rawValue == commit) }
@@ -45,7 +43,7 @@ import Testing
         guard from <= twin.floors[node][node] else { continue }
         let byteLimit =
           Bool.random(using: &random) ? Int.max : Int.random(in: 0..<200, using: &random)
-        let said = nodes[node].said(log, from: from, byteLimit: byteLimit)
+        let said = nodes[node].said(from: from, byteLimit: byteLimit)
         let expected = twin.records[node].filter { $0.offset >= from }
         let given = expected.prefix(said.records.count)
         #expect(said.text == NaiveCluster.form(given) + (given.isEmpty ? [] : [0x2C]))
@@ -53,7 +51,7 @@ import Testing
         let isCut = given.count < expected.count
         #expect(said.end == (isCut ? (given.last?.offset ?? -1) + 1 : twin.floors[node][node]))
         let commit = nodes[node].logs.ownCommit(of: log)?.rawValue
-        let hearing = nodes[listener].hear(said, commit: commit, of: node, log)
+        let hearing = nodes[listener].hear(said, commit: commit, of: node)
         #expect(hearing == (from <= known ? .taken : .gap))
         twin.hear(from: from, floor: said.end, commit: commit, of: node, at: listener)
       }
@@ -65,7 +63,7 @@ import Testing
           #expect(
             nodes[node].table.poll(log, from: 0).bytes == NaiveCluster.form(twin.visible(node)))
           expectWaitingBytes(nodes[node], twin, node)
-          expectSame(nodes[node].restored(log), nodes[node], log)
+          expectSame(try nodes[node].restored(), nodes[node], log)
         }
       }
     }
@@ -80,7 +78,7 @@ import Testing
       where record.offset < twin.floors[index][speaker]
         && record.offset >= twin.visibleEnd(index)
       {
-        sum += NaiveTable.form((record.offset, record.payload)).count + 1
+        sum += NaiveTable.form(record).count + 1
       }
     }
     #expect(node.logs.waitingByteCount == sum)
@@ -98,27 +96,26 @@ import Testing
     #expect(restored.logs.waitingByteCount == node.logs.waitingByteCount)
     #expect(restored.table.committedOffset(of: log) == node.table.committedOffset(of: log))
     #expect(restored.table.poll(log, from: 0).bytes == node.table.poll(log, from: 0).bytes)
-    #expect(restored.said(log, from: 0).text == node.said(log, from: 0).text)
+    #expect(restored.said(from: 0).text == node.said(from: 0).text)
   }
 
   @Test func whatCannotFollowIsNotRestored() {
     var node = ClusterNode(1, of: 3)
-    let log = node.table.logIndex(creating: [0x6B].span.bytes)
     func expect(_ isRestored: Bool, _ expected: Bool) { #expect(isRestored == expected) }
-    expect(node.restore(at: -1, in: log), false)
-    expect(node.restore(at: 4, in: log), true)
-    expect(node.restore(at: 1, in: log), false)
-    expect(node.restore(at: 4, in: log), false)
-    expect(node.restore(at: 3, in: log), true)
-    expect(node.restore(at: 0, in: log), false)
-    expect(node.restore(floor: 3, of: 0, in: log), false)
-    expect(node.restore(floor: 9, of: 0, in: log), true)
-    expect(node.restore(at: 6, in: log), false)
+    expect(node.restore(at: -1), false)
+    expect(node.restore(at: 4), true)
+    expect(node.restore(at: 1), false)
+    expect(node.restore(at: 4), false)
+    expect(node.restore(at: 3), true)
+    expect(node.restore(at: 0), false)
+    expect(node.restore(floor: 3, of: 0), false)
+    expect(node.restore(floor: 9, of: 0), true)
+    expect(node.restore(at: 6), false)
     // Its own floor follows from the records, and there is no fourth node.
-    expect(node.restore(floor: 9, of: 1, in: log), false)
-    expect(node.restore(floor: 9, of: 3, in: log), false)
-    expect(node.restore(floor: .max, of: 2, in: log), false)
-    #expect(node.logs.ownFloor(in: log).rawValue == 7)
+    expect(node.restore(floor: 9, of: 1), false)
+    expect(node.restore(floor: 9, of: 3), false)
+    expect(node.restore(floor: .max, of: 2), false)
+    #expect(node.logs.ownFloor(in: node.log).rawValue == 7)
   }
 
   @Test(arguments: ReplicationEntry.Subject.allCases)
@@ -144,13 +141,11 @@ import Testing
 
   @Test func manyRecordsOfACutOffNodeTakeLittleMoreThanTheirBytesAndAreNotCopied() {
     var node = ClusterNode(0, of: 2)
-    let log = node.table.logIndex(creating: [0x6B].span.bytes)
-    for _ in 0..<200_000 { _ = node.send(Array("12345678".utf8), to: log) }
+    for _ in 0..<200_000 { _ = node.send(Array("12345678".utf8)) }
     let waiting = node.logs.waitingByteCount
     #expect(node.table.statistics.recordCount == 0)
     #expect(node.logs.allocatedByteCount < waiting + waiting / 3)
-    let hearing = node.hear(Said(text: [], from: 0, end: 400_001), commit: nil, of: 1, log)
-    #expect(hearing == .taken)
+    #expect(node.hear(Said(text: [], from: 0, end: 400_001), commit: nil, of: 1) == .taken)
     #expect(node.logs.waitingByteCount == 0)
     #expect(node.table.statistics.recordCount == 200_000)
     #expect(node.table.statistics.recordByteCount == waiting)
@@ -159,33 +154,24 @@ import Testing
 
   @Test func whatNoNodeCanSayIsRecognised() {
     let logs = ReplicatedLogs(own: NodeShare(of: 0, among: 3))
-    func canBeSaid(_ from: Int64, _ floor: Int64, _ offsets: [Int64]) -> Bool {
+    let cases: [(from: Int64, floor: Int64, offsets: [Int64], isPossible: Bool)] = [
+      (0, 8, [1, 4, 7], true), (0, 0, [], true), (4, 5, [4], true), (0, 7, [1, 4, 7], false),
+      (2, 8, [1, 4], false), (0, 8, [4, 1], false), (0, 8, [1, 1], false), (0, 8, [2], false),
+      (-3, 8, [], false), (5, 4, [], false), (0, .max, [], false),
+      (0, Offset.last.rawValue + 3, [], true),
+    ]
+    for (from, floor, offsets, isPossible) in cases {
       let segment = HeardSegment(from: Offset(from), floor: Offset(floor), commit: nil)
       let records = offsets.map { HeardRecord(offset: Offset($0), start: 0, end: 1) }
-      return logs.canBeSaid(segment, with: records[...], by: 1)
+      #expect(logs.canBeSaid(segment, with: records[...], by: 1) == isPossible, "\(segment)")
     }
-    #expect(canBeSaid(0, 8, [1, 4, 7]) == true)
-    #expect(canBeSaid(0, 0, []) == true)
-    #expect(canBeSaid(4, 5, [4]) == true)
-    #expect(canBeSaid(0, 7, [1, 4, 7]) == false)
-    #expect(canBeSaid(2, 8, [1, 4]) == false)
-    #expect(canBeSaid(0, 8, [4, 1]) == false)
-    #expect(canBeSaid(0, 8, [1, 1]) == false)
-    #expect(canBeSaid(0, 8, [2]) == false)
-    #expect(canBeSaid(-3, 8, []) == false)
-    #expect(canBeSaid(5, 4, []) == false)
-    #expect(canBeSaid(0, .max, []) == false)
-    #expect(canBeSaid(0, Offset.last.rawValue + 3, []) == true)
   }
 
   @Test func aNodeWithoutOffsetsLeftGivesNone() {
     var node = ClusterNode(0, of: 2)
-    let log = node.table.logIndex(creating: [0x6B].span.bytes)
     let last = Offset.last.rawValue
     let said = Said(text: Array("[\(last),1]".utf8), from: 0, end: last + 1)
-    let hearing = node.hear(said, commit: nil, of: 1, log)
-    #expect(hearing == .taken)
-    let sent = node.send([0x31], to: log)
-    #expect(sent == nil)
+    #expect(node.hear(said, commit: nil, of: 1) == .taken)
+    #expect(node.send([0x31]) == nil)
   }
 }

@@ -50,13 +50,9 @@ import Testing
 
   @Test func everyPlaceLiesInTheCache() {
     var random = SeededGenerator()
-    var highest = 0
-    for _ in 0..<100_000 {
-      let position = KeyCache.position(of: random.next())
-      #expect(position >= 0 && position % KeyCache.entryByteCount == 0)
-      highest = max(highest, position)
-    }
-    #expect(highest == KeyCache().block.byteCount - KeyCache.entryByteCount)
+    let positions = (0..<100_000).map { _ in KeyCache.position(of: random.next()) }
+    #expect(positions.allSatisfy { $0 >= 0 && $0 % KeyCache.entryByteCount == 0 })
+    #expect(positions.max() == KeyCache().block.byteCount - KeyCache.entryByteCount)
   }
 
   @Test func consecutiveNumbersHavePlacesOfTheirOwn() {

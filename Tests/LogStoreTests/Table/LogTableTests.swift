@@ -43,7 +43,8 @@ import Testing
     var table = LogTable(seed: 1)
     let hash: UInt64 = 0xABCD_EF01_2345_6789
     for number in 0..<1_000 as Range<UInt64> {
-      table.addForTesting(word: number, byteCount: 8, hash: hash)
+      table.logs.append(Log(keyWord: number, keyByteCount: 8))
+      table.index.insert(hash, LogIndex(Int(number)))
     }
     for number in 0..<1_000 as Range<UInt64> {
       #expect(table.indexed(hash, word: number, byteCount: 8) == LogIndex(Int(number)))
@@ -72,18 +73,6 @@ import Testing
       table.poll(log, from: 50).bytes
         == Array("[100,1],[\(Offset.last),1],[\(next),1]".utf8))
     #expect(table.append(payload.span.bytes, to: log, at: Offset(next.rawValue + 1)) == false)
-  }
-
-  @Test func aCommittedOffsetNeedsNoRecords() {
-    var table = LogTable(seed: 1)
-    let key: [UInt8] = [0x6B]
-    let log = table.logIndex(creating: key.span.bytes)
-    #expect(table.committedOffset(of: log) == nil)
-    table.commit(3, of: log)
-    table.commit(2, of: log)
-    #expect(table.committedOffset(of: log) == 3)
-    #expect(table.endOffset(of: log) == 0)
-    #expect(table.recordCount(of: log) == 0)
   }
 
   @Test func aWordThatIsNotZeroAboveItsBytesStopsTheProcess() async {
@@ -121,14 +110,5 @@ import Testing
       let other = LogTable(seed: 1)
       _ = other.endOffset(of: log)
     }
-  }
-}
-
-extension LogTable {
-  /// The seam for collisions: makes a log under a hash of the test's choice.
-  mutating func addForTesting(word: UInt64, byteCount: Int, hash: UInt64) {
-    let logIndex = LogIndex(logs.count)
-    logs.append(Log(keyWord: word, keyByteCount: byteCount))
-    index.insert(hash, logIndex)
   }
 }

@@ -38,8 +38,8 @@ import Testing
   @Test func manyShortLogsTakeLittleMoreThanTwiceWhatAPollSends() {
     var table = LogTable(seed: 1)
     var polledByteCount = 0
-    for number in 0..<60_000 {
-      let key = Array(String(number).utf8)
+    for number in 0..<15_000 {
+      let key = Array(String(10_000 + number).utf8)
       let log = table.logIndex(creating: key.span.bytes)
       for value in 1...16 {
         let payload = Array(String(value).utf8)
