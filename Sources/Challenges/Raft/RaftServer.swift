@@ -299,14 +299,10 @@ struct RaftServer<Machine: StateMachine> {
 }
 
 extension RaftServer {
-  static func program(_ node: isolated Node) {
-    program(node) { _ in }
-  }
-
   /// The node's program.
   ///
   /// - Parameter watch: is shown what the node knows of the log, whenever that may have changed.
-  static func program(_ node: isolated Node, watch: @escaping (Raft) -> Void) {
+  static func program(_ node: isolated Node, watch: @escaping (Raft) -> Void = { _ in }) {
     var server: RaftServer?
     var isDue = false
 

@@ -17,7 +17,7 @@ final class PendingCall {
   var isPausing = false
   /// How long the next pause is, in nanoseconds.
   var pause: UInt64
-  private let waiter: Waiter<Message>
+  fileprivate let waiter: Waiter<Message>
 
   init(
     _ body: Body, to destination: String, timeout: UInt64, retry: Retry, at now: Instant,
@@ -31,11 +31,6 @@ final class PendingCall {
     pause = retry.pauses?.lowerBound ?? 0
     self.timer = timer
     self.waiter = waiter
-  }
-
-  /// Lets the caller go on; called once, when the call is taken out of the table.
-  fileprivate func resume(_ result: Result<Message, any Error>) {
-    waiter.resume(result)
   }
 }
 
@@ -62,6 +57,6 @@ struct CallTable {
     guard !call.numbers.isEmpty else { return }
     for number in call.numbers { calls[number] = nil }
     call.numbers = []
-    call.resume(result)
+    call.waiter.resume(result)
   }
 }

@@ -80,15 +80,12 @@ extension Node {
   func take(_ answer: Message, to number: Int) {
     // Only the node that was asked can answer.
     guard let call = calls[number], call.destination == answer.source else { return }
-    guard let error = RPCError(answer) else {
-      calls.end(call, .success(answer), &timers)
-      return
+    switch RPCError(answer) {
+    case nil: calls.end(call, .success(answer), &timers)
+    case let error? where error.code == .temporarilyUnavailable && call.retry.pauses != nil:
+      if !call.isPausing { pause(call) }
+    case let error?: calls.end(call, .failure(error), &timers)
     }
-    guard error.code == .temporarilyUnavailable, call.retry.pauses != nil else {
-      calls.end(call, .failure(error), &timers)
-      return
-    }
-    if !call.isPausing { pause(call) }
   }
 
   /// Ends the call that a task waits for which was cancelled.

@@ -24,9 +24,8 @@ extension Node {
     _ options: NodeOptions, _ program: @Sendable (isolated Node) throws -> Void
   ) throws {
     let host = ProcessHost(name: options.programName, isWakeable: true)
-    var system = SystemRandomNumberGenerator()
     let node = Node(
-      options, seed: system.next(), clock: { host.now }, wallClock: { WallClock.now },
+      options, seed: .random(in: .min ... .max), clock: { host.now }, wallClock: { WallClock.now },
       unreadByteCount: { host.unreadByteCount }, wake: { host.wake() })
     let end = try node.pipeline(on: host, program).run()
     if let problem = end.problem { throw Failure(description: problem) }

@@ -85,11 +85,8 @@ extension Node {
       serve(message, by: entry.handler)
     } else if message.type == "error" || message.messageID == nil {
       // Two nodes that answered each other's errors would never end.
-      outbox.dropped.append(
-        (
-          .uselessMessage(reason: "nothing handles its type \"\(message.type)\""),
-          parts.source.slice.start
-        ))
+      let reason = "nothing handles its type \"\(message.type)\""
+      outbox.dropped.append((.uselessMessage(reason: reason), parts.source.slice.start))
     } else if message.type.isEmpty {
       answer(RPCError(.malformedRequest, "\"type\" is missing"), to: message)
     } else {
@@ -118,11 +115,7 @@ extension Node {
 
   /// Answers a message whose handler has thrown.
   private func answer(failure error: any Error, to message: Message) {
-    if let error = error as? RPCError {
-      answer(error, to: message)
-    } else {
-      answer(RPCError(.crash, "\(error)"), to: message)
-    }
+    answer(error as? RPCError ?? RPCError(.crash, "\(error)"), to: message)
     if message.messageID == nil { note("what handles \"\(message.type)\" has failed: \(error)") }
   }
 

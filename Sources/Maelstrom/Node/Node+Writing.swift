@@ -36,14 +36,10 @@ extension Node {
 
   /// Answers a message with an error, unless no answer is expected.
   func answer(_ error: RPCError, to message: Message) {
-    guard isAwaited(message) else { return }
-    var body = Body("error", ["code": error.code.rawValue, "text": error.text])
-    if error.text.isEmpty { body = Body("error", ["code": error.code.rawValue]) }
-    do {
-      try output.line(body, from: opening, to: message)
-    } catch {
-      preconditionFailure("numbers and strings can be encoded: \(error)")
-    }
+    let code = error.code.rawValue
+    answer(
+      Body("error", error.text.isEmpty ? ["code": code] : ["code": code, "text": error.text]),
+      to: message)
   }
 
   /// Whether an answer to a message is still expected.

@@ -19,31 +19,12 @@ public struct Message: Sendable {
   public let type: String
   /// The body, an object, byte for byte as it came.
   public let body: [UInt8]
-  /// The number of the request, as it stands in `body`; nil where no reply is expected.
+  /// The positions of the body's members, if the decoder has noted them.
+  let members: BodyMembers?
+  /// The position of `msg_id` in `body`; nil if no reply is expected.
   let messageID: JSONSlice?
   /// When it was read.
   let time: Instant
-  /// Where the members of the body stand, where that was noted.
-  private let members: BodyMembers?
-
-  init(
-    source: String, type: String, body: [UInt8], members: BodyMembers? = nil,
-    messageID: JSONSlice?, time: Instant
-  ) {
-    self.source = source
-    self.type = type
-    self.body = body
-    self.members = members
-    self.messageID = messageID
-    self.time = time
-  }
-
-  /// A message that asks nothing, whose body is an object.
-  init(source: String, body: [UInt8], at time: Instant) {
-    let message = Message(source: source, type: "", body: body, messageID: nil, time: time)
-    let type = (try? message.valueIfPresent("type", as: String.self)) ?? nil
-    self.init(source: source, type: type ?? "", body: body, messageID: nil, time: time)
-  }
 
   /// The value of a member, byte for byte as it came; null if it is missing.
   ///
@@ -62,7 +43,7 @@ public struct Message: Sendable {
     guard let slice = slice(of: name) else {
       throw RPCError(.malformedRequest, "\"\(name)\" is missing")
     }
-    return try Self.decode(type, "\"\(name)\"") {
+    return try Self.decoding("\"\(name)\"") {
       try FastJSONDecoder().decode(type, from: slice, of: body.bytes)
     }
   }
@@ -75,7 +56,7 @@ public struct Message: Sendable {
     _ name: String, as type: Value.Type = Value.self
   ) throws(RPCError) -> Value? {
     guard let slice = slice(of: name) else { return nil }
-    return try Self.decode(Value?.self, "\"\(name)\"") {
+    return try Self.decoding("\"\(name)\"") {
       try FastJSONDecoder().decode(Value?.self, from: slice, of: body.bytes)
     }
   }
@@ -87,7 +68,7 @@ public struct Message: Sendable {
   public func decode<Value: Decodable>(
     _ type: Value.Type = Value.self, by decoder: FastJSONDecoder = FastJSONDecoder()
   ) throws(RPCError) -> Value {
-    try Self.decode(type, "the request") { try decoder.decode(type, from: body) }
+    try Self.decoding("the request") { try decoder.decode(type, from: body) }
   }
 
   /// Where the value of a member stands in the body; nil where there is none.
@@ -115,8 +96,8 @@ public struct Message: Sendable {
   }
 
   /// Decodes, and says in words what is wrong.
-  private static func decode<Value>(
-    _ type: Value.Type, _ what: @autoclosure () -> String, _ body: () throws -> Value
+  private static func decoding<Value>(
+    _ what: @autoclosure () -> String, _ body: () throws -> Value
   ) throws(RPCError) -> Value {
     do {
       return try body()
@@ -152,15 +133,5 @@ extension RawSpan {
     guard !string.hasEscapes else { return JSONScanner(self).text(of: string) == text }
     // SAFETY: `bytes` is unsafe for types with padding; UInt8 has none.
     return unsafe extracting(string.slice).isEqual(to: text.utf8Span.span.bytes)
-  }
-}
-
-/// Numbers as they stand in a text.
-enum TextNumber {
-  /// The integer that a slice is; nil where it is none, or is written in another way than by digits.
-  static func int(_ text: RawSpan, _ slice: JSONSlice) -> Int? {
-    var scanner = JSONScanner(text.extracting(slice))
-    guard let value = try? scanner.integer(as: Int.self) else { return nil }
-    return (try? scanner.end()) == nil ? nil : value
   }
 }

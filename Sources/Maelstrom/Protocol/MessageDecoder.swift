@@ -30,11 +30,7 @@ struct NodeBatch: MessageBatch, ~Copyable {
 
 /// Decodes lines into messages: any object with a sender and a body, its members in any order.
 struct MessageDecoder: LineDecoder, ~Copyable {
-  private let lineByteCountMax: Int
-
-  init(lineByteCountMax: Int) {
-    self.lineByteCountMax = lineByteCountMax
-  }
+  let lineByteCountMax: Int
 
   mutating func decode(
     _ lines: RawSpan, from position: Int, to linesEnd: Int, atMost messageCountMax: Int,
@@ -136,7 +132,10 @@ struct MessageDecoder: LineDecoder, ~Copyable {
         parts.messageID = JSONSlice(
           start: slice.start - parts.body.start, end: slice.end - parts.body.start)
       } else if scanner.matches(name, "in_reply_to") {
-        parts.inReplyTo = TextNumber.int(scanner.bytes, try scanner.value())
+        let slice = try scanner.value()
+        var number = JSONScanner(scanner.bytes.extracting(slice))
+        let value = try? number.integer(as: Int.self)
+        parts.inReplyTo = (try? number.end()) == nil ? nil : value
       } else {
         try scanner.skipValue()
       }

@@ -18,10 +18,8 @@ extension RPCError {
   /// The error that a message tells; nil where it tells none.
   init?(_ message: Message) {
     guard message.type == "error" else { return nil }
-    let code = (try? message.valueIfPresent("code", as: Int.self)) ?? nil
-    self.init(
-      ErrorCode(rawValue: code ?? ErrorCode.crash.rawValue),
-      ((try? message.valueIfPresent("text", as: String.self)) ?? nil) ?? "")
+    code = (try? ErrorCode(rawValue: message.value("code"))) ?? .crash
+    text = (try? message.value("text", as: String.self)) ?? ""
   }
 }
 

@@ -67,7 +67,9 @@ public final class Network {
   var partitionInterval: UInt64?
   /// How long after one line of a node's output the next is read, in nanoseconds, where that is slow.
   var readingIntervals: [String: UInt64] = [:]
-  private let makeNode:
+  private let makeNode: NodeMaker
+
+  package typealias NodeMaker =
     (_ name: String, _ clock: SimulatedClock, _ seed: UInt64) throws -> SimulatedNode
 
   /// A network of nodes that run the same program, in virtual time.
@@ -89,13 +91,7 @@ public final class Network {
   ///
   /// - Parameter makeNode: makes the node of a name, also when it is started again.
   /// - Throws: what `makeNode` throws.
-  package init(
-    seed: UInt64, nodes count: Int,
-    _ makeNode:
-      @escaping (
-        _ name: String, _ clock: SimulatedClock, _ seed: UInt64
-      ) throws -> SimulatedNode
-  ) throws {
+  package init(seed: UInt64, nodes count: Int, _ makeNode: @escaping NodeMaker) throws {
     precondition(count > 0, "a network has nodes")
     self.seed = seed
     random = NodeRandom(seed: seed)
@@ -117,7 +113,7 @@ public final class Network {
 
   /// Lets time pass, with all that happens in it.
   public func run(for duration: Duration) {
-    run(until: clock.now + duration.nanoseconds) { false }
+    run(atMost: duration) { false }
   }
 
   /// Lets time pass until a condition holds, at most for a duration.
@@ -125,19 +121,16 @@ public final class Network {
   /// - Returns: whether it holds.
   @discardableResult
   public func run(atMost duration: Duration, until isDone: () -> Bool) -> Bool {
-    run(until: clock.now + duration.nanoseconds, isDone)
-    return isDone()
-  }
-
-  private func run(until end: Instant, _ isDone: () -> Bool) {
+    let end = clock.now + duration.nanoseconds
     while !isDone() {
       guard let (event, due) = events.takeDue(at: end) else {
         clock.move(to: end)
-        return
+        break
       }
       clock.move(to: max(due, clock.now))
       serve(event)
     }
+    return isDone()
   }
 
   /// Whether nothing is left that will happen by itself.

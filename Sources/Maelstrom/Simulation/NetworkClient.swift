@@ -89,7 +89,12 @@ public final class NetworkClient {
   /// Takes a line that came for it.
   func hear(_ line: [UInt8]) {
     let envelope = Envelope(line)
-    let answer = Message(source: envelope.source, body: envelope.body, at: network.clock.now)
+    func message(type: String) -> Message {
+      Message(
+        source: envelope.source, type: type, body: envelope.body, members: nil, messageID: nil,
+        time: network.clock.now)
+    }
+    let answer = message(type: (try? message(type: "").value("type", as: String.self)) ?? "")
     guard let number = try? answer.value("in_reply_to", as: Int.self),
       let start = open.removeValue(forKey: number)
     else {

@@ -39,16 +39,10 @@ package final class SimulatedHost: Host, @unchecked Sendable {
   }
 
   /// Takes what the node has said since the last time that is no output.
-  package func takeNotes() -> [String] {
-    defer { notes.removeAll() }
-    return notes
-  }
+  package func takeNotes() -> [String] { exchange(&notes, with: []) }
 
   /// Takes what the node has written since the last time.
-  package func takeOutput() -> [UInt8] {
-    defer { output.removeAll() }
-    return output
-  }
+  package func takeOutput() -> [UInt8] { exchange(&output, with: []) }
 
   /// Takes the first line that the node has written; nil where there is none.
   func takeLine() -> [UInt8]? {

@@ -15,22 +15,16 @@ package final class SimulatedNode {
   /// Whether the next line of its output will be read at a time that is set already.
   var isBeingRead = false
 
-  private init(on host: SimulatedHost, turn: @escaping () -> Bool, end: @escaping () -> Void) {
-    self.host = host
-    self.turn = turn
-    self.end = end
-  }
-
   /// A node that serves as `service` does.
-  package convenience init<S: Service & ~Copyable>(
-    _ service: consuming S, on host: SimulatedHost
-  ) {
-    let server = SoleWorker(Pipeline(service, on: host).soleWorker())
-    self.init(on: host, turn: { server.worker.turn() == .served }, end: {})
+  package init<S: Service & ~Copyable>(_ service: consuming S, on host: SimulatedHost) {
+    var worker = Pipeline(service, on: host).soleWorker()
+    self.host = host
+    turn = { worker.turn() == .served }
+    end = {}
   }
 
   /// A node that runs a program.
-  convenience init(
+  init(
     _ options: NodeOptions, on clock: SimulatedClock, seed: UInt64,
     _ program: @Sendable (isolated Node) throws -> Void
   ) rethrows {
@@ -39,18 +33,17 @@ package final class SimulatedNode {
     let node = Node(
       options, seed: seed, clock: { host.now }, wallClock: { host.wallClock },
       unreadByteCount: { host.unreadByteCount }, wake: {})
-    let server = SoleWorker(try node.pipeline(on: host, program).soleWorker())
-    self.init(
-      on: host,
-      turn: {
-        node.executor.adopt()
-        return server.worker.turn() == .served
-      },
-      end: {
-        node.executor.adopt()
-        node.executor.close()
-        node.assumeIsolated { $0.forget() }
-      })
+    var worker = try node.pipeline(on: host, program).soleWorker()
+    self.host = host
+    turn = {
+      node.executor.adopt()
+      return worker.turn() == .served
+    }
+    end = {
+      node.executor.adopt()
+      node.executor.close()
+      node.assumeIsolated { $0.forget() }
+    }
   }
 
   /// Gives it input and lets it work until there is nothing left to do.
@@ -80,13 +73,6 @@ package final class SimulatedNode {
     isKilled = true
     end()
   }
-}
-
-/// Keeps a worker, which cannot be copied, for closures that use it.
-private final class SoleWorker {
-  var worker: Worker
-
-  init(_ worker: consuming Worker) { self.worker = worker }
 }
 
 extension Node {
