@@ -55,9 +55,10 @@ import Testing
   }
 
   @Test func theClockBeginsAtZeroAndGoesForward() {
+    let before = MonotonicClock.now
     let clock = MonotonicClock()
     var latest = clock.now()
-    #expect(latest.nanoseconds < 1_000_000_000)
+    #expect(latest.nanoseconds <= MonotonicClock.now.since(before))
     for _ in 0..<1000 {
       let now = clock.now()
       #expect(now >= latest)

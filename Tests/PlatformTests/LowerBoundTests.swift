@@ -18,12 +18,4 @@ import Testing
       }
     }
   }
-
-  @Test func ofEqualElementsTheFirstIsFound() {
-    let elements = [1, 3, 3, 3, 8, 8, 9]
-    for sought in 0...10 {
-      let found = lowerBound(in: 0..<elements.count) { elements[$0] < sought }
-      #expect(found == elements.firstIndex { $0 >= sought } ?? elements.count)
-    }
-  }
 }

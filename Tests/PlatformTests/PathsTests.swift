@@ -1,22 +1,18 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Platform
 
 /// What is done with paths, names with spaces and without their directories included.
 @Suite struct PathsTests {
-  private let directory: URL
+  private let directory: TemporaryFolder
 
-  init() throws {
-    directory = FileManager.default.temporaryDirectory
-      .appendingPathComponent("paths of \(UUID().uuidString)")
-    try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: false)
-  }
+  init() throws { directory = try TemporaryFolder() }
 
-  private func path(_ name: String) -> String { directory.appendingPathComponent(name).path }
+  private func path(_ name: String) -> String { directory.path + "/" + name }
 
   @Test func aFileIsMadeMovedAndTakenAway() throws {
-    defer { try? FileManager.default.removeItem(at: directory) }
     let descriptor = Paths.openFile(path("one file"), O_WRONLY | O_CREAT | O_EXCL, mode: 0o600)
     try #require(descriptor >= 0)
     close(descriptor)
@@ -31,7 +27,6 @@ import Testing
   }
 
   @Test func aLinkIsFollowedOrLookedAt() throws {
-    defer { try? FileManager.default.removeItem(at: directory) }
     try FileManager.default.createSymbolicLink(
       atPath: path("link"), withDestinationPath: directory.path)
     #expect(try #require(Paths.status(path("link"))).st_mode & S_IFMT == S_IFDIR)

@@ -4,11 +4,11 @@ import Testing
 
 /// Calls to others, and what becomes of them.
 @Suite struct CallTests {
-  /// A node that makes a call for each `ask`, and says what came of it.
+  /// A node that has made a call to n1, and will tell its client the result.
   private func caller(timeout: Duration = .milliseconds(100), retry: Retry = .never) throws
     -> Transcript
   {
-    try Transcript { node in
+    let transcript = try Transcript { node in
       node.on("ask") { _ in
         do {
           let answer = try await node.call(
@@ -19,6 +19,8 @@ import Testing
         }
       }
     }
+    #expect(transcript.send(#"{"type":"ask","msg_id":1}"#) == [call(1)])
+    return transcript
   }
 
   private func call(_ number: Int) -> String {
@@ -31,7 +33,6 @@ import Testing
 
   @Test func anAnswerIsGivenToWhoAsked() throws {
     let transcript = try caller()
-    #expect(transcript.send(#"{"type":"ask","msg_id":1}"#) == [call(1)])
     // Only who was asked can answer.
     #expect(transcript.send(#"{"type":"read_ok","value":0,"in_reply_to":1}"#, from: "n2").isEmpty)
     #expect(
@@ -43,7 +44,6 @@ import Testing
 
   @Test func anErrorIsThrown() throws {
     let transcript = try caller()
-    _ = transcript.send(#"{"type":"ask","msg_id":1}"#)
     #expect(
       transcript.send(
         #"{"type":"error","code":20,"text":"no key","in_reply_to":1}"#, from: "n1")
@@ -52,7 +52,6 @@ import Testing
 
   @Test func noAnswerIsError0() throws {
     let transcript = try caller()
-    _ = transcript.send(#"{"type":"ask","msg_id":1}"#)
     #expect(transcript.wait(.milliseconds(99)).isEmpty)
     #expect(
       transcript.wait(.milliseconds(1))
@@ -64,7 +63,6 @@ import Testing
     let transcript = try caller(
       timeout: .milliseconds(10), retry: .idempotent(pause: .milliseconds(100), atMost: .seconds(1))
     )
-    _ = transcript.send(#"{"type":"ask","msg_id":1}"#)
     var times: [Int] = []
     for time in 1...4_000 {
       if !transcript.wait(.milliseconds(1)).isEmpty { times.append(time) }
@@ -83,7 +81,6 @@ import Testing
   @Test func triesEndWithTheirLimit() throws {
     let transcript = try caller(
       timeout: .milliseconds(10), retry: .idempotent(for: .milliseconds(300)))
-    _ = transcript.send(#"{"type":"ask","msg_id":1}"#)
     let output = transcript.wait(.milliseconds(301))
     #expect(output.last == answer(#""code":0,"text":"n1 has not answered \"read\"""#))
     #expect(output.count > 1)
@@ -91,7 +88,6 @@ import Testing
 
   @Test func aReceiverThatIsUnavailableIsAskedAgain() throws {
     let transcript = try caller(retry: .idempotent())
-    _ = transcript.send(#"{"type":"ask","msg_id":1}"#)
     #expect(transcript.send(#"{"type":"error","code":11,"in_reply_to":1}"#, from: "n1").isEmpty)
     #expect(transcript.wait(.milliseconds(101)) == [call(2)])
     #expect(

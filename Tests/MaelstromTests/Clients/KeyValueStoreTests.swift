@@ -32,40 +32,29 @@ import Testing
         return .reply("add_ok", ["sum": try await store.update("sum", from: 0) { $0 + delta }])
       }
       let oracle = TimestampOracle(of: node)
-      node.on("ts") { _ in .reply("ts_ok", ["ts": try await oracle.next()]) }
-    }
-  }
-
-  private func code(_ body: () throws -> Void) -> ErrorCode? {
-    do {
-      try body()
-      return nil
-    } catch {
-      return (error as? RPCError)?.code
+      node.on("ts") { _ in .reply("ts_ok", ["value": try await oracle.next()]) }
     }
   }
 
   @Test func linearizableStoreDoesWhatItIsAsked() throws {
     let network = try network(.linearizable)
     let client = network.client()
-    #expect(
-      try client.call("read", ["key": [1, 2]], to: "n0").valueIfPresent("value", as: Int.self)
-        == nil)
-    #expect(
-      code { try client.call("cas", ["key": "a", "from": 1, "to": 2], to: "n0") }
-        == .keyDoesNotExist)
-    try client.call("cas", ["key": "a", "from": 1, "to": 2, "creates": true], to: "n0")
-    #expect(
-      code { try client.call("cas", ["key": "a", "from": 1, "to": 3], to: "n0") }
-        == .preconditionFailed)
-    try client.call("write", ["key": ["b": 1], "value": 5], to: "n0")
-    #expect(try client.call("read", ["key": ["b": 1]], to: "n0").value("value", as: Int.self) == 5)
-    #expect(
-      try client.call("read_newest", ["key": "a"], to: "n0").value("value", as: Int.self) == 2)
-    #expect(
-      try (0..<3).map { _ in try client.call("ts", to: "n0").value("ts", as: Int.self) } == [
-        0, 1, 2,
-      ])
+    let steps: [(type: String, KeyValuePairs<String, any Encodable & Sendable>, answer: String)] = [
+      ("read", ["key": [1, 2]], "null"),
+      ("cas", ["key": "a", "from": 1, "to": 2], "key-does-not-exist"),
+      ("cas", ["key": "a", "from": 1, "to": 2, "creates": true], "null"),
+      ("cas", ["key": "a", "from": 1, "to": 3], "precondition-failed"),
+      ("write", ["key": ["b": 1], "value": 5], "null"), ("read", ["key": ["b": 1]], "5"),
+      ("read_newest", ["key": "a"], "2"), ("ts", [:], "0"), ("ts", [:], "1"), ("ts", [:], "2"),
+    ]
+    for (type, members, answer) in steps {
+      do {
+        let value = try client.call(type, members, to: "n0")["value"]
+        #expect("\(value)" == answer, "\(type) \(members)")
+      } catch let error as RPCError {
+        #expect("\(error.code)" == answer, "\(type) \(members)")
+      }
+    }
   }
 
   @Test(arguments: [KeyValueStore.Kind.linearizable, .sequential])

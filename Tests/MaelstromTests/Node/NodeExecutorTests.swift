@@ -33,25 +33,18 @@ import Testing
 
   @Test func jobsOfOtherThreadsWakeTheNode() async {
     let wakeCount = Atomic(0)
-    let alarm = Signal()
-    let executor = NodeExecutor(wake: { alarm.ring() })
+    let runCount = Atomic(0)
+    let executor = NodeExecutor(wake: { wakeCount.add(1, ordering: .relaxed) })
     // Nobody has adopted it: this thread is another one.
     let task = Task(executorPreference: executor) {
-      _ = wakeCount.add(1, ordering: .relaxed)
+      _ = runCount.add(1, ordering: .relaxed)
     }
-    #expect(alarm.count > 0)
+    #expect(wakeCount.load(ordering: .relaxed) > 0)
     #expect(executor.hasJobs)
     executor.adopt()
     executor.runJobs()
     await task.value
-    #expect(wakeCount.load(ordering: .relaxed) == 1)
+    #expect(runCount.load(ordering: .relaxed) == 1)
     #expect(!executor.hasJobs)
-  }
-
-  /// Counts.
-  private final class Signal: Sendable {
-    private let rings = Atomic(0)
-    var count: Int { rings.load(ordering: .relaxed) }
-    func ring() { rings.add(1, ordering: .relaxed) }
   }
 }

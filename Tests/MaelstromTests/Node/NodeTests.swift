@@ -7,6 +7,11 @@ import Testing
 @Suite struct NodeTests {
   private struct Unforeseen: Error {}
 
+  /// The line in which the node says this to c1.
+  private func reply(_ members: String) -> [String] {
+    [#"{"src":"n0","dest":"c1","body":{\#(members)}}"#]
+  }
+
   private func echo() throws -> Transcript {
     try Transcript { node in
       node.on("echo") { .reply("echo_ok", ["echo": $0["echo"]]) }
@@ -19,10 +24,7 @@ import Testing
   ])
   func aValueIsGivenBackByteForByte(_ value: String) throws {
     let output = try echo().send(#"{"echo":\#(value),"type":"echo","msg_id":7}"#)
-    #expect(
-      output == [
-        #"{"src":"n0","dest":"c1","body":{"type":"echo_ok","echo":\#(value),"in_reply_to":7}}"#
-      ])
+    #expect(output == reply(#""type":"echo_ok","echo":\#(value),"in_reply_to":7"#))
   }
 
   @Test func namesAreFoundWhateverTheirSpelling() throws {
@@ -62,9 +64,8 @@ import Testing
   @Test func unknownTypesAreError10() throws {
     let transcript = try echo()
     #expect(
-      transcript.send(#"{"type":"poll","msg_id":1}"#) == [
-        #"{"src":"n0","dest":"c1","body":{"type":"error","code":10,"text":"nothing handles \"poll\"","in_reply_to":1}}"#
-      ])
+      transcript.send(#"{"type":"poll","msg_id":1}"#)
+        == reply(#""type":"error","code":10,"text":"nothing handles \"poll\"","in_reply_to":1"#))
     // Errors and messages that ask nothing are never answered with errors.
     #expect(transcript.send(#"{"type":"error","code":13,"msg_id":1}"#).isEmpty)
     #expect(transcript.send(#"{"type":"poll"}"#).isEmpty)
@@ -82,25 +83,17 @@ import Testing
       }
       node.on("number") { .reply("number_ok", ["n": try $0.value("n", as: Int.self)]) }
     }
-    func code(_ body: String) -> String? {
-      (transcript.send(body) + transcript.wait(.milliseconds(3))).first?.split(separator: "body")
-        .last.map(String.init)
+    for (request, answer) in [
+      (#""type":"refuse""#, #"14,"text":"no","in_reply_to":1}"#),
+      (#""type":"own""#, #"1000,"in_reply_to":1}"#), (#""type":"break""#, "13,"),
+      (#""type":"later""#, #"30,"in_reply_to":1}"#),
+      (#""type":"number""#, #"12,"text":"\"n\" is missing","in_reply_to":1}"#),
+      (#""type":"number","n":"x""#, #"12,"text":"\"n\": "#),
+      (#""n":1"#, #"12,"text":"\"type\" is missing""#),
+    ] {
+      let output = transcript.send(#"{\#(request),"msg_id":1}"#) + transcript.wait(.milliseconds(3))
+      #expect(output.count == 1 && output[0].contains(#"{"type":"error","code":\#(answer)"#))
     }
-    #expect(
-      code(#"{"type":"refuse","msg_id":1}"#)
-        == #"":{"type":"error","code":14,"text":"no","in_reply_to":1}}"#)
-    #expect(
-      code(#"{"type":"own","msg_id":2}"#) == #"":{"type":"error","code":1000,"in_reply_to":2}}"#)
-    #expect(code(#"{"type":"break","msg_id":3}"#)?.contains(#""code":13,"#) == true)
-    #expect(
-      code(#"{"type":"later","msg_id":4}"#) == #"":{"type":"error","code":30,"in_reply_to":4}}"#)
-    #expect(
-      code(#"{"type":"number","msg_id":5}"#)
-        == #"":{"type":"error","code":12,"text":"\"n\" is missing","in_reply_to":5}}"#)
-    #expect(
-      code(#"{"type":"number","msg_id":6,"n":"x"}"#)?.contains(#""code":12,"text":"\"n\": "#)
-        == true)
-    #expect(code(#"{"msg_id":7}"#)?.contains(#""code":12,"text":"\"type\" is missing""#) == true)
   }
 
   @Test func aReplyThatCannotBeEncodedIsError13() throws {
@@ -139,7 +132,7 @@ import Testing
   // MARK: Init
 
   @Test func theNodeKnowsItsNameOnceInitIsAnswered() throws {
-    let transcript = try Transcript(isInitialized: false, isSpokenTo: false) { node in
+    let transcript = try Transcript(isInitialized: false) { node in
       node.onInit { node.note("\(node.name) \(node.peers)") }
     }
     #expect(
@@ -151,7 +144,7 @@ import Testing
   }
 
   @Test func beforeInitNothingIsServed() throws {
-    let transcript = try Transcript(isInitialized: false, isSpokenTo: false) { node in
+    let transcript = try Transcript(isInitialized: false) { node in
       node.on("echo") { _ in .reply("echo_ok") }
     }
     let output = transcript.send(#"{"type":"echo","msg_id":1}"#)
@@ -171,7 +164,7 @@ import Testing
 
   @Test func othersAreSpokenToAfterTheFirstMessage() throws {
     func transcript(_ options: NodeOptions = NodeOptions()) throws -> Transcript {
-      try Transcript(options, isInitialized: false, isSpokenTo: false) { node in
+      try Transcript(options, isInitialized: false) { node in
         node.onInit { node.send("hello", to: "n1") }
         node.on("read") { _ in .reply("read_ok") }
       }
@@ -182,7 +175,7 @@ import Testing
     #expect(spokenTo.send(#"{"type":"read","msg_id":1}"#).first == hello)
 
     let alone = try transcript()
-    _ = alone.initialize()
+    alone.initialize()
     #expect(alone.wait(.milliseconds(999)).isEmpty)
     #expect(alone.wait(.milliseconds(1)) == [hello])
 
@@ -207,11 +200,11 @@ import Testing
       }
     }
     #expect(transcript.send(#"{"type":"wait","msg_id":1}"#).isEmpty)
-    _ = transcript.wait(.milliseconds(4_500))
+    transcript.wait(.milliseconds(4_500))
     #expect(transcript.send(#"{"type":"go"}"#).count == 1)
-    _ = transcript.send(#"{"type":"wait","msg_id":2}"#)
-    _ = transcript.send(#"{"type":"wait","msg_id":3}"#, from: "n1")
-    _ = transcript.wait(.milliseconds(4_501))
+    transcript.send(#"{"type":"wait","msg_id":2}"#)
+    transcript.send(#"{"type":"wait","msg_id":3}"#, from: "n1")
+    transcript.wait(.milliseconds(4_501))
     let output = transcript.send(#"{"type":"go"}"#)
     #expect(output == [#"{"src":"n0","dest":"n1","body":{"type":"wait_ok","in_reply_to":3}}"#])
     #expect(transcript.notes.contains { $0.contains("given up waiting") })

@@ -35,9 +35,7 @@ import Testing
   }
 
   private func worker() -> Worker {
-    var service = WordService(clock: clock)
-    service.ledger = ledger
-    return Pipeline(service, on: host).soleWorker()
+    Pipeline(WordService(clock: clock, ledger: ledger), on: host).soleWorker()
   }
 
   private func takeText() -> String { String(decoding: host.takeOutput(), as: UTF8.self) }
@@ -108,9 +106,7 @@ import Testing
   }
 
   @Test func aServiceThatCannotGoOnEndsThePipelineUnanswered() {
-    var service = WordService(clock: clock)
-    service.failingLine = 1
-    var worker = Pipeline(service, on: host).soleWorker()
+    var worker = Pipeline(WordService(clock: clock, failingLine: 1), on: host).soleWorker()
     host.send("a\nb\nc\n".utf8)
     while worker.turn() == .served {}
     #expect(worker.turn() == .ended(.serviceFailed(ServiceFailure("line 1"))))

@@ -1,5 +1,5 @@
 import Foundation
-import Synchronization
+import TestSupport
 import Testing
 
 @testable import LinePipeline
@@ -13,38 +13,41 @@ import Testing
     var passed: [Int] = []
   }
 
-  /// Passes `count` numbers by `threadCount` threads, each of which takes every `threadCount`th.
-  private func pass(
-    _ count: Int, by threadCount: Int, _ pause: @escaping @Sendable (Int) -> Void
-  ) throws -> [Int] {
-    let guarded = Guarded()
+  /// Passes `count` numbers through a row of gates, by threads that take the numbers in turn.
+  private func expectOrder(
+    of count: Int, threadCount: Int, gateCount: Int = 1,
+    pause: @escaping @Sendable (Int) -> Void = { _ in }
+  ) throws {
+    let stages = (0..<gateCount).map { _ in Guarded() }
     let done = DispatchSemaphore(value: 0)
     for first in 0..<threadCount {
       Thread.detachNewThread {
         for number in stride(from: first, to: count, by: threadCount) {
-          guarded.gate.wait(for: number)
-          guarded.passed.append(number)
-          pause(number)
-          guarded.gate.pass()
+          for stage in stages {
+            stage.gate.wait(for: number)
+            stage.passed.append(number)
+            pause(number)
+            stage.gate.pass()
+          }
         }
         done.signal()
       }
     }
     for _ in 0..<threadCount { try #require(done.wait(timeout: .now() + 600) == .success) }
-    return guarded.passed
+    for stage in stages { #expect(stage.passed == Array(0..<count)) }
   }
 
-  @Test(arguments: [1, 2, 3, 7])
-  func numbersPassInTheirOrder(threadCount: Int) throws {
-    #expect(try pass(5_000, by: threadCount) { _ in } == Array(0..<5_000))
+  /// Two gates are the stages of a pipeline: a number passes the second while the next is at the first.
+  @Test(arguments: [(1, 1), (2, 1), (3, 1), (7, 1), (2, 2)])
+  func numbersPassInTheirOrder(threadCount: Int, gateCount: Int) throws {
+    try expectOrder(of: Effort.rounds(3_000), threadCount: threadCount, gateCount: gateCount)
   }
 
-  /// Long enough that the others go to sleep, and just about so long.
+  /// The pauses are about as long as the other thread spins before it sleeps.
   @Test func sleepersAreWoken() throws {
-    let passed = try pass(3_000, by: 2) { number in
+    try expectOrder(of: 3_000, threadCount: 2) { number in
       if number % 3 == 0 { usleep(UInt32(number % 150)) }
     }
-    #expect(passed == Array(0..<3_000))
   }
 
   @Test func whoseTurnItIsDoesNotWait() {
@@ -55,28 +58,5 @@ import Testing
       gate.pass()
     }
     gate.wait(for: 10)
-  }
-
-  /// Two gates, one behind the other, as the stages of a pipeline: a number passes the second
-  /// while the next one is at the first.
-  @Test func stagesFollowEachOther() throws {
-    let first = Guarded()
-    let second = Guarded()
-    let done = DispatchSemaphore(value: 0)
-    for start in 0..<2 {
-      Thread.detachNewThread {
-        for number in stride(from: start, to: 20_000, by: 2) {
-          for stage in [first, second] {
-            stage.gate.wait(for: number)
-            stage.passed.append(number)
-            stage.gate.pass()
-          }
-        }
-        done.signal()
-      }
-    }
-    for _ in 0..<2 { try #require(done.wait(timeout: .now() + 600) == .success) }
-    #expect(first.passed == Array(0..<20_000))
-    #expect(second.passed == Array(0..<20_000))
   }
 }

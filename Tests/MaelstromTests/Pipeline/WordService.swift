@@ -8,25 +8,19 @@ import Platform
 ///
 /// A line `!` is dropped; `+5` sets a timer for five nanoseconds later, which then says `ring`.
 struct WordService: Service, ~Copyable {
+  typealias Decoder = LineDecoderOfWords
+
   var clock: SimulatedClock?
-  private var timers = EventQueue<Int>()
-  private(set) var servedCount = 0
-  let isShareable: Bool
-  /// What is asked to keep the lines; nil: nobody.
+  /// Whether each timer that has rung is set again, to the present time.
+  var repeatsTimers = false
   var ledger: LedgerTests.CountingLedger?
-  /// The number of the line with which the service fails; nil: none.
+  /// The number of the line at which the service fails.
   var failingLine: Int?
+  var timers = EventQueue<Int>()
+  var servedCount = 0
 
-  /// Whether each timer that has rung is set again, to the time that it is.
-  private let repeatsTimers: Bool
-
-  init(clock: SimulatedClock? = nil, repeatsTimers: Bool = false) {
-    self.clock = clock
-    // Lines set timers where there is a clock.
-    isShareable = clock == nil
-    self.repeatsTimers = repeatsTimers
-  }
-
+  /// Lines set timers only if there is a clock.
+  var isShareable: Bool { clock == nil }
   var nextDeadline: Instant? { timers.next?.due }
 
   mutating func serve(
@@ -66,11 +60,7 @@ struct WordService: Service, ~Copyable {
 }
 
 struct LineDecoderOfWords: LineDecoder, ~Copyable {
-  private let lineByteCountMax: Int
-
-  init(lineByteCountMax: Int) {
-    self.lineByteCountMax = lineByteCountMax
-  }
+  let lineByteCountMax: Int
 
   mutating func decode(
     _ lines: RawSpan, from position: Int, to linesEnd: Int, atMost messageCountMax: Int,
@@ -100,8 +90,4 @@ struct LineBatch: MessageBatch, ~Copyable {
   mutating func removeAll() {
     lines.removeAll(keepingCapacity: true)
   }
-}
-
-extension WordService {
-  typealias Decoder = LineDecoderOfWords
 }

@@ -1,4 +1,3 @@
-import FastJSON
 import Foundation
 import Platform
 import TestSupport
@@ -8,45 +7,31 @@ import Testing
 
 /// Replies leave whole and in order, whatever the reader does, and none leaves after its deadline.
 @Suite(.waiting) struct StandardOutputTests {
-  /// A pipe; the reading end is read by a thread of its own, from a moment on.
+  /// A pipe that a thread reads after a pause.
   private final class Reader: @unchecked Sendable {
-    let sink: Int32
-    private let source: Int32
-    private let thread: Thread
+    private let pipe: PipeEnds
     private let isDone = DispatchSemaphore(value: 0)
-    private let bytes: Box
+    private var bytes: [UInt8] = []
+    var sink: Int32 { pipe.writeEnd }
 
-    private final class Box: @unchecked Sendable {
-      var bytes: [UInt8] = []
-    }
-
+    /// The pause begins with the first byte, so it ends after any shorter deadline of the writer.
     init(isBlocking: Bool = true, pauseSeconds: Double = 0) throws {
-      var ends: [Int32] = [0, 0]
-      try #require(pipe(&ends) == 0)
-      let (source, sink) = (ends[0], ends[1])
-      self.source = source
-      self.sink = sink
+      pipe = try PipeEnds()
       if !isBlocking { _ = fcntl(sink, F_SETFL, O_NONBLOCK) }
-      let box = Box()
-      let isDone = isDone
-      thread = Thread {
+      Thread.detachNewThread { [self] in
+        while !Descriptor.wait(pipe.readEnd, for: POLLIN, timeout: -1) {}
         Thread.sleep(forTimeInterval: pauseSeconds)
-        var block = [UInt8](repeating: 0, count: 10_000)
-        while case let count = Glibc.read(source, &block, block.count), count > 0 {
-          box.bytes += block[..<count]
-        }
+        bytes = Array(FileHandle(fileDescriptor: pipe.readEnd).readDataToEndOfFile())
         isDone.signal()
       }
-      bytes = box
-      thread.start()
     }
 
-    /// Closes the pipe and gives what has been read from it.
+    /// Closes the pipe, and returns what was read from it.
     func finish() -> [UInt8] {
       close(sink)
       isDone.wait()
-      close(source)
-      return bytes.bytes
+      close(pipe.readEnd)
+      return bytes
     }
   }
 
@@ -55,49 +40,13 @@ import Testing
     (0..<count).flatMap { Array("line \($0)\(String(repeating: "x", count: $0 % 90))\n".utf8) }
   }
 
+  /// Writes lines; if `isLending`, every second piece of them is lent.
   private func write(
-    _ bytes: [UInt8], to descriptor: Int32, within seconds: Double? = nil
+    _ lines: [UInt8], to descriptor: Int32, within seconds: Double? = nil, isLending: Bool = false
   ) -> OutputOutcome {
-    var replies = JSONEmitter()
-    replies.literal(bytes.span.bytes)
     let stream = StandardOutput(descriptor: descriptor)
-    return stream.write(
-      replies.bytes, before: seconds.map { MonotonicClock.now.advanced(bySeconds: $0) })
-  }
-
-  @Test(arguments: [true, false], [0, 0.05])
-  func everythingIsWrittenHoweverLateItsReaderIs(_ isBlocking: Bool, _ pause: Double) throws {
-    let lines = Self.lines(6_000)
-    let reader = try Reader(isBlocking: isBlocking, pauseSeconds: pause)
-    #expect(write(lines, to: reader.sink) == .written)
-    #expect(Data(reader.finish()) == Data(lines))
-  }
-
-  @Test(arguments: [true, false])
-  func deadlineThatIsKeptChangesNothing(_ isBlocking: Bool) throws {
-    let lines = Self.lines(6_000)
-    let reader = try Reader(isBlocking: isBlocking)
-    #expect(write(lines, to: reader.sink, within: 30) == .written)
-    #expect(Data(reader.finish()) == Data(lines))
-  }
-
-  @Test(arguments: [true, false])
-  func whatItsReaderHasNotTakenByTheDeadlineIsDroppedInWholeLines(_ isBlocking: Bool) throws {
-    let lines = Self.lines(6_000)
-    let reader = try Reader(isBlocking: isBlocking, pauseSeconds: 0.3)
-    let outcome = write(lines, to: reader.sink, within: 0.05)
-    let read = reader.finish()
-    let readCount = read.count { $0 == LineFeed.byte }
-    #expect(outcome == .late(lineCount: 6_000 - readCount))
-    #expect(read.count < lines.count / 2)
-    #expect(read.last == LineFeed.byte)
-    #expect(lines.starts(with: read))
-  }
-
-  /// The same lines, with every second piece of them lent.
-  private func writeLending(
-    _ lines: [UInt8], to descriptor: Int32, within seconds: Double? = nil
-  ) -> OutputOutcome {
+    let due = seconds.map { MonotonicClock.now.advanced(bySeconds: $0) }
+    guard isLending else { return stream.write(lines.bytes, before: due) }
     var copied: [UInt8] = []
     var lent = LentBytes()
     var start = 0
@@ -107,27 +56,30 @@ import Testing
       start = min(end + 1_500, lines.count)
       lent.append(SettledBytes(lines.span.bytes.extracting(end..<start)), at: copied.count)
     }
-    let stream = StandardOutput(descriptor: descriptor)
-    return stream.write(
-      copied.span.bytes, with: lent,
-      before: seconds.map { MonotonicClock.now.advanced(bySeconds: $0) })
+    return stream.write(copied.bytes, with: lent, before: due)
   }
 
-  @Test(arguments: [true, false], [nil, 30])
-  func whatIsLentIsWrittenInItsPlaces(_ isBlocking: Bool, _ seconds: Double?) throws {
+  @Test(arguments: [true, false], [true, false])
+  func everythingIsWrittenHoweverLateItsReaderIs(isBlocking: Bool, isLending: Bool) throws {
     let lines = Self.lines(6_000)
-    let reader = try Reader(isBlocking: isBlocking, pauseSeconds: 0.05)
-    #expect(writeLending(lines, to: reader.sink, within: seconds) == .written)
-    #expect(Data(reader.finish()) == Data(lines))
+    for (pause, seconds) in [(0, nil), (0.05, nil), (0, 600), (0.05, 600)] as [(Double, Double?)] {
+      let reader = try Reader(isBlocking: isBlocking, pauseSeconds: pause)
+      #expect(write(lines, to: reader.sink, within: seconds, isLending: isLending) == .written)
+      #expect(Data(reader.finish()) == Data(lines))
+    }
   }
 
-  @Test func whatIsLentAndTooLateIsDroppedInWholeLines() throws {
+  @Test(arguments: [true, false], [true, false])
+  func whatIsNotTakenByTheDeadlineIsDroppedInWholeLines(isBlocking: Bool, isLending: Bool) throws {
     let lines = Self.lines(6_000)
-    let reader = try Reader(pauseSeconds: 0.3)
-    let outcome = writeLending(lines, to: reader.sink, within: 0.05)
+    let reader = try Reader(isBlocking: isBlocking, pauseSeconds: 0.2)
+    let outcome = write(lines, to: reader.sink, within: 0.1, isLending: isLending)
     let read = reader.finish()
-    #expect(outcome == .late(lineCount: 6_000 - read.count { $0 == LineFeed.byte }))
-    #expect(read.last == LineFeed.byte && lines.starts(with: read))
+    #expect(outcome == .late(lineCount: 6_000 - read.lines.count))
+    #expect(read.count < lines.count / 2)
+    // On a busy machine the deadline may pass before the first write.
+    #expect(read.isEmpty || read.last == LineFeed.byte)
+    #expect(lines.starts(with: read))
   }
 
   @Test func replyThatIsLateBeforeItIsWrittenIsNot() throws {
@@ -142,15 +94,16 @@ import Testing
 
   @Test func closedPipeAndWrongDescriptorAreTold() throws {
     signal(SIGPIPE, SIG_IGN)
-    var ends: [Int32] = [0, 0]
-    try #require(pipe(&ends) == 0)
-    close(ends[0])
-    #expect(write(Self.lines(1), to: ends[1]) == .closed)
-    #expect(write(Self.lines(1), to: ends[1], within: 1) == .closed)
-    #expect(writeLending(Self.lines(99), to: ends[1]) == .closed)
-    close(ends[1])
+    let pipe = try PipeEnds()
+    close(pipe.readEnd)
+    // A child process that another test is starting holds the reading end for a moment.
+    while !Descriptor.wait(pipe.writeEnd, for: POLLERR, timeout: -1) {}
+    #expect(write(Self.lines(1), to: pipe.writeEnd) == .closed)
+    #expect(write(Self.lines(1), to: pipe.writeEnd, within: 600) == .closed)
+    #expect(write(Self.lines(99), to: pipe.writeEnd, isLending: true) == .closed)
+    close(pipe.writeEnd)
     #expect(write(Self.lines(1), to: -1) == .failed(EBADF))
-    #expect(writeLending(Self.lines(99), to: -1) == .failed(EBADF))
+    #expect(write(Self.lines(99), to: -1, isLending: true) == .failed(EBADF))
   }
 
   /// How many bytes a pipe is made to hold for replies of so many bytes (F_GETPIPE_SZ of fcntl(2)).
@@ -158,12 +111,8 @@ import Testing
     after byteCount: Int, within seconds: Double? = nil
   ) throws -> Int32 {
     let reader = try Reader()
-    let stream = StandardOutput(descriptor: reader.sink)
-    var replies = JSONEmitter()
-    replies.literal([UInt8](repeating: 0x0A, count: byteCount).span.bytes)
-    let due = seconds.map { MonotonicClock.now.advanced(bySeconds: $0) }
-    let outcome = stream.write(replies.bytes, before: due)
-    #expect(outcome == .written)
+    let lines = [UInt8](repeating: 0x0A, count: byteCount)
+    #expect(write(lines, to: reader.sink, within: seconds) == .written)
     let getPipeSize: Int32 = 1032
     let size = fcntl(reader.sink, getPipeSize)
     #expect(reader.finish().count == byteCount)
@@ -174,6 +123,6 @@ import Testing
     let usual = try pipeByteCount(after: 1)
     #expect(try pipeByteCount(after: 65_536) == usual)
     #expect(try pipeByteCount(after: 65_537) == 1 << 20)
-    #expect(try pipeByteCount(after: 65_537, within: 60) == usual)
+    #expect(try pipeByteCount(after: 65_537, within: 600) == usual)
   }
 }

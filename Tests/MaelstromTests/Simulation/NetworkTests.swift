@@ -29,6 +29,12 @@ import Testing
     try Network.simulated(seed: seed, nodes: nodes, Self.gossip)
   }
 
+  /// Tells a node a value, and lets a second pass.
+  private func tell(_ network: Network, _ name: String, _ value: String) throws {
+    try network.client().call("tell", ["value": value], to: name)
+    network.run(for: .seconds(1))
+  }
+
   private func heard(_ network: Network, _ name: String) throws -> [String] {
     try network.client().call("heard", to: name).value("heard")
   }
@@ -72,18 +78,15 @@ import Testing
   @Test func partitionsHoldMessagesBack() throws {
     let network = try network()
     network.partition(["n0", "n1"], ["n2"])
-    try network.client().call("tell", ["value": "a"], to: "n0")
-    network.run(for: .seconds(1))
+    try tell(network, "n0", "a")
     #expect(try heard(network, "n1") == ["a"])
     #expect(try heard(network, "n2") == [])
     network.heal()
-    try network.client().call("tell", ["value": "b"], to: "n0")
-    network.run(for: .seconds(1))
+    try tell(network, "n0", "b")
     #expect(try heard(network, "n2") == ["b"])
     network.cut(from: "n1", to: "n0")
-    try network.client().call("tell", ["value": "c"], to: "n1")
-    try network.client().call("tell", ["value": "d"], to: "n0")
-    network.run(for: .seconds(1))
+    try tell(network, "n1", "c")
+    try tell(network, "n0", "d")
     #expect(try heard(network, "n0") == [])
     #expect(try heard(network, "n1") == ["a", "b", "d"])
   }
@@ -102,8 +105,7 @@ import Testing
 
   @Test func aNodeThatIsKilledBeginsAnew() throws {
     let network = try network()
-    try network.client().call("tell", ["value": "a"], to: "n0")
-    network.run(for: .seconds(1))
+    try tell(network, "n0", "a")
     network.kill("n1")
     #expect(throws: RPCError(.timeout, "n1 has not answered \"heard\"")) {
       try heard(network, "n1")
@@ -137,8 +139,7 @@ import Testing
   @Test func aNodeThatIsPausedServesLater() throws {
     let network = try network()
     network.pause("n1")
-    try network.client().call("tell", ["value": "a"], to: "n0")
-    network.run(for: .seconds(10))
+    try tell(network, "n0", "a")
     network.resume("n1")
     #expect(try heard(network, "n1") == ["a"])
   }

@@ -7,16 +7,16 @@ import Testing
 /// What nodes do at certain times.
 @Suite struct NodeTimerTests {
   @Test func timersOfTheProgramBeginWithInit() throws {
-    let transcript = try Transcript(isInitialized: false, isSpokenTo: false) { node in
+    let transcript = try Transcript(isInitialized: false) { node in
       node.every(.milliseconds(10)) { node.note("tick") }
       node.after(.milliseconds(25)) { node.note("once") }
     }
-    _ = transcript.wait(.milliseconds(100))
+    transcript.wait(.milliseconds(100))
     #expect(transcript.notes.isEmpty)
-    _ = transcript.initialize()
-    _ = transcript.wait(.milliseconds(9))
+    transcript.initialize()
+    transcript.wait(.milliseconds(9))
     #expect(transcript.notes.isEmpty)
-    _ = transcript.wait(.milliseconds(26))
+    transcript.wait(.milliseconds(26))
     #expect(transcript.notes == ["tick", "tick", "once", "tick"])
   }
 
@@ -32,7 +32,7 @@ import Testing
       let never = node.after(.milliseconds(5)) { node.note("never") }
       node.cancel(never)
     }
-    _ = transcript.wait(.milliseconds(100))
+    transcript.wait(.milliseconds(100))
     #expect(transcript.notes == ["1", "2", "3"])
   }
 
@@ -44,7 +44,7 @@ import Testing
         node.note("end")
       }
     }
-    _ = transcript.wait(.milliseconds(69))
+    transcript.wait(.milliseconds(69))
     #expect(transcript.notes == ["begin", "end", "begin", "end"])
   }
 
@@ -53,7 +53,7 @@ import Testing
     let transcript = try Transcript { node in
       node.every(.milliseconds(10)) { throw Mishap() }
     }
-    _ = transcript.wait(.milliseconds(20))
+    transcript.wait(.milliseconds(20))
     #expect(transcript.notes.count == 2 && transcript.notes[0].contains("Mishap"))
   }
 
@@ -62,9 +62,9 @@ import Testing
       node.every(.milliseconds(10)) { node.note("tick") }
     }
     transcript.clock.move(to: transcript.clock.now + 95_000_000)
-    _ = transcript.wait(.milliseconds(1))
+    transcript.wait(.milliseconds(1))
     #expect(transcript.notes.count == 1)
-    _ = transcript.wait(.milliseconds(4))
+    transcript.wait(.milliseconds(4))
     #expect(transcript.notes.count == 2, "the tenth is due at its time")
   }
 

@@ -29,8 +29,7 @@ import Testing
     private mutating func read() {
       while host.hasInput {
         let outcome = buffer.read(from: host, before: nil)
-        let complete = buffer.lines
-        lines += complete
+        lines += buffer.lines
         buffer.removeLines()
         outcomes.append(outcome)
         if outcome == .ended { return }
@@ -48,7 +47,8 @@ import Testing
     for place in 0...text.count {
       var feed = Feed(lineByteCountMax: 100)
       feed.feed(Array(text[..<place]))
-      #expect(feed.lines == Array(text[..<place].prefix(upToLast: LineFeed.byte)))
+      let end = text[..<place].lastIndex(of: LineFeed.byte) ?? -1
+      #expect(feed.lines == Array(text.prefix(end + 1)))
       feed.feed(Array(text[place...]))
       feed.end()
       #expect(feed.lines == text + [LineFeed.byte])
@@ -142,8 +142,7 @@ import Testing
       buffer.takeUp(&unfinished)
       let outcome = buffer.read(from: host, before: nil)
       buffer.putAside(into: &unfinished)
-      let complete = buffer.lines
-      lines += complete
+      lines += buffer.lines
       buffer.removeLines()
       return outcome
     }
@@ -188,13 +187,6 @@ import Testing
       host.send("b\n".utf8)
       _ = buffer.read(from: host, before: nil)
     }
-  }
-}
-
-extension ArraySlice<UInt8> {
-  /// Everything up to the last occurrence of a byte and that byte; nothing where there is none.
-  fileprivate func prefix(upToLast byte: UInt8) -> ArraySlice {
-    lastIndex(of: byte).map { self[startIndex...$0] } ?? []
   }
 }
 

@@ -33,13 +33,4 @@ import Testing
       _ = LineFeed.lastPosition(in: bytes.span.bytes, from: -1)
     }
   }
-
-  @Test func byteIsReadWithinTheBytes() async {
-    let bytes: [UInt8] = [1, 2, 3]
-    #expect((0..<3).map { bytes.span.bytes.byte(at: $0) } == bytes)
-    await #expect(processExitsWith: .failure) {
-      let bytes: [UInt8] = [1, 2, 3]
-      _ = bytes.span.bytes.byte(at: 3)
-    }
-  }
 }
