@@ -82,7 +82,7 @@ extension Journal {
       if inspection.owner == nil { inspection.owner = scan.header?.owner }
       // Behind a file that cannot be read to its end, or is missing, any number may be right.
       firstFrameNumber = scan.report.state == .whole ? scan.report.nextFrameNumber : nil
-      if !names.numbers.contains(number + 1) { firstFrameNumber = nil }
+      if !names.numbers.contains(number &+ 1) { firstFrameNumber = nil }
     }
     return inspection
   }

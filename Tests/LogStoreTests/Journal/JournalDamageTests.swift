@@ -190,6 +190,13 @@ import Testing
     }
   }
 
+  @Test func anInspectionRefusesAFileWithTheHighestNumber() throws {
+    var damaged = disk
+    damaged.shownNames["data/n/" + JournalDirectory.fileName(.max)] = .file(files[0].index)
+    let (inspection, _) = try inspect(damaged)
+    #expect(inspection.missingFileNumber == 4)
+  }
+
   @Test func anInspectionCountsWhatThereIs() throws {
     let (inspection, found) = try inspect(disk)
     #expect(found == entries)
