@@ -32,7 +32,7 @@ extension Network {
   /// Ends all cuts, and those of `keepPartitioning`.
   public func heal() {
     cuts = []
-    partitionInterval = nil
+    healCount += 1
   }
 
   /// Cuts the network now and heals it after a while, again and again, as Maelstrom's
@@ -40,16 +40,17 @@ extension Network {
   ///
   /// - Parameter interval: the mean time between two changes; each is drawn from zero to twice that.
   public func keepPartitioning(every interval: Duration) {
-    partitionInterval = interval.nanoseconds
-    cuts = []
-    flipPartition()
+    heal()
+    flipPartition(every: interval.nanoseconds)
   }
 
   /// Cuts a network that is whole, and heals one that is cut.
-  func flipPartition() {
-    guard let interval = partitionInterval else { return }
+  private func flipPartition(every interval: UInt64) {
     if cuts.isEmpty { cutAtRandom() } else { cuts = [] }
-    events.add(.flipPartition, at: clock.now + UInt64.random(in: 0...2 * interval, using: &random))
+    let delay = UInt64.random(in: 0...2 * interval, using: &random)
+    after(.nanoseconds(delay)) { [unowned self, healCount] in
+      if self.healCount == healCount { self.flipPartition(every: interval) }
+    }
   }
 
   /// One of Maelstrom's four partitions, of nodes in random order: one node and the rest; two halves; a

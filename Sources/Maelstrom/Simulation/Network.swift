@@ -50,7 +50,6 @@ public final class Network {
     case wake(String)
     /// The next line of a node's output is read.
     case readLine(String)
-    case flipPartition
     case action(() -> Void)
   }
 
@@ -63,8 +62,8 @@ public final class Network {
   var clients: [String: NetworkClient] = [:]
   /// Pairs of a receiver and the sender that it does not hear.
   var cuts: Set<[String]> = []
-  /// The mean time between two changes of the partition, in nanoseconds; nil: it stays as it is.
-  var partitionInterval: UInt64?
+  /// Counts calls of `heal`; a change of the partition that was scheduled before the last one is void.
+  var healCount = 0
   /// How long after one line of a node's output the next is read, in nanoseconds, where that is slow.
   var readingIntervals: [String: UInt64] = [:]
   private let makeNode: NodeMaker
@@ -150,7 +149,6 @@ public final class Network {
         give([], to: name)
       }
     case .readLine(let name): readLine(of: name)
-    case .flipPartition: flipPartition()
     case .action(let action): action()
     }
   }

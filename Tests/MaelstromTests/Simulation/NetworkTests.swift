@@ -91,6 +91,21 @@ import Testing
     #expect(try heard(network, "n1") == ["a", "b", "d"])
   }
 
+  @Test func partitionsKeepTheirIntervalAfterAHeal() throws {
+    let network = try network(nodes: 5)
+    for _ in 0..<3 {
+      network.heal()
+      network.keepPartitioning(every: .seconds(1))
+    }
+    var changeCount = 0
+    while network.time < .seconds(300) {
+      let cuts = network.cuts
+      network.run(atMost: .seconds(2)) { network.cuts != cuts }
+      changeCount += 1
+    }
+    #expect((250...350).contains(changeCount))
+  }
+
   @Test func lostAndRepeatedMessagesAreAsManyAsIsSaid() throws {
     let network = try network(nodes: 2)
     network.lossRate = 0.5
