@@ -22,11 +22,8 @@ import Testing
     (["echo", "twice"], "\"twice\""), (["echo", "--loud"], "--loud"),
   ])
   func whatCannotBeRunIsSaid(_ words: [String], _ expected: String) {
-    #expect {
-      _ = try Command(words)
-    } throws: { error in
-      (error as? UsageError)?.message.contains(expected) == true
-    }
+    let error = #expect(throws: UsageError.self) { _ = try Command(words) }
+    #expect(error?.message.contains(expected) == true)
   }
 
   private func text(of words: [String]) throws -> String {

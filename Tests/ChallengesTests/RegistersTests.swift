@@ -23,36 +23,31 @@ import Testing
       let network = try Network.simulated(seed: 1, nodes: nodeCount, Self.program)
       let client = network.client()
       let last = network.names[nodeCount - 1]
-      let key = try RawJSON(Array(#"{"a":[1.0],"b":"é"}"#.utf8))
-      let sameKey = try RawJSON(Array(#"{"b":"\u00e9", "a":[1.0]}"#.utf8))
+      let key = try json(#"{"a":[1.0],"b":"é"}"#)
+      let sameKey = try json(#"{"b":"\u00e9", "a":[1.0]}"#)
 
-      func code(_ type: String, _ members: KeyValuePairs<String, any Encodable & Sendable>) throws
-        -> ErrorCode?
-      {
-        do {
-          try client.call(type, members, to: last)
-          return nil
-        } catch let error as RPCError {
-          return error.code
-        }
+      func expect(
+        _ code: ErrorCode?, _ type: String,
+        _ members: KeyValuePairs<String, any Encodable & Sendable>
+      ) throws {
+        let found = try errorCode { try client.call(type, members, to: last) }
+        #expect(found == code, "\(type) \(members)")
       }
 
-      #expect(try code("read", ["key": key]) == .keyDoesNotExist)
-      #expect(try code("cas", ["key": key, "from": 1, "to": 2]) == .keyDoesNotExist)
-      #expect(
-        try code("cas", ["key": key, "from": 1, "to": 2, "create_if_not_exists": true]) == nil)
-      #expect(try code("cas", ["key": sameKey, "from": 1, "to": 3]) == .preconditionFailed)
-      #expect(
-        try code("cas", ["key": key, "from": 1, "to": 3, "create_if_not_exists": true])
-          == .preconditionFailed)
-      #expect(try code("cas", ["key": sameKey, "from": 2, "to": RawJSON.null]) == nil)
+      let create = "create_if_not_exists"
+      try expect(.keyDoesNotExist, "read", ["key": key])
+      try expect(.keyDoesNotExist, "cas", ["key": key, "from": 1, "to": 2])
+      try expect(nil, "cas", ["key": key, "from": 1, "to": 2, create: true])
+      try expect(.preconditionFailed, "cas", ["key": sameKey, "from": 1, "to": 3])
+      try expect(.preconditionFailed, "cas", ["key": key, "from": 1, "to": 3, create: true])
+      try expect(nil, "cas", ["key": sameKey, "from": 2, "to": RawJSON.null])
       #expect(try client.call("read", ["key": key], to: "n0")["value"] == .null)
-      #expect(try code("write", ["key": RawJSON.null, "value": sameKey]) == nil)
+      try expect(nil, "write", ["key": RawJSON.null, "value": sameKey])
       #expect(try client.call("read", ["key": RawJSON.null], to: "n0")["value"] == sameKey)
-      #expect(try code("write", ["key": 1]) == .malformedRequest)
-      #expect(try code("write", ["value": 1]) == .malformedRequest)
-      #expect(try code("cas", ["key": 1, "from": 1]) == .malformedRequest)
-      #expect(try code("append", ["term": 1]) == .notSupported)
+      try expect(.malformedRequest, "write", ["key": 1])
+      try expect(.malformedRequest, "write", ["value": 1])
+      try expect(.malformedRequest, "cas", ["key": 1, "from": 1])
+      try expect(.notSupported, "append", ["term": 1])
     }
   }
 
@@ -61,8 +56,7 @@ import Testing
     let network = try Network.simulated(seed: 1, nodes: 3, Self.program)
     let client = network.client()
     for depth in [480] + Array(490...515) + [1_022] {
-      let text = String(repeating: "[", count: depth) + String(repeating: "]", count: depth)
-      let value = try RawJSON(Array(text.utf8))
+      let value = try json(nestedArrays(depth))
       do {
         try client.call("write", ["key": 1, "value": value], to: "n1")
         #expect(try client.call("read", ["key": 1], to: "n2")["value"] == value)

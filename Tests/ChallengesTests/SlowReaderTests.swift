@@ -1,5 +1,6 @@
 import FastJSONCoding
 import Maelstrom
+import TestSupport
 import Testing
 
 @testable import Challenges
@@ -7,10 +8,10 @@ import Testing
 /// A node whose output is read slowly, as by a busy Maelstrom, answers in time all the same, and does not say
 /// the same thing again and again.
 @Suite struct SlowReaderTests {
-  /// Two requests of a workload: the first changes something, where there is anything to change.
+  /// Two requests of a workload: the first changes something, if there is anything to change.
   static func requests(of workload: String, _ number: Int) throws -> [Body] {
     func transaction(_ steps: String) throws -> Body {
-      Body("txn", ["txn": try RawJSON(Array("[\(steps)]".utf8))])
+      Body("txn", ["txn": try json("[\(steps)]")])
     }
     switch workload {
     case "echo": return [Body("echo", ["echo": number]), Body("echo", ["echo": "again"])]
@@ -28,7 +29,7 @@ import Testing
 
   /// Has clients ask the first node, whose output is read slowly, and another one twice a second each.
   static func run(
-    _ challenge: Challenge, nodes: Int, linesPerSecond: Int?, seconds: Int = 20
+    _ challenge: Challenge, nodes: Int, linesPerSecond: Int?
   ) throws -> (wait: Duration, openCount: Int, messageCount: Int) {
     let network = try Network.simulated(seed: 1, nodes: nodes, challenge.program(Options()))
     network.latency = .constant(.milliseconds(10))
@@ -36,21 +37,20 @@ import Testing
       network.readOutput(of: "n0", every: .seconds(1) / linesPerSecond)
     }
     let client = network.client()
-    for second in 0..<seconds {
+    for second in 0..<(Effort.isExhaustive ? 20 : 8) {
       for name in ["n0", network.names[second % nodes]] {
         for body in try requests(of: challenge.name, second) { try client.send(body, to: name) }
       }
       network.run(for: .seconds(1))
     }
-    network.run(for: .seconds(10))
+    network.run(for: .seconds(Effort.isExhaustive ? 10 : 4))
     return (client.longestWait, client.openCount, network.serverMessageCount)
   }
 
   /// Maelstrom's clients wait for five seconds, and then its network listens no more to the node.
-  @Test(arguments: Challenge.all.map(\.name))
-  func clientsAreAnsweredInTimeAndNothingIsSaidMoreOften(workload: String) throws {
-    let challenge = try #require(Challenge.all.first { $0.name == workload })
-    let nodes = workload == "broadcast" ? 25 : 5
+  @Test(arguments: Challenge.all)
+  func clientsAreAnsweredInTimeAndNothingIsSaidMoreOften(challenge: Challenge) throws {
+    let nodes = challenge.name == "broadcast" ? 25 : 5
     let usual = try Self.run(challenge, nodes: nodes, linesPerSecond: nil)
     let slow = try Self.run(challenge, nodes: nodes, linesPerSecond: 12)
     #expect(slow.openCount == 0)

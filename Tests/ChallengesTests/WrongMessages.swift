@@ -15,12 +15,8 @@ struct WrongMessages {
     "0", "-1", "1", "9223372036854775807", "-9223372036854775808", "9223372036854775808",
     "4611686018427387904", "4611686018427387905", "9007199254740993", "1e400", "1.5", "-0", "null",
     "true", "false", #""""#, #""n0""#, #""n1""#, #""r""#, #""append""#, #""\ud800""#, "[]", "{}",
-    "[[]]", #"{"":0}"#, deep(400), deep(505),
+    "[[]]", #"{"":0}"#, nestedArrays(400), nestedArrays(505),
   ].map { Array($0.utf8) }
-
-  private static func deep(_ depth: Int) -> String {
-    String(repeating: "[", count: depth) + String(repeating: "]", count: depth)
-  }
 
   /// A line with something wrong in its body.
   mutating func alter(_ line: [UInt8]) -> [UInt8] {

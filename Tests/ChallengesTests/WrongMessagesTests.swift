@@ -19,9 +19,8 @@ import Testing
     ("txn", #"{"txn":[["w",1,2],["r",1,null],["w",2,7]]}"#),
   ]
 
-  @Test(arguments: Challenge.all.map(\.name))
-  func nothingThatIsSaidEndsANode(_ name: String) throws {
-    let challenge = try #require(Challenge.all.first { $0.name == name })
+  @Test(arguments: Challenge.all)
+  func nothingThatIsSaidEndsANode(_ challenge: Challenge) throws {
     try Network.simulate(seeds: Effort.rounds(2), nodes: 3, challenge.program(Options())) {
       network in
       var random = SplitMix64(seed: network.seed)
@@ -35,7 +34,7 @@ import Testing
       let client = network.client()
       for number in 0..<150 {
         let (type, members) = Self.requests[number * 7 % Self.requests.count]
-        let body = Body(type, of: try RawJSON(Array(members.utf8)))
+        let body = Body(type, of: try json(members))
         try client.send(body, to: network.names[number % 3])
         network.run(for: .milliseconds(20))
       }
@@ -45,12 +44,8 @@ import Testing
       // Numbers of the first client's messages were altered, so it may have answers to later ones.
       let newClient = network.client()
       for name in network.names {
-        do {
-          try newClient.call("nonsense", to: name)
-          try network.require(false, "\(name) takes nonsense")
-        } catch let error as RPCError {
-          try network.require(error.code == .notSupported, "\(name) answers \(error)")
-        }
+        let code = try errorCode { try newClient.call("nonsense", to: name) }
+        try network.require(code == .notSupported, "\(name) does not refuse nonsense")
       }
     }
   }
@@ -64,7 +59,7 @@ import Testing
     ("lin-kv", "read", #"{"key":1}"#),
   ]
 
-  /// Also where clients say what only nodes say to each other, right or wrong, the nodes have the same in
+  /// Also if clients say what only nodes say to each other, right or wrong, the nodes have the same in
   /// the end, and none of the additions and messages that they have acknowledged is missing.
   @Test(arguments: reads)
   func noClientKeepsNodesFromAgreeing(_ name: String, _ type: String, _ members: String) throws {
@@ -86,7 +81,7 @@ import Testing
       for number in 0..<60 {
         let (type, members) = Self.requests[number * 7 % Self.requests.count]
         let receiver = network.names[number % 3]
-        try liar.send(Body(type, of: RawJSON(Array(members.utf8))), to: receiver)
+        try liar.send(Body(type, of: json(members)), to: receiver)
         if let body = overheard.randomElement(using: &random) {
           try liar.send(Body("", of: body), to: receiver)
         }
@@ -100,7 +95,7 @@ import Testing
       network.run(for: .seconds(5))
       let answers = try network.names.map { name in
         // Sets are read in any order.
-        let body = Body(type, of: try RawJSON(Array(members.utf8)))
+        let body = Body(type, of: try json(members))
         let number = try client.send(body, to: name)
         network.run(for: .seconds(1))
         let answer = try client.takeAnswer(to: number)

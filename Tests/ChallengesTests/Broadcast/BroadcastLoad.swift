@@ -4,18 +4,17 @@ import Maelstrom
 
 /// Challenges 3d and 3e in virtual time, and their figures as Maelstrom computes them.
 struct BroadcastLoad {
-  /// Messages between nodes for an operation, also those of the ten seconds behind the last one.
+  /// Messages between nodes for an operation, also those of the ten seconds after the last one.
   let messageRate: Double
   /// How long, in milliseconds, values were known before the last read that missed them; sorted.
   let latencies: [Int]
 
   /// Has 25 nodes 100 ms apart serve a hundred operations a second, half of them reads.
-  init(window: Int, seconds: Int, seed: UInt64, isPartitioned: Bool = false) throws {
+  init(window: Int, seconds: Int) throws {
     let network = try Network.simulated(
-      seed: seed, nodes: 25, Broadcast.program(window: .milliseconds(window)))
+      seed: 1, nodes: 25, Broadcast.program(window: .milliseconds(window)))
     network.latency = .constant(.milliseconds(100))
-    if isPartitioned { network.keepPartitioning(every: .seconds(10)) }
-    var random = NodeRandom(seed: seed)
+    var random = NodeRandom(seed: 1)
     let client = network.client()
     /// When each value was acknowledged, and when it was last missing from a read.
     var known: [Duration] = []
@@ -38,7 +37,6 @@ struct BroadcastLoad {
       }
       network.run(for: .microseconds(Int.random(in: 0..<20_000, using: &random)))
     }
-    network.heal()
     network.run(for: .seconds(10))
     let end = network.time
     for name in network.names { try read(name) }

@@ -10,30 +10,16 @@ import Testing
 @Suite struct BroadcastTests {
   private static let program = Broadcast.program(window: .milliseconds(150))
 
-  private static func messages(_ client: NetworkClient, _ name: String) throws -> Set<Int> {
-    let messages = try client.call("read", to: name).value("messages", as: [Int].self)
-    let set = Set(messages)
-    #expect(set.count == messages.count, "\(name) lists something twice")
-    return set
-  }
-
-  private static func requireAll(
-    _ count: Int, _ network: Network, _ client: NetworkClient
-  ) throws {
+  /// Requires that each node lists the messages `0..<count`, each once.
+  private static func requireAll(_ count: Int, _ network: Network) throws {
     for name in network.names {
-      let missing = Set(0..<count).subtracting(try messages(client, name))
-      try network.require(missing.isEmpty, "\(name) has not heard of \(missing.sorted())")
+      let messages: [Int] = try network.client().call("read", to: name).value("messages")
+      try network.require(messages.sorted() == Array(0..<count), "\(name) has \(messages)")
     }
   }
 
-  private static func haveAll(
-    _ count: Int, _ network: Network, _ client: NetworkClient
-  ) throws -> Bool {
-    try network.names.allSatisfy { try messages(client, $0).count == count }
-  }
-
   @Test func aSecondAfterAHealAllNodesHaveEverything() throws {
-    try Network.simulate(seeds: 20, nodes: 5, Self.program) { network in
+    try Network.simulate(seeds: Effort.rounds(8), nodes: 5, Self.program) { network in
       var random = NodeRandom(seed: network.seed)
       let client = network.client()
       network.latency = .constant(.milliseconds(Int.random(in: 0...100, using: &random)))
@@ -48,7 +34,7 @@ import Testing
       network.heal()
       network.lossRate = 0
       network.run(for: .seconds(1))
-      try Self.requireAll(40, network, client)
+      try Self.requireAll(40, network)
     }
   }
 
@@ -69,10 +55,10 @@ import Testing
         network.run(for: .milliseconds(Int.random(in: 0...1_000, using: &random)))
       }
       // Chance finds the way, mostly within seconds.
-      for _ in 0..<600 where try !Self.haveAll(count, network, client) {
+      while network.time < .seconds(600), (try? Self.requireAll(count, network)) == nil {
         network.run(for: .seconds(1))
       }
-      try Self.requireAll(count, network, client)
+      try Self.requireAll(count, network)
     }
   }
 
@@ -90,7 +76,7 @@ import Testing
         try client.call("broadcast", ["message": 10 + place], to: name)
         network.run(for: .seconds(2))
       }
-      try Self.requireAll(13, network, client)
+      try Self.requireAll(13, network)
     }
   }
 
@@ -99,7 +85,7 @@ import Testing
   func fewMessagesAreEnough(
     _ window: Int, _ messageRateMax: Double, _ median: Int, _ latencyMax: Int
   ) throws {
-    let load = try BroadcastLoad(window: window, seconds: 5, seed: 1)
+    let load = try BroadcastLoad(window: window, seconds: 5)
     #expect(load.messageRate < messageRateMax)
     #expect(load.latency(of: 0.5) < median)
     #expect(load.latency(of: 1) < latencyMax)
@@ -109,7 +95,7 @@ import Testing
   @Test(.enabled(if: ProcessInfo.processInfo.environment["FIGURES"] != nil))
   func figures() throws {
     for window in [50, 100, 150, 200, 300, 500, 800, 1_200, 1_500] {
-      let load = try BroadcastLoad(window: window, seconds: 20, seed: 1)
+      let load = try BroadcastLoad(window: window, seconds: 20)
       let messages = Int(load.messageRate * 1_000)
       let latencies = [0.5, 0.95, 1].map { "\(load.latency(of: $0))" }.joined(separator: " | ")
       print("| \(window) | 0.001 × \(messages) | \(latencies) |")
@@ -153,8 +139,7 @@ import Testing
     let network = try Network.simulated(seed: 1, nodes: 2, Self.program)
     let client = network.client()
     for value in values + values {
-      let message = try RawJSON(Array(value.utf8))
-      try client.call("broadcast", ["message": message], to: "n0")
+      try client.call("broadcast", ["message": json(value)], to: "n0")
     }
     #expect(throws: RPCError.self) { try client.call("broadcast", to: "n0") }
     network.run(for: .seconds(2))

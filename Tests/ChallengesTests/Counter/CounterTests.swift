@@ -7,11 +7,9 @@ import Testing
 @Suite struct CounterTests {
   private static let program = Counter.program(window: .milliseconds(300))
 
-  private static func requireSum(
-    _ sum: Int, _ network: Network, _ client: NetworkClient
-  ) throws {
+  private static func requireSum(_ sum: Int, _ network: Network) throws {
     for name in network.names {
-      let value = try client.call("read", to: name).value("value", as: Int.self)
+      let value = try network.client().call("read", to: name).value("value", as: Int.self)
       try network.require(value == sum, "\(name) has \(value), not \(sum)")
     }
   }
@@ -35,7 +33,7 @@ import Testing
       network.heal()
       network.lossRate = 0
       network.run(for: .seconds(1))
-      try Self.requireSum(sum, network, client)
+      try Self.requireSum(sum, network)
     }
   }
 
@@ -50,7 +48,7 @@ import Testing
       try client.call("add", ["delta": 1 << place], to: name)
     }
     network.run(for: .seconds(5))
-    try Self.requireSum(7, network, client)
+    try Self.requireSum(7, network)
   }
 
   @Test func whatOthersHaveHeardOutlivesANode() throws {
@@ -60,12 +58,11 @@ import Testing
         for name in network.names {
           try client.call("add", ["delta": 1], to: name)
           network.run(for: .seconds(2))
-          network.kill(name)
           try network.restart(name)
           try client.call("add", ["delta": 10], to: name)
         }
         network.run(for: .seconds(2))
-        try Self.requireSum(33 * round, network, client)
+        try Self.requireSum(33 * round, network)
       }
     }
   }
@@ -102,7 +99,7 @@ import Testing
         for (client, question) in zip(clients, questions) {
           try network.require(try client.takeAnswer(to: question) != nil, "no answer")
         }
-        try Self.requireSum(sum, network, clients[0])
+        try Self.requireSum(sum, network)
       }
     }
   }

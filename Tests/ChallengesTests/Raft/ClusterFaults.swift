@@ -22,7 +22,7 @@ struct ClusterFaults {
     network.duplicationRate = [0, 0.1].randomElement(using: &random) ?? 0
   }
 
-  /// Lets the next fault strike, where it is time.
+  /// Lets the next fault strike, if it is time.
   mutating func strike() throws {
     guard network.time >= due else { return }
     due = network.time + .milliseconds(Int.random(in: 50...1_000, using: &random))

@@ -69,7 +69,7 @@ import Testing
     #expect(raft.reachableLeader == "n2")
   }
 
-  /// What a node has behind the entries that it was sent may be another leader's.
+  /// What a node has after the entries that it was sent may be another leader's.
   @Test func onlyWhatTheLeaderHasShownIsCommitted() {
     var raft = Raft("n1", of: Self.names, life: 1, seed: 1, at: .zero)
     let entries = (1...3).map { entry($0, term: 1) }

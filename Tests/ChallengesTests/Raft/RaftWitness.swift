@@ -19,10 +19,6 @@ final class RaftWitness: @unchecked Sendable {
   private(set) var problem: String?
   /// The nodes that are members, by their names.
   private(set) var members: Set<String> = []
-  /// The highest term in which a node led.
-  var lastTerm: Int { leaders.keys.max() ?? 0 }
-  /// How many entries the logs had at most.
-  private(set) var logCountMax = 0
 
   private var leaders: [Int: Int] = [:]
   private var entries: [Place: Content] = [:]
@@ -32,7 +28,6 @@ final class RaftWitness: @unchecked Sendable {
 
   func see(_ raft: Raft) {
     if raft.isMember { members.insert(raft.name) } else { members.remove(raft.name) }
-    logCountMax = max(logCountMax, raft.log.count)
     seeLeader(raft)
     seeLastEntry(raft)
     seeCommitted(raft)

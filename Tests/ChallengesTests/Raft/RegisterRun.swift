@@ -23,7 +23,6 @@ struct RegisterRun {
   private var random: SplitMix64
   private var clients: [Client]
   private var history = RegisterHistory()
-  private(set) var okCount = 0
 
   init(_ network: Network, clients count: Int) {
     self.network = network
@@ -34,11 +33,11 @@ struct RegisterRun {
   }
 
   /// Has clients that wait for nothing ask something, and takes the answers that have come.
-  mutating func turn(keys keyCount: UInt32 = 2) throws {
+  mutating func turn() throws {
     for place in clients.indices {
-      if clients[place].open != nil { try take(place) }
+      try take(place)
       if clients[place].open == nil, Int.random(in: 0..<8, using: &random) == 0 {
-        try ask(place, key: UInt32.random(in: 0..<keyCount, using: &random))
+        try ask(place, key: UInt32.random(in: 0..<2, using: &random))
       }
     }
   }
@@ -72,7 +71,6 @@ struct RegisterRun {
     do {
       if let answer = try clients[place].client.takeAnswer(to: open.number) {
         if case .read = open.request { value = try answer.value("value") }
-        okCount += 1
       } else if network.time < open.start + Self.patience {
         return
       } else {
@@ -99,7 +97,7 @@ struct RegisterRun {
   /// Ends the run, and says what the checker has found.
   mutating func judge() throws -> Judgement {
     network.run(for: Self.patience)
-    for place in clients.indices where clients[place].open != nil { try take(place) }
+    for place in clients.indices { try take(place) }
     return history.judge()
   }
 }

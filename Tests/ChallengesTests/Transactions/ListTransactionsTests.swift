@@ -35,12 +35,9 @@ import Testing
 
   @Test func aTransactionSeesWhatItHasAppended() throws {
     let network = try Network.simulated(seed: 1, nodes: 1, Self.program)
-    let client = network.client()
-    let steps = try RawJSON(
-      Array(#"[["r",1,null],["append",1,2],["append",1,"x"],["r",1,null]]"#.utf8))
-    #expect(
-      try client.call("txn", ["txn": steps], to: "n0")["txn"].description
-        == #"[["r",1,null],["append",1,2],["append",1,"x"],["r",1,[2,"x"]]]"#)
+    let steps = #"[["r",1,null],["append",1,2],["append",1,"x"],["r",1,null]]"#
+    let answer = try network.client().transact(steps, on: "n0")
+    #expect("\(answer)" == #"[["r",1,null],["append",1,2],["append",1,"x"],["r",1,[2,"x"]]]"#)
   }
 
   @Test func clientsWithoutAMajorityAreToldSoAndNothingIsDone() throws {
@@ -52,14 +49,11 @@ import Testing
     network.partition(["n0"], ["n1", "n2"])
     network.run(for: .seconds(2))
     let client = network.client()
-    let steps = try RawJSON(Array(#"[["append","x",1]]"#.utf8))
-    let error = try #require(throws: RPCError.self) {
-      try client.call("txn", ["txn": steps], to: "n0")
-    }
-    #expect(error.code == .temporarilyUnavailable)
-    try client.call("txn", ["txn": steps], to: "n1")
+    let steps = #"[["append","x",1]]"#
+    #expect(try errorCode { try client.transact(steps, on: "n0") } == .temporarilyUnavailable)
+    try client.transact(steps, on: "n1")
     network.heal()
     network.run(for: .seconds(1))
-    #expect(try run.read(key: "\"x\"", on: "n0").description == "[1]")
+    #expect(try client.read("\"x\"", on: "n0").description == "[1]")
   }
 }

@@ -47,12 +47,10 @@ import Testing
         let steps =
           Bool.random(using: &random)
           ? "[[\"w\",\(key),\(value)],[\"w\",\"\(key)\",\(value)]]" : "[[\"w\",[],\(value)]]"
-        try client.call("txn", ["txn": RawJSON(Array(steps.utf8))], to: name)
-        let reads = try RawJSON(
-          Array(#"[["r",0,null],["r","0",null],["r",1,null],["r","1",null]]"#.utf8))
+        try client.transact(steps, on: name)
+        let reads = #"[["r",0,null],["r","0",null],["r",1,null],["r","1",null]]"#
         for name in network.names {
-          let read = try client.call("txn", ["txn": reads], to: name)
-            .value("txn", as: [Step].self).map(\.value)
+          let read = try client.transact(reads, on: name).decode([Step].self).map(\.value)
           try network.require(read[0] == read[1] && read[2] == read[3], "\(name) has read \(read)")
         }
       }
@@ -78,7 +76,8 @@ import Testing
       }
       network.run(for: .seconds(3))
       try run.requireAgreement()
-      try network.require(try run.read(0, on: "n0") != .null, "all has been forgotten")
+      try network.require(
+        try network.client().read("0", on: "n0") != .null, "all has been forgotten")
     }
   }
 
@@ -116,8 +115,7 @@ import Testing
     let client = network.client()
     network.partition(["n0"], ["n1"])
     func write(_ value: Int, to name: String) throws {
-      let steps = try RawJSON(Array("[[\"w\",\"x\",\(value)]]".utf8))
-      try client.call("txn", ["txn": steps], to: name)
+      try client.transact("[[\"w\",\"x\",\(value)]]", on: name)
       network.run(for: .milliseconds(1))
     }
     // n0 has executed more, but n1 later.
@@ -125,9 +123,8 @@ import Testing
     try write(99, to: "n1")
     network.heal()
     network.run(for: .seconds(2))
-    let run = TransactionRun(network, .registers)
     for name in network.names {
-      #expect(try run.read(key: "\"x\"", on: name).description == "99")
+      #expect(try client.read("\"x\"", on: name).description == "99")
     }
   }
 
@@ -136,13 +133,11 @@ import Testing
     let network = try Network.simulated(seed: 1, nodes: 2, RegisterTransactions.program)
     let client = network.client()
     for depth in [480] + Array(495...512) {
-      let value = String(repeating: "[", count: depth) + String(repeating: "]", count: depth)
+      let value = nestedArrays(depth)
       do {
-        let steps = try RawJSON(Array("[[\"w\",1,\(value)],[\"w\",2,\(depth)]]".utf8))
-        try client.call("txn", ["txn": steps], to: "n0")
+        try client.transact("[[\"w\",1,\(value)],[\"w\",2,\(depth)]]", on: "n0")
         network.run(for: .seconds(1))
-        let run = TransactionRun(network, .registers)
-        #expect(try run.read(2, on: "n1").description == "\(depth)")
+        #expect(try client.read("2", on: "n1").description == "\(depth)")
       } catch let error as RPCError {
         #expect(error.code == .malformedRequest && depth > 480, "\(error)")
       }
@@ -158,17 +153,14 @@ import Testing
       ("7", .malformedRequest), (#"[["w",1,2],["append",1,2]]"#, .notSupported),
     ]
     for (text, code) in cases {
-      let error = try #require(throws: RPCError.self) {
-        try client.call("txn", ["txn": RawJSON(Array(text.utf8))], to: "n0")
-      }
-      #expect(error.code == code, "\(text)")
+      #expect(try errorCode { try client.transact(text, on: "n0") } == code, "\(text)")
     }
     // Keys and values are any JSON, and the same key is the same however it is written.
     let steps = #"[["\u0072",1,null],["w",{"a":1,"b":[2]},1.0],["r",{"b":[ 2 ], "a":1},null]]"#
-    let answer = try client.call("txn", ["txn": RawJSON(Array(steps.utf8))], to: "n0")
+    let answer = try client.transact(steps, on: "n0")
     #expect(
-      answer["txn"].description
+      answer.description
         == #"[["\u0072",1,null],["w",{"a":1,"b":[2]},1.0],["r",{"b":[ 2 ], "a":1},1.0]]"#)
-    #expect(try client.call("txn", ["txn": [Int]()], to: "n0")["txn"].description == "[]")
+    #expect(try client.transact("[]", on: "n0").description == "[]")
   }
 }

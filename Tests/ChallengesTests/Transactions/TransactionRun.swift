@@ -29,7 +29,7 @@ struct TransactionRun {
   }
 
   /// The steps of a new transaction: one to four reads and writes of values that no other writes.
-  mutating func makeSteps() -> RawJSON {
+  mutating func makeSteps() throws -> RawJSON {
     let write = history.style == .registers ? "w" : "append"
     let steps = (0..<random(1...4)).map { _ in
       let key = random(0...Self.keyCount - 1)
@@ -37,7 +37,7 @@ struct TransactionRun {
       lastValues[key] += 1
       return "[\"\(write)\",\(key),\(lastValues[key])]"
     }
-    return Self.json("[\(steps.joined(separator: ","))]")
+    return try json("[\(steps.joined(separator: ","))]")
   }
 
   /// Executes a transaction on a node.
@@ -46,7 +46,7 @@ struct TransactionRun {
   mutating func execute(on name: String) throws -> Bool {
     let start = network.time
     let answer = try client.call("txn", ["txn": makeSteps()], to: name)
-    try record(answer.value("txn"), on: name, from: start, to: network.time, .ok)
+    try record(answer.value("txn"), on: name, from: start, .ok)
     return network.time == start
   }
 
@@ -58,21 +58,19 @@ struct TransactionRun {
       let (number, place, node, steps, start) = transaction
       do {
         if let answer = try client.takeAnswer(to: number) {
-          try record(
-            answer.value("txn"), on: node, from: start, to: network.time, .ok, client: place)
+          try record(answer.value("txn"), on: node, from: start, .ok, client: place)
         } else if network.time < start + .seconds(5) {
           open.append(transaction)
         } else {
-          try record(steps.decode([Step].self), on: node, from: start, to: network.time, .info)
+          try record(steps.decode([Step].self), on: node, from: start, .info)
         }
       } catch let error as RPCError {
         try record(
-          steps.decode([Step].self), on: node, from: start, to: network.time,
-          error.code.isDefinite ? .fail : .info)
+          steps.decode([Step].self), on: node, from: start, error.code.isDefinite ? .fail : .info)
       }
     }
     for place in 0..<clientCount where !open.contains(where: { $0.client == place }) {
-      let steps = makeSteps()
+      let steps = try makeSteps()
       let name = network.names[place % network.names.count]
       let number = try client.send("txn", ["txn": steps], to: name)
       open.append((number, place, name, steps, network.time))
@@ -81,8 +79,7 @@ struct TransactionRun {
 
   /// Adds a transaction to the history.
   mutating func record(
-    _ steps: [Step], on name: String, from start: Duration, to end: Duration,
-    _ outcome: Outcome, client: Int = 0
+    _ steps: [Step], on name: String, from start: Duration, _ outcome: Outcome, client: Int = 0
   ) throws {
     history.beginSteps()
     for step in steps {
@@ -100,7 +97,7 @@ struct TransactionRun {
       EndedOperation(
         client: UInt32(client), node: UInt16(network.names.firstIndex(of: name) ?? 0),
         outcome: outcome, invoked: Int64(start / .nanoseconds(1)),
-        completed: Int64(end / .nanoseconds(1)), lines: nil))
+        completed: Int64(network.time / .nanoseconds(1)), lines: nil))
   }
 
   /// What the checker says of all that was recorded.
@@ -110,25 +107,11 @@ struct TransactionRun {
     return history.judge()
   }
 
-  /// What a node has in a register.
-  func read(key: String, on name: String) throws -> RawJSON {
-    try client.call("txn", ["txn": Self.json("[[\"r\",\(key),null]]")], to: name)
-      .value("txn", as: [Step].self)[0].value
-  }
-
-  func read(_ key: Int, on name: String) throws -> RawJSON { try read(key: "\(key)", on: name) }
-
   /// Requires that all nodes have the same in all registers.
   func requireAgreement() throws {
     for key in 0..<Self.keyCount {
-      let values = try network.names.map { try read(key, on: $0) }
+      let values = try network.names.map { try client.read("\(key)", on: $0) }
       try network.require(Set(values).count == 1, "register \(key) is \(values)")
-    }
-  }
-
-  private static func json(_ text: String) -> RawJSON {
-    do { return try RawJSON(Array(text.utf8)) } catch {
-      preconditionFailure("\(text) is no JSON: \(error)")
     }
   }
 }
