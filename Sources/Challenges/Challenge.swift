@@ -8,7 +8,7 @@ struct Challenge: Sendable {
 
   /// The name of Maelstrom's workload, or one like it where there are two nodes for the same.
   let name: String
-  /// Its number among Fly.io's Gossip Glomers; empty where it has none.
+  /// Its number among Fly.io's Gossip Glomers; empty if it has none.
   let number: String
   /// What its node does, in a few words.
   let summary: String

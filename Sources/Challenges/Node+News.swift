@@ -1,7 +1,7 @@
 import Maelstrom
 
 extension Node {
-  /// Sets what is done with the messages of a type that nodes tell each other, and wait for no answer to.
+  /// Sets the handler for a type of message that only nodes send, and that has no reply.
   ///
   /// Any other sender is answered error 10.
   func onNews<News: Decodable>(

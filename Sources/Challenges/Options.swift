@@ -1,13 +1,13 @@
 import CommandOptions
 
-/// What may be chosen of the challenges' nodes; each has those that its row in `Challenge.all` names.
+/// The options of all challenges; `Challenge.all` says which challenge has which.
 struct Options: Equatable, Sendable {
   /// Milliseconds for which news is gathered before it is passed on; nil: as the challenge has it.
   var window: Int?
 }
 
 extension Option<Options> {
-  /// How long news is gathered, where that may be chosen.
+  /// How long news is gathered, if that may be chosen.
   static func window(default window: Int) -> Option {
     value(
       "--window", "MS", OptionSection("Options"),

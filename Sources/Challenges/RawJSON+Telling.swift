@@ -2,16 +2,14 @@ import FastJSONCoding
 import Maelstrom
 
 extension RawJSON {
-  /// How many bytes a value may have that other nodes are told: with many others it still makes a line that
-  /// any node takes.
+  /// The longest value that is sent to other nodes; several must fit into one line.
   private static let toldByteCountMax = 8 << 20
   /// How many containers may stand around it there.
   private static let depthAround = 16
 
-  /// Whether other nodes can decode the value where it stands within what this one tells them.
+  /// Whether other nodes can decode the value inside a message of this node.
   ///
-  /// A value that one node took from its client, and no other takes from it, would be told again and again,
-  /// and would keep from them whatever is told with it.
+  /// Otherwise it would be sent again and again, and block everything that is sent with it.
   var canBeTold: Bool {
     // Each container takes two bytes, so what is short is not deep.
     guard bytes.count >= 2 * (FastJSONDecoder.maximumDepth - Self.depthAround) else { return true }

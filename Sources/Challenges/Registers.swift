@@ -13,7 +13,7 @@ struct Registers: StateMachine {
   }
 
   static let requestTypes = ["read", "write", "cas"]
-  // Maelstrom's clients of lin-kv wait for a second, and longer where messages take more than 100 ms.
+  // Maelstrom's clients of lin-kv wait for a second, and longer if messages take more than 100 ms.
   static let patience = Duration.milliseconds(900)
 
   private var registers: [JSONIdentity: RawJSON] = [:]

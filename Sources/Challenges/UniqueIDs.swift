@@ -8,12 +8,12 @@ import Maelstrom
 // - The time makes identifiers sort by when they were made, also across nodes, as far as the nodes'
 //   clocks agree; 41 bits last until 2039.
 // - The node's place in `node_ids` keeps two nodes from giving the same one, whatever their clocks say.
-//   Where there are more than 256 nodes it takes some bits of the count.
+//   If there are more than 256 nodes it takes some bits of the count.
 // - The count tells apart those of one millisecond. When it is used up, or the clock is set back, the
 //   node goes on with the next millisecond of its own: the time in an identifier never falls, and may
 //   then be ahead of the clock.
 //
-// After a restart the node has forgotten what it gave out. It then begins at the millisecond behind the
+// After a restart the node has forgotten what it gave out. It then begins at the millisecond after the
 // clock's: so it clashes with nothing that was given before, unless the clock was set back meanwhile, or
 // more than 16,384 identifiers a millisecond had been given all the time.
 //
@@ -28,7 +28,7 @@ struct UniqueIDs {
   private var time: Int
   private var count = 0
 
-  /// A giver of identifiers for the node at a place in `node_ids`; nil where there are more nodes than fit
+  /// A giver of identifiers for the node at a place in `node_ids`; nil if there are more nodes than fit
   /// into an identifier, which are four millions.
   init?(place: Int, of nodeCount: Int, time: Int) {
     nodeBitCount = max(8, Int.bitWidth - (nodeCount - 1).leadingZeroBitCount)
@@ -72,7 +72,7 @@ struct UniqueIDs {
 }
 
 extension Node {
-  /// The clock on the wall, in milliseconds since 1970.
+  /// The wall clock, in milliseconds since 1970.
   fileprivate var milliseconds: Int {
     Int(timeSince1970 / .milliseconds(1))
   }

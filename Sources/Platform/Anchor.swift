@@ -1,9 +1,9 @@
 import Synchronization
 
-/// Keeps the large value that has it at its address.
+/// A member that makes a large noncopyable value be passed by reference.
 ///
-/// Methods that only read get a copy of a value that cannot be copied by their callers: of all its bytes, at
-/// each call. A type with an atomic is passed by reference instead.
+/// Without it, each call of a borrowing method copies all bytes of the value. An atomic must stay in
+/// place.
 package struct Anchor: ~Copyable {
   private let word = Atomic(false)
 

@@ -1,5 +1,5 @@
-// The standard library's conversions take any integer, and the compiler unfolds that at each call:
-// 11 ms for an `Int(x)`, half a millisecond with these. They choose themselves wherever they fit.
+// The standard library's conversions are generic, and the compiler specialises them at each call: 11 ms
+// for an `Int(x)`, half a millisecond with these. Overload resolution prefers them.
 
 extension Int {
   @inlinable package init(_ value: UInt8) { self.init(truncatingIfNeeded: value) }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Platform
 
-/// Pieces arrive one behind the other and whole, however few bytes are taken at once.
+/// Pieces arrive one after the other and whole, however few bytes are taken at once.
 @Suite struct GatheredBytesTests {
   /// What is read from a pipe that holds 4,096 bytes and does not block, emptied whenever it is full.
   private func written(_ pieces: [[UInt8]]) throws -> [UInt8] {

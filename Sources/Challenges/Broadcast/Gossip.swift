@@ -14,14 +14,13 @@ import Maelstrom
 // 3. A node whose partner does not catch up for two seconds tells any other node all that may be missing,
 //    and which nodes lack it: and that one tells those.
 //
-// By the last rule everything comes to every node as long as there is any way from each node to each other,
-// and also where messages pass in one direction only. A node that has v, and does not hear from the hub that
-// it has v, goes on telling others: so v comes to the hub. The hub goes on telling the nodes that hear it
-// which ones lack v, and these tell those.
+// By the last rule every value reaches every node as long as there is a path from each node to each
+// other, even over one-way links. A node that has v keeps telling others until the hub confirms v, so v
+// reaches the hub. The hub keeps telling the nodes that hear it which nodes lack v, and they pass it
+// on.
 //
-// A busy Maelstrom reads a node's output slowly. While earlier messages wait there, nothing is told: it
-// would only wait behind them, and replies to clients behind it. Time that they wait does not count as
-// time in which an answer should have come.
+// A busy Maelstrom reads a node's output slowly. While earlier messages wait there, the node sends no
+// news, which would only delay replies to clients. That time does not count towards a timeout.
 
 /// What nodes tell each other.
 private struct News: Codable, Sendable {
@@ -33,7 +32,7 @@ private struct News: Codable, Sendable {
   let asks: Bool
   /// When it asks, in milliseconds by its own clock.
   let askedAt: Int?
-  /// The same of the receiver's question that this answers, the first one if there are several.
+  /// The `askedAt` of the receiver's oldest question that this answers.
   let answers: Int?
   /// In how many milliseconds the sender tells what is new next.
   let pause: Int
@@ -49,13 +48,13 @@ private struct GossipPeer {
   var assumed: Digest = [:]
   /// When it was told something last.
   var toldAt = Duration.zero
-  /// How much it should have by now, and since when that could be had.
+  /// How much it should have by now, and since when this node has had that much.
   var due: Digest = [:]
   var dueSince = Duration.zero
   /// Whether it waits for an answer, and to which question.
   var isWaiting = false
   var question: Int?
-  /// How long an answer of its takes; longer where its output is read slowly.
+  /// How long an answer of its takes; longer if its output is read slowly.
   var roundTrip = Gossip.roundTrip
 
   /// Whether it lacks something that is not on its way there.
@@ -85,19 +84,19 @@ final class Gossip {
 
   /// How long a message and its answer may be under way before they seem lost.
   ///
-  /// Maelstrom's challenges have 100 ms each way. Where it takes longer, that is measured.
+  /// Maelstrom's challenges have 100 ms each way. If it takes longer, that is measured.
   fileprivate static let roundTrip = Duration.milliseconds(250)
 
-  /// The longest that is believed of an answer.
+  /// The upper limit of a measured round trip.
   private static let longestRoundTrip = Duration.seconds(10)
 
-  /// How long before the hub speaks the others tell it what is new, where windows are longer than that.
+  /// How long before the hub speaks the others tell it what is new, if windows are longer than that.
   ///
   /// The way there, and the way that the hub's last message had, take 200 ms in Maelstrom's challenges; a busy
   /// machine adds to it. What comes late waits for a whole window.
   private static let headStart = Duration.milliseconds(300)
 
-  /// How many nodes are told something at once where the output is read slowly.
+  /// How many nodes are told something at once if the output is read slowly.
   private static let fewCount = 4
 
   /// How long the others wait at least between two messages to the hub, so that under load many values
@@ -121,7 +120,7 @@ final class Gossip {
 
   /// Adds a message of a client's.
   ///
-  /// - Throws: error 12 where others cannot be told it.
+  /// - Throws: error 12 if it cannot be sent to other nodes.
   func add(_ message: RawJSON, _ node: isolated Node) throws(RPCError) {
     try message.requireTellable()
     log.add(message, of: origin)
@@ -155,7 +154,7 @@ final class Gossip {
 
   /// Tells the nodes that wait for an answer, and those for which a condition holds.
   ///
-  /// Where the output is read slowly only a few are told at once, so that replies to clients wait behind few
+  /// If the output is read slowly only a few are told at once, so that replies to clients wait behind few
   /// lines.
   private func tell(_ node: isolated Node, where isMeant: (String) -> Bool = { _ in false }) {
     var names = node.names.filter { peers[$0]?.isWaiting == true || isMeant($0) }

@@ -1,7 +1,6 @@
 import FastJSONCoding
 
-/// How many messages of each origin a node has, counted from its first: all that others have to know of
-/// a log to tell what is missing from it.
+/// How many messages of each origin a node has, which tells others what it lacks.
 typealias Digest = [String: Int]
 
 extension Digest {
@@ -22,7 +21,7 @@ struct Chapter: Codable, Sendable {
 
 /// All messages that a node has heard of, each once, and their origins.
 struct HeardMessages {
-  /// What a read answers: text that grows, so that nothing is written twice.
+  /// The answer to a read, kept as text so that nothing is encoded twice.
   private(set) var messages = RawJSONArray()
   private(set) var digest: Digest = [:]
   private var known: Set<RawJSON> = []

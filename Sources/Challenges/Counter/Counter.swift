@@ -8,9 +8,8 @@ import Maelstrom
 //     n0 ── merge  n0: 7, n1: 3 ──▶ n1  which now has both, and says so
 //     n0 ◀─ merged n0: 7, n1: 4 ─── n1
 //
-// Once a window a node exchanges parts with one other that is not known to have the same: the one that it
-// has exchanged with least lately. So it does not matter what gets lost, and where all have the same
-// nothing is said.
+// Once a window, a node exchanges parts with a peer that may differ from it: the one whose last
+// exchange is oldest. So lost messages do no harm, and nodes that agree are silent.
 
 /// Challenge 4, and the workload `pn-counter`: additions that every node knows of soon.
 struct Counter {
@@ -21,7 +20,7 @@ struct Counter {
 
     /// Whether it has more additions than another state of the same part.
     ///
-    /// The count may begin anew behind the greatest number, so it is asked which way is shorter.
+    /// The count may wrap around, so the sign of the difference decides.
     func isNewer(than other: Part) -> Bool { additionCount &- other.additionCount > 0 }
   }
 
@@ -79,7 +78,7 @@ struct Counter {
       }
       node.onNews("merge", as: News.self) { news, sender in
         counter.merge(news.parts)
-        // Where this gets lost the other one asks again.
+        // If this gets lost the other one asks again.
         note(sender, has: counter.parts)
         node.send("merged", ["parts": counter.parts], to: sender)
       }

@@ -2,9 +2,9 @@ import Maelstrom
 
 /// Challenge 4 once more, as Fly.io suggests it: the counter is a value in the service `seq-kv`.
 ///
-/// What `seq-kv` shows may be old, though never older than what it has shown the same node before. Adding
-/// bears that, since a compare-and-swap of an old value fails, and `update` then reads anew. Reading does
-/// not: for that there is `readNewest`.
+/// Reads of `seq-kv` may be stale, though never older than the node's earlier reads. That does not harm
+/// an addition: its compare-and-swap fails, and `update` reads again. A client's read needs
+/// `readNewest`.
 ///
 /// An addition that the service does not confirm may have been made or not: the client is told so, by
 /// error 0, and it is not made again.

@@ -15,22 +15,22 @@ import Maelstrom
 // 2. The leader writes entries and sends them to the others. What a majority has is committed, and stays.
 //    Only an entry of the leader's own term shows it, and then all before it are committed too.
 // 3. A node does not vote for one whose log ends before its own. So a leader has all that was committed.
-// 4. Before a node stands it asks whether it would be elected (*trial*). So one that was cut off and comes
-//    back ends no term in which all goes well.
-// 5. A leader that is not answered by a majority says so, and is then no reason not to elect another: it
-//    may be heard and not hear.
-// 6. To read, nothing is written: the leader notes where the log is committed, asks all whether it still
-//    leads, and when a majority has answered, what is read there or later is not stale. No clock has a
-//    part in it.
+// 4. Before a node stands, it asks whether it would be elected (a *trial*, or pre-vote). So a node that
+//    returns from a partition does not end a healthy term.
+// 5. A leader without answers from a majority says so, and the others may then elect a new one: its
+//    links may work in one direction only.
+// 6. Reads are not written to the log. The leader notes its commit index and asks whether it still
+//    leads. Once a majority has answered, a read at that index or later is not stale. No clock is
+//    involved.
 //
-// Nothing is kept on disk. A node that was started anew has forgotten its votes and its log, and may do
-// harm: votes twice in a term, or for a node that lacks what it had helped to commit. So
+// Nothing is kept on disk. A restarted node begins a new *life* without its votes and its log. It could
+// vote twice in a term, or for a node that lacks entries which it had helped to commit. Therefore:
 //
-// 7. a node is no *member* at first: it votes only for others that know nothing either, which is how a
-//    cluster begins, and is a member of one whose first leader it voted for. Anywhere else it follows, and
-//    is not counted. It asks for an entry of its own, and is a member once that is committed: by a majority
-//    of others, and after everything that it can have helped to commit before. Nor can a node be elected
-//    then by a vote from its former life, for that majority has the entry, and the candidate has not.
+// 7. A node is no *member* at first. It votes only for other non-members, which is how a cluster
+//    begins, and becomes a member if it voted for the cluster's first leader. Otherwise it follows
+//    without being counted, proposes an entry, and becomes a member when a majority of the others has
+//    committed that. The entry comes after all that the node helped to commit before. A vote from its
+//    former life can then elect no one: that majority has the entry, and the candidate does not.
 //
 // So no answer is wrong as long as at each time more than half of the nodes are members.
 
@@ -64,7 +64,7 @@ struct Raft {
   static let pause = Duration.milliseconds(20)
   /// How many entries that have been executed are kept for nodes that are behind.
   static let keptCount = 5_000
-  /// How many terms are entered at once: more than there are in three days.
+  /// The largest step between terms: more than three days of elections would take.
   private static let termStepMax = 1 << 20
   /// No log has had so many entries; there is room for as many again.
   private static let indexMax = 1 << 62
@@ -104,7 +104,7 @@ struct Raft {
 
   /// Says something to another node.
   ///
-  /// What is still in the outbox for the same node, and of the same type, is out of date then, but for
+  /// The message replaces one of the same type to the same node in the outbox, unless it holds
   /// proposals.
   mutating func say(_ type: String, _ news: some Encodable & Sendable, to receiver: String) {
     if type != "propose" {
@@ -118,7 +118,7 @@ struct Raft {
   /// When the leader was last heard, and when others are asked for their votes if it is not.
   private var heardAt: Duration?
   private var candidacyDue = Duration.zero
-  /// How often this node has stood in vain: then answers may take longer than it had waited.
+  /// Failed candidacies in a row; each lengthens the timeout, in case answers are slow.
   private var failureCount = 0
 
   /// - Parameter names: all nodes. The first stands at once, so that the others need not wait at first.
@@ -136,7 +136,7 @@ struct Raft {
     tick(at: now)
   }
 
-  /// The node that leads, as far as is known; nil where none is heard, or does not hear a majority.
+  /// The node that leads, as far as is known; nil if none is heard, or does not hear a majority.
   var reachableLeader: String? {
     if role == .leader { return isFollowed ? name : nil }
     return hasLeader ? leader : nil
@@ -254,8 +254,7 @@ struct Raft {
 
   /// Enters a term, if it is a later one.
   ///
-  /// One that is so much later that no elections can have led there is come nearer to by steps, so that no
-  /// message uses up the terms that there are.
+  /// The step is limited, so that a wrong message cannot use up all term numbers.
   private mutating func enter(_ term: Int) {
     guard term > self.term else { return }
     if role != .follower { waitForLeader() }
@@ -321,7 +320,7 @@ struct Raft {
 
   // MARK: Leading
 
-  /// Writes an entry, where this node leads.
+  /// Writes an entry, if this node leads.
   mutating func write(_ proposal: Proposal?) {
     log.append(Entry(term: term, proposal: proposal))
     for peer in peers { followers[peer]?.isAwaiting = true }
@@ -387,10 +386,10 @@ struct Raft {
     return isMajority(1 + followers.values.filter { now < $0.heardAt + patience }.count)
   }
 
-  /// Says to the followers what they wait for, in one message each.
+  /// Sends one message to each follower that waits for news.
   ///
-  /// It holds all that the follower is not known to have. So it does no harm if others are lost or come
-  /// later. A follower that has not answered hears the next one after a pause, and until then more comes together.
+  /// The message holds all entries that the follower has not confirmed, so loss and reordering do no
+  /// harm. A follower that has not answered gets the next message only after a pause.
   ///
   /// - Parameter state: makes the state after all entries that have been executed, and says which was the
   ///   last.
@@ -401,7 +400,7 @@ struct Raft {
       guard var follower = followers[peer], follower.isAwaiting,
         follower.hasAnswered || follower.spokenAt.map({ now >= $0 + Self.pause }) ?? true
       else { continue }
-      // Where it is not known what it has, the end of the log will show it.
+      // If its log is unknown, probe with the end of this one.
       var previous = Position(index: follower.matched ?? log.last.index)
       var content: RawJSON?
       if let term = log.term(at: previous.index) {

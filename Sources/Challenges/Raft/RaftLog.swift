@@ -32,7 +32,7 @@ struct Position: Comparable, Codable {
 
 /// The entries of a node, counted from 1; the oldest may be gone.
 struct RaftLog {
-  /// With one request more it is still a line that any node takes.
+  /// With one more request, a message still fits into the longest line that a node reads.
   private static let messageByteCountMax = 8 << 20
 
   /// The last entry that is gone.
@@ -45,23 +45,23 @@ struct RaftLog {
 
   var count: Int { entries.count }
 
-  /// The term of an entry; nil where it is not there.
+  /// The term of an entry; nil if it is not there.
   func term(at index: Int) -> Int? {
     if index == start.index { return start.term }
     guard index > start.index, index <= last.index else { return nil }
     return entries[index - start.index - 1].term
   }
 
-  /// The entries behind one, up to another.
+  /// The entries after `range.lowerBound`, through `range.upperBound`.
   ///
   /// - Precondition: they are there.
   func entries(_ range: Range<Int>) -> [Entry] {
     Array(entries[range.lowerBound - start.index..<range.upperBound - start.index])
   }
 
-  /// The entries behind one, as many as may go into one message; at least one, if there is any.
+  /// The entries after `index` that fit into one message; at least one, if there is any.
   ///
-  /// - Precondition: what is behind `index` is there.
+  /// - Precondition: what is after `index` is there.
   func nextEntries(after index: Int) -> [Entry] {
     var byteCount = 0
     let rest = entries[(index - start.index)...]
@@ -76,13 +76,13 @@ struct RaftLog {
 
   /// Takes over entries of a leader, which follow `previous` in its log.
   ///
-  /// What is there already stays, so that a message that comes late takes nothing back; what contradicts
-  /// the leader goes, and all behind it, but for what is committed: no leader contradicts that.
+  /// Matching entries stay, so that a late message takes nothing back. A conflicting entry and all
+  /// after it are removed, unless it is committed: no real leader contradicts that.
   ///
   /// - Parameter committed: the last entry that is committed.
   /// - Returns: whether the log has `previous`; otherwise nothing is taken over.
   mutating func take(_ new: [Entry], after previous: Position, committed: Int) -> Bool {
-    // What is gone was the same for all.
+    // Discarded entries were committed, so they match.
     let goneCount = max(0, start.index - previous.index)
     guard goneCount > 0 || term(at: previous.index) == previous.term else { return false }
     for (index, entry) in new.enumerated().dropFirst(goneCount) {
@@ -103,7 +103,7 @@ struct RaftLog {
     start = Position(term: term, index: index)
   }
 
-  /// Gives up everything: the log goes on behind a position.
+  /// Gives up everything: the log goes on after a position.
   mutating func restart(after position: Position) {
     entries = []
     start = position

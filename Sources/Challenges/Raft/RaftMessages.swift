@@ -44,7 +44,7 @@ struct Append: Codable {
   let isFollowed: Bool
   /// The life of the node that led the cluster first.
   let founder: Int?
-  /// The state after all entries up to `previous`, where the leader has them no more.
+  /// The state after all entries up to `previous`, if the leader has them no more.
   let state: RawJSON?
 }
 

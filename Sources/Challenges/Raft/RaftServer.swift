@@ -10,8 +10,8 @@ import Maelstrom
 //    counts once, so nothing is done twice.
 // 2. A read is not written. The node asks the leader how far it must have executed the log, and answers
 //    from its own state.
-// 3. An error says that nothing was done only where that is certain: where the request has not left this
-//    node. Otherwise a client whose request comes to nothing hears nothing.
+// 3. A client gets a definite error only if its request has not left this node. Otherwise the outcome
+//    is unknown, and the client gets no answer.
 
 /// One node's copy of a state machine, and the requests of its clients.
 struct RaftServer<Machine: StateMachine> {
@@ -20,7 +20,7 @@ struct RaftServer<Machine: StateMachine> {
     var oldest = 0
     var executed: Set<Int> = []
 
-    /// Whether a proposal has not been executed and is still wanted; from now on it is not.
+    /// Marks a proposal as executed; false if it was executed before or is no longer wanted.
     mutating func take(_ proposal: Proposal) -> Bool {
       guard proposal.number >= oldest, executed.insert(proposal.number).inserted else {
         return false
@@ -128,13 +128,13 @@ struct RaftServer<Machine: StateMachine> {
   /// Takes proposals of another node.
   mutating func receive(_ proposals: [Proposal]) {
     guard raft.role == .leader else { return }
-    // What no other node could take from this one would keep everything behind it from them.
+    // An entry that followers cannot decode would block all later ones.
     for proposal in proposals where proposal.request?.canBeTold ?? true { raft.write(proposal) }
   }
 
   /// Takes what the leader says.
   ///
-  /// - Throws: where it says that something is a state which is none; then nothing is taken.
+  /// - Throws: if its state cannot be decoded; nothing changes then.
   mutating func receive(_ append: Append, from leader: String, at now: Duration) throws {
     let isBehind = append.previous.index > raft.committed
     let state = isBehind ? try append.state?.decode(State.self) : nil
@@ -219,7 +219,7 @@ struct RaftServer<Machine: StateMachine> {
     }
   }
 
-  /// Answers the questions that a majority has confirmed this node to be the one to ask.
+  /// Answers the questions for which a majority has confirmed this node as leader.
   private mutating func answerQuestions() {
     // A node that leads again in a later term may have missed something between.
     questions.removeAll { raft.role != .leader || $0.term != raft.term }
@@ -251,7 +251,7 @@ struct RaftServer<Machine: StateMachine> {
     guard state.sessions[proposal.life, default: Session()].take(proposal) else { return }
     let wish = proposal.life == raft.life ? wishes.removeValue(forKey: proposal.number) : nil
     guard let content = proposal.request else { return }
-    // What is no request here is none on any node, so all do nothing.
+    // A malformed request is malformed on every node, so all skip it.
     let result =
       (try? content.decode(Machine.Request.self)).map { self.result(of: $0) }
       ?? .failure(RPCError(.malformedRequest, "the log has something that is no request"))
@@ -269,7 +269,7 @@ struct RaftServer<Machine: StateMachine> {
     executed = raft.log.start
     if let session = state.sessions[raft.life] {
       raft.join()
-      // What has been executed meanwhile was not seen here, so it is not known how it ended.
+      // The results of the proposals that this state includes are unknown here.
       wishes = wishes.filter { $0.key >= session.oldest && !session.executed.contains($0.key) }
     }
   }
@@ -323,7 +323,7 @@ extension RaftServer {
       server?.answers = []
     }
 
-    /// Settles once what has come at once is served.
+    /// Settles after the current batch of messages.
     func settleSoon() {
       guard !isDue else { return }
       isDue = true

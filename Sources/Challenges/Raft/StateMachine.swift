@@ -16,7 +16,7 @@ protocol StateMachine: Codable {
 
   /// What a client's message asks for.
   ///
-  /// - Throws: error 12 where it is malformed; then it is not executed at all.
+  /// - Throws: error 12 if it is malformed; then it is not executed at all.
   static func request(_ message: Message) throws(RPCError) -> Request
 
   /// Whether a request changes nothing.

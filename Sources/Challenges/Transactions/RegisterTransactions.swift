@@ -5,15 +5,14 @@ import Maelstrom
 //     n0   txn ─▶ registers ─┐ news: registers 5 and 7, changes 12...15   ┌─▶ registers   n1
 //          txn ◀─            └────────────────────────────────────────────┘
 //
-// 1. A transaction gets one stamp, and all that it writes bears it. Where two nodes have different values
-//    in a register, the later stamp wins, on every node. So it is not asked in which order they hear of
-//    what, nor how often, and in the end all have the same.
-// 2. News are what has changed since the last news that the other node is known to have, as it is now: not
-//    what happened. However long a node is cut off, no more is kept for it than there are registers.
-// 3. News are taken over as a whole or not at all: what has a gap before it waits until the gap is filled.
-//    So of each transaction a node has everything, but for what a later one has overwritten, or nothing.
-// 4. News goes on: a node that has heard something tells it the others. So it also comes to where its writer cannot
-//    reach, such as round a ring in which each hears only one other.
+// 1. All writes of a transaction get one stamp, and the later stamp wins on every node. So the order
+//    and repetition of messages do not matter, and all nodes converge.
+// 2. News holds the current values of the registers that have changed since the peer's last
+//    confirmation. So however long a peer is cut off, at most one value for each register is kept for
+//    it.
+// 3. News is merged atomically, and only if there is no gap before it. So a node has all writes of a
+//    transaction that were not overwritten, or none.
+// 4. Nodes forward news, so it also reaches nodes that do not hear its writer, as in a one-way ring.
 //
 // A node says something to one other at a time, and all together forty times a second at most, however
 // many transactions there are.
@@ -42,7 +41,7 @@ enum RegisterTransactions {
     var heard = 0
     /// The last change here that it has heard of.
     var told = 0
-    /// Whether it waits to hear that its news have come; at first, that this node has heard nothing.
+    /// Whether it waits for a confirmation; true at first, to tell it that this node has nothing.
     var isOwedAnswer = true
     /// When it is told again what it has not confirmed.
     var due = Duration.zero
@@ -115,6 +114,6 @@ enum RegisterTransactions {
 }
 
 extension Node {
-  /// The clock on the wall, in microseconds since 1970.
+  /// The wall clock, in microseconds since 1970.
   fileprivate var microseconds: Int { Int(timeSince1970 / .microseconds(1)) }
 }

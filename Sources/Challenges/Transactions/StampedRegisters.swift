@@ -34,7 +34,7 @@ struct StampedRegisters {
   private var registers: [JSONIdentity: Register] = [:]
   /// The latest changes, in their order.
   ///
-  /// Those of registers that have changed again count for nothing.
+  /// An entry is outdated if its register has changed again.
   private var changes: [(number: Int, key: JSONIdentity)] = []
   /// How many transactions and merges have changed anything.
   private(set) var changeCount = 0
@@ -43,10 +43,9 @@ struct StampedRegisters {
 
   /// Executes a transaction, all of it at once, and fills in what it reads.
   ///
-  /// - Parameter now: the clock on the wall, in microseconds. It only sees to it that of two nodes that
-  ///   do not hear each other the one that writes later wins; that each stamp is later than those that
-  ///   were seen before holds whatever the clock says.
-  /// - Throws: error 12 where more is read than an answer holds; then nothing has changed.
+  /// - Parameter now: the wall clock, in microseconds. It only lets the later writer win across a
+  ///   partition; a stamp is later than all known ones whatever the clock says.
+  /// - Throws: error 12 if more is read than an answer holds; then nothing has changed.
   mutating func execute(_ steps: inout [Step], at now: Int, place: Int) throws(RPCError) {
     let keys = steps.map { JSONIdentity($0.key) }
     try steps.requireShortAnswer(keys) { registers[$0]?.content.value.bytes.count ?? 0 }
@@ -64,9 +63,9 @@ struct StampedRegisters {
 
   /// Takes over what another node has, all of it at once.
   ///
-  /// - Parameter now: the clock on the wall, in microseconds.
-  /// - Throws: error 12 where a stamp is of a time that no clock shows; then nothing has changed. Whatever
-  ///   was written after it would have to be later still, until there is no later time.
+  /// - Parameter now: the wall clock, in microseconds.
+  /// - Throws: error 12, with nothing changed, if a stamp lies too far ahead; later stamps would
+  ///   overflow.
   mutating func merge(_ contents: [StampedValue], at now: Int) throws(RPCError) {
     guard contents.allSatisfy({ $0.stamp.time <= now + Self.leadMax }) else {
       throw RPCError(.malformedRequest, "a stamp is of a time that no clock shows")

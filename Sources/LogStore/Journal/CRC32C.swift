@@ -1,20 +1,19 @@
-// CRC-32C (Castagnoli; RFC 3720 § 12.1 and its appendix B.4), reflected, with all bits set before and
-// turned over after. It finds every change of one burst of up to 32 bits, and of random damage all
-// but one case in 2³².
+// CRC-32C (Castagnoli; RFC 3720 § 12.1 and appendix B.4): reflected, with all bits set at the start and
+// inverted at the end. It detects every burst of up to 32 bits, and misses random damage once in 2³².
 //
-// Sixteen bytes at a time ("slicing"): a checksum is linear, so what each of sixteen bytes does to
-// the result is looked up by itself, in a table for its place, and all are added by exclusive or. The
-// sixteen loads do not wait for each other; only the four bytes of the old checksum do.
+// Slicing by 16: a CRC is linear, so the effect of each of sixteen bytes is looked up in the table for
+// its position, and the effects are combined by XOR. The sixteen loads do not wait for each other; only
+// four of them depend on the previous remainder.
 
 /// The checksum of frames and files of a journal.
 enum CRC32C {
   /// The polynomial 0x1EDC6F41 with its bits in reverse.
   static var polynomial: UInt32 { 0x82F6_3B78 }
 
-  /// Bytes taken at a time, and tables.
+  /// The bytes of a slice, and so the number of tables.
   private static var sliceCount: Int { 16 }
 
-  /// At `256 k + b`: what byte b does when k bytes follow it in its slice.
+  /// At `256 k + b`: the effect of byte b if k bytes follow it in its slice.
   private static let tables: [UInt32] = {
     var tables = [UInt32](repeating: 0, count: 256 * sliceCount)
     for byte in 0..<256 {
@@ -62,7 +61,7 @@ enum CRC32C {
     return ~remainder
   }
 
-  /// What eight bytes do that are followed by `following` bytes of their slice, 0 or 8.
+  /// The effect of eight bytes that are followed by `following` bytes of their slice, 0 or 8.
   ///
   /// SAFETY: the caller hands in the tables, all of them, and 0 or 8.
   @inline(__always)

@@ -42,7 +42,7 @@ struct EntryReader {
     }
   }
 
-  /// - Returns: whether the visitor took the entry; nil if it is none.
+  /// - Returns: whether the visitor took the entry; nil if it is malformed.
   @inline(__always)
   private mutating func take<Visitor: JournalVisitor & ~Copyable>(
     _ kind: JournalEntryKind, _ body: RawSpan, into visitor: inout Visitor
@@ -100,7 +100,7 @@ struct EntryReader {
   }
 }
 
-/// How many entries there are, by what they are.
+/// The number of entries of each kind.
 public struct JournalCounts: Equatable, Sendable {
   /// Records.
   public var recordCount = 0

@@ -1,17 +1,16 @@
 import Libc
 
-/// What a journal asks of the system, one operation a call.
+/// The system calls that a journal needs.
 ///
-/// `SystemFiles` makes the calls; the tests put a disk of their own in its place, which records them,
-/// fails on demand, and loses power.
+/// `SystemFiles` makes them. Tests use a simulated disk, which can fail and lose power.
 protocol FileLayer: Sendable {
-  /// Makes a directory; one that is there already is as good.
+  /// Creates a directory, unless it exists.
   func makeDirectory(_ path: String) throws(FileFailure)
 
   /// The names in a directory, in any order.
   func names(in directory: String) throws(FileFailure) -> [String]
 
-  /// Makes what was done to the names in a directory durable.
+  /// Makes changes to the names in a directory durable.
   func syncDirectory(_ path: String) throws(FileFailure)
 
   func open(_ path: String, _ access: FileAccess) throws(FileFailure) -> OpenFile
@@ -26,8 +25,7 @@ protocol FileLayer: Sendable {
 
   func byteCount(of file: OpenFile) throws(FileFailure) -> Int
 
-  /// Reads from `position` on into `buffer`, from `index` on; fewer than `count` bytes only where the
-  /// file ends.
+  /// Reads `count` bytes into `buffer` from `index` on; fewer only at the end of the file.
   ///
   /// - Precondition: `buffer` has `count` bytes from `index` on.
   /// - Returns: how many bytes were read.
@@ -40,20 +38,17 @@ protocol FileLayer: Sendable {
   /// - Returns: how many bytes were written, which may be fewer.
   func write(_ bytes: RawSpan, to file: OpenFile, at position: Int) throws(FileFailure) -> Int
 
-  /// Makes a file shorter.
   func truncate(_ file: OpenFile, to byteCount: Int) throws(FileFailure)
 
   /// Makes the content of a file and its size durable.
   ///
-  /// After a failure it is not known what of it is durable: the system may forget what it could not
-  /// write, and have the next call succeed. So it is not to be called again for the same bytes. An
-  /// interruption by a signal is no failure.
+  /// Do not repeat it after a failure: the system may drop the bytes that it could not write, and let
+  /// the next call succeed. An interruption by a signal is no failure.
   func sync(_ file: OpenFile) throws(FileFailure)
 
-  /// Gives a file another name, at once and whole, in the place of a file that had it.
+  /// Renames a file atomically, and replaces any file of the new name.
   func rename(_ path: String, to newPath: String) throws(FileFailure)
 
-  /// Removes the name of a file.
   func remove(_ path: String) throws(FileFailure)
 }
 
@@ -73,23 +68,22 @@ extension FileLayer {
 
 /// How a file is opened.
 enum FileAccess: Sendable {
-  /// To be read.
   case reading
-  /// To be read and written.
+  /// Reading and writing, as in the cases below.
   case writing
-  /// To be read and written; it is made if it is not there.
+  /// Creates the file if it is missing.
   case writingOrCreating
-  /// To be read and written; it is made, or made empty.
+  /// Creates the file, or empties it.
   case creating
 }
 
-/// An open file: the system's number for it, and the path, for messages.
+/// A descriptor, with its path for error messages.
 struct OpenFile: Equatable, Sendable {
   let descriptor: Int32
   let path: String
 }
 
-/// A call of the system that failed.
+/// A system call that failed.
 public struct FileFailure: Error, Equatable, Sendable {
   /// What was to be done, as in "cannot … PATH": `open`, `write to`, `make durable`.
   public let action: String

@@ -3,9 +3,8 @@
 //     file     │ header │ frame │ frame │ frame …
 //     window                    └─ loaded ─┘
 //
-// A frame is read if its header is one, its number is the next, its entries are all there, and their
-// checksum is right. Where that fails the reader stops, and `rest` tells what the bytes
-// behind say about that place.
+// A frame is good if its header is valid, its number is the next, and its entries are complete and
+// match their checksum. The reader stops at a bad frame; `rest` then examines the bytes after it.
 
 import Platform
 
@@ -88,17 +87,17 @@ struct FrameReader {
   /// Where these entries begin in the file.
   var entriesPosition: Int { entryRange.lowerBound }
 
-  /// What the bytes behind `position`, where there is no frame, say.
+  /// The frames that were found after a bad one.
   struct Rest {
-    /// Whether a frame says that the one that should be at `position` was durable when it was written.
+    /// Whether one of them says that the bad frame was durable.
     var isVouching = false
     var wholeFrameCount = 0
   }
 
-  /// Searches all that is behind `position` for frames.
+  /// Searches the rest of the file for frames; this ends the walk.
   ///
-  /// A frame is recognised by the file's marker and the checksum of its header, wherever it begins:
-  /// the frames before it cannot be trusted to say where. The walk ends with this.
+  /// The bad frame's length cannot be trusted, so a frame may begin at any byte. It is recognised by
+  /// the file's marker and the checksum of its header.
   mutating func rest() throws(JournalError) -> Rest {
     var rest = Rest()
     var start = position + 1
@@ -134,7 +133,7 @@ struct FrameReader {
     return CRC32C.checksum(entries) == frame.entryChecksum
   }
 
-  /// Has the window hold `count` bytes of the file from `start` on.
+  /// Loads `count` bytes of the file from `start` on into the window.
   ///
   /// - Returns: false if the file ends before.
   private mutating func load(_ start: Int, _ count: Int) throws(JournalError) -> Bool {
@@ -154,7 +153,7 @@ struct FrameReader {
     let wanted = min(window.count, byteCount - start) - kept
     loadedByteCount = try asking(
       kept + files.read(file, at: start + kept, count: wanted, into: &window, from: kept))
-    // Fewer than asked for where the file has become shorter meanwhile.
+    // The file may have become shorter meanwhile.
     return count <= loadedByteCount
   }
 }

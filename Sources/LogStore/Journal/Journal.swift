@@ -1,58 +1,56 @@
-// A journal is one sequence of frames in a sequence of files, to which is only ever appended:
+// A journal is an append-only sequence of frames, spread over files:
 //
 //     DIR/n0/0000000001.journal   │ frame 1 │ frame 2 │ … │ frame 812 │      whole, never touched again
 //     DIR/n0/0000000002.journal   │ frame 813 │ … │ frame 1090 │             the last one: appended to
 //     DIR/n0/lock                                                            held while it is open
 //
-// What is promised rests on five rules:
+// Durability rests on five rules:
 //
 // 1. A frame is one write. It is not acknowledged before a sync that began after it has succeeded
 //    (`SyncPolicy.always`).
 // 2. A frame says which frame was the last durable one when it was written. So recovery can tell what
 //    a power cut may have torn from what it cannot have (`JournalScan`).
-// 3. A file gets its name when its header is durable, and not before all files before it are durable
-//    as a whole; its first frame is acknowledged when its name is durable too.
-// 4. What an earlier process has left, and recovery has read, is written and synced again before
-//    it is used, and so are the names: it may be in the system's memory alone.
-// 5. A sync that failed is never tried again. The system may have dropped what it could not write and
-//    have the next call succeed; so nothing more is written, and the process has to start anew.
-//    By rule 4 it does not take the system's memory for the disk then, either.
+// 3. A file gets its name only when its header and all earlier files are durable. Its first frame is
+//    acknowledged only when the name is durable too.
+// 4. Recovery rewrites and syncs the frames that may be in the page cache alone, and syncs the names.
+// 5. A failed sync is never repeated. The system may have dropped the bytes and let the next call
+//    succeed. So writing ends, and the process has to restart; rule 4 then covers those bytes.
 //
-// It is assumed that a sector of 512 bytes is written as a whole or not at all, and that a sync which
-// succeeds has made durable what was written before.
+// We assume that a sector of 512 bytes is written atomically, and that a successful sync makes all
+// earlier writes durable.
 //
-// Two locks. `appending` guards the state: writes are made under it, one after the other. `syncing` is
-// held while a sync is under way, and is taken first where both are. So frames are written while an
-// older one is being made durable, and threads that come while a sync is under way share the next one.
+// There are two locks. `appending` guards the state and serialises writes. `syncing` is held during a
+// sync, and is taken first if both are needed. So writes go on during a sync, and threads that arrive
+// meanwhile share the next one.
 
 import Platform
 import Synchronization
 
-/// Keeps what is put into logs on disk, and gives it back after a restart.
+/// Stores records and commits on disk, and replays them after a restart.
 ///
-/// For any number of threads. One process at a time has a journal open, until `close`, or until it is no longer
-/// referred to; a sync that is under way refers to it as well.
+/// Any number of threads may use it, but only one process. It stays open until `close`, or until its
+/// last reference is gone; a running sync holds a reference too.
 public final class Journal: Sendable {
   /// When frames are made durable.
   public enum SyncPolicy: Equatable, Sendable {
     /// Before `append` returns: what was acknowledged survives a power cut.
     case always
-    /// Each time so much time has passed, by a thread of the journal's own: what was acknowledged
-    /// survives the end of the process, and a power cut takes no more than the last interval.
+    /// After each interval, by a thread of the journal. Acknowledged batches survive the end of the
+    /// process; a power cut loses at most the last interval.
     case every(Duration)
-    /// When a file is full, and when the journal is closed: what was acknowledged survives the end of
-    /// the process; what a power cut takes is up to the system.
+    /// When a file is full, and at `close`. Acknowledged batches survive the end of the process; how
+    /// many survive a power cut is up to the system.
     case never
   }
 
-  /// What can be chosen.
+  /// The settings of a journal.
   public struct Options: Equatable, Sendable {
     /// When frames are made durable.
     public var syncPolicy = SyncPolicy.always
-    /// The bytes from which on a file is full; it may become larger by one frame.
+    /// The size at which a file is full; the last frame may exceed it.
     public var fileByteCountMax = 64 << 20
 
-    /// The usual choices, or others.
+    /// Creates options with these settings.
     public init(syncPolicy: SyncPolicy = .always, fileByteCountMax: Int = 64 << 20) {
       self.syncPolicy = syncPolicy
       self.fileByteCountMax = fileByteCountMax
@@ -61,7 +59,7 @@ public final class Journal: Sendable {
 
   /// What was found when the journal was opened.
   public let recovery: JournalRecovery
-  /// What was chosen.
+  /// The settings that it was opened with.
   public let options: Options
 
   let files: any FileLayer
@@ -71,7 +69,7 @@ public final class Journal: Sendable {
   let appending: Mutex<Appending>
   private let syncing = Mutex(())
 
-  /// What is guarded by `appending`.
+  /// The state that `appending` guards.
   struct Appending {
     /// The last file.
     var file: OpenFile
@@ -125,10 +123,10 @@ public final class Journal: Sendable {
 extension Journal {
   /// Adds a batch and empties it; under `SyncPolicy.always` returns when it is durable.
   ///
-  /// - Throws: `noRoom` or `notWritten`, with the batch as it was: it is not in the journal. Or
-  ///   `notDurable`: that is not known. Only after `noRoom` may it be tried again.
-  /// - Complexity: O(n) in the bytes of the batch: a checksum and one write. Where others wait for a
-  ///   sync at the same time, one is made for all.
+  /// - Throws: `noRoom` or `notWritten` if the batch is not in the journal; it is then unchanged.
+  ///   `notDurable` if that is unknown. Retry only after `noRoom`.
+  /// - Complexity: O(n) in the bytes of the batch: a checksum and one write. Concurrent calls share a
+  ///   sync.
   public func append(_ batch: inout JournalBatch) throws(JournalError) {
     let number = try write(&batch)
     if options.syncPolicy == .always { try makeDurable(through: number) }
@@ -187,9 +185,9 @@ extension Journal {
     try makeDurable(through: number)
   }
 
-  /// Makes everything durable, says so in a last frame, and gives the journal back.
+  /// Makes everything durable, says so in a last frame, and releases the journal's lock.
   ///
-  /// - Throws: what kept it from doing so; it is closed nevertheless.
+  /// - Throws: the failure of a write or a sync; the journal is closed nevertheless.
   public func close() throws(JournalError) {
     defer { release() }
     try makeDurable()
@@ -239,11 +237,11 @@ extension Journal {
     return number
   }
 
-  /// Removes what a write has left that did not succeed, so that the next frame follows the last one.
+  /// Cuts off the bytes of a failed write, so that the next frame follows the last whole one.
   ///
-  /// Where more will be written, the file is first made durable without it. What a part of a frame
-  /// lacks may be zeros, and so may be what lies behind the end of a file: a power cut could put the
-  /// part beside the size that a later frame has given the file, and it would be whole.
+  /// If writing goes on, the cut is synced first. Otherwise a power cut could combine the partial frame
+  /// with the size that a later frame gave the file. If the frame only lacked zeros, it would then be
+  /// whole.
   private func takeBack(_ failure: FileFailure, _ state: inout Appending) -> JournalError {
     do throws(FileFailure) {
       try files.truncate(state.file, to: state.position)

@@ -1,8 +1,7 @@
 /// Entries that are written to a journal at once, as one frame.
 ///
-/// Entries are copied in, one copy each, behind the room for the frame's header; so the journal
-/// writes header and entries with one call and without another copy. The memory is used again for
-/// the next batch.
+/// Entries are copied in after the room for the frame's header, so the journal writes the frame with
+/// one call and no further copy. The next batch reuses the memory.
 public struct JournalBatch: ~Copyable {
   /// Room for the header, then the entries.
   var block = Block(capacity: 0)
@@ -10,7 +9,7 @@ public struct JournalBatch: ~Copyable {
   public private(set) var byteCount = 0
   /// Number of entries.
   public private(set) var entryCount = 0
-  /// Where the last entry begins in the block, if it is one for records of one key.
+  /// The position of the last entry in the block, if `beginRecords` added it.
   private var openRecords: Int?
 
   /// The most that a batch may hold, in bytes of entries: a length has to fit in four bytes, and a
@@ -25,7 +24,7 @@ public struct JournalBatch: ~Copyable {
 
   /// Adds a record.
   ///
-  /// - Precondition: the batch does not come to hold more than `byteCountMax` bytes.
+  /// - Precondition: the batch stays within `byteCountMax` bytes.
   /// - Complexity: O(n) in the bytes of key and payload; amortised, since the memory may grow.
   public mutating func addRecord(_ payload: RawSpan, to key: RawSpan, at offset: Offset) {
     let body = openEntry(
@@ -51,7 +50,7 @@ public struct JournalBatch: ~Copyable {
       byteCount: JournalEntryKind.recordPrefixByteCount + keyByteCount + payload.byteCount)
     block.store(offset.rawValue, at: body)
     block.store(UInt32(keyByteCount), at: body + 8)
-    // All eight bytes are stored; those that are not the key's are written over, or lie behind the
+    // All eight bytes are stored; those that are not the key's are written over, or lie after the
     // entry, where `openEntry` has made room.
     block.store(word, at: body + JournalEntryKind.recordPrefixByteCount)
     block.copy(payload, to: body + JournalEntryKind.recordPrefixByteCount + keyByteCount)
@@ -60,7 +59,7 @@ public struct JournalBatch: ~Copyable {
   /// Begins an entry for records of one key, which is kept once for all of them; they are added by
   /// `addRecord(_:at:)`.
   ///
-  /// - Precondition: the batch does not come to hold more than `byteCountMax` bytes.
+  /// - Precondition: the batch stays within `byteCountMax` bytes.
   public mutating func beginRecords(of key: RawSpan) {
     let prefix = JournalEntryKind.recordsPrefixByteCount
     let body = openEntry(.records, byteCount: prefix + key.byteCount)
@@ -71,7 +70,7 @@ public struct JournalBatch: ~Copyable {
 
   /// Adds a record of the key that `beginRecords` was given.
   ///
-  /// - Precondition: no other entry was added since, and the batch does not come to hold more than
+  /// - Precondition: no other entry was added since, and the batch stays within
   ///   `byteCountMax` bytes.
   /// - Complexity: O(n) in the bytes of the payload; amortised, since the memory may grow.
   public mutating func addRecord(_ payload: RawSpan, at offset: Offset) {
@@ -89,7 +88,7 @@ public struct JournalBatch: ~Copyable {
 
   /// Adds a committed offset.
   ///
-  /// - Precondition: the batch does not come to hold more than `byteCountMax` bytes.
+  /// - Precondition: the batch stays within `byteCountMax` bytes.
   public mutating func addCommit(_ offset: Offset, of key: RawSpan) {
     let body = openEntry(
       .commit, byteCount: JournalEntryKind.commitPrefixByteCount + key.byteCount)
@@ -99,7 +98,7 @@ public struct JournalBatch: ~Copyable {
 
   /// Adds bytes of a kind of the caller's own.
   ///
-  /// - Precondition: the batch does not come to hold more than `byteCountMax` bytes.
+  /// - Precondition: the batch stays within `byteCountMax` bytes.
   public mutating func add(_ kind: JournalEntryKind, _ bytes: RawSpan) {
     precondition(
       kind.rawValue >= JournalEntryKind.firstOwn, "records and commits have their own way")

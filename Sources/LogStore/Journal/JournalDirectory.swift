@@ -20,7 +20,7 @@ struct JournalDirectory: Equatable, Sendable {
 
   func filePath(_ number: UInt64) -> String { path + "/" + Self.fileName(number) }
 
-  /// The name under which a file is written before it is complete and gets its own.
+  /// The temporary path of a file whose header is not durable yet.
   func unfinishedPath(_ number: UInt64) -> String { filePath(number) + Self.unfinishedSuffix }
 
   private static let suffix = ".journal"
@@ -35,13 +35,12 @@ struct JournalDirectory: Equatable, Sendable {
     return fileName(number) == name ? number : nil
   }
 
-  /// A name for the directory of an owner, which no other owner has.
+  /// A unique directory name for an owner.
   ///
-  /// Lower-case letters, digits, `-` and `_` stand for themselves, every other byte for `%` and two
-  /// hexadecimal digits: so a slash leads nowhere, no name is `.` or `..`, and names that differ in
-  /// case alone stay apart where the file system does not. The empty name is `%`. Of a name that
-  /// would be too long the first part is kept and a checksum stands for the rest; should two agree in
-  /// both, the header of each file tells whose it is.
+  /// Lower-case letters, digits, `-` and `_` are kept; any other byte becomes `%` and two hexadecimal
+  /// digits. So no name has a slash or is `.` or `..`, and names stay distinct if the file system
+  /// ignores case. The empty name is `%`. A long name is cut and ends with a hash; if two collide, the
+  /// owner in the file header tells them apart.
   static func name(of owner: [UInt8]) -> String {
     guard !owner.isEmpty else { return "%" }
     let plain = "abcdefghijklmnopqrstuvwxyz0123456789-_".utf8

@@ -1,10 +1,10 @@
 /// Why a journal cannot be opened or written.
 public enum JournalError: Error, Equatable, Sendable {
-  /// A call of the system failed while the journal was opened, or read.
+  /// A system call failed while the journal was opened or read.
   case system(FileFailure)
   /// Another process holds the journal, by the lock on this file.
   case isHeld(lock: String)
-  /// What stands in this file from this byte on is not what was written.
+  /// The file is damaged from this byte on.
   case damaged(file: String, position: Int, reason: String)
   /// The file is of a version of the format that is not known here.
   case unknownVersion(file: String, version: UInt32)
@@ -20,13 +20,13 @@ public enum JournalError: Error, Equatable, Sendable {
   /// It has been closed.
   case closed
 
-  /// Whether what was to be written is certainly not in the journal, now and after a restart.
+  /// Whether the batch is certainly not in the journal, now and after a restart.
   public var isDefinite: Bool {
     if case .notDurable = self { false } else { true }
   }
 }
 
-/// What a call of the system returns while a journal is opened, or read.
+/// Makes a system call while a journal is opened or read.
 ///
 /// - Throws: `system` where that fails.
 func asking<Result>(

@@ -1,5 +1,4 @@
-// What stands in a file of a journal, byte by byte; docs/formats.md draws it. All integers are
-// little-endian, and nothing is aligned.
+// The layout of a journal file (docs/formats.md). Integers are little-endian, and nothing is aligned.
 //
 //     file       header │ frame │ frame │ …
 //     frame      header │ entry │ entry │ …      what was written with one call, checked as one
@@ -18,23 +17,20 @@ import Platform
 ///     40   …   the owner's name
 ///      …   4   CRC-32C of all that
 struct JournalFileHeader {
-  /// The number of the file, from 1.
   var fileNumber: UInt64
   /// The number that its first frame has, once there is one.
   var firstFrameNumber: UInt64
-  /// What every frame of the file begins with: drawn at random, so that no client can write it into a
-  /// payload.
+  /// The first word of every frame: random, so that no client can put it into a payload.
   var marker: UInt64
-  /// Whose journal it is.
   var owner: [UInt8]
 
   static let magic: [UInt8] = Array("LogStore".utf8)
   /// The version that is written, and the only one that is read.
   static let version: UInt32 = 1
-  /// Bytes before the owner's name, and behind it.
+  /// Bytes before the owner's name, and after it.
   static let leadingByteCount = 40
   static let checksumByteCount = 4
-  /// More frames than can ever be written; below it a number can be counted on.
+  /// More frames than can ever be written, and far from an overflow.
   static let frameNumberMax: UInt64 = 1 << 62
   /// The longest name of an owner.
   static let ownerByteCountMax = 1 << 16
@@ -105,7 +101,7 @@ struct FrameHeader {
   var entryByteCount: UInt32
   var entryChecksum: UInt32
 
-  /// A mark has no entries. Its header vouches for the frames before it.
+  /// A mark has no entries; its header vouches for the frames before it.
   var isMark: Bool { entryByteCount == 0 }
   private var kind: UInt32 { isMark ? 2 : 1 }
 

@@ -1,8 +1,8 @@
-/// What stands in a journal's files, read without changing anything.
+/// A report on a journal's files, made without changing them.
 public struct JournalInspection: Equatable, Sendable {
   /// The directory of the journal.
   public let path: String
-  /// Whose journal it is; nil where no file can tell.
+  /// Whose journal it is; nil if no file can tell.
   public internal(set) var owner: [UInt8]?
   /// The files, in order.
   public internal(set) var files: [JournalFileReport] = []
@@ -44,7 +44,7 @@ extension Journal {
   ///
   /// While a process has the journal open a frame may be seen half written, as torn.
   ///
-  /// - Parameter visitor: who is handed the entries, file by file, as far as each is whole.
+  /// - Parameter visitor: receives the entries of each file, up to its first bad frame.
   /// - Throws: `system` if there is no such directory.
   /// - Complexity: O(n) in the bytes of all files.
   public static func inspect<Visitor: JournalVisitor & ~Copyable>(
@@ -55,7 +55,7 @@ extension Journal {
       JournalDirectory(in: parent, of: owner), owner: owner, by: SystemFiles(), handingTo: &visitor)
   }
 
-  /// The same, where only matters whether all is whole.
+  /// Inspects the journal of `owner`, and ignores its entries.
   public static func inspect(
     in parent: String, owner: String
   ) throws(JournalError) -> JournalInspection {
@@ -63,7 +63,7 @@ extension Journal {
     return try inspect(in: parent, owner: owner, handingTo: &visitor)
   }
 
-  /// Reads a journal in a directory that is there; its files tell whose it is, unless that is given.
+  /// Inspects the journal in a directory; if `owner` is nil, the files tell it.
   static func inspect<Visitor: JournalVisitor & ~Copyable>(
     _ directory: JournalDirectory, owner: [UInt8]?, by files: any FileLayer,
     handingTo visitor: inout Visitor
@@ -80,7 +80,7 @@ extension Journal {
         isLast: number == names.numbers.last, by: files, into: &visitor)
       inspection.files.append(scan.report)
       if inspection.owner == nil { inspection.owner = scan.header?.owner }
-      // Behind a file that cannot be read to its end, or is missing, any number may be right.
+      // After a damaged or missing file, any frame number may be right.
       firstFrameNumber = scan.report.state == .whole ? scan.report.nextFrameNumber : nil
       if !names.numbers.contains(number &+ 1) { firstFrameNumber = nil }
     }
@@ -103,7 +103,7 @@ extension Journal {
     }
   }
 
-  /// Whose journal is in `DIR/NAME`, by the header of its first file; nil where that cannot be read.
+  /// Whose journal is in `DIR/NAME`, by the header of its first file; nil if that cannot be read.
   public static func owner(in parent: String, named name: String) -> [UInt8]? {
     let files = SystemFiles()
     let directory = JournalDirectory(in: parent, named: name)
@@ -115,7 +115,7 @@ extension Journal {
     return (try? FrameReader(files, file))?.header.owner
   }
 
-  /// Reads the journal in `DIR/NAME` as `inspect(in:owner:handingTo:)` does, whosever it is.
+  /// Reads the journal in `DIR/NAME` as `inspect(in:owner:handingTo:)` does, whoever owns it.
   ///
   /// - Throws: `system` if there is no such directory.
   /// - Complexity: O(n) in the bytes of all files.

@@ -16,11 +16,9 @@ public struct JournalRecovery: Equatable, Sendable {
 }
 
 extension Journal {
-  /// Opens the journal of `owner` in `DIR/OWNER`, making it if there is none, and hands to `visitor`
-  /// what it holds.
+  /// Opens or creates the journal of `owner` in `DIR/OWNER`, and replays its entries into `visitor`.
   ///
-  /// When it returns, all that the visitor was given is durable, and the journal goes on behind it.
-  /// Where it throws, what the visitor was given is not to be used.
+  /// On return all replayed entries are durable. If it throws, discard them.
   ///
   /// - Parameters:
   ///   - parent: the directory that holds the directory of each owner; it has to exist.
@@ -135,8 +133,7 @@ extension Journal {
       lastNumber: 0, durableNumber: 0, endsWithMark: true)
   }
 
-  /// Cuts off what is torn, and makes durable all that was read and is not known to be so: also what an
-  /// earlier process could not make durable, and what the system only remembers.
+  /// Cuts off a torn end, and makes durable all frames that may be in the page cache alone.
   private static func makeDurable(
     _ scan: JournalScan, _ file: OpenFile, _ directory: JournalDirectory,
     _ files: any FileLayer
@@ -149,8 +146,8 @@ extension Journal {
 
   /// Writes a part of a file over itself.
   ///
-  /// After a sync that failed the system may take bytes for written that are not on the disk, and
-  /// reads them from memory. A sync would pass over them; what has been written again it cannot.
+  /// After a failed sync the system may treat pages as clean that never reached the disk. A sync skips
+  /// them unless they are written again.
   private static func rewrite(
     _ range: Range<Int>, of file: OpenFile, _ files: any FileLayer
   ) throws(FileFailure) {

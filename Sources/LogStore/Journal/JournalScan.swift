@@ -1,22 +1,20 @@
-// How a bad frame is judged: torn, and cut off, or damaged, and refused.
+// A bad frame is either torn, and cut off, or damaged, and the journal is refused.
 //
-// What a power cut does to bytes that were written and not yet made durable is any mixture: some
-// sectors have the new bytes and some the old, in no order, and the size may be the old one. So a
-// whole frame behind a bad one proves nothing by itself: both may be what is left of a write that
-// was not acknowledged. What does prove something is that each frame says which frame was the last
-// durable one when it was written. Let n be the number of the frame that is bad:
+// A power cut leaves any mixture of the bytes that were not synced: each sector and the size may be old
+// or new. So a whole frame after a bad one proves nothing by itself; neither may have been
+// acknowledged. But each frame names the last frame that was durable when it was written. If frame n is
+// bad:
 //
 // 1. In a file that is not the last it is damage. A file is made durable as a whole before the next
 //    one gets its name.
-// 2. A frame anywhere behind it says that n was durable: damage. That frame was written after a sync
+// 2. A frame anywhere after it says that n was durable: damage. That frame was written after a sync
 //    that covered n had succeeded, and no power cut undoes that.
-// 3. No frame says so: cut. Either n was never durable, and not acknowledged; or it was, and
-//    nothing was written after it that could tell: this one case is not distinguishable, in any
-//    journal. It is as short as can be made: with a sync for each batch it is the last batch, and no
-//    longer than until something else is written; `close` and `open` write a mark for that purpose.
+// 3. No frame says so: torn. Either n was never durable, or nothing was written after its sync. No
+//    journal can tell these apart. With a sync for each batch only the last batch is in doubt, and only
+//    until the next write; `close` and `open` write a mark for that purpose.
 //
-// A frame's header has a checksum of its own, so that it vouches even where its entries are torn.
-// That it is a header and not a payload that looks like one, the marker sees to.
+// A frame's header has its own checksum, so it vouches even if its entries are torn. The marker keeps a
+// payload from being taken for a header.
 
 /// What was cut off the end of a journal.
 public struct JournalCut: Equatable, Sendable {
@@ -24,15 +22,15 @@ public struct JournalCut: Equatable, Sendable {
   public var file: String
   /// Where it ends from now on.
   public var position: Int
-  /// How much stood behind that.
+  /// The number of bytes that were cut off.
   public var byteCount: Int
-  /// How many whole frames were among that: the journal wrote them, and never knew them durable.
+  /// The whole frames among them, none of which was known to be durable.
   public var wholeFrameCount: Int
   /// What was wrong.
   public var reason: String
 }
 
-/// What stands in a file of a journal.
+/// A report on one file of a journal.
 public struct JournalFileReport: Equatable, Sendable {
   /// The file.
   public let path: String

@@ -1,8 +1,7 @@
-/// Takes what a journal holds, entry by entry, in the order in which it was written.
+/// Receives the entries of a journal, in the order in which they were written.
 ///
-/// The bytes handed over are the journal's own memory, and are there for the call only. A method
-/// returns false where an entry cannot follow upon those before it; the journal is then refused as
-/// damaged, with the entry's place.
+/// The bytes are valid during the call only. A method returns false if its entry contradicts earlier
+/// ones; the journal is then refused as damaged at that entry.
 public protocol JournalVisitor: ~Copyable {
   /// A record that was appended to the log of `key`, at this offset.
   mutating func takeRecord(_ payload: RawSpan, of key: RawSpan, at offset: Offset) -> Bool
@@ -16,7 +15,7 @@ public protocol JournalVisitor: ~Copyable {
 
 /// A table takes records and commits, and no other kinds.
 extension LogTable: JournalVisitor {
-  /// Appends a record where it was; false if its log has one there or behind it already.
+  /// Appends a record at its offset; false if the log has reached that offset already.
   public mutating func takeRecord(
     _ payload: RawSpan, of key: RawSpan, at offset: Offset
   ) -> Bool {

@@ -26,7 +26,7 @@ struct SystemFiles: FileLayer {
       throw FileFailure("use as a directory", parent, code: code)
     }
     guard code == EEXIST else { throw FileFailure("make the directory", path, code: code) }
-    // What is there may be anything; opening a file in it, or reading it, would say so less plainly.
+    // Check that it is a directory; later calls would give a less clear error.
     let file = try open(path, flags: O_RDONLY | O_DIRECTORY, "use as a directory")
     close(file)
   }

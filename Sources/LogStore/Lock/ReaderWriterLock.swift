@@ -2,11 +2,11 @@
 //
 //     number of readers × 4 │ queued │ writer
 //
-// Free to free hands it goes by one atomic operation each way, without a call: a writer changes 0
-// to `writer`, a reader adds itself where there is neither `writer` nor `queued`.
+// Without contention, locking and unlocking take one atomic operation each: a writer changes 0 to
+// `writer`, and a reader adds itself if neither `writer` nor `queued` is set.
 //
 // A thread that finds the lock taken tries again for a moment, then goes to the queue: under the mutex
-// it sets `queued`, which closes the fast way for all, and sleeps. From then on only two things change
+// it sets `queued`, which closes the fast path for all, and sleeps. From then on only two things change
 // the state: holders leave, and the last of them, seeing `queued`, hands the lock over under the
 // mutex. No thread waits for ever: after a writer come all readers that wait, after readers one writer.
 //
@@ -35,12 +35,12 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   @inlinable static var queued: UInt32 { 2 }
   @inlinable static var reader: UInt32 { 4 }
 
-  /// How often to try before going to sleep, and after how many attempts in vain to let another
-  /// thread run before the next: a section is shorter than falling asleep and waking.
+  /// A thread spins before it sleeps, since a critical section is shorter than a sleep and a wake-up;
+  /// after the hasty attempts it yields before each further one.
   private static var attemptCount: Int { 100 }
   private static var hastyAttemptCount: Int { 80 }
 
-  /// Those who sleep; all of it is read and written under `mutex`.
+  /// The sleeping threads; guarded by `mutex`.
   private struct Queue {
     var waitingReaderCount: UInt32 = 0
     var waitingWriterCount: UInt32 = 0
@@ -69,7 +69,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
     unsafe mutex.deallocate()
   }
 
-  // MARK: The fast way
+  // MARK: The fast path
 
   /// Waits until no other thread holds the lock, and takes it.
   @inlinable
@@ -114,7 +114,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
     if old == Self.reader | Self.queued { handOver(isAfterWriter: false) }
   }
 
-  // MARK: The slow way
+  // MARK: The slow path
 
   @usableFromInline
   func lockSlowly() {
@@ -142,7 +142,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
 
   @usableFromInline
   func unlockSlowly() {
-    // The fast way failed, so a thread is queued.
+    // The fast path failed, so a thread is queued.
     _ = state.wrappingSubtract(Self.writer, ordering: .acquiringAndReleasing)
     handOver(isAfterWriter: true)
   }

@@ -6,24 +6,24 @@
 // A sealed segment never changes and never moves. What grows with the log is the array of sealed
 // segments, 32 bytes for each 64 KiB.
 
-/// One log: its records, its committed offset, and by what key it is known.
+/// One log: its records, its committed offset, and its key.
 ///
 /// A cache line wide: an append touches this line, the record's and the slot's, no other.
 @usableFromInline
 struct Log: ~Copyable {
   /// The segment that appends go to.
   @usableFromInline var open: Segment
-  /// Whether `committed` is one.
+  /// Whether an offset was committed.
   @usableFromInline var isCommitted = false
   @usableFromInline let keyByteCount: UInt32
   /// The older segments, in order.
   @usableFromInline var sealed = OwnedArray<Segment>()
   /// Up to 8 bytes of key, packed, or the place of a longer key in the arena.
   @usableFromInline let keyWord: UInt64
-  /// Where the log ends: to find it in the segment's memory would take longer.
+  /// The end of the log, cached because finding it in the segment takes longer.
   ///
-  /// Where the open segment is dense, these are the digits of `endOffset`, or zero if there are more than
-  /// eight or they have not been made. Where it is sparse, this is `endOffset` itself.
+  /// If the open segment is dense, these are the digits of `endOffset`, or zero if there are more than
+  /// eight or they have not been made. If it is sparse, this is `endOffset` itself.
   @usableFromInline var endWord: UInt64 = 0x30
   /// The committed offset, if `isCommitted`; until then below all that can be committed.
   @usableFromInline var committed = Offset(.min)
@@ -49,7 +49,7 @@ struct Log: ~Copyable {
   @inline(__always)
   mutating func appendNext(_ payload: RawSpan) -> (byteCount: Int, appended: Appended)? {
     guard endWord != 0 else { return nil }
-    // No digits where the segment is sparse; but then it takes no record in this way.
+    // In a sparse segment these are no digits, but `appendNext` refuses it then.
     let digits = OffsetDigits(word: endWord)
     let offset = endOffset
     guard let byteCount = open.appendNext(payload, digits: digits) else { return nil }
@@ -68,14 +68,14 @@ struct Log: ~Copyable {
   /// Moves the committed offset forward, never back.
   @inlinable
   mutating func commit(_ offset: Offset) {
-    // Whether a commit is further than the one before is nothing that a processor can guess.
+    // No branch: the processor cannot predict which of the two is greater.
     committed = max(committed, offset)
     isCommitted = true
   }
 
-  /// Adds a record whatever it takes: a larger segment, a new one, or the sparse layout.
+  /// Adds any record; grows the segment, begins a new one, or makes it sparse as needed.
   ///
-  /// - Precondition: `offset` is at or behind `endOffset`.
+  /// - Precondition: `offset` is at or after `endOffset`.
   /// - Returns: the record's bytes, and how many bytes more are allocated than before.
   mutating func append(
     _ payload: RawSpan, at offset: Offset
@@ -91,7 +91,7 @@ struct Log: ~Copyable {
 
   /// Adds a record in the form in which it is sent, `[5,"a"]`.
   ///
-  /// - Precondition: `offset` is the record's, and at or behind `endOffset`.
+  /// - Precondition: `offset` is the record's, and at or after `endOffset`.
   /// - Returns: how many bytes more are allocated than before.
   mutating func append(form: RawSpan, at offset: Offset) -> Int {
     let byteCount = form.byteCount + 1
@@ -102,7 +102,7 @@ struct Log: ~Copyable {
 
   /// Adds consecutive records of a segment in one piece, if the open one can have all of them.
   ///
-  /// - Precondition: there is a record at least, and the first one lies at or behind `endOffset`.
+  /// - Precondition: there is a record at least, and the first one lies at or after `endOffset`.
   /// - Returns: their bytes, and how many bytes more are allocated than before; `nil`, with nothing
   ///   changed, if they have to be added one by one.
   mutating func append(
@@ -153,9 +153,9 @@ struct Log: ~Copyable {
     return byteCount
   }
 
-  /// Puts a segment behind all others, without copying its records.
+  /// Puts a segment after all others, without copying its records.
   ///
-  /// - Precondition: it is not empty, and begins at or behind `endOffset`.
+  /// - Precondition: it is not empty, and begins at or after `endOffset`.
   /// - Returns: how many bytes more are allocated than before.
   mutating func adopt(_ segment: consuming Segment) -> Int {
     let sealedCount = sealed.count
@@ -168,7 +168,7 @@ struct Log: ~Copyable {
     return allocatedByteCount(sealedFrom: sealedCount) - before
   }
 
-  /// Puts the open segment behind the sealed ones, and opens an empty one in its place.
+  /// Puts the open segment after the sealed ones, and opens an empty one in its place.
   private mutating func seal(nextCapacity: Int, at offset: Offset) {
     var next = Segment(base: offset, capacity: nextCapacity)
     swap(&open, &next)

@@ -1,10 +1,9 @@
 /// The decimal digits of an offset, ready to be stored: up to eight, as one word.
 ///
-/// A log keeps those of its next offset. Counting on changes the last digit nine times out of ten,
-/// which is one addition; making all digits anew, as the tenth time does, is a chain of
-/// multiplications. The caller of `append` gets them too, and sends them in its reply.
+/// A log keeps the digits of its next offset. Nine times out of ten, incrementing them is one addition;
+/// the tenth time takes a chain of multiplications. `append` returns them for the caller's reply.
 public struct OffsetDigits: Equatable, Sendable {
-  /// The first digit in the lowest byte; zero behind the last.
+  /// The first digit in the lowest byte; zero after the last.
   public let word: UInt64
 
   @inlinable
@@ -12,7 +11,7 @@ public struct OffsetDigits: Equatable, Sendable {
     self.word = word
   }
 
-  /// The digits of `offset`; nil where it has more than eight, or is negative.
+  /// The digits of `offset`; nil if it has more than eight, or is negative.
   @usableFromInline
   init?(of offset: Offset) {
     let value = offset.rawValue
@@ -25,7 +24,7 @@ public struct OffsetDigits: Equatable, Sendable {
   @inline(__always)
   public var count: Int { 8 &- word.leadingZeroBitCount &>> 3 }
 
-  /// Those of the next offset; nil where the last one is a nine.
+  /// Those of the next offset; nil if the last one is a nine.
   @inlinable
   @inline(__always)
   var countedOn: OffsetDigits? {
@@ -35,11 +34,11 @@ public struct OffsetDigits: Equatable, Sendable {
   }
 }
 
-/// What an append gives back.
+/// The result of an append.
 public struct Appended: Equatable, Sendable {
   /// The offset that the record was given.
   public let offset: Offset
-  /// Its digits, where they are at hand: for offsets of up to eight.
+  /// Its digits, if they are at hand: for offsets of up to eight.
   public let digits: OffsetDigits?
 
   @inlinable

@@ -1,12 +1,10 @@
-// The form in which a record is stored is the form in which a poll sends it:
+// A record is stored as a poll sends it:
 //
 //     [offset,payload],          so three records are   [0,17],[1,"x"],[2,null],
 //
-// Why: a poll of any number of records is then one search and one copy of one contiguous range,
-// the last comma dropped, and not a rendering for each record. A record is written once and read
-// by every client that polls it, so the digits are better paid for by the writer. The price is the
-// offset's digits in memory; they take the place of a stored offset, which a dense segment does
-// without.
+// So a poll is one search and one copy of a contiguous range, without its last comma. A record is
+// written once and read by many clients, so the writer pays for the digits. They cost memory, but a
+// dense segment stores no other offset.
 //
 // The payload is opaque: it is neither read nor changed, and may hold any bytes.
 
@@ -31,7 +29,7 @@ enum RecordForm {
   /// Numbers below this have at most 8 digits: one word.
   static var eightDigitsEnd: Int64 { 100_000_000 }
 
-  /// The decimal digits of a number below 10⁸, the first one lowest, zero behind the last.
+  /// The decimal digits of a number below 10⁸, the first one lowest, zero after the last.
   static func digits(_ value: UInt32) -> (word: UInt64, count: Int) {
     let all = eightDigits(value)
     // A bit in the last digit's place keeps one zero of a number that is 0.
@@ -79,14 +77,14 @@ enum RecordForm {
 
   /// `[offset,` in up to 21 bytes, since an Int64 has up to 19 digits.
   struct Opening {
-    /// The bytes, the first one lowest in the first word, zero behind the last.
+    /// The bytes, the first one lowest in the first word, zero after the last.
     var words: InlineArray<3, UInt64>
     var byteCount: Int
 
     /// Bytes that are touched when all words up to the last used one are stored.
     var storedByteCount: Int { (byteCount + 7) & ~7 }
 
-    /// Adds up to 8 bytes, zero behind the last, which may straddle two words.
+    /// Adds up to 8 bytes, zero after the last, which may straddle two words.
     mutating func append(_ bytes: (word: UInt64, count: Int)) {
       let index = byteCount >> 3
       let shift = UInt64(byteCount & 7) * 8

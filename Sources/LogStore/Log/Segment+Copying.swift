@@ -1,10 +1,9 @@
 extension Segment {
-  /// Adds consecutive records of another segment behind all others: their bytes in one piece, and a
+  /// Adds consecutive records of another segment after all others: their bytes in one piece, and a
   /// slot for each.
   ///
-  /// - Precondition: there is a record at least, and the first one belongs at or behind `endOffset`.
-  /// - Returns: their bytes; `nil`, with nothing changed, if they do not fit all together, so that one
-  ///   by one must be looked whether the segment can have it.
+  /// - Precondition: there is a record at least, and the first one belongs at or after `endOffset`.
+  /// - Returns: their bytes; `nil`, with nothing changed, if they do not all fit.
   mutating func append(_ records: Range<Int>, of other: borrowing Segment) -> Int? {
     let first = other.offset(of: records.lowerBound)
     let last = other.offset(of: records.upperBound - 1)

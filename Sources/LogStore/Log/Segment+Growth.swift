@@ -2,8 +2,8 @@ extension Segment {
   /// Size of the first allocation: with the C library's 8 bytes, one cache line.
   static var smallestByteCount: Int { 56 }
 
-  /// The size to grow to so that `needed` bytes fit: half as much again, such that size and the C
-  /// library's 8 bytes are a multiple of 32.
+  /// The next size that holds `needed` bytes: 1.5 times the current one, rounded so that with malloc's
+  /// 8 bytes it is a multiple of 32.
   ///
   /// 56, 88, 152, 248, …: 16 small records, which is what Maelstrom writes to a key, take 149 bytes.
   static func capacity(growingFrom current: Int, for needed: Int) -> Int {
@@ -32,11 +32,11 @@ extension Segment {
     return true
   }
 
-  /// Gives the segment so much memory, and slots of the layout asked for.
+  /// Changes the capacity and the layout of the slots.
   ///
-  /// The records stay where they are unless there is more memory than before.
+  /// The records move only if the capacity grows.
   ///
-  /// - Precondition: there is room for all slots in that layout, and it is not less memory.
+  /// - Precondition: the capacity does not shrink, and holds all slots in the new layout.
   mutating func rearrange(toCapacity capacity: Int, slotByteCount: Int) {
     if capacity != block.byteCount { move(toCapacity: capacity) }
     if slotByteCount != Int(self.slotByteCount) { makeSparse() }

@@ -38,7 +38,7 @@ extension Segment {
     return SegmentRange(start: start, end: end, recordCount: recordCount &- first)
   }
 
-  /// The same where not all records fit.
+  /// The same if not all records fit.
   @usableFromInline
   func cutRange(from first: Int, byteLimit: Int, atLeast least: Int) -> SegmentRange {
     let start = start(of: first)

@@ -15,11 +15,11 @@ import Platform
 //     dense    2 bytes: end.               Record i has offset base + i: found by subtraction.
 //     sparse   4 bytes: end, delta.        Record i has offset base + delta: found by search.
 //
-// A segment is dense until an offset is left out. Holes come from several nodes that each give out
-// every n-th offset, so they are spread evenly nearly always: the search begins where the record
-// would be if they were, and mostly ends there. A hole of 64 Ki offsets begins a new segment. A record of more than `largestSharedByteCount` that
-// does not fit the room there is has a segment to itself, however large; its slot is not read, since
-// the last record's end is `recordByteCount`.
+// A segment is dense until an offset is left out. Holes come from nodes that each give out every n-th
+// offset, so they are nearly always spread evenly, and an interpolation search mostly hits at once. A
+// hole of 64 Ki offsets begins a new segment. A record of more than `largestSharedByteCount` that does
+// not fit gets a segment of its own; its slot is not read, since the last record ends at
+// `recordByteCount`.
 
 /// Consecutive records of a log in one allocation.
 @usableFromInline
@@ -38,8 +38,7 @@ struct Segment: ~Copyable {
   /// Size limit of a segment with more than one record, so that an end fits two bytes.
   static var largestByteCount: Int { (1 << 16) - 8 }
 
-  /// A segment does not grow and is not sealed for a record of more bytes: such a one goes elsewhere,
-  /// so that of a sealed segment at most a quarter is room that the next record did not fit.
+  /// A larger record gets a segment of its own, so that a full segment wastes at most a quarter.
   static var largestSharedByteCount: Int { 1 << 14 }
 
   @inlinable
@@ -84,7 +83,7 @@ struct Segment: ~Copyable {
     index &+ 1 == recordCount ? Int(recordByteCount) : start(of: index &+ 1)
   }
 
-  /// What the offset of record `index` is above `base`, in a sparse segment.
+  /// The distance of a record's offset from `base`, in a sparse segment.
   func delta(of index: Int) -> Int64 {
     Int64(block.load16(at: block.byteCount &- slotDistance(index) &+ 2))
   }
@@ -105,7 +104,7 @@ struct Segment: ~Copyable {
     count == 0 ? base : Offset(base.rawValue + delta(of: recordCount - 1) + 1)
   }
 
-  /// Index of the first record at or behind `offset`; `recordCount` if there is none.
+  /// Index of the first record at or after `offset`; `recordCount` if there is none.
   ///
   /// - Complexity: O(1) if dense or evenly sparse, else O(log n).
   @inlinable
@@ -122,9 +121,8 @@ struct Segment: ~Copyable {
   func sparseLowerBound(of delta: Int64) -> Int {
     let last = self.delta(of: recordCount - 1)
     guard delta <= last else { return recordCount }
-    // Where it is if holes are spread evenly; from there in steps that double, towards it, until it
-    // lies between two. The first and last step together leave nothing to search if it was right.
-    // No overflow: both factors are below 2¹⁶.
+    // Interpolate, gallop from there until the record is enclosed, then bisect. If the guess is right,
+    // nothing is left to bisect. No overflow: both factors are below 2¹⁶.
     var low = Int(delta * Int64(recordCount - 1) / last)
     var high = low
     var step = 1
@@ -190,7 +188,7 @@ struct Segment: ~Copyable {
   /// Writes the slot of a record whose bytes stand there.
   private mutating func endRecord(at position: Int, _ offset: Offset) {
     let slot = block.byteCount - slotDistance(recordCount)
-    // A record that has the segment to itself may end behind 64 KiB: its slot is not read.
+    // A record that has the segment to itself may end after 64 KiB: its slot is not read.
     block.store(UInt16(truncatingIfNeeded: position), at: slot)
     if !isDense {
       block.store(UInt16(offset.rawValue - base.rawValue), at: slot + 2)

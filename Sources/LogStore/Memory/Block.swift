@@ -52,7 +52,7 @@ struct Block: ~Copyable {
   @inlinable
   var byteCount: Int { Int(capacity) }
 
-  /// What the allocation takes of the process: the C library adds 8 bytes and rounds up to 16.
+  /// The memory that the allocation uses: malloc adds 8 bytes and rounds up to 16.
   var footprint: Int { capacity == 0 ? 0 : max(32, (byteCount + 8 + 15) & ~15) }
 
   /// The address of a range that has been checked to lie in the block.
@@ -180,7 +180,7 @@ struct Block: ~Copyable {
     // 1. two words from `position` on, of which `digitCount + 1` bytes stay, 2. the comma, 3. the
     // payload, 4. the closing: all end at or before `position + 16` or `end`, which are at most
     // `slot`, by the guard, and `slot` is below `capacity`;
-    // 5. the slot begins behind them, at 16 or more, and ends at or before `capacity`, since
+    // 5. the slot begins after them, at 16 or more, and ends at or before `capacity`, since
     // `slotDistance` is at least 2. So `capacity` is not 0, and `start` is not nil.
     let start = unsafe start.unsafelyUnwrapped
     let record = unsafe start + Int(position)

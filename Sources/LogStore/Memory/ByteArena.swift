@@ -1,4 +1,4 @@
-/// Byte strings that stay for good: keys of more than 8 bytes.
+/// Byte strings that are never freed: keys of more than 8 bytes.
 ///
 /// They are appended to chunks of 64 KiB that never move; a long one gets a chunk of its own, to which
 /// nothing is added. A place is the chunk's number in the upper half of a word and the position

@@ -88,7 +88,7 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
     unsafe elements(of: storage.unsafelyUnwrapped) + index
   }
 
-  /// SAFETY: the caller has shown that `storage` came from `allocate`: behind the header is memory for
+  /// SAFETY: the caller has shown that `storage` came from `allocate`: after the header is memory for
   /// elements, aligned for them, and nothing else is ever put there.
   @inlinable
   @inline(__always)

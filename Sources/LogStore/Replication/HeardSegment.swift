@@ -32,7 +32,7 @@ public struct HeardRecord: Equatable, Sendable {
   }
 }
 
-/// What came of hearing a segment.
+/// The result of hearing a segment.
 public enum Hearing: Equatable, Sendable {
   /// All of it is known now.
   case taken

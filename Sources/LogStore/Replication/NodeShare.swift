@@ -1,6 +1,6 @@
-/// Which offsets are one node's to give out: of n nodes, those that are its place in the list modulo n.
+/// The offsets that one of n nodes gives out: those that equal its index modulo n.
 ///
-/// So no two nodes can give out the same one, and whose a record is can be seen from its offset.
+/// So no two nodes give out the same offset, and an offset tells which node wrote the record.
 public struct NodeShare: Equatable, Sendable {
   /// The node's place in the list of all nodes, from 0.
   public let node: Int

@@ -8,7 +8,7 @@ struct OwnReading {
   /// Bytes so far, all commas counted.
   private(set) var byteCount = 0
   private(set) var recordCount = 0
-  /// Behind the last record so far.
+  /// After the last record so far.
   private(set) var end = Offset.first
   /// Whether records are left that had no room.
   var isCut = false

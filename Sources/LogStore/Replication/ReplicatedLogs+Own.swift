@@ -2,7 +2,7 @@
 public struct OwnRecords: Equatable, Sendable {
   /// All own records from where the reading began up to here were handed out.
   public var end: Offset
-  /// How many that were.
+  /// The number of records handed out.
   public var recordCount: Int
   /// Bytes handed out, all commas counted.
   public var byteCount: Int
@@ -12,7 +12,7 @@ extension ReplicatedLogs {
   /// Hands out this node's own records of a log from `offset` on, range by range, each with a comma
   /// at its end: `[5,"a"],[7,"b"],`.
   ///
-  /// Given are as many as take up to `byteLimit` bytes, but one where there is one.
+  /// They take up to `byteLimit` bytes, but the first one is handed out whatever its size.
   ///
   /// - Complexity: O(n) in the records of all nodes from `offset` on.
   public func forEachOwnRange(

@@ -1,14 +1,13 @@
-// After a restart everything is taken again that was kept, in the order in which it was kept; so the
-// state is the one that there was, without a form of its own on disk. The node's own floors are not
-// kept: each lies just above all records that the node has given or heard of, and those are.
+// A restart replays the journal in order, which rebuilds the state; there are no snapshots. The node's
+// own floors are not stored: each lies just above all records that the node has given or heard of.
 
 extension ReplicatedLogs {
-  /// How many logs anything is known of: those with the numbers below.
+  /// The number of known logs; they are numbered from 0.
   public var logCount: Int { states.count }
 
   /// Takes a record that was kept; its offset tells which node gave it.
   ///
-  /// - Returns: whether it can follow upon what was restored before.
+  /// - Returns: whether it is consistent with the earlier entries.
   public mutating func restore(
     _ payload: RawSpan, at offset: Offset, of log: LogIndex, of table: inout LogTable
   ) -> Bool {
@@ -30,7 +29,7 @@ extension ReplicatedLogs {
 
   /// Takes how far another node's part of a log was known, and a commit that it had told of.
   ///
-  /// - Returns: whether it can follow upon what was restored before.
+  /// - Returns: whether it is consistent with the earlier entries.
   public mutating func restore(
     floor: Offset, commit: Offset?, of node: Int, in log: LogIndex, of table: inout LogTable
   ) -> Bool {

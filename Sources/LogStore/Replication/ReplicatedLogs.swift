@@ -2,16 +2,17 @@
 //
 // 1. A node gives out every n-th offset, always above every offset of the key that it has given or
 //    heard of. The lowest that it may still give is its floor, which only grows.
-// 2. A node that has received another's records up to that one's floor knows that nothing will ever
-//    be added below it by that one.
+// 2. A node that has all of a peer's records up to the peer's floor will never get another one below
+//    it.
 // 3. Below the lowest of all floors that a node knows, its own included, no node can add anything, and
 //    everything has arrived. That is the visible end: what lies below it is in the log,
 //    what lies above it waits.
 //
-// So every node's log is a piece of one final order at any time, and a poll needs to know nothing of
-// all this. Records wait for each node apart, in order, and are merged when the visible end rises.
+// So every node's log is always a prefix of one final order, and a poll needs no knowledge of
+// replication. Each node's records wait in a queue of their own, and are merged when the visible end
+// rises.
 
-/// What a table of logs needs to be one of several: the floors of all nodes, and what waits.
+/// The replication state of a table: the floors of all nodes, and the waiting records.
 ///
 /// Used together with one `LogTable`, to which nothing else adds records. Every method is given the
 /// table; logs are known by their index there.
@@ -22,7 +23,6 @@ public struct ReplicatedLogs: ~Copyable {
   var standings = Pages<Standing>()
   /// What is known about each log.
   var states = Pages<LogState>()
-  /// Where records have waited.
   var spares = SpareSegments()
   /// Bytes of the records that wait, as they will be in the log.
   public internal(set) var waitingByteCount = 0
@@ -46,7 +46,7 @@ public struct ReplicatedLogs: ~Copyable {
     self.own = own
   }
 
-  /// Makes what is known of a log, where nothing was known of it until now.
+  /// Creates the state of a log, unless it exists.
   mutating func prepare(_ log: LogIndex) {
     while states.count <= log.index {
       states.append(LogState())
@@ -75,13 +75,12 @@ extension ReplicatedLogs {
   /// The lowest offset that this node may still give.
   public func ownFloor(in log: LogIndex) -> Offset { floor(of: own.node, in: log) }
 
-  /// Below this offset no record will ever be added, and all that there are are in the log.
+  /// Below this offset the log is complete and final.
   public func visibleEnd(of log: LogIndex) -> Offset {
     log.index < states.count ? states[log.index].visibleEnd : .first
   }
 
-  /// By how many offsets a log's visible end lies before the end of what is known, because a node has
-  /// not promised yet to add nothing there; 0 where nothing waits for that node.
+  /// How far a node's floor lies below the end of the waiting records; 0 if no record waits for it.
   ///
   /// - Complexity: O(nodes).
   public func lag(behind node: Int, in log: LogIndex) -> Int64 {
@@ -118,7 +117,7 @@ extension ReplicatedLogs {
   /// before it.
   ///
   /// - Precondition: the payload is shorter than 4 GiB.
-  /// - Returns: the offset that it was given; nil where the node has none left.
+  /// - Returns: the offset that it was given; nil if the node has none left.
   /// - Complexity: as for `LogTable.append`.
   public mutating func send(
     _ payload: RawSpan, to log: LogIndex, of table: inout LogTable
@@ -152,8 +151,8 @@ extension ReplicatedLogs {
 // MARK: What other nodes say
 
 extension ReplicatedLogs {
-  /// Whether a segment and its records can be what a node says: offsets rise, are the node's, and lie
-  /// from `from` up to `floor`, which is no higher than offsets can be.
+  /// Whether a node can have sent this segment: the offsets rise, belong to the node, and lie in
+  /// `from..<floor`, and the floor is not too high.
   public func canBeSaid(
     _ segment: HeardSegment, with records: ArraySlice<HeardRecord>, by node: Int
   ) -> Bool {
@@ -172,8 +171,7 @@ extension ReplicatedLogs {
     return true
   }
 
-  /// Takes what another node says about its part of a log, where it continues what is known; what is
-  /// known already is passed over.
+  /// Takes a segment of another node, unless there is a gap before it; skips known records.
   ///
   /// - Precondition: `canBeSaid(_:with:by:)`; records are parts of `text`, in the form in which they
   ///   are stored.
@@ -236,7 +234,7 @@ extension ReplicatedLogs {
     _ log: LogIndex, below limit: Offset, into table: inout LogTable
   ) {
     while true {
-      // Whose the next record is, and up to where the ones behind it are the same node's.
+      // The node with the next record, and the end of its run.
       var first: (node: Int, offset: Offset)?
       var end = limit
       for node in 0..<own.nodeCount {

@@ -1,15 +1,14 @@
-// What a node of several keeps in its journal beside records and commits. Records of all nodes are
-// kept alike, since an offset tells whose it is; and the node's own floors follow from the records
-// that it has given and heard of. All integers are little-endian:
+// The journal entries of a replicated node other than records and commits. Records of all nodes are
+// stored alike, since an offset tells its node. All integers are little-endian:
 //
 //      0   4   a node's place among all; the highest bit says whether there is a committed offset
 //      4   8   a floor, or the number of a life
 //     12   8   a committed offset, or 0
-//     20   …   the key, where there is one
+//     20   …   the key, if there is one
 
 import Platform
 
-/// What is kept of the exchange with other nodes, so that a restarted node goes on where it was.
+/// A journal entry about the exchange with other nodes, from which a restarted node resumes.
 public struct ReplicationEntry: Equatable, Sendable {
   /// What an entry says.
   public enum Subject: UInt8, CaseIterable, Sendable {
@@ -44,7 +43,7 @@ public struct ReplicationEntry: Equatable, Sendable {
   static var prefixByteCount: Int { 20 }
   fileprivate static var hasCommit: UInt32 { 1 << 31 }
 
-  /// Reads an entry of a journal; nil where it is none of these.
+  /// Reads an entry of a journal; nil if it is none of these.
   public init?(_ kind: JournalEntryKind, _ bytes: RawSpan) {
     guard let subject = Subject(rawValue: kind.rawValue), bytes.byteCount >= Self.prefixByteCount
     else { return nil }
@@ -66,9 +65,9 @@ public struct ReplicationEntry: Equatable, Sendable {
 }
 
 extension JournalBatch {
-  /// Adds what is kept of the exchange with other nodes.
+  /// Adds a replication entry about the log of `key`.
   ///
-  /// - Precondition: the batch does not come to hold more than `byteCountMax` bytes.
+  /// - Precondition: the batch stays within `byteCountMax` bytes.
   public mutating func add(_ entry: ReplicationEntry, of key: RawSpan) {
     let body = openEntry(
       JournalEntryKind(entry.subject.rawValue),
@@ -80,9 +79,9 @@ extension JournalBatch {
     block.copy(key, to: body + ReplicationEntry.prefixByteCount)
   }
 
-  /// Adds what has no key.
+  /// Adds a replication entry without a key.
   ///
-  /// - Precondition: the batch does not come to hold more than `byteCountMax` bytes.
+  /// - Precondition: the batch stays within `byteCountMax` bytes.
   public mutating func add(_ entry: ReplicationEntry) {
     add(entry, of: RawSpan())
   }

@@ -1,7 +1,7 @@
 /// Segments that have been emptied, for other records to wait in.
 ///
-/// Under load records of the same few logs wait a millisecond again and again. In a segment that has
-/// grown already none of them is copied for want of room.
+/// Under load, the records of a few logs wait for a millisecond again and again. A reused segment has
+/// grown already, so they are not copied.
 struct SpareSegments: ~Copyable {
   private var segments = OwnedArray<Segment>()
   /// How many of `segments` are there to be taken, from the front; the others are empty.
@@ -18,7 +18,7 @@ struct SpareSegments: ~Copyable {
     return byteCount
   }
 
-  /// Gives a segment to use as if it were new, with the room that it has; a new one where there is none.
+  /// An empty segment: a spare one if there is any, else a new one.
   mutating func take(at base: Offset) -> Segment {
     var segment = Segment(base: base)
     if count > 0 {

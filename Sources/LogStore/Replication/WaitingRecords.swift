@@ -37,7 +37,7 @@ struct WaitingRecords: ~Copyable {
     return byteCount
   }
 
-  /// Adds a record behind all others.
+  /// Adds a record after all others.
   ///
   /// - Returns: its bytes.
   mutating func append(
@@ -50,7 +50,7 @@ struct WaitingRecords: ~Copyable {
     return byteCount
   }
 
-  /// Adds a record behind all others, in the form in which it is sent: `[5,"a"]`.
+  /// Adds a record after all others, in the form in which it is sent: `[5,"a"]`.
   ///
   /// - Returns: its bytes.
   mutating func append(
@@ -61,7 +61,7 @@ struct WaitingRecords: ~Copyable {
     return form.byteCount + 1
   }
 
-  /// Makes room in the last segment, or behind it in a new one.
+  /// Makes room in the last segment, or after it in a new one.
   private mutating func makeRoom(
     for byteCount: Int, at offset: Offset, using spares: inout SpareSegments
   ) {
@@ -172,7 +172,7 @@ struct WaitingRecords: ~Copyable {
 }
 
 extension Segment {
-  /// The record at `index` as it is sent, without the comma behind it.
+  /// The record at `index` as it is sent, without the comma after it.
   @_lifetime(borrow self)
   func form(of index: Int) -> RawSpan {
     block.bytes(from: start(of: index), to: end(of: index) - 1)

@@ -5,9 +5,9 @@ import Platform
 //
 //     place = key × constant, top bits         │ key, as a word │ bytes of key + 1 │ log │
 //
-// The index is a search: how many places it looks at differs from key to key, and a processor that
-// guesses wrongly how many pays more for that than for all the rest of a lookup. Here there is one
-// place and one comparison, which almost always succeeds: traffic is about few keys at a time.
+// The number of probes in the index differs from key to key, and the mispredicted branch costs more
+// than the rest of a lookup. The cache makes one comparison, which almost always succeeds, since few
+// keys are busy at a time.
 //
 // Two keys with the same place take turns in it, and are found by the index otherwise. Keys
 // that are chosen to collide do no harm: the index has a hash with a secret seed.

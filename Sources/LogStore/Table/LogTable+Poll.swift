@@ -11,7 +11,7 @@ public struct PollTotals: Equatable, Sendable {
   /// Bytes handed out: all records in the form in which they are sent, without the last comma.
   public var byteCount: Int
 
-  /// Totals of nothing, or of what is given.
+  /// Creates totals, which are zero by default.
   @inlinable
   public init(recordCount: Int = 0, byteCount: Int = 0) {
     self.recordCount = recordCount
@@ -20,10 +20,9 @@ public struct PollTotals: Equatable, Sendable {
 }
 
 extension LogTable {
-  /// All records of a log from `offset` on as one range, where that is what they are: they lie in
-  /// the open segment, as those that a usual poll wants do, and take up to `byteLimit` bytes.
+  /// The records from `offset` on, if they all lie in the open segment and fit into `byteLimit` bytes.
   ///
-  /// - Returns: the range, without its last comma; `nil` where `forEachRange` is needed, or there are
+  /// - Returns: the range, without its last comma; `nil` if `forEachRange` is needed, or there are
   ///   no records.
   /// - Complexity: O(1), or O(log n) where offsets have holes.
   @inlinable
@@ -50,10 +49,9 @@ extension LogTable {
   /// not at all if nothing is given. All ranges together are the records with a comma between each
   /// two; there is none at the end. An offset below the first record's reads from the start.
   ///
-  /// Given are as many records as take up to `byteLimit` bytes, the commas between them counted; but
-  /// `least` records where there are so many, whatever their size. With one at least, a reader that goes on
-  /// comes to the end, however large a record is. For an answer about several logs that is to be
-  /// limited as a whole, ask for one record until there is one, and for none at least from then on.
+  /// The records take up to `byteLimit` bytes, with the commas between them, but the first `least` are
+  /// handed out whatever their size. So with `least` 1 a reader always makes progress. To limit a reply
+  /// about several logs as a whole, pass 1 until it has a record, and 0 from then on.
   ///
   /// - Returns: how many records and bytes were handed out.
   /// - Complexity: O(log n) to find the start, and less where offsets have no holes; then O(1) for
@@ -77,18 +75,16 @@ extension LogTable {
     return PollTotals(recordCount: range.recordCount, byteCount: end &- range.start)
   }
 
-  /// Whether bytes that a poll of this log has just handed out stay where they are, and as they are, for as
-  /// long as the table lives.
+  /// Whether bytes that a poll of this log has just handed out will neither move nor change.
   ///
-  /// So do those of sealed segments, and of an open one that is as large as it may become. A smaller one
-  /// moves as it grows.
+  /// That holds in sealed segments and in an open one of full size, for as long as the table lives.
   public func isSettled(_ bytes: RawSpan, of log: LogIndex) -> Bool {
     let byteCount = logs[log.index].open.block.byteCount
     return byteCount >= Segment.largestByteCount
       || logs[log.index].open.block.bytes(from: 0, to: byteCount).byteOffsets(of: bytes) == nil
   }
 
-  /// The same for a poll that begins in a sealed segment.
+  /// `forEachRange` for a poll that begins in a sealed segment.
   @usableFromInline
   func forEachRangeFromSealed(
     of log: LogIndex, from offset: Offset, byteLimit: Int, atLeast least: Int,
@@ -127,7 +123,7 @@ extension LogTable {
     return totals
   }
 
-  /// The range of one segment, the open one behind the sealed ones, and whether it is not cut short.
+  /// The range of one segment, the open one after the sealed ones, and whether it is not cut short.
   private func range(
     of log: LogIndex, segment index: Int, from first: Int, byteLimit: Int, atLeast least: Int
   ) -> (range: SegmentRange, isToEnd: Bool) {

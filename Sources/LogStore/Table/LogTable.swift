@@ -23,8 +23,7 @@ public struct LogTable: ~Copyable {
 
   /// Makes a table without logs.
   ///
-  /// - Parameter seed: of the hash of keys. Keep it to yourself: who knows it can choose keys that
-  ///   collide.
+  /// - Parameter seed: for the hash of keys. Keep it secret, or others can choose keys that collide.
   public init(seed: UInt64 = .random(in: .min ... .max)) {
     hash = KeyHash(seed: seed)
   }
@@ -46,7 +45,7 @@ extension LogTable {
       ?? indexed(word: word, byteCount: byteCount)
   }
 
-  /// The same for a key that is not among the recent ones.
+  /// Finds a key that is not in the cache.
   @usableFromInline
   @inline(never)
   func indexed(word: UInt64, byteCount: Int) -> LogIndex? {
@@ -97,7 +96,7 @@ extension LogTable {
       ?? remembered(word: word, byteCount: byteCount)
   }
 
-  /// The same for a key that is not among the recent ones, and is from now on.
+  /// Finds or creates the log of a key that is not in the cache, and caches it.
   @usableFromInline
   @inline(never)
   mutating func remembered(word: UInt64, byteCount: Int) -> LogIndex {
@@ -183,7 +182,7 @@ extension LogTable {
   /// Adds a record at an offset of the caller's choice, leaving a hole if that is not the next.
   ///
   /// - Precondition: the payload is shorter than 4 GiB by 32 bytes or more.
-  /// - Returns: whether the record was added; it is not if there is a record at or behind `offset`,
+  /// - Returns: whether the record was added; it is not if there is a record at or after `offset`,
   ///   or `offset` is negative or beyond `Offset.last`.
   /// - Complexity: as for `append(_:to:)`; the first hole in a segment copies it once.
   public mutating func append(
@@ -204,7 +203,7 @@ extension LogTable {
 
   /// Adds a record in the form in which it is sent, `[5,"a"]`.
   ///
-  /// - Precondition: `offset` is the record's, and at or behind the end of the log.
+  /// - Precondition: `offset` is the record's, and at or after the end of the log.
   mutating func append(form: RawSpan, to log: LogIndex, at offset: Offset) {
     precondition(offset >= endOffset(of: log), "a record behind the last one only")
     segmentFootprint += logs[log.index].append(form: form, at: offset)
@@ -214,7 +213,7 @@ extension LogTable {
 
   /// Adds consecutive records of a segment in one piece, if the log's last one can have all of them.
   ///
-  /// - Precondition: there is a record at least, and the first one lies at or behind the end of the log.
+  /// - Precondition: there is a record at least, and the first one lies at or after the end of the log.
   /// - Returns: their bytes; `nil`, with nothing changed, if they have to be added one by one.
   mutating func append(
     _ records: Range<Int>, of segment: borrowing Segment, to log: LogIndex
@@ -226,7 +225,7 @@ extension LogTable {
     return added.recordByteCount
   }
 
-  /// Puts a segment behind all records of a log, without copying it.
+  /// Puts a segment after all records of a log, without copying it.
   mutating func adopt(_ segment: consuming Segment, into log: LogIndex) {
     recordCount += segment.recordCount
     recordByteCount += Int(segment.recordByteCount)

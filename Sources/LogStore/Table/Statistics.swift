@@ -6,7 +6,7 @@ public struct Statistics: Equatable, Sendable {
   public var recordCount: Int
   /// Bytes of all records as they are sent, commas included.
   public var recordByteCount: Int
-  /// Bytes that all structures together take of the process, the C library's share included.
+  /// Bytes allocated for all structures, including malloc's overhead.
   public var allocatedByteCount: Int
 }
 

@@ -4,16 +4,16 @@ import Platform
 final class PendingCall {
   let body: Body
   let destination: String
-  /// How long an answer is waited for, in nanoseconds, each time.
+  /// The timeout of each attempt, in nanoseconds.
   let timeout: UInt64
   let retry: Retry
   /// When the call is given up, however often it has been tried; nil: never.
   let end: Instant?
   /// The numbers of its messages.
   var numbers: [Int] = []
-  /// When it goes on without an answer.
+  /// Ends the timeout or the pause.
   var timer: NodeTimer
-  /// Whether it waits to be made again; otherwise, for an answer.
+  /// Whether it pauses before the next attempt.
   var isPausing = false
   /// How long the next pause is, in nanoseconds.
   var pause: UInt64
@@ -47,7 +47,7 @@ struct CallTable {
     return lastNumber
   }
 
-  /// The call that waits for the answer to the message of a number; nil where none does.
+  /// The call that waits for the answer to the message of a number; nil if none does.
   subscript(number: Int) -> PendingCall? { calls[number] }
 
   mutating func end(

@@ -24,7 +24,7 @@ extension Node {
   public func call(
     _ body: Body, to destination: String, timeout: Duration = .seconds(1), retry: Retry = .never
   ) async throws -> Message {
-    // The same number serves cancelling, which comes from any thread, and may come first.
+    // The timer also identifies the call for cancellation, which may come first and from any thread.
     let timer = timers.makeTimer()
     return try await withTaskCancellationHandler {
       try Task.checkCancellation()
@@ -58,14 +58,14 @@ extension Node {
     timers.set(call.timer.number, .call(call), to: call.end.map { min($0, due) } ?? due)
   }
 
-  /// Goes on with a call whose time is over: makes it again, after a pause, or gives it up.
+  /// Pauses, repeats or gives up a call whose timer is due.
   func go(on call: PendingCall) {
     guard call.retry.pauses != nil, call.end.map({ clock() < $0 }) ?? true else {
       let error = RPCError(.timeout, "\(call.destination) has not answered \"\(call.body.type)\"")
       calls.end(call, .failure(error), &timers)
       return
     }
-    // What waits to be read is not said again.
+    // Do not repeat a message that may still wait in the output.
     if call.isPausing, !isOutputWaiting() { attempt(call) } else { pause(call) }
   }
 
@@ -76,7 +76,7 @@ extension Node {
     call.pause = min(2 * call.pause, call.retry.pauses?.upperBound ?? call.pause)
   }
 
-  /// Takes an answer, where a call waits for it.
+  /// Takes an answer, if a call waits for it.
   func take(_ answer: Message, to number: Int) {
     // Only the node that was asked can answer.
     guard let call = calls[number], call.destination == answer.source else { return }
@@ -88,7 +88,7 @@ extension Node {
     }
   }
 
-  /// Ends the call that a task waits for which was cancelled.
+  /// Ends the call of a cancelled task.
   private func cancelCall(_ timer: NodeTimer) {
     guard case .call(let call) = timers.remove(timer) else { return }
     calls.end(call, .failure(CancellationError()), &timers)

@@ -1,7 +1,6 @@
 /// A task that waits for a value, and is resumed once or never.
 ///
-/// Never where the node has come to its end: it then stays where it is, which a checked continuation
-/// would take for a mistake.
+/// It is never resumed if the node ends first, which a checked continuation would report as a mistake.
 @safe
 struct Waiter<Value: Sendable> {
   private let continuation: UnsafeContinuation<Value, any Error>

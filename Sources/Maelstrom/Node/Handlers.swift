@@ -18,14 +18,13 @@ enum Action {
 
 /// The handlers of a node, by the type of the messages.
 ///
-/// There are a handful, and mostly the same type comes again and again: so they stand in an array, and
-/// the one found last is looked at first.
+/// There are few types, and one tends to repeat. So they are in an array, and the last hit is tried
+/// first.
 final class Handlers {
   typealias Entry = (type: String, handler: Handler)
 
   private var entries: [Entry] = []
-  /// The types as they stand in a text, and their first eight bytes: most have no more, and are compared by
-  /// these alone.
+  /// The bytes of each type, and the first eight as a word, which is enough to compare most types.
   private var types: [(word: UInt64, text: [UInt8])] = []
   private var last = 0
 
@@ -46,7 +45,7 @@ final class Handlers {
     types = []
   }
 
-  /// The handler for a type that stands in a text, and the type; nil where there is none.
+  /// The handler for a type that stands in a text, and the type; nil if there is none.
   ///
   /// - Parameter word: the first eight bytes of the type, zeros beyond its end.
   func find(_ type: JSONString, _ word: UInt64, in text: RawSpan) -> Entry? {

@@ -37,7 +37,7 @@ extension Node {
     handOver(&outbox, from: start)
   }
 
-  /// Gives the outbox what was written behind its first `start` bytes, and what was noted.
+  /// Moves the output and the notes to the outbox, which had `start` bytes before.
   private func handOver(_ outbox: inout Outbox, from start: Int) {
     written.add(output.count - start, at: now)
     swap(&output, &outbox.lines)
@@ -52,7 +52,7 @@ extension Node {
     _ parts: MessageParts, of lines: RawSpan, _ sourceNames: inout SourceNames,
     _ outbox: inout Outbox
   ) {
-    // No closures here: each that is called would ask which thread this is.
+    // No closures here: each call of one would check the actor's isolation.
     var entry: Handlers.Entry?
     var type = ""
     if let name = parts.type {
@@ -68,7 +68,7 @@ extension Node {
       return
     }
     guard !opening.isEmpty else {
-      // Without a name the node answers as who was spoken to.
+      // The node has no name yet, so it answers under the message's `dest`.
       guard let destination = parts.destination else {
         outbox.dropped.append((.noDestinationBeforeInit, parts.source.slice.start))
         return
@@ -129,7 +129,7 @@ extension Node {
 
   private func initialize(_ message: Message, _ outbox: inout Outbox, at position: Int) {
     guard opening.isEmpty else {
-      // Maelstrom listens no more to a node that answers twice, so this one is dropped.
+      // Maelstrom stops listening to a node that answers twice.
       outbox.dropped.append(
         (.uselessMessage(reason: "it is a second \"init\""), position))
       return
@@ -172,7 +172,7 @@ extension Node {
 
   // MARK: Actions
 
-  /// Does what is to be done at a time, and tells where that fails.
+  /// Runs an action, and notes its error.
   func perform(_ action: Action, then next: (() -> Void)? = nil) {
     switch action {
     case .immediate(let action):

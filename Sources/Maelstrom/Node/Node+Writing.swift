@@ -1,11 +1,10 @@
 import FastJSON
 import Platform
 
-// Lines are written in the one form that Maelstrom accepts: `src`, `dest` and `body`, and nothing else
-// beside them.
+// Maelstrom accepts only lines with `src`, `dest` and `body`, and no other members.
 
 extension Node {
-  /// Writes a message to another node or to a service, or keeps it until they may be spoken to.
+  /// Writes a message to a node or a service; holds it back until `maySpeak`.
   ///
   /// - Throws: `EncodingError`; then nothing has been written.
   func write(_ body: Body, to destination: String, messageID: Int?) throws {
@@ -16,7 +15,7 @@ extension Node {
     }
   }
 
-  /// From now on other nodes and services are spoken to.
+  /// Releases the messages that were held back.
   func beginToSpeak() {
     guard !maySpeak else { return }
     maySpeak = true
@@ -45,7 +44,7 @@ extension Node {
   /// Whether an answer to a message is still expected.
   private func isAwaited(_ message: Message) -> Bool {
     guard message.messageID != nil else { return false }
-    // The clock is asked only where there was time to be late.
+    // The clock is asked only if there was time to be late.
     guard now > message.time else { return true }
     let patience = options.replyPatience.nanoseconds
     guard clock().since(message.time) > patience, !names.contains(message.source) else {
@@ -57,7 +56,7 @@ extension Node {
 }
 
 extension JSONEmitter {
-  /// Emits a line that asks something, if it has a number; where that throws, nothing.
+  /// Emits a message with an optional `msg_id`; emits nothing if it throws.
   fileprivate mutating func line(
     _ body: Body, from opening: [UInt8], to destination: String, messageID: Int?
   ) throws {
@@ -68,7 +67,7 @@ extension JSONEmitter {
     }
   }
 
-  /// Emits a line that answers a message; where that throws, nothing.
+  /// Emits a reply; emits nothing if it throws.
   fileprivate mutating func line(
     _ body: Body, from opening: [UInt8], to message: Message
   ) throws {

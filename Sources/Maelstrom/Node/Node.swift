@@ -26,7 +26,7 @@ import Platform
 public actor Node {
   nonisolated let executor: NodeExecutor
   nonisolated let options: NodeOptions
-  /// The time of the host's clocks: one that is never set, and that of the day.
+  /// The host's monotonic clock and wall clock.
   nonisolated let clock: @Sendable () -> Instant
   nonisolated let wallClock: @Sendable () -> Instant
   /// How much of what the host has written was not read yet, in bytes.
@@ -49,18 +49,18 @@ public actor Node {
   var initialActions: [Action] = []
   var timers = NodeTimers()
   var calls = CallTable()
-  /// What is to be written, whole lines.
+  /// Whole lines that wait to be written.
   var output = JSONEmitter(capacity: 4096)
   /// How much was written; what has come into `output` since the last turn is not counted yet.
   var written = WrittenOutput()
-  /// Lines that wait until other nodes and services are spoken to.
+  /// Lines to nodes and services that are held back until `maySpeak`.
   var held = JSONEmitter(capacity: 64)
   var maySpeak = false
-  /// What each line begins with, up to who gets it.
+  /// The start of each line, up to the value of `dest`; empty before `init`.
   var opening: [UInt8] = []
-  /// What is to be said to the person who runs the node.
+  /// Lines for standard error.
   var notes: [String] = []
-  /// When what is served was read.
+  /// When the current batch was read.
   var now = Instant(nanoseconds: 0)
 
   init(
@@ -79,10 +79,10 @@ public actor Node {
   /// The names of all other nodes.
   public var peers: [String] { names.filter { $0 != name } }
 
-  /// How long ago the node's clock was at zero, which is at some time before it began.
+  /// The time on the node's monotonic clock, whose zero lies before the node's start.
   public var time: Duration { .nanoseconds(Int64(clamping: clock().nanoseconds)) }
 
-  /// How long ago 1970 began by the clock on the wall, which may be wrong, and set back.
+  /// The time on the wall clock, which may be wrong or be set back.
   public var timeSince1970: Duration {
     .nanoseconds(Int64(clamping: wallClock().nanoseconds))
   }
@@ -171,7 +171,7 @@ public actor Node {
   /// Whether the node's output is read slowly, as by a busy Maelstrom: something that was written more than
   /// 20 ms ago still waits there.
   ///
-  /// Ask this before you repeat a message or send one that can wait. It would only delay the replies behind it.
+  /// Ask this before you repeat a message or send one that can wait. It would only delay the replies after it.
   public func isOutputWaiting() -> Bool {
     written.byteCount - unreadByteCount() < written.oldByteCount(at: clock())
   }

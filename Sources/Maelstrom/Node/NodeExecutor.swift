@@ -5,9 +5,9 @@ import Synchronization
 // and are run by the thread that serves the node, one at a time, in the order in which they came: after
 // each message and each timer, until none is left.
 //
-// It is the executor of the node, which is an actor, and the preferred one of the tasks that run its
-// handlers (SE-0417): so the handlers' child tasks, the functions that are isolated to nothing, and other
-// actors that they call, run here too. Nothing runs beside anything else, and in the same order each time.
+// This is the executor of the node's actor, and the preferred executor of its handlers' tasks
+// (SE-0417). So child tasks, nonisolated functions and other actors run here too: never in parallel,
+// and always in the same order.
 
 /// Runs what belongs to a node: on one thread, one job after the other.
 final class NodeExecutor: SerialExecutor, TaskExecutor {
@@ -21,7 +21,7 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
   private let jobCount = Atomic(0)
   /// The thread that serves the node, as a word; 0 while none does.
   private let thread = Atomic<UInt>(0)
-  /// Wakes that thread where it waits for input.
+  /// Wakes that thread if it waits for input.
   private let wake: @Sendable () -> Void
 
   init(wake: @escaping @Sendable () -> Void) {

@@ -24,6 +24,6 @@ public struct NodeOptions: Sendable {
   /// The recommended options.
   public init() {}
 
-  /// How long nodes and services are not spoken to after `init` where nothing else comes.
+  /// How long messages are held back after `init` if no other message comes.
   static let silence = Duration.seconds(1)
 }

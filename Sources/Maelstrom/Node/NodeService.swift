@@ -7,7 +7,7 @@ struct NodeService: Service, ~Copyable {
   typealias Decoder = MessageDecoder
 
   let node: Node
-  /// Kept here and not by the node, of whose variables the runtime notes each use.
+  /// Not in the node, since the runtime checks each access to an actor's variables.
   private var sourceNames = SourceNames()
   /// When the next timer was due when the node was served last.
   private var timerDeadline: Instant?
@@ -20,7 +20,7 @@ struct NodeService: Service, ~Copyable {
   /// Handlers run on one thread.
   var isShareable: Bool { false }
 
-  /// At once where jobs wait.
+  /// At once if jobs wait.
   var nextDeadline: Instant? { node.executor.hasJobs ? 0 : timerDeadline }
 
   mutating func serve(
@@ -43,7 +43,7 @@ struct NodeService: Service, ~Copyable {
 extension Node {
   /// Runs `body` as code of the node.
   ///
-  /// That is what `assumeIsolated` does, whose look at the thread takes longer than many a message.
+  /// It does the same as `assumeIsolated`, whose check takes longer than serving a short message.
   fileprivate nonisolated func run<Result>(_ body: (isolated Node) -> Result) -> Result {
     executor.checkIsolated()
     // SAFETY: this is the node's thread, so the body may use the node as any function may that is isolated to it;

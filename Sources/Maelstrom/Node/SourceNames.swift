@@ -1,8 +1,8 @@
 import FastJSON
 
-/// The names of those who have sent something, so that one is not made of bytes for each message.
+/// A cache of senders' names, which saves making a string for each message.
 struct SourceNames {
-  /// Names of up to eight bytes, by those bytes, each at the place that its hash says.
+  /// Names of up to eight bytes, indexed by their hash.
   private var names: [(word: UInt64, name: String)] = Array(repeating: (0, ""), count: 64)
 
   /// The name that stands in a text.

@@ -60,9 +60,9 @@ public struct Reply: Sendable {
 }
 
 extension JSONEmitter {
-  /// Emits the object that a body is, without the brace that ends it, so that more members may follow.
+  /// Emits a body without its closing brace, so that more members may follow.
   ///
-  /// - Throws: `EncodingError`; something of it has then been emitted.
+  /// - Throws: `EncodingError`, after a part was emitted.
   mutating func beginBody(_ body: Body) throws {
     literal("{\"type\":")
     quoted(body.type)
@@ -125,7 +125,7 @@ extension JSONEmitter {
 }
 
 extension Encodable {
-  /// The value where it is of this very type, else nil.
+  /// The value if it is of this very type, else nil.
   fileprivate func ifIt<Other>(is type: Other.Type) -> Other? {
     guard Self.self == Other.self else { return nil }
     // SAFETY: both types are the same one, by the line above.

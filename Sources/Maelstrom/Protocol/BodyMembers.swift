@@ -1,9 +1,9 @@
 import FastJSON
 
-/// Where the members of a body stand in it, noted while it is read, so that it need not be read again to find one.
+/// The positions of a body's members, noted during decoding so that a lookup needs no scan.
 ///
-/// What every message has, `type` and the numbers of messages, is not among them. There is room for a few
-/// others, as messages mostly have; a body with more is searched.
+/// `type`, `msg_id` and `in_reply_to` are left out. A body with more than four other members is
+/// scanned.
 struct BodyMembers: Sendable {
   private struct Member {
     var nameStart: UInt32 = 0
@@ -23,7 +23,7 @@ struct BodyMembers: Sendable {
       isComplete = false
       return
     }
-    // All of them are below the last, which was compared.
+    // All four positions are at most `value.end`, which was checked.
     let member = Member(
       nameStart: UInt32(truncatingIfNeeded: name.start - start),
       nameEnd: UInt32(truncatingIfNeeded: name.end - start),

@@ -2,9 +2,9 @@ import FastJSON
 import FastJSONCoding
 import NodeServices
 
-/// What a JSON value means, to look things up by and to compare.
+/// A JSON value that is compared and hashed by its meaning.
 ///
-/// Two are equal where Maelstrom takes two texts for the same value: `{"a":1,"b":2}` is `{"b":2, "a":1}`,
+/// Two are equal if Maelstrom takes two texts for the same value: `{"a":1,"b":2}` is `{"b":2, "a":1}`,
 /// and a string is the same whatever escapes it is written with; but 5 is not 5.0. (`RawJSON` compares
 /// bytes.)
 ///
@@ -24,7 +24,7 @@ public struct JSONIdentity: Sendable {
     if CanonicalJSON.isCanonical(value.bytes.bytes) {
       spelling = value.bytes
     } else {
-      // What is nested too deeply to be spelled is only the same as what has the same bytes.
+      // A value that is too deep for a canonical form is compared by its bytes.
       spelling = CanonicalJSON.spelling(of: value.bytes.bytes) ?? value.bytes
     }
   }

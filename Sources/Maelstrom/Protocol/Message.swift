@@ -71,7 +71,7 @@ public struct Message: Sendable {
     try Self.decoding("the request") { try decoder.decode(type, from: body) }
   }
 
-  /// Where the value of a member stands in the body; nil where there is none.
+  /// Where the value of a member stands in the body; nil if there is none.
   private func slice(of name: String) -> JSONSlice? {
     if let members {
       // SAFETY: `bytes` is unsafe for types with padding; UInt8 has none.

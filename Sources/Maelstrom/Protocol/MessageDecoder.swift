@@ -11,9 +11,9 @@ struct MessageParts {
   /// The first eight bytes of the type as it stands there, zeros beyond its end.
   var typeWord: UInt64 = 0
   var messageID: JSONSlice?
-  /// `in_reply_to`, where it is a number that may be one of the node's own.
+  /// `in_reply_to`, if it is a number that may be one of the node's own.
   var inReplyTo: Int?
-  /// The members of the body, where they were noted.
+  /// The members of the body, if they were noted.
   var members: BodyMembers?
 }
 
@@ -88,7 +88,7 @@ struct MessageDecoder: LineDecoder, ~Copyable {
     }
   }
 
-  /// The parts of a message; nil where it names no sender.
+  /// The parts of a message; nil if it names no sender.
   static func parts(of text: RawSpan, from start: Int) throws -> MessageParts? {
     var source: JSONString?
     var destination: JSONString?
@@ -114,7 +114,7 @@ struct MessageDecoder: LineDecoder, ~Copyable {
     return parts
   }
 
-  /// The parts of a body; nil where it is no object.
+  /// The parts of a body; nil if it is no object.
   private static func body(_ scanner: inout JSONScanner) throws(JSONError) -> MessageParts? {
     guard try scanner.peek() == .object else {
       try scanner.skipValue()

@@ -4,13 +4,12 @@ import FastJSON
 //
 //     {"id":8,"src":"c3","dest":"n0","body":{"key":0,"type":"read","msg_id":3}}
 //
-// What is expected is compared in words instead of being read name by name, and where the members of
-// the body stand is noted on the way. Where anything is otherwise (an escape, a fraction, a name that
-// comes with a value of another kind) the line is read by a scanner, from its start.
+// The guess compares whole words instead of reading name by name, and notes the positions of the body's
+// members. If anything differs (an escape, a fraction, a value of another kind), a scanner reads the
+// line.
 
 extension MessageParts {
-  /// The parts of a line in that form, which begins at a position and ends with the text; nil where it has
-  /// another one, or is none at all.
+  /// Reads the line from `start` to the end of the text; nil if it does not have this form.
   init?(guessing text: RawSpan, from start: Int) {
     // Values of the body stand within two objects.
     var guess = JSONGuess(text, from: start, depth: 2)

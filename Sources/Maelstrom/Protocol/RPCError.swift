@@ -15,7 +15,7 @@ public struct RPCError: Error, Hashable, Sendable {
 }
 
 extension RPCError {
-  /// The error that a message tells; nil where it tells none.
+  /// The error that a message tells; nil if it tells none.
   init?(_ message: Message) {
     guard message.type == "error" else { return nil }
     code = (try? ErrorCode(rawValue: message.value("code"))) ?? .crash

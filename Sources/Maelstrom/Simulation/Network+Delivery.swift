@@ -49,7 +49,7 @@ extension Network {
     send(emitter.bytes.copy, from: service.rawValue, to: envelope.source)
   }
 
-  /// Whether something happens that does so in this share of cases.
+  /// True with this probability.
   private func isDrawn(_ share: Double) -> Bool {
     share > 0 && Double.random(in: 0..<1, using: &random) < share
   }

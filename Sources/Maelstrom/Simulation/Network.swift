@@ -37,7 +37,7 @@ public final class Network {
   public var lossRate = 0.0
   /// The share of messages between nodes that come twice, in 0...1.
   public var duplicationRate = 0.0
-  /// What nodes get in the place of each line but `init`, to see what they bear; nil: the line itself.
+  /// Changes each line but `init` before a node gets it, to test bad input.
   package var alter: ((_ line: [UInt8]) -> [UInt8])?
   /// How many messages nodes have sent to each other and to services, and services to nodes: Maelstrom's
   /// `:net :servers :msg-count`.
@@ -64,7 +64,7 @@ public final class Network {
   var cuts: Set<[String]> = []
   /// Counts calls of `heal`; a change of the partition that was scheduled before the last one is void.
   var healCount = 0
-  /// How long after one line of a node's output the next is read, in nanoseconds, where that is slow.
+  /// Nanoseconds between two lines, for each node whose output is read slowly.
   var readingIntervals: [String: UInt64] = [:]
   private let makeNode: NodeMaker
 
@@ -168,12 +168,12 @@ public final class Network {
     give(Array("{\"id\":0,\"src\":\"c0\",\"dest\":\"\(name)\",\"body\":\(body)}\n".utf8), to: name)
   }
 
-  /// How far the clocks on the wall are ahead, in nanoseconds.
+  /// How far the wall clocks are ahead, in nanoseconds.
   var wallClockLeads: [String: UInt64] = [:]
-  /// The beginning of 2026, when simulations begin by the clocks on the wall: nanoseconds since 1970.
+  /// The beginning of 2026, when simulations begin by the wall clocks: nanoseconds since 1970.
   static let dayOne: UInt64 = 1_767_225_600_000_000_000
 
-  /// Gives a node input, lets it work, and sees to what it has written.
+  /// Gives a node input, lets it work, and routes its output.
   func give(_ bytes: [UInt8], to name: String) {
     guard let node = nodes[name] else { return }
     node.work(on: bytes)
@@ -192,7 +192,7 @@ public final class Network {
     }
   }
 
-  /// Reads a line of a node whose output is read slowly, and sees to it that the next one is.
+  /// Reads a line of a node whose output is read slowly, and schedules the next read.
   private func readLine(of name: String) {
     guard let node = nodes[name], let interval = readingIntervals[name] else { return }
     let wasWriting = node.isWriting

@@ -24,8 +24,7 @@ public final class NetworkClient {
   package var openCount: Int { open.count }
   /// The longest time that an answer has taken.
   package private(set) var longestWait = Duration.zero
-  /// Whether something came that answers no open question: Maelstrom listens no more to a node that says such
-  /// a thing.
+  /// Whether a reply to no open request came; Maelstrom would stop listening to its sender.
   package private(set) var hasHeardStray = false
 
   fileprivate init(_ name: String, of network: Network) {

@@ -14,12 +14,12 @@ package final class SimulatedHost: Host, @unchecked Sendable {
   private var output: [UInt8] = []
   /// Whether the output is read slowly, so that the node can see how much of it waits.
   var isReadSlowly = false
-  /// What the node said that is no output, a line each.
+  /// The lines of standard error.
   package private(set) var notes: [String] = []
-  /// What writing comes to; anything but `.written` keeps nothing.
+  /// The outcome of each write; unless it is `.written`, the bytes are dropped.
   package var outputOutcome = OutputOutcome.written
 
-  /// By how many nanoseconds the clock on the wall is ahead of the simulation's clock.
+  /// By how many nanoseconds the wall clock is ahead of the simulation's clock.
   package var wallClockLead: UInt64 = 0
   package var wallClock: Instant { clock.now + wallClockLead }
 
@@ -38,13 +38,11 @@ package final class SimulatedHost: Host, @unchecked Sendable {
     input += bytes
   }
 
-  /// Takes what the node has said since the last time that is no output.
   package func takeNotes() -> [String] { exchange(&notes, with: []) }
 
-  /// Takes what the node has written since the last time.
   package func takeOutput() -> [UInt8] { exchange(&output, with: []) }
 
-  /// Takes the first line that the node has written; nil where there is none.
+  /// Takes the first line that the node has written; nil if there is none.
   func takeLine() -> [UInt8]? {
     guard let feed = output.firstIndex(of: LineFeed.byte) else { return nil }
     defer { output.removeFirst(feed + 1) }

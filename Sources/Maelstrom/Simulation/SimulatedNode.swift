@@ -1,18 +1,17 @@
 import LinePipeline
 import Platform
 
-/// A node in a simulated network: whole, on a host of its own, whatever it serves.
+/// A node of any service in a simulated network, on a host of its own.
 package final class SimulatedNode {
   package let host: SimulatedHost
-  /// Lets the node do once what there is to do; returns whether there was anything.
+  /// Runs one turn of the worker; false if it had nothing to do.
   private let turn: () -> Bool
   private let end: () -> Void
   private var isKilled = false
   /// When it is to be woken; nil: not.
   var wakeTime: Instant?
-  /// Whether it stands still.
   var isPaused = false
-  /// Whether the next line of its output will be read at a time that is set already.
+  /// Whether the read of its next line is scheduled.
   var isBeingRead = false
 
   /// A node that serves as `service` does.
@@ -54,8 +53,7 @@ package final class SimulatedNode {
     return host.takeOutput()
   }
 
-  /// Gives it input and lets it work until there is nothing left to do, unless it stands still or waits for
-  /// its output to be read.
+  /// Gives it input and lets it work until it is idle, paused, or blocked by its output.
   func work(on bytes: [UInt8]) {
     host.send(bytes)
     var turnCount = 0
@@ -65,7 +63,7 @@ package final class SimulatedNode {
     }
   }
 
-  /// Whether it waits for its output to be read, of which a pipe holds no more.
+  /// Whether it is blocked because its output pipe is full.
   var isWriting: Bool { host.unreadByteCount > Descriptor.usualPipeByteCount }
 
   /// Ends it where it is.
@@ -76,7 +74,7 @@ package final class SimulatedNode {
 }
 
 extension Node {
-  /// Gives up what the program has set, since that refers to the node, and the node to it.
+  /// Drops the program's closures, to break their reference cycle with the node.
   fileprivate func forget() {
     handlers.removeAll()
     initialActions = []

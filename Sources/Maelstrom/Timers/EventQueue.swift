@@ -1,6 +1,6 @@
 import Platform
 
-/// What is to happen, in the order of time; what is due at the same time, in the order in which it was added.
+/// Events in the order of their times, and of their insertion if times are equal.
 struct EventQueue<Event> {
   private struct Entry: Comparable {
     let due: Instant
@@ -24,7 +24,7 @@ struct EventQueue<Event> {
     entries.insert(Entry(due: due, order: addedCount, event: event))
   }
 
-  /// Takes out what comes next if it is due at `now`; nil where nothing is.
+  /// Takes out what comes next if it is due at `now`; nil if nothing is.
   mutating func takeDue(at now: Instant) -> (event: Event, due: Instant)? {
     guard let first = entries.first, first.due <= now else { return nil }
     return entries.popFirst().map { ($0.event, $0.due) }

@@ -5,7 +5,7 @@ public struct NodeTimer: Hashable, Sendable {
   let number: Int
 }
 
-/// What a node does at certain times, each once or again and again.
+/// The pending timers of a node.
 struct NodeTimers {
   /// What is done when a timer is due.
   enum Event {
@@ -19,15 +19,14 @@ struct NodeTimers {
     case wake(Waiter<Void>)
   }
 
-  /// The numbers of timers at all times to which they were set; what comes next is always a timer that is still
-  /// set to that time.
+  /// Timer numbers by due time; outdated entries stay until they reach the front.
   private var queue = EventQueue<Int>()
   private var events: [Int: (event: Event, due: Instant)] = [:]
   private var lastNumber = 0
-  /// Timers that begin when the node does, with what they wait for, in nanoseconds.
+  /// Timers that start at `init`, with their delays in nanoseconds.
   private var initial: [(number: Int, event: Event, delay: UInt64)] = []
   private var hasBegun = false
-  /// Timers that are set again when what they are for has ended.
+  /// Repeating timers whose action is running.
   var underWay: Set<Int> = []
 
   /// When the next one is due; nil: there is none.
@@ -49,7 +48,7 @@ struct NodeTimers {
     return timer
   }
 
-  /// Sets a timer by how long from now it is due; before the node has begun, from then.
+  /// Sets a timer that is due after a delay; before `init`, the delay starts at `init`.
   mutating func set(_ event: Event, after delay: UInt64, from now: Instant) -> NodeTimer {
     guard !hasBegun else { return set(event, to: now + delay) }
     let timer = makeTimer()
@@ -72,7 +71,7 @@ struct NodeTimers {
 
   /// Removes a timer.
   ///
-  /// - Returns: what it was for; nil where it is none.
+  /// - Returns: its event; nil if it was not set.
   @discardableResult
   mutating func remove(_ timer: NodeTimer) -> Event? {
     initial.removeAll { $0.number == timer.number }

@@ -33,7 +33,7 @@ package struct MinHeap<Element: Comparable> {
     elements[place] = element
   }
 
-  /// Takes out the least element; nil where there is none.
+  /// Takes out the least element; nil if there is none.
   @inlinable
   package mutating func popFirst() -> Element? {
     guard let last = elements.popLast() else { return nil }

@@ -1,7 +1,6 @@
 import Libc
 
-/// Questions to a file descriptor: what it is, whether it is ready, how much a pipe holds; and single reads and writes, where it is the caller's business what cannot be read or
-/// written at once.
+/// Queries on a file descriptor, and single reads and writes that may be partial.
 @usableFromInline
 package enum Descriptor {
   package static func isSocket(_ descriptor: Int32) -> Bool { kind(of: descriptor) == S_IFSOCK }
@@ -14,9 +13,9 @@ package enum Descriptor {
     return unsafe fstat(descriptor, &status) == 0 ? status.st_mode & S_IFMT : nil
   }
 
-  /// What a pipe holds unless it is asked to hold more (pipe(7)).
+  /// The default capacity of a pipe (pipe(7)).
   @inlinable package static var usualPipeByteCount: Int { 64 << 10 }
-  /// What any user may ask a pipe to hold (`/proc/sys/fs/pipe-max-size`, proc(5)).
+  /// The largest capacity without privileges (`/proc/sys/fs/pipe-max-size`, proc(5)).
   package static var widestPipeByteCount: Int { 1 << 20 }
 
   /// Waits until `descriptor` is ready for `events`, or has been closed, or `timeout` milliseconds
@@ -43,7 +42,7 @@ package enum Descriptor {
     return count
   }
 
-  /// Reads as many bytes as there are, and as an array has room for, to its front: read(2).
+  /// Reads the available bytes into the front of an array: read(2).
   ///
   /// - Returns: how many were read; 0 at the end of the stream.
   /// - Throws: `SystemError` with what read(2) says, EINTR and EAGAIN included.

@@ -1,9 +1,9 @@
 import Libc
 
-/// Bytes that lie in several places and are written one behind the other, without being copied together.
+/// Bytes that lie in several places and are written one after the other, without being copied together.
 package struct GatheredBytes {
   private var pieces: [SettledBytes] = []
-  /// How many pieces have been written to their ends, and how many bytes of the one behind them.
+  /// How many pieces have been written to their ends, and how many bytes of the one after them.
   private var written = (pieceCount: 0, byteCount: 0)
 
   /// So many pieces are taken at once: IOV_MAX of limits.h(0p), on Linux and on Darwin.
@@ -13,7 +13,7 @@ package struct GatheredBytes {
 
   package var isEmpty: Bool { written.pieceCount == pieces.count }
 
-  /// Adds bytes behind all others.
+  /// Adds bytes after all others.
   package mutating func append(_ bytes: SettledBytes) {
     if bytes.byteCount > 0 { pieces.append(bytes) }
   }

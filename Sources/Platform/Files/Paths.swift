@@ -1,6 +1,6 @@
 import Libc
 
-/// Calls of the C library that take a path; where one fails, `errno` says why.
+/// Calls of the C library that take a path; if one fails, `errno` says why.
 package enum Paths {
   /// Opens a file: open(2).
   ///
@@ -10,7 +10,7 @@ package enum Paths {
     unsafe open(path, flags, mode)
   }
 
-  /// What is known of the file that a path leads to, behind symbolic links: stat(2).
+  /// The status of a file, following symbolic links: stat(2).
   package static func status(_ path: String) -> stat? {
     var status = stat()
     // SAFETY: the path ends with a zero, and both live through the call.
@@ -24,7 +24,7 @@ package enum Paths {
     return unsafe lstat(path, &status) == 0 ? status : nil
   }
 
-  /// Whether the process may do so with what a path leads to: access(2).
+  /// Whether the process may access a file in this mode: access(2).
   package static func allow(_ path: String, _ mode: Int32) -> Bool {
     // SAFETY: the path ends with a zero and lives through the call.
     unsafe access(path, mode) == 0

@@ -1,6 +1,6 @@
 import Libc
 
-/// Both ends of a pipe, which children do not inherit; who makes it closes them.
+/// Both ends of a pipe, which children do not inherit; the caller closes them.
 package struct PipeEnds: Sendable {
   package let readEnd: Int32
   package let writeEnd: Int32

@@ -1,4 +1,4 @@
-/// Bytes that stay where they are, and as they are, for as long as its maker promises.
+/// A pointer to bytes that, as its creator promises, neither move nor change.
 @safe
 package struct SettledBytes {
   private let start: UnsafeRawPointer?

@@ -9,7 +9,7 @@ package enum StandardStreams {
   /// `/dev/null`, for the end of the input; -1 where it cannot be opened.
   private static let emptyInput = openNull(O_RDONLY | O_CLOEXEC)
 
-  /// Takes the places of streams that the process was started without; called first in each program.
+  /// Opens `/dev/null` for each standard stream that is closed; called first in each program.
   ///
   /// They are opened the wrong way round, so that reading and writing fail as they do where a descriptor
   /// is closed.
@@ -18,13 +18,13 @@ package enum StandardStreams {
     where fcntl(descriptor, F_GETFD) == -1 {
       _ = openNull(descriptor == STDIN_FILENO ? O_WRONLY : O_RDONLY)
     }
-    // The handler of a signal must not be the first to use it: that would open it there.
+    // A signal handler must not be the first to use it: that would open it there.
     _ = emptyInput
   }
 
   /// Ends the input: from now on a read finds its end.
   ///
-  /// The handler of a signal may call it (signal-safety(7)), once `takePlaces` has been called.
+  /// A signal handler may call it (signal-safety(7)), once `takePlaces` has been called.
   package static func endInput() {
     _ = dup2(emptyInput, STDIN_FILENO)
   }

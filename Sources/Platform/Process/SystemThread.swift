@@ -1,6 +1,6 @@
 /// A thread of this process.
 ///
-/// It is a word, so that an atomic variable can hold it and the handler of a signal can use it.
+/// It is a word, so that an atomic variable can hold it and a signal handler can use it.
 package struct SystemThread: Equatable, Sendable {
   /// The system's `pthread_t`; 0 stands for no thread.
   package let word: UInt
@@ -15,7 +15,7 @@ package struct SystemThread: Equatable, Sendable {
   ///
   /// - Throws: `SystemError` if the system has no thread.
   package static func start(_ body: @escaping () -> Void) throws(SystemError) -> SystemThread {
-    // SAFETY: the one reference that is retained here is released by the thread, or below where there is
+    // SAFETY: the one reference that is retained here is released by the thread, or below if there is
     // none.
     let work = unsafe Unmanaged.passRetained(Work(body)).toOpaque()
     let (thread, error) = unsafe System.startThread(work, Work.run)
@@ -32,7 +32,7 @@ package struct SystemThread: Equatable, Sendable {
   /// Waits until the thread has ended.
   package func join() { System.join(word) }
 
-  /// Sends a signal to the thread; the handler of a signal may call it.
+  /// Sends a signal to the thread; a signal handler may call it.
   package func send(_ signal: Int32) { System.send(signal, to: word) }
 }
 

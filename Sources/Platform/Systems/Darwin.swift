@@ -5,11 +5,10 @@
 
   /// What differs from system to system.
   package enum System {
-    /// What a pipe that is ready takes at once (PIPE_BUF).
+    /// The bytes that a ready pipe takes without blocking (PIPE_BUF).
     package static var readyPipeByteCount: Int { 512 }
 
-    /// How many bytes have been written to a descriptor and not been read; nil where the system does not
-    /// say so, as it does for terminals and sockets alone.
+    /// The bytes written to a descriptor and not read yet; nil unless it is a terminal or a socket.
     package static func unreadByteCount(_ descriptor: Int32) -> Int32? {
       var count: Int32 = 0
       // SAFETY: the request stores one `int` (tty(4)), which lives through the call.
@@ -30,7 +29,7 @@
       return errno == ENOTSUP || errno == EINVAL || errno == ENOTTY ? fsync(descriptor) : -1
     }
 
-    /// A name for the run of the machine that no other run has; empty where there is none.
+    /// An identifier of this boot of the machine; empty if there is none.
     package static var machineRunName: [UInt8] {
       var name = [UInt8](repeating: 0, count: 64)
       var byteCount = name.count
@@ -42,7 +41,7 @@
       return status == 0 ? Array(name.prefix(byteCount).prefix { $0 > 0x20 }) : []
     }
 
-    /// The file of the running program; nil where it is not known.
+    /// The file of the running program; nil if it is not known.
     package static var programPath: String? {
       var path = [CChar](repeating: 0, count: 4 * Int(PATH_MAX))
       // SAFETY: the array has room for as many bytes as the call is told, and lives through it. What is
@@ -71,7 +70,7 @@
     /// What `ru_maxrss` of getrusage(2) means in bytes.
     package static func byteCount(ofPeak maxrss: Int) -> Int { maxrss }
 
-    /// The seconds of processor time of a process and all its threads; nil where they are not known.
+    /// The seconds of processor time of a process and all its threads; nil if they are not known.
     package static func processorSeconds(of processID: pid_t) -> Double? { nil }
 
     // The C library decides by itself how memory is given out.
@@ -80,7 +79,7 @@
     package enum HeapOption { case step, countMax }
     package static func setHeap(_ option: HeapOption, to value: Int32) {}
 
-    /// What posix_spawn(3) is told, before it is initialised.
+    /// Uninitialised arguments of posix_spawn(3).
     package static var newFileActions: posix_spawn_file_actions_t? { nil }
     @unsafe package static var newSpawnAttributes: posix_spawnattr_t? { nil }
 
@@ -114,7 +113,7 @@
   package enum Ticker {
     package static func prepare() {}
 
-    /// Begins; the handler of a signal may call it.
+    /// Begins; a signal handler may call it.
     package static func begin(every nanoseconds: Int) {
       let tick = timeval(tv_sec: 0, tv_usec: suseconds_t(nanoseconds / 1000))
       var times = itimerval(it_interval: tick, it_value: tick)

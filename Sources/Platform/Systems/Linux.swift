@@ -7,15 +7,15 @@
 
   /// What differs from system to system.
   package enum System {
-    /// Whether this process does as on macOS what can be done so here.
+    /// Whether this process takes the code paths of macOS, as far as Linux allows.
     ///
-    /// Tests set the variable, so that these ways are run and not only compiled.
+    /// Tests set the variable, so that these paths are run and not only compiled.
     package static let imitatesMacOS = Environment["TEST_AS_ON"] == "macOS"
 
-    /// What a pipe that is ready takes at once (pipe(7), PIPE_BUF).
+    /// The bytes that a ready pipe takes without blocking (pipe(7), PIPE_BUF).
     package static var readyPipeByteCount: Int { imitatesMacOS ? 512 : 4096 }
 
-    /// How many bytes have been written to a descriptor and not been read; nil where the system does not
+    /// How many bytes have been written to a descriptor and not been read; nil if the system does not
     /// say so.
     package static func unreadByteCount(_ descriptor: Int32) -> Int32? {
       guard !imitatesMacOS else { return nil }
@@ -29,7 +29,7 @@
       return isKnown ? count : nil
     }
 
-    /// Enlarges a pipe to so many bytes; without effect where that is refused.
+    /// Enlarges a pipe to so many bytes; without effect if that is refused.
     package static func widenPipe(_ descriptor: Int32, to byteCount: Int) {
       guard !imitatesMacOS else { return }
       let setPipeSize: Int32 = 1031  // F_SETPIPE_SZ of fcntl(2), which Swift does not import.
@@ -41,7 +41,7 @@
     /// - Returns: 0, or -1 with the reason in `errno`.
     package static func syncFile(_ descriptor: Int32) -> Int32 { fdatasync(descriptor) }
 
-    /// A name for the run of the machine that no other run has; empty where there is none.
+    /// An identifier of this boot of the machine; empty if there is none.
     package static var machineRunName: [UInt8] {
       // A UUID and a line feed (random(4)).
       let file = Paths.openFile("/proc/sys/kernel/random/boot_id", O_RDONLY | O_CLOEXEC)
@@ -52,11 +52,10 @@
       return Array(name.prefix(byteCount).prefix { $0 > 0x20 })
     }
 
-    /// The file of the running program; nil where it is not known.
+    /// The file of the running program; nil if it is not known.
     package static var programPath: String? { Paths.resolved("/proc/self/exe") }
 
-    /// What open(2) is told, with a directory, to make a file without a name there (O_TMPFILE, which is not
-    /// imported).
+    /// O_TMPFILE, which Swift does not import: open(2) creates a nameless file in the given directory.
     package static var namelessFileFlags: Int32 { 0o20_000_000 | O_DIRECTORY }
     /// The path by which linkat(2) gives it a name.
     package static func pathOfNamelessFile(_ descriptor: Int32) -> String {
@@ -78,7 +77,7 @@
       return processors.indices.reduce(0) { $0 + processors[$1].nonzeroBitCount }
     }
 
-    /// Where the heap ends; always the same where the C library does not say so.
+    /// Where the heap ends; always the same if the C library does not say so.
     package static var heapEnd: UInt {
       #if canImport(Glibc)
         // SAFETY: nothing is asked for, and the address is only a number here.
@@ -98,7 +97,7 @@
         UnsafeMutableRawPointer(bitPattern: start), Int(end - start), MADV_HUGEPAGE)
     }
 
-    /// What can be chosen of how memory is given out, by its number in mallopt(3).
+    /// Settings of malloc, by their numbers in mallopt(3).
     package enum HeapOption: Int32 {
       /// M_TOP_PAD: how much more than is needed a heap grows by, in bytes.
       case step = -2
@@ -106,7 +105,7 @@
       case countMax = -8
     }
 
-    /// Chooses how memory is given out; without effect where the C library leaves no choice.
+    /// Chooses how memory is given out; without effect if the C library leaves no choice.
     package static func setHeap(_ option: HeapOption, to value: Int32) {
       typealias SetOption = @convention(c) (Int32, Int32) -> Int32
       // SAFETY: the name ends with a zero; what is found has this signature wherever it exists.
@@ -125,7 +124,7 @@
     /// What `ru_maxrss` of getrusage(2) means in bytes.
     package static func byteCount(ofPeak maxrss: Int) -> Int { maxrss * 1024 }
 
-    /// The seconds of processor time of a process and all its threads; nil where they are not known.
+    /// The seconds of processor time of a process and all its threads; nil if they are not known.
     package static func processorSeconds(of processID: pid_t) -> Double? {
       var clock = clockid_t()
       // SAFETY: `clock` lives through the call.
@@ -133,7 +132,7 @@
       return ProcessorClock.seconds(clock)
     }
 
-    /// What posix_spawn(3) is told, before it is initialised.
+    /// Uninitialised arguments of posix_spawn(3).
     package static var newFileActions: posix_spawn_file_actions_t {
       unsafe posix_spawn_file_actions_t()
     }
@@ -164,7 +163,7 @@
     /// The timer, as `timer_t`; -1 while there is none.
     private static let timer = Atomic(-1)
 
-    /// Makes the timer, which the handler of a signal may not do.
+    /// Makes the timer, which a signal handler may not do.
     package static func prepare() {
       // SAFETY: nothing is read through the zero that `id` begins with, and it lives through the call.
       // The timer sends SIGALRM unless it is told otherwise (timer_create(2)).
@@ -173,7 +172,7 @@
       timer.store(Int(bitPattern: id), ordering: .relaxed)
     }
 
-    /// Begins; the handler of a signal may call it (signal-safety(7)).
+    /// Begins; a signal handler may call it (signal-safety(7)).
     package static func begin(every nanoseconds: Int) {
       let id = timer.load(ordering: .relaxed)
       guard id != -1 else {

@@ -13,7 +13,7 @@ package enum LastWords {
   /// A line that is longer is cut here.
   private static let lineByteCountMax = 4096
 
-  /// The lines that tell most: those from which a crash is told, else the last ones.
+  /// The most useful lines: the beginning of a crash report, or else the last ones.
   package static func lines(of text: some Collection<UInt8>, countMax: Int) -> [String] {
     let lines = text.split(separator: 0x0A, omittingEmptySubsequences: false).map { Array($0) }
     let end = lines.last?.isEmpty ?? true ? lines.dropLast() : lines[...]
@@ -37,7 +37,7 @@ package enum LastWords {
     headlines.contains { line.starts(with: $0) } || line.firstRange(of: fatalError) != nil
   }
 
-  /// How languages begin to tell of a crash whose end does not say why: Go, Rust, Java and Swift.
+  /// The first words of crash reports whose end lacks the cause: Go, Rust, Java and Swift.
   private static let headlines = [
     "panic: ", "fatal error: ", "thread '", "Exception in thread ", "*** Program crashed: ",
   ].map { Array($0.utf8) }

@@ -64,7 +64,7 @@ package enum PrintableText {
     return "\\" + letter + String(repeating: "0", count: digits - hexadecimal.count) + hexadecimal
   }
 
-  /// At most `count` bytes, and one to three fewer where they would end within a character.
+  /// At most `count` bytes, and one to three fewer if they would end within a character.
   private static func wholeCharacters(_ bytes: some Collection<UInt8>, _ count: Int) -> Int {
     var end = count
     while end > 0, count - end < 4,

@@ -3,10 +3,10 @@ import Synchronization
 
 /// Wakes a thread that waits for a descriptor: a pipe to the process itself.
 ///
-/// It is rung any number of times and holds one ring until a thread has waited: so none is missed that
-/// comes just before a wait, and the pipe never fills up.
+/// It holds one ring until a thread waits. So a ring before the wait is not lost, and the pipe never
+/// fills.
 package final class Alarm: Sendable {
-  /// What a wait has come to.
+  /// The reason why a wait has ended.
   package enum Outcome: Equatable, Sendable {
     /// The alarm was rung, once or more often.
     case rung
@@ -21,7 +21,7 @@ package final class Alarm: Sendable {
   private let pipe: PipeEnds
   private let isRung = Atomic(false)
 
-  /// An alarm; nil where the process may have no more descriptors.
+  /// An alarm; nil if the process may have no more descriptors.
   package init?() {
     guard let pipe = try? PipeEnds() else { return nil }
     self.pipe = pipe

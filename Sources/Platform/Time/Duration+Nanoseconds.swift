@@ -1,6 +1,5 @@
 extension Duration {
-  /// The duration in nanoseconds: zero for one that is negative, the greatest number for one that is too
-  /// large.
+  /// The duration in nanoseconds: zero if negative, `max` if too large.
   package var nanoseconds: UInt64 {
     let (seconds, attoseconds) = components
     guard seconds >= 0, attoseconds >= 0 else { return 0 }

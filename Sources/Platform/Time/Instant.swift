@@ -1,14 +1,9 @@
-/// A point in time on a clock that is never set: nanoseconds since that clock's zero, which is the
-/// system's affair, the beginning of a run, or that of a simulation.
+/// A point on a monotonic clock: nanoseconds since the zero of the system, a run or a simulation.
 ///
-/// Two points can be compared, and a point can be moved by a duration, but points are never
-/// subtracted as plain numbers: an operation may end before the second is closed that is asked
-/// about, and two readings of a clock may be equal. Whatever is asked, the answer is a duration that
-/// exists: a difference that would be negative is zero, and a sum that would be too large is the end
-/// of time.
+/// Arithmetic saturates, since callers cannot always know which of two points is earlier: a negative
+/// difference is zero, and a sum that overflows is `distantFuture`.
 ///
-/// `ContinuousClock.Instant` is such a point too; but its layout is the run time's affair, so that
-/// each copy of an optional one is a few calls, and every request of a node goes through some.
+/// `ContinuousClock.Instant` is too slow for each request: its layout is opaque, so a copy takes calls.
 @usableFromInline
 package struct Instant: Comparable, Hashable, Sendable {
   package let nanoseconds: UInt64
@@ -32,20 +27,19 @@ package struct Instant: Comparable, Hashable, Sendable {
     return overflows ? .distantFuture : Instant(nanoseconds: sum)
   }
 
-  /// The point that lies so many seconds later, or the end of time; the same one where there are
-  /// fewer than none.
+  /// The point so many seconds later; a negative number counts as zero.
   package func advanced(bySeconds seconds: Double) -> Instant {
     self + .nanoseconds(inSeconds: seconds)
   }
 
-  /// The point that lies so many nanoseconds later, or earlier where there are fewer than none.
+  /// The point so many nanoseconds later, or earlier if the distance is negative.
   package func advanced(byNanoseconds distance: Int64) -> Instant {
     guard distance < 0 else { return self + distance.magnitude }
     return Instant(nanoseconds: nanoseconds - min(nanoseconds, distance.magnitude))
   }
 
-  /// Milliseconds from this point until a later one, rounded up, so that when they are over that one
-  /// has come; 0 if it has.
+  /// Milliseconds until a later point, rounded up so that a wait does not end early; 0 if it has
+  /// passed.
   package func milliseconds(until later: Instant) -> Int32 {
     let left = later.since(self)
     return Int32(clamping: left / 1_000_000 + (left % 1_000_000 > 0 ? 1 : 0))
@@ -63,8 +57,7 @@ extension Instant: ExpressibleByIntegerLiteral {
 }
 
 extension UInt64 {
-  /// A number of seconds in nanoseconds: zero for one that is negative or none, the greatest number
-  /// for one that is too large.
+  /// Seconds as nanoseconds: zero if negative or NaN, `max` if too large.
   package static func nanoseconds(inSeconds seconds: Double) -> UInt64 {
     let nanoseconds = seconds * 1e9
     guard nanoseconds > 0 else { return 0 }

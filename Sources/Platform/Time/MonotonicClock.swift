@@ -1,6 +1,6 @@
 import Libc
 
-/// A clock that is never set: the system's own, or one that begins when it is made.
+/// A monotonic clock: the system's own, or one that starts at zero when it is created.
 package struct MonotonicClock: Sendable {
   private let origin = Self.now
 
@@ -16,7 +16,7 @@ package struct MonotonicClock: Sendable {
   package static var now: Instant { Instant(on: CLOCK_MONOTONIC) }
 }
 
-/// The clock on the wall, which may be wrong, and is set now and then.
+/// The wall clock, which may be wrong, and is set now and then.
 package enum WallClock {
   /// The time since the beginning of 1970: `CLOCK_REALTIME` of clock_gettime(2).
   package static var now: Instant { Instant(on: CLOCK_REALTIME) }

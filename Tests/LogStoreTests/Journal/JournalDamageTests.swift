@@ -54,7 +54,7 @@ import Testing
           switch outcome.error {
           case .damaged(let file, _, _), .unknownVersion(let file, _): #expect(file == path)
           case nil:
-            // Nothing behind it vouches for the last frame, which nobody can tell from a torn one.
+            // Nothing after it vouches for the last frame, which nobody can tell from a torn one.
             cutCount += 1
             #expect(outcome.cut?.file == path)
             #expect(outcome.cut?.wholeFrameCount == 0)
@@ -80,7 +80,7 @@ import Testing
         if number < files.count - 1 {
           #expect(outcome.error != nil)
         } else if outcome.error == nil {
-          // Cut behind a whole frame, it is as if no more had been written.
+          // Cut after a whole frame, it is as if no more had been written.
           #expect(byteCount >= 45)
         }
       }

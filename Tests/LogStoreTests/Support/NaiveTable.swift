@@ -32,7 +32,7 @@ struct NaiveTable {
     return offset
   }
 
-  /// Adds a record at an offset, if that is behind all others and not too high.
+  /// Adds a record at an offset, if that is after all others and not too high.
   mutating func append(_ payload: [UInt8], to key: [UInt8], at offset: Int64) -> Bool {
     guard offset >= logs[key]?.endOffset ?? 0, offset < 1 << 62 else { return false }
     add((offset, payload), to: key)

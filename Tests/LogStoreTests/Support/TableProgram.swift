@@ -2,7 +2,7 @@ import LogStore
 
 /// A program of operations, run on a `LogTable` and on the naive twin, and held against it.
 ///
-/// Any bytes are a program. A byte says which operation, the ones behind it are its operands, and a
+/// Any bytes are a program. A byte says which operation, the ones after it are its operands, and a
 /// program ends where its bytes do. Sizes of keys and payloads, offsets and limits are drawn from
 /// around all bounds that the table has, in whatever order the bytes say. After each operation its
 /// answer is compared, and all that can be asked of the key; at the end, everything.
@@ -201,7 +201,7 @@ struct TableProgram: ~Copyable {
 
   // MARK: Operands
 
-  /// The next byte; zero behind the last.
+  /// The next byte; zero after the last.
   private mutating func byte() -> UInt8 { operands.popFirst() ?? 0 }
 
   /// A size of a key or a payload: around what is short, a word, a record or a string that shares its
@@ -245,7 +245,7 @@ struct TableProgram: ~Copyable {
     return keys.isEmpty ? nil : choice % keys.count
   }
 
-  /// An offset at, before or behind a record's, at the end of a log, or anywhere.
+  /// An offset at, before or after a record's, at the end of a log, or anywhere.
   private mutating func offset(in key: [UInt8]) -> Int64 {
     let records = naive.logs[key]?.records ?? []
     let choice = Int(byte())

@@ -165,7 +165,7 @@ import Testing
     #expect(shortLines == kept)
   }
 
-  /// Also a reader of many bytes at once finds them behind the last line, and at first always the same.
+  /// Also a reader of many bytes at once finds them after the last line, and at first always the same.
   @Test func bytesFollowWhatHasBeenRead() {
     var buffer = LineBlock(lineByteCountMax: 100)
     let host = SimulatedHost(clock: SimulatedClock())

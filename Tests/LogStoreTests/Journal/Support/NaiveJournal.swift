@@ -9,7 +9,7 @@ struct NaiveJournal: Equatable {
   enum End: Equatable {
     case whole
     case cut(position: Int, wholeFrameCount: Int)
-    /// Refused, at this byte; nil where the version is unknown.
+    /// Refused, at this byte; nil if the version is unknown.
     case refused(position: Int?)
   }
 

@@ -93,7 +93,7 @@ struct SimulatedDisk {
     path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
   }
 
-  /// A sector of a file, with zeros behind its end.
+  /// A sector of a file, with zeros after its end.
   static func sector(_ index: Int, of content: [UInt8]) -> [UInt8] {
     let start = min(index * sectorByteCount, content.count)
     let bytes = content[start..<min(start + sectorByteCount, content.count)]

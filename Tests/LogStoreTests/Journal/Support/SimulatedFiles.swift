@@ -66,7 +66,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     case noSyncAtOpen
     /// A sync that failed is tried again.
     case syncTriedAgain
-    /// A partial write is left where it is, and the next frame goes behind it.
+    /// A partial write is left where it is, and the next frame goes after it.
     case noTakingBack
     /// A frame says of the one before that it is durable, whether it is or not.
     case vouchingTooEarly
