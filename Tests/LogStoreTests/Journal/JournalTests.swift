@@ -53,6 +53,17 @@ import Testing
     #expect(counts.recordCount + counts.commitCount + counts.otherCount == sent.count)
   }
 
+  @Test func thePeriodicSyncGoesOnAndDoesNotKeepTheJournalOpen() throws {
+    do {
+      let journal = try open(Journal.Options(syncPolicy: .every(.milliseconds(1))))
+      for number: UInt64 in 1...2 {
+        try journal.append([commit])
+        #expect(eventually { journal.appending.withLock { $0.durableNumber == number } })
+      }
+    }
+    #expect(eventually { (try? open()) != nil })
+  }
+
   @Test func logsAreFilledFromAJournal() throws {
     let journal = try open()
     try journal.append(
