@@ -40,10 +40,7 @@ package struct Sleeper: ~Copyable {
 
   /// Takes note of a descriptor that is to end the next sleep once it can be read, or written.
   package mutating func listen(to descriptor: Int32, for events: Int32) {
-    if isOver {
-      descriptors.removeAll(keepingCapacity: true)
-      isOver = false
-    }
+    forgetLastSleep()
     descriptors.append(pollfd(fd: descriptor, events: Int16(events), revents: 0))
   }
 
@@ -51,6 +48,7 @@ package struct Sleeper: ~Copyable {
   ///
   /// What was listened to has to be named again for the next sleep.
   package mutating func sleep(_ nanoseconds: UInt64, _ precision: Precision) {
+    forgetLastSleep()
     isOver = true
     if case .early(let margin) = precision, timer >= 0 {
       guard nanoseconds > margin else { return }
@@ -67,6 +65,11 @@ package struct Sleeper: ~Copyable {
   /// Whether a descriptor was among those that ended the latest sleep, by an end of its stream, too.
   package func isReady(_ descriptor: Int32) -> Bool {
     descriptors.contains { $0.fd == descriptor && $0.revents != 0 }
+  }
+
+  private mutating func forgetLastSleep() {
+    if isOver { descriptors.removeAll(keepingCapacity: true) }
+    isOver = false
   }
 
   private mutating func wait(milliseconds: Int32) {

@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test(arguments: [.early(1000), .millisecond] as [Sleeper.Precision])
-  func aDescriptorEndsASleep(precision: Sleeper.Precision) throws {
+  func aDescriptorEndsTheOneSleepThatListensToIt(precision: Sleeper.Precision) throws {
     let pipe = try PipeEnds()
     defer { pipe.close() }
     var sleeper = Sleeper()
@@ -45,6 +45,9 @@ import Testing
     sleeper.sleep(100_000_000_000, precision)
     let after = sleeper.isReady(pipe.readEnd)
     #expect(after)
+    // The next sleep listens to nothing, as when all nodes are down.
+    sleeper.sleep(1_000_000, precision)
+    #expect(sleeper.isReady(pipe.readEnd) == false)
     #expect(clock.now().nanoseconds < 50_000_000_000)
   }
 }
