@@ -215,7 +215,8 @@ package struct Bench: ~Copyable {
     for node in 0..<nodes.count { load.requestInitialization(of: node) }
     try waitForAnswers(to: "init", nanoseconds: Load.initTimeoutNanoseconds)
     if load.requestSetup(), let request = load.workload.setup(load.nodes) {
-      try waitForAnswers(to: "\(request.type)", nanoseconds: load.workload.replyTimeoutNanoseconds)
+      try waitForAnswers(
+        to: "\(request.type)", nanoseconds: load.workload.facts.replyTimeoutNanoseconds)
     }
     areNodesInitialized = true
     // One that came with the last answer has not been told.

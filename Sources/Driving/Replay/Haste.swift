@@ -29,7 +29,7 @@ extension Load {
   func isOverdue(_ slot: Int, drainedAt: Instant) -> Bool {
     guard clients[slot].request != nil else { return false }
     let requestedAt = clients[slot].requestedAt
-    if drainedAt.since(requestedAt) > workload.replyTimeoutNanoseconds { return true }
+    if drainedAt.since(requestedAt) > workload.facts.replyTimeoutNanoseconds { return true }
     guard let timeout = options.haste?.replyTimeoutNanoseconds else { return false }
     return drainedAt.since(max(requestedAt, nodesWorkedAt)) > timeout
   }

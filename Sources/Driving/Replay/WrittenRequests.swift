@@ -29,7 +29,7 @@ extension KafkaWorkload {
 extension EchoWorkload {
   mutating func begin(
     _ body: WrittenBody, by client: inout EchoClient, at time: Int64
-  ) -> EchoRequest? {
+  ) -> Request? {
     let words = String(decoding: body["echo"] ?? [], as: UTF8.self)
     guard body.type == "echo", words.hasPrefix("\"Please echo "), words.hasSuffix("\""),
       let number = UInt32(words.dropFirst(13).dropLast())
@@ -41,7 +41,7 @@ extension EchoWorkload {
 extension UniqueIDsWorkload {
   mutating func begin(
     _ body: WrittenBody, by client: inout UniqueIDsClient, at time: Int64
-  ) -> UniqueIDsRequest? {
+  ) -> Request? {
     body.type == "generate" ? begin(.generate, by: &client, at: time) : nil
   }
 }
@@ -49,27 +49,24 @@ extension UniqueIDsWorkload {
 extension SetWorkload {
   mutating func begin(
     _ body: WrittenBody, by client: inout SetClient, at time: Int64
-  ) -> SetRequest<Form>? {
+  ) -> Request? {
     if body.type == "read" { return begin(.read, by: &client, at: time) }
-    guard body.type == "\(Form.words.add)", let element = body.integer(Form.words.elementMember)
-    else {
-      return nil
-    }
+    guard body.type == "\(words.add)", let element = body.integer(words.elementMember)
+    else { return nil }
     // Elements are made one after the other; those between were left out of the list.
-    var request = SetRequest<Form>(step: .add)
-    while history.createdCount <= element { request = begin(.add, by: &client, at: time) }
+    while history.createdCount <= element { _ = begin(.add, by: &client, at: time) }
     client.element = SetElement(element)
-    return request
+    return .add
   }
 }
 
 extension CounterWorkload {
   mutating func begin(
     _ body: WrittenBody, by client: inout CounterClient, at time: Int64
-  ) -> CounterRequest? {
+  ) -> Request? {
     if body.type == "read" { return begin(.read, by: &client, at: time) }
     guard body.type == "add",
-      let delta = body.integer("delta", in: (Form.canFall ? -1_000_000 : 0)...1_000_000)
+      let delta = body.integer("delta", in: (canFall ? -1_000_000 : 0)...1_000_000)
     else { return nil }
     return begin(.add(Int64(delta)), by: &client, at: time)
   }
@@ -78,13 +75,13 @@ extension CounterWorkload {
 extension TransactionWorkload {
   mutating func begin(
     _ body: WrittenBody, by client: inout TransactionClient, at time: Int64
-  ) -> TransactionRequest? {
+  ) -> Request? {
     let texts = body.elements("txn")
     let steps = texts.compactMap { text -> PlannedStep? in
       let parts = ObjectMember.elements(of: text.bytes)
       guard parts.count == 3, let key = WrittenBody.integer(parts[1]) else { return nil }
       if parts[0] == Array("\"r\"".utf8) { return PlannedStep(key: Int32(key), value: 0) }
-      guard parts[0] == Array("\"\(Keys.writeName)\"".utf8),
+      guard parts[0] == Array("\"\(makeBody().writeName)\"".utf8),
         let value = WrittenBody.integer(parts[2], in: 1...1_000_000)
       else { return nil }
       return PlannedStep(key: Int32(key), value: Int32(value))
@@ -98,7 +95,7 @@ extension LinKVWorkload {
   /// Any client reads and writes any key.
   mutating func begin(
     _ body: WrittenBody, by client: inout LinKVClient, at time: Int64
-  ) -> LinKVRequest? {
+  ) -> Request? {
     guard let key = body.integer("key", in: 0...10_000) else { return nil }
     _ = begin(.write(0), by: &client, at: time)
     client.key = UInt32(key)

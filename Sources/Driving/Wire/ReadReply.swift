@@ -101,11 +101,12 @@ struct ReplyFormat: Sendable {
   /// The workload's own fields, with their names.
   let fieldNames: [(ReplyFields, String)]
   /// Whether the value of a `read_ok` is a list.
-  var hasLists = false
+  let hasLists: Bool
 
-  init(_ kinds: [ReplyKind], _ fieldNames: [(ReplyFields, String)]) {
+  init(_ kinds: [ReplyKind], _ fieldNames: [(ReplyFields, String)], hasLists: Bool = false) {
     self.kinds = kinds + [.error, .initOK]
     self.fieldNames = fieldNames
+    self.hasLists = hasLists
   }
 }
 
@@ -173,9 +174,7 @@ struct ReplyFields: OptionSet, Equatable {
 /// One value is used again for every line; its arrays keep their room. What it has of a field that the line
 /// lacks is left from an earlier line, and means nothing.
 protocol ReplyBody {
-  static var format: ReplyFormat { get }
-
-  init()
+  var format: ReplyFormat { get }
 
   /// Reads the value of a member if its name is one of the workload's; else reads nothing.
   ///

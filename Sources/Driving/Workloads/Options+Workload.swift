@@ -7,13 +7,14 @@ extension Options {
     case .kafka: AnyWorkload(KafkaWorkload(kafka, keys, clientCount: clientCount, seed: seed))
     case .echo: AnyWorkload(EchoWorkload(seed: seed))
     case .uniqueIDs: AnyWorkload(UniqueIDsWorkload())
-    case .broadcast: AnyWorkload(BroadcastWorkload(sets, nodeCount: nodeCount, seed: seed))
-    case .gSet: AnyWorkload(GrowOnlySetWorkload(sets, nodeCount: nodeCount, seed: seed))
-    case .gCounter: AnyWorkload(GrowOnlyCounterWorkload(seed: seed))
-    case .pnCounter: AnyWorkload(UpAndDownCounterWorkload(seed: seed))
-    case .txnRWRegister:
-      AnyWorkload(TransactionWorkload<RegisterKeys>(transactions, keys, seed: seed))
-    case .txnListAppend: AnyWorkload(TransactionWorkload<ListKeys>(transactions, keys, seed: seed))
+    case .broadcast, .gSet:
+      AnyWorkload(
+        SetWorkload(isBroadcast: workload == .broadcast, sets, nodeCount: nodeCount, seed: seed))
+    case .gCounter, .pnCounter:
+      AnyWorkload(CounterWorkload(canFall: workload == .pnCounter, seed: seed))
+    case .txnRWRegister, .txnListAppend:
+      AnyWorkload(
+        TransactionWorkload(hasLists: workload == .txnListAppend, transactions, keys, seed: seed))
     case .linKV:
       AnyWorkload(LinKVWorkload(nodeCount: nodeCount, latency: network.latency, seed: seed))
     }

@@ -11,7 +11,7 @@ protocol ReplyValueForm {
 
 /// What a reply carries that has one value of its own.
 struct ValueReply<Form: ReplyValueForm>: ReplyBody {
-  static var format: ReplyFormat { ReplyFormat(Form.kinds, [(.value, "\(Form.name)")]) }
+  var format: ReplyFormat { ReplyFormat(Form.kinds, [(.value, "\(Form.name)")]) }
 
   /// Where the value stands in the line; nowhere, if it must be an integer.
   var value = JSONSlice(start: 0, end: 0)

@@ -2,64 +2,54 @@ import Checking
 import Cluster
 import FastJSON
 
-/// A workload of the bench: what its clients ask and why, what a reply means, and how the history of
-/// it is judged.
+/// A workload of the bench: its requests, the meaning of their replies, and its history.
 ///
-/// What all workloads have in common is `Load`'s: clients, names and messages, the closed and the open
-/// loop, timeouts, figures, phases. It asks its workload at these points:
+/// `Load` does the work that all workloads share: clients, messages, the closed and the open loop,
+/// timeouts, figures and phases. It calls its workload at these points:
 ///
 ///     next ──▶ begin ──▶ write ──▶ take ──▶ end
 ///              step      request   reply    operation
 ///                          ▲────────┘
 ///                  another request of the same operation
 ///
-/// What is compiled for each workload is what it says here, and `WorkloadSession`; the load and all
-/// else are compiled once and reach it through `AnyWorkload`.
+/// Only a workload's own code and `WorkloadSession` are compiled for each workload. The load is compiled
+/// once, and calls them through `AnyWorkload`. All times are those of the history's clock.
 protocol Workload: ~Copyable {
   /// One operation as the generator draws it.
-  associatedtype Step: Equatable, Sendable
-  /// A request that a client makes.
-  associatedtype Request: WorkloadRequest
-  /// What a client knows beside what every client does.
+  associatedtype Step
+  /// The kinds of requests. If each operation is one request, these are the kinds of operations.
+  associatedtype Request
   associatedtype ClientState: WorkloadClientState
-  /// What a reply carries of its own.
   associatedtype Body: ReplyBody
-  associatedtype History: ExplainedHistory where History.Detail.Kind == Request.Operation
+  associatedtype History: ExplainedHistory
 
-  /// Maelstrom's name of it.
-  static var name: String { get }
+  var facts: WorkloadFacts { get }
 
-  /// What it calls a kind of operation.
-  static func name(of kind: Request.Operation) -> String
+  /// Makes the value that all replies are read into.
+  func makeBody() -> Body
 
-  /// Whether a client keeps its name when the outcome of its operation is unknown.
-  ///
-  /// Jepsen calls such clients reusable. The others are replaced; what a node still says to them then
-  /// mutes it.
-  static var keepsClients: Bool { get }
+  /// Tells the load how to send and count a request.
+  func describe(_ request: Request) -> ClientRequest
 
-  /// How an operation ended that was answered with an error or, in time, with nothing.
+  /// The outcome of an operation that got an error, or timed out.
   ///
   /// - Parameter isDefinite: whether the error's code says that it did not happen and never will.
-  static func outcome(of request: Request, isDefinite: Bool) -> Outcome
+  func outcome(of request: Request, isDefinite: Bool) -> Outcome
 
-  /// What a client of its own asks each node once all have answered `init`, before the load; `nil` for
-  /// a workload that asks nothing.
+  /// The request, if any, that each node gets between `init` and the load.
   ///
   /// A node that is started again later is not asked again, as in Maelstrom.
   func setup(of nodes: NodeNames) -> SetupRequest?
 
   // MARK: The load
 
-  /// Whether a client crashes that is about to begin an operation at a time of the history's clock.
+  /// Decides whether a client crashes, and comes back under a new name, before its next operation.
   mutating func crashesClient(at time: Int64) -> Bool
 
   /// Draws what a client does next.
-  mutating func next() -> NextStep<Step>
+  mutating func next() -> Step
 
-  /// Begins an operation that was drawn, at a time of the history's clock.
-  ///
-  /// - Returns: its first request.
+  /// Begins an operation that was drawn, and returns its first request.
   mutating func begin(_ step: Step, by client: inout ClientState, at time: Int64) -> Request
 
   /// Begins an operation that is written down; `nil` where the body is none of this workload's.
@@ -70,10 +60,10 @@ protocol Workload: ~Copyable {
   /// The client does not change; passed otherwise, it would be copied for each request.
   func write(_ request: Request, of client: inout ClientState, to buffer: inout ByteBuffer)
 
-  /// Takes the reply that was hoped for.
+  /// Takes a reply of the expected type and form.
   ///
   /// - Parameters:
-  ///   - time: when it was read, by the history's clock.
+  ///   - time: when it was read.
   ///   - faults: what is wrong with it, though its form is right.
   /// - Returns: the next request of the same operation; `nil` when that is over, and ok.
   mutating func take(
@@ -81,37 +71,18 @@ protocol Workload: ~Copyable {
     at time: Int64, faults: inout [ProtocolFaultKind]
   ) -> Request?
 
-  /// Puts an operation into the history that has ended with the reply to this request, or the want
-  /// of one, and learns from it.
-  mutating func end(
-    _ request: Request, of client: inout ClientState, _ ended: EndedOperation)
+  /// Appends an operation to the history; `request` was its last one.
+  mutating func end(_ request: Request, of client: inout ClientState, _ ended: EndedOperation)
 
-  /// How long a client waits for a reply: 5 s in most of Maelstrom's workloads.
-  var replyTimeoutNanoseconds: UInt64 { get }
-
-  /// Puts into the history that a client's life has ended, where that is an operation.
+  /// Appends a client's crash to the history, if the workload counts that as an operation.
   mutating func noteCrash(_ ended: EndedOperation)
 
   // MARK: The final phase
 
-  /// How many clients are in it at a time; the next comes when one is done.
-  static var finalClientsAtOnce: Int { get }
-
-  /// Whether a client comes into it under a new name.
-  static var crashesBeforeFinalPhase: Bool { get }
-
-  /// Whether a client reads once in it, so that nodes must have told each other everything before.
-  static var readsOnceInTheEnd: Bool { get }
-
-  /// What clients read when the load is over; `nil` for a workload without a final phase.
-  static var finalSubject: FinalSubject? { get }
-
-  /// How much of it there is, once the final phase has begun.
+  /// How many items of `WorkloadFacts.finalSubject` there are, once the final phase has begun.
   var finalSubjectCount: Int { get }
 
-  /// Begins the final phase.
-  ///
-  /// - Returns: how many of so many clients take part.
+  /// Begins the final phase, and returns how many clients take part.
   mutating func beginFinalPhase(clientCount: Int) -> Int
 
   /// Readies a client for it; `place` counts those that take part.
@@ -120,7 +91,7 @@ protocol Workload: ~Copyable {
   /// Says what a client of the final phase does next.
   ///
   /// - Parameters:
-  ///   - moment: what every operation has, for one that ends as it begins.
+  ///   - moment: the client and the time, for an operation that takes no time.
   ///   - isAfterPause: whether it has just paused, because of `pause` or of an operation that was
   ///     not ok.
   mutating func nextFinal(
@@ -135,31 +106,15 @@ protocol Workload: ~Copyable {
   /// Appends what an operation was about, as members of its line in the operation log.
   static func appendDetail(
     of operation: Operation<History.Detail>, in history: History, to emitter: inout JSONEmitter)
-
-  /// What a run without an anomaly has shown, in one sentence.
-  static var soundness: String { get }
 }
 
-/// What most workloads have in common.
+/// Most workloads have no setup, no crashes and no final phase.
 extension Workload where Self: ~Copyable {
-  static func name(of kind: Request.Operation) -> String { kind.name }
-  static var keepsClients: Bool { false }
-  var replyTimeoutNanoseconds: UInt64 { 5_000_000_000 }
+  func outcome(of request: Request, isDefinite: Bool) -> Outcome { isDefinite ? .fail : .info }
   func setup(of nodes: NodeNames) -> SetupRequest? { nil }
-  static func outcome(of request: Request, isDefinite: Bool) -> Outcome {
-    isDefinite ? .fail : .info
-  }
-}
-
-/// A workload without a final phase and without crashes needs to say no more of them.
-extension Workload where Self: ~Copyable {
   mutating func crashesClient(at time: Int64) -> Bool { false }
   mutating func noteCrash(_ ended: EndedOperation) {}
 
-  static var finalClientsAtOnce: Int { 0 }
-  static var readsOnceInTheEnd: Bool { false }
-  static var crashesBeforeFinalPhase: Bool { false }
-  static var finalSubject: FinalSubject? { nil }
   var finalSubjectCount: Int { 0 }
   mutating func beginFinalPhase(clientCount: Int) -> Int { 0 }
   mutating func joinFinalPhase(_ client: inout ClientState, place: Int) {}
@@ -174,13 +129,6 @@ package struct SetupRequest {
   /// The body's own members.
   let members: String
   let reply: ReplyKind
-}
-
-/// What a client does next while the load runs.
-enum NextStep<Step: Equatable>: Equatable {
-  case operation(Step)
-  /// It ends its life and comes back under a new name, before it does anything else.
-  case crash
 }
 
 /// What the clients of a workload read in the final phase.
@@ -198,25 +146,6 @@ enum FinalStep<Step> {
   case pause
   /// It has done all that it had to.
   case done
-}
-
-/// A request that a client of a workload makes.
-protocol WorkloadRequest: Equatable, Sendable {
-  associatedtype Operation: OperationKind
-
-  /// Its `type` on the wire.
-  var type: StaticString { get }
-  /// The operation that it is part of.
-  var operation: Operation { get }
-  /// Whether it is the second of its operation.
-  var isLater: Bool { get }
-  /// The reply that is hoped for.
-  var reply: ReplyKind { get }
-}
-
-/// Most operations are one request.
-extension WorkloadRequest {
-  var isLater: Bool { false }
 }
 
 /// What a client of a workload knows beside what every client does.

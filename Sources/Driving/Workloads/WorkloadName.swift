@@ -39,27 +39,26 @@ package enum WorkloadName: String, CaseIterable, Sendable {
   }
 }
 
-/// What does not change in a workload, whatever the run.
+/// The properties of a workload that stay the same during a run.
 package struct WorkloadFacts: Equatable, Sendable {
-  package let name: String
-  /// What a run without an anomaly has shown, in one sentence.
+  let workload: WorkloadName
+  /// One sentence that says what a run without an anomaly has shown.
   package let soundness: String
-  /// The names of the kinds of operations that are counted.
-  let kindNames: [String]
-  let keepsClients: Bool
-  package let finalSubject: FinalSubject?
-  let finalClientsAtOnce: Int
-  let crashesBeforeFinalPhase: Bool
-  let readsOnceInTheEnd: Bool
+  /// Whether a client keeps its name when the outcome of its operation is unknown.
+  ///
+  /// Jepsen calls such clients reusable. The others are replaced, and a late reply to one mutes the node.
+  var keepsClients = false
+  var replyTimeoutNanoseconds: UInt64 = 5_000_000_000
 
-  init<W: Workload & ~Copyable>(of workload: W.Type) {
-    name = W.name
-    soundness = W.soundness
-    kindNames = W.Request.Operation.timed.map(W.name)
-    keepsClients = W.keepsClients
-    finalSubject = W.finalSubject
-    finalClientsAtOnce = W.finalClientsAtOnce
-    crashesBeforeFinalPhase = W.crashesBeforeFinalPhase
-    readsOnceInTheEnd = W.readsOnceInTheEnd
-  }
+  /// `nil` for a workload without a final phase.
+  package var finalSubject: FinalSubject?
+  /// How many clients are in the final phase at a time; the next joins when one is done.
+  var finalClientsAtOnce = 0
+  /// Whether a client joins the final phase under a new name.
+  var crashesBeforeFinalPhase = false
+  /// Whether a client reads only once in the final phase, so that the nodes must agree before it.
+  var readsOnceInTheEnd = false
+
+  package var name: String { workload.rawValue }
+  var kindNames: [String] { workload.kindNames }
 }

@@ -19,16 +19,22 @@ final class WorkloadSession<W: Workload & ~Copyable> {
   @safe @exclusivity(unchecked) var workload: W
   @safe @exclusivity(unchecked) var clients: [Client] = []
   /// What only the workload knows of the reply that was read last.
-  @safe @exclusivity(unchecked) var body = W.Body()
+  @safe @exclusivity(unchecked) var body: W.Body
 
-  init(_ workload: consuming W) { self.workload = workload }
+  init(_ workload: consuming W) {
+    body = workload.makeBody()
+    self.workload = workload
+  }
+
+  @inline(__always)
+  fileprivate func begin(_ step: W.Step, _ slot: Int, at time: Int64) -> ClientRequest {
+    ask(workload.begin(step, by: &clients[slot].state, at: time), slot)
+  }
 
   /// Notes what a client asks, and tells the load of it.
   fileprivate func ask(_ request: W.Request, _ slot: Int) -> ClientRequest {
     clients[slot].request = request
-    return ClientRequest(
-      type: request.type, kind: Int(request.operation.rawValue), reply: request.reply,
-      isLater: request.isLater)
+    return workload.describe(request)
   }
 
   /// The request of a client that has one.
@@ -48,6 +54,13 @@ package struct ClientRequest {
   let reply: ReplyKind
   /// Whether it is the second of its operation.
   let isLater: Bool
+
+  init(_ type: StaticString, of kind: some OperationKind, reply: ReplyKind, isLater: Bool = false) {
+    self.type = type
+    self.kind = Int(kind.rawValue)
+    self.reply = reply
+    self.isLater = isLater
+  }
 }
 
 /// A workload as the load sees it, whichever it is: functions that were compiled for it.
@@ -56,7 +69,6 @@ package struct ClientRequest {
 package final class AnyWorkload {
   let facts: WorkloadFacts
   let replyFormat: ReplyFormat
-  let replyTimeoutNanoseconds: UInt64
   /// See `Workload.setup`.
   package let setup: (NodeNames) -> SetupRequest?
   /// The `WorkloadSession` behind it.
@@ -115,9 +127,8 @@ package final class AnyWorkload {
   }
 
   init<W: Workload & ~Copyable>(_ session: WorkloadSession<W>) {
-    facts = WorkloadFacts(of: W.self)
-    replyFormat = W.Body.format
-    replyTimeoutNanoseconds = session.workload.replyTimeoutNanoseconds
+    facts = session.workload.facts
+    replyFormat = session.body.format
     setup = { session.workload.setup(of: $0) }
     self.session = session
     makeClients = { count in
@@ -129,26 +140,18 @@ package final class AnyWorkload {
     }
     beginNext = { slot, time in
       if session.workload.crashesClient(at: time) { return nil }
-      switch session.workload.next() {
-      case .crash: return nil
-      case .operation(let step):
-        return session.ask(
-          session.workload.begin(step, by: &session.clients[slot].state, at: time), slot)
-      }
+      return session.begin(session.workload.next(), slot, at: time)
     }
     draw = { slot, time in
-      guard !session.workload.crashesClient(at: time),
-        case .operation(let step) = session.workload.next()
-      else { return false }
-      session.clients[slot].waiting.append(step)
+      if session.workload.crashesClient(at: time) { return false }
+      session.clients[slot].waiting.append(session.workload.next())
       return true
     }
     beginDrawn = { slot, time in
       guard let step = session.clients[slot].waiting.removeFirst() else {
         preconditionFailure("nothing was drawn")
       }
-      return session.ask(
-        session.workload.begin(step, by: &session.clients[slot].state, at: time), slot)
+      return session.begin(step, slot, at: time)
     }
     beginWritten = { slot, time, body in
       session.workload.begin(body, by: &session.clients[slot].state, at: time)
@@ -168,7 +171,7 @@ package final class AnyWorkload {
         at: time, faults: &faults)
       return next.map { session.ask($0, slot) }
     }
-    outcome = { W.outcome(of: session.request($0), isDefinite: $1) }
+    outcome = { session.workload.outcome(of: session.request($0), isDefinite: $1) }
     end = { slot, ended in
       session.workload.end(session.request(slot), of: &session.clients[slot].state, ended)
     }
@@ -184,11 +187,7 @@ package final class AnyWorkload {
       let next = session.workload.nextFinal(
         by: &session.clients[slot].state, moment, isAfterPause: isAfterPause)
       return switch next {
-      case .operation(let step):
-        .operation(
-          session.ask(
-            session.workload.begin(
-              step, by: &session.clients[slot].state, at: moment.completed + 1), slot))
+      case .operation(let step): .operation(session.begin(step, slot, at: moment.completed + 1))
       case .pause: .pause
       case .done: .done
       }
@@ -203,11 +202,14 @@ package final class AnyWorkload {
         completed: operation.completed, lines: operations.exchanges(of: operation).first)
     }
     judge = { session.workload.history.judge(requests: $0, replies: $1, isCutShort: $2) }
+    let kindNames = facts.kindNames
     appendOperation = { number, replies, emitter in
       let history = session.workload.history
       let operation = history.operations[number]
       emitter.member("client", "c\(operation.client)")
-      emitter.member("f", W.name(of: operation.kind))
+      // A crash is not counted, so it is not in `kindNames`.
+      let kind = Int(operation.kind.rawValue)
+      emitter.member("f", kind < kindNames.count ? kindNames[kind] : operation.kind.name)
       emitter.member("type", operation.outcome.name)
       emitter.member("invoked", operation.invoked)
       emitter.member("completed", operation.completed)

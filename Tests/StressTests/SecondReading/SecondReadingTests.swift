@@ -6,18 +6,11 @@ import Testing
 @Suite struct SecondReadingTests {
   private func disagreement(
     _ line: String, _ change: (inout WorkloadReply<KafkaReply>) -> Void = { _ in }
-  )
-    -> String?
-  {
-    var reading = SecondReading()
-    let bytes = Array(line.utf8)
-    var reply = WorkloadReply<KafkaReply>()
-    let defect = ReplyReader.read(bytes.bytes, from: NodeNames(count: 1), into: &reply)
-    #expect(defect == nil)
+  ) -> String? {
+    var reply = WorkloadReply(line.utf8)
+    #expect(reply.defect == nil, "\(line)")
     change(&reply)
-    reading.compare(bytes.bytes, from: NodeNames(count: 1), with: reply)
-    #expect(reading.comparedCount == 1)
-    return reading.disagreement.map { String($0.prefix { $0 != ":" }) }
+    return reply.disagreement
   }
 
   private let poll =
@@ -92,11 +85,7 @@ import Testing
     for text in [
       #"{"src":"\ud800","dest":"c1","body":{"type":"error"}"#, "[1e999", "{\"a\":1e999 2}",
     ] {
-      var reading = SecondReading()
-      var reply = WorkloadReply<KafkaReply>()
-      reply.present = .type
-      reading.compare(Array(text.utf8).bytes, from: NodeNames(count: 1), with: reply)
-      #expect(reading.disagreement?.hasPrefix("Foundation reads no message: ") == true)
+      #expect(WorkloadReply(text.utf8).disagreement == "Foundation reads no message")
     }
   }
 
@@ -104,13 +93,8 @@ import Testing
   func randomMessagesAreReadTheSameWay(seed: UInt64) {
     var messages = RandomMessage(seed: seed)
     for _ in 0..<150 {
-      let line = Array(messages.next().utf8)
-      var reading = SecondReading()
-      var reply = WorkloadReply<KafkaReply>()
-      let defect = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply)
-      #expect(defect == nil, "seed \(seed): \(messages.latest)")
-      reading.compare(line.bytes, from: NodeNames(count: 1), with: reply)
-      #expect(reading.disagreement == nil, "seed \(seed): \(messages.latest)")
+      let line = messages.next()
+      #expect(disagreement(line) == nil, "\(line)")
     }
   }
 
@@ -126,11 +110,10 @@ import Testing
   func longLinesAreReadTwiceOnlyWithinABudget(byteCount: Int) {
     let line = [UInt8](repeating: UInt8(ascii: " "), count: byteCount)
     var reading = SecondReading()
-    var reply = WorkloadReply<KafkaReply>()
-    reply.present = .type
+    let reply = ReadReply(KafkaReply().format)
     let lineCount = 300
     for _ in 0..<lineCount where reading.isDue(byteCount: byteCount) {
-      reading.compare(line.bytes, from: NodeNames(count: 1), with: reply)
+      reading.compare(line.bytes, from: NodeNames(count: 1), with: reply) { _, _, _ in nil }
     }
     #expect(reading.comparedCount * byteCount <= 1 << 18 + lineCount * byteCount >> 9)
     #expect(byteCount > 1000 || reading.comparedCount == 200)
@@ -147,7 +130,6 @@ private func nested(_ depth: Int) -> String {
 /// Messages that a node may send, with everything that readers differ in.
 private struct RandomMessage {
   private var random: SplitMix64
-  private(set) var latest = ""
 
   init(seed: UInt64) { random = SplitMix64(seed: seed) }
 
@@ -170,8 +152,7 @@ private struct RandomMessage {
     ]
     if count(4) == 0 { envelope.insert(member("dest", "17"), at: 0) }
     if count(4) == 0 { envelope.insert(member("body", value(1)), at: 0) }
-    latest = "{" + envelope.joined(separator: " , ") + "}"
-    return latest
+    return "{" + envelope.joined(separator: " , ") + "}"
   }
 
   private mutating func records() -> String {

@@ -70,7 +70,7 @@ struct AnsweredRun {
           return "\(complaint), in reply to \(request)"
         }
       case .silence:
-        now = now + load.workload.replyTimeoutNanoseconds + 1
+        now = now + load.workload.facts.replyTimeoutNanoseconds + 1
         load.advance(to: now, patience: now)
         load.giveUpOverdue(of: load.clients[slot].node, drainedAt: now)
       case .crash:

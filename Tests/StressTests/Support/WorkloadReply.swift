@@ -1,41 +1,39 @@
 import FastJSON
+import Platform
 
 @testable import Driving
 
-/// What stands in a reply, for all workloads and for one.
+/// A line of n0, read with the body of one workload.
 @dynamicMemberLookup
 struct WorkloadReply<Body: ReplyBody> {
-  var reply = ReadReply(Body.format)
-  var body = Body()
+  let line: [UInt8]
+  let defect: ReplyReader.Defect?
+  var reply: ReadReply
+  var body: Body
+
+  init(_ line: some Sequence<UInt8>, into body: Body = KafkaReply(), guesses: Bool = true) {
+    let line = Array(line)
+    var body = body
+    var reply = ReadReply(body.format)
+    if !guesses { reply.missedGuessCount = 1000 }
+    defect = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply) {
+      name, scanner, reader throws(JSONError) in
+      try body.read(name, &scanner, reader)
+    }
+    (self.line, self.reply, self.body) = (line, reply, body)
+  }
 
   subscript<Value>(dynamicMember path: WritableKeyPath<ReadReply, Value>) -> Value {
     get { reply[keyPath: path] }
     set { reply[keyPath: path] = newValue }
   }
 
-  func hasForm(of kind: ReplyKind) -> Bool { reply.hasForm(of: kind) }
-  func hasRight(_ field: ReplyFields) -> Bool { reply.hasRight(field) }
-}
+  func hasForm(of kind: ReplyKind) -> Bool { defect == nil && reply.hasForm(of: kind) }
 
-extension ReplyReader {
-  static func read<Body>(
-    _ line: RawSpan, from nodes: NodeNames, into read: inout WorkloadReply<Body>
-  ) -> Defect? {
-    var body = read.body
-    defer { read.body = body }
-    return self.read(line, from: nodes, into: &read.reply) {
-      name, scanner, reader throws(JSONError) in
-      try body.read(name, &scanner, reader)
-    }
-  }
-}
-
-extension SecondReading {
-  mutating func compare(
-    _ line: RawSpan, from nodes: NodeNames, with read: WorkloadReply<some ReplyBody>
-  ) {
-    compare(line, from: nodes, with: read.reply) {
-      read.body.difference(from: $0, in: $1, right: $2)
-    }
+  /// The part of the line that Foundation reads differently, if any.
+  var disagreement: String? {
+    var reading = SecondReading()
+    reading.compare(line.bytes, from: NodeNames(count: 1), with: reply, body.difference)
+    return reading.disagreement.map { String($0.prefix { $0 != ":" }) }
   }
 }

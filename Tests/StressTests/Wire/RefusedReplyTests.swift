@@ -8,9 +8,8 @@ import Testing
 struct RefusedReplyTests {
   private func reason(_ body: String, expecting kind: ReplyKind) -> String? {
     let line = Array(#"{"src":"n0","dest":"c1","body":{\#(body)}}"#.utf8)
-    var reply = WorkloadReply<KafkaReply>()
-    let defect = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply)
-    #expect(defect == nil)
+    let reply = WorkloadReply(line)
+    #expect(reply.defect == nil)
     let refusal = RefusedReply(line.bytes)
     if let reason = refusal.reason(answering: 1) { return reason }
     return reply.hasForm(of: kind) ? nil : refusal.reason(reply.reply, expecting: kind)

@@ -5,16 +5,10 @@ import Testing
 
 /// What Maelstrom takes and what it stumbles over, line by line.
 @Suite struct ReplyReaderTests {
-  private func read(_ line: String) -> (
-    defect: ReplyReader.Defect?, reply: WorkloadReply<KafkaReply>
-  ) {
-    var reply = WorkloadReply<KafkaReply>()
-    let defect = ReplyReader.read(Array(line.utf8).bytes, from: NodeNames(count: 1), into: &reply)
-    return (defect, reply)
-  }
+  private func read(_ line: String) -> WorkloadReply<KafkaReply> { WorkloadReply(line.utf8) }
 
   private func body(_ text: String) -> WorkloadReply<KafkaReply> {
-    read(#"{"src":"n0","dest":"c1","body":\#(text)}"#).reply
+    read(#"{"src":"n0","dest":"c1","body":\#(text)}"#)
   }
 
   // MARK: The envelope
@@ -60,7 +54,7 @@ import Testing
       ("c", .stranger), ("c01", .stranger), ("c-1", .stranger), ("", .stranger), ("C1", .stranger),
     ] as [(String, Party)])
   func aPartyIsKnownByItsName(name: String, party: Party) {
-    let reply = read(#"{"src":"\#(name)","dest":"\#(name)","body":{}}"#).reply
+    let reply = read(#"{"src":"\#(name)","dest":"\#(name)","body":{}}"#)
     #expect(reply.source == party)
     #expect(reply.destination == party)
   }
@@ -129,7 +123,7 @@ import Testing
     let line =
       #"{"src":"n0","dest":"c1","body":{"type":"poll_ok","in_reply_to":1,"msgs":"#
       + #"{"12":[[3,"a"],[5,[1,2]]],"k":[[0,7]],"7":[]}}}"#
-    let reply = read(line).reply
+    let reply = read(line)
     #expect(reply.body.polledKeys.map(\.key) == [12, nil, 7])
     #expect(reply.body.polledKeys.map(\.recordCount) == [2, 1, 0])
     #expect(reply.body.records.map(\.offset) == [3, 5, 0])
@@ -154,10 +148,10 @@ import Testing
 
   /// `\u0065` is an e wherever it stands.
   @Test func namesAndStringsMayBeWrittenWithEscapes() throws {
-    let (defect, reply) = read(
+    let reply = read(
       #"{"s\u0072c":"\u006e0","\u0064est":"c\u0031\u0037","bod\u0079":{"typ\u0065":"poll_o\u006B","#
         + #""in_reply\u005fto":3,"msg\u0073":{"\u0031\u0032":[[0,1]],"3\u0034":[],"\u0061":[]}}}"#)
-    #expect(defect == nil)
+    #expect(reply.defect == nil)
     #expect(reply.source == .node(0) && reply.destination == .client(17))
     #expect(reply.kind == .pollOK && reply.inReplyTo == 3)
     #expect(reply.body.polledKeys.map(\.key) == [12, 34, nil])
@@ -170,11 +164,11 @@ import Testing
 
   /// Jackson keeps the last of equal names, so nothing of the others may be left.
   @Test func theLastOfEqualNamesCountsInTheEnvelope() {
-    let (defect, reply) = read(
+    let reply = read(
       #"{"src":7,"dest":null,"body":3,"id":"x","src":"n0","dest":"c9","dest":"c2","id":1,"#
         + #""body":{"type":"poll_ok","in_reply_to":1,"msgs":{"1":[[0,1]]}},"#
         + #""body":{"type":"send_ok","in_reply_to":5,"offset":4}}"#)
-    #expect(defect == nil)
+    #expect(reply.defect == nil)
     #expect(reply.source == .node(0) && reply.destination == .client(2))
     #expect(!reply.present.contains(.messages))
     #expect(reply.inReplyTo == 5 && reply.hasForm(of: .sendOK))
@@ -216,10 +210,7 @@ import Testing
   func bytesThatAreNotUTF8AreNamedForWhatTheyAre(text: String) {
     // Latin-1: each character is one byte.
     let line = #"{"src":"n0","dest":"c1","body":{"type":"error","text":\#(text)}}"#
-    var reply = WorkloadReply<KafkaReply>()
-    let bytes = line.unicodeScalars.map { UInt8($0.value) }
-    let defect = ReplyReader.read(bytes.bytes, from: NodeNames(count: 1), into: &reply)
-    #expect(defect?.kind == .notUTF8)
+    #expect(WorkloadReply(line.unicodeScalars.map { UInt8($0.value) }).defect?.kind == .notUTF8)
     #expect(ProtocolFaultKind.notUTF8.consequence == .isIgnored)
   }
 
@@ -263,14 +254,9 @@ import Testing
   }
 
   @Test func aReplyKnowsNothingOfTheLineBefore() {
-    var reply = WorkloadReply<KafkaReply>()
-    for line in [
-      #"{"src":"n0","dest":"c1","body":{"type":"poll_ok","in_reply_to":1,"msgs":{"1":[[0,1]]}}}"#,
-      #"{"src":"n0","dest":"c1","body":{}}"#,
-    ] {
-      #expect(
-        ReplyReader.read(Array(line.utf8).bytes, from: NodeNames(count: 1), into: &reply) == nil)
-    }
+    var reply = body(#"{"type":"poll_ok","in_reply_to":1,"msgs":{"1":[[0,1]]}}"#).reply
+    let line = Array(#"{"src":"n0","dest":"c1","body":{}}"#.utf8)
+    _ = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply) { _, _, _ in nil }
     #expect(reply.present.isEmpty && reply.kind == .other)
   }
 }

@@ -8,30 +8,51 @@ import Platform
 ///
 /// Half of what is drawn adds a number from -5 to 4, and half reads. A counter that only grows leaves the
 /// negative ones out, so that two of three of its operations read.
-struct CounterWorkload<Form: CounterForm>: ~Copyable, Workload {
-  static var name: String { Form.name }
-  static var soundness: String { "Every last read was the sum of what had been added." }
+struct CounterWorkload: ~Copyable, Workload {
+  typealias Request = CounterOperationKind
 
+  /// Whether negative numbers are added, as in pn-counter.
+  let canFall: Bool
   private var random: SplitMix64
   private(set) var history = CounterHistory()
 
-  init(seed: UInt64) { random = SplitMix64(seed: seed) }
+  init(canFall: Bool, seed: UInt64) {
+    self.canFall = canFall
+    random = SplitMix64(seed: seed)
+  }
+
+  var facts: WorkloadFacts {
+    WorkloadFacts(
+      workload: canFall ? .pnCounter : .gCounter,
+      soundness: "Every last read was the sum of what had been added.",
+      finalSubject: FinalSubject(name: "counters", text: "counter"), finalClientsAtOnce: 100,
+      readsOnceInTheEnd: true)
+  }
+
+  func makeBody() -> CounterReply { CounterReply() }
+
+  func describe(_ request: Request) -> ClientRequest {
+    switch request {
+    case .add: ClientRequest("add", of: request, reply: .addOK)
+    case .read: ClientRequest("read", of: request, reply: .readOK)
+    }
+  }
 
   /// Maelstrom's client of these workloads does not look at an error's code: anything may have happened.
-  static func outcome(of request: CounterRequest, isDefinite: Bool) -> Outcome { .info }
+  func outcome(of request: Request, isDefinite: Bool) -> Outcome { .info }
 
-  mutating func next() -> NextStep<CounterStep> {
+  mutating func next() -> CounterStep {
     while true {
       let bits = random.next()
-      if bits & 1 == 0 { return .operation(.read) }
+      if bits & 1 == 0 { return .read }
       let delta = Int64(((bits >> 32) * 10) >> 32) - 5
-      if delta >= 0 || Form.canFall { return .operation(.add(delta)) }
+      if delta >= 0 || canFall { return .add(delta) }
     }
   }
 
   mutating func begin(
     _ step: CounterStep, by client: inout CounterClient, at time: Int64
-  ) -> CounterRequest {
+  ) -> Request {
     switch step {
     case .add(let delta):
       client.value = delta
@@ -42,25 +63,21 @@ struct CounterWorkload<Form: CounterForm>: ~Copyable, Workload {
     }
   }
 
-  func write(
-    _ request: CounterRequest, of client: inout CounterClient, to buffer: inout ByteBuffer
-  ) {
-    guard request == .add else { return }
+  func write(_ request: Request, of client: inout CounterClient, to buffer: inout ByteBuffer) {
+    guard case .add = request else { return }
     buffer.append("\"delta\":")
     buffer.append(decimal: Int(client.value))
   }
 
   mutating func take(
-    _ body: CounterReply, to request: CounterRequest, of client: inout CounterClient,
+    _ body: CounterReply, to request: Request, of client: inout CounterClient,
     in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
-  ) -> CounterRequest? {
-    if request == .read { client.value = body.integer }
+  ) -> Request? {
+    if case .read = request { client.value = body.integer }
     return nil
   }
 
-  mutating func end(
-    _ request: CounterRequest, of client: inout CounterClient, _ ended: EndedOperation
-  ) {
+  mutating func end(_ request: Request, of client: inout CounterClient, _ ended: EndedOperation) {
     switch request {
     case .add: history.appendAdd(ended, delta: client.value)
     case .read: history.appendRead(ended, value: client.value, isFinal: client.hasReadFinally)
@@ -69,9 +86,6 @@ struct CounterWorkload<Form: CounterForm>: ~Copyable, Workload {
 
   // MARK: The final phase: every client reads once
 
-  static var finalClientsAtOnce: Int { 100 }
-  static var readsOnceInTheEnd: Bool { true }
-  static var finalSubject: FinalSubject? { FinalSubject(name: "counters", text: "counter") }
   var finalSubjectCount: Int { 1 }
 
   mutating func beginFinalPhase(clientCount: Int) -> Int { clientCount }
@@ -94,27 +108,6 @@ struct CounterWorkload<Form: CounterForm>: ~Copyable, Workload {
   }
 }
 
-typealias GrowOnlyCounterWorkload = CounterWorkload<GrowOnlyCounterForm>
-typealias UpAndDownCounterWorkload = CounterWorkload<UpAndDownCounterForm>
-
-/// What tells the two workloads about a counter apart.
-protocol CounterForm: Sendable {
-  /// Maelstrom's name of the workload.
-  static var name: String { get }
-  /// Whether numbers below 0 are added.
-  static var canFall: Bool { get }
-}
-
-enum GrowOnlyCounterForm: CounterForm {
-  static let name = "g-counter"
-  static let canFall = false
-}
-
-enum UpAndDownCounterForm: CounterForm {
-  static let name = "pn-counter"
-  static let canFall = true
-}
-
 /// What a client does next.
 enum CounterStep: Equatable, Sendable {
   case add(Int64)
@@ -130,15 +123,6 @@ struct CounterClient: WorkloadClientState {
 
   init() {}
   init(succeeding predecessor: CounterClient) { hasReadFinally = predecessor.hasReadFinally }
-}
-
-/// What a client of a workload about a counter asks.
-enum CounterRequest: WorkloadRequest {
-  case add, read
-
-  var type: StaticString { self == .add ? "add" : "read" }
-  var operation: CounterOperationKind { self == .add ? .add : .read }
-  var reply: ReplyKind { self == .add ? .addOK : .readOK }
 }
 
 /// What a reply about a counter carries: its value.

@@ -8,36 +8,43 @@ import Platform
 
 /// Maelstrom's echo workload: `doc/workloads.md` § Echo and `maelstrom.workload.echo`.
 struct EchoWorkload: ~Copyable, Workload {
-  static let name = "echo"
-  static let soundness = "Every request was answered with the value that it carried."
+  typealias Request = EchoOperationKind
 
   private var random: SplitMix64
   private(set) var history = EchoHistory()
 
   init(seed: UInt64) { random = SplitMix64(seed: seed) }
 
-  /// Draws what is to be echoed: `Please echo N` with a number from 0 to 127.
-  mutating func next() -> NextStep<UInt32> {
-    .operation(UInt32(truncatingIfNeeded: random.next() & 127))
+  var facts: WorkloadFacts {
+    WorkloadFacts(
+      workload: .echo, soundness: "Every request was answered with the value that it carried.")
   }
 
-  mutating func begin(_ number: UInt32, by client: inout EchoClient, at time: Int64) -> EchoRequest
-  {
+  func makeBody() -> EchoReply { EchoReply() }
+
+  func describe(_ request: Request) -> ClientRequest {
+    ClientRequest("echo", of: request, reply: .echoOK)
+  }
+
+  /// Draws what is to be echoed: `Please echo N` with a number from 0 to 127.
+  mutating func next() -> UInt32 { UInt32(truncatingIfNeeded: random.next() & 127) }
+
+  mutating func begin(_ number: UInt32, by client: inout EchoClient, at time: Int64) -> Request {
     client.number = number
     client.received = .same
-    return EchoRequest()
+    return .echo
   }
 
-  func write(_ request: EchoRequest, of client: inout EchoClient, to buffer: inout ByteBuffer) {
+  func write(_ request: Request, of client: inout EchoClient, to buffer: inout ByteBuffer) {
     buffer.append("\"echo\":\"Please echo ")
     buffer.append(decimal: Int(client.number))
     buffer.append("\"")
   }
 
   mutating func take(
-    _ body: EchoReply, to request: EchoRequest, of client: inout EchoClient,
+    _ body: EchoReply, to request: Request, of client: inout EchoClient,
     in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
-  ) -> EchoRequest? {
+  ) -> Request? {
     let value = line.bytes.extracting(body.value)
     client.received = Self.isEcho(value, of: client.number) ? .same : .other(value.copy)
     return nil
@@ -52,7 +59,7 @@ struct EchoWorkload: ~Copyable, Workload {
     return scanner.text(of: text) == EchoHistory.value(number)
   }
 
-  mutating func end(_ request: EchoRequest, of client: inout EchoClient, _ ended: EndedOperation) {
+  mutating func end(_ request: Request, of client: inout EchoClient, _ ended: EndedOperation) {
     history.appendEcho(ended, number: client.number, received: client.received)
   }
 
@@ -76,13 +83,6 @@ struct EchoWorkload: ~Copyable, Workload {
 struct EchoClient: WorkloadClientState {
   var number: UInt32 = 0
   var received = ReceivedEcho.same
-}
-
-/// What a client of the echo workload asks.
-struct EchoRequest: WorkloadRequest {
-  var type: StaticString { "echo" }
-  var operation: EchoOperationKind { .echo }
-  var reply: ReplyKind { .echoOK }
 }
 
 /// What a reply of the echo workload carries: a value of any form.

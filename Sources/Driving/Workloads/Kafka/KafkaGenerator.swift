@@ -68,17 +68,19 @@ struct KafkaGenerator: Sendable {
     marks[key].seen < 0 ? nil : marks[key].seen
   }
 
+  /// Draws whether the client crashes before its next step.
+  mutating func drawCrash() -> Bool { random.chance(crashChance) }
+
   /// Draws the next step.
   ///
   /// O(1), but O(unpolled keys) for an assign that adds them.
-  mutating func next() -> NextStep<Step> {
-    if random.chance(crashChance) { return .crash }
-    if random.chance(assignChance) { return .operation(.assign(keys: drawKeys())) }
-    if random.chance(pollChance) { return .operation(.poll) }
+  mutating func next() -> Step {
+    if random.chance(assignChance) { return .assign(keys: drawKeys()) }
+    if random.chance(pollChance) { return .poll }
     let place = liveKeys.drawPlace(&random)
     if liveKeys.replaceIfFull(at: place) { marks.append(Marks()) }
     let value = liveKeys.nextValue(at: place)
-    return .operation(.send(key: liveKeys.names[place], value: value))
+    return .send(key: liveKeys.names[place], value: value)
   }
 
   /// Takes note that a send was acknowledged.

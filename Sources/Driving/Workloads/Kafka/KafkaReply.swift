@@ -21,9 +21,11 @@ struct KafkaReply: ReplyBody {
     var integer: Int64?
   }
 
-  static let format = ReplyFormat(
-    [.sendOK, .pollOK, .commitOffsetsOK, .listCommittedOffsetsOK],
-    [(.offset, "offset"), (.messages, "msgs"), (.offsets, "offsets")])
+  var format: ReplyFormat {
+    ReplyFormat(
+      [.sendOK, .pollOK, .commitOffsetsOK, .listCommittedOffsetsOK],
+      [(.offset, "offset"), (.messages, "msgs"), (.offsets, "offsets")])
+  }
 
   var offset: Int64 = 0
   var polledKeys: [PolledKey] = []

@@ -34,11 +34,6 @@ struct FinalReading {
 }
 
 extension KafkaWorkload {
-  static let finalClientsAtOnce = 10
-  static let crashesBeforeFinalPhase = true
-  static let finalSubject: FinalSubject? = FinalSubject(
-    name: "keys", text: "keys from start to end")
-
   private static let groupKeyCountMax = 2048
   private static let groupByteCountMax = 64_000_000
   private static let recordCountMax = 8_000_000
@@ -78,9 +73,9 @@ extension KafkaWorkload {
   }
 
   func joinFinalPhase(_ client: inout KafkaClient, place: Int) {
-    let placeAtOnce = place % Self.finalClientsAtOnce
+    let placeAtOnce = place % facts.finalClientsAtOnce
     client.finalReading = FinalReading(
-      group: placeAtOnce * groupCount / Self.finalClientsAtOnce, groupsLeft: groupCount)
+      group: placeAtOnce * groupCount / facts.finalClientsAtOnce, groupsLeft: groupCount)
   }
 
   /// The next poll, the next group of keys, or a pause.

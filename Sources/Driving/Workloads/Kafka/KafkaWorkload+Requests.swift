@@ -1,5 +1,24 @@
-/// A key's name is its number in decimal.
+import Checking
+
+enum KafkaRequest {
+  case send, poll, commitOffsets, listCommittedOffsets
+}
+
 extension KafkaWorkload {
+  @inline(__always)
+  func describe(_ request: KafkaRequest) -> ClientRequest {
+    typealias Kind = KafkaOperationKind
+    return switch request {
+    case .send: ClientRequest("send", of: Kind.send, reply: .sendOK)
+    case .poll: ClientRequest("poll", of: Kind.poll, reply: .pollOK)
+    case .commitOffsets:
+      ClientRequest("commit_offsets", of: Kind.poll, reply: .commitOffsetsOK, isLater: true)
+    case .listCommittedOffsets:
+      ClientRequest("list_committed_offsets", of: Kind.assign, reply: .listCommittedOffsetsOK)
+    }
+  }
+
+  /// A key's name is its number in decimal.
   func write(_ request: KafkaRequest, of client: inout KafkaClient, to buffer: inout ByteBuffer) {
     switch request {
     case .send:

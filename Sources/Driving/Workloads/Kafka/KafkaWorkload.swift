@@ -5,8 +5,13 @@ import FastJSON
 /// Maelstrom's kafka workload: `doc/workloads.md` § Kafka, `maelstrom.workload.kafka` and
 /// `jepsen.tests.kafka`.
 struct KafkaWorkload: ~Copyable, Workload {
-  static let name = "kafka"
-  static let soundness = "Every value that was acknowledged was polled, in order and at one offset."
+  var facts: WorkloadFacts {
+    WorkloadFacts(
+      workload: .kafka,
+      soundness: "Every value that was acknowledged was polled, in order and at one offset.",
+      finalSubject: FinalSubject(name: "keys", text: "keys from start to end"),
+      finalClientsAtOnce: 10, crashesBeforeFinalPhase: true)
+  }
 
   let options: KafkaOptions
   var generator: KafkaGenerator
@@ -36,8 +41,13 @@ struct KafkaWorkload: ~Copyable, Workload {
     payloads = PolledValueReader(options)
   }
 
-  mutating func next() -> NextStep<KafkaGenerator.Step> { generator.next() }
-  mutating func crashesClient(at time: Int64) -> Bool { crashes.isDue(at: time) }
+  func makeBody() -> KafkaReply { KafkaReply() }
+
+  mutating func crashesClient(at time: Int64) -> Bool {
+    crashes.isDue(at: time) || generator.drawCrash()
+  }
+
+  mutating func next() -> KafkaGenerator.Step { generator.next() }
 
   mutating func begin(
     _ step: KafkaGenerator.Step, by client: inout KafkaClient, at time: Int64

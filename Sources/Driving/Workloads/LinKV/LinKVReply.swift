@@ -2,7 +2,7 @@ import FastJSON
 
 /// What a reply of the lin-kv workload carries: a `read_ok` its value.
 struct LinKVReply: ReplyBody {
-  static let format = ReplyFormat([.readOK, .writeOK, .casOK], [(.value, "value")])
+  var format: ReplyFormat { ReplyFormat([.readOK, .writeOK, .casOK], [(.value, "value")]) }
 
   var value = WireNumber.null
 

@@ -11,21 +11,13 @@ struct LinKVWorkload: ~Copyable, Workload {
     case compareAndSet(from: UInt32, to: UInt32)
   }
 
-  static let name = "lin-kv"
-  static let soundness =
-    "The operations on each key have an order in which each read returns what was written last."
-  static var keepsClients: Bool { true }
-
-  /// A read that got no answer has changed nothing, and has failed.
-  static func outcome(of request: LinKVRequest, isDefinite: Bool) -> Outcome {
-    isDefinite || request == .read ? .fail : .info
-  }
+  typealias Request = RegisterOperationKind
 
   /// Values are 0, 1, … below it.
   private static let valueCount: UInt64 = 5
 
   /// Ten times the latency, and a second at least.
-  let replyTimeoutNanoseconds: UInt64
+  var replyTimeoutNanoseconds: UInt64
   private var random: SplitMix64
   private var groups: LinKVGroups
   private(set) var history = RegisterHistory()
@@ -37,17 +29,40 @@ struct LinKVWorkload: ~Copyable, Workload {
     replyTimeoutNanoseconds = .nanoseconds(inSeconds: max(latency / 100, 1))
   }
 
+  var facts: WorkloadFacts {
+    WorkloadFacts(
+      workload: .linKV,
+      soundness:
+        "The operations on each key have an order in which each read returns what was written last.",
+      keepsClients: true, replyTimeoutNanoseconds: replyTimeoutNanoseconds)
+  }
+
+  func makeBody() -> LinKVReply { LinKVReply() }
+
+  func describe(_ request: Request) -> ClientRequest {
+    switch request {
+    case .read: ClientRequest("read", of: request, reply: .readOK)
+    case .write: ClientRequest("write", of: request, reply: .writeOK)
+    case .compareAndSet: ClientRequest("cas", of: request, reply: .casOK)
+    }
+  }
+
+  /// A read that got no answer has changed nothing, and has failed.
+  func outcome(of request: Request, isDefinite: Bool) -> Outcome {
+    isDefinite || request == .read ? .fail : .info
+  }
+
   /// Draws a write once in three times, else a cas.
-  mutating func next() -> NextStep<Step> {
-    if random.next().multipliedFullWidth(by: 3).high == 0 { return .operation(.write(drawValue())) }
-    return .operation(.compareAndSet(from: drawValue(), to: drawValue()))
+  mutating func next() -> Step {
+    if random.next().multipliedFullWidth(by: 3).high == 0 { return .write(drawValue()) }
+    return .compareAndSet(from: drawValue(), to: drawValue())
   }
 
   private mutating func drawValue() -> UInt32 {
     UInt32(truncatingIfNeeded: random.next().multipliedFullWidth(by: Self.valueCount).high)
   }
 
-  mutating func begin(_ step: Step, by client: inout LinKVClient, at time: Int64) -> LinKVRequest {
+  mutating func begin(_ step: Step, by client: inout LinKVClient, at time: Int64) -> Request {
     client.key = groups.key(ofPlace: client.place)
     client.value = RegisterHistory.unset
     if groups.isReader(place: client.place) { return .read }
@@ -62,7 +77,7 @@ struct LinKVWorkload: ~Copyable, Workload {
     }
   }
 
-  func write(_ request: LinKVRequest, of client: inout LinKVClient, to buffer: inout ByteBuffer) {
+  func write(_ request: Request, of client: inout LinKVClient, to buffer: inout ByteBuffer) {
     buffer.append("\"key\":")
     buffer.append(decimal: Int(client.key))
     switch request {
@@ -79,10 +94,10 @@ struct LinKVWorkload: ~Copyable, Workload {
   }
 
   mutating func take(
-    _ body: LinKVReply, to request: LinKVRequest, of client: inout LinKVClient,
+    _ body: LinKVReply, to request: Request, of client: inout LinKVClient,
     in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
-  ) -> LinKVRequest? {
-    guard request == .read else { return nil }
+  ) -> Request? {
+    guard case .read = request else { return nil }
     if let number = body.value.number {
       client.value = number
     } else if let slice = body.value.slice {
@@ -91,9 +106,7 @@ struct LinKVWorkload: ~Copyable, Workload {
     return nil
   }
 
-  mutating func end(
-    _ request: LinKVRequest, of client: inout LinKVClient, _ ended: EndedOperation
-  ) {
+  mutating func end(_ request: Request, of client: inout LinKVClient, _ ended: EndedOperation) {
     switch request {
     case .read: history.appendRead(ended, key: client.key, value: client.value)
     case .write: history.appendWrite(ended, key: client.key, value: client.value)
@@ -135,33 +148,4 @@ struct LinKVClient: WorkloadClientState {
   init(succeeding predecessor: LinKVClient) { place = predecessor.place }
 
   mutating func take(place: Int) { self.place = place }
-}
-
-/// What a client of the lin-kv workload asks.
-enum LinKVRequest: WorkloadRequest {
-  case read, write, compareAndSet
-
-  var type: StaticString {
-    switch self {
-    case .read: "read"
-    case .write: "write"
-    case .compareAndSet: "cas"
-    }
-  }
-
-  var operation: RegisterOperationKind {
-    switch self {
-    case .read: .read
-    case .write: .write
-    case .compareAndSet: .compareAndSet
-    }
-  }
-
-  var reply: ReplyKind {
-    switch self {
-    case .read: .readOK
-    case .write: .writeOK
-    case .compareAndSet: .casOK
-    }
-  }
 }

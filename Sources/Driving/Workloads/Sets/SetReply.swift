@@ -6,12 +6,13 @@ import Foundation
 // from its start without guessing.
 
 /// What the reply to a read lists.
-struct SetReply<Form: SetForm>: ReplyBody {
-  static var format: ReplyFormat {
-    var format = ReplyFormat(
-      [.readOK, Form.addReply, .topologyOK], [(.value, "\(Form.words.listMember)")])
-    format.hasLists = true
-    return format
+struct SetReply: ReplyBody {
+  /// The name of the member that holds the list.
+  let listMember: StaticString
+  let addReply: ReplyKind
+
+  var format: ReplyFormat {
+    ReplyFormat([.readOK, addReply, .topologyOK], [(.value, "\(listMember)")], hasLists: true)
   }
 
   /// The values, in the order of the list; -1, which is never added, in the place of what is no integer.
@@ -20,7 +21,7 @@ struct SetReply<Form: SetForm>: ReplyBody {
   mutating func read(
     _ name: JSONString, _ scanner: inout JSONScanner, _ reader: ReplyReader
   ) throws(JSONError) -> (field: ReplyFields, isRight: Bool)? {
-    guard scanner.matches(name, Form.words.listMember) else { return nil }
+    guard scanner.matches(name, listMember) else { return nil }
     list.removeAll(keepingCapacity: true)
     switch try scanner.peek() {
     case .array where reader.guesses: try guessList(&scanner)
@@ -58,7 +59,7 @@ struct SetReply<Form: SetForm>: ReplyBody {
 
   func difference(from body: [String: Any], in text: [UInt8], right: ReplyFields) -> String? {
     guard right.contains(.value) else { return nil }
-    let name = "\(Form.words.listMember)"
+    let name = "\(listMember)"
     let theirs = body[name] as? [Any] ?? []
     let isSame =
       theirs.count == list.count

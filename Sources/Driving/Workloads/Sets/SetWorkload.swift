@@ -11,72 +11,87 @@ import Platform
 // Maelstrom's runs of a few thousand operations do not feel it; for longer ones there is `--read-ratio`.
 
 /// A workload about a growing set: `maelstrom.workload.broadcast`, `maelstrom.workload.g-set`.
-struct SetWorkload<Form: SetForm>: ~Copyable, Workload {
-  static var name: String { Form.name }
-  static var soundness: String { "Every value that was acknowledged was found by every last read." }
+struct SetWorkload: ~Copyable, Workload {
+  typealias Request = SetOperationKind
 
+  let words: SetWords
+  private let isBroadcast: Bool
   private let topology: Topology
   private let nodeCount: Int
   private let readChance: Chance
   private var random: SplitMix64
-  private(set) var history = SetHistory(Form.words)
+  private(set) var history: SetHistory
 
-  init(_ options: SetOptions, nodeCount: Int, seed: UInt64) {
+  init(isBroadcast: Bool, _ options: SetOptions, nodeCount: Int, seed: UInt64) {
+    self.isBroadcast = isBroadcast
+    words = isBroadcast ? .broadcast : .growOnlySet
+    history = SetHistory(words)
     topology = options.topology
     self.nodeCount = nodeCount
     readChance = Chance(options.readRatio)
     random = SplitMix64(seed: seed)
   }
 
-  static func name(of kind: SetOperationKind) -> String { Form.words.name(of: kind) }
+  var facts: WorkloadFacts {
+    WorkloadFacts(
+      workload: isBroadcast ? .broadcast : .gSet,
+      soundness: "Every value that was acknowledged was found by every last read.",
+      finalSubject: FinalSubject(name: "values", text: "values"), finalClientsAtOnce: 25,
+      readsOnceInTheEnd: true)
+  }
 
-  static func outcome(of request: SetRequest<Form>, isDefinite: Bool) -> Outcome {
-    Form.outcome(of: request.operation, isDefinite: isDefinite)
+  func makeBody() -> SetReply {
+    SetReply(listMember: words.listMember, addReply: describe(.add).reply)
+  }
+
+  @inline(__always)
+  func describe(_ request: Request) -> ClientRequest {
+    switch request {
+    case .add: ClientRequest(words.add, of: request, reply: isBroadcast ? .broadcastOK : .addOK)
+    case .read: ClientRequest("read", of: request, reply: .readOK)
+    }
+  }
+
+  /// Maelstrom's broadcast client knows that a read changes nothing; its g-set client ignores even an
+  /// error's code.
+  func outcome(of request: Request, isDefinite: Bool) -> Outcome {
+    isBroadcast && (isDefinite || request == .read) ? .fail : .info
   }
 
   func setup(of nodes: NodeNames) -> SetupRequest? {
-    guard Form.asksTopology else { return nil }
+    guard isBroadcast else { return nil }
     return SetupRequest(
       type: "topology", members: "\"topology\":\(topology.text(for: nodes))", reply: .topologyOK)
   }
 
   // MARK: The load
 
-  mutating func next() -> NextStep<SetStep> {
-    .operation(random.chance(readChance) ? .read : .add)
-  }
+  mutating func next() -> Request { random.chance(readChance) ? .read : .add }
 
-  mutating func begin(
-    _ step: SetStep, by client: inout SetClient, at time: Int64
-  ) -> SetRequest<Form> {
-    guard step == .add else { return SetRequest(step: .read) }
+  mutating func begin(_ step: Request, by client: inout SetClient, at time: Int64) -> Request {
     // Values count up from 0, in the order in which they are sent.
-    client.element = history.makeElement()
-    return SetRequest(step: .add)
+    if case .add = step { client.element = history.makeElement() }
+    return step
   }
 
-  func write(
-    _ request: SetRequest<Form>, of client: inout SetClient, to buffer: inout ByteBuffer
-  ) {
-    guard request.step == .add else { return }
+  func write(_ request: Request, of client: inout SetClient, to buffer: inout ByteBuffer) {
+    guard case .add = request else { return }
     buffer.append("\"")
-    buffer.append(Form.words.elementMember)
+    buffer.append(words.elementMember)
     buffer.append("\":")
     buffer.append(decimal: Int(client.element))
   }
 
   mutating func take(
-    _ body: SetReply<Form>, to request: SetRequest<Form>, of client: inout SetClient,
+    _ body: SetReply, to request: Request, of client: inout SetClient,
     in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
-  ) -> SetRequest<Form>? {
-    if request.step == .read { history.take(body.list) }
+  ) -> Request? {
+    if case .read = request { history.take(body.list) }
     return nil
   }
 
-  mutating func end(
-    _ request: SetRequest<Form>, of client: inout SetClient, _ ended: EndedOperation
-  ) {
-    switch request.step {
+  mutating func end(_ request: Request, of client: inout SetClient, _ ended: EndedOperation) {
+    switch request {
     case .add: history.appendAdd(ended, element: client.element)
     case .read: history.appendRead(ended)
     }
@@ -85,11 +100,8 @@ struct SetWorkload<Form: SetForm>: ~Copyable, Workload {
   // MARK: The final phase: every client reads once
 
   /// Elements in the replies of all last reads together, beyond which fewer clients read.
-  private static var listedCountMax: Int { 100_000_000 }
+  private static let listedCountMax = 100_000_000
 
-  static var finalClientsAtOnce: Int { 25 }
-  static var readsOnceInTheEnd: Bool { true }
-  static var finalSubject: FinalSubject? { FinalSubject(name: "values", text: "values") }
   var finalSubjectCount: Int { Int(history.createdCount) }
 
   /// All clients, or as many as do not take too long; at least one of each node, as the first are.
@@ -99,7 +111,7 @@ struct SetWorkload<Form: SetForm>: ~Copyable, Workload {
 
   mutating func nextFinal(
     by client: inout SetClient, _ moment: EndedOperation, isAfterPause: Bool
-  ) -> FinalStep<SetStep> {
+  ) -> FinalStep<Request> {
     guard !client.hasReadFinally else { return .done }
     client.hasReadFinally = true
     return .operation(.read)
@@ -136,14 +148,6 @@ struct SetWorkload<Form: SetForm>: ~Copyable, Workload {
   }
 }
 
-typealias BroadcastWorkload = SetWorkload<BroadcastForm>
-typealias GrowOnlySetWorkload = SetWorkload<GrowOnlySetForm>
-
-/// What a client does: it adds the next value, or reads all.
-enum SetStep: Equatable, Sendable {
-  case add, read
-}
-
 /// What a client of a workload about a set knows.
 struct SetClient: WorkloadClientState {
   /// What its add adds.
@@ -153,13 +157,4 @@ struct SetClient: WorkloadClientState {
 
   init() {}
   init(succeeding predecessor: SetClient) { hasReadFinally = predecessor.hasReadFinally }
-}
-
-/// What a client of a workload about a set asks.
-struct SetRequest<Form: SetForm>: WorkloadRequest {
-  let step: SetStep
-
-  var type: StaticString { step == .add ? Form.words.add : "read" }
-  var operation: SetOperationKind { step == .add ? .add : .read }
-  var reply: ReplyKind { step == .add ? Form.addReply : .readOK }
 }

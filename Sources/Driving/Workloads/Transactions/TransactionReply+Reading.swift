@@ -1,4 +1,3 @@
-import Checking
 import FastJSON
 
 // The list is guessed to be written without spaces, as `[["r",5,3],["w",5,4]]`. Where it is not, the line
@@ -37,12 +36,13 @@ extension TransactionReply {
       }
       repeat {
         let isWrite = !guess.advance(over: "r\",")
-        guard !isWrite || guess.advance(over: Keys.guessedWriteName),
+        guard
+          !isWrite || (hasLists ? guess.advance(over: "append\",") : guess.advance(over: "w\",")),
           let key = guess.plainInteger(), guess.advance(over: ",")
         else { throw JSONError(.expectedValue, at: guess.position) }
         let first = values.count
         let isNull = guess.advance(over: "null")
-        let isList = Keys.style == .lists && !isWrite && !isNull
+        let isList = hasLists && !isWrite && !isNull
         if isNull { values.append(.null) }
         guard isNull || (isList ? guessList(&guess) : guessNumber(&guess)), guess.advance(over: "]")
         else { throw JSONError(.expectedValue, at: guess.position) }
@@ -111,10 +111,10 @@ extension TransactionReply {
           continue
         }
         let name = try scanner.string()
-        isWrite = scanner.matches(name, Keys.writeName)
+        isWrite = scanner.matches(name, writeName)
         isRight = isWrite || scanner.matches(name, "r")
       case 2: key = try reader.readInteger(&scanner)
-      case 3 where Keys.style == .lists && !isWrite:
+      case 3 where hasLists && !isWrite:
         isList = try scanner.peek() != .null
         isRight = try readList(&scanner) && isRight
       case 3: values.append(WireNumber(of: try scanner.value(), in: scanner.bytes))

@@ -1,9 +1,8 @@
-import Checking
 import FastJSON
 import Foundation
 
 /// What a `txn_ok` carries: the steps of the transaction, with what was read.
-struct TransactionReply<Keys: TransactionKeys>: ReplyBody {
+struct TransactionReply: ReplyBody {
   struct Step: Equatable {
     let isWrite: Bool
     /// `nil` when it is no integer.
@@ -14,17 +13,22 @@ struct TransactionReply<Keys: TransactionKeys>: ReplyBody {
     var isList = false
   }
 
-  static var format: ReplyFormat { ReplyFormat([.txnOK], [(.txn, "txn")]) }
+  var format: ReplyFormat { ReplyFormat([.txnOK], [(.txn, "txn")]) }
 
+  /// Whether keys hold lists rather than single values.
+  let hasLists: Bool
   var steps: [Step] = []
   var values: [WireNumber] = []
+
+  /// The name of a write on the wire.
+  var writeName: StaticString { hasLists ? "append" : "w" }
 
   func difference(from body: [String: Any], in text: [UInt8], right: ReplyFields) -> String? {
     guard right.contains(.txn) else { return nil }
     let theirs = body["txn"] as? [[Any]] ?? []
     guard theirs.count == steps.count else { return "the length of txn" }
     for (step, other) in zip(steps, theirs) {
-      let name = step.isWrite ? "\(Keys.writeName)" : "r"
+      let name = step.isWrite ? "\(writeName)" : "r"
       let list = step.isList ? other[2] as? [Any] ?? [] : [other[2]]
       // Foundation takes 1.0 and true for integers too.
       guard other[0] as? String == name, step.key == nil || other[1] as? Int64 == step.key,

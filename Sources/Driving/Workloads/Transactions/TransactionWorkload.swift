@@ -4,41 +4,52 @@ import FastJSON
 
 /// Maelstrom's workloads txn-rw-register and txn-list-append: `maelstrom.workload.txn-rw-register`,
 /// `maelstrom.workload.txn-list-append`, and `jepsen.tests.cycle.wr` and `append`.
-struct TransactionWorkload<Keys: TransactionKeys>: ~Copyable, Workload {
-  typealias Body = TransactionReply<Keys>
+struct TransactionWorkload: ~Copyable, Workload {
+  typealias Request = TransactionOperationKind
 
-  static var name: String { Keys.workloadName }
-  static var soundness: String { "Nothing was read that the consistency model forbids." }
-  static var keepsClients: Bool { true }
-
+  /// Whether a write appends to its key's list, rather than replacing its value.
+  private let hasLists: Bool
   private var generator: TransactionGenerator
   private(set) var history: TransactionHistory
   /// The list that is being taken from a reply.
   private var list: [TransactionValue] = []
 
-  init(_ options: TransactionOptions, _ keys: KeyOptions, seed: UInt64) {
+  init(hasLists: Bool, _ options: TransactionOptions, _ keys: KeyOptions, seed: UInt64) {
+    self.hasLists = hasLists
     generator = TransactionGenerator(lengthMax: options.lengthMax, keys, seed: seed)
-    history = TransactionHistory(Keys.style, promising: options.models.strongest)
+    history = TransactionHistory(
+      hasLists ? .lists : .registers, promising: options.models.strongest)
   }
 
-  mutating func next() -> NextStep<[PlannedStep]> { .operation(generator.next()) }
+  var facts: WorkloadFacts {
+    WorkloadFacts(
+      workload: hasLists ? .txnListAppend : .txnRWRegister,
+      soundness: "Nothing was read that the consistency model forbids.", keepsClients: true)
+  }
+
+  func makeBody() -> TransactionReply { TransactionReply(hasLists: hasLists) }
+
+  func describe(_ request: Request) -> ClientRequest {
+    ClientRequest("txn", of: request, reply: .txnOK)
+  }
+
+  mutating func next() -> [PlannedStep] { generator.next() }
 
   mutating func begin(
     _ steps: [PlannedStep], by client: inout TransactionClient, at time: Int64
-  ) -> TransactionRequest {
+  ) -> Request {
     client.steps = steps
     client.isAltered = false
-    return TransactionRequest()
+    return .txn
   }
 
-  func write(
-    _ request: TransactionRequest, of client: inout TransactionClient, to buffer: inout ByteBuffer
-  ) {
+  func write(_ request: Request, of client: inout TransactionClient, to buffer: inout ByteBuffer) {
+    let writeName: StaticString = hasLists ? "append\"," : "w\","
     buffer.append("\"txn\":[")
     for index in client.steps.indices {
       let step = client.steps[index]
       buffer.append(index == 0 ? "[\"" : ",[\"")
-      buffer.append(step.isWrite ? Keys.guessedWriteName : "r\",")
+      buffer.append(step.isWrite ? writeName : "r\",")
       buffer.append(decimal: Int(step.key))
       if step.isWrite {
         buffer.append(",")
@@ -55,9 +66,9 @@ struct TransactionWorkload<Keys: TransactionKeys>: ~Copyable, Workload {
 
   /// Takes the steps of the reply into the history, as Elle does, whatever was asked for.
   mutating func take(
-    _ body: Body, to request: TransactionRequest, of client: inout TransactionClient,
+    _ body: TransactionReply, to request: Request, of client: inout TransactionClient,
     in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
-  ) -> TransactionRequest? {
+  ) -> Request? {
     history.beginSteps()
     client.isAltered = body.steps.count != client.steps.count
     for index in body.steps.indices {
@@ -99,7 +110,7 @@ struct TransactionWorkload<Keys: TransactionKeys>: ~Copyable, Workload {
   }
 
   mutating func end(
-    _ request: TransactionRequest, of client: inout TransactionClient, _ ended: EndedOperation
+    _ request: Request, of client: inout TransactionClient, _ ended: EndedOperation
   ) {
     if ended.outcome != .ok {
       history.beginSteps()
@@ -136,11 +147,4 @@ extension ProtocolFaultKind {
 struct TransactionClient: WorkloadClientState {
   var steps: [PlannedStep] = []
   var isAltered = false
-}
-
-/// What a client of a transaction workload asks.
-struct TransactionRequest: WorkloadRequest {
-  var type: StaticString { "txn" }
-  var operation: TransactionOperationKind { .txn }
-  var reply: ReplyKind { .txnOK }
 }

@@ -4,38 +4,43 @@ import FastJSON
 
 /// Maelstrom's unique-ids workload: `doc/workloads.md` § Unique-ids and `maelstrom.workload.unique-ids`.
 struct UniqueIDsWorkload: ~Copyable, Workload {
-  static let name = "unique-ids"
-  static let soundness = "No id was given twice."
-  static let keepsClients = true
+  typealias Request = UniqueIDsOperationKind
 
   private(set) var history = UniqueIDsHistory()
 
+  var facts: WorkloadFacts {
+    WorkloadFacts(
+      workload: .uniqueIDs, soundness: "No id was given twice.", keepsClients: true)
+  }
+
+  func makeBody() -> UniqueIDsReply { UniqueIDsReply() }
+
+  func describe(_ request: Request) -> ClientRequest {
+    ClientRequest("generate", of: request, reply: .generateOK)
+  }
+
   /// Asks for an id: there is nothing to draw.
-  mutating func next() -> NextStep<UniqueIDsOperationKind> { .operation(.generate) }
+  mutating func next() -> Request { .generate }
 
   mutating func begin(
-    _ step: UniqueIDsOperationKind, by client: inout UniqueIDsClient, at time: Int64
-  ) -> UniqueIDsRequest {
+    _ step: Request, by client: inout UniqueIDsClient, at time: Int64
+  ) -> Request {
     client.id = .none
-    return UniqueIDsRequest()
+    return step
   }
 
   /// A `generate` has no members of its own.
-  func write(
-    _ request: UniqueIDsRequest, of client: inout UniqueIDsClient, to buffer: inout ByteBuffer
-  ) {}
+  func write(_ request: Request, of client: inout UniqueIDsClient, to buffer: inout ByteBuffer) {}
 
   mutating func take(
-    _ body: UniqueIDsReply, to request: UniqueIDsRequest, of client: inout UniqueIDsClient,
+    _ body: UniqueIDsReply, to request: Request, of client: inout UniqueIDsClient,
     in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
-  ) -> UniqueIDsRequest? {
+  ) -> Request? {
     client.id = history.keep(line.bytes.extracting(body.value))
     return nil
   }
 
-  mutating func end(
-    _ request: UniqueIDsRequest, of client: inout UniqueIDsClient, _ ended: EndedOperation
-  ) {
+  mutating func end(_ request: Request, of client: inout UniqueIDsClient, _ ended: EndedOperation) {
     history.append(ended, id: client.id)
   }
 
@@ -52,13 +57,6 @@ struct UniqueIDsWorkload: ~Copyable, Workload {
 /// What a client of the unique-ids workload knows: where the history keeps the id that it was given.
 struct UniqueIDsClient: WorkloadClientState {
   var id = UniqueIDsDetail.none
-}
-
-/// What a client of the unique-ids workload asks.
-struct UniqueIDsRequest: WorkloadRequest {
-  var type: StaticString { "generate" }
-  var operation: UniqueIDsOperationKind { .generate }
-  var reply: ReplyKind { .generateOK }
 }
 
 /// What a reply of the unique-ids workload carries: an id of any form.

@@ -5,14 +5,15 @@ import Testing
 @Suite struct KafkaGeneratorTests {
   private static let count = 200_000
 
+  /// Draws steps; `nil` stands for a crash.
   private func steps(
     seed: UInt64, _ keys: KeyOptions = KeyOptions(),
     _ change: (inout KafkaOptions) -> Void = { _ in }
-  ) -> (steps: [NextStep<KafkaGenerator.Step>], generator: KafkaGenerator) {
+  ) -> (steps: [KafkaGenerator.Step?], generator: KafkaGenerator) {
     var workload = KafkaOptions()
     change(&workload)
     var generator = KafkaGenerator(workload, keys, seed: seed)
-    return ((0..<Self.count).map { _ in generator.next() }, generator)
+    return ((0..<Self.count).map { _ in generator.drawCrash() ? nil : generator.next() }, generator)
   }
 
   @Test func aSeedRepeatsItsStepsAndAnotherDoesNot() {
@@ -23,7 +24,7 @@ import Testing
   @Test func eachKeyGetsTheValuesFromOneToSixteenInOrder() {
     let run = steps(seed: 3)
     var latest: [Int: Int] = [:]
-    for case .operation(.send(let key, let value)) in run.steps {
+    for case .send(let key, let value) in run.steps {
       #expect(value == latest[key, default: 0] + 1)
       latest[key] = value
     }
@@ -36,7 +37,7 @@ import Testing
 
   @Test func freshKeysAreNumberedInTheOrderInWhichTheyComeToLife() {
     var next = 10
-    for case .operation(.send(let key, let value)) in steps(seed: 4).steps
+    for case .send(let key, let value) in steps(seed: 4).steps
     where value == 1 && key >= 10 {
       #expect(key == next)
       next += 1
@@ -48,7 +49,7 @@ import Testing
     // Keys that never fill keep their rank, so that a key's sends are its rank's.
     let run = steps(seed: 5, KeyOptions(writesPerKeyMax: .max))
     var counts = [Int](repeating: 0, count: 10)
-    for case .operation(.send(let key, _)) in run.steps { counts[key] += 1 }
+    for case .send(let key, _) in run.steps { counts[key] += 1 }
     let total = Double(counts.reduce(0, +))
     for rank in 0..<10 {
       let share = 1 / Double(1 << (rank + 1)) / (1 - 1.0 / 1024)
@@ -63,9 +64,9 @@ import Testing
       $0.assignRatio = 0.125
       $0.crashRatio = 0.01
     }
-    let crashes = run.steps.count { $0 == .crash }
-    let assigns = run.steps.count { if case .operation(.assign) = $0 { true } else { false } }
-    let polls = run.steps.count { $0 == .operation(.poll) }
+    let crashes = run.steps.count { $0 == nil }
+    let assigns = run.steps.count { if case .assign = $0 { true } else { false } }
+    let polls = run.steps.count { $0 == .poll }
     let whole = Double(Self.count)
     #expect(abs(Double(crashes) / whole - 0.01) < 0.002)
     #expect(abs(Double(assigns) / whole - 0.99 * 0.125) < 0.005)
@@ -76,7 +77,7 @@ import Testing
     var generator = KafkaGenerator(KafkaOptions(), seed: 8)
     var count = 0
     for _ in 0..<20_000 {
-      guard case .operation(.assign(let keys)) = generator.next() else { continue }
+      guard case .assign(let keys) = generator.next() else { continue }
       count += 1
       #expect(keys.count == 1)
       #expect(generator.liveKeys.names.contains(keys[0]))
@@ -90,7 +91,7 @@ import Testing
     var withAll = 0
     var assigns = 0
     while assigns < 3000 {
-      guard case .operation(.assign(let keys)) = generator.next() else { continue }
+      guard case .assign(let keys) = generator.next() else { continue }
       assigns += 1
       #expect(Set(keys).count == keys.count)
       if Set(0..<5).isSubset(of: keys) { withAll += 1 }

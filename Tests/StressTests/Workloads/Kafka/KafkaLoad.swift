@@ -45,3 +45,7 @@ extension LoadFigures {
   /// The names of kafka's kinds of operations.
   static let kafkaNames = KafkaOperationKind.timed.map(\.name)
 }
+
+extension WorkloadFacts {
+  init(of workload: KafkaWorkload.Type) { self = KafkaWorkload(KafkaOptions(), seed: 1).facts }
+}

@@ -39,11 +39,10 @@ import Testing
     var values: Set<UInt32> = []
     for _ in 0..<9000 {
       switch workload.next() {
-      case .crash: Issue.record("a crash")
-      case .operation(.write(let value)):
+      case .write(let value):
         writeCount += 1
         values.insert(value)
-      case .operation(.compareAndSet(let from, let to)): values.formUnion([from, to])
+      case .compareAndSet(let from, let to): values.formUnion([from, to])
       }
     }
     #expect(abs(writeCount - 3000) < 250 && values == [0, 1, 2, 3, 4])
@@ -52,7 +51,7 @@ import Testing
   @Test(arguments: [(0.0, 1.0), (100, 1), (250, 2.5)])
   func repliesAreWaitedForTenTimesTheLatencyAndASecondAtLeast(latency: Double, seconds: Double) {
     let workload = LinKVWorkload(nodeCount: 1, latency: latency, seed: 1)
-    #expect(workload.replyTimeoutNanoseconds == UInt64(seconds * 1e9))
+    #expect(workload.facts.replyTimeoutNanoseconds == UInt64(seconds * 1e9))
   }
 
   @Test(arguments: [
@@ -72,10 +71,9 @@ import Testing
     place: Int, step: LinKVWorkload.Step, request: String, reply: String, logged: String
   ) {
     var workload = LinKVWorkload(nodeCount: 1, latency: 0, seed: 1)
-    var client = client(place)
-    let operation = OneOperation(step, by: &client, of: &workload, reply: reply)
-    #expect(operation.request == request && operation.isAnswered)
-    #expect(OneOperation.logged(workload) == logged)
+    let operation = workload.perform(step, reply: reply, by: client(place))
+    #expect(operation.request.hasSuffix(" " + request) && operation.isAnswered)
+    #expect(operation.logged == logged)
   }
 
   @Test(arguments: [
@@ -85,16 +83,16 @@ import Testing
   ])
   func aBodyIsHeldToTheSchema(place: Int, reply: String) {
     var workload = LinKVWorkload(nodeCount: 1, latency: 0, seed: 1)
-    var client = client(place)
-    let operation = OneOperation(.write(3), by: &client, of: &workload, reply: reply)
+    let operation = workload.perform(.write(3), reply: reply, by: client(place))
     #expect(!operation.isAnswered)
   }
 
   @Test func onlyAReadHasFailedWithoutAReply() {
-    #expect(LinKVWorkload.outcome(of: .read, isDefinite: false) == .fail)
-    for request in [LinKVRequest.write, .compareAndSet] {
-      #expect(LinKVWorkload.outcome(of: request, isDefinite: false) == .info)
-      #expect(LinKVWorkload.outcome(of: request, isDefinite: true) == .fail)
+    let workload = LinKVWorkload(nodeCount: 1, latency: 0, seed: 1)
+    #expect(workload.outcome(of: .read, isDefinite: false) == .fail)
+    for request in [RegisterOperationKind.write, .compareAndSet] {
+      #expect(workload.outcome(of: request, isDefinite: false) == .info)
+      #expect(workload.outcome(of: request, isDefinite: true) == .fail)
     }
   }
 }

@@ -7,15 +7,16 @@ import Testing
 
 /// Nodes with known faults, through the whole bench: Maelstrom's verdict on each, and what it lets pass.
 @Suite(.waiting) struct TransactionVerdictTests {
-  private func run<Keys: TransactionKeys>(
-    _ keys: Keys.Type, _ fault: String, nodeCount: Int, count: Int = 1000
+  private func run(
+    hasLists: Bool, _ fault: String, nodeCount: Int, count: Int = 1000
   ) throws -> WorkloadRun<TransactionHistory> {
     var options = Options()
     options.nodeCount = nodeCount
     options.clientCount = 10
     options.operationCount = count
     return try WorkloadRun(
-      TransactionWorkload<Keys>(options.transactions, options.keys, seed: 1), fault: fault, options)
+      TransactionWorkload(hasLists: hasLists, options.transactions, options.keys, seed: 1),
+      fault: fault, options)
   }
 
   private func judge(
@@ -38,7 +39,7 @@ import Testing
     fault: String, nodeCount: Int, invalid: Set<String>, beyond: Set<String>
   ) throws {
     let run = try run(
-      RegisterKeys.self, fault, nodeCount: nodeCount, count: fault == "interleave" ? 2000 : 1000)
+      hasLists: false, fault, nodeCount: nodeCount, count: fault == "interleave" ? 2000 : 1000)
     #expect(run.result.faults.kinds.isEmpty)
     let committed = judge(run, .readCommitted)
     #expect(committed.verdict == (invalid.isEmpty ? .valid : .invalid))
@@ -57,7 +58,7 @@ import Testing
       ("stale-read", ["G-single"]), ("drop", ["G0-realtime", "internal"]),
     ] as [(String, Set<String>)])
   func listsAreJudgedByTheStrictestModel(fault: String, invalid: Set<String>) throws {
-    let run = try run(ListKeys.self, fault, nodeCount: 1)
+    let run = try run(hasLists: true, fault, nodeCount: 1)
     let judgement = judge(run, .strictSerializable)
     #expect(judgement.verdict == (invalid.isEmpty ? .valid : .invalid))
     #expect(judgement.invalidKinds.isSuperset(of: invalid), "\(judgement.invalidKinds)")

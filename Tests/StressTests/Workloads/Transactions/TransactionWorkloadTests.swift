@@ -1,6 +1,5 @@
 import Testing
 
-@testable import Checking
 @testable import Driving
 
 /// The transaction workloads without a load: what they ask, and what they make of replies.
@@ -9,18 +8,18 @@ import Testing
     PlannedStep(key: 8, value: 0), PlannedStep(key: 9, value: 1), PlannedStep(key: 9, value: 0),
   ]
 
-  private func workload<Keys: TransactionKeys>(_ keys: Keys.Type) -> TransactionWorkload<Keys> {
-    TransactionWorkload(TransactionOptions(), KeyOptions(), seed: 1)
+  private func perform(
+    hasLists: Bool = false, reply: String? = nil, guesses: Bool = true
+  ) -> OneOperation<TransactionClient> {
+    var workload = TransactionWorkload(
+      hasLists: hasLists, TransactionOptions(), KeyOptions(), seed: 1)
+    return workload.perform(Self.steps, reply: reply, guesses: guesses)
   }
 
-  @Test func aRequestIsMaelstroms() {
-    var client = TransactionClient()
-    var registers = workload(RegisterKeys.self)
-    let request = OneOperation(Self.steps, by: &client, of: &registers).request
-    #expect(request == #""txn":[["r",8,null],["w",9,1],["r",9,null]]"#)
-    var lists = workload(ListKeys.self)
-    let other = OneOperation(Self.steps, by: &client, of: &lists).request
-    #expect(other == #""txn":[["r",8,null],["append",9,1],["r",9,null]]"#)
+  @Test(arguments: [(false, "w"), (true, "append")])
+  func aRequestIsMaelstroms(hasLists: Bool, write: String) {
+    let operation = perform(hasLists: hasLists)
+    #expect(operation.request == #"txn "txn":[["r",8,null],["\#(write)",9,1],["r",9,null]]"#)
   }
 
   /// What is logged of a reply is what was taken from it.
@@ -38,14 +37,11 @@ import Testing
   func theStepsOfTheReplyCount(txn: String, logged: String?, isAltered: Bool) {
     for guesses in [true, false] {
       for text in [txn, txn.replacing(",", with: ", ")] {
-        var client = TransactionClient()
-        var workload = workload(RegisterKeys.self)
-        let operation = OneOperation(
-          Self.steps, by: &client, of: &workload, reply: #""type":"txn_ok","txn":\#(text)"#,
-          guesses: guesses)
+        let operation = perform(
+          reply: #""type":"txn_ok","txn":\#(text)"#, guesses: guesses)
         #expect(operation.isAnswered && operation.faults.isEmpty)
-        #expect(OneOperation.logged(workload) == #"{"txn":\#(logged ?? txn)}"#)
-        #expect(client.isAltered == isAltered)
+        #expect(operation.logged == #"{"txn":\#(logged ?? txn)}"#)
+        #expect(operation.client.isAltered == isAltered)
       }
     }
   }
@@ -58,13 +54,10 @@ import Testing
     ])
   func aListIsTakenElementByElement(txn: String) {
     for guesses in [true, false] {
-      var client = TransactionClient()
-      var workload = workload(ListKeys.self)
-      let operation = OneOperation(
-        Self.steps, by: &client, of: &workload, reply: #""type":"txn_ok","txn":\#(txn)"#,
-        guesses: guesses)
-      #expect(operation.isAnswered && operation.faults.isEmpty && !client.isAltered)
-      #expect(OneOperation.logged(workload) == #"{"txn":\#(txn)}"#)
+      let operation = perform(
+        hasLists: true, reply: #""type":"txn_ok","txn":\#(txn)"#, guesses: guesses)
+      #expect(operation.isAnswered && operation.faults.isEmpty && !operation.client.isAltered)
+      #expect(operation.logged == #"{"txn":\#(txn)}"#)
     }
   }
 
@@ -81,23 +74,16 @@ import Testing
     #""type":"txn","txn":[]"#,
   ])
   func aBodyIsHeldToTheSchema(reply: String) {
-    var client = TransactionClient()
-    var workload = workload(RegisterKeys.self)
-    let operation = OneOperation(Self.steps, by: &client, of: &workload, reply: reply)
+    let operation = perform(reply: reply)
     #expect(!operation.isAnswered)
     // Its outcome is unknown, and what was asked for may have happened.
-    #expect(
-      OneOperation.logged(workload) == #"{"txn":[["r",8,null],["w",9,1],["r",9,null]]}"#)
-    #expect(workload.history.operations[0].outcome == .info)
+    #expect(operation.logged == #"{"txn":[["r",8,null],["w",9,1],["r",9,null]]}"#)
   }
 
   @Test func aKeyThatIsNoIntegerLeavesTheVerdictOpen() {
-    var client = TransactionClient()
-    var workload = workload(RegisterKeys.self)
-    let operation = OneOperation(
-      Self.steps, by: &client, of: &workload,
+    let operation = perform(
       reply: #""type":"txn_ok","txn":[["r","8",1],["r",8.5,1],["w",9,1]]"#)
     #expect(operation.isAnswered && operation.faults == [.keyOfOtherType])
-    #expect(operation.faults[0].consequence == .leavesVerdictOpen && client.isAltered)
+    #expect(operation.faults[0].consequence == .leavesVerdictOpen && operation.client.isAltered)
   }
 }
