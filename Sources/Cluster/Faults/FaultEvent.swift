@@ -13,6 +13,9 @@ package enum FaultKind: String, CaseIterable, Sendable {
 
   /// Those that strike a node itself, and not what it hears.
   package static let ofNodes: Set<FaultKind> = [.kill, .pause]
+
+  /// Whether it cuts links between nodes.
+  package var isOfLinks: Bool { self == .partition || self == .oneWay }
 }
 
 /// What is done to a cluster.
@@ -59,7 +62,7 @@ package enum FaultEvent: Equatable, Sendable {
 
   package var isWithoutEffect: Bool {
     switch self {
-    case .partition(let grudge): !grudge.isEffective
+    case .partition(let grudge): grudge.links.isEmpty
     case .kill(let nodes), .pause(let nodes), .cutServices(let nodes): nodes.isEmpty
     case .oneWay(let cut): cut.links.isEmpty
     case .heal, .restart, .resume, .healOneWay, .healServices: false

@@ -6,12 +6,6 @@ import Platform
 /// not move the others. (Jepsen has one schedule for kills and pauses together, which takes one or the
 /// other in turn.)
 package struct FaultSchedule: Sendable {
-  /// An event and when it is due.
-  package struct Due: Equatable, Sendable {
-    package let time: Instant
-    package let event: FaultEvent
-  }
-
   private var flipFlops: [FlipFlop]
 
   /// The schedule of a load that starts at `start`, when the first fault of each kind begins.
@@ -30,25 +24,16 @@ package struct FaultSchedule: Sendable {
   package var nextTime: Instant? { flipFlops.map(\.nextTime).min() }
 
   /// The next event that is due by a time, in the order of time; `nil` when there is none yet.
-  package mutating func next(until time: Instant) -> Due? {
+  package mutating func next(until time: Instant) -> FaultEvent? {
     guard
       let place = flipFlops.indices.min(by: { flipFlops[$0].nextTime < flipFlops[$1].nextTime }),
       flipFlops[place].nextTime <= time
     else { return nil }
-    let due = flipFlops[place].nextTime
-    return Due(time: due, event: flipFlops[place].next())
+    return flipFlops[place].next()
   }
 
-  /// Ends the schedule of some kinds: returns what ends the faults of theirs that are under way.
-  ///
-  /// Maelstrom's final phase heals the network always, whether a partition is under way or not; here a
-  /// network without one is not healed.
-  package mutating func end(_ kinds: Set<FaultKind> = Set(FaultKind.allCases)) -> [FaultEvent] {
-    var endings: [FaultEvent] = []
-    for place in flipFlops.indices where kinds.contains(flipFlops[place].kind) {
-      if let ending = flipFlops[place].end() { endings.append(ending) }
-    }
+  /// Schedules no more events of these kinds; the caller ends the faults that are under way.
+  package mutating func end(_ kinds: Set<FaultKind>) {
     flipFlops.removeAll { kinds.contains($0.kind) }
-    return endings
   }
 }

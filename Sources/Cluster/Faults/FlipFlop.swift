@@ -14,7 +14,7 @@ struct FlipFlop {
   /// When the next event is due.
   private(set) var nextTime: Instant
   /// What ends the fault that is under way; `nil` when none is.
-  private(set) var ending: FaultEvent?
+  private var ending: FaultEvent?
 
   /// `nil` when only faults with an effect are wanted, and none of this kind can have one.
   init?(
@@ -28,14 +28,7 @@ struct FlipFlop {
     maxGap = 2 * options.interval
     onlyEffective = options.onlyEffective
     nextTime = start
-    if onlyEffective, !Self.canStrike(kind, nodeCount: nodeCount) { return nil }
-  }
-
-  private static func canStrike(_ kind: FaultKind, nodeCount: Int) -> Bool {
-    switch kind {
-    case .partition, .oneWay: nodeCount > 1
-    case .kill, .pause, .services: true
-    }
+    if onlyEffective, nodeCount == 1, kind.isOfLinks { return nil }
   }
 
   /// The next event, after which another one is due.
@@ -49,12 +42,6 @@ struct FlipFlop {
     while onlyEffective, event.isWithoutEffect { event = draw() }
     ending = event.ending
     return event
-  }
-
-  /// Ends what is under way: nothing follows that would begin it again.
-  mutating func end() -> FaultEvent? {
-    defer { ending = nil }
-    return ending
   }
 
   private mutating func draw() -> FaultEvent {

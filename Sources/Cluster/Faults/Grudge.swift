@@ -24,9 +24,6 @@ package struct Grudge: Equatable, Sendable {
   package let shape: Shape
   package let links: Links
 
-  /// Whether anything is cut.
-  package var isEffective: Bool { !links.isEmpty }
-
   package init(
     _ shape: Shape, nodeCount: Int, random: inout some RandomNumberGenerator
   ) {
@@ -35,13 +32,13 @@ package struct Grudge: Equatable, Sendable {
     switch shape {
     case .one:
       nodes.swapAt(0, Int.random(in: nodes.indices, using: &random))
-      links = Self.cut(nodes, behind: 1)
+      links = Self.cut(nodes, after: 1)
     case .majority:
       nodes.shuffle(using: &random)
-      links = Self.cut(nodes, behind: nodeCount / 2)
+      links = Self.cut(nodes, after: nodeCount / 2)
     case .minorityThird:
       nodes.shuffle(using: &random)
-      links = Self.cut(nodes, behind: NodeTarget.minorityThird(of: nodeCount))
+      links = Self.cut(nodes, after: NodeTarget.minorityThird(of: nodeCount))
     case .majoritiesRing: links = Self.majoritiesRing(nodeCount, random: &random)
     }
   }
@@ -53,7 +50,7 @@ package struct Grudge: Equatable, Sendable {
   }
 
   /// The links between the first so many nodes and the others, both ways (`complete-grudge`).
-  private static func cut(_ nodes: [Int], behind count: Int) -> Links {
+  private static func cut(_ nodes: [Int], after count: Int) -> Links {
     var links = Links(endpointCount: nodes.count)
     for one in nodes.prefix(count) {
       for other in nodes.dropFirst(count) { links.insert(between: one, and: other) }

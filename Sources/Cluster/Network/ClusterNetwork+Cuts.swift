@@ -33,12 +33,4 @@ extension ClusterNetwork {
     settleAll(at: time)
     cuts.heal(cause)
   }
-
-  /// Whether what is sent from one endpoint to another is lost now.
-  package func isCut(from source: Endpoint, to destination: Endpoint) -> Bool {
-    guard let source = endpoints.number(of: source),
-      let destination = endpoints.number(of: destination)
-    else { return false }
-    return cuts.isCut(source * endpoints.count + destination)
-  }
 }

@@ -29,10 +29,8 @@ package struct ClusterNetwork: ~Copyable {
     package let line: RawSpan
     package let source: Endpoint
     package let destination: Endpoint
-    package let kind: MessageKind
     /// What its sender gave with it.
     package let tag: UInt64
-    package let sentAt: Instant
     /// When it arrived, which may be before it was fetched.
     package let arrivedAt: Instant
 
@@ -41,9 +39,7 @@ package struct ClusterNetwork: ~Copyable {
       self.line = line
       source = packet.source
       destination = packet.destination
-      kind = packet.kind
       tag = packet.tag
-      sentAt = packet.sentAt
       arrivedAt = packet.arrivedAt
     }
   }
@@ -52,7 +48,7 @@ package struct ClusterNetwork: ~Copyable {
   package let endpoints: EndpointNumbers
   package var counts: NetworkCounts
   /// What became of messages between nodes, and between nodes and services.
-  package private(set) var log: DeliveryLog
+  package private(set) var log = DeliveryLog()
 
   var cuts: Cuts
   private var latency: LatencyDraw
@@ -79,7 +75,6 @@ package struct ClusterNetwork: ~Copyable {
     self.options = options
     endpoints = EndpointNumbers(nodeCount: options.nodeCount)
     counts = NetworkCounts(nodeCount: options.nodeCount)
-    log = DeliveryLog()
     cuts = Cuts(endpointCount: endpoints.count)
     isDown = Array(repeating: false, count: endpoints.count)
     var seeds = SplitMix64(seed: seed)

@@ -45,9 +45,6 @@ package struct DeliveryLog: Sendable {
     self.tailCountMax = tailCountMax
   }
 
-  /// How many messages have ended.
-  package var count: Int { head.count + tailCount }
-
   /// What is kept, in the order in which it was found to have ended.
   package var entries: [Entry] {
     let oldest = tailCount % tailCountMax

@@ -13,8 +13,6 @@ package struct Links: Equatable, Sendable {
 
   package var isEmpty: Bool { !contained.contains(true) }
 
-  package var count: Int { contained.reduce(0) { $0 + ($1 ? 1 : 0) } }
-
   package func contains(from source: Int, to destination: Int) -> Bool {
     contained[place(source, destination)]
   }

@@ -17,7 +17,7 @@ struct MessageStore: ~Copyable {
   private static var leastRoomByteCount: Int { 64 }
 
   private var base: UnsafeMutableRawPointer
-  private var capacity: Int
+  private(set) var capacity: Int
   /// Up to where rooms have been cut.
   private var end = 0
   /// For each size of room, as a power of two, where rooms are free.
@@ -37,9 +37,6 @@ struct MessageStore: ~Copyable {
     // SAFETY: this is the only owner, its life ends here, and `base` came from malloc or realloc.
     unsafe free(base)
   }
-
-  /// How many bytes the block has.
-  var footprint: Int { capacity }
 
   mutating func insert(_ line: RawSpan) -> Place {
     let byteCount = line.byteCount

@@ -18,11 +18,6 @@ package struct MessageCounts: Equatable, Sendable {
 
   package init() {}
 
-  /// What is neither delivered nor lost.
-  package var inFlight: Int {
-    sent + duplicated - delivered - lostToCuts - lostByChance - lostToKills
-  }
-
   package var hasLosses: Bool { lostToCuts + lostByChance + lostToKills > 0 }
 
   mutating func count(_ event: MessageEvent) {

@@ -48,12 +48,21 @@ package struct NodeProcess: ~Copyable {
       self.systemSeconds = systemSeconds
       self.peakMemoryByteCount = peakMemoryByteCount
     }
+
+    /// The sums of the times, and the greater of the peaks.
+    package func adding(_ other: Usage) -> Usage {
+      let peak = max(peakMemoryByteCount ?? 0, other.peakMemoryByteCount ?? 0)
+      return Usage(
+        userSeconds: userSeconds + other.userSeconds,
+        systemSeconds: systemSeconds + other.systemSeconds,
+        peakMemoryByteCount: peak > 0 ? peak : nil)
+    }
   }
 
   private var ending: Ending?
   /// The greatest peak of memory that was seen while the node lived.
   private var peakMemoryByteCount = 0
-  /// The bench's own peak when the node began to run its own program; see `peakMemory`.
+  /// The bench's own peak when the node began to run its own program; see `wait`.
   private let peakOfParent: Int
 
   /// Held while a node is started.
@@ -120,7 +129,7 @@ package struct NodeProcess: ~Copyable {
   package mutating func end() -> Ending {
     if let ending { return ending }
     notePeakMemory()
-    let others = ProcessGroup.usage(of: processID, without: processID)
+    let others = ProcessGroup.usageOfFollowers(in: processID)
     kill(-processID, SIGKILL)
     let result = wait(others)
     ending = result
@@ -153,7 +162,7 @@ package struct NodeProcess: ~Copyable {
     return ProcessGroup.processorSeconds(of: processID)
   }
 
-  private func wait(_ others: ProcessGroup.Usage) -> Ending {
+  private func wait(_ others: Usage) -> Ending {
     var status: Int32 = 0
     var usage = rusage()
     var result: pid_t
@@ -164,25 +173,18 @@ package struct NodeProcess: ~Copyable {
     guard result == processID else {
       return Ending(cause: .signal(SIGKILL), usage: Usage())
     }
+    // A child shares the bench's memory until it runs its own program, so wait4(2) reports at least the
+    // bench's peak of that time. Only a higher figure is the node's.
+    let reported = System.byteCount(ofPeak: usage.ru_maxrss)
+    let own = Usage(
+      userSeconds: usage.ru_utime.seconds, systemSeconds: usage.ru_stime.seconds,
+      peakMemoryByteCount: max(peakMemoryByteCount, reported > peakOfParent ? reported : 0))
     // The macros WIFEXITED, WEXITSTATUS and WTERMSIG are not imported: the low seven bits are the
     // signal, the next eight the status.
     let signal = status & 0x7F
     return Ending(
       cause: signal == 0 ? .exit(status: status >> 8 & 0xFF) : .signal(signal),
-      usage: Usage(
-        userSeconds: usage.ru_utime.seconds + others.userSeconds,
-        systemSeconds: usage.ru_stime.seconds + others.systemSeconds,
-        peakMemoryByteCount: peakMemory(System.byteCount(ofPeak: usage.ru_maxrss), others)))
-  }
-
-  /// The peak of memory, from what was seen and what wait4(2) says.
-  ///
-  /// A child shares the memory of the bench until it runs its own program, and what wait4(2) says is
-  /// not less than what the bench had then. What is more can only be the node's.
-  private func peakMemory(_ reported: Int, _ others: ProcessGroup.Usage) -> Int? {
-    let peak = max(
-      peakMemoryByteCount, others.peakMemoryByteCount, reported > peakOfParent ? reported : 0)
-    return peak > 0 ? peak : nil
+      usage: own.adding(others))
   }
 }
 

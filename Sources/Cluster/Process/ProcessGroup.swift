@@ -9,14 +9,6 @@ import Platform
 /// A node may be a wrapper that starts the program which does the work: all of them are in the group
 /// that the first one leads, and what is asked of the node is asked of all of them.
 package enum ProcessGroup {
-  /// What the processes of a group have used so far.
-  package struct Usage: Equatable, Sendable {
-    package var userSeconds = 0.0
-    package var systemSeconds = 0.0
-    /// The peak of resident memory of the largest of them, in bytes.
-    package var peakMemoryByteCount = 0
-  }
-
   /// The processes of a group, the leader included.
   ///
   /// It makes a system call for each process of the machine.
@@ -40,17 +32,15 @@ package enum ProcessGroup {
     return numbers
   }
 
-  /// What the members of a group, but for one, have used, with what their own children had used that
-  /// they have waited for.
-  package static func usage(of group: pid_t, without leader: pid_t) -> Usage {
-    var usage = Usage()
-    for process in members(of: group) where process != leader {
-      if let stat = Stat(of: process) {
-        usage.userSeconds += stat.userSeconds
-        usage.systemSeconds += stat.systemSeconds
-      }
-      usage.peakMemoryByteCount = max(
-        usage.peakMemoryByteCount, peakMemoryByteCount(of: process) ?? 0)
+  /// The usage of a group's members other than its leader, and of the children that they have waited for.
+  static func usageOfFollowers(in group: pid_t) -> NodeProcess.Usage {
+    var usage = NodeProcess.Usage()
+    for process in members(of: group) where process != group {
+      let stat = Stat(of: process)
+      usage = usage.adding(
+        NodeProcess.Usage(
+          userSeconds: stat?.userSeconds ?? 0, systemSeconds: stat?.systemSeconds ?? 0,
+          peakMemoryByteCount: peakMemoryByteCount(of: process)))
     }
     return usage
   }
@@ -112,13 +102,6 @@ package enum ProcessGroup {
   }
 
   private static func contents(of path: String) -> String? {
-    let descriptor = Paths.openFile(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { return nil }
-    defer { close(descriptor) }
-    var bytes = [UInt8](repeating: 0, count: 4096)
-    guard let count = try? Descriptor.readSome(from: descriptor, into: &bytes), count > 0 else {
-      return nil
-    }
-    return String(decoding: bytes[..<count], as: UTF8.self)
+    Paths.firstBytes(4096, of: path).map { String(decoding: $0, as: UTF8.self) }
   }
 }

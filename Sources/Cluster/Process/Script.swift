@@ -5,21 +5,26 @@ import Platform
 package enum Script {
   /// Whether a file is text: a program for another machine has zeros among its first bytes.
   package static func isText(at path: String) -> Bool {
-    beginning(of: path).map { !$0.isEmpty && !$0.contains(0) } ?? false
+    Paths.firstBytes(256, of: path).map { !$0.isEmpty && !$0.contains(0) } ?? false
   }
 
   /// The program that the first line names behind `#!`; `nil` where it names none.
   package static func interpreter(of path: String) -> String? {
-    guard let start = beginning(of: path), start.starts(with: "#!".utf8) else { return nil }
+    guard let start = Paths.firstBytes(256, of: path), start.starts(with: "#!".utf8) else {
+      return nil
+    }
     let line = start.dropFirst(2).prefix(while: { $0 != 0x0A })
     return PrintableText.of(line).split(separator: " ").first.map { String($0) }
   }
+}
 
-  private static func beginning(of path: String) -> ArraySlice<UInt8>? {
-    let descriptor = Paths.openFile(path, O_RDONLY | O_CLOEXEC)
+extension Paths {
+  /// Up to `count` bytes from the start of a file; `nil` if it cannot be read.
+  static func firstBytes(_ count: Int, of path: String) -> ArraySlice<UInt8>? {
+    let descriptor = openFile(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return nil }
     defer { close(descriptor) }
-    var bytes = [UInt8](repeating: 0, count: 256)
+    var bytes = [UInt8](repeating: 0, count: count)
     guard let count = try? Descriptor.readSome(from: descriptor, into: &bytes) else { return nil }
     return bytes[..<count]
   }

@@ -39,8 +39,7 @@ package struct InputBuffer: ~Copyable {
 
   /// What one read brought.
   package enum Filling: Equatable {
-    /// So many bytes: `latest(_:)`.
-    case bytes(Int)
+    case bytes
     /// There is nothing to read now.
     case nothing
     case endOfStream
@@ -54,7 +53,7 @@ package struct InputBuffer: ~Copyable {
       let count = unsafe read(descriptor, base + end, capacity - end)
       if count > 0 {
         end += count
-        return .bytes(count)
+        return .bytes
       }
       if count == 0 { return .endOfStream }
       if errno == EINTR { continue }
@@ -62,12 +61,6 @@ package struct InputBuffer: ~Copyable {
       throw SystemError(call: "read", number: errno)
     }
   }
-
-  /// The last so many bytes that were read.
-  ///
-  /// - Precondition: the latest read brought as many.
-  @_lifetime(borrow self)
-  package func latest(_ count: Int) -> RawSpan { bytes(end - count, end) }
 
   /// The next whole line, without its newline, and where it begins in the stream.
   @_lifetime(&self)

@@ -10,9 +10,6 @@ import Platform
 // test is over, and so is ours.
 
 extension Bench {
-  /// How long all nodes may take to answer `init` that were started again.
-  private static var restartNanoseconds: UInt64 { Load.initTimeoutNanoseconds }
-
   /// Starts the schedule of faults, with the load.
   mutating func beginFaults() {
     // A sequence of its own: the network draws from the seed, too.
@@ -23,7 +20,7 @@ extension Bench {
 
   /// Does what is due.
   mutating func injectDueFaults() {
-    while let due = schedule?.next(until: load.now) { apply(due.event) }
+    while let event = schedule?.next(until: load.now) { apply(event) }
   }
 
   /// Ends the faults of nodes that are under way, and waits until all have answered `init` that were down.
@@ -34,6 +31,8 @@ extension Bench {
   }
 
   /// Ends whatever fault is still under way.
+  ///
+  /// Maelstrom heals the network even if nothing is cut; the bench does not.
   mutating func healNetwork() {
     setTime()
     endFaults(Set(FaultKind.allCases))
@@ -42,7 +41,7 @@ extension Bench {
 
   /// Ends the faults of some kinds that are under way; none of them begins any more.
   private mutating func endFaults(_ kinds: Set<FaultKind>) {
-    _ = schedule?.end(kinds)
+    schedule?.end(kinds)
     for fault in injectedFaults where fault.end == nil && kinds.contains(fault.event.kind) {
       if let ending = fault.event.ending { apply(ending) }
     }
@@ -95,7 +94,7 @@ extension Bench {
       guardGroup(process.processID, of: node)
       nodes[node].run(process)
       load.network.setRunning(true, node: node, at: load.now)
-      nodes[node].initDeadline = clock.now() + Self.restartNanoseconds
+      nodes[node].initDeadline = clock.now() + Load.initTimeoutNanoseconds
       load.outboxes[node].removeAll()
       load.requestInitialization(of: node)
     } catch {

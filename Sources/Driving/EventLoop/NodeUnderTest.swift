@@ -76,7 +76,7 @@ struct NodeUnderTest: ~Copyable {
   /// Takes a new process in the place of one that has ended.
   mutating func run(_ process: consuming NodeProcess) {
     readLog()
-    earlierUsage = usage(self.process.end().usage)
+    earlierUsage = earlierUsage.adding(self.process.end().usage)
     self.process = process
     input = InputBuffer()
     drain = Drain()
@@ -88,21 +88,9 @@ struct NodeUnderTest: ~Copyable {
 
   /// Ends the node, and takes what is left of what it said on stderr.
   mutating func end() -> NodeProcess.Ending {
-    process.notePeakMemory()
     let ending = process.end()
     readLog()
     log.finish()
-    return NodeProcess.Ending(cause: ending.cause, usage: usage(ending.usage))
-  }
-
-  /// What all its lives have used, this one included: times added up, memory the greatest.
-  private func usage(_ latest: NodeProcess.Usage) -> NodeProcess.Usage {
-    var usage = latest
-    usage.userSeconds += earlierUsage.userSeconds
-    usage.systemSeconds += earlierUsage.systemSeconds
-    if let peak = earlierUsage.peakMemoryByteCount {
-      usage.peakMemoryByteCount = max(usage.peakMemoryByteCount ?? 0, peak)
-    }
-    return usage
+    return NodeProcess.Ending(cause: ending.cause, usage: earlierUsage.adding(ending.usage))
   }
 }

@@ -37,11 +37,6 @@ package struct WrittenFault: Equatable, Sendable {
   }
 }
 
-extension FaultKind {
-  /// Whether it strikes links between nodes.
-  fileprivate var isOfLinks: Bool { self == .partition || self == .oneWay }
-}
-
 /// How far a written run has come.
 struct WrittenProgress {
   /// How many operations were ready to begin, and since when the last of them is.

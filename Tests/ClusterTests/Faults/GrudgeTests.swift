@@ -33,7 +33,7 @@ import Testing
     ] {
       let grudges = grudges(shape, nodeCount: nodeCount)
       #expect(grudges.allSatisfy { apart($0.links) == count }, "\(shape) \(TestSeed.value)")
-      #expect(grudges.allSatisfy { $0.isEffective == (count > 0) })
+      #expect(grudges.allSatisfy { !$0.links.isEmpty == (count > 0) })
     }
   }
 
@@ -41,15 +41,6 @@ import Testing
     for shape in [Grudge.Shape.one, .majority, .minorityThird] {
       let grudges = grudges(shape, nodeCount: 7)
       #expect(Set(grudges.map { "\($0.links)" }).count >= 7, "\(shape)")
-    }
-  }
-
-  /// Of Maelstrom's partitions of two nodes, two shapes of four cut nothing; of three, one.
-  @Test(arguments: [(2, [true, true, false, false]), (3, [true, true, false, true])])
-  func someCutNothing(nodeCount: Int, areEffective: [Bool]) {
-    for (shape, isEffective) in zip(Grudge.Shape.allCases, areEffective) {
-      #expect(
-        grudges(shape, nodeCount: nodeCount).allSatisfy { $0.isEffective == isEffective })
     }
   }
 }

@@ -19,9 +19,7 @@ import Testing
       (0, []), (3, [0, 1, 2]), (4, [0, 1, 2, 3]), (6, [0, 1, 2, 3, 4, 5]),
       (7, [0, 1, 2, 3, 4, 5, 6]), (9, [0, 1, 2, 3, 6, 7, 8]), (10, [0, 1, 2, 3, 7, 8, 9]),
     ] {
-      let log = log(count)
-      #expect(log.count == count)
-      #expect(log.entries.map { Int($0.tag) } == expected)
+      #expect(log(count).entries.map { Int($0.tag) } == expected)
     }
   }
 

@@ -48,6 +48,6 @@ import Testing
       let place = store.insert(line(number, byteCount: 1 + number % 64).bytes)
       store.remove(place)
     }
-    #expect(store.footprint == 64)
+    #expect(store.capacity == 64)
   }
 }

@@ -40,9 +40,7 @@ import Testing
     network.send("b", from: .node(0), to: .node(1), at: 0)
     #expect(network.counts.byKind[kind.number].sent == 1)
     #expect(network.counts.byKind[MessageKind.other.number].sent == 1)
-    #expect(network.counts.servers.inFlight == 2)
     _ = network.arrivals(until: .distantFuture)
     #expect(network.counts.byKind[kind.number].delivered == 1)
-    #expect(network.counts.servers.inFlight == 0)
   }
 }

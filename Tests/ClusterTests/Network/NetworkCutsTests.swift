@@ -30,8 +30,6 @@ import Testing
     network.send("service", from: .service(.linearizable), to: .node(1), at: 1)
     #expect(
       network.arrivals(until: 1).map(\.text).sorted() == ["02", "10", "21", "client", "service"])
-    #expect(network.isCut(from: .node(0), to: .node(1)) == true)
-    #expect(network.isCut(from: .node(1), to: .node(0)) == false)
     #expect(network.counts.servers.lostToCuts == 1)
     #expect(network.counts.link(from: .node(0), to: .node(1))?.lostToCuts == 1)
   }
@@ -99,11 +97,12 @@ import Testing
     var network = network(.ideal, latency: 0)
     network.cut(links([(0, 1), (1, 0)]), for: .partition, at: 0)
     network.cut(links([(0, 1)]), for: .oneWay, at: 0)
-    network.heal(.partition, at: 1)
-    #expect(network.isCut(from: .node(0), to: .node(1)) == true)
-    #expect(network.isCut(from: .node(1), to: .node(0)) == false)
-    network.heal(.oneWay, at: 2)
-    #expect(network.isCut(from: .node(0), to: .node(1)) == false)
+    for (cause, texts) in [(CutCause.services, []), (.partition, ["10"]), (.oneWay, ["01", "10"])] {
+      network.heal(cause, at: 1)
+      network.send("01", from: .node(0), to: .node(1), at: 1)
+      network.send("10", from: .node(1), to: .node(0), at: 1)
+      #expect(network.arrivals(until: 1).map(\.text).sorted() == texts)
+    }
   }
 
   @Test func servicesAreCutOffBothWays() {

@@ -7,11 +7,7 @@ import Testing
 
 /// The network beside a naive one, on traffic of clients, nodes and services, with cuts, kills, losses,
 /// copies and messages held back, all at once.
-///
-/// `TWIN_RUNS` in the environment asks for more runs.
 @Suite struct NetworkNaiveTwinTests {
-  private static let runCount = Environment["TWIN_RUNS"].flatMap { Int($0) } ?? 20
-
   private func drawOptions(_ random: inout SeededGenerator) -> NetworkOptions {
     NetworkOptions(
       nodeCount: Int.random(in: 1...5, using: &random),
@@ -24,7 +20,7 @@ import Testing
 
   @Test func bothDeliverTheSameAtTheSameTimes() {
     var random = SeededGenerator()
-    for _ in 0..<Self.runCount {
+    for _ in 0..<Effort.rounds(20) {
       let options = drawOptions(&random)
       let seed = random.next()
       var network = ClusterNetwork(options, seed: seed)
@@ -98,16 +94,14 @@ import Testing
   private func checkThatNothingIsMissing(_ network: borrowing ClusterNetwork, _ twin: NaiveNetwork)
   {
     let counts = network.counts
-    let (sent, inFlight, countedInFlight) = (
-      counts.all.sent, network.inFlightCount, counts.all.inFlight
-    )
-    #expect(sent == twin.sentCount)
-    #expect(countedInFlight == inFlight)
-    let servers = counts.servers
-    let endedCount =
-      servers.delivered + servers.lostToCuts + servers.lostByChance + servers.lostToKills
-    let loggedCount = network.log.count
-    #expect(loggedCount == endedCount)
+    func endedCount(_ counts: MessageCounts) -> Int {
+      counts.delivered + counts.lostToCuts + counts.lostByChance + counts.lostToKills
+    }
+    let (all, servers) = (counts.all, counts.servers)
+    let (inFlight, loggedCount) = (network.inFlightCount, network.log.entries.count)
+    #expect(all.sent == twin.sentCount)
+    #expect(all.sent + all.duplicated == endedCount(all) + inFlight)
+    #expect(loggedCount == endedCount(servers))
     let byKind = counts.byKind.reduce(into: MessageCounts()) { $0 += $1 }
     #expect(byKind == servers)
   }

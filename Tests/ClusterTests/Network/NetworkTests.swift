@@ -175,17 +175,12 @@ import Testing
     #expect(times == times.sorted())
   }
 
-  @Test func theTagAndTheKindComeBack() throws {
+  @Test func theTagComesBack() {
     var network = network(.ideal)
-    var kinds = MessageKinds()
-    let kind = kinds.kind(ofType: Array("replicate".utf8).bytes)
-    network.send(
-      Array("a".utf8).bytes, from: .node(0), to: .node(1), at: 3, kind: kind, tag: 77)
+    network.send(Array("a".utf8).bytes, from: .node(0), to: .node(1), at: 3, tag: 77)
     let delivery = network.nextDelivery(until: .distantFuture)
     let tag = delivery?.tag
-    let theirKind = delivery?.kind
-    let sentAt = delivery?.sentAt
-    #expect(tag == 77 && theirKind == kind && sentAt == 3)
+    #expect(tag == 77)
   }
 
   @Test func whatIsSentToAClientDoesNotPass() async {
