@@ -99,7 +99,7 @@ extension Bench {
     guard load.outboxes[node].pendingCount > 0 else { return }
     guard nodes[node].isRunning else { return load.outboxes[node].removeAll() }
     guard !nodes[node].isGone, nodes[node].inputClosedAt == nil,
-      case .success = load.outboxes[node].write(to: nodes[node].process.input)
+      load.outboxes[node].write(to: nodes[node].process.input)
     else {
       // What it said before it went is still in the pipe: the end of stdout tells, or a tick.
       if nodes[node].inputClosedAt == nil { nodes[node].inputClosedAt = clock.now() }

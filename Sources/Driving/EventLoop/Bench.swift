@@ -80,15 +80,11 @@ package struct Bench: ~Copyable {
   private static func makeLoad(
     _ options: Options, _ workload: AnyWorkload, seed: UInt64
   ) throws(BenchFailure) -> Load {
-    let spools: (requests: Spool, replies: Spool)
     do {
-      spools = (try Spool(), try Spool())
+      return try Load(options, workload, seed: seed, requestSpool: Spool(), replySpool: Spool())
     } catch {
       throw BenchFailure("the temporary files cannot be made: \(error)")
     }
-    return Load(
-      options, workload, seed: seed, requestSpool: spools.requests, replySpool: spools.replies,
-      now: 0)
   }
 
   /// Starts all nodes; where one cannot be started, those before it are ended.
@@ -376,7 +372,7 @@ package struct Bench: ~Copyable {
     if load.workload.facts.readsOnceInTheEnd, nodes.count > 1 {
       return "the nodes to tell each other everything"
     }
-    return load.abandonedCount > 0 ? "replies that are late" : nil
+    return load.figures.timeoutCount > 0 ? "replies that are late" : nil
   }
 
   private mutating func readEverything() {

@@ -7,7 +7,4 @@ extension LatencyRecorder {
     count == 0
       ? quantiles.map { _ in Self.noText } : values(at: quantiles).map(Quantity.duration)
   }
-
-  /// A latency at a quantile; `nil` where none was measured.
-  package func valueIfAny(at quantile: Double) -> UInt64? { count == 0 ? nil : value(at: quantile) }
 }

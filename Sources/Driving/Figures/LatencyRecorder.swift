@@ -20,8 +20,6 @@ package struct LatencyRecorder: Sendable {
   package private(set) var count = 0
   /// The greatest value recorded, in nanoseconds, exact.
   private(set) var maximum: UInt64 = 0
-  /// The least value recorded, in nanoseconds, exact.
-  private(set) var minimum = UInt64.max
   private var sum = 0.0
 
   package init() {}
@@ -35,7 +33,6 @@ package struct LatencyRecorder: Sendable {
     count &+= 1
     sum += Double(nanoseconds)
     if nanoseconds > maximum { maximum = nanoseconds }
-    if nanoseconds < minimum { minimum = nanoseconds }
   }
 
   /// Forgets everything.
@@ -44,7 +41,6 @@ package struct LatencyRecorder: Sendable {
     for index in counters.indices { counters[index] = 0 }
     count = 0
     maximum = 0
-    minimum = .max
     sum = 0
   }
 
@@ -54,16 +50,16 @@ package struct LatencyRecorder: Sendable {
     count += other.count
     sum += other.sum
     maximum = max(maximum, other.maximum)
-    minimum = min(minimum, other.minimum)
   }
 
-  /// The least latency, in nanoseconds, that at least this share of what was recorded did not
-  /// exceed; zero when nothing was.
+  /// The least latency, in nanoseconds, that this share of the recorded ones did not exceed; `nil` if
+  /// none was recorded.
   ///
   /// Off by less than 1/1,024, and never above the maximum.
-  package func value(at quantile: Double) -> UInt64 {
-    values(at: [quantile])[0]
-  }
+  package func valueIfAny(at quantile: Double) -> UInt64? { count == 0 ? nil : value(at: quantile) }
+
+  /// The same, but zero if none was recorded.
+  package func value(at quantile: Double) -> UInt64 { values(at: [quantile])[0] }
 
   /// The latencies at several quantiles, which must rise, in one pass over the counters.
   package func values(at quantiles: [Double]) -> [UInt64] {

@@ -42,18 +42,10 @@ struct Client {
   /// What is due for it while it is busy: in an open loop alone.
   var waiting = Backlog<DueOperation>()
 
-  init(name: Int, node: Int = 0) {
-    self.name = name
-    self.node = node
-  }
-
-  /// The client that takes the place of one whose life has ended.
-  init(succeeding predecessor: Client, name: Int) {
-    self.name = name
-    node = predecessor.node
-    finalStanding = predecessor.finalStanding
-    resumesAt = predecessor.resumesAt
-    waiting = predecessor.waiting
+  /// The client that takes this one's place when its life has ended.
+  func successor(named name: Int) -> Client {
+    Client(
+      name: name, node: node, finalStanding: finalStanding, resumesAt: resumesAt, waiting: waiting)
   }
 
   /// Counts the next request.
@@ -122,7 +114,7 @@ struct Clients {
   /// Ends a client's life and puts one with a new name in its place.
   mutating func replace(_ slot: Int) {
     slotOfName[clients[slot].name] = -1
-    clients[slot] = Client(succeeding: clients[slot], name: slotOfName.count)
+    clients[slot] = clients[slot].successor(named: slotOfName.count)
     slotOfName.append(Int32(slot))
   }
 }

@@ -6,7 +6,7 @@ import Platform
 /// The load's state and its rules, apart from pipes and clocks, for all workloads: which client acts
 /// next, whose reply a line is, and what is counted.
 ///
-/// The event loop tells it the time and hands it lines; it appends requests to `requests`. A client
+/// The event loop tells it the time and hands it lines; it appends requests to `outboxes`. A client
 /// whose operation is over begins the next at once (closed loop), or waits until one of its own is
 /// due (open loop; see Load+OpenLoop.swift). Reading a reply and appending the next request allocates
 /// nothing once warm, but for what a workload draws.
@@ -75,21 +75,19 @@ package struct Load: ~Copyable {
   private(set) var suspendedNodes: [Bool]
   /// How many clients have a request under way.
   var outstandingCount = 0
-  /// Requests that clients gave up waiting for; their replies may still come.
-  var abandonedCount = 0
   var figures: LoadFigures
   var timeline: Timeline
   /// How many clients take part in the final phase, once it has begun.
   var finalReaderCount = 0
 
-  private(set) var now: Instant
+  private(set) var now: Instant = 0
   private(set) var latestStamp: Int64 = -1
   /// The time by which replies are late.
-  private var patience: Instant
+  private var patience: Instant = 0
   /// When nodes were last seen at work by a run in haste, by the same clock.
   var nodesWorkedAt: Instant = 0
-  private(set) var startedAt: Instant
-  private(set) var endsAt: Instant
+  private(set) var startedAt: Instant = 0
+  private(set) var endsAt = Instant.distantFuture
   var begunCount = 0
   var writtenProgress = WrittenProgress()
   /// The operations of an open loop that have been given to clients, and those that still wait.
@@ -98,7 +96,7 @@ package struct Load: ~Copyable {
 
   init(
     _ options: Options, _ workload: AnyWorkload, seed: UInt64, requestSpool: Spool,
-    replySpool: Spool, now: Instant
+    replySpool: Spool
   ) {
     self.options = options
     nodes = NodeNames(count: options.nodeCount)
@@ -108,10 +106,6 @@ package struct Load: ~Copyable {
     reply = ReadReply(workload.replyFormat)
     self.requestSpool = requestSpool
     self.replySpool = replySpool
-    self.now = now
-    patience = now
-    startedAt = now
-    endsAt = .distantFuture
     clients = Clients(
       count: options.clientCount, nodeCount: nodes.count, hasSetup: hasSetup)
     workload.makeClients(clients.count)
@@ -127,8 +121,8 @@ package struct Load: ~Copyable {
     holding = Holding(options.held)
     delaysClients = options.network.delaysClients
     writer = RequestWriter(to: nodes)
-    figures = LoadFigures(of: workload.facts.kindNames, startedAt: now)
-    timeline = Timeline(kindCount: workload.facts.kindNames.count, start: now)
+    figures = LoadFigures(of: workload.facts.kindNames, startedAt: 0)
+    timeline = Timeline(kindCount: workload.facts.kindNames.count, start: 0)
   }
 
   // MARK: Phases
@@ -363,7 +357,6 @@ package struct Load: ~Copyable {
       guard isOverdue(slot, drainedAt: drainedAt) else { continue }
       figures.timeoutCount += 1
       failures.addUnanswered(failedRequest(slot))
-      abandonedCount += 1
       endOperation(slot, outcome: workload.outcome(slot, false))
       becomeIdle(slot)
     }

@@ -25,16 +25,6 @@ package struct Assertion: Equatable, Sendable {
     case greater = ">"
     case greaterOrEqual = ">="
     case equal = "=="
-
-    func holds(_ left: Double, _ right: Double) -> Bool {
-      switch self {
-      case .less: left < right
-      case .lessOrEqual: left <= right
-      case .greater: left > right
-      case .greaterOrEqual: left >= right
-      case .equal: left == right
-      }
-    }
   }
 
   /// The condition as it was written.
@@ -52,5 +42,13 @@ package struct Assertion: Equatable, Sendable {
   }
 
   /// Whether the condition holds for a figure in the metric's own unit.
-  package func holds(for value: Double) -> Bool { comparison.holds(value, bound) }
+  package func holds(for value: Double) -> Bool {
+    switch comparison {
+    case .less: value < bound
+    case .lessOrEqual: value <= bound
+    case .greater: value > bound
+    case .greaterOrEqual: value >= bound
+    case .equal: value == bound
+    }
+  }
 }

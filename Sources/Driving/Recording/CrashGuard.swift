@@ -32,8 +32,7 @@ enum CrashGuard {
 
   /// The load's thread, while it runs.
   private static let loadThread = Atomic<UInt>(0)
-  /// Where the main thread waits, and the end to which the number of a signal is written.
-  private static let readEnd = Atomic<Int32>(-1)
+  /// The pipe on which the main thread waits for the number of a signal.
   private static let writeEnd = Atomic<Int32>(-1)
 
   /// Runs `body` on a thread of its own to its end, or until it crashes.
@@ -44,7 +43,6 @@ enum CrashGuard {
   /// - Throws: `SystemError` when there can be no such thread.
   static func run(_ body: @escaping () -> Void) throws(SystemError) -> Int32? {
     let pipe = try PipeEnds()
-    readEnd.store(pipe.readEnd, ordering: .relaxed)
     writeEnd.store(pipe.writeEnd, ordering: .relaxed)
     listen()
 

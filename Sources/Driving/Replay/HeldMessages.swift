@@ -59,7 +59,7 @@ package struct Holding {
   /// For how long nothing must have happened before one goes on.
   fileprivate static let quietNanoseconds = 30_000_000
 
-  fileprivate var random: SplitMix64
+  fileprivate var random = SplitMix64(seed: 0)
   fileprivate var waiting: [Waiting] = []
   fileprivate var latestAt: Instant = 0
   fileprivate var counts: [HeldMessage.Way: Int] = [:]
@@ -69,11 +69,7 @@ package struct Holding {
   fileprivate var held: [Int] = []
 
   init(_ messages: HeldMessages?) {
-    if case .some(_, let seed)? = messages {
-      random = SplitMix64(seed: seed)
-    } else {
-      random = SplitMix64(seed: 0)
-    }
+    if case .some(_, let seed)? = messages { random = SplitMix64(seed: seed) }
   }
 
   /// Whether some message waits.
@@ -134,10 +130,8 @@ extension Load {
     else { return }
     holding.waiting.removeFirst()
     holding.latestAt = now
-    scratch.removeAll()
-    scratch.append(first.line.bytes)
     network.send(
-      &scratch, from: first.message.way.source, to: first.message.way.destination, at: now,
+      first.line.bytes, from: first.message.way.source, to: first.message.way.destination, at: now,
       kind: first.kind, tag: first.tag)
   }
 }

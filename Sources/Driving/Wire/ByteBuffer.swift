@@ -132,21 +132,19 @@ struct ByteBuffer: ~Copyable {
   }
 
   /// Writes what waits to a descriptor that does not block.
-  /// - Returns: how many bytes went, or the error number of write(2).
-  mutating func write(to descriptor: Int32) -> Result<Int, SystemError> {
-    var total = 0
+  /// - Returns: false if the descriptor takes no more, as when its reader has closed it.
+  mutating func write(to descriptor: Int32) -> Bool {
     while writtenCount < count {
       do throws(SystemError) {
         let written = try writeSome(to: descriptor)
         writtenCount += written
-        total += written
       } catch {
         if error.number == EINTR { continue }
-        return error.number == EAGAIN ? .success(total) : .failure(error)
+        return error.number == EAGAIN
       }
     }
     removeAll()
-    return .success(total)
+    return true
   }
 
   private func writeSome(to descriptor: Int32) throws(SystemError) -> Int {

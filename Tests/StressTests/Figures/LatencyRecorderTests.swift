@@ -46,7 +46,6 @@ import Testing
           "\(quantile): \(read), exactly \(exact); SEED=\(TestSeed.value)")
       }
       #expect(recorder.value(at: 1) == values.last)
-      #expect(recorder.minimum == values.first)
       #expect(recorder.count == 5000)
     }
   }
@@ -79,7 +78,7 @@ import Testing
     first.add(second)
     let quantiles = [0.01, 0.5, 0.99, 1]
     #expect(first.values(at: quantiles) == both.values(at: quantiles))
-    #expect(first.count == both.count && first.minimum == both.minimum && first.mean == both.mean)
+    #expect(first.count == both.count && first.mean == both.mean)
     first.reset()
     #expect(first.count == 0 && first.value(at: 1) == 0)
   }

@@ -52,7 +52,7 @@ struct AnsweredRun {
   func complaint(seed: UInt64 = 1) -> String? {
     var load = Load(
       options, options.makeWorkload(seed: seed), seed: 1, requestSpool: spools.requests,
-      replySpool: spools.replies, now: 0)
+      replySpool: spools.replies)
     load.beginMainPhase(at: 0)
     load.beginDue()
     var now: Instant = 0

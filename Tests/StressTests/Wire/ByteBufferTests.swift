@@ -1,4 +1,5 @@
 import Libc
+import TestSupport
 import Testing
 
 @testable import Platform
@@ -42,26 +43,6 @@ import Testing
     #expect(buffer.pendingCount == 11)
   }
 
-  @Test func whatAPipeDoesNotTakeNowIsWrittenLater() throws {
-    let pipe = try PipeEnds()
-    defer { pipe.close() }
-    _ = fcntl(pipe.writeEnd, F_SETFL, O_NONBLOCK)
-    var buffer = ByteBuffer()
-    for number in 0..<50_000 { buffer.append(decimal: number % 10) }
-    for _ in 0..<50_000 { buffer.append("end") }
-    let length = buffer.pendingCount
-    var read = [UInt8](repeating: 0, count: 4096)
-    var received = 0
-    var written = 0
-    while received < length {
-      written += try buffer.write(to: pipe.writeEnd).get()
-      #expect(buffer.pendingCount == length - written)
-      received += Glibc.read(pipe.readEnd, &read, read.count)
-    }
-    #expect(written == length)
-    #expect(buffer.count == 0)
-  }
-
   @Test func aNewlineIsTakenBack() {
     var buffer = ByteBuffer()
     buffer.append("line\n")
@@ -82,17 +63,18 @@ import Testing
       buffer.append(decimal: number)
       expected += Array(String(number).utf8)
       guard buffer.pendingCount > 100_000 else { continue }
-      _ = try buffer.write(to: pipe.writeEnd).get()
+      #expect(buffer.write(to: pipe.writeEnd) == true)
       received += piece[..<Glibc.read(pipe.readEnd, &piece, piece.count)]
     }
     #expect(buffer.pendingCount > 0 && buffer.count < 400_000)
     let latest = buffer.latest(5).copy
     #expect(latest == Array("99999".utf8))
     while received.count < expected.count {
-      _ = try buffer.write(to: pipe.writeEnd).get()
+      #expect(buffer.write(to: pipe.writeEnd) == true)
       received += piece[..<Glibc.read(pipe.readEnd, &piece, piece.count)]
     }
     #expect(received == expected)
+    #expect(buffer.count == 0)
   }
 
   @Test func aClosedPipeIsAnError() throws {
@@ -100,11 +82,13 @@ import Testing
     let pipe = try PipeEnds()
     close(pipe.readEnd)
     defer { close(pipe.writeEnd) }
-    var buffer = ByteBuffer()
-    buffer.append("x")
-    #expect(throws: SystemError(call: "write", number: EPIPE)) {
-      try buffer.write(to: pipe.writeEnd).get()
+    // A process that another test is starting may hold the other end for a moment.
+    let hasFailed = eventually {
+      var buffer = ByteBuffer()
+      buffer.append("x")
+      return !buffer.write(to: pipe.writeEnd)
     }
+    #expect(hasFailed)
   }
 }
 

@@ -10,7 +10,7 @@ extension Load {
   init(_ options: Options, seed: UInt64 = 1, at now: Instant = 0) throws {
     self.init(
       options, AnyWorkload(KafkaWorkload(options.kafka, options.keys, seed: seed)), seed: seed,
-      requestSpool: try Spool(), replySpool: try Spool(), now: 0)
+      requestSpool: try Spool(), replySpool: try Spool())
     beginMainPhase(at: now)
   }
 
