@@ -59,7 +59,7 @@ package struct MessageTeller {
   /// The first messages that a node sent to other nodes and to services after a time, or got from them.
   package func messages(of node: Int, from start: Int64, until end: Int64) -> [ExplainedLine] {
     var messages: [ExplainedLine] = []
-    for entry in log[firstPlace(since: Instant(nanoseconds: UInt64(max(start, 0))))...]
+    for entry in log[firstPlace(since: instant(start))...]
     where source(of: entry) == node || destination(of: entry) == node {
       let isLater = Int64(clamping: entry.sentAt.nanoseconds) > end
       if isLater || messages.count == Self.unansweredCountMax { break }
@@ -71,23 +71,22 @@ package struct MessageTeller {
   private func tell(in explanation: inout Explanation) {
     let nodes = Set(explanation.lines.map(\.node))
     guard let first = explanation.lines.first, let last = explanation.lines.last else { return }
-    let time =
-      Instant(
-        nanoseconds: UInt64(max(first.time, 0)))...Instant(
-        nanoseconds: UInt64(max(last.time, 0)))
-    var subjects: Set<Subject> = []
-    var told: [Int: ExplainedLine] = [:]
+    let time = instant(first.time)...instant(last.time)
+    var subjects: [Subject] = []
+    /// For each message that is told, the index of its subject.
+    var told: [Int: Int] = [:]
     for line in explanation.lines {
-      guard let subject = line.subject, subjects.insert(subject).inserted else { continue }
+      guard let subject = line.subject, !subjects.contains(subject) else { continue }
       for place in news(of: subject, from: line, to: nodes, until: time.upperBound)
       where told[place] == nil {
-        told[place] = explain(log[place], subject)
+        told[place] = subjects.count
       }
+      subjects.append(subject)
     }
     // What happened at one node, and reached no other node, is explained without them.
     guard nodes.count > 1 || !told.isEmpty else { return }
     let places = told.keys.sorted(on: \.self).prefix(Self.toldCountMax)
-    explanation.lines += places.compactMap { told[$0] }
+    explanation.lines += places.map { explain(log[$0], told[$0].map { subjects[$0] }) }
     // The sort is stable.
     explanation.lines = explanation.lines.sorted(on: \.time)
     explanation.surroundings = surroundings(of: Set(places), among: nodes, in: time)
@@ -111,19 +110,18 @@ package struct MessageTeller {
   private func source(of entry: DeliveryLog.Entry) -> Int { Int(entry.link) / endpoints.count }
   private func destination(of entry: DeliveryLog.Entry) -> Int { Int(entry.link) % endpoints.count }
 
-  /// How a node or service came to know of a value.
-  private struct Knowledge {
-    let since: Instant
-    /// The message that brought it; `nil` for the node that was asked to take it.
-    let message: Int?
-  }
+  private func instant(_ time: Int64) -> Instant { Instant(nanoseconds: UInt64(max(time, 0))) }
 
   /// The messages by which a value came to some nodes and to services, or would have.
   private func news(
     of subject: Subject, from line: ExplainedLine, to nodes: Set<Int>, until end: Instant
-  ) -> [Int] {
-    let start = Instant(nanoseconds: UInt64(max(line.time, 0)))
-    var knowledge = [line.node: Knowledge(since: start, message: nil)]
+  ) -> Set<Int> {
+    let start = instant(line.time)
+    /// By receiver, the message that brought the value first.
+    var arrivals: [Int: Int] = [:]
+    func knownSince(_ party: Int) -> Instant {
+      party == line.node ? start : arrivals[party].map { log[$0].endedAt } ?? .distantFuture
+    }
     /// By receiver, the first message that named the value and was lost, and the first of all to a cut.
     var losses: [Int: Int] = [:]
     var cuts: [Int: Int] = [:]
@@ -132,30 +130,29 @@ package struct MessageTeller {
       let entry = log[place]
       guard entry.sentAt <= end, readCount < Self.readCountMax else { break }
       let destination = destination(of: entry)
-      guard let known = knowledge[source(of: entry)], known.since <= entry.sentAt else { continue }
-      let later = knowledge[destination]
-      if let later, later.since <= entry.sentAt { continue }
+      guard knownSince(source(of: entry)) <= entry.sentAt, entry.sentAt < knownSince(destination)
+      else { continue }
       if entry.fate == .lostToCut, cuts[destination] == nil { cuts[destination] = place }
       if entry.fate != .arrived, losses[destination] != nil { continue }
       readCount += 1
       guard let text = text(of: entry), subject.find(in: text) != nil else { continue }
       if entry.fate != .arrived {
         losses[destination] = place
-      } else if later.map({ entry.endedAt < $0.since }) ?? true {
-        knowledge[destination] = Knowledge(since: entry.endedAt, message: place)
+      } else if entry.endedAt < knownSince(destination) {
+        arrivals[destination] = place
       }
     }
     var told: Set<Int> = []
     let others = nodes.count == 1 ? Set(losses.keys).union(cuts.keys) : nodes
     for party in others.union(endpoints.nodeCount..<endpoints.count) where party != line.node {
-      var next = knowledge[party]?.message
+      var next = arrivals[party]
       while let place = next, told.insert(place).inserted {
-        next = knowledge[source(of: log[place])]?.message
+        next = arrivals[source(of: log[place])]
       }
-      let loss = losses[party] ?? (knowledge[party] == nil ? cuts[party] : nil)
+      let loss = losses[party] ?? (arrivals[party] == nil ? cuts[party] : nil)
       if let loss { told.insert(loss) }
     }
-    return told.sorted(on: \.self)
+    return told
   }
 
   private func firstPlace(since time: Instant) -> Int {

@@ -29,7 +29,7 @@ package struct HeldMessage: Hashable, Sendable {
   package init?(_ text: String, between nodes: NodeNames) {
     let words = text.split(separator: " ").map(String.init)
     guard words.count == 3, let source = nodes.node(named: Array(words[0].utf8).bytes),
-      let number = Int(words[2]), number > 0
+      let number = parsedInteger(Array(words[2].utf8)), number > 0
     else { return nil }
     let node = nodes.node(named: Array(words[1].utf8).bytes).map(Endpoint.node)
     guard let destination = node ?? Services.Name(rawValue: words[1]).map(Endpoint.service) else {

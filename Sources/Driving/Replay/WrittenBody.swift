@@ -51,7 +51,7 @@ package struct WrittenBody: Equatable, Sendable {
   static let numbers = 0...1_000_000
 
   package static func integer(_ text: [UInt8], in range: ClosedRange<Int> = numbers) -> Int? {
-    Int(String(decoding: text, as: UTF8.self)).flatMap { range.contains($0) ? $0 : nil }
+    parsedInteger(text).flatMap { range.contains($0) ? $0 : nil }
   }
 
   /// A key's name in quotes, which is its number.

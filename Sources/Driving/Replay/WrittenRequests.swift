@@ -32,9 +32,10 @@ extension EchoWorkload {
   ) -> Request? {
     let words = String(decoding: body["echo"] ?? [], as: UTF8.self)
     guard body.type == "echo", words.hasPrefix("\"Please echo "), words.hasSuffix("\""),
-      let number = UInt32(words.dropFirst(13).dropLast())
+      let number = WrittenBody.integer(
+        Array(words.dropFirst(13).dropLast().utf8), in: 0...Int(UInt32.max))
     else { return nil }
-    return begin(number, by: &client, at: time)
+    return begin(UInt32(number), by: &client, at: time)
   }
 }
 

@@ -86,10 +86,10 @@ enum FoundationLimits {
   }
 
   /// The UTF-16 code unit of the escape that begins at `index`; 0 when there is none.
-  private static func unit(_ bytes: [UInt8], at index: Int) -> UInt32 {
+  private static func unit(_ bytes: [UInt8], at index: Int) -> Int {
     guard index + 6 <= bytes.count, bytes[index] == UInt8(ascii: "\\"),
       bytes[index + 1] == UInt8(ascii: "u")
     else { return 0 }
-    return UInt32(String(decoding: bytes[index + 2..<index + 6], as: UTF8.self), radix: 16) ?? 0
+    return parsedInteger(Array(bytes[index + 2..<index + 6]), radix: 16) ?? 0
   }
 }

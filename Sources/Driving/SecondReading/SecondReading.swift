@@ -85,14 +85,14 @@ package struct SecondReading: Sendable {
     guard let name = name as? String else { return .stranger }
     if let node = nodes.firstIndex(of: name) { return .node(node) }
     if let service = Services.Name(rawValue: name) { return .service(service) }
-    guard name.first == "c", let number = number(name.dropFirst()) else { return .stranger }
+    guard name.first == "c", let number = number(String(name.dropFirst())) else { return .stranger }
     return .client(number)
   }
 
   /// The number that is written like this: digits alone, and no zero before others.
-  static func number(_ text: some StringProtocol) -> Int? {
-    guard text.utf8.count <= 18, text.utf8.allSatisfy({ 0x30...0x39 ~= $0 }),
-      let number = Int(text), String(number) == text
+  static func number(_ text: String) -> Int? {
+    guard text.utf8.count <= 18, let number = parsedInteger(Array(text.utf8)), number >= 0,
+      String(number) == text
     else { return nil }
     return number
   }

@@ -38,9 +38,7 @@ extension RefusedReply {
     for (key, list) in ObjectMember.all(of: keys.bytes) {
       for record in ObjectMember.elements(of: list.bytes) {
         let pair = ObjectMember.elements(of: record.bytes)
-        let isRight =
-          pair.count == 2 && Int64(String(decoding: pair[0], as: UTF8.self)) != nil
-        if !isRight {
+        if pair.count != 2 || parsedInteger(pair[0]) == nil {
           return "; of key \"\(PrintableText.of(key, byteCountMax: 40))\" it has "
             + "\(PrintableText.of(record, byteCountMax: 60))"
         }

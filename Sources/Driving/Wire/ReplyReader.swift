@@ -243,7 +243,7 @@ struct ReplyReader {
     let digits = scanner.bytes.extracting(slice)
     // Eighteen digits without a sign need no look at overflow: nearly every number.
     if let number = Self.canonicalNumber(digits) { return Int64(number) }
-    return Int64(String(decoding: digits.copy, as: UTF8.self))
+    return parsedInteger(digits.copy).map { Int64($0) }
   }
 
   /// The number whose decimal form these bytes are: digits, and no zero before others.

@@ -116,14 +116,15 @@ extension KafkaWorkload {
   ) {
     let body = ObjectMember.value("body", of: line.bytes) ?? []
     let offsets = ObjectMember.value("offsets", of: body.bytes) ?? []
-    var told: [String: Int64] = [:]
-    for (key, offset) in ObjectMember.all(of: offsets.bytes) {
-      told[key] = Int64(String(decoding: offset, as: UTF8.self))
+    var told: [Int: Int] = [:]
+    for (name, offset) in ObjectMember.all(of: offsets.bytes) {
+      guard let key = ReplyReader.canonicalNumber(Array(name.utf8).bytes) else { continue }
+      told[key] = parsedInteger(offset)
     }
     // A client reads on behind what it committed.
     let kinds = client.committed.compactMap { position -> ProtocolFaultKind? in
-      guard let offset = told[String(position.key)] else { return .forgottenCommit }
-      return offset < position.offset - 1 ? .lowerCommit : nil
+      guard let offset = told[position.key] else { return .forgottenCommit }
+      return Int64(offset) < position.offset - 1 ? .lowerCommit : nil
     }
     client.committed.removeAll()
     faults += ProtocolFaultKind.ofCommits.filter { kinds.contains($0) }

@@ -28,9 +28,9 @@ package struct ConsistencyModels: Equatable, Sendable {
   /// Maelstrom wants a blank on either side of a comma.
   package init?(_ text: String) {
     let names = text.split(separator: ",", omittingEmptySubsequences: false).map { word in
-      String(word.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
+      String(word.drop { $0 == " " }).withoutTrailingSpaces
     }
-    let models = names.compactMap { ConsistencyModel(rawValue: $0) ?? Self.implied[$0] }
+    let models = names.compactMap { ConsistencyModel(rawValue: $0) ?? Self.model(impliedBy: $0) }
     guard models.count == names.count, let strongest = models.max() else { return nil }
     self.init(names: names, strongest: strongest)
   }
@@ -39,34 +39,31 @@ package struct ConsistencyModels: Equatable, Sendable {
   /// is judged.
   ///
   /// Models of single objects forbid transactions nothing; here they forbid the least that there is.
-  private static let implied: [String: ConsistencyModel] = {
-    let names: [(ConsistencyModel, String)] = [
-      (
-        .readUncommitted,
-        "PL-1 strong-PL-1 strong-session-PL-1 strong-read-uncommitted "
-          + "strong-session-read-uncommitted linearizable sequential causal PRAM monotonic-reads "
-          + "monotonic-writes read-your-writes writes-follow-reads"
-      ),
-      (
-        .readCommitted,
-        "PL-2 strong-PL-2 strong-session-PL-2 strong-read-committed strong-session-read-committed "
-          + "PL-2L monotonic-view PL-MSR monotonic-snapshot-read PL-CS cursor-stability PL-2+ "
-          + "consistent-view PL-FCV forward-consistent-view PL-3U update-serializable"
-      ),
-      (.monotonicAtomicView, "PL-2.99 repeatable-read"),
-      (
-        .readAtomic,
-        "ROLA update-atomic causal-cerone prefix parallel-snapshot-isolation PL-SI snapshot-isolation "
-          + "strong-session-snapshot-isolation strong-snapshot-isolation"
-      ),
-      (.serializable, "PL-3 conflict-serializable strong-session-serializable"),
-      (.serializable, "view-serializable 1SR session-serializable"),
-      (.strictSerializable, "PL-SS strong-serializable"),
-    ]
-    var implied: [String: ConsistencyModel] = [:]
-    for (model, list) in names {
-      for name in list.split(separator: " ") { implied[String(name)] = model }
-    }
-    return implied
-  }()
+  private static let implied: [(model: ConsistencyModel, names: String)] = [
+    (
+      .readUncommitted,
+      "PL-1 strong-PL-1 strong-session-PL-1 strong-read-uncommitted "
+        + "strong-session-read-uncommitted linearizable sequential causal PRAM monotonic-reads "
+        + "monotonic-writes read-your-writes writes-follow-reads"
+    ),
+    (
+      .readCommitted,
+      "PL-2 strong-PL-2 strong-session-PL-2 strong-read-committed strong-session-read-committed "
+        + "PL-2L monotonic-view PL-MSR monotonic-snapshot-read PL-CS cursor-stability PL-2+ "
+        + "consistent-view PL-FCV forward-consistent-view PL-3U update-serializable"
+    ),
+    (.monotonicAtomicView, "PL-2.99 repeatable-read"),
+    (
+      .readAtomic,
+      "ROLA update-atomic causal-cerone prefix parallel-snapshot-isolation PL-SI snapshot-isolation "
+        + "strong-session-snapshot-isolation strong-snapshot-isolation"
+    ),
+    (.serializable, "PL-3 conflict-serializable strong-session-serializable"),
+    (.serializable, "view-serializable 1SR session-serializable"),
+    (.strictSerializable, "PL-SS strong-serializable"),
+  ]
+
+  private static func model(impliedBy name: String) -> ConsistencyModel? {
+    implied.first { $0.names.split(separator: " ").contains(name[...]) }?.model
+  }
 }
