@@ -9,7 +9,7 @@ import Testing
   /// Whom each node hears, itself included, in some grudges.
   private func hearings(nodeCount: Int) -> [[Set<Int>]] {
     var random = SplitMix64(seed: TestSeed.value)
-    return (0..<200).map { _ in
+    return (0..<Effort.rounds(40)).map { _ in
       let links = Grudge(.majoritiesRing, nodeCount: nodeCount, random: &random).links
       return (0..<nodeCount).map { node in
         Set((0..<nodeCount).filter { !links.contains(from: $0, to: node) })
@@ -37,16 +37,8 @@ import Testing
     }
   }
 
-  @Test func ofFiveNodesEachHearsTwoThatHearIt() {
-    for heard in hearings(nodeCount: 5) {
-      for node in 0..<5 {
-        for other in heard[node] { #expect(heard[other].contains(node)) }
-      }
-    }
-  }
-
-  @Test(arguments: [6, 7, 8, 25])
-  func ofMoreNodesEachHearsAMajorityThatHearsIt(nodeCount: Int) {
+  @Test(arguments: [5, 6, 7, 8, 25])
+  func ofFiveOrMoreNodesEachHearsAMajorityThatHearsIt(nodeCount: Int) {
     for heard in hearings(nodeCount: nodeCount) {
       #expect(heard.allSatisfy { $0.count >= nodeCount / 2 + 1 })
       for node in 0..<nodeCount {

@@ -5,16 +5,14 @@ import Testing
 
 /// The distributions of Maelstrom, net.clj `latency-dist`, by their moments.
 @Suite struct LatencyDrawTests {
-  private static let drawCount = 100_000
-
   private func draws(
     _ distribution: NetworkOptions.Distribution, _ delivery: NetworkOptions.Delivery,
-    mean: Double = 100, seed: UInt64
+    mean: Double = 100, count: Int = 100_000, seed: UInt64
   ) -> [Double] {
     var draw = LatencyDraw(
       NetworkOptions(
         nodeCount: 1, latency: mean, distribution: distribution, delivery: delivery), seed: seed)
-    return (0..<Self.drawCount).map { _ in Double(draw.next()) / 1e6 }
+    return (0..<count).map { _ in Double(draw.next()) / 1e6 }
   }
 
   private func moments(_ draws: [Double]) -> (mean: Double, deviation: Double) {
@@ -26,7 +24,7 @@ import Testing
   /// `constant-dist`: always x.
   @Test(arguments: NetworkOptions.Delivery.allCases)
   func constantIsTheMean(delivery: NetworkOptions.Delivery) {
-    #expect(Set(draws(.constant, delivery, mean: 7, seed: 1)) == [7])
+    #expect(Set(draws(.constant, delivery, mean: 7, count: 100, seed: 1)) == [7])
   }
 
   /// `(integer-distribution 0 (* 2 mean))`: whole milliseconds, the upper end exclusive.
@@ -61,13 +59,15 @@ import Testing
 
   @Test(arguments: NetworkOptions.Distribution.allCases)
   func noLatencyIsNone(distribution: NetworkOptions.Distribution) {
-    #expect(Set(draws(distribution, .maelstrom, mean: 0, seed: 1)) == [0])
+    #expect(Set(draws(distribution, .maelstrom, mean: 0, count: 100, seed: 1)) == [0])
   }
 
   @Test(arguments: NetworkOptions.Distribution.allCases)
   func aSeedGivesTheSameLatencies(distribution: NetworkOptions.Distribution) {
-    let first = draws(distribution, .ideal, seed: 3)
-    #expect(first == draws(distribution, .ideal, seed: 3))
-    if distribution != .constant { #expect(first != draws(distribution, .ideal, seed: 4)) }
+    let first = draws(distribution, .ideal, count: 100, seed: 3)
+    #expect(first == draws(distribution, .ideal, count: 100, seed: 3))
+    if distribution != .constant {
+      #expect(first != draws(distribution, .ideal, count: 100, seed: 4))
+    }
   }
 }

@@ -9,18 +9,13 @@ import Testing
 
   @Test func equalTypesAreOneKind() {
     var kinds = MessageKinds()
+    #expect(kind("", &kinds) == .other)
     let types = ["read", "read_ok", "cas", "reaD"]
     let first = types.map { kind($0, &kinds) }
     #expect(Set(first).count == types.count && !first.contains(.other))
     #expect(types.map { kind($0, &kinds) } == first)
     #expect(kinds.names == ["other"] + types)
     #expect(first.map { kinds.names[$0.number] } == types)
-  }
-
-  @Test func aBodyWithoutATypeIsOther() {
-    var kinds = MessageKinds()
-    #expect(kind("", &kinds) == .other)
-    #expect(kinds.names == ["other"])
   }
 
   @Test func onlySoManyAreToldApart() {

@@ -34,16 +34,8 @@ import Testing
     #expect(network.counts.link(from: .node(0), to: .node(1))?.lostToCuts == 1)
   }
 
-  /// net.clj `recv!`: partitions are looked at when a message is taken, before the sleep: one taken
-  /// before a partition starts is delivered, even if its deadline falls inside.
-  @Test func aMessageThatWasTakenBeforeThePartitionArrives() {
-    var network = network(.maelstrom)
-    network.send("taken", from: .node(0), to: .node(1), at: 0)
-    network.cut(links([(0, 1)]), at: milliseconds(1))
-    #expect(network.arrivals(until: milliseconds(100)).map(\.text) == ["taken"])
-  }
-
-  /// `recv!` again: one taken after it is lost, also if sent before.
+  /// net.clj `recv!` looks at partitions when it takes a message, before the sleep. So a message that was
+  /// taken earlier arrives, and one that was only sent earlier is lost.
   @Test func aMessageThatStillWaitsWhenThePartitionBeginsIsLost() {
     var network = network(.maelstrom)
     network.send("taken", from: .node(0), to: .node(1), at: 0)

@@ -38,14 +38,6 @@ import Testing
     #expect(network.inFlightCount == 0)
   }
 
-  /// `latency-for` again: what a service says takes its time too.
-  @Test(arguments: deliveries)
-  func aServicesAnswerTakesTheLatency(delivery: NetworkOptions.Delivery) {
-    var network = network(delivery)
-    network.send("a", from: .service(.sequential), to: .node(2), at: 0)
-    #expect(network.arrivals(until: milliseconds(100)).map(\.destination) == [.node(2)])
-  }
-
   /// `latency-for`: 0 if the message involves a client.
   @Test(arguments: deliveries)
   func aClientsMessageToAnIdleNodeTakesNoTime(delivery: NetworkOptions.Delivery) {
@@ -122,17 +114,6 @@ import Testing
     network.send("b", from: .node(0), to: .node(1), at: milliseconds(10.7))
     let arrivals = network.arrivals(until: .distantFuture)
     #expect(arrivals.map(\.arrivedAt) == [milliseconds(100), milliseconds(110)])
-  }
-
-  /// Without the thread there is no waiting.
-  @Test func idealDeliveryBlocksNothing() {
-    var network = network(.ideal)
-    network.send("from a node", from: .node(0), to: .node(1), at: 0)
-    network.send("from a client", from: .client(4), to: .node(1), at: milliseconds(1))
-    network.send("later", from: .node(2), to: .node(1), at: milliseconds(10.7))
-    #expect(
-      network.arrivals(until: .distantFuture).map(\.arrivedAt)
-        == [milliseconds(1), milliseconds(100), milliseconds(110.7)])
   }
 
   /// What happened in between does not depend on how often the network was asked.

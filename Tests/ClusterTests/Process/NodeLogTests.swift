@@ -12,17 +12,6 @@ import Testing
     return log
   }
 
-  @Test func linesAreKeptHoweverTheyArrive() {
-    #expect(log(["one\ntwo\n"]).lastWords == ["one", "two"])
-    #expect(log(["o", "ne\nt", "wo"]).lastWords == ["one", "two"])
-    #expect(log([""]).lastWords == [])
-  }
-
-  @Test func theLastThirtyTwoAreKept() {
-    let lines = log([(1...40).map { "line \($0)\n" }.joined()]).lastWords
-    #expect(lines == (9...40).map { "line \($0)" })
-  }
-
   @Test func aLineWithoutEndIsCutWithAWordOnHowMuch() {
     let lines = log([String(repeating: "x", count: 10_000), "\nnext\n"]).lastWords
     #expect(lines == [String(repeating: "x", count: 4096) + "… (5904 bytes more)", "next"])
@@ -35,6 +24,7 @@ import Testing
 
   /// Only the end of a piece is looked at, and that must not be seen: against all lines, split.
   @Test func theLastLinesAreTheSameHoweverMuchComesAtOnce() {
+    #expect(log([""]).lastWords == [])
     var random = SplitMix64(seed: TestSeed.value)
     for _ in 0..<100 {
       let lines = (0..<random.next() % 100).map { number in

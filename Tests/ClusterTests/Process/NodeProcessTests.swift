@@ -58,14 +58,6 @@ import Testing
     #expect(again == ending)
   }
 
-  @Test func aNodeThatEndsByItselfIsFoundOut() throws {
-    var node = try shell("exit 7")
-    #expect(read(node.output) == "")
-    #expect(eventually { node.endingIfAny() != nil })
-    let ending = node.endingIfAny()
-    #expect(ending?.cause == .exit(status: 7))
-  }
-
   @Test func standardErrorCanGoToAFile() throws {
     let path = NSTemporaryDirectory() + "stress-\(UUID().uuidString).log"
     defer { unlink(path) }

@@ -1,4 +1,5 @@
 import Libc
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -25,10 +26,9 @@ import Testing
       }
     }
     close(pipe.writeEnd)
-    guard case .endOfStream = try buffer.fill(from: pipe.readEnd) else {
-      Issue.record("the stream has not ended")
-      return (lines, positions, "")
-    }
+    // A process that another test is starting may hold the other end for a moment.
+    let hasEnded = try eventually { try buffer.fill(from: pipe.readEnd) == .endOfStream }
+    #expect(hasEnded)
     return (lines, positions, String(decoding: buffer.unfinishedLine.bytes.copy, as: UTF8.self))
   }
 
@@ -56,10 +56,7 @@ import Testing
     defer { pipe.close() }
     _ = fcntl(pipe.readEnd, F_SETFL, O_NONBLOCK)
     var buffer = InputBuffer()
-    guard case .nothing = try buffer.fill(from: pipe.readEnd) else {
-      Issue.record("something was read from an empty pipe")
-      return
-    }
+    #expect(try buffer.fill(from: pipe.readEnd) == .nothing)
     #expect(throws: SystemError(call: "read", number: EBADF)) { try buffer.fill(from: -1) }
   }
 }

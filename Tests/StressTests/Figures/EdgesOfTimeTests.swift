@@ -71,19 +71,22 @@ import Testing
   /// longest time limit, a clock that stands still or goes back.
   @Test(arguments: [1e-300, 0.001, 1, 1000, 1e7, 1e300])
   func aLoadGoesOnAtAnyRateWithAnyClock(rate: Double) throws {
-    var options = Options()
-    options.ratePerSecond = rate
-    options.timeLimitSeconds = 1e300
-    options.clientCount = 3
-    // Without a count, operations are drawn up to the limit of what may wait; one rate shows that.
-    if rate < 1e300 { options.operationCount = 1_000 }
-    for times in [[0, 0, 0], [5, 3, 0], [0, .max / 2, .max], [.max, 0, 7]] as [[UInt64]] {
-      var load = try KafkaLoad(options, at: Instant(nanoseconds: times[0]))
+    let last = Instant.distantFuture
+    for times in [
+      [0, 0, 0], [5, 3, 0], [0, Instant(nanoseconds: .max / 2), last], [last, 0, 7],
+    ] as [[Instant]] {
+      var load = try Load(at: times[0]) {
+        $0.ratePerSecond = rate
+        $0.timeLimitSeconds = 1e300
+        $0.clientCount = 3
+        // Without a count, a million operations are drawn, which is the most that may wait.
+        if rate < 1e300 || times[2] != last && !Effort.isExhaustive { $0.operationCount = 1_000 }
+      }
       for time in times.dropFirst() {
-        load.advance(to: Instant(nanoseconds: time), patience: Instant(nanoseconds: time))
+        load.advance(to: time)
         load.beginDue()
         _ = load.nextDueTime
-        load.giveUpOverdue(drainedAt: Instant(nanoseconds: time))
+        load.giveUpOverdue(of: 0, drainedAt: time)
       }
       load.stopBeginning()
       load.giveUpAll()

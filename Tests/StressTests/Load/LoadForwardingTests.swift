@@ -6,21 +6,11 @@ import Testing
 
 /// What nodes say to each other and to services, without processes.
 @Suite struct LoadForwardingTests {
-  private func load(
-    nodeCount: Int, _ change: (inout Options) -> Void = { _ in }
-  ) throws -> KafkaLoad {
-    var options = Options()
-    change(&options)
-    options.nodeCount = nodeCount
-    options.clientCount = nodeCount
-    return try KafkaLoad(options)
-  }
-
   /// What is written to a node because another, n0, says this.
   private func delivered(_ line: String, to node: Int, fault: ProtocolFaultKind? = nil) throws
     -> String
   {
-    var load = try load(nodeCount: 3)
+    var load = try Load(nodeCount: 3)
     let found = load.take(line)
     load.deliverDue()
     #expect(found?.kind == fault && !load.isMuted)
@@ -73,7 +63,7 @@ import Testing
   }
 
   @Test func messagesAreNumberedWithTheRequests() throws {
-    var load = try load(nodeCount: 2)
+    var load = try Load(nodeCount: 2)
     load.beginDue()
     #expect(load.outboxes[0].text.hasPrefix(#"{"id":0,"src":"c2""#))
     #expect(load.outboxes[1].text.hasPrefix(#"{"id":1,"src":"c3""#))
@@ -85,7 +75,7 @@ import Testing
 
   /// Requests and answers are messages, each with a number of its own.
   @Test func aServiceAnswersWhoAskedIt() throws {
-    var load = try load(nodeCount: 2)
+    var load = try Load(nodeCount: 2)
     let lines = [
       #"{"src":"n1","dest":"lin-kv","body":{"type":"write","key":"k","value":[1],"msg_id":5}}"#,
       #"{"src":"n1","dest":"lin-kv","body":{"type":"read","key":"k","msg_id":6}} junk"#,
@@ -93,7 +83,7 @@ import Testing
       #"{"src":"n1","dest":"lin-kv","body":{"type":"what","msg_id":8}}"#,
     ]
     for line in lines {
-      _ = load.take(InputBuffer.Line(bytes: Array(line.utf8).bytes, position: 0), of: 1)
+      _ = load.take(line)
       load.deliverDue()
     }
     #expect(
@@ -109,7 +99,7 @@ import Testing
   // MARK: The network
 
   @Test func latencyIsThatOfMessagesBetweenNodesAlone() throws {
-    var load = try load(nodeCount: 2) {
+    var load = try Load(nodeCount: 2) {
       $0.network.latency = 10
       $0.network.delivery = .ideal
     }
@@ -119,10 +109,10 @@ import Testing
     #expect(load.take(#"{"src":"n0","dest":"n1","body":{"type":"gossip"}}"#) == nil)
     load.deliverDue()
     #expect(load.outboxes[1].count == 0 && load.network.nextDeadline == 10_000_000)
-    load.advance(to: 9_999_999, patience: 0)
+    load.advance(to: 9_999_999)
     load.deliverDue()
     #expect(load.outboxes[1].count == 0)
-    load.advance(to: 10_000_000, patience: 0)
+    load.advance(to: 10_000_000)
     load.deliverDue()
     #expect(load.outboxes[1].text.contains("gossip"))
     let counts = load.networkCounts
@@ -135,13 +125,13 @@ import Testing
 
   /// Maelstrom's thread sleeps until the message is due that it has taken, whatever comes meanwhile.
   @Test func aRequestWaitsBehindAMessageAsInMaelstrom() throws {
-    var load = try load(nodeCount: 2) { $0.network.latency = 10 }
+    var load = try Load(nodeCount: 2) { $0.network.latency = 10 }
     #expect(load.take(#"{"src":"n0","dest":"n1","body":{}}"#) == nil)
     load.beginDue()
     load.deliverDue()
     #expect(load.outboxes[0].text.contains(#""src":"c2""#))
     #expect(load.outboxes[1].count == 0)
-    load.advance(to: 10_000_000, patience: 0)
+    load.advance(to: 10_000_000)
     load.deliverDue()
     let lines = load.outboxes[1].text.split(separator: "\n")
     #expect(lines.count == 2 && lines[0].contains(#""src":"n0""#))
@@ -150,14 +140,13 @@ import Testing
   }
 
   @Test func theClientsOfANodeThatIsDownRest() throws {
-    var load = try load(nodeCount: 2) { $0.kafka.crashRatio = 0 }
+    var load = try Load(nodeCount: 2)
     load.beginDue()
     load.suspend(1)
     load.giveUp(of: 1)
     #expect(load.history.count == 1 && load.history.operations[0].outcome == .info)
     #expect(load.outstandingCount == 1)
     load.outboxes[1].removeAll()
-    load.phase = .main
     load.requestInitialization(of: 1)
     // A client that does nothing but send init; c3 is replaced when it would begin an operation.
     #expect(load.clients[1].name == 3 && load.clients[1].isGone)
@@ -172,20 +161,18 @@ import Testing
 
   /// One node that says something wrong is not heard any more; the others are.
   @Test func aFaultMutesItsNodeAlone() throws {
-    var load = try load(nodeCount: 3)
+    var load = try Load(nodeCount: 3)
     let fault = load.take(
       InputBuffer.Line(bytes: Array("oops".utf8).bytes, position: 0), of: 1)
     #expect(fault?.node == "n1" && load.mutedNodes == [false, true, false])
     #expect(load.isMuted && load.isOver && !load.mayBegin)
-    var options = Options()
-    options.keepsGoing = true
-    var going = try KafkaLoad(options)
+    var going = try Load { $0.keepsGoing = true }
     _ = going.take("oops")
     #expect(going.isMuted && !going.isOver && going.mayBegin == true)
   }
 
   @Test func aGuessThatMissesBetweenNodesDoesNotStopTheGuessing() throws {
-    var load = try load(nodeCount: 2)
+    var load = try Load(nodeCount: 2)
     for _ in 0..<200 {
       _ = load.take(#"{"src":"n0","dest":"n1","body":{"type":"poll_ok","msgs":{"k":"?"}}}"#)
     }
@@ -195,7 +182,7 @@ import Testing
   // MARK: init
 
   @Test func everyNodeIsToldItsNameAndAllNames() throws {
-    var load = try load(nodeCount: 2)
+    var load = try Load(nodeCount: 2)
     load.phase = .initial
     for node in 0..<2 { load.requestInitialization(of: node) }
     for node in 0..<2 {
@@ -223,7 +210,7 @@ import Testing
       #"{"src":"n1","dest":"c1","body":{"type":"error","code":13,"in_reply_to":1}}"#,
     ])
   func anythingElseToItsClientIsNoAnswerToInit(line: String) throws {
-    var load = try load(nodeCount: 2)
+    var load = try Load(nodeCount: 2)
     load.phase = .initial
     for node in 0..<2 { load.requestInitialization(of: node) }
     #expect(load.take(line) == nil)

@@ -7,7 +7,6 @@ import Testing
 /// A load at a rate, without pipes: which client does what is a matter of the seed, not of the node.
 @Suite struct LoadOpenLoopTests {
   private struct Sent: Equatable {
-    let client: Int
     let key: Int
     let value: Int
     let due: Instant
@@ -18,19 +17,18 @@ import Testing
   /// The clock goes on in steps; after each, some of the clients that wait get an answer, chosen at
   /// random.
   private func sends(answers: UInt64, seed: UInt64 = 5) throws -> [Int: [Sent]] {
-    var options = Options()
-    options.ratePerSecond = 1000
-    options.operationCount = 400
-    options.clientCount = 7
-    options.timeLimitSeconds = 100
-    options.kafka.crashRatio = 0
-    var load = try KafkaLoad(options, seed: seed)
+    var load = try Load(seed: seed) {
+      $0.ratePerSecond = 1000
+      $0.operationCount = 400
+      $0.clientCount = 7
+      $0.timeLimitSeconds = 100
+    }
     var random = SplitMix64(seed: answers)
     var sent: [Int: [Sent]] = [:]
     var now: Instant = 0
     while load.mayBegin || load.outstandingCount > 0 {
       now = now + random.next() % 20_000_000
-      load.advance(to: now, patience: 0)
+      load.advance(to: now)
       load.beginDue()
       for slot in 0..<load.clients.count where random.next() % 3 == 0 {
         let client = load.clients[slot]
@@ -40,9 +38,11 @@ import Testing
         let state = load.kafka.clients[slot].state
         if request == .send {
           sent[client.name, default: []].append(
-            Sent(client: client.name, key: state.key, value: state.value, due: client.dueAt))
+            Sent(key: state.key, value: state.value, due: client.dueAt))
         }
-        answer(&load, request, of: client, value: state.value)
+        load.answer(
+          reply(to: request, value: state.value), client: client.name, messageID: client.messageID,
+          at: now)
       }
     }
     let (begun, waiting) = (load.begunCount, load.waitingCount)
@@ -50,20 +50,13 @@ import Testing
     return sent
   }
 
-  private func answer(
-    _ load: inout KafkaLoad, _ request: KafkaRequest, of client: Client, value: Int
-  ) {
-    let body =
-      switch request {
-      case .send: #""type":"send_ok","offset":\#(value)"#
-      case .poll: #""type":"poll_ok","msgs":{}"#
-      case .commitOffsets: #""type":"commit_offsets_ok""#
-      case .listCommittedOffsets: #""type":"list_committed_offsets_ok","offsets":{}"#
-      }
-    let line =
-      #"{"src":"n0","dest":"c\#(client.name)","body":{"in_reply_to":\#(client.messageID),\#(body)}}"#
-    load.requests.removeAll()
-    _ = load.take(line)
+  private func reply(to request: KafkaRequest, value: Int) -> String {
+    switch request {
+    case .send: #""type":"send_ok","offset":\#(value)"#
+    case .poll: #""type":"poll_ok","msgs":{}"#
+    case .commitOffsets: #""type":"commit_offsets_ok""#
+    case .listCommittedOffsets: #""type":"list_committed_offsets_ok","offsets":{}"#
+    }
   }
 
   @Test func aSeedSaysWhichClientSendsWhatWhenHoweverTheNodeAnswers() throws {

@@ -7,33 +7,22 @@ import Testing
 
 /// The load without pipes: a test hands it lines and looks at what it asks and remembers.
 @Suite struct LoadTests {
-  /// A load with its clock at 0, and a change to its options.
-  private func load(_ change: (inout Options) -> Void = { _ in }) throws -> KafkaLoad {
-    var options = Options()
-    options.clientCount = 1
-    options.kafka.crashRatio = 0
-    options.kafka.assignRatio = 0
-    change(&options)
-    return try KafkaLoad(options)
-  }
-
-  /// Answers the latest request of a client, and returns what it asks next.
-  @discardableResult
-  private func answer(
-    _ load: inout KafkaLoad, _ body: String, client: Int = 1, messageID: Int, at now: Instant = 1000
-  ) -> ProtocolFault? {
-    load.advance(to: now, patience: now)
-    load.requests.removeAll()
-    let line = #"{"src":"n0","dest":"c\#(client)","body":{"in_reply_to":\#(messageID),\#(body)}}"#
-    return load.take(line)
+  /// A load that has begun its first operations, which are sends unless `change` says otherwise.
+  private func load(_ change: (inout Options) -> Void = { _ in }) throws -> Load {
+    var load = try Load {
+      $0.kafka.assignRatio = 0
+      $0.kafka.pollRatio = 0
+      change(&$0)
+    }
+    load.beginDue()
+    return load
   }
 
   @Test func aSendIsRememberedWithItsOffsetAndTimes() throws {
-    var load = try load { $0.kafka.pollRatio = 0 }
-    load.beginDue()
+    var load = try load()
     let request = load.requests.text
     #expect(request.contains(#""type":"send","msg_id":1"#))
-    answer(&load, #""type":"send_ok","offset":5"#, messageID: 1, at: 70_000)
+    load.answer(#""type":"send_ok","offset":5"#, messageID: 1, at: 70_000)
     #expect(load.history.count == 1)
     let send = load.history.operations[0]
     #expect(send.kind == .send && send.outcome == .ok && send.offset == 5 && send.value == 1)
@@ -46,9 +35,8 @@ import Testing
 
   /// Java's reader puts U+FFFD for such bytes, so Maelstrom goes on with the reply.
   @Test func bytesThatAreNotUTF8AreNotedAndTheReplyCounts() throws {
-    var load = try load { $0.kafka.pollRatio = 0 }
-    load.beginDue()
-    load.advance(to: 1000, patience: 1000)
+    var load = try load()
+    load.advance(to: 1000)
     var line = Array(
       #"{"src":"n0","dest":"c1","body":{"in_reply_to":1,"type":"error","code":11,"#.utf8)
     line += Array(#""text":"occup"#.utf8) + [0xE9] + Array(#""}}"#.utf8)
@@ -67,12 +55,11 @@ import Testing
 
   @Test func aPollThatReturnedSomethingCommitsBeforeItIsOver() throws {
     var load = try load { $0.kafka.pollRatio = 1 }
-    load.beginDue()
     #expect(load.requests.text.contains(#""offsets":{},"type":"poll""#))
-    answer(&load, #""type":"poll_ok","msgs":{"3":[[0,1],[1,2]],"4":[]}"#, messageID: 1)
+    load.answer(#""type":"poll_ok","msgs":{"3":[[0,1],[1,2]],"4":[]}"#, messageID: 1)
     #expect(load.history.count == 0)
     #expect(load.requests.text.contains(#""offsets":{"3":1},"type":"commit_offsets","msg_id":2"#))
-    answer(&load, #""type":"commit_offsets_ok""#, messageID: 2, at: 2000)
+    load.answer(#""type":"commit_offsets_ok""#, messageID: 2, at: 2000)
     #expect(load.history.count == 1)
     #expect(load.history.operations[0].kind == .poll)
     #expect(load.history.operations[0].exchangeCount == 2)
@@ -85,14 +72,13 @@ import Testing
       $0.kafka.assignRatio = 1
       $0.keys.count = 1
     }
-    load.beginDue()
     #expect(load.requests.text.contains(#""keys":["0"],"type":"list_committed_offsets""#))
-    answer(&load, #""type":"list_committed_offsets_ok","offsets":{"0":9}"#, messageID: 1)
+    load.answer(#""type":"list_committed_offsets_ok","offsets":{"0":9}"#, messageID: 1)
     #expect(load.kafka.clients[0].state.positions == [KeyPosition(key: 0, offset: 0)])
     load.kafka.clients[0].state.positions = [
       KeyPosition(key: 0, offset: 4), KeyPosition(key: 7, offset: 2),
     ]
-    answer(&load, #""type":"list_committed_offsets_ok","offsets":{}"#, messageID: 2)
+    load.answer(#""type":"list_committed_offsets_ok","offsets":{}"#, messageID: 2)
     #expect(load.kafka.clients[0].state.positions == [KeyPosition(key: 0, offset: 4)])
   }
 
@@ -101,9 +87,8 @@ import Testing
     (22, .fail), (30, .fail), (0, .info), (13, .info), (2, .info), (1000, .info), (-1, .info),
   ])
   func anErrorIsDefiniteOrNot(code: Int, outcome: Outcome) throws {
-    var load = try load { $0.kafka.pollRatio = 0 }
-    load.beginDue()
-    let fault = answer(&load, #""type":"error","code":\#(code),"text":"no""#, messageID: 1)
+    var load = try load()
+    let fault = load.answer(#""type":"error","code":\#(code),"text":"no""#, messageID: 1)
     #expect(fault == nil)
     #expect(load.history.operations[0].outcome == outcome)
     // Where the outcome is unknown the client comes back under a new name.
@@ -111,33 +96,31 @@ import Testing
   }
 
   @Test func nobodyWaitsLongerThanFiveSeconds() throws {
-    var load = try load { $0.kafka.pollRatio = 0 }
-    load.beginDue()
-    load.advance(to: 5_000_000_000, patience: 5_000_000_000)
-    load.giveUpOverdue(drainedAt: 5_000_000_000)
+    var load = try load()
+    load.advance(to: 5_000_000_000)
+    load.giveUpOverdue(of: 0, drainedAt: 5_000_000_000)
     #expect(load.history.count == 0)
-    load.advance(to: 5_000_000_001, patience: 5_000_000_001)
+    load.advance(to: 5_000_000_001)
     // Perhaps the reply is in the pipe, and the bench has not come to it.
-    load.giveUpOverdue(drainedAt: 4_000_000_000)
+    load.giveUpOverdue(of: 0, drainedAt: 4_000_000_000)
     #expect(load.history.count == 0)
-    load.giveUpOverdue(drainedAt: 5_000_000_001)
+    load.giveUpOverdue(of: 0, drainedAt: 5_000_000_001)
     #expect(load.history.operations[0].outcome == .info)
     #expect(load.figures.timeoutCount == 1)
     #expect(load.clients[0].name == 2)
-    let fault = answer(&load, #""type":"send_ok","offset":0"#, messageID: 1, at: 6_500_000_000)
+    let fault = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 6_500_000_000)
     #expect(fault?.kind == .clientGone)
     #expect(load.isMuted && !load.mayBegin)
   }
 
   /// Its worker begins no other operation, so that the client is still there.
   @Test func aReplyThatComesAfterTheLoadMutesNoNode() throws {
-    var load = try load { $0.kafka.pollRatio = 0 }
-    load.beginDue()
+    var load = try load()
     load.stopBeginning()
-    load.advance(to: 5_000_000_001, patience: 5_000_000_001)
-    load.giveUpOverdue(drainedAt: 5_000_000_001)
+    load.advance(to: 5_000_000_001)
+    load.giveUpOverdue(of: 0, drainedAt: 5_000_000_001)
     #expect(load.clients[0].name == 1 && load.outstandingCount == 0)
-    let fault = answer(&load, #""type":"send_ok","offset":0"#, messageID: 1, at: 9_000_000_000)
+    let fault = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 9_000_000_000)
     #expect(fault?.kind == .unexpectedReply && !load.isMuted)
     #expect(fault?.detail == "its client gave up waiting for it")
   }
@@ -165,8 +148,7 @@ import Testing
       (#"{"src":"c9","dest":"c1","body":{}}"#, .unknownSource, true), ("hello", .notJSON, true),
     ] as [(String, ProtocolFaultKind, Bool)])
   func aLineThatIsNoReplyIsAFault(line: String, kind: ProtocolFaultKind, mutes: Bool) throws {
-    var load = try load { $0.kafka.pollRatio = 0 }
-    load.beginDue()
+    var load = try load()
     let fault = load.take(line)
     #expect(fault?.kind == kind)
     #expect(load.isMuted == mutes)
@@ -174,23 +156,21 @@ import Testing
 
   @Test func anOpenLoopBeginsWhatIsDueAndCountsFromThen() throws {
     var load = try load {
-      $0.kafka.pollRatio = 0
       $0.ratePerSecond = 1000
       $0.clientCount = 2
     }
-    load.beginDue()
     #expect(load.outstandingCount == 1)
     #expect(load.nextDueTime == 1_000_000)
-    load.advance(to: 5_000_000, patience: 5_000_000)
+    load.advance(to: 5_000_000)
     load.beginDue()
     // Two clients have no hand free for what else is due, which waits for them.
     #expect(load.outstandingCount == 2 && load.waitingCount == 4)
     // The first of these needs no timer, for its client is busy; the look goes no further.
     #expect(load.nextDueTime == 7_000_000)
-    answer(&load, #""type":"send_ok","offset":0"#, messageID: 1, at: 6_000_000)
+    load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 6_000_000)
     #expect(load.figures["send"]?.latencies.maximum == 6_000_000)
     load.beginDue()
-    answer(&load, #""type":"send_ok","offset":1"#, client: 2, messageID: 1, at: 6_000_000)
+    load.answer(#""type":"send_ok","offset":1"#, client: 2, messageID: 1, at: 6_000_000)
     // It was due at 1 ms, begun at 5 ms and answered at 6 ms: 5 ms, not 1. The other took 6 ms.
     #expect(load.figures["send"]?.latencies.mean == 5_500_000)
   }
@@ -200,8 +180,7 @@ import Testing
       $0.ratePerSecond = 1000
       $0.timeLimitSeconds = 0.5
     }
-    load.beginDue()
-    load.advance(to: 700_000_000, patience: 700_000_000)
+    load.advance(to: 700_000_000)
     load.stopBeginning()
     // Of the 500 that were due in half a second, one client began one.
     #expect(load.figures.neverBegunCount == 499)
@@ -221,22 +200,20 @@ import Testing
   }
 
   @Test func timeAndCountEndTheLoad() throws {
-    var load = try load {
+    let load = try load {
       $0.operationCount = 3
       $0.timeLimitSeconds = 1
       $0.clientCount = 5
     }
-    load.beginDue()
     #expect(load.outstandingCount == 3 && !load.mayBegin)
     var other = try self.load { $0.timeLimitSeconds = 1 }
     #expect(other.mayBegin == true)
-    other.advance(to: 1_000_000_000, patience: 1_000_000_000)
+    other.advance(to: 1_000_000_000)
     #expect(other.mayBegin == false)
   }
 
   @Test func whatIsUnderWayAtTheEndIsIndefinite() throws {
     var load = try load { $0.clientCount = 3 }
-    load.beginDue()
     load.giveUpAll()
     #expect(load.outstandingCount == 0 && load.history.count == 3)
     #expect((0..<3).allSatisfy { load.history.operations[$0].outcome == .info })
@@ -246,12 +223,10 @@ import Testing
 
   @Test func everyClientReadsEverythingFromTheStart() throws {
     var load = try load {
-      $0.kafka.pollRatio = 0
       $0.operationCount = 1
       $0.keys.count = 1
     }
-    load.beginDue()
-    answer(&load, #""type":"send_ok","offset":3"#, messageID: 1)
+    load.answer(#""type":"send_ok","offset":3"#, messageID: 1)
     load.stopBeginning()
     load.requests.removeAll()
     load.beginFinalPhase()
@@ -259,21 +234,20 @@ import Testing
     #expect(load.requests.text.contains(#""offsets":{"0":0},"type":"poll","msg_id":1"#))
     #expect(load.isFinalPhaseOver == false)
     // A poll that brings nothing is followed by a pause.
-    answer(&load, #""type":"poll_ok","msgs":{}"#, client: 2, messageID: 1, at: 2000)
+    load.answer(#""type":"poll_ok","msgs":{}"#, client: 2, messageID: 1, at: 2000)
     #expect(load.requests.count == 0)
-    load.advance(to: 100_000_000, patience: 100_000_000)
+    load.advance(to: 100_000_000)
     load.resumeFinal()
     #expect(load.requests.count == 0)
-    load.advance(to: 200_002_000, patience: 200_002_000)
+    load.advance(to: 200_002_000)
     load.resumeFinal()
     #expect(load.requests.text.contains(#""msg_id":2"#))
-    answer(
-      &load, #""type":"poll_ok","msgs":{"0":[[3,1]]}"#, client: 2, messageID: 2, at: 200_003_000)
-    answer(&load, #""type":"commit_offsets_ok""#, client: 2, messageID: 3, at: 200_004_000)
+    load.answer(#""type":"poll_ok","msgs":{"0":[[3,1]]}"#, client: 2, messageID: 2, at: 200_003_000)
+    load.answer(#""type":"commit_offsets_ok""#, client: 2, messageID: 3, at: 200_004_000)
     // The last client to read asks for what it committed.
     #expect(load.requests.text.contains(#""type":"list_committed_offsets","msg_id":4"#))
-    answer(
-      &load, #""type":"list_committed_offsets_ok","offsets":{"0":3}"#, client: 2, messageID: 4,
+    load.answer(
+      #""type":"list_committed_offsets_ok","offsets":{"0":3}"#, client: 2, messageID: 4,
       at: 200_005_000)
     #expect(load.isFinalPhaseOver && load.finishedReaderCount == 1)
     let kinds = (0..<load.history.count).map { load.history.operations[$0].kind }
@@ -287,15 +261,13 @@ import Testing
       $0.clientCount = 40
       $0.kafka.payload = .string
       $0.kafka.payloadByteCount = 1_000_000
-      $0.kafka.pollRatio = 0
       $0.keys.count = 3
       $0.operationCount = 80
     }
-    load.beginDue()
     for message in 1...2 {
       for client in 1...40 {
-        answer(
-          &load, #""type":"send_ok","offset":\#(message * 100 + client)"#, client: client,
+        load.answer(
+          #""type":"send_ok","offset":\#(message * 100 + client)"#, client: client,
           messageID: message)
       }
     }
@@ -311,7 +283,7 @@ import Testing
   }
 
   @Test func thereIsNothingToReadWhenNothingWasSent() throws {
-    var load = try load()
+    var load = try Load()
     load.stopBeginning()
     load.beginFinalPhase()
     #expect(load.isFinalPhaseOver && load.requests.count == 0)

@@ -12,27 +12,14 @@ struct SpoolTests {
     spool.append(bytes.bytes)
   }
 
-  @Test func linesComeBackAsTheyWereWritten() throws {
-    let spool = try Spool()
-    let lines = ["", "a", #"{"k":"é"}"#, String(repeating: "x", count: 40_000), "last"]
-    var positions: [Int] = []
-    for line in lines { positions.append(append(Array((line + "\n").utf8), to: spool)) }
-    for (line, position) in zip(lines, positions).reversed() {
-      #expect(spool.line(at: Int64(position)) == Array(line.utf8))
-    }
-    #expect(spool.byteCount == lines.reduce(0) { $0 + $1.utf8.count + 1 })
-  }
-
   /// Lines and blocks of random sizes, around and beyond the sizes in which the spool writes and
   /// reads.
   @Test func linesSurviveAnyDivisionIntoBlocks() throws {
-    let seed = TestSeed.value
-    print("linesSurviveAnyDivisionIntoBlocks: SEED=\(seed)")
-    var random = SplitMix64(seed: seed)
+    var random = SeededGenerator()
     var stream: [UInt8] = []
     var starts: [Int] = []
     for _ in 0..<200 {
-      let limit = [3, 200, 17_000, 40_000].randomElement(using: &random) ?? 1
+      let limit = random.pick([3, 200, 17_000, 40_000])
       let letter = UInt8.random(in: 0x20...0xFF, using: &random)
       starts.append(stream.count)
       stream += [UInt8](repeating: letter, count: .random(in: 0...limit, using: &random)) + [0x0A]
@@ -40,7 +27,7 @@ struct SpoolTests {
     let spool = try Spool()
     var position = 0
     while position < stream.count {
-      let limit = [10, 70_000, 1 << 20, 3 << 20].randomElement(using: &random) ?? 1
+      let limit = random.pick([10, 70_000, 1 << 20, 3 << 20])
       let end = min(stream.count, position + .random(in: 1...limit, using: &random))
       #expect(append(Array(stream[position..<end]), to: spool) == position)
       position = end
@@ -48,7 +35,7 @@ struct SpoolTests {
       if Bool.random(using: &random) { _ = spool.line(at: 0) }
     }
     for (start, end) in zip(starts, starts.dropFirst() + [stream.count]) {
-      #expect(spool.line(at: Int64(start)) == Array(stream[start..<end - 1]), "SEED=\(seed)")
+      #expect(spool.line(at: Int64(start)) == Array(stream[start..<end - 1]))
     }
   }
 

@@ -6,23 +6,13 @@ import Testing
 @testable import Driving
 
 @Suite struct ByteBufferTests {
-  @Test(arguments: [0, 1, 9, 10, 99, 100, 12_345, .max, -1, .min])
-  func aNumberIsAppendedInDecimal(number: Int) {
-    var buffer = ByteBuffer(capacity: 1)
-    buffer.append(decimal: number)
-    #expect(buffer.text == String(number))
-  }
-
-  /// Each length, at its ends.
-  @Test func numbersOfEachLengthAreAppended() {
-    var power = 1
-    for _ in 0..<18 {
-      power *= 10
-      for number in [power - 1, power, power + 1, -power] {
-        var buffer = ByteBuffer(capacity: 1)
-        buffer.append(decimal: number)
-        #expect(buffer.text == String(number))
-      }
+  @Test func numbersOfEachLengthAreAppendedInDecimal() {
+    let powers = sequence(first: 1) { $0 * 10 }.prefix(19)
+    let edges = powers.flatMap { (power: Int) -> [Int] in [power - 1, power, power + 1, -power] }
+    for number in edges + [12_345, .max, .min] {
+      var buffer = ByteBuffer(capacity: 1)
+      buffer.append(decimal: number)
+      #expect(buffer.text == String(number))
     }
   }
 
@@ -38,16 +28,10 @@ import Testing
     buffer.append("one")
     buffer.append(UInt8(ascii: " "))
     buffer.append("zwölf")
-    buffer.append(Array("!".utf8).bytes)
+    buffer.append(Array("!\n".utf8).bytes)
+    buffer.removeNewline()
     #expect(buffer.text == "one zwölf!")
     #expect(buffer.pendingCount == 11)
-  }
-
-  @Test func aNewlineIsTakenBack() {
-    var buffer = ByteBuffer()
-    buffer.append("line\n")
-    buffer.removeNewline()
-    #expect(buffer.text == "line" && buffer.pendingCount == 4)
   }
 
   /// A reader that is always behind must not cost more memory than it is behind.

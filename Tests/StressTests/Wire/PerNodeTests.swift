@@ -21,18 +21,12 @@ import Testing
     deinit { counter.count -= 1 }
   }
 
-  private static func make(count: Int, capacity: Int, _ counter: Counter) throws -> PerNode<Value> {
-    var values = PerNode<Value>(capacity: capacity)
-    for number in 0..<count { values.append(Value(number, counter)) }
-    if count < capacity { throw CancellationError() }
-    return values
-  }
-
   @Test(arguments: [1, 2, 25])
-  func everyNodeHasItsOwnValueWhichEndsWithThem(count: Int) throws {
+  func everyNodeHasItsOwnValueWhichEndsWithThem(count: Int) {
     let counter = Counter()
     do {
-      var values = try Self.make(count: count, capacity: count, counter)
+      var values = PerNode<Value>(capacity: 25)
+      for number in 0..<count { values.append(Value(number, counter)) }
       #expect(values.count == count && counter.count == count)
       for node in 0..<count { values[node].number += 100 * node }
       for node in 0..<count { #expect(values[node].number == 101 * node) }
@@ -40,16 +34,10 @@ import Testing
     #expect(counter.count == 0)
   }
 
-  @Test func whatWasMadeEndsWhereNotAllCanBe() {
-    let counter = Counter()
-    #expect(throws: CancellationError.self) { _ = try Self.make(count: 3, capacity: 5, counter) }
-    #expect(counter.count == 0)
-  }
-
   @Test func thereIsNoOtherNode() async {
     await #expect(processExitsWith: .failure) {
-      let values = try Self.make(count: 2, capacity: 2, Counter())
-      print(values[2].number)
+      let values = PerNode<Int>(capacity: 1)
+      print(values[0])
     }
     await #expect(processExitsWith: .failure) {
       var values = PerNode<Int>(capacity: 1)

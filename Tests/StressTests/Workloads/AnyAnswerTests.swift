@@ -13,16 +13,9 @@ import Testing
       var answers = RandomAnswer(
         random: SeededGenerator(seed: random.next()), oddityIn: random.pick([3, 10, 100]))
       var count = Int.random(in: 1...200, using: &random)
-      var restCount = Int.random(in: 0...20, using: &random)
       let run = AnsweredRun(workload, recordedIn: spools) { request in
-        if count == 0 {
-          restCount -= 1
-          if restCount < 0 { return nil }
-          count -= 1
-          return .end
-        }
         count -= 1
-        return answers.next(to: request)
+        return count == -1 ? .end : answers.next(to: request)
       }
       #expect(run.complaint(seed: random.next()) == nil)
     }

@@ -27,9 +27,6 @@ struct JudgedRun {
   }
 
   var verdict: String? { document["verdict"] as? String }
-  var operations: [String: [String: Any]] {
-    document["operations"] as? [String: [String: Any]] ?? [:]
-  }
   /// Maelstrom's figures, by their names.
   var figures: [String: String] { document["workload_figures"] as? [String: String] ?? [:] }
 

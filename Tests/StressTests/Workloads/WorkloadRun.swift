@@ -18,6 +18,8 @@ struct WorkloadRun<History: ExplainedHistory> {
     // Named, it is given no arguments of a node that stands beside the bench.
     options.program = StressProcess.product("FaultyNode")
     options.programArguments = [fault]
+    // The count ends the load, however long the machine takes for it.
+    options.timeLimitSeconds = 600
     options.isQuiet = true
     let session = WorkloadSession(workload)
     var bench = try Bench(

@@ -9,7 +9,7 @@ struct LiveKeys: Sendable {
   /// Their names, most popular first.
   private(set) var names: [Int]
   /// How many keys have come to life.
-  private(set) var bornCount: Int
+  private var bornCount: Int
   /// How many values each was given.
   private var writeCounts: [Int]
   private let writesPerKeyMax: Int

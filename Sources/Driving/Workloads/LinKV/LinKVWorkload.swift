@@ -17,7 +17,7 @@ struct LinKVWorkload: ~Copyable, Workload {
   private static let valueCount: UInt64 = 5
 
   /// Ten times the latency, and a second at least.
-  var replyTimeoutNanoseconds: UInt64
+  private let replyTimeoutNanoseconds: UInt64
   private var random: SplitMix64
   private var groups: LinKVGroups
   private(set) var history = RegisterHistory()

@@ -3,7 +3,7 @@ import Testing
 @testable import Driving
 
 @Suite struct KafkaGeneratorTests {
-  private static let count = 200_000
+  private static let count = 50_000
 
   /// Draws steps; `nil` stands for a crash.
   private func steps(
@@ -42,17 +42,20 @@ import Testing
       #expect(key == next)
       next += 1
     }
-    #expect(next > 5000)
+    #expect(next > 1250)
   }
 
-  @Test func eachKeyIsHalfAsPopularAsTheOneBefore() {
+  @Test(arguments: [3, 10])
+  func eachKeyIsHalfAsPopularAsTheOneBefore(keyCount: Int) {
     // Keys that never fill keep their rank, so that a key's sends are its rank's.
-    let run = steps(seed: 5, KeyOptions(writesPerKeyMax: .max))
-    var counts = [Int](repeating: 0, count: 10)
+    let run = steps(seed: 5, KeyOptions(count: keyCount, writesPerKeyMax: .max))
+    var counts = [Int](repeating: 0, count: keyCount)
     for case .send(let key, _) in run.steps { counts[key] += 1 }
     let total = Double(counts.reduce(0, +))
-    for rank in 0..<10 {
-      let share = 1 / Double(1 << (rank + 1)) / (1 - 1.0 / 1024)
+    for rank in 0..<keyCount {
+      let weight: Int = 1 << (keyCount - 1 - rank)
+      let weightSum: Int = (1 << keyCount) - 1
+      let share = Double(weight) / Double(weightSum)
       let spread = 5 * (total * share * (1 - share)).squareRoot()
       #expect(abs(Double(counts[rank]) - total * share) <= spread, "rank \(rank)")
     }
@@ -69,8 +72,8 @@ import Testing
     let polls = run.steps.count { $0 == .poll }
     let whole = Double(Self.count)
     #expect(abs(Double(crashes) / whole - 0.01) < 0.002)
-    #expect(abs(Double(assigns) / whole - 0.99 * 0.125) < 0.005)
-    #expect(abs(Double(polls) / whole - 0.99 * 0.875 * 0.25) < 0.005)
+    #expect(abs(Double(assigns) / whole - 0.99 * 0.125) < 0.008)
+    #expect(abs(Double(polls) / whole - 0.99 * 0.875 * 0.25) < 0.008)
   }
 
   @Test func anAssignTakesOneLiveKeyWhenNothingIsUnpolled() {

@@ -3,11 +3,16 @@
 @testable import Platform
 @testable import Driving
 
-typealias KafkaLoad = Load
-
 extension Load {
-  /// A load of the kafka workload, as its options say, whose main phase has begun.
-  init(_ options: Options, seed: UInt64 = 1, at now: Instant = 0) throws {
+  /// A load of the kafka workload, with one client for each node, whose main phase has begun.
+  init(
+    nodeCount: Int = 1, seed: UInt64 = 1, at now: Instant = 0,
+    _ change: (inout Options) -> Void = { _ in }
+  ) throws {
+    var options = Options()
+    options.nodeCount = nodeCount
+    options.clientCount = nodeCount
+    change(&options)
     self.init(
       options, AnyWorkload(KafkaWorkload(options.kafka, options.keys, seed: seed)), seed: seed,
       requestSpool: try Spool(), replySpool: try Spool())
@@ -22,9 +27,7 @@ extension Load {
     return session
   }
   var history: KafkaHistory { kafka.workload.history }
-}
 
-extension Load {
   /// What waits for n0, the only node of most tests.
   var requests: ByteBuffer {
     _read { yield outboxes[0] }
@@ -37,8 +40,18 @@ extension Load {
     return take(InputBuffer.Line(bytes: Array(text.utf8).bytes, position: 0), of: sender ?? 0)
   }
 
-  /// Gives up on the requests to n0 that have waited too long.
-  mutating func giveUpOverdue(drainedAt: Instant) { giveUpOverdue(of: 0, drainedAt: drainedAt) }
+  /// Sets both clocks.
+  mutating func advance(to now: Instant) { advance(to: now, patience: now) }
+
+  /// Has n0 answer a request; `requests` then holds only the requests that followed.
+  @discardableResult
+  mutating func answer(
+    _ body: String, client: Int = 1, messageID: Int, at now: Instant = 1000
+  ) -> ProtocolFault? {
+    advance(to: now)
+    requests.removeAll()
+    return take(#"{"src":"n0","dest":"c\#(client)","body":{"in_reply_to":\#(messageID),\#(body)}}"#)
+  }
 }
 
 extension LoadFigures {

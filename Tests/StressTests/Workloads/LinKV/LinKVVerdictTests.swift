@@ -7,24 +7,22 @@ import Testing
 
 /// Nodes of lin-kv with known faults, through the whole bench.
 @Suite(.waiting) struct LinKVVerdictTests {
-  @Test(
-    arguments: [
-      ("correct", false, []), ("stale-read", true, []), ("drop", true, []),
-      ("cas-from-anything", true, []), ("invent", true, []), ("null-for-missing", false, []),
-    ] as [(String, Bool, Set<String>)])
-  func aNodeIsInvalidIfItsOperationsHaveNoOrder(
-    fault: String, isInvalid: Bool, beyond: Set<String>
-  ) throws {
+  @Test(arguments: [
+    ("correct", false), ("stale-read", true), ("drop", true), ("cas-from-anything", true),
+    ("invent", true), ("null-for-missing", false),
+  ])
+  func aNodeIsInvalidIfItsOperationsHaveNoOrder(fault: String, isInvalid: Bool) throws {
     var options = Options()
     options.workload = .linKV
     options.clientCount = 8
     options.operationCount = 2000
+    // This latency only lets clients wait a minute rather than a second.
     let run = try WorkloadRun(
-      LinKVWorkload(nodeCount: 1, latency: 0, seed: 1), fault: fault, options)
+      LinKVWorkload(nodeCount: 1, latency: 6000, seed: 1), fault: fault, options)
     #expect(run.result.faults.kinds.isEmpty)
     let judgement = run.history.judge(requests: run.record.requests, replies: run.record.replies)
     #expect(judgement.verdict == (isInvalid ? .invalid : .valid))
     #expect(judgement.invalidKinds == (isInvalid ? ["not-linearizable"] : []))
-    #expect(judgement.beyondKinds == beyond)
+    #expect(judgement.beyondKinds.isEmpty)
   }
 }

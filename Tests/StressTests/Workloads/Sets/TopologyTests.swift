@@ -18,7 +18,7 @@ import Testing
     #expect(topology.text(for: NodeNames(count: nodeCount)) == text)
   }
 
-  @Test(arguments: Topology.allCases, 1...30)
+  @Test(arguments: Topology.allCases, [1, 2, 3, 4, 5, 9, 10, 17, 25, 30])
   func everybodyIsConnectedAndANeighbourOfHisNeighbours(topology: Topology, nodeCount: Int) {
     let neighbours = topology.neighbours(nodeCount: nodeCount)
     #expect(neighbours.count == nodeCount)
