@@ -11,25 +11,21 @@ package enum FaultKind: String, CaseIterable, Sendable {
   /// Nodes and services do not hear each other.
   case services
 
-  /// Those that strike a node itself, and not what it hears.
+  /// The kinds that strike a node's process rather than its links.
   package static let ofNodes: Set<FaultKind> = [.kill, .pause]
 
   /// Whether it cuts links between nodes.
   package var isOfLinks: Bool { self == .partition || self == .oneWay }
 }
 
-/// What is done to a cluster.
+/// The beginning or the end of a fault.
 package enum FaultEvent: Equatable, Sendable {
   case partition(Grudge)
   /// The partition ends.
   case heal
-  /// These nodes are ended.
   case kill([Int])
-  /// These nodes, which were ended, are started anew.
   case restart([Int])
-  /// These nodes are stopped.
   case pause([Int])
-  /// These nodes, which were stopped, go on.
   case resume([Int])
   case oneWay(OneWayCut)
   case healOneWay
@@ -48,7 +44,7 @@ package enum FaultEvent: Equatable, Sendable {
     }
   }
 
-  /// What ends the fault that it begins; `nil` where it ends one.
+  /// The event that ends this fault; `nil` if this event is an ending itself.
   package var ending: FaultEvent? {
     switch self {
     case .partition: .heal

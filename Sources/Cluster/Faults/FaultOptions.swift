@@ -6,7 +6,7 @@ package struct FaultOptions: Equatable, Sendable {
   package var interval: Double
   /// Whether faults without an effect are left out.
   ///
-  /// Of Maelstrom's partitions of two nodes half cut nothing.
+  /// Half of Maelstrom's partitions of two nodes cut nothing.
   package var onlyEffective: Bool
 
   /// - Precondition: the interval is above zero.

@@ -1,6 +1,6 @@
 import Platform
 
-/// When which faults strike a cluster: the same for the same seed, whatever the cluster does.
+/// The times and targets of faults; they depend on the seed, and not on the cluster's behaviour.
 ///
 /// Each kind has a schedule of its own and random numbers of its own, so that asking for one more does
 /// not move the others. (Jepsen has one schedule for kills and pauses together, which takes one or the

@@ -31,7 +31,7 @@ struct FlipFlop {
     if onlyEffective, nodeCount == 1, kind.isOfLinks { return nil }
   }
 
-  /// The next event, after which another one is due.
+  /// Returns the next event, and schedules the one after it.
   mutating func next() -> FaultEvent {
     nextTime = nextTime.advanced(bySeconds: maxGap * timeRandom.unit())
     if let ending {

@@ -10,8 +10,8 @@ extension Grudge {
 
   /// Up to five nodes: they stand in a ring, in any order.
   ///
-  /// Each stretch of a majority belongs to the node
-  /// in its middle, which hears those in it and no others (`majorities-ring-perfect`).
+  /// Each node hears only the majority of the ring that has it in the middle
+  /// (`majorities-ring-perfect`).
   ///
   /// Of an even majority the middle is the later of two. So of three nodes each hears the one before
   /// it, and messages go round in one direction only.
@@ -30,9 +30,8 @@ extension Grudge {
     return links
   }
 
-  /// More nodes: links are made one after the other, both ways, each between a node that has fewest and
-  /// one of those that have fewest among the others, until every node has a majority
-  /// (`majorities-ring-stochastic`).
+  /// More than five nodes: connects the node with the fewest links to the unconnected node with the
+  /// fewest, until each has a majority (`majorities-ring-stochastic`).
   private static func stochasticGraph(
     _ nodeCount: Int, random: inout some RandomNumberGenerator
   ) -> Links {

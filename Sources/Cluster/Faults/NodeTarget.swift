@@ -3,7 +3,6 @@
 package enum NodeTarget: String, CaseIterable, Sendable {
   /// Any nodes, at least one: first how many, each number as likely, then which.
   case any
-  /// One.
   case one
   /// Fewer than a third, which of up to three nodes is none.
   case minorityThird = "minority-third"

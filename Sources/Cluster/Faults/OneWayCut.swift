@@ -1,7 +1,7 @@
 /// Links between nodes that are cut in one direction, while messages pass in the other.
 ///
-/// Maelstrom makes such cuts only by the way, as the ring of three nodes. They find what a partition
-/// does not: a node that is heard and hears nothing, and acknowledgements that never come.
+/// Maelstrom makes such cuts only as a side effect, in the ring of three nodes. They test cases that a
+/// partition misses: a node that is heard but hears nothing, and acknowledgements that never come.
 package struct OneWayCut: Equatable, Sendable {
   package enum Shape: String, CaseIterable, Sendable {
     /// One node does not hear one other.
@@ -34,7 +34,6 @@ package struct OneWayCut: Equatable, Sendable {
     self.links = links
   }
 
-  /// A cut that is known.
   package init(_ shape: Shape, cutting links: Links) {
     self.shape = shape
     self.links = links

@@ -1,8 +1,8 @@
 import Platform
 
-// Time is told to the network, with each call; it has no clock. What happens between two calls, such as
-// a thread that wakes up and takes the next message out of its queue, is made up for in the order in
-// which it would have happened (`settle`). So it does not matter how often it is asked.
+// The network has no clock: each call passes the time. `settle` catches up, in order, on the events
+// since the last call, such as a thread that wakes up and takes its next message. So the result does
+// not depend on how often the network is called.
 //
 // Maelstrom's delivery (`maelstrom.net`, `recv!`), for each receiver:
 //
@@ -18,7 +18,7 @@ import Platform
 // here none of this takes any. Equally early messages leave its queue in any order; here in the order in
 // which they were sent.
 
-/// The network between nodes and services, and what is under way in it: virtual, in virtual time.
+/// The simulated network between nodes and services, with its messages in flight.
 ///
 /// A message costs O(log n) where n are under way, and no allocation once the network has seen the
 /// traffic.
@@ -29,7 +29,7 @@ package struct ClusterNetwork: ~Copyable {
     package let line: RawSpan
     package let source: Endpoint
     package let destination: Endpoint
-    /// What its sender gave with it.
+    /// The tag that was passed to `send`.
     package let tag: UInt64
     /// When it arrived, which may be before it was fetched.
     package let arrivedAt: Instant
@@ -204,9 +204,9 @@ package struct ClusterNetwork: ~Copyable {
     settle(receiver)
   }
 
-  /// Says that a node has ended, or runs again: what arrives in between is lost.
+  /// Marks a node as down or as running; messages that arrive while it is down are lost.
   ///
-  /// So is what has arrived before and was not fetched by the time at which it ended.
+  /// So are messages that arrived earlier and had not been fetched.
   package mutating func setRunning(_ isRunning: Bool, node: Int, at time: Instant) {
     settleAll(at: time)
     if isRunning, isDown[node] {
@@ -220,7 +220,7 @@ package struct ClusterNetwork: ~Copyable {
 
   // MARK: Time
 
-  /// Lets everything happen at a receiver that happens until now.
+  /// Runs a receiver's events up to now.
   private mutating func settle(_ receiver: Int) {
     switch options.delivery {
     case .maelstrom: settleThread(receiver)
@@ -294,7 +294,7 @@ package struct ClusterNetwork: ~Copyable {
     receivers[receiver].lastArrived = packet
   }
 
-  /// When something happens at a receiver next, what has arrived and was not fetched included.
+  /// The time of a receiver's next event, or of its first arrival that was not fetched.
   private func nextTime(_ receiver: Int) -> Instant {
     if let first = receivers[receiver].firstArrived { return packets[Int(first)].arrivedAt }
     if options.delivery == .ideal {
@@ -363,7 +363,7 @@ package struct ClusterNetwork: ~Copyable {
     log.append(fate, link: link, tag: packet.tag, sentAt: packet.sentAt, endedAt: time)
   }
 
-  /// Lets everything happen that happens until a time, before something changes at it.
+  /// Runs the events of all receivers up to a time; called before a link or a node changes.
   mutating func settleAll(at time: Instant) {
     now = max(now, time)
     for receiver in receivers.indices { settle(receiver) }

@@ -1,4 +1,4 @@
-/// Why links are cut, which is what heals them again.
+/// The reason for a cut; links are healed by reason.
 ///
 /// Each has a bit of its own.
 package enum CutCause: UInt8, CaseIterable, Sendable {
@@ -21,7 +21,6 @@ struct Cuts {
 
   func isCut(_ link: Int) -> Bool { causes[link] != 0 }
 
-  /// Cuts a link, beside what is cut already.
   mutating func cut(_ link: Int, _ cause: CutCause) { causes[link] |= cause.rawValue }
 
   /// Heals every link that was cut for a cause and for no other.

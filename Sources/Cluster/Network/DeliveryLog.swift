@@ -3,14 +3,13 @@ import Platform
 /// What became of messages between nodes, and between nodes and services: the first of a run, and the
 /// latest.
 ///
-/// What goes wrong mostly does so early and again and again, or is seen at the end; so the middle of a
-/// long run is let go, and the log takes no more than 13 MB. Memory is taken as it is filled.
+/// Most faults show early and repeatedly, or at the end. So the log drops the middle of a long run, and
+/// takes at most 13 MB.
 package struct DeliveryLog: Sendable {
   /// How a message ended.
   package enum Fate: UInt8, Sendable {
     case arrived, lostToCut, lostByChance, lostToKill
 
-    /// The same as something that is counted.
     var event: MessageEvent {
       switch self {
       case .arrived: .delivered
@@ -25,7 +24,7 @@ package struct DeliveryLog: Sendable {
   package struct Entry: Equatable, Sendable {
     package let sentAt: Instant
     package let endedAt: Instant
-    /// What its sender gave with it.
+    /// The tag that was passed to `send`.
     package let tag: UInt64
     /// Sender's number times the number of endpoints, plus the receiver's.
     package let link: UInt32
@@ -35,7 +34,7 @@ package struct DeliveryLog: Sendable {
   private let headCountMax: Int
   private let tailCountMax: Int
   private var head: [Entry] = []
-  /// The latest, written round and round.
+  /// The latest entries, in a ring.
   private var tail: [Entry] = []
   private var tailCount = 0
 
@@ -45,7 +44,7 @@ package struct DeliveryLog: Sendable {
     self.tailCountMax = tailCountMax
   }
 
-  /// What is kept, in the order in which it was found to have ended.
+  /// The kept entries, in the order in which they were appended.
   package var entries: [Entry] {
     let oldest = tailCount % tailCountMax
     return tailCount <= tailCountMax

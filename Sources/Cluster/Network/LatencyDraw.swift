@@ -6,7 +6,7 @@ import Platform
 /// Maelstrom cuts every latency to whole milliseconds, so that uniform and exponential ones are half a
 /// millisecond shorter than their mean says. Under `.ideal` nothing is cut.
 struct LatencyDraw {
-  /// A draw of the exponential distribution that is longer is as long as this, in means.
+  /// The longest exponential latency, as a multiple of the mean.
   ///
   /// One in 10^13 is longer.
   private static let exponentialMax = 30.0

@@ -5,7 +5,6 @@ package struct Links: Equatable, Sendable {
   /// receiver's.
   private var contained: [Bool]
 
-  /// An empty set.
   package init(endpointCount: Int) {
     self.endpointCount = endpointCount
     contained = Array(repeating: false, count: endpointCount * endpointCount)

@@ -5,7 +5,7 @@ package struct MessageKind: Hashable, Sendable {
   /// Its place in `MessageKinds.names`.
   package let number: Int
 
-  /// Everything whose type is not known, or came after as many others as are told apart.
+  /// A message without a type, or with a new one after `MessageKinds.countMax` others.
   package static let other = MessageKind(number: 0)
 }
 

@@ -11,8 +11,8 @@ struct Mishaps {
     var copyHoldBack: UInt64?
   }
 
-  /// Messages are held back by anything up to twice the mean latency, and where that is shorter than
-  /// this, up to twice this, in milliseconds: long enough for others to overtake.
+  /// A message is held back by up to twice the mean latency, or twice this time if that is longer, so
+  /// that others can overtake it.
   static let holdBackMilliseconds = 5.0
 
   private let loss: Chance
@@ -35,7 +35,6 @@ struct Mishaps {
     reorderingRandom = SplitMix64(seed: seeds.next())
   }
 
-  /// What happens to the next message.
   mutating func next() -> Fate {
     var fate = Fate()
     guard !happenNever else { return fate }

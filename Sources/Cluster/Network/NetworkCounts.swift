@@ -7,11 +7,9 @@ package struct MessageCounts: Equatable, Sendable {
   package var delivered = 0
   /// Second copies that were made.
   package var duplicated = 0
-  /// What was lost since its link was cut.
   package var lostToCuts = 0
-  /// What was lost by chance.
   package var lostByChance = 0
-  /// What came to a node that was down.
+  /// Messages that arrived while their node was down.
   package var lostToKills = 0
   /// Arrivals after a message that was sent later over the same link.
   package var reordered = 0
@@ -43,7 +41,6 @@ package struct MessageCounts: Equatable, Sendable {
   }
 }
 
-/// What can happen to a message.
 enum MessageEvent {
   case sent, delivered, duplicated, lostToCut, lostByChance, lostToKill, reordered
 }
@@ -68,14 +65,13 @@ package struct NetworkCounts: Equatable, Sendable {
   /// Messages that are no client's: between nodes, and between nodes and services.
   package var servers: MessageCounts { byLink.reduce(into: MessageCounts()) { $0 += $1 } }
 
-  /// All messages.
   package var all: MessageCounts {
     var all = servers
     all += clients
     return all
   }
 
-  /// The messages from one endpoint to another; `nil` where one of them is a client.
+  /// The messages from one endpoint to another; `nil` if one of them is a client.
   package func link(from source: Endpoint, to destination: Endpoint) -> MessageCounts? {
     guard let source = endpoints.number(of: source),
       let destination = endpoints.number(of: destination)
@@ -83,7 +79,7 @@ package struct NetworkCounts: Equatable, Sendable {
     return byLink[source * endpoints.count + destination]
   }
 
-  /// Messages for each operation that clients began, final reads and crashes included; `nil` where
+  /// Messages for each operation that clients began, final reads and crashes included; `nil` if
   /// there was none.
   package static func perOperation(_ counts: MessageCounts, operationCount: Int) -> Double? {
     operationCount > 0 ? Double(counts.sent) / Double(operationCount) : nil

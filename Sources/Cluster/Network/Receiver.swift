@@ -18,12 +18,11 @@ struct Receiver {
   var lastArrived: Int32?
 }
 
-/// When a message is due at its receiver; of what is due at the same time, what came first is less.
+/// A packet in a queue, ordered by due time and then by `order`.
 struct DuePacket: Comparable {
   let dueAt: Instant
   /// How many came before.
   let order: UInt64
-  /// Which packet it is.
   let packet: Int32
 
   static func < (left: DuePacket, right: DuePacket) -> Bool {
@@ -31,7 +30,7 @@ struct DuePacket: Comparable {
   }
 }
 
-/// A message under way, but for its bytes.
+/// A message in flight, without its bytes.
 struct Packet {
   let place: MessageStore.Place
   let source: Endpoint

@@ -13,7 +13,7 @@ package struct NodeLog: Sendable {
   /// Takes each line, with its newline; nil: they are only kept.
   private let passOn: (@Sendable (String) -> Void)?
   private let nodeName: String
-  /// What is read at once: what a pipe holds as a rule.
+  /// The buffer for one read, as large as a usual pipe.
   private var piece = [UInt8](repeating: 0, count: 64 << 10)
   /// The end of all that was written.
   private var end: [UInt8] = []
@@ -26,20 +26,19 @@ package struct NodeLog: Sendable {
     self.passOn = passOn
   }
 
-  /// What the node said last, or from where it began to tell of a crash.
+  /// The node's last lines, or those from the start of its crash report.
   package var lastWords: [String] { LastWords.lines(of: end, countMax: Self.lineCountMax) }
 
   /// Reads one piece from a descriptor.
   ///
   /// - Returns: how many bytes that was; 0 at the end of the stream.
-  /// - Throws: `SystemError`, also where there is nothing to be read now.
+  /// - Throws: `SystemError`, also if there is nothing to be read now.
   package mutating func read(from descriptor: Int32) throws(SystemError) -> Int {
     let count = try Descriptor.readSome(from: descriptor, into: &piece)
     append(piece[..<count])
     return count
   }
 
-  /// Takes up what has been read.
   package mutating func append(_ bytes: ArraySlice<UInt8>) {
     end += bytes
     if end.count > 2 * LastWords.byteCountMax {

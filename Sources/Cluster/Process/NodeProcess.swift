@@ -110,9 +110,9 @@ package struct NodeProcess: ~Copyable {
     errors = nil
   }
 
-  /// How the node ended, if it has: by itself, as nothing here has ended it yet.
+  /// How the node ended; `nil` while it runs.
   ///
-  /// What it had started is ended then.
+  /// If it has ended, the processes that it started are killed.
   package mutating func endingIfAny() -> Ending? {
     if ending != nil { return ending }
     // Not waited for yet, so that no other process can get the number of its group.
@@ -156,7 +156,7 @@ package struct NodeProcess: ~Copyable {
   package var hasEnded: Bool { ending != nil }
 
   /// The processor time that the node and whatever it has started have used so far, in seconds;
-  /// `nil` where that cannot be known.
+  /// `nil` if that cannot be known.
   package var processorSeconds: Double? {
     if let usage = ending?.usage { return usage.userSeconds + usage.systemSeconds }
     return ProcessGroup.processorSeconds(of: processID)

@@ -1,7 +1,7 @@
 import Libc
 import Platform
 
-/// What Linux tells of the processes of a group, under /proc; proc(5).
+/// Reads the state of a process group from Linux's /proc; proc(5).
 ///
 /// Elsewhere a group seems to have no members. Only what its first process used is known then, once that has
 /// ended.

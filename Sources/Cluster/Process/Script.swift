@@ -1,14 +1,14 @@
 import Libc
 import Platform
 
-/// What the beginning of a program's file tells of how it is run.
+/// Finds out from a program's first bytes how it is run.
 package enum Script {
   /// Whether a file is text: a program for another machine has zeros among its first bytes.
   package static func isText(at path: String) -> Bool {
     Paths.firstBytes(256, of: path).map { !$0.isEmpty && !$0.contains(0) } ?? false
   }
 
-  /// The program that the first line names behind `#!`; `nil` where it names none.
+  /// The program that the first line names after `#!`; `nil` if it names none.
   package static func interpreter(of path: String) -> String? {
     guard let start = Paths.firstBytes(256, of: path), start.starts(with: "#!".utf8) else {
       return nil

@@ -7,7 +7,7 @@ package struct ProtocolFault: Equatable, Sendable {
   package let node: String
   /// Nanoseconds since the run began.
   package let time: UInt64
-  /// What about this line: the offending byte, key or value.
+  /// The offending byte, key or value.
   ///
   /// Empty when the kind says it all.
   package let detail: String

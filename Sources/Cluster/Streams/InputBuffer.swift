@@ -4,7 +4,7 @@ import Platform
 /// Lines as they come out of a pipe: large blocks are read, and a line is a view into the block.
 ///
 /// Only the unfinished line at the end of a block is ever moved, to the front, before the next
-/// block is read behind it. The block grows when one line fills it.
+/// block is read after it. The block grows when one line fills it.
 @safe
 package struct InputBuffer: ~Copyable {
   /// How long a line may be, in bytes: four times what the bench asks for with one poll of the
@@ -37,7 +37,6 @@ package struct InputBuffer: ~Copyable {
     unsafe free(base)
   }
 
-  /// What one read brought.
   package enum Filling: Equatable {
     case bytes
     /// There is nothing to read now.
@@ -49,7 +48,7 @@ package struct InputBuffer: ~Copyable {
   package mutating func fill(from descriptor: Int32) throws(SystemError) -> Filling {
     makeRoom()
     while true {
-      // SAFETY: 0 ≤ end ≤ capacity, and the bytes behind `end` are the buffer's own.
+      // SAFETY: 0 ≤ end ≤ capacity, and the bytes after `end` are the buffer's own.
       let count = unsafe read(descriptor, base + end, capacity - end)
       if count > 0 {
         end += count

@@ -4,7 +4,7 @@ import Platform
 /// Sleeps until something can be read or written, or until a point in time has come.
 ///
 /// poll(2) counts in milliseconds, and the kernel lets a sleep of its kind last some 50 µs longer,
-/// to wake up less often. Where the time matters, a timer of the kernel's (timerfd_create(2)) is one
+/// to wake up less often. If the time matters, a timer of the kernel's (timerfd_create(2)) is one
 /// more descriptor to be read: it goes off to the microsecond, and nothing of the process, such as
 /// the slack of its timers, has to be changed, which a node would inherit.
 ///
@@ -18,16 +18,16 @@ package struct Sleeper: ~Copyable {
     /// To the microsecond, and so many nanoseconds early.
     case early(UInt64)
 
-    /// For what is to be done again and again, so many nanoseconds apart.
+    /// The precision for an event that repeats with this period.
     package static func periodic(_ nanoseconds: UInt64) -> Precision {
       .early(min(nanoseconds / 4, 20_000))
     }
   }
 
-  /// -1 where the kernel gave none, and on systems other than Linux: sleeps are then exact to a millisecond.
+  /// -1 if the kernel gave none, and on systems other than Linux: sleeps are then exact to a millisecond.
   private let timer: Int32
   private var descriptors: [pollfd] = []
-  /// Whether the sleep is over for which they were named.
+  /// Whether `descriptors` belongs to a sleep that has ended.
   private var isOver = false
 
   package init() {
@@ -38,7 +38,7 @@ package struct Sleeper: ~Copyable {
     if timer >= 0 { close(timer) }
   }
 
-  /// Takes note of a descriptor that is to end the next sleep once it can be read, or written.
+  /// Notes a descriptor that is to end the next sleep once it can be read, or written.
   package mutating func listen(to descriptor: Int32, for events: Int32) {
     forgetLastSleep()
     descriptors.append(pollfd(fd: descriptor, events: Int16(events), revents: 0))
@@ -46,7 +46,7 @@ package struct Sleeper: ~Copyable {
 
   /// Sleeps for so many nanoseconds at most; a signal ends it, too.
   ///
-  /// What was listened to has to be named again for the next sleep.
+  /// Each sleep needs its own calls of `listen`.
   package mutating func sleep(_ nanoseconds: UInt64, _ precision: Precision) {
     forgetLastSleep()
     isOver = true

@@ -6,7 +6,7 @@ import Platform
 //
 // When the load is over, nodes that were stopped or ended go on at once: what they were asked last would
 // else be answered too late, or not at all. Cuts stay until every client has its reply or has given up,
-// as in Maelstrom. Then the network is healed for the final phase; where a workload has none, Maelstrom's
+// as in Maelstrom. Then the network is healed for the final phase; if a workload has none, Maelstrom's
 // test is over, and so is ours.
 
 extension Bench {
@@ -18,12 +18,11 @@ extension Bench {
       options.faults, nodeCount: nodes.count, start: clock.now(), seed: seeds.next())
   }
 
-  /// Does what is due.
   mutating func injectDueFaults() {
     while let event = schedule?.next(until: load.now) { apply(event) }
   }
 
-  /// Ends the faults of nodes that are under way, and waits until all have answered `init` that were down.
+  /// Ends all kills and pauses, and waits until the restarted nodes have answered `init`.
   mutating func endFaultsOfNodes() {
     setTime()
     endFaults(FaultKind.ofNodes)
@@ -70,7 +69,7 @@ extension Bench {
 
   // MARK: Kills
 
-  /// Ends a node without a word, as a crash of its machine would, but for what it has written already.
+  /// Kills a node without warning; the lines that it has already written are still read.
   private mutating func kill(_ node: Int) {
     guard nodes[node].isRunning, !nodes[node].isGone else { return }
     load.suspend(node)
@@ -103,7 +102,8 @@ extension Bench {
     }
   }
 
-  /// Lets the clients of nodes go on that have answered `init`, and gives up on those that have not.
+  /// Resumes the clients of restarted nodes that have answered `init`, and gives up on nodes that
+  /// failed to.
   mutating func lookAfterRestarts() {
     for node in 0..<nodes.count {
       guard let deadline = nodes[node].initDeadline else { continue }

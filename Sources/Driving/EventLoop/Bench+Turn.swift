@@ -13,7 +13,7 @@ extension Bench {
   private var flushByteCount: Int { min(40 * options.clientCount, 16 << 10) }
   /// How long a node that closed its stdin or stdout has to end.
   private static let endingNanoseconds: UInt64 = 1_000_000_000
-  /// How long nothing must have come behind bytes without a newline for them to be told.
+  /// How long a line may stay unfinished before its missing newline is reported.
   private static let silenceNanoseconds: UInt64 = 1_000_000_000
 
   /// - Parameter deadline: when the turn has to be over.
@@ -44,7 +44,7 @@ extension Bench {
     if clock.now() >= nextTick { tick() }
   }
 
-  /// Deals with the lines that have been read of a node.
+  /// Handles the lines that have been read of a node.
   private mutating func takeLines(of node: Int) {
     setTime()
     let flushByteCount = flushByteCount
@@ -83,7 +83,7 @@ extension Bench {
     return false
   }
 
-  /// Deals with what a node that has ended had written until then.
+  /// Handles the lines that a node wrote before it ended.
   mutating func readRest(of node: Int) {
     while case .bytes? = try? nodes[node].input.fill(from: nodes[node].process.output) {
       takeLines(of: node)
@@ -94,7 +94,7 @@ extension Bench {
     for node in 0..<nodes.count { flush(node) }
   }
 
-  /// Writes what waits for a node, as much as it takes now.
+  /// Writes as much of a node's outbox as its pipe takes.
   private mutating func flush(_ node: Int) {
     guard load.outboxes[node].pendingCount > 0 else { return }
     guard nodes[node].isRunning else { return load.outboxes[node].removeAll() }
@@ -176,7 +176,7 @@ extension Bench {
     lookAfterRestarts()
   }
 
-  /// When all that a node had said was last dealt with, by the clock of `Patience`.
+  /// When all that a node had said was last handled, by the clock of `Patience`.
   func drainedAt(_ node: Int) -> Instant {
     isHeard(node) ? nodes[node].drain.time : patience.now
   }
@@ -212,7 +212,7 @@ extension Bench {
     note(.noNewline, of: node)
   }
 
-  /// A node that has said nothing since the load began is told once.
+  /// Reports, once, a node that has written nothing since the load began.
   private mutating func noteSilence(of node: Int) {
     guard isHeard(node), nodes[node].input.unfinishedLine.bytes.isEmpty,
       nodes[node].latestReadAt < load.startedAt, !nodes[node].isToldSilent
@@ -226,7 +226,7 @@ extension Bench {
     if let fault = load.note(kind, of: node, detail, behind: &nodes[node].input) { tell(fault) }
   }
 
-  /// Tells a fault at once; before all nodes have answered `init`, the failure tells it.
+  /// Reports a fault at once; a fault during `init` is kept for the `BenchFailure` instead.
   private mutating func tell(_ fault: ProtocolFault) {
     if areNodesInitialized { progress.report(fault) } else { faultOfInitialization = fault }
   }

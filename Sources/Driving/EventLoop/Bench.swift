@@ -16,7 +16,7 @@ package struct Bench: ~Copyable {
   /// Late replies come in this time, if they come; without requests that were given up there is nothing
   /// to rest for.
   private static let restNanoseconds: UInt64 = 10_000_000_000
-  /// How long a rest must be for what nodes say in its second half to tell something.
+  /// The shortest rest whose second half is checked for needless messages.
   private static let quietNanoseconds: UInt64 = 2_000_000_000
   /// How many messages a second each node may send when there is nothing new.
   ///
@@ -40,9 +40,9 @@ package struct Bench: ~Copyable {
   /// The faults to come, while the load runs.
   var schedule: FaultSchedule?
   var injectedFaults: [InjectedFault] = []
-  /// Whether all nodes have answered `init`: before, what they do wrong is told by the failure.
+  /// Whether all nodes have answered `init`.
   var areNodesInitialized = false
-  /// What a node did before all had answered.
+  /// The latest fault from before that.
   var faultOfInitialization: ProtocolFault?
   /// How often the bench was asked to end before the load had ended.
   private var interruptCountOfLoad = 0
@@ -87,7 +87,7 @@ package struct Bench: ~Copyable {
     }
   }
 
-  /// Starts all nodes; where one cannot be started, those before it are ended.
+  /// Starts all nodes; if one cannot be started, those before it are ended.
   private static func startNodes(
     _ names: NodeNames, _ options: Options, program: String
   ) throws(BenchFailure) -> PerNode<NodeUnderTest> {
@@ -142,13 +142,13 @@ package struct Bench: ~Copyable {
     }
   }
 
-  /// Has what went over the pipes kept in files when a crash cannot be judged.
+  /// Keeps the spools' files if the bench crashes and cannot judge the run.
   func keepLinesAfterCrash() {
     load.requestSpool.keepAfterCrash(as: "requests")
     load.replySpool.keepAfterCrash(as: "replies")
   }
 
-  /// Takes up what was recorded until the run crashed.
+  /// Finishes a run that crashed, so that its record can be judged.
   mutating func rescue(from signal: Int32) {
     crash = "it was ended by signal \(signal), \(SignalText.of(signal))"
     isCutShort = true
@@ -163,14 +163,12 @@ package struct Bench: ~Copyable {
     progress.finish()
   }
 
-  /// What the checker judges, with the lines of it.
   package var record: RunRecord {
     RunRecord(
       workload: load.workload, requests: load.requestSpool, replies: load.replySpool,
       messages: load.network.log)
   }
 
-  /// What came of the run.
   package var result: RunResult {
     RunResult(
       options: options, workload: load.workload.facts, program: program, seed: seed,
@@ -239,7 +237,7 @@ package struct Bench: ~Copyable {
     _ request: String, withinSeconds seconds: UInt64
   ) -> BenchFailure {
     let waiting = (0..<nodes.count).filter { load.initializations[$0].standing != .done }
-    // Of several, one that has done something is more to the point than one that is still about it.
+    // Blame a node that has failed rather than one that is still starting.
     let node =
       load.nodeOfFailedInitialization ?? waiting.first { !isHeard($0) } ?? waiting.first ?? 0
     let ended = nodes[node].process.endingIfAny().map { " (\($0.text))" } ?? ""
@@ -269,14 +267,14 @@ package struct Bench: ~Copyable {
         "did not answer \(request) within \(seconds) s"
       }
     endNodes()
-    // Nothing is read behind the line that ended the run, so that what stands there is not unfinished.
+    // Nothing is read after the line that ended the run, so that what stands there is not unfinished.
     var words = answer == nil ? unfinishedLineInWords(node) : ""
     let lines = nodes[node].log.lastWords
     if !lines.isEmpty { words += "; it said:\n" + lines.joined(separator: "\n") }
     return BenchFailure("\(nodes[node].name) \(manner)\(words)")
   }
 
-  /// What a node has written without a newline behind it; empty when it is nothing.
+  /// What a node has written without a newline after it; empty when it is nothing.
   private func unfinishedLineInWords(_ node: Int) -> String {
     let unfinished = nodes[node].input.unfinishedLine.bytes
     guard !unfinished.isEmpty else { return "" }
@@ -284,7 +282,7 @@ package struct Bench: ~Copyable {
       + "without one:\n\(PrintableText.of(unfinished, byteCountMax: 2000))"
   }
 
-  /// The processor time that all nodes have used, in seconds; `nil` where that of one is not known.
+  /// The processor time that all nodes have used, in seconds; `nil` if that of one is not known.
   private var nodeProcessorSeconds: Double? {
     // It takes a look at each process of the machine.
     if options.haste != nil { return nil }
@@ -365,7 +363,7 @@ package struct Bench: ~Copyable {
         + "\(Quantity.grouped(counts[most])) of them by this node")
   }
 
-  /// What there is to wait for before the final phase; `nil` where there is nothing, or no such phase.
+  /// The reason to rest before the final phase; `nil` if there is no reason, or no such phase.
   private var purposeOfRest: String? {
     if load.workload.facts.finalSubject == nil { return nil }
     if !injectedFaults.isEmpty { return "the nodes to recover" }

@@ -8,11 +8,11 @@ import Synchronization
 /// second time, the run is judged as it is, at once. The third time ends the bench, as a program
 /// would that did not listen, and the nodes with it. Ctrl-\ does so the first time.
 package enum Interrupt {
-  /// What ends the bench: this many requests.
+  /// The number of requests that ends the bench at once.
   private static let lastCount = 3
 
   private static let requestCount = Atomic(0)
-  /// The process groups that must not outlive the bench, by the nodes' numbers; 0 where there is none.
+  /// The process groups that must not outlive the bench, by the nodes' numbers; 0 if there is none.
   private static let nodeGroups = InlineArray<1000, Atomic<pid_t>> { _ in Atomic(0) }
 
   /// How often it was asked so far.
@@ -36,9 +36,8 @@ package enum Interrupt {
     }
   }
 
-  /// Starts to listen.
   package static func listen() {
-    // What is made when it is first used must not be used first by the handler.
+    // Static properties are initialised on first use, which must not happen in the handler.
     guardGroup(0, of: 0)
     let signals = [SIGINT, SIGTERM, SIGHUP, SIGQUIT]
     for signal in signals {

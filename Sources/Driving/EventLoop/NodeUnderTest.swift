@@ -1,8 +1,7 @@
 import Cluster
 import Platform
 
-/// What the event loop has of one node: the process, what has been read from it, and whether more is
-/// to be expected.
+/// One node as the event loop sees it: its process, its output so far, and its state.
 struct NodeUnderTest: ~Copyable {
   /// How many pieces of a node's stderr are read between two ticks: 50 MB a second.
   ///
@@ -12,14 +11,14 @@ struct NodeUnderTest: ~Copyable {
   let name: String
   var process: NodeProcess
   var input = InputBuffer()
-  /// Up to when all that it has written has been dealt with.
+  /// Up to when all that it has written has been handled.
   var drain = Drain()
   private(set) var log: NodeLog
   /// How many more pieces of its stderr are read before the next tick.
   private(set) var logPieceCount = 0
   /// When something was last read from its stdout.
   var latestReadAt: Instant = 0
-  /// Whether it has been told that the node answers no client.
+  /// Whether its silence has been reported.
   var isToldSilent = false
   /// When a write found that it reads its stdin no more.
   var inputClosedAt: Instant?
@@ -28,7 +27,7 @@ struct NodeUnderTest: ~Copyable {
   /// Until when it has to answer `init`, after it was started again.
   var initDeadline: Instant?
   private(set) var startCount = 1
-  /// What it used before it was started last.
+  /// The usage of its earlier processes.
   private var earlierUsage = NodeProcess.Usage()
   /// Whether nothing more comes from it: it has ended, or closed its stdout.
   var isGone = false
@@ -66,7 +65,7 @@ struct NodeUnderTest: ~Copyable {
     return count > 0
   }
 
-  /// The processor time that it has used so far, in seconds; `nil` where that cannot be known.
+  /// The processor time that it has used so far, in seconds; `nil` if that cannot be known.
   var processorSeconds: Double? {
     process.processorSeconds.map {
       $0 + earlierUsage.userSeconds + earlierUsage.systemSeconds

@@ -11,7 +11,7 @@ import Platform
 /// 1. A turn of the loop that took longer than a millisecond without its sleep is taken off, whole.
 ///    Shorter turns are left in: no more replies wait for them than there are clients.
 /// 2. So is the part of a sleep that lasted longer than was asked for.
-/// 3. A reply is late only when all that its node had written by then has been dealt with (`Drain`).
+/// 3. A reply is late only when all that its node had written by then has been handled (`Drain`).
 struct Patience: Sendable {
   private static let shortNanoseconds: UInt64 = 1_000_000
 
@@ -30,24 +30,24 @@ struct Patience: Sendable {
   }
 }
 
-/// Up to when all that a node had written has been dealt with: a read has found its pipe empty since,
+/// Up to when all that a node had written has been handled: a read has found its pipe empty since,
 /// or more has been read since than a pipe can hold.
 struct Drain: Sendable {
   /// No pipe holds more, unless root made it so; pipe(7).
   private static let pipeByteCountMax: Int64 = 1 << 20
 
-  /// All that the node had written by then has been dealt with, by the clock of `Patience`.
+  /// All that the node had written by then has been handled, by the clock of `Patience`.
   private(set) var time: Instant = 0
-  /// Up to where the stream was read at some time since, by which `time` can go on.
+  /// A time and the stream's position then; `time` advances to it once a whole pipe more has been read.
   private var mark: (time: Instant, position: Int64) = (0, 0)
 
-  /// Takes note that the pipe was found empty.
+  /// Notes that the pipe was found empty.
   mutating func noteEmptyPipe(position: Int64, at now: Instant) {
     time = now
     mark = (now, position)
   }
 
-  /// Takes note of how far the stream has been read, and every whole line in it dealt with.
+  /// Notes how far the stream has been read, and every whole line in it handled.
   mutating func noteRead(position: Int64, at now: Instant) {
     guard position - mark.position > Self.pipeByteCountMax else { return }
     time = max(time, mark.time)

@@ -26,7 +26,7 @@ package enum ProgramFault {
     }
   }
 
-  /// What explains that a program ended at once; `nil` where nothing is to be seen.
+  /// A likely reason why a program ended at once, if there is one.
   static func textOfEnding(_ path: String) -> String? {
     Script.isText(at: path) && Script.interpreter(of: path) == nil
       ? "its first line names no interpreter, such as #!/usr/bin/env python3, so that /bin/sh ran "

@@ -38,7 +38,7 @@ package struct NodeOutcome: Sendable {
 
 package struct FinalPhaseFigures: Equatable, Sendable {
   package var seconds = 0.0
-  /// How much there was to read, of what the workload says (`FinalSubject`).
+  /// How many items of the workload's `FinalSubject` there were.
   package var subjectCount = 0
   /// How many clients read it.
   package var readerCount = 0

@@ -1,5 +1,5 @@
 extension LatencyRecorder {
-  /// What stands for a latency where none was measured.
+  /// The text for a latency that was not measured.
   package static let noText = "–"
 
   /// Latencies at several quantiles, which must rise, in words.

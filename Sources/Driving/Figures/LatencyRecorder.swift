@@ -35,7 +35,6 @@ package struct LatencyRecorder: Sendable {
     if nanoseconds > maximum { maximum = nanoseconds }
   }
 
-  /// Forgets everything.
   mutating func reset() {
     guard count > 0 else { return }
     for index in counters.indices { counters[index] = 0 }
@@ -44,7 +43,6 @@ package struct LatencyRecorder: Sendable {
     sum = 0
   }
 
-  /// Takes up what another recorder has counted.
   mutating func add(_ other: LatencyRecorder) {
     for index in counters.indices { counters[index] &+= other.counters[index] }
     count += other.count

@@ -27,7 +27,7 @@ package struct LoadFigures: Sendable {
   /// Processor time of the load alone, in seconds: of the node, all its processes and threads, and of
   /// the bench's one thread that drives it.
   ///
-  /// `nil` where the system does not tell.
+  /// `nil` if the system does not tell.
   package var nodeProcessorSeconds: Double?
   var benchProcessorSeconds = 0.0
 

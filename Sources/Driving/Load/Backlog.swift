@@ -1,4 +1,4 @@
-/// Elements that leave in the order in which they came.
+/// A first-in, first-out queue.
 struct Backlog<Element> {
   private var elements: [Element] = []
   private var head = 0

@@ -39,7 +39,7 @@ struct Client {
   var finalStanding = FinalStanding.takesNoPart
   /// When it goes on in the final phase, after a pause.
   var resumesAt: Instant?
-  /// What is due for it while it is busy: in an open loop alone.
+  /// In an open loop, the operations that became due while it was busy.
   var waiting = Backlog<DueOperation>()
 
   /// The client that takes this one's place when its life has ended.
@@ -54,14 +54,14 @@ struct Client {
     return RequestSender(name: name, node: node, messageID: messageID)
   }
 
-  /// What the history has of its operation, when that ends.
+  /// The history's record of its operation.
   func ended(_ outcome: Outcome, at time: Int64) -> EndedOperation {
     EndedOperation(
       client: UInt32(truncatingIfNeeded: name), node: UInt16(truncatingIfNeeded: node),
       outcome: outcome, invoked: invokedAt, completed: time, lines: lines, laterLines: laterLines)
   }
 
-  /// What the history has of an operation of its that takes no time and makes no request.
+  /// The history's record of an operation that takes no time and makes no request.
   func moment(_ outcome: Outcome, at time: Int64) -> EndedOperation {
     EndedOperation(
       client: UInt32(truncatingIfNeeded: name), node: UInt16(truncatingIfNeeded: node),
@@ -79,7 +79,7 @@ struct Clients {
   /// The first clients after those that sent `init`, which were as many as there are nodes: c1, c2, …
   /// of one node, c3, c4, … of three.
   ///
-  /// - Parameter hasSetup: whether as many again send a request behind it.
+  /// - Parameter hasSetup: whether as many again send a request after it.
   ///
   /// Client i goes to node i modulo the number of nodes, as Maelstrom's do, and so do its
   /// successors.

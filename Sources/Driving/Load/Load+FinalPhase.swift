@@ -1,13 +1,12 @@
 import Platform
 
-// The final phase: when the load is over, clients do what their workload has them do to show what
-// became of it, a number of them at a time. One that got nothing new, or no good answer, pauses
-// before it goes on.
+// The final phase: after the load, clients read the nodes' state, a few at a time. A client pauses if
+// it got nothing new, or no good answer.
 
 extension Load {
   private static let pauseNanoseconds: UInt64 = 200_000_000
 
-  /// Has the first of the clients begin that take part.
+  /// Starts the first clients of the final phase.
   mutating func beginFinalPhase() {
     phase = .final
     finalReaderCount = workload.beginFinalPhase(clients.count)

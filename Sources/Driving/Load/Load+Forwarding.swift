@@ -6,11 +6,11 @@ import Platform
 
 // What nodes say to each other and to services. Maelstrom delivers the message that it has read, with
 // its number in the whole test as `id`, in a line of its own making. Here the sender's line, which has
-// been checked as strictly, is passed on behind the `id`: an object with the same members, but for an
+// been checked as strictly, is passed on after the `id`: an object with the same members, but for an
 // `id` that its sender gave it.
 
 extension Load {
-  /// Passes the message that is being dealt with on to a node or a service.
+  /// Passes the message that is being handled on to a node or a service.
   mutating func forward(
     _ line: InputBuffer.Line, _ defect: ReplyReader.Defect?, to destination: Endpoint
   ) {
@@ -47,8 +47,8 @@ extension Load {
 
   // MARK: Arrival
 
-  /// Hands out what has arrived by now: lines to nodes, which are written to them with what else waits,
-  /// and requests to services, whose answers go the same way back.
+  /// Delivers the messages that are due: to a node's outbox, or to a service, which answers through the
+  /// network.
   mutating func deliverDue() {
     releaseHeld()
     while let request = network.deliver(
@@ -62,7 +62,7 @@ extension Load {
     }
   }
 
-  /// All messages so far, those among them that passed by the network.
+  /// The counts of all messages, including those that bypassed the network.
   var networkCounts: NetworkCounts {
     var counts = network.counts
     counts.clients.sent += directMessageCount
@@ -106,7 +106,7 @@ extension ClusterNetwork {
     send(buffer.bytes, from: source, to: destination, at: now, kind: kind, tag: tag)
   }
 
-  /// Puts what has arrived at nodes by now behind what else waits to be written to them.
+  /// Appends the messages that have arrived by now to their nodes' outboxes.
   ///
   /// - Parameter forsakenRequests: for each node, up to where requests are of clients that do not wait any
   ///   more: the node was ended before they had arrived, and its next life must not answer them.

@@ -6,7 +6,7 @@ import Platform
 // nodes, and must get `init_ok` within 10 s. Some workloads have another client send a request more
 // (`Workload.setup`), when all nodes know their names.
 
-/// How a node has taken the `init`, or the request behind it, that it was sent last.
+/// The state of a node's latest `init` or setup request.
 struct Initialization: Equatable {
   enum Standing: Equatable {
     /// It was sent none.
@@ -19,7 +19,7 @@ struct Initialization: Equatable {
 
   /// The number in the name of the client that sent it.
   var client = 0
-  /// Whether it was the request behind `init`.
+  /// Whether it was the workload's setup request rather than `init`.
   var isSetup = false
   var standing = Standing.none
 }
@@ -38,7 +38,7 @@ extension Load {
     ask(node, "init", members, from: client)
   }
 
-  /// Appends what the workload asks every node before the load; returns whether it asks anything.
+  /// Sends the workload's setup request to every node; returns false if it has none.
   mutating func requestSetup() -> Bool {
     guard let request = workload.setup(nodes) else { return false }
     for node in 0..<nodes.count {
@@ -67,8 +67,8 @@ extension Load {
     }
   }
 
-  /// Takes the line that is being dealt with as an answer to `init`, or to what came behind it; returns
-  /// whether this client waits for one.
+  /// Takes a line as the answer to `init` or to the setup request; returns false if the client waits
+  /// for neither.
   mutating func takeInitialization(_ line: InputBuffer.Line, to client: Int) -> Bool {
     guard
       let node = initializations.firstIndex(where: {
@@ -83,7 +83,7 @@ extension Load {
     return true
   }
 
-  /// Takes note of an answer that a node sends to a node, where a client waits for it.
+  /// Notes an answer that a node sends to a node, where a client waits for it.
   mutating func noteStrayAnswer(_ line: InputBuffer.Line, of node: Int) {
     guard [.initOK, .topologyOK].contains(reply.kind), initializations[node].standing == .underWay
     else { return }
@@ -91,7 +91,7 @@ extension Load {
     initializations[node].standing = .failed(answer: "\(reason)\n\(text(of: line))")
   }
 
-  /// Why a line is not the answer that was awaited from a node; `nil` where it is.
+  /// Why a line is not the answer that was awaited from a node; `nil` if it is.
   private func refusal(
     of line: InputBuffer.Line, from node: Int, _ awaited: ReplyKind
   ) -> String? {

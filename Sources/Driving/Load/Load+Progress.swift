@@ -4,7 +4,7 @@ extension Load {
     !phase.isFinal && timeline.advance(to: now)
   }
 
-  /// What is to be said of the second that just ended.
+  /// The progress line's figures for the second that just ended.
   var snapshot: Progress.Snapshot {
     let interval = timeline.intervals.last ?? Timeline.Interval()
     return Progress.Snapshot(

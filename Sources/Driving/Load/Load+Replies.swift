@@ -7,13 +7,13 @@ import Platform
 // both parties exist; and if it goes to a client, does that wait for it, is it an error, is its body of
 // the right form.
 
-/// What dealing with a line came to: the fault in it, when it is among the first of its kind.
+/// The result of handling a line: its fault, if that is among the first of its kind.
 struct TakenLine {
   let fault: ProtocolFault?
 }
 
 extension Load {
-  /// Deals with the next line that has been read from a node; `nil` where there is none.
+  /// Handles the next line that has been read from a node; `nil` if there is none.
   ///
   /// A line borrows the buffer that it lies in, so it is got here and not by the bench, whose other
   /// parts could not be touched meanwhile.
@@ -24,7 +24,7 @@ extension Load {
     return TakenLine(fault: take(line, of: node))
   }
 
-  /// Deals with one line from a node, which stands at its position in the spool.
+  /// Handles one line from a node, which stands at its position in the spool.
   ///
   /// - Returns: a fault in it, when it is among the first of its kind.
   mutating func take(_ line: InputBuffer.Line, of node: Int) -> ProtocolFault? {
@@ -62,7 +62,7 @@ extension Load {
       }
       if let slot = clients.slot(named: name) { return deliver(line, of: node, to: slot) ?? fault }
       if takeInitialization(line, to: name) { return fault }
-      // The clients that ask what comes behind init stay to the end, and wait for nothing more.
+      // The clients of the setup request stay to the end, and wait for nothing more.
       if setupClients.contains(name) { return add(.unexpectedReply, "", line, of: node) }
       guard clients.haveSeen(name: name) else {
         return add(.unknownDestination, "c\(name)", line, of: node)

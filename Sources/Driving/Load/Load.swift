@@ -56,8 +56,8 @@ package struct Load: ~Copyable {
   var scratch = ByteBuffer()
   /// Whether requests may have to wait in the network, too.
   let delaysClients: Bool
-  /// For each node, up to where in the spool requests are of clients that have given up, since the node
-  /// was ended: what of it is still in the network is not to arrive at its next life.
+  /// For each node, the spool's position when it was last killed; earlier requests that are still in
+  /// the network must not reach its next process.
   private(set) var forsakenRequests: [UInt64]
   /// Requests and replies that did not pass through the network.
   var directMessageCount = 0
@@ -65,7 +65,7 @@ package struct Load: ~Copyable {
   var phase = Phase.initial
   /// How each node has taken the `init` that it was sent last.
   var initializations: [Initialization]
-  /// The names of the clients that ask each node what the workload asks before the load.
+  /// The names of the clients that send the workload's setup request.
   let setupClients: Range<Int>
   /// Which nodes said something after which Maelstrom would not hear them any more.
   private(set) var mutedNodes: [Bool]
@@ -169,9 +169,9 @@ package struct Load: ~Copyable {
 
   /// A time for the history.
   ///
-  /// What one read brought has arrived at one time, and is dealt with piece by piece; each piece
+  /// What one read brought has arrived at one time, and is handled piece by piece; each piece
   /// gets a nanosecond of its own, so that the order is kept: a request made after a reply was
-  /// dealt with is later than that reply.
+  /// handled is later than that reply.
   mutating func stamp() -> Int64 {
     let next = latestStamp == .max ? .max : latestStamp + 1
     latestStamp = max(Int64(clamping: now.nanoseconds), next)
@@ -186,7 +186,7 @@ package struct Load: ~Copyable {
   /// Whether the run ends before its time, because of what a node said.
   var isOver: Bool { isMuted && !options.keepsGoing }
 
-  /// Takes note that Maelstrom would not hear a node any more.
+  /// Notes that Maelstrom would not hear a node any more.
   mutating func mute(_ node: Int) {
     mutedNodes[node] = true
     isMuted = true
@@ -205,7 +205,7 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Takes up a client whose operation is over.
+  /// Gives a client whose operation is over its next one, if there is any.
   mutating func becomeIdle(_ slot: Int) {
     guard !suspendedNodes[clients[slot].node] else { return }
     switch phase {
@@ -320,8 +320,8 @@ package struct Load: ~Copyable {
 
   // MARK: Ending operations
 
-  /// Ends the operation of a client, which is idle afterwards; where the outcome is open, and its workload
-  /// does not keep it, it does nothing more.
+  /// Ends a client's operation; if the outcome is unknown, the client is gone, unless the workload
+  /// keeps clients.
   mutating func endOperation(_ slot: Int, outcome: Outcome) {
     guard let request = clients[slot].request else { return }
     clients[slot].request = nil
@@ -350,7 +350,7 @@ package struct Load: ~Copyable {
   ///
   /// O(clients of the node); called some times a second.
   ///
-  /// - Parameter drainedAt: when all that the node had said was last dealt with, by the clock of
+  /// - Parameter drainedAt: when all that the node had said was last handled, by the clock of
   ///   `Patience`. A reply that waits in the pipe while the bench is busy is not late.
   mutating func giveUpOverdue(of node: Int, drainedAt: Instant) {
     for slot in stride(from: node, to: clients.count, by: nodes.count) {
@@ -362,8 +362,7 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Lets the clients of a node rest that goes down: what becomes of their requests is not known, and they
-  /// begin nothing until `resume`.
+  /// Keeps the clients of a node that goes down from beginning operations until `resume`.
   ///
   /// Maelstrom's clients wait five seconds for each reply, and go on asking a node that is down.
   mutating func suspend(_ node: Int) {
@@ -396,8 +395,7 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Notes what a node did apart from its messages, with what stands on its stdout after the last
-  /// newline.
+  /// Notes a fault that is in no message, with the node's unfinished line.
   mutating func note(
     _ kind: ProtocolFaultKind, of node: Int, _ detail: String, behind input: inout InputBuffer
   ) -> ProtocolFault? {

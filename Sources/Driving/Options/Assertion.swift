@@ -1,6 +1,5 @@
 /// A condition on a run's figures, such as `p99<5ms`, that fails the run when it does not hold.
 package struct Assertion: Equatable, Sendable {
-  /// What is compared.
   package enum Metric: Equatable, Sendable {
     /// The latency, in nanoseconds, below which this share of operations stayed, of this kind or of
     /// all.

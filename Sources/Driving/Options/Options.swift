@@ -57,10 +57,10 @@ package struct Options: Equatable, Sendable {
   /// Whether a smaller run is looked for that fails the same way, and how long, in seconds.
   package var isShrunk = false
   package var shrinkSeconds = 30.0
-  /// How a run is hurried that is one of many.
+  /// Set for the many short runs that shrinking tries.
   package var haste: Haste?
 
-  /// Whether what Maelstrom lets pass, and no correct node does, makes a run invalid.
+  /// Whether anomalies that Maelstrom ignores make a run invalid.
   package var isStrict = false
   /// Which share of operations has to succeed.
   package var availability: Availability?

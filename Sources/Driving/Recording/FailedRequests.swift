@@ -9,7 +9,7 @@ import Platform
 package struct FailedRequests: Sendable {
   /// Requests that failed alike.
   package struct Kind: Sendable {
-    /// The error's code; `nil` where it is no integer.
+    /// The error's code; `nil` if it is no integer.
     package let code: Int64?
     /// The error's text in JSON, if it has one.
     package let text: [UInt8]
@@ -56,7 +56,7 @@ package struct FailedRequests: Sendable {
     }
   }
 
-  /// Takes note of a request that was not answered in time.
+  /// Notes a request that was not answered in time.
   mutating func addUnanswered(_ request: Request) {
     if unanswered == nil { unanswered = request }
   }

@@ -2,7 +2,7 @@ import Libc
 import Platform
 import Synchronization
 
-/// Files without a name that get one when nothing else can be done with what is in them.
+/// Nameless files that get a name if the bench crashes and cannot judge the run.
 enum KeptFiles {
   /// A file, where it is found while it is open, and the name that it would get.
   ///

@@ -11,7 +11,7 @@ import Platform
 //    node or service that knows of it to one that does not yet, is news: from its arrival on the receiver
 //    knows, too.
 // 3. Told are, for each other node in the explanation and for each service, the messages by which the value
-//    came to it, step by step, and the first that would have brought it and was lost. Where a node had heard
+//    came to it, step by step, and the first that would have brought it and was lost. If a node had heard
 //    nothing of it, and something else to it was lost to a cut, that is told: nothing could have come.
 //    Where an explanation has one node, the others are all that there are.
 //
@@ -32,7 +32,7 @@ package struct MessageTeller {
   /// What became of messages, by when they were sent.
   private let log: [DeliveryLog.Entry]
   private let endpoints: EndpointNumbers
-  /// What nodes said, and behind the requests of clients what services answered.
+  /// The lines of clients and services, and the lines of nodes.
   private let requests: any RecordedLines
   private let replies: any RecordedLines
 

@@ -86,7 +86,7 @@ package final class Spool: RecordedLines {
     return position
   }
 
-  /// Has the block written, and goes on with the other one once that has been.
+  /// Waits for the spare block, swaps the two, and hands the filled one to the writer.
   private func handOver() {
     isSpareFree.wait()
     // SAFETY: both are the writer's until it signals: the file always, the block by the exchange.

@@ -2,12 +2,12 @@ import Libc
 import Cluster
 import Platform
 
-/// How a run is played that is one of many: it tells nothing while it goes on, and may wait no longer than
-/// the replies of earlier runs suggest.
+/// The settings for one of the many runs that shrinking tries: it prints nothing, and may have a short
+/// timeout based on earlier runs.
 ///
-/// So a node may seem wrong that is only slow. What is found in haste is played again with more patience.
+/// So a slow node may seem wrong. A failure found in haste is played again with more patience.
 package struct Haste: Equatable, Sendable {
-  /// How long a client waits for a reply while the nodes do nothing; `nil` where a run takes its time, as any
+  /// How long a client waits for a reply while the nodes do nothing; `nil` if a run takes its time, as any
   /// run does.
   ///
   /// While they work, or wait for a processor, it waits as long as in any run: how busy the machine is must not
@@ -41,7 +41,7 @@ extension Bench {
     Interrupt.guardGroup(group, of: (options.haste?.firstPlace ?? 0) + node)
   }
 
-  /// Takes note that nodes are at work, if a client is about to give up on them in haste.
+  /// Notes that nodes are at work, if a client is about to give up on them in haste.
   mutating func noteWorkInHaste() {
     guard options.haste?.replyTimeoutNanoseconds != nil else { return }
     let isAnyOverdue = (0..<load.clients.count).contains { slot in

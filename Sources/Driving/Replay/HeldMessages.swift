@@ -25,7 +25,7 @@ package struct HeldMessage: Hashable, Sendable {
     self.number = number
   }
 
-  /// Reads such a text; `nil` where it names no message between these nodes.
+  /// Reads such a text; `nil` if it names no message between these nodes.
   package init?(_ text: String, between nodes: NodeNames) {
     let words = text.split(separator: " ").map(String.init)
     guard words.count == 3, let source = nodes.node(named: Array(words[0].utf8).bytes),
@@ -122,7 +122,7 @@ extension Load {
     return true
   }
 
-  /// Lets the first message go on that is held back, if nothing else happens.
+  /// Sends the first held message once nothing else has happened for a while.
   mutating func releaseHeld() {
     guard let first = holding.waiting.first, network.inFlightCount == 0,
       Int64(clamping: now.nanoseconds) - latestStamp > Holding.quietNanoseconds,

@@ -9,7 +9,7 @@ package struct WrittenBody: Equatable, Sendable {
   package let text: [UInt8]
   package let type: String
 
-  /// - Parameter text: a JSON object; `nil` where it is none, or has no type.
+  /// - Parameter text: a JSON object; `nil` if it is none, or has no type.
   package init?(_ text: [UInt8]) {
     var members = ObjectMember.all(of: text.bytes)
     guard let place = members.firstIndex(where: { $0.name == "type" }),
@@ -36,7 +36,7 @@ package struct WrittenBody: Equatable, Sendable {
   /// The value of a member, as it stands there.
   package subscript(name: StaticString) -> [UInt8]? { ObjectMember.value(name, of: text.bytes) }
 
-  /// The elements of a member that is an array; none where it is not.
+  /// The elements of a member that is an array; none if it is not.
   package func elements(_ name: StaticString) -> [[UInt8]] {
     guard let array = self[name] else { return [] }
     return ObjectMember.elements(of: array.bytes)

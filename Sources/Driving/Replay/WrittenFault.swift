@@ -15,7 +15,7 @@ package struct WrittenFault: Equatable, Sendable {
     self.operations = operations
   }
 
-  /// What is done to the cluster; `nil` where that is nothing, or a target is none.
+  /// What is done to the cluster; `nil` if that is nothing, or a target is none.
   package func event(between nodes: NodeNames) -> FaultEvent? {
     let struck = targets.compactMap { target in
       let names = target.split(separator: " ").compactMap {
@@ -62,7 +62,7 @@ extension Load {
     return !writtenProgress.dueEvents.isEmpty || now < nextWrittenTime ?? now
   }
 
-  /// When the next operation begins that waits a while.
+  /// When the pause before the next written operation ends.
   var nextWrittenTime: Instant? {
     guard let run = options.written, mayBegin, writtenProgress.readyCount > begunCount else {
       return nil

@@ -14,7 +14,7 @@ import Platform
 //     3  c1  poll                                  ├─┤
 //
 // What follows from replies is not written down: which offsets a poll asks for, what is committed, and the
-// final phase. Where faults struck, they stand between the operations, and so does the time that passed.
+// final phase. If faults struck, they stand between the operations, and so does the time that passed.
 
 /// The operations of a run, one after the other.
 package struct WrittenRun: Equatable, Sendable {
@@ -52,7 +52,7 @@ package struct RecordedOperation {
   package let node: UInt16
   package let invoked: Int64
   package let completed: Int64
-  /// Its first request, and the reply; `nil` where it made none.
+  /// Its first request, and the reply; `nil` if it made none.
   package let lines: Exchange?
 }
 

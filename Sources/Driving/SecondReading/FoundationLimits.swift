@@ -7,7 +7,7 @@
 /// 1. A surrogate escape outside of a pair: it becomes `\ufffd`.
 /// 2. A number beyond what a `Double` can hold: it becomes `0`.
 /// 3. Containers nested more than 512 deep: what lies deeper becomes `0`.
-/// 4. A byte order mark (U+FEFF) at the start of a string or behind an escape, which it leaves out:
+/// 4. A byte order mark (U+FEFF) at the start of a string or after an escape, which it leaves out:
 ///    it becomes U+FFFD.
 ///
 /// Each part that is replaced keeps its length, so that a position in the text stays what it was.

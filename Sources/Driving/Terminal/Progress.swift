@@ -37,7 +37,7 @@ package struct Progress: Sendable {
     write(Self.line(snapshot, columnCount: TerminalColumns.available(on: 2)))
   }
 
-  /// Says what the bench is about when nothing else would show it.
+  /// Shows what the bench is doing while there is no load.
   package mutating func note(_ text: String) {
     write(TerminalColumns.cut(text, to: TerminalColumns.available(on: 2)))
   }
@@ -77,7 +77,7 @@ package struct Progress: Sendable {
     return TerminalColumns.cut(line, to: columnCount)
   }
 
-  /// A fault in words; where the width of a terminal is given, sentences are broken at spaces.
+  /// A fault in words; if the width of a terminal is given, sentences are broken at spaces.
   package static func text(_ fault: ProtocolFault, columnCount: Int? = nil) -> String {
     func fitted(_ sentence: String, indent: Int) -> String {
       guard let columnCount else { return String(repeating: " ", count: indent) + sentence }

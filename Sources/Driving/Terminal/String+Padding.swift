@@ -4,7 +4,7 @@ extension String {
     String(repeating: " ", count: max(width - count, 0)) + self
   }
 
-  /// Spaces behind it, up to a width in characters.
+  /// Spaces after it, up to a width in characters.
   package func rightPadded(to width: Int) -> String {
     self + String(repeating: " ", count: max(width - count, 0))
   }

@@ -59,7 +59,7 @@ struct ByteBuffer: ~Copyable {
   mutating func append(_ text: StaticString) {
     let length = text.utf8CodeUnitCount
     reserve(length)
-    // SAFETY: there is room for `length` bytes behind `count`, and as many in the text, which is
+    // SAFETY: there is room for `length` bytes after `count`, and as many in the text, which is
     // pointed to, or `utf8Start` would have stopped.
     unsafe (base + count).update(from: text.utf8Start, count: length)
     count &+= length
@@ -67,7 +67,7 @@ struct ByteBuffer: ~Copyable {
 
   mutating func append(_ source: RawSpan) {
     reserve(source.byteCount)
-    // SAFETY: there is room for as many bytes behind `count`. The source cannot be this buffer, which
+    // SAFETY: there is room for as many bytes after `count`. The source cannot be this buffer, which
     // is held exclusively.
     unsafe source.withUnsafeBytes { bytes in
       guard let start = bytes.baseAddress else { return }
@@ -82,7 +82,7 @@ struct ByteBuffer: ~Copyable {
     put(decimal: value)
   }
 
-  /// Appends a member of an object whose name and value are numbers, behind another one if it is not the
+  /// Appends a member of an object whose name and value are numbers, after another one if it is not the
   /// first: `"12":345` or `,"12":345`.
   ///
   /// A poll of a cluster names hundreds of keys, and each is one piece for the buffer.

@@ -7,7 +7,7 @@
 ///
 /// The memory is one block that never grows, so that a value stays where it is. Only `append` adds
 /// values and nothing but `deinit` removes one: those below `count` are initialised, always, and what
-/// lies behind them is raw.
+/// lies after them is raw.
 @safe
 struct PerNode<Element: ~Copyable>: ~Copyable {
   private let elements: UnsafeMutablePointer<Element>
@@ -33,7 +33,7 @@ struct PerNode<Element: ~Copyable>: ~Copyable {
   /// - Precondition: there is room for it.
   mutating func append(_ element: consuming Element) {
     precondition(count < capacity, "no room for another node")
-    // SAFETY: by the line above the place lies in the block, and what lies behind `count` is raw.
+    // SAFETY: by the line above the place lies in the block, and what lies after `count` is raw.
     unsafe (elements + count).initialize(to: element)
     count += 1
   }

@@ -2,12 +2,11 @@ import Cluster
 import FastJSON
 import NodeServices
 
-/// What stood in one line from a node, field by field, whether it fits the request or not.
+/// The fields of one line from a node, whether or not they fit the request.
 ///
 /// One value is used again for every line. What only the workload knows of a body stands in a
 /// `ReplyBody`.
 struct ReadReply {
-  /// What the workload's replies look like.
   let format: ReplyFormat
   var source = Party.stranger
   var destination = Party.stranger
@@ -30,7 +29,6 @@ struct ReadReply {
 
   init(_ format: ReplyFormat) { self.format = format }
 
-  /// Forgets the line before.
   mutating func reset() {
     source = .stranger
     destination = .stranger
@@ -38,7 +36,6 @@ struct ReadReply {
     resetBody()
   }
 
-  /// Forgets what the body said.
   mutating func resetBody() {
     kind = .other
     type = nil
@@ -49,7 +46,7 @@ struct ReadReply {
     text = nil
   }
 
-  /// Takes note of a field; of equal names the last one counts.
+  /// Notes a field; of equal names the last one counts.
   mutating func note(_ field: ReplyFields, isRight: Bool) {
     present.insert(field)
     if isRight { wrong.remove(field) } else { wrong.insert(field) }
@@ -169,7 +166,7 @@ struct ReplyFields: OptionSet, Equatable {
   static let txn = ReplyFields(rawValue: 1024)
 }
 
-/// What the replies of a workload carry of their own.
+/// The workload's own members of a reply.
 ///
 /// One value is used again for every line; its arrays keep their room. What it has of a field that the line
 /// lacks is left from an earlier line, and means nothing.
@@ -186,7 +183,7 @@ protocol ReplyBody {
     _ name: JSONString, _ scanner: inout JSONScanner, _ reader: ReplyReader
   ) throws(JSONError) -> (field: ReplyFields, isRight: Bool)?
 
-  /// What Foundation's reading of the same line differs in; `nil` where nothing.
+  /// The part of the body that Foundation reads differently, if any.
   ///
   /// - Parameter right: the workload's fields that are there with the right form.
   func difference(from body: [String: Any], in text: [UInt8], right: ReplyFields) -> String?

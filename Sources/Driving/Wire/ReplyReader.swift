@@ -11,7 +11,7 @@ import Platform
 /// then on. The body is looked at by the client that waits for it, against the schema of the reply
 /// that its request calls for (`ReadReply.hasForm`).
 ///
-/// A body may be guessed to look as bodies mostly do. Where it does not, the line is read again from
+/// A body may be guessed to look as bodies mostly do. If it does not, the line is read again from
 /// its start without guessing; a node whose lines always miss is soon left in peace.
 ///
 /// Names and strings may be written with escapes wherever they stand.
@@ -164,7 +164,7 @@ struct ReplyReader {
     }
   }
 
-  /// Hands over what a string says, which is a copy only where the string has escapes.
+  /// Calls `body` with a string's decoded bytes, which are copied only if it has escapes.
   func withText<Result>(
     of string: JSONString, _ scanner: borrowing JSONScanner,
     _ body: (RawSpan) -> Result

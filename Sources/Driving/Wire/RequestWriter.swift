@@ -33,7 +33,7 @@ struct RequestWriter: Sendable {
     buffer.append(",")
   }
 
-  /// Appends a node's message as its receiver gets it: behind a number that the network gives it.
+  /// Appends a node's message as its receiver gets it: after a number that the network gives it.
   ///
   /// - Parameter hasUsualEnvelope: whether it has a body, and no `id` of its sender's, which would be left out.
   mutating func append(_ message: RawSpan, hasUsualEnvelope: Bool, to buffer: inout ByteBuffer) {
@@ -52,7 +52,7 @@ struct RequestWriter: Sendable {
     }
   }
 
-  /// What stands behind the brace that opens an object.
+  /// The bytes after an object's opening brace.
   @_lifetime(copy message)
   private static func members(of message: RawSpan) -> RawSpan {
     var position = 0

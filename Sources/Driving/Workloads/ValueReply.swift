@@ -1,6 +1,6 @@
 import FastJSON
 
-/// How a workload calls the one value that one kind of its replies has.
+/// The name and form of the only value in a workload's replies.
 protocol ReplyValueForm {
   static var name: StaticString { get }
   /// Whether Maelstrom takes nothing but an integer for it.
@@ -9,7 +9,7 @@ protocol ReplyValueForm {
   static var kinds: [ReplyKind] { get }
 }
 
-/// What a reply carries that has one value of its own.
+/// The body of a reply with one value.
 struct ValueReply<Form: ReplyValueForm>: ReplyBody {
   var format: ReplyFormat { ReplyFormat(Form.kinds, [(.value, "\(Form.name)")]) }
 

@@ -52,7 +52,7 @@ protocol Workload: ~Copyable {
   /// Begins an operation that was drawn, and returns its first request.
   mutating func begin(_ step: Step, by client: inout ClientState, at time: Int64) -> Request
 
-  /// Begins an operation that is written down; `nil` where the body is none of this workload's.
+  /// Begins an operation that is written down; `nil` if the body is none of this workload's.
   mutating func begin(_ body: WrittenBody, by client: inout ClientState, at time: Int64) -> Request?
 
   /// Appends the members of a request's body, but `type` and `msg_id`.
@@ -148,10 +148,10 @@ enum FinalStep<Step> {
   case done
 }
 
-/// What a client of a workload knows beside what every client does.
+/// A workload's own state for one client.
 protocol WorkloadClientState {
   init()
-  /// What the client knows that takes the place of one whose life has ended.
+  /// The state of the client that replaces one whose life has ended.
   init(succeeding: Self)
   /// Tells the client its place among all, before it does anything; its successor learns it from the
   /// client.

@@ -12,8 +12,7 @@ package enum WorkloadName: String, CaseIterable, Sendable {
   case txnListAppend = "txn-list-append"
   case linKV = "lin-kv"
 
-  /// What is run where no program is named: a program by its name beside the bench's own, and what
-  /// it is given on its command line before anything else.
+  /// The default node: the name of a program beside the bench, and its first arguments.
   package var program: (name: String, arguments: [String]) {
     switch self {
     case .kafka: ("maelstrom-kafka", [])

@@ -8,9 +8,9 @@ import FastJSON
 final class WorkloadSession<W: Workload & ~Copyable> {
   struct Client {
     var state = W.ClientState()
-    /// What it asks; what it asked last where it waits for nothing.
+    /// Its latest request.
     var request: W.Request?
-    /// What was drawn for it and waits until it is free: in an open loop alone.
+    /// In an open loop, the steps that were drawn for it while it was busy.
     var waiting = Backlog<W.Step>()
   }
 
@@ -65,13 +65,13 @@ package struct ClientRequest {
 
 /// A workload as the load sees it, whichever it is: functions that were compiled for it.
 ///
-/// They are few for each operation, so that to call them by address costs next to nothing.
+/// An operation makes few of these indirect calls, so they cost next to nothing.
 package final class AnyWorkload {
   let facts: WorkloadFacts
   let replyFormat: ReplyFormat
   /// See `Workload.setup`.
   package let setup: (NodeNames) -> SetupRequest?
-  /// The `WorkloadSession` behind it.
+  /// The `WorkloadSession` that the functions share.
   let session: AnyObject
 
   /// Makes the clients, whose slots count up from 0.
@@ -79,19 +79,19 @@ package final class AnyWorkload {
   /// Draws what a client does next and begins it, at a time of the history's clock; `nil` if the client
   /// crashes first.
   let beginNext: (_ slot: Int, _ time: Int64) -> ClientRequest?
-  /// Draws what a client does that is due at a time, as soon as it is free; returns whether that is an
-  /// operation, and no crash.
+  /// Draws and queues a client's operation that is due at a time; returns false if the client crashes
+  /// instead.
   let draw: (_ slot: Int, _ time: Int64) -> Bool
   /// Begins the first operation that was drawn for a client and waits.
   let beginDrawn: (_ slot: Int, _ time: Int64) -> ClientRequest
-  /// Begins an operation that is written down; `nil` where it is none of this workload's.
+  /// Begins an operation that is written down; `nil` if it is none of this workload's.
   package let beginWritten: (_ slot: Int, _ time: Int64, WrittenBody) -> ClientRequest?
   /// Appends the members of the request that a client makes; see `Workload.write`.
   let write: (_ slot: Int, inout ByteBuffer) -> Void
 
   /// Reads a member of a reply's body; see `ReplyBody`.
   let readMember: ReplyReader.MemberReading
-  /// What Foundation reads otherwise in the body that was read last.
+  /// Compares the latest body with Foundation's reading; see `ReplyBody.difference`.
   let bodyDifference: SecondReading.BodyDifference
   /// Has a client take the reply that was read last; see `Workload.take`.
   let take:
@@ -108,7 +108,7 @@ package final class AnyWorkload {
   /// See `Workload`.
   let beginFinalPhase: (_ clientCount: Int) -> Int
   let joinFinalPhase: (_ slot: Int) -> Void
-  /// Begins what a client does next in the final phase, which goes on at a moment.
+  /// Begins a client's next step in the final phase.
   let nextFinal: (_ slot: Int, EndedOperation, _ isAfterPause: Bool) -> FinalStep<ClientRequest>
   let finalSubjectCount: () -> Int
 

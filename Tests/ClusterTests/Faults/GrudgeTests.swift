@@ -11,7 +11,7 @@ import Testing
     return (0..<200).map { _ in Grudge(shape, nodeCount: nodeCount, random: &random) }
   }
 
-  /// How many nodes stand apart from the others, both ways; `nil` where that is not how it is.
+  /// How many nodes stand apart from the others, both ways; `nil` if that is not how it is.
   private func apart(_ links: Links) -> Int? {
     let nodes = 0..<links.endpointCount
     // Those that n0 hears stand with it.

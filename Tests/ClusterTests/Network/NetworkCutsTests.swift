@@ -34,8 +34,9 @@ import Testing
     #expect(network.counts.link(from: .node(0), to: .node(1))?.lostToCuts == 1)
   }
 
-  /// net.clj `recv!` looks at partitions when it takes a message, before the sleep. So a message that was
-  /// taken earlier arrives, and one that was only sent earlier is lost.
+  /// net.clj `recv!` looks at partitions when it takes a message, before the sleep.
+  ///
+  /// So a message that was taken earlier arrives, and one that was only sent earlier is lost.
   @Test func aMessageThatStillWaitsWhenThePartitionBeginsIsLost() {
     var network = network(.maelstrom)
     network.send("taken", from: .node(0), to: .node(1), at: 0)

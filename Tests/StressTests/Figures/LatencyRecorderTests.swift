@@ -18,7 +18,7 @@ import Testing
       for value in [(1 << bit) - 1, 1 << bit, (1 << bit) + 1] where value > 0 {
         var recorder = LatencyRecorder()
         recorder.record(UInt64(value))
-        // With another, higher one behind it, the maximum cannot cover for an error.
+        // With another, higher one after it, the maximum cannot cover for an error.
         recorder.record(1 << 41)
         let read = recorder.value(at: 0.5)
         #expect(read >= UInt64(value) && Double(read) <= Double(value) * (1 + 1.0 / 1024))

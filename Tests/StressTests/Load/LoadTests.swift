@@ -63,7 +63,7 @@ import Testing
     #expect(load.history.count == 1)
     #expect(load.history.operations[0].kind == .poll)
     #expect(load.history.operations[0].exchangeCount == 2)
-    // The next poll goes on behind what was read, also of a key that it had not asked for.
+    // The next poll goes on after what was read, also of a key that it had not asked for.
     #expect(load.requests.text.contains(#""offsets":{"3":2},"type":"poll","msg_id":3"#))
   }
 

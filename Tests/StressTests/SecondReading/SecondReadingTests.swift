@@ -80,7 +80,7 @@ import Testing
         == nil)
   }
 
-  /// A text that is no JSON is no message, also where it has what Foundation refuses.
+  /// A text that is no JSON is no message, also if it has what Foundation refuses.
   @Test func whatIsNoJSONIsStillADifference() {
     for text in [
       #"{"src":"\ud800","dest":"c1","body":{"type":"error"}"#, "[1e999", "{\"a\":1e999 2}",

@@ -13,7 +13,7 @@ import Platform
 /// given.
 struct AnsweredRun {
   enum Answer {
-    /// The members of a reply's body behind `in_reply_to`.
+    /// The members of a reply's body after `in_reply_to`.
     case members([UInt8])
     /// Nothing comes, and the client gives up.
     case silence
@@ -26,7 +26,7 @@ struct AnsweredRun {
   let options: Options
   /// What keeps requests and replies; they may have those of other runs, but not of one at the same time.
   let spools: (requests: Spool, replies: Spool)
-  /// The verdict that the run must get; `nil` where any will do.
+  /// The verdict that the run must get; `nil` if any will do.
   var verdict: Verdict?
   /// What comes in reply to a request; `nil` when the run is over.
   let answer: (_ request: [UInt8]) -> Answer?

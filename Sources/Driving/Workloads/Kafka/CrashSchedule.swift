@@ -6,7 +6,7 @@ import Platform
 /// It has a random sequence of its own: what clients ask does not depend on the time.
 struct CrashSchedule: Sendable {
   private var random: SplitMix64
-  /// Nanoseconds from one crash to the next on average; `nil` where no client crashes.
+  /// Nanoseconds from one crash to the next on average; `nil` if no client crashes.
   private let meanGap: Double?
   /// When it was asked first, from which it counts.
   private var start: Int64?

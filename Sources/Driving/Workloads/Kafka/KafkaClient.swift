@@ -2,7 +2,7 @@ import Checking
 
 /// What a client of the kafka workload knows: what it reads, and what its operation is about.
 struct KafkaClient: WorkloadClientState {
-  /// What its send sends, and the offset that it was given.
+  /// The key and value of its send, and the offset that it was given.
   var key = 0
   var value = 0
   var offset: Int64 = 0
@@ -16,7 +16,7 @@ struct KafkaClient: WorkloadClientState {
   /// What it polls: its keys, each with the offset that it reads next.
   var positions: [KeyPosition] = []
 
-  /// What it has committed when it asks whether the node still knows it: a key, and the offset behind.
+  /// The commits that its last request checks: each key with the offset after the committed one.
   var committed: [KeyPosition] = []
 
   /// Where it stands in the final phase.

@@ -34,7 +34,7 @@ struct KafkaGenerator: Sendable {
   /// The keys with acknowledged offsets above every polled one.
   private(set) var unpolledKeys: [Int] = []
 
-  /// The highest offsets known of a key; -1 where there is none.
+  /// The highest offsets known of a key; -1 if there is none.
   private struct Marks {
     /// Acknowledged, since the key was last polled to its end.
     var sent: Int64 = -1
@@ -58,7 +58,7 @@ struct KafkaGenerator: Sendable {
   /// How many keys have come to life.
   var keyCount: Int { marks.count }
 
-  /// Has a key that is named by its number come to life, and all before it.
+  /// Creates all keys up to this one.
   mutating func know(key: Int) {
     while marks.count <= key { marks.append(Marks()) }
   }
@@ -83,13 +83,13 @@ struct KafkaGenerator: Sendable {
     return .send(key: liveKeys.names[place], value: value)
   }
 
-  /// Takes note that a send was acknowledged.
+  /// Notes that a send was acknowledged.
   mutating func acknowledge(key: Int, offset: Int64) {
     marks[key].sent = max(marks[key].sent, offset)
     updateUnpolled(key, offset)
   }
 
-  /// Takes note of the highest offset that a poll returned for a key.
+  /// Notes the highest offset that a poll returned for a key.
   ///
   /// Keys that were not written are left aside: no assign asks for them.
   mutating func polled(key: Int, offset: Int64) {

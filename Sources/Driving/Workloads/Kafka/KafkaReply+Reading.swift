@@ -1,7 +1,7 @@
 import FastJSON
 
 // Nearly all of a run's bytes are records whose payload is a small number, so a list of records is
-// guessed to be `[[0,1],[1,2]]`, byte by byte. Where it is anything else, or written with spaces,
+// guessed to be `[[0,1],[1,2]]`, byte by byte. If it is anything else, or written with spaces,
 // the line is read again from its start without guessing; a node whose lines always miss is soon
 // left in peace.
 
@@ -61,7 +61,7 @@ extension KafkaReply {
 
   /// Reads `[]` or `[[offset,number],[offset,number]]`, written like that.
   ///
-  /// - Throws: an error, also where the list is right and only looks different.
+  /// - Throws: an error, also if the list is right and only looks different.
   private mutating func guessRecords(
     _ scanner: inout JSONScanner
   ) throws(JSONError) {

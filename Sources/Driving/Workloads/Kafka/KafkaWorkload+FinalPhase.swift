@@ -12,7 +12,7 @@ import Cluster
 //    early as can be.
 // 2. Ten clients read at a time, and the next begins when one is done: with hundreds at once, a
 //    slow node would answer polls over everything after more than 5 s, when clients have given up.
-// 3. Where all clients together would read more than 8 million records, or 2 GB of them, fewer
+// 3. If all clients together would read more than 8 million records, or 2 GB of them, fewer
 //    clients read: two at least. One complete reading decides what was never seen.
 // 4. Maelstrom's clients pause between polls. Here they pause when a poll brought nothing.
 // 5. The last client to have read everything asks for the committed offsets, at which Maelstrom never looks.
@@ -121,7 +121,7 @@ extension KafkaWorkload {
       guard let key = ReplyReader.canonicalNumber(Array(name.utf8).bytes) else { continue }
       told[key] = parsedInteger(offset)
     }
-    // A client reads on behind what it committed.
+    // A client reads on after what it committed.
     let kinds = client.committed.compactMap { position -> ProtocolFaultKind? in
       guard let offset = told[position.key] else { return .forgottenCommit }
       return Int64(offset) < position.offset - 1 ? .lowerCommit : nil

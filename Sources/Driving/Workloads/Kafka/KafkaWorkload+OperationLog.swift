@@ -8,7 +8,7 @@ import Platform
 ///     "msgs":{"5":[[0,1],[1,2],[2,3]]}    a poll
 ///     "keys":["5","6"]                    an assign
 ///
-/// Values are numbers, also where payloads were strings or objects: the first send to a key carries
+/// Values are numbers, also if payloads were strings or objects: the first send to a key carries
 /// 1. A payload that was never sent stands as it was.
 extension KafkaWorkload {
   static func appendDetail(

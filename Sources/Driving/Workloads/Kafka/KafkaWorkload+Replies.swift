@@ -4,7 +4,7 @@ import FastJSON
 import Platform
 
 // What a client makes of a reply: the records of a poll go into the history and move the client
-// behind them; an assign gives it other keys.
+// past them; an assign gives it other keys.
 
 extension KafkaWorkload {
   mutating func take(
@@ -28,7 +28,7 @@ extension KafkaWorkload {
 
   // MARK: Polls
 
-  /// Puts the records of a poll into the history and moves the client behind them.
+  /// Puts the records of a poll into the history and moves the client past them.
   private mutating func takeRecords(
     _ reply: KafkaReply, of client: inout KafkaClient, in line: InputBuffer.Line,
     faults: inout [ProtocolFaultKind]

@@ -13,7 +13,7 @@ package enum PayloadShape: String, CaseIterable, Equatable, Sendable {
   case json
   case mixed
 
-  /// What the filling is made of: what a careless node gets wrong.
+  /// The pieces of the filling, which a careless node gets wrong.
   ///
   /// Each stands by itself.
   private static let tokens: [StaticString] = [

@@ -35,7 +35,7 @@ package struct LinKVGroups: Sendable {
     return groups[group].key
   }
 
-  /// Takes note that the client at a place goes on as another process.
+  /// Notes that the client at a place goes on as another process.
   mutating func replaceProcess(atPlace place: Int) {
     let group = place / (2 * nodeCount)
     groups[group].processCount += 1

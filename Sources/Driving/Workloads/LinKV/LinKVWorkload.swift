@@ -5,7 +5,7 @@ import Platform
 
 /// Maelstrom's lin-kv workload: `maelstrom.workload.lin-kv` and `jepsen.tests.linearizable-register`.
 struct LinKVWorkload: ~Copyable, Workload {
-  /// What a client does that writes; one that reads takes it for a read.
+  /// A writer's operation; a reader ignores it and reads.
   enum Step: Equatable, Sendable {
     case write(UInt32)
     case compareAndSet(from: UInt32, to: UInt32)

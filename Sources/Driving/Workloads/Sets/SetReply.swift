@@ -39,7 +39,7 @@ struct SetReply: ReplyBody {
 
   /// Reads `[]` or `[0,1,2]`, written like that.
   ///
-  /// - Throws: an error, also where the list is right and only looks different.
+  /// - Throws: an error, also if the list is right and only looks different.
   private mutating func guessList(_ scanner: inout JSONScanner) throws(JSONError) {
     var guess = JSONGuess(scanner.bytes, from: scanner.position)
     if !guess.advance(over: "[]") {

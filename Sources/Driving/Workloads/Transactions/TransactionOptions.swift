@@ -23,7 +23,7 @@ package struct ConsistencyModels: Equatable, Sendable {
     self.strongest = strongest
   }
 
-  /// Reads names with commas between, with blanks or without; `nil` where one is unknown.
+  /// Reads names with commas between, with blanks or without; `nil` if one is unknown.
   ///
   /// Maelstrom wants a blank on either side of a comma.
   package init?(_ text: String) {

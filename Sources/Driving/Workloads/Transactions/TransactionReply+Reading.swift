@@ -1,6 +1,6 @@
 import FastJSON
 
-// The list is guessed to be written without spaces, as `[["r",5,3],["w",5,4]]`. Where it is not, the line
+// The list is guessed to be written without spaces, as `[["r",5,3],["w",5,4]]`. If it is not, the line
 // is read again from its start without guessing.
 
 extension TransactionReply {
@@ -27,7 +27,7 @@ extension TransactionReply {
 
   // MARK: Guessing
 
-  /// - Throws: an error, also where the list is right and only looks different.
+  /// - Throws: an error, also if the list is right and only looks different.
   private mutating func guessSteps(_ scanner: inout JSONScanner) throws(JSONError) {
     var guess = JSONGuess(scanner.bytes, from: scanner.position)
     if !guess.advance(over: "[]") {

@@ -34,7 +34,7 @@ extension Load {
     _modify { yield &outboxes[0] }
   }
 
-  /// Deals with a line of the node in its `src`.
+  /// Handles a line of the node in its `src`.
   mutating func take(_ text: String) -> ProtocolFault? {
     let sender = initializations.indices.first { text.contains("\"src\":\"n\($0)\"") }
     return take(InputBuffer.Line(bytes: Array(text.utf8).bytes, position: 0), of: sender ?? 0)
