@@ -109,54 +109,44 @@ enum StressCommand {
     for anomaly in judgement.check.anomalies where anomaly.consequence != .none {
       print(anomaly.text(columnCount: columnCount))
     }
-    let summary = TerminalSummary(
-      result, judgement, operationCount: record.workload.operationCount(),
-      columnCount: TerminalColumns.available(on: 1))
-    if !result.options.isQuiet || judgement.exitStatus != Status.valid { print(summary.text) }
-    let small = result.options.isShrunk ? Shrinker.run(result, record, judgement) : nil
-    if let small {
-      judgement.tell(small)
-    } else if result.options.isShrunk, judgement.exitStatus != Status.valid {
-      ErrorStream.tell("no smaller run was found that fails in the same way")
+    let options = result.options
+    let isValid = judgement.exitStatus == Status.valid
+    let width = TerminalColumns.available(on: 1)
+    if !options.isQuiet || !isValid {
+      print(TerminalSummary(judgement: judgement, columnCount: width).text)
     }
-    // A file may be /dev/stdout, and stands behind the summary then.
-    fflush(nil)
-    writeFiles(result, &judgement, record, small)
-    return judgement.exitStatus
-  }
 
-  /// Writes the files that were asked for, each whatever became of the others; the result comes last,
-  /// so that it can say which are missing.
-  private static func writeFiles(
-    _ result: RunResult, _ judgement: inout RunJudgement, _ record: RunRecord,
-    _ small: SmallRun?
-  ) {
-    let operationCount = record.workload.operationCount()
-    func write(
-      _ path: String?, _ judgement: inout RunJudgement,
-      _ body: (String, RunJudgement) throws(BenchFailure) -> Void
-    ) {
-      guard let path else { return }
+    // A file that cannot be written does not keep the others from being written.
+    func attempt(_ write: () throws -> Void) {
       do {
-        try body(path, judgement)
+        try write()
       } catch {
-        judgement.unwrittenFiles.append(error.description)
+        judgement.unwrittenFiles.append("\(error)")
         ErrorStream.tell("\(error)")
       }
     }
-    write(result.options.historyPath, &judgement) { path, _ throws(BenchFailure) in
-      var log = try OperationLog(path: path)
-      try log.write(record.workload, replies: record.replies)
+    let small = options.isShrunk ? Shrinker.run(judgement, record) : nil
+    if let small {
+      print("\n" + small.text(columnCount: width))
+      attempt(small.writeFiles)
+    } else if options.isShrunk, !isValid {
+      ErrorStream.tell("no smaller run was found that fails in the same way")
     }
-    write(result.options.reportPath, &judgement) { path, judgement throws(BenchFailure) in
-      var file = try OutputFile(path: path)
-      try file.write(HTMLReport(result, judgement, operationCount: operationCount, small).html)
-      try file.finish()
+    // A file may be /dev/stdout, and must then follow the summary.
+    fflush(nil)
+    if let path = options.historyPath {
+      attempt { try OperationLog.write(record.workload, replies: record.replies, to: path) }
     }
-    write(result.options.resultPath, &judgement) { path, judgement throws(BenchFailure) in
-      var document = try JSONResult(path: path)
-      try document.write(result, judgement, operationCount: operationCount)
+    if let path = options.reportPath {
+      let page = HTMLReport(judgement: judgement, small: small).html
+      attempt { try OutputFile.write(page, to: path) }
     }
+    // The result comes last, so that it can say which files are missing.
+    if let path = options.resultPath {
+      let document = JSONResult.text(of: judgement)
+      attempt { try OutputFile.write(document, to: path) }
+    }
+    return judgement.exitStatus
   }
 }
 

@@ -26,11 +26,7 @@ enum ExplainCommand {
     print(explanation.text(columnCount: TerminalColumns.ofTerminal(1)))
     // A file may be /dev/stdout, and stands behind the text then.
     fflush(nil)
-    if let path = options.reportPath {
-      var file = try OutputFile(path: path)
-      try file.write(explanation.html)
-      try file.finish()
-    }
-    return explanation.exitStatus
+    if let path = options.reportPath { try OutputFile.write(explanation.html, to: path) }
+    return explanation.comparison.verdict.exitStatus
   }
 }

@@ -52,14 +52,6 @@ struct StoreExplanation {
       }
   }
 
-  var exitStatus: Int32 {
-    switch comparison.verdict {
-    case .valid: StressCommand.Status.valid
-    case .invalid: StressCommand.Status.invalid
-    case .unknown: StressCommand.Status.unknown
-    }
-  }
-
   // MARK: Text
 
   func text(columnCount: Int?) -> String {
@@ -78,9 +70,7 @@ struct StoreExplanation {
   var workloadName: String { run.workload?.rawValue ?? "a run of Maelstrom" }
 
   var heading: String {
-    let count = run.operationCount
-    return
-      "\(workloadName), \(count == 1 ? "1 operation" : "\(Quantity.grouped(count)) operations")"
+    "\(workloadName), \(Quantity.counted(run.operationCount, "operation"))"
       + (run.isUnfinished ? ", unfinished" : "")
   }
 
@@ -93,11 +83,7 @@ struct StoreExplanation {
   var sentences: [String] {
     var sentences = comparison.reasons
     if !comparison.areEqual { sentences.append(comparison.maelstrom) }
-    let beyond = judgement.beyond.map { "\($0.kind.rawValue) (\($0.count))" }
-    if !beyond.isEmpty {
-      sentences.append(
-        "Maelstrom lets this pass, and no correct node does it: \(beyond.joined(separator: ", ")).")
-    }
+    if let beyond = judgement.beyondSentence { sentences.append(beyond) }
     if run.unreadableCount > 0 {
       let lines = run.unreadableCount == 1 ? "One line" : "\(run.unreadableCount) lines"
       sentences.append("\(lines) of the history could not be read, and counted for nothing.")

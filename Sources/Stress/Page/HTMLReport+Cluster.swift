@@ -78,7 +78,7 @@ extension HTMLReport {
   }
 
   private func row(_ name: String, _ counts: MessageCounts) -> String {
-    let share = NetworkCounts.perOperation(counts, operationCount: operationCount)
+    let share = judgement.perOperation(counts)
     return row(
       name,
       [

@@ -5,23 +5,12 @@ import Foundation
 /// A run as one page of HTML that needs nothing else: no network, no script, its charts drawn as
 /// SVG, light or dark as the reader's system is.
 struct HTMLReport {
-  let result: RunResult
   let judgement: RunJudgement
-  let operationCount: Int
   /// The smallest run that fails in the same way, if it was looked for and found.
-  let small: SmallRun?
+  var small: SmallRun?
 
-  /// - Parameter operationCount: how many operations the checker judged.
-  init(
-    _ result: RunResult, _ judgement: RunJudgement, operationCount: Int, _ small: SmallRun? = nil
-  ) {
-    self.small = small
-    self.result = result
-    self.judgement = judgement
-    self.operationCount = operationCount
-  }
+  var result: RunResult { judgement.result }
 
-  /// The page.
   var html: String {
     HTML.page(
       title: "\(programName): \(judgement.verdict.rawValue)",
@@ -126,15 +115,14 @@ struct HTMLReport {
 
   private var facts: String {
     let figures = result.figures
-    let rate = result.checkedRate(analysisSeconds: judgement.analysisSeconds)
     return """
       \(Quantity.size(figures.requestByteCount)) to the node and \
       \(Quantity.size(figures.replyByteCount)) from it, \
       \(Quantity.fixed(figures.messagesPerOperation, digits: 2)) messages an operation\
       \(neverBegun).\(finalPhase) \
-      \(Quantity.grouped(operationCount)) operations were checked in \
+      \(Quantity.grouped(judgement.operationCount)) operations were checked in \
       \(Quantity.fixed(judgement.analysisSeconds, digits: 2)) s: with load and final phase, \
-      \(Quantity.grouped(Quantity.whole(rate))) checked operations a second. \
+      \(Quantity.grouped(Quantity.whole(judgement.checkedRate))) checked operations a second. \
       \(Quantity.grouped(result.secondReading.comparedCount)) replies were read a second time with \
       Foundation’s JSON.\(figuresOfMaelstrom)
       """

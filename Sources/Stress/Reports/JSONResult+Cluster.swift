@@ -6,18 +6,18 @@ import FastJSON
 
 extension JSONEmitter {
   /// All messages of the run as Maelstrom counts them (`net` in its results), and by link and kind.
-  mutating func append(_ network: NetworkCounts, kindNames: [String], operationCount: Int) {
+  mutating func appendNetwork(of judgement: RunJudgement) {
+    let network = judgement.result.network
     object("network") { emitter in
       for (name, counts) in [
         ("all", network.all), ("clients", network.clients), ("servers", network.servers),
       ] as [(StaticString, MessageCounts)] {
         emitter.object(name) { emitter in
           emitter.append(counts)
-          let share = NetworkCounts.perOperation(counts, operationCount: operationCount)
-          emitter.member("messages_per_operation", share)
+          emitter.member("messages_per_operation", judgement.perOperation(counts))
         }
       }
-      let kinds = zip(kindNames, network.byKind).filter { $1.sent > 0 }
+      let kinds = zip(judgement.result.messageKinds, network.byKind).filter { $1.sent > 0 }
       emitter.objects("kinds", kinds) { emitter, kind in
         emitter.member("type", kind.0)
         emitter.append(kind.1)

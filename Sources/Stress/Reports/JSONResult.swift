@@ -7,38 +7,25 @@ import FastJSON
 /// The whole result of a run as one JSON document.
 ///
 /// Durations are in nanoseconds unless their name says otherwise, sizes in bytes.
-struct JSONResult: ~Copyable {
+enum JSONResult {
   fileprivate static let quantiles: [(name: StaticString, quantile: Double)] = [
     ("p50", 0.5), ("p90", 0.9), ("p99", 0.99), ("p99.9", 0.999), ("max", 1),
   ]
 
-  private var emitter = JSONEmitter(capacity: 1 << 16)
-  private var file: OutputFile
-
-  /// - Throws: `BenchFailure` when the file cannot be made.
-  init(path: String) throws(BenchFailure) {
-    file = try OutputFile(path: path)
-  }
-
-  /// Writes the document.
-  ///
-  /// - Throws: `BenchFailure` when the file cannot be written.
-  mutating func write(
-    _ result: RunResult, _ judgement: RunJudgement, operationCount: Int
-  ) throws(BenchFailure) {
+  static func text(of judgement: RunJudgement) -> String {
+    let result = judgement.result
+    var emitter = JSONEmitter(capacity: 1 << 16)
     emitter.beginObject()
     emitter.append(judgement)
     emitter.append(result)
     emitter.append(result.figures)
     emitter.append(result.nodes)
-    emitter.append(
-      result.network, kindNames: result.messageKinds, operationCount: operationCount)
+    emitter.appendNetwork(of: judgement)
     emitter.append(result.injectedFaults)
     emitter.object("checked") { emitter in
-      let rate = result.checkedRate(analysisSeconds: judgement.analysisSeconds)
-      emitter.member("operations", operationCount)
+      emitter.member("operations", judgement.operationCount)
       emitter.member("analysis_seconds", judgement.analysisSeconds)
-      emitter.member("operations_per_second", rate)
+      emitter.member("operations_per_second", judgement.checkedRate)
       emitter.member("replies_read_twice", result.secondReading.comparedCount)
     }
     emitter.append(judgement.conditions)
@@ -48,8 +35,7 @@ struct JSONResult: ~Copyable {
     emitter.append(result.timeline, result.figures.tallies.map(\.name))
     emitter.endObject()
     emitter.newline()
-    try file.drain(&emitter, isLast: true)
-    try file.finish()
+    return emitter.text
   }
 }
 

@@ -15,29 +15,22 @@ import FastJSON
 ///
 /// `f` and `type` are Jepsen's words; times are nanoseconds since the run began. What follows them is
 /// the workload's: kafka's, and in the last lines that of echo. An error is told as the node sent it.
-struct OperationLog: ~Copyable {
-  private var emitter = JSONEmitter(capacity: 1 << 20)
-  private var file: OutputFile
+enum OperationLog {
+  private static let blockByteCount = 1 << 20
 
-  /// - Throws: `BenchFailure` when the file cannot be made.
-  init(path: String) throws(BenchFailure) {
-    file = try OutputFile(path: path)
-  }
-
-  /// Writes every operation.
-  ///
-  /// - Throws: `BenchFailure` when the file cannot be written.
-  mutating func write(
-    _ workload: AnyWorkload, replies: any RecordedLines
-  ) throws(BenchFailure) {
-    for number in 0..<workload.operationCount() {
-      emitter.beginObject()
-      workload.appendOperation(number, replies, &emitter)
-      emitter.endObject()
-      emitter.newline()
-      try file.drain(&emitter, isLast: false)
+  static func write(_ workload: AnyWorkload, replies: any RecordedLines, to path: String) throws {
+    try OutputFile.write(to: path) { file in
+      var emitter = JSONEmitter(capacity: blockByteCount)
+      for number in 0..<workload.operationCount() {
+        emitter.beginObject()
+        workload.appendOperation(number, replies, &emitter)
+        emitter.endObject()
+        emitter.newline()
+        guard emitter.count >= blockByteCount else { continue }
+        try file.append(emitter.bytes)
+        emitter.removeAll()
+      }
+      try file.append(emitter.bytes)
     }
-    try file.drain(&emitter, isLast: true)
-    try file.finish()
   }
 }

@@ -1,5 +1,4 @@
 import Driving
-import FastJSON
 import Libc
 import Platform
 
@@ -10,17 +9,25 @@ import Platform
 /// replaced like this and are written to directly: devices, pipes, what is open already
 /// (`/dev/stdout`), and a file in a directory that nothing can be added to.
 struct OutputFile: ~Copyable {
-  private static let blockByteCount = 1 << 20
-
   private let path: String
   private var descriptor: Int32 = -1
   /// The new file with the one whose place it takes; `nil` where the target itself is written to.
   private var replacement: (new: String, old: String)?
 
-  /// Opens the file.
+  /// Creates a file, lets `fill` write to it, and puts it in place.
   ///
   /// - Throws: `BenchFailure` that names the file and says why it cannot be written.
-  init(path: String) throws(BenchFailure) {
+  static func write(to path: String, _ fill: (borrowing OutputFile) throws -> Void) throws {
+    var file = try OutputFile(path: path)
+    try fill(file)
+    try file.finish()
+  }
+
+  static func write(_ text: String, to path: String) throws {
+    try write(to: path) { try $0.append(Array(text.utf8).bytes) }
+  }
+
+  private init(path: String) throws(BenchFailure) {
     self.path = path
     if let open = Self.openDescriptor(path) {
       descriptor = dup(open)
@@ -52,26 +59,8 @@ struct OutputFile: ~Copyable {
     }
   }
 
-  /// Writes what was emitted and empties the emitter, unless it is worth waiting for more.
-  ///
-  /// - Throws: `BenchFailure`, as when the disk is full.
-  func drain(_ emitter: inout JSONEmitter, isLast: Bool) throws(BenchFailure) {
-    guard isLast || emitter.count >= Self.blockByteCount else { return }
-    try writeAll(emitter.bytes)
-    emitter.removeAll()
-  }
-
-  /// Writes a text.
-  ///
-  /// - Throws: `BenchFailure`, as when the disk is full.
-  func write(_ text: String) throws(BenchFailure) {
-    try writeAll(Array(text.utf8).bytes)
-  }
-
-  /// Puts the file where it was asked for: the last thing to do with it.
-  ///
-  /// - Throws: `BenchFailure`; what stood there before is then still there.
-  mutating func finish() throws(BenchFailure) {
+  /// Closes the file and puts it in place; if that fails, the old file remains.
+  private mutating func finish() throws(BenchFailure) {
     // Some file systems tell only here that the disk is full.
     let isClosed = close(descriptor) == 0
     descriptor = -1
@@ -81,7 +70,7 @@ struct OutputFile: ~Copyable {
     self.replacement = nil
   }
 
-  private func writeAll(_ bytes: RawSpan) throws(BenchFailure) {
+  func append(_ bytes: RawSpan) throws(BenchFailure) {
     var rest = bytes
     while !rest.isEmpty {
       do throws(SystemError) {

@@ -23,12 +23,7 @@ extension RunJudgement {
       }
     }
     self.init(
-      check, result.figures, result.faults, result.usage,
-      serverMessagesPerOperation: NetworkCounts.perOperation(
-        result.network.servers, operationCount: record.workload.operationCount()),
-      assertions: result.options.assertions, availability: result.options.availability,
-      disagreement: result.secondReading.disagreement,
-      crash: result.crash, isStrict: result.options.isStrict,
+      check, of: result, operationCount: record.workload.operationCount(),
       analysisSeconds: clock.now().seconds(since: 0))
     failures = result.failures.reports(
       requests: record.requests, replies: record.replies, timeoutCount: result.figures.timeoutCount,

@@ -5,19 +5,19 @@ import Driving
 /// The bench's word on a run: the checker's report, what the protocol was broken by, and whether
 /// the conditions of the command line hold.
 struct RunJudgement: Sendable {
+  let result: RunResult
   let check: Judgement
-  /// What Maelstrom would say.
+  /// How many operations the checker judged, including those of the final phase.
+  let operationCount: Int
   let verdictOfMaelstrom: Verdict
-  /// The same, unless the run was to be judged strictly: then what Maelstrom lets pass counts too.
-  let verdict: Verdict
+  /// Maelstrom's verdict, except that a strict run also fails for anomalies that Maelstrom accepts.
+  private(set) var verdict: Verdict
   /// Why the verdict is not `valid`, a plain sentence each.
-  let reasons: [String]
-  /// What Maelstrom lets pass and no correct node does, in a sentence; `nil` where there is nothing, or
-  /// where it counts and is among the reasons.
-  let remark: String?
-  let conditions: [Condition]
-  /// Why the bench cannot vouch for its own work; `nil` when it can.
-  let benchFailure: String?
+  private(set) var reasons: [String]
+  /// A sentence on the anomalies that Maelstrom accepts; a strict run has it among the reasons instead.
+  private(set) var remark: String?
+  /// How the two JSON parsers differed on a reply, if they did.
+  var disagreement: String?
   /// What clients got in the place of replies.
   var failures: [FailureReport] = []
   /// How long the checker took.
@@ -35,40 +35,42 @@ struct RunJudgement: Sendable {
     var holds: Bool { value.map(assertion.holds) ?? false }
   }
 
-  init(
-    _ check: Judgement, _ figures: LoadFigures, _ faults: ProtocolFaults,
-    _ usage: NodeProcess.Usage, serverMessagesPerOperation: Double? = nil,
-    assertions: [Assertion], availability: Availability? = nil,
-    disagreement: String?, crash: String? = nil, isStrict: Bool = false, analysisSeconds: Double
-  ) {
+  init(_ check: Judgement, of result: RunResult, operationCount: Int, analysisSeconds: Double) {
+    self.result = result
     self.check = check
+    self.operationCount = operationCount
     self.analysisSeconds = analysisSeconds
-    benchFailure =
-      crash.map { "\($0); what it had recorded until then was judged." }
-      ?? disagreement.map { "FastJSON and Foundation read a line differently: \($0)" }
-    let combined = Self.combine(check, availability, faults)
-    verdictOfMaelstrom = combined.verdict
-    if isStrict, let beyond = check.beyondText {
+    disagreement = result.secondReading.disagreement
+    (verdict, reasons) = Self.combine(check, result.options.availability, result.faults)
+    verdictOfMaelstrom = verdict
+    guard let beyond = check.beyondSentence else { return }
+    if result.options.isStrict {
       verdict = .invalid
-      reasons =
-        combined.reasons + ["Maelstrom lets this pass, and no correct node does it: \(beyond)."]
-      remark = nil
+      reasons.append(beyond)
     } else {
-      verdict = combined.verdict
-      reasons = combined.reasons
-      remark = check.beyondText.map {
-        "Maelstrom lets this pass, and no correct node does it: \($0). With --strict it counts."
-      }
+      remark = "\(beyond) With --strict it counts."
     }
-    conditions = assertions.map { assertion in
-      let value =
-        switch assertion.metric {
-        case .messagesPerOperation: serverMessagesPerOperation
-        case .stableLatency(let quantile): check.stableLatency(quantile).map { Double($0) * 1e6 }
-        default: Self.value(of: assertion.metric, figures, usage)
-        }
-      return Condition(assertion: assertion, value: value)
-    }
+  }
+
+  var conditions: [Condition] {
+    result.options.assertions.map { Condition(assertion: $0, value: value(of: $0.metric)) }
+  }
+
+  /// Why the bench cannot vouch for its own work; `nil` if it can.
+  var benchFailure: String? {
+    result.crash.map { "\($0); what it had recorded until then was judged." }
+      ?? disagreement.map { "FastJSON and Foundation read a line differently: \($0)" }
+  }
+
+  /// Operations per second of load, final phase and analysis together.
+  var checkedRate: Double {
+    let seconds = result.figures.seconds + result.final.seconds + analysisSeconds
+    return Double(result.figures.operationCount) / seconds
+  }
+
+  /// Messages per operation as Maelstrom counts them (`msgs-per-op`): the final phase is included.
+  func perOperation(_ counts: MessageCounts) -> Double? {
+    NetworkCounts.perOperation(counts, operationCount: operationCount)
   }
 
   /// The verdict in a few words: that of Maelstrom alone would pass for praise where there is more to say.
@@ -81,13 +83,8 @@ struct RunJudgement: Sendable {
   /// a condition that failed.
   var exitStatus: Int32 {
     if benchFailure != nil || !unwrittenFiles.isEmpty { return StressCommand.Status.unknown }
-    switch verdict {
-    case .invalid: return StressCommand.Status.invalid
-    case .unknown: return StressCommand.Status.unknown
-    case .valid:
-      return conditions.allSatisfy(\.holds)
-        ? StressCommand.Status.valid : StressCommand.Status.invalid
-    }
+    if verdict == .valid, !conditions.allSatisfy(\.holds) { return StressCommand.Status.invalid }
+    return verdict.exitStatus
   }
 
   /// Adds to the checker's verdict what it cannot know.
@@ -123,9 +120,8 @@ struct RunJudgement: Sendable {
     return (verdict, reasons)
   }
 
-  private static func value(
-    of metric: Assertion.Metric, _ figures: LoadFigures, _ usage: NodeProcess.Usage
-  ) -> Double? {
+  private func value(of metric: Assertion.Metric) -> Double? {
+    let figures = result.figures
     let hasOperations = figures.operationCount > 0
     switch metric {
     case .latency(let kind, let quantile):
@@ -135,19 +131,28 @@ struct RunJudgement: Sendable {
     case .rate: return hasOperations ? figures.rate : nil
     case .availability: return hasOperations ? figures.availability : nil
     case .errors: return hasOperations ? Double(figures.errorCount) : nil
-    case .messagesPerOperation, .stableLatency: return nil
-    case .memory:
-      return usage.peakMemoryByteCount.map { Double($0) }
+    case .messagesPerOperation: return perOperation(result.network.servers)
+    case .stableLatency(let quantile): return check.stableLatency(quantile).map { Double($0) * 1e6 }
+    case .memory: return result.usage.peakMemoryByteCount.map { Double($0) }
     }
   }
 }
 
 extension Judgement {
-  /// The kinds of anomalies that Maelstrom lets pass and no correct node has, with their counts; `nil`
-  /// where there are none.
-  fileprivate var beyondText: String? {
-    beyond.isEmpty
-      ? nil : beyond.map { "\($0.kind.rawValue) (\($0.count))" }.joined(separator: ", ")
+  /// Names the anomalies that Maelstrom accepts although no correct node has them, if there are any.
+  var beyondSentence: String? {
+    let list = beyond.map { "\($0.kind.rawValue) (\($0.count))" }.joined(separator: ", ")
+    return list.isEmpty ? nil : "Maelstrom lets this pass, and no correct node does it: \(list)."
+  }
+}
+
+extension Verdict {
+  var exitStatus: Int32 {
+    switch self {
+    case .valid: StressCommand.Status.valid
+    case .invalid: StressCommand.Status.invalid
+    case .unknown: StressCommand.Status.unknown
+    }
   }
 }
 

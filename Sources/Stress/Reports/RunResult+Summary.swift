@@ -24,9 +24,4 @@ extension RunResult {
 
   /// The command that makes the same requests again.
   var command: String { repeatableOptions.command }
-
-  /// Operations that went through the load and the checker, for each second that both took.
-  func checkedRate(analysisSeconds: Double) -> Double {
-    Double(figures.operationCount) / (figures.seconds + final.seconds + analysisSeconds)
-  }
 }

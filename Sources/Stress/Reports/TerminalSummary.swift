@@ -5,23 +5,11 @@ import Platform
 
 /// The summary of a run: what fits a screen.
 struct TerminalSummary {
-  private let result: RunResult
-  private let judgement: RunJudgement
-  private let operationCount: Int
-  private let columnCount: Int
+  let judgement: RunJudgement
+  /// How wide a line may be.
+  var columnCount = TerminalColumns.usual
 
-  /// - Parameters:
-  ///   - operationCount: how many operations the checker judged.
-  ///   - columnCount: how many columns of a terminal a line may take.
-  init(
-    _ result: RunResult, _ judgement: RunJudgement, operationCount: Int,
-    columnCount: Int = TerminalColumns.usual
-  ) {
-    self.columnCount = columnCount
-    self.result = result
-    self.judgement = judgement
-    self.operationCount = operationCount
-  }
+  private var result: RunResult { judgement.result }
 
   var text: String {
     var sections = [heading + "\n", table + "\n", facts]
@@ -136,9 +124,9 @@ struct TerminalSummary {
       ("final phase", finalPhase),
       (
         "checked",
-        "\(Quantity.grouped(operationCount)) operations in "
+        "\(Quantity.grouped(judgement.operationCount)) operations in "
           + "\(Quantity.fixed(judgement.analysisSeconds, digits: 2)) s; with load and final phase "
-          + "\(Quantity.grouped(Quantity.whole(checkedRate))) checked operations a second"
+          + "\(Quantity.grouped(Quantity.whole(judgement.checkedRate))) checked operations a second"
       ),
       (
         "read twice",
@@ -162,16 +150,12 @@ struct TerminalSummary {
   /// What the nodes are called.
   private var nodes: String { isCluster ? "nodes" : "node" }
 
-  /// What there was between nodes, and what struck them.
-  ///
-  /// Messages are counted for each operation as Maelstrom counts them (`servers`, `msgs-per-op`): all
-  /// operations of the history, those of the final phase, too.
+  /// The messages between nodes, and the injected faults.
   private var cluster: [(String, String)] {
     let servers = result.network.servers
     var lines: [(String, String)] = []
     if servers.sent > 0 || isCluster {
-      let perOperation = NetworkCounts.perOperation(servers, operationCount: operationCount)
-      let share = Quantity.fixed(perOperation ?? 0, digits: 3)
+      let share = Quantity.fixed(judgement.perOperation(servers) ?? 0, digits: 3)
       lines.append(
         (
           "servers",
@@ -227,10 +211,6 @@ struct TerminalSummary {
   }
 
   private func percent(_ share: Double) -> String { "\(Quantity.whole((share * 100).rounded())) %" }
-
-  private var checkedRate: Double {
-    result.checkedRate(analysisSeconds: judgement.analysisSeconds)
-  }
 
   private var finalPhase: String {
     let final = result.final

@@ -184,7 +184,7 @@ extension WrittenRun {
 
 extension Options {
   /// The file that plays the written run of these options.
-  var replayFile: [UInt8] {
+  var replayFile: String {
     var head = Options()
     head.workload = workload
     head.keys = keys
@@ -198,38 +198,32 @@ extension Options {
     let nodes = NodeNames(count: nodeCount)
     let firstClient = makeWorkload(seed: 0).setup(nodes) == nil ? nodeCount : 2 * nodeCount
     var emitter = JSONEmitter(capacity: 4096)
-    emitter.beginObject()
-    emitter.member("options", head.words)
-    if case .these(let messages)? = held, !messages.isEmpty {
-      emitter.member("held", messages.map(\.text))
+    emitter.line { emitter in
+      emitter.member("options", head.words)
+      if case .these(let messages)? = held, !messages.isEmpty {
+        emitter.member("held", messages.map(\.text))
+      }
     }
-    emitter.endObject()
-    emitter.newline()
     for (number, operation) in (written?.operations ?? []).enumerated() {
       for fault in written?.faults ?? [] where fault.operations.upperBound == number {
-        emitter.beginObject()
-        emitter.member("end", fault.kind.rawValue)
-        emitter.endObject()
-        emitter.newline()
+        emitter.line { $0.member("end", fault.kind.rawValue) }
       }
       for fault in written?.faults ?? [] where fault.operations.lowerBound == number {
-        emitter.beginObject()
-        emitter.member("begin", fault.kind.rawValue)
-        emitter.member("of", fault.targets)
-        emitter.endObject()
-        emitter.newline()
+        emitter.line { emitter in
+          emitter.member("begin", fault.kind.rawValue)
+          emitter.member("of", fault.targets)
+        }
       }
-      emitter.beginObject()
-      emitter.member("src", "c\(firstClient + operation.client)")
-      emitter.member("dest", nodes.name(of: operation.client % nodeCount))
-      emitter.name("body")
-      emitter.raw(operation.body.text.bytes)
-      if operation.overlap > 0 { emitter.member("meanwhile", operation.overlap) }
-      if operation.pause > 0 { emitter.member("wait", operation.pause) }
-      emitter.endObject()
-      emitter.newline()
+      emitter.line { emitter in
+        emitter.member("src", "c\(firstClient + operation.client)")
+        emitter.member("dest", nodes.name(of: operation.client % nodeCount))
+        emitter.name("body")
+        emitter.raw(operation.body.text.bytes)
+        if operation.overlap > 0 { emitter.member("meanwhile", operation.overlap) }
+        if operation.pause > 0 { emitter.member("wait", operation.pause) }
+      }
     }
-    return emitter.bytes.copy
+    return emitter.text
   }
 }
 
@@ -248,5 +242,15 @@ extension WrittenBody {
       }
     default: return []
     }
+  }
+}
+
+extension JSONEmitter {
+  /// Appends an object and a newline.
+  fileprivate mutating func line(_ members: (inout JSONEmitter) -> Void) {
+    beginObject()
+    members(&self)
+    endObject()
+    newline()
   }
 }

@@ -56,9 +56,8 @@ struct Shrinker {
   var restSeconds = 0.05
   var random: SplitMix64
 
-  private init(
-    _ result: RunResult, _ judgement: RunJudgement, complaint: String, startedAt: Instant
-  ) {
+  private init(_ judgement: RunJudgement, complaint: String, startedAt: Instant) {
+    let result = judgement.result
     original = result
     self.complaint = complaint
     isOfTime =
@@ -82,13 +81,12 @@ struct Shrinker {
   }
 
   /// - Returns: `nil` where nothing is wrong that could be told of a smaller run, or none was found.
-  static func run(_ result: RunResult, _ record: RunRecord, _ judgement: RunJudgement) -> SmallRun?
-  {
-    guard result.crash == nil, !result.isInterrupted else { return nil }
+  static func run(_ judgement: RunJudgement, _ record: RunRecord) -> SmallRun? {
+    guard judgement.result.crash == nil, !judgement.result.isInterrupted else { return nil }
     let start = MonotonicClock().now()
     // What shows by luck alone may come with something that always shows.
-    for complaint in Trial.complaints(result, judgement) {
-      var shrinker = Shrinker(result, judgement, complaint: complaint, startedAt: start)
+    for complaint in judgement.complaints {
+      var shrinker = Shrinker(judgement, complaint: complaint, startedAt: start)
       if let small = shrinker.search(record) { return small }
     }
     return nil
@@ -135,7 +133,7 @@ struct Shrinker {
   /// Whether a run fails as the original did; one that was interrupted says nothing.
   func fails(_ trial: Trial?) -> Bool {
     guard let trial, !trial.result.isInterrupted else { return false }
-    return trial.complaints.contains(complaint)
+    return trial.judgement.complaints.contains(complaint)
   }
 
   /// How often the smallest run fails: 1 for always.

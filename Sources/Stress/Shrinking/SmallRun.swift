@@ -106,20 +106,14 @@ struct SmallRun {
   }
 
   /// Writes the run as a list to play, and for a node by itself what it was asked.
-  func writeFiles() throws(BenchFailure) {
-    try Self.write(trial.options.replayFile, Self.replayName)
+  func writeFiles() throws {
+    try OutputFile.write(trial.options.replayFile, to: Self.replayName)
     guard isOfOneNode else { return }
     var lines: [UInt8] = []
     while let line = trial.record.requests.line(at: Int64(lines.count)), !line.isEmpty {
       lines += line + [UInt8(ascii: "\n")]
     }
-    try Self.write(lines, Self.requestsName)
-  }
-
-  private static func write(_ text: [UInt8], _ name: String) throws(BenchFailure) {
-    var file = try OutputFile(path: name)
-    try file.write(String(decoding: text, as: UTF8.self))
-    try file.finish()
+    try OutputFile.write(String(decoding: lines, as: UTF8.self), to: Self.requestsName)
   }
 
   /// The operations in order, each with its reply; the middle of many is left out.
@@ -175,19 +169,6 @@ struct SmallRun {
     }
     return ([type] + (members.isEmpty ? [] : [members.joined(separator: ",")]))
       .joined(separator: " ")
-  }
-}
-
-extension RunJudgement {
-  /// Prints the smallest run, and writes its files.
-  mutating func tell(_ small: SmallRun) {
-    print("\n" + small.text(columnCount: TerminalColumns.available(on: 1)))
-    do {
-      try small.writeFiles()
-    } catch {
-      unwrittenFiles.append(error.description)
-      ErrorStream.tell("\(error)")
-    }
   }
 }
 

@@ -4,22 +4,20 @@ import Driving
 import Foundation
 import Platform
 
-/// A run that was tried, with what came of it.
+/// A run that the shrinker has played, with its outcome.
 final class Trial {
   var options: Options
-  let result: RunResult
   let record: RunRecord
   let holding: Holding
   let judgement: RunJudgement
 
-  init(
-    _ result: RunResult, _ record: RunRecord, _ judgement: RunJudgement, _ holding: Holding
-  ) {
-    self.holding = holding
+  var result: RunResult { judgement.result }
+
+  private init(_ result: RunResult, _ record: RunRecord, _ holding: Holding) {
     options = result.options
-    self.result = result
     self.record = record
-    self.judgement = judgement
+    self.holding = holding
+    judgement = RunJudgement(of: result, record)
   }
 
   /// Plays a run; `nil` where a node did not start.
@@ -34,8 +32,7 @@ final class Trial {
       bench.finalPhaseNanoseconds = min(bench.finalPhaseNanoseconds, 2 * timeout)
     }
     guard (try? bench.run()) != nil else { return nil }
-    let (result, record) = (bench.result, bench.record)
-    return Trial(result, record, RunJudgement(of: result, record), bench.load.holding)
+    return Trial(bench.result, bench.record, bench.load.holding)
   }
 
   /// Plays several runs at once.
@@ -60,18 +57,18 @@ final class Trial {
   private final class Place {
     var trial: Trial?
   }
+}
 
+extension RunJudgement {
   /// What makes the run invalid or its verdict unknown, by name: what ends a run first, then what the
   /// checker found.
-  var complaints: [String] { Self.complaints(result, judgement) }
-
-  static func complaints(_ result: RunResult, _ judgement: RunJudgement) -> [String] {
+  var complaints: [String] {
     func faults(_ consequences: [ProtocolFaultKind.Consequence]) -> [String] {
       result.faults.kinds.filter { consequences.contains($0.consequence) }.map(\.name)
     }
     func anomalies(_ isMeant: (AnomalyConsequence) -> Bool) -> [String] {
       // A run in which nothing was added has no stable element either.
-      judgement.check.anomalies
+      check.anomalies
         .filter { isMeant($0.consequence) && $0.kind as? SetAnomaly != .nothingStable }
         .map { $0.kind.rawValue }
     }

@@ -8,8 +8,8 @@ import Foundation
 /// A whole run of the kafka workload on real processes, and what came of it.
 struct KafkaRun {
   let judgement: RunJudgement
-  let result: RunResult
 
+  var result: RunResult { judgement.result }
   var faults: ProtocolFaults { result.faults }
 
   var anomalies: Set<KafkaAnomaly> {
@@ -45,16 +45,10 @@ struct KafkaRun {
     options.kafka.crashRatio = 0.001
     options.isQuiet = true
     change(&options)
-    let session = WorkloadSession(KafkaWorkload(options.kafka, options.keys, seed: 1))
-    var bench = try Bench(options, AnyWorkload(session), program: program.path, seed: 1)
+    var bench = try Bench(options, options.makeWorkload(seed: 1), program: program.path, seed: 1)
     bench.finalPhaseNanoseconds = finalSeconds * 1_000_000_000
     try bench.run()
-    let record = bench.record
-    let check = session.workload.history.judge(requests: record.requests, replies: record.replies)
-    result = bench.result
-    judgement = RunJudgement(
-      check, result.figures, result.faults, result.usage, assertions: [],
-      disagreement: result.secondReading.disagreement, analysisSeconds: 0)
+    judgement = RunJudgement(of: bench.result, bench.record)
   }
 }
 

@@ -1,20 +1,13 @@
 import Foundation
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
 @testable import Stress
 
 @Suite struct HTMLReportTests {
-  private func html(_ change: (inout Options) -> Void = { _ in }, check: Judgement) -> String {
-    let result = SampleRun.result(change)
-    let judgement = SampleRun.judgement(result, check: check)
-    return HTMLReport(result, judgement, operationCount: 1010).html
-  }
+  private func html(_ run: SampleRun) -> String { HTMLReport(judgement: run.judgement).html }
 
-  @Test func thePageNeedsNothingElse() {
-    let page = html(check: SampleRun.check)
+  @Test func thePageNeedsNothingElse() throws {
+    let page = html(try .failed())
     for word in ["http:", "https:", "<script", "<link", "@import", "url("] {
       #expect(!page.contains(word), "\(word)")
     }
@@ -23,8 +16,7 @@ import Testing
 
   /// The page is also well-formed XML but for its void elements, so a parser can say what is not.
   @Test func everyElementIsClosedAndEverythingStrangeEscaped() throws {
-    let condition = try Assertion(parsing: "p99<1ms")
-    var page = html({ $0.assertions = [condition] }, check: SampleRun.check)
+    var page = html(try .failed())
     page = page.replacingOccurrences(of: "<!doctype html>", with: "")
     page = page.replacing(/<meta [^>]*>/, with: "")
     page = page.replacingOccurrences(of: "<details open>", with: "<details>")
@@ -44,9 +36,8 @@ import Testing
     #expect(page.contains("p99&lt;1ms"))
   }
 
-  @Test func ofAClusterThereAreTables() {
-    let result = SampleRun.cluster()
-    let page = HTMLReport(result, SampleRun.judgement(result), operationCount: 1000).html
+  @Test func ofAClusterThereAreTables() throws {
+    let page = html(try .cluster())
     for words in [
       "<h2>Cluster</h2>", "3 nodes, 5 clients", "<th>n0 → n1</th><td>3</td><td>0.003</td>",
       "<th>of type gossip</th>", "1 partition, 1 of them without effect; 1 kill",
@@ -54,23 +45,13 @@ import Testing
     ] {
       #expect(page.contains(words), "\(words)")
     }
-    #expect(!html(check: SampleRun.check).contains("<h2>Cluster</h2>"))
+    #expect(try !html(.failed()).contains("<h2>Cluster</h2>"))
   }
 
-  @Test func aRunWithoutAnomaliesSaysSo() {
-    let clean = SampleRun.empty(SampleRun.result().figures)
-    let judgement = SampleRun.judgement(clean, check: SampleRun.nothing)
-    let page = HTMLReport(clean, judgement, operationCount: 1).html
+  @Test func aRunInWhichNothingHappenedHasAPageWithoutAnomalies() {
+    let page = html(SampleRun())
     #expect(page.contains("<span class=\"verdict valid\">valid</span>"))
-    #expect(page.contains("None. Every value"))
-    #expect(!page.contains("<details"))
-  }
-
-  @Test func aRunInWhichNothingHappenedStillHasAPage() {
-    let result = SampleRun.empty()
-    let judgement = SampleRun.judgement(result, check: SampleRun.nothing)
-    let page = HTMLReport(result, judgement, operationCount: 0).html
-    #expect(!page.contains("nan") && !page.contains("inf "))
-    #expect(page.contains("</html>"))
+    #expect(page.contains("None. Every value") && page.contains("</html>"))
+    #expect(!page.contains("<details") && !page.contains("nan") && !page.contains("inf "))
   }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Checking
@@ -14,6 +15,10 @@ private struct OneError: RecordedLines {
 }
 
 @Suite struct OperationLogTests {
+  private let folder: TemporaryFolder
+
+  init() throws { folder = try TemporaryFolder() }
+
   @Test func everyOperationIsALine() throws {
     var history = KafkaHistory()
     let first = history.addKey("0")
@@ -40,12 +45,10 @@ private struct OneError: RecordedLines {
       EndedOperation(client: 1, outcome: .fail, invoked: 25, completed: 26, lines: nil), keys: keys)
     history.appendCrash(client: 1, at: 27)
 
-    let path = NSTemporaryDirectory() + "stress-\(UUID().uuidString).ndjson"
-    defer { unlink(path) }
+    let path = folder.path + "/history"
     var workload = KafkaWorkload(KafkaOptions(), seed: 1)
     workload.history = history
-    var log = try OperationLog(path: path)
-    try log.write(AnyWorkload(workload), replies: OneError())
+    try OperationLog.write(AnyWorkload(workload), replies: OneError(), to: path)
     let expected = [
       #"{"client":"c1","f":"send","type":"ok","invoked":10,"completed":20,"key":"0","value":3,"#
         + #""offset":2}"#,

@@ -7,18 +7,14 @@ import Testing
 
 @Suite struct RunJudgementTests {
   private func judgement(
-    _ verdict: Verdict, faults kinds: [ProtocolFaultKind] = [], assertions: [String] = [],
-    disagreement: String? = nil
+    _ verdict: Verdict, faults: [ProtocolFaultKind] = [], assertions: [String] = []
   ) throws -> RunJudgement {
-    var check = SampleRun.nothing
-    check.verdict = verdict
-    var faults = ProtocolFaults()
-    for kind in kinds { faults.add(kind, of: "n0", time: 0) }
-    let result = SampleRun.result()
-    return RunJudgement(
-      check, result.figures, faults, result.usage, serverMessagesPerOperation: 2.3,
-      assertions: try assertions.map { try Assertion(parsing: $0) }, disagreement: disagreement,
-      analysisSeconds: 0)
+    var run = SampleRun()
+    run.addLoad()
+    run.check.verdict = verdict
+    for kind in faults { run.faults.add(kind, of: "n0", time: 0) }
+    run.options.assertions = try assertions.map { try Assertion(parsing: $0) }
+    return run.judgement
   }
 
   @Test(
@@ -47,14 +43,11 @@ import Testing
     availability: Availability?, share: Double, verdict: Verdict
   ) {
     for before in [Verdict.valid, .unknown] {
-      var check = SampleRun.nothing
-      check.verdict = before
-      check.okFraction = share
-      let result = SampleRun.result()
-      let judgement = RunJudgement(
-        check, result.figures, ProtocolFaults(), result.usage, assertions: [],
-        availability: availability, disagreement: nil, analysisSeconds: 0)
-      #expect(judgement.verdict == (verdict == .valid ? before : verdict))
+      var run = SampleRun()
+      run.check.verdict = before
+      run.check.okFraction = share
+      run.options.availability = availability
+      #expect(run.judgement.verdict == (verdict == .valid ? before : verdict))
     }
   }
 
@@ -67,13 +60,15 @@ import Testing
 
   @Test(arguments: [
     ("rate==500", "500"), ("errors==2", "2"), ("availability<1", "99.80 %"),
-    ("messages-per-op<2.5", "2.30"), ("memory==20MB", "20.0 MB"), ("max<2ms", "1.10 ms"),
+    ("messages-per-op<2.5", "1.50"), ("memory==20MB", "20.0 MB"), ("max<2ms", "1.10 ms"),
     ("send.max<2ms", "1.10 ms"), ("assign.max<2ms", "1.05 ms"), ("p50<1ms", "599 µs"),
   ])
   func eachConditionIsHeldAgainstItsFigure(text: String, value: String) throws {
-    let condition = try #require(try judgement(.valid, assertions: [text]).conditions.first)
-    #expect(condition.holds)
-    #expect(condition.valueText == value)
+    var run = try SampleRun.cluster()
+    run.operationCount = 2
+    run.options.assertions = [try Assertion(parsing: text)]
+    let condition = try #require(run.judgement.conditions.first)
+    #expect(condition.holds && condition.valueText == value)
   }
 
   /// A run in which nothing happened holds no condition, of whatever kind it is: there is nothing
@@ -86,11 +81,9 @@ import Testing
     ("memory<1GB", "no figure of the node's memory"),
   ])
   func withoutSamplesNoConditionHolds(text: String, missing: String) throws {
-    let judgement = RunJudgement(
-      SampleRun.nothing,
-      LoadFigures(of: LoadFigures.kafkaNames, startedAt: 0), ProtocolFaults(),
-      NodeProcess.Usage(), assertions: [try Assertion(parsing: text)], disagreement: nil,
-      analysisSeconds: 0)
+    var run = SampleRun()
+    run.options.assertions = [try Assertion(parsing: text)]
+    let judgement = run.judgement
     let condition = try #require(judgement.conditions.first)
     #expect(!condition.holds && condition.value == nil && condition.valueText == missing)
     #expect(condition.finding == "FAILS, there is \(missing) to hold it against")
@@ -104,7 +97,8 @@ import Testing
   }
 
   @Test func aBenchThatCannotTrustItsReaderVouchesForNothing() throws {
-    let judgement = try judgement(.valid, disagreement: "offset: {}")
+    var judgement = SampleRun().judgement
+    judgement.disagreement = "offset: {}"
     #expect(judgement.exitStatus == 2)
     #expect(judgement.benchFailure?.contains("offset: {}") == true)
   }
@@ -118,13 +112,12 @@ import Testing
   func whatIsBeyondMaelstromCountsIfAskedFor(
     kind: SetAnomaly, isStrict: Bool, verdict: Verdict, status: Int32
   ) {
-    let check = Judgement(
+    var run = SampleRun()
+    run.options.isStrict = isStrict
+    run.check = Judgement(
       anomalies: [Anomaly(kind: kind, count: 3, explanations: [])],
       counts: [OperationCounts(ok: 1)], names: ["read"])
-    let result = SampleRun.result()
-    let judgement = RunJudgement(
-      check, result.figures, ProtocolFaults(), result.usage, assertions: [], disagreement: nil,
-      isStrict: isStrict, analysisSeconds: 0)
+    let judgement = run.judgement
     #expect(judgement.verdict == verdict && judgement.exitStatus == status)
     #expect(judgement.verdictOfMaelstrom == (kind == .lost ? .invalid : .valid))
     #expect((judgement.remark != nil) == (kind == .repeated && !isStrict))

@@ -4,14 +4,47 @@
 @testable import Driving
 @testable import Stress
 
-/// A result such as a run could have had, for the tests of what is printed and written of it.
-enum SampleRun {
-  static func result(_ change: (inout Options) -> Void = { _ in }) -> RunResult {
-    var options = Options()
+/// A made-up run for the tests of reports; by default nothing has happened in it.
+struct SampleRun {
+  var options = Options()
+  var program = "/opt/a<b/node"
+  var seed: UInt64 = 42
+  var figures = LoadFigures(of: WorkloadName.kafka.kindNames, startedAt: 0)
+  var timeline = Timeline(kindCount: 3, start: 0)
+  var faults = ProtocolFaults()
+  var final = FinalPhaseFigures()
+  var network = NetworkCounts(nodeCount: 1)
+  var kinds = MessageKinds()
+  var injectedFaults: [InjectedFault] = []
+  var usage = NodeProcess.Usage()
+  var check = Judgement(anomalies: [], counts: [], names: [])
+  var operationCount = 0
+
+  var judgement: RunJudgement {
+    let ending = NodeProcess.Ending(cause: .signal(9), usage: usage)
+    let result = RunResult(
+      options: options, workload: options.makeWorkload(seed: seed).facts, program: program,
+      seed: seed, figures: figures, timeline: timeline.intervals, faults: faults,
+      secondReading: SecondReading(), final: final, network: network, messageKinds: kinds.names,
+      injectedFaults: injectedFaults,
+      nodes: [NodeOutcome(name: "n0", ending: ending, lastWords: ["last words"])],
+      isInterrupted: true)
+    return RunJudgement(check, of: result, operationCount: operationCount, analysisSeconds: 0.25)
+  }
+
+  /// A run of one node with load, a protocol fault, an anomaly and a condition that fails.
+  static func failed() throws -> SampleRun {
+    var run = SampleRun()
+    run.addLoad()
+    run.addFindings()
+    run.options.assertions = [try Assertion(parsing: "p99<1ms")]
+    return run
+  }
+
+  /// Adds a thousand operations in two seconds, two of which fail.
+  mutating func addLoad() {
     options.clientCount = 5
-    change(&options)
-    var figures = LoadFigures(of: LoadFigures.kafkaNames, startedAt: 0)
-    var timeline = Timeline(kindCount: 3, start: 0)
+    operationCount = 1010
     for index in 0..<1000 {
       let kind = index % 50 == 0 ? 2 : index % 2 == 0 ? 1 : 0
       let outcome: Outcome = index == 7 ? .fail : index == 9 ? .info : .ok
@@ -28,41 +61,31 @@ enum SampleRun {
     figures.nodeProcessorSeconds = 0.75
     figures.benchProcessorSeconds = 1.5
     timeline.finish(at: 2_000_000_000)
-    var faults = ProtocolFaults()
+    final = FinalPhaseFigures(
+      seconds: 0.5, subjectCount: 30, readerCount: 5, finishedReaderCount: 4)
+    usage = NodeProcess.Usage(
+      userSeconds: 0.5, systemSeconds: 0.25, peakMemoryByteCount: 20_000_000)
+  }
+
+  private mutating func addFindings() {
     faults.add(
       .notJSON, of: "n0", time: 1_500_000, detail: "expected a value",
       line: Array("<got> it".utf8).bytes)
-    return RunResult(
-      options: options, workload: WorkloadFacts(of: KafkaWorkload.self), program: "/opt/a<b/node",
-      seed: 42, figures: figures,
-      timeline: timeline.intervals, faults: faults, secondReading: SecondReading(),
-      final: FinalPhaseFigures(
-        seconds: 0.5, subjectCount: 30, readerCount: 5, finishedReaderCount: 4),
-      nodes: nodes(lastWords: ["last words"]), isInterrupted: true)
+    let line = ExplainedLine(
+      time: 1_204_518_000, client: 3, direction: .reply, text: "[4,\"<x>\"]",
+      cutBefore: 10, cutAfter: 0, mark: 1..<2, note: "here")
+    let explanation = Explanation(summary: "Value 3 is gone & lost.", lines: [line])
+    check = Judgement(
+      anomalies: [Anomaly(kind: KafkaAnomaly.lostWrite, count: 12, explanations: [explanation])],
+      counts: [OperationCounts(ok: 3, fail: 0, info: 1)], names: ["send"])
   }
 
-  /// A run with these figures, and nothing else to tell.
-  static func empty(
-    program: String = "node",
-    _ figures: LoadFigures = LoadFigures(of: LoadFigures.kafkaNames, startedAt: 0)
-  ) -> RunResult {
-    RunResult(
-      options: Options(), workload: WorkloadFacts(of: KafkaWorkload.self), program: program,
-      seed: 1,
-      figures: figures, timeline: [], faults: ProtocolFaults(), secondReading: SecondReading(),
-      final: FinalPhaseFigures(), nodes: nodes(), isInterrupted: false)
-  }
-
-  /// What a checker says that had nothing to judge.
-  static let nothing = Judgement(
-    anomalies: [], counts: [], names: [])
-
-  /// The same of three nodes, of which n0 was cut off while it sent two of three messages to n1.
-  static func cluster() -> RunResult {
-    var result = result { $0.nodeCount = 3 }
+  /// A run of three nodes, in which n0 is cut off while it sends two of its three messages to n1.
+  static func cluster() throws -> SampleRun {
+    var run = try failed()
+    run.options.nodeCount = 3
     var network = ClusterNetwork(NetworkOptions(nodeCount: 3), seed: 1)
-    var kinds = MessageKinds()
-    let kind = kinds.kind(ofType: Array("gossip".utf8).bytes)
+    let kind = run.kinds.kind(ofType: Array("gossip".utf8).bytes)
     let line = Array("{}".utf8)
     var random = SplitMix64(seed: 1)
     var links = Links(endpointCount: 3)
@@ -73,44 +96,12 @@ enum SampleRun {
         line.bytes, from: .node(0), to: .node(1), at: Instant(nanoseconds: time), kind: kind)
       while network.nextDelivery(until: Instant(nanoseconds: time)) != nil {}
     }
-    result.network = network.counts
-    result.messageKinds = kinds.names
-    result.injectedFaults = [
+    run.network = network.counts
+    run.injectedFaults = [
       InjectedFault(.kill([2]), start: 1_000_000, end: 2_000_000),
       InjectedFault(
         .partition(Grudge(.minorityThird, nodeCount: 3, random: &random)), start: 3_000_000),
     ]
-    return result
-  }
-
-  /// One node, with what it used.
-  static func nodes(lastWords: [String] = []) -> [NodeOutcome] {
-    let usage = NodeProcess.Usage(
-      userSeconds: 0.5, systemSeconds: 0.25, peakMemoryByteCount: 20_000_000)
-    let ending = NodeProcess.Ending(cause: .signal(9), usage: usage)
-    return [NodeOutcome(name: "n0", ending: ending, lastWords: lastWords)]
-  }
-
-  static var check: Judgement {
-    Judgement(
-      anomalies: [
-        Anomaly(
-          kind: KafkaAnomaly.lostWrite, count: 12,
-          explanations: [
-            Explanation(
-              summary: "Value 3 is gone & lost.",
-              lines: [
-                ExplainedLine(
-                  time: 1_204_518_000, client: 3, direction: .reply, text: "[4,\"<x>\"]",
-                  cutBefore: 10, cutAfter: 0, mark: 1..<2, note: "here")
-              ])
-          ])
-      ], counts: [OperationCounts(ok: 3, fail: 0, info: 1)], names: ["send"])
-  }
-
-  static func judgement(_ result: RunResult, check: Judgement = check) -> RunJudgement {
-    RunJudgement(
-      check, result.figures, result.faults, result.usage, serverMessagesPerOperation: 2.3,
-      assertions: result.options.assertions, disagreement: nil, analysisSeconds: 0.25)
+    return run
   }
 }

@@ -1,28 +1,22 @@
 import Testing
 
-@testable import Cluster
 @testable import Driving
 @testable import Stress
 
 @Suite struct TerminalSummaryTests {
-  private func lines(_ change: (inout Options) -> Void = { _ in }) -> [String] {
-    let result = SampleRun.result(change)
-    let judgement = SampleRun.judgement(result)
-    return TerminalSummary(result, judgement, operationCount: 1010).text
+  private func lines(_ run: SampleRun) -> [String] {
+    TerminalSummary(judgement: run.judgement).text
       .split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
   }
 
-  @Test func theSummaryFitsAScreen() {
-    let lines = lines()
-    #expect(lines.count <= 26)
-    #expect(lines.allSatisfy { $0.count <= 79 })
+  @Test func theSummaryFitsAScreenAndHasALineForEachCondition() throws {
+    let lines = lines(try .failed())
+    #expect(lines.count <= 27 && lines.allSatisfy { $0.count <= 79 })
+    #expect(lines.contains("assert       p99<1ms: FAILS, it is 1.09 ms"))
   }
 
-  @Test func ofAClusterItSaysWhatStruckIt() {
-    let result = SampleRun.cluster()
-    let text = TerminalSummary(
-      result, SampleRun.judgement(result), operationCount: 1000, columnCount: 200
-    ).text
+  @Test func ofAClusterItSaysWhatStruckIt() throws {
+    let text = TerminalSummary(judgement: try SampleRun.cluster().judgement, columnCount: 200).text
     for words in [
       "3 nodes, 5 clients",
       "servers      3 messages of nodes and services, 0.003 an operation; 2 lost to cuts\n",
@@ -31,8 +25,7 @@ import Testing
     ] {
       #expect(text.contains(words), "\(words): \(text)")
     }
-    let one = SampleRun.result()
-    let single = TerminalSummary(one, SampleRun.judgement(one), operationCount: 1000).text
+    let single = TerminalSummary(judgement: try SampleRun.failed().judgement).text
     for words in ["\nservers", "\neach", "\nnodes", "\nfaults"] {
       #expect(!single.contains(words), "\(words)")
     }
@@ -41,52 +34,39 @@ import Testing
   /// Figures of every width, with a name, a condition and reasons that are long.
   @Test(arguments: [1, 1000, 1_000_000, 1_000_000_000, 1_000_000_000_000])
   func noLineIsWiderThanATerminal(scale: Int) throws {
-    let condition = try Assertion(parsing: "send.p99.999 < 5ms")
-    let sample = SampleRun.result {
-      $0.assertions = [condition]
-      $0.ratePerSecond = 12_345.678
-      $0.clientCount = 100_000
-    }
-    var figures = sample.figures
-    for _ in 0..<1000 {
-      figures.record(
-        0, outcome: .info, nanoseconds: UInt64(scale), at: sample.figures.startedAt)
-    }
-    figures.requestCount = scale
-    figures.replyCount = scale
-    figures.requestByteCount = scale
-    figures.replyByteCount = scale
-    figures.timeoutCount = scale
-    figures.neverBegunCount = scale
-    figures.nodeProcessorSeconds = Double(scale)
-    let result = RunResult(
-      options: sample.options, workload: sample.workload,
-      program: "/x/" + String(repeating: "a very long name ", count: 9),
-      seed: .max, figures: figures, timeline: [], faults: sample.faults,
-      secondReading: SecondReading(),
-      final: FinalPhaseFigures(
-        seconds: Double(scale), subjectCount: scale, readerCount: 100_000,
-        finishedReaderCount: 99_999),
-      nodes: SampleRun.nodes(), isInterrupted: true)
-    let text = TerminalSummary(result, SampleRun.judgement(result), operationCount: scale).text
-    for line in text.split(separator: "\n") { #expect(line.count <= 79, "\(line)") }
+    var run = try SampleRun.failed()
+    run.options.assertions = [try Assertion(parsing: "send.p99.999 < 5ms")]
+    run.options.ratePerSecond = 12_345.678
+    run.options.clientCount = 100_000
+    for _ in 0..<1000 { run.figures.record(0, outcome: .info, nanoseconds: UInt64(scale), at: 0) }
+    run.figures.requestCount = scale
+    run.figures.replyCount = scale
+    run.figures.requestByteCount = scale
+    run.figures.replyByteCount = scale
+    run.figures.timeoutCount = scale
+    run.figures.neverBegunCount = scale
+    run.figures.nodeProcessorSeconds = Double(scale)
+    run.program = "/x/" + String(repeating: "a very long name ", count: 9)
+    run.seed = .max
+    run.operationCount = scale
+    run.final = FinalPhaseFigures(
+      seconds: Double(scale), subjectCount: scale, readerCount: 100_000, finishedReaderCount: 99_999
+    )
+    for line in lines(run) { #expect(line.count <= 79, "\(line)") }
   }
 
   @Test func whatWasNeverMeasuredHasNoLatency() throws {
-    let result = SampleRun.empty()
-    let text = TerminalSummary(result, SampleRun.judgement(result), operationCount: 0).text
-    let row = try #require(text.split(separator: "\n").first { $0.hasPrefix("all ") })
+    let row = try #require(lines(SampleRun()).first { $0.hasPrefix("all ") })
     #expect(row.split(separator: " ") == ["all", "0", "0", "0", "–", "–", "–", "–", "–"])
   }
 
   @Test func aNameIsShownWithoutWhatATerminalWouldObey() {
-    let result = SampleRun.empty(program: "/x/\u{1B}[31mred")
-    let text = TerminalSummary(result, SampleRun.judgement(result), operationCount: 0).text
-    #expect(text.hasPrefix(#"\u001b[31mred   100 clients"#))
+    let run = SampleRun(program: "/x/\u{1B}[31mred")
+    #expect(lines(run)[0].hasPrefix(#"\u001b[31mred   100 clients"#))
   }
 
   @Test func eachKindHasItsRow() throws {
-    let lines = lines()
+    let lines = lines(try .failed())
     #expect(lines[0] == "node   5 clients, closed loop, 2.0 s, seed 42, interrupted")
     let rows = try ["send", "poll", "assign", "all"].map { name in
       try #require(lines.first { $0.hasPrefix(name + " ") }).split(separator: " ").map(String.init)
@@ -97,9 +77,11 @@ import Testing
     #expect(rows[3].suffix(2) == ["1.10", "ms"])
   }
 
-  @Test func factsVerdictAndReasonsAreTold() {
+  @Test func factsVerdictAndReasonsAreTold() throws {
+    var run = try SampleRun.failed()
+    run.options.ratePerSecond = 500
     // Lines are broken where a terminal ends.
-    let text = lines { $0.ratePerSecond = 500 }
+    let text = lines(run)
       .map { $0.hasPrefix(" ") ? $0.drop { $0 == " " } : $0[...] }.joined(separator: " ")
     for part in [
       "500 due each second", "100 kB to the node, 90.0 kB from it, 190 an operation",
@@ -111,11 +93,5 @@ import Testing
     ] {
       #expect(text.contains(part), "\(part)")
     }
-  }
-
-  @Test func conditionsHaveTheirOwnLines() throws {
-    let condition = try Assertion(parsing: "p99<1ms")
-    let text = lines { $0.assertions = [condition] }
-    #expect(text.contains("assert       p99<1ms: FAILS, it is 1.09 ms"))
   }
 }

@@ -61,7 +61,7 @@ import Testing
       {"src":"c2","dest":"n0","body":{"type":"txn","txn":[["r",0,null],["w",0,1]]}}
       {"src":"c3","dest":"n1","body":{"type":"txn","txn":[["r",0,null],["w",0,2]]}}
       """, "txn-rw-register")
-    #expect(trial.complaints.contains("lost-update"))
+    #expect(trial.judgement.complaints.contains("lost-update"))
   }
 
   @Test func aWrittenCutLastsFromOneOperationToAnother() throws {
@@ -75,7 +75,7 @@ import Testing
       {"end":"partition"}
       {"src":"c4","dest":"n0","body":{"type":"broadcast","message":3}}
       """, "broadcast")
-    #expect(trial.complaints.contains("not-converged"))
+    #expect(trial.judgement.complaints.contains("not-converged"))
     #expect(trial.result.network.servers.lostToCuts == 1)
     #expect(trial.result.injectedFaults.count == 1)
   }
@@ -87,7 +87,7 @@ import Testing
       let lists = try lists(workload, &random)
       for trial in Trial.playAll(lists, program: StressProcess.product("FaultyNode")) {
         let trial = try #require(trial)
-        #expect(trial.complaints == [])
+        #expect(trial.judgement.complaints == [])
         #expect(trial.judgement.verdict != .invalid, "\(trial.judgement.reasons)")
         #expect(
           trial.result.figures.operationCount == trial.options.written?.operations.count)

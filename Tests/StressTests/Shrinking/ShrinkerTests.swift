@@ -62,11 +62,11 @@ import Testing
     change(&options)
     var trial = try #require(Trial.play(options, program: program))
     // What fails now and then does so with one of the next seeds.
-    for _ in 0..<10 where trial.complaints.isEmpty {
+    for _ in 0..<10 where trial.judgement.complaints.isEmpty {
       options.seed = options.seed.map { $0 + 1 }
       trial = try #require(Trial.play(options, program: program))
     }
-    return try #require(Shrinker.run(trial.result, trial.record, trial.judgement))
+    return try #require(Shrinker.run(trial.judgement, trial.record))
   }
 
   private static let quickCases = [

@@ -115,7 +115,7 @@ struct WrittenRunTests {
     let options = try Self.reading(text)
     #expect(options.workload == .broadcast && options.nodeCount == 2 && options.clientCount == 2)
     #expect(options.network.latency == 5 && options.written?.operations.count == 3)
-    #expect(String(decoding: options.replayFile, as: UTF8.self) == text)
+    #expect(options.replayFile == text)
   }
 
   @Test(arguments: [
