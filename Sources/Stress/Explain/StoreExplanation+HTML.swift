@@ -15,21 +15,12 @@ extension StoreExplanation {
       \((sentences + agreement).map { "<p class=\"reason\">\(HTML.escape($0))</p>" }.joined())
       </header>
       <section><h2>What went wrong</h2>
-      \(stderr)
-      \(anomalies.map { AnomalySection($0, faults).html }.joined(separator: "\n"))
+      \(HTML.lastWords(lastWords))
+      \(anomalies.map { $0.html(faults: faults) }.joined(separator: "\n"))
       \(anomalies.isEmpty ? "<p class=\"note\">Nothing.</p>" : "")
       </section>
       """)
   }
 
   private var agreement: [String] { comparison.areEqual ? [comparison.maelstrom] : [] }
-
-  private var stderr: String {
-    lastWords.map { node, lines in
-      """
-      <details open><summary><b>stderr</b> the last lines of \(HTML.escape(node))</summary>
-      <pre>\(HTML.escape(lines.joined(separator: "\n")))</pre></details>
-      """
-    }.joined(separator: "\n")
-  }
 }

@@ -38,37 +38,28 @@ struct Chart {
   private static let bottom = 30.0
 
   let scale: Scale
-  let xRange: ClosedRange<Double>
-  let yRange: ClosedRange<Double>
+  /// The x axis runs from zero to this value, the y axis from its first tick to its last.
+  let xEnd: Double
   let xTicks: [Tick]
   let yTicks: [Tick]
   var height = 280.0
   /// What the chart shows, in words for a screen reader.
   let description: String
 
-  /// The chart with lines through the points of each series.
-  func lines(_ series: [Series]) -> String {
+  /// The chart with lines through the points of each series; a series of few points also gets dots.
+  func lines(_ series: [Series], dotCountMax: Int = 60) -> String {
     let paths = series.map { one in
-      let isSparse = one.points.count <= 60
-      let dots =
-        isSparse
-        ? one.points.map { point in
-          "<circle class=\"\(one.style)\" cx=\"\(x(point.x))\" cy=\"\(y(point.y))\" r=\"2.5\"/>"
-        }.joined() : ""
+      let dots = (one.points.count <= dotCountMax ? one.points : []).map { point in
+        "<circle class=\"\(one.style)\" cx=\"\(x(point.x))\" cy=\"\(y(point.y))\" r=\"2.5\"/>"
+      }.joined()
       return "<path class=\"line \(one.style)\" d=\"\(line(one.points))\"/>\(dots)"
     }
     return frame(paths.joined(separator: "\n"), series)
   }
 
-  /// The chart with a line of steps and no dots, for a distribution.
-  func curves(_ series: [Series]) -> String {
-    let paths = series.map { "<path class=\"line \($0.style)\" d=\"\(line($0.points))\"/>" }
-    return frame(paths.joined(separator: "\n"), series)
-  }
-
   /// The chart with the series stacked as bars: each point's `x` is where its bar begins, and the
   /// next point's where it ends.
-  func stackedBars(_ series: [Series], end: Double) -> String {
+  func stackedBars(_ series: [Series]) -> String {
     guard let count = series.map(\.points.count).min() else { return frame("", series) }
     var floor = [Double](repeating: 0, count: count)
     var bars: [String] = []
@@ -76,7 +67,7 @@ struct Chart {
       var path = ""
       for index in 0..<count {
         let point = one.points[index]
-        let next = index + 1 < count ? one.points[index + 1].x : end
+        let next = index + 1 < count ? one.points[index + 1].x : xEnd
         let ceiling = floor[index] + point.y
         // A gap between bars as long as there are few.
         let gap = count <= 120 ? 1.0 : 0
@@ -129,8 +120,7 @@ struct Chart {
   }
 
   private func position(_ value: Double) -> Double {
-    let span = max(xRange.upperBound - xRange.lowerBound, .leastNormalMagnitude)
-    let share = (value - xRange.lowerBound) / span
+    let share = value / max(xEnd, .leastNormalMagnitude)
     return Self.left + share * (Self.width - Self.left - Self.right)
   }
 
@@ -138,14 +128,12 @@ struct Chart {
 
   private func y(_ value: Double) -> String {
     let plotHeight = height - Self.top - Self.bottom
-    let share: Double
-    switch scale {
-    case .linear:
-      share = (value - yRange.lowerBound) / (yRange.upperBound - yRange.lowerBound)
-    case .logarithmic:
-      let lowest = log10(yRange.lowerBound)
-      share = (log10(max(value, yRange.lowerBound)) - lowest) / (log10(yRange.upperBound) - lowest)
-    }
+    let (low, high) = (yTicks.first?.value ?? 1, yTicks.last?.value ?? 10)
+    let share =
+      switch scale {
+      case .linear: (value - low) / (high - low)
+      case .logarithmic: (log10(max(value, low)) - log10(low)) / (log10(high) - log10(low))
+      }
     return fixed(Self.top + (1 - min(max(share, 0), 1)) * plotHeight)
   }
 

@@ -26,6 +26,31 @@ enum HTML {
     """
   }
 
+  /// A table in which the first cell of each row is its heading.
+  static func table(_ head: [String], _ rows: [[String]]) -> String {
+    let lines = rows.map { row in
+      let cells = row.dropFirst().map { "<td>\(escape($0))</td>" }
+      return "<tr><th>\(escape(row[0]))</th>\(cells.joined())</tr>"
+    }
+    return """
+      <div class="scroll"><table>
+      <thead><tr>\(head.map { "<th>\($0)</th>" }.joined())</tr></thead>
+      <tbody>
+      \(lines.joined(separator: "\n"))
+      </tbody></table></div>
+      """
+  }
+
+  /// The last lines that some nodes wrote to stderr.
+  static func lastWords(_ nodes: [(node: String, lines: [String])]) -> String {
+    nodes.filter { !$0.lines.isEmpty }.map { node, lines in
+      """
+      <details open><summary><b>stderr</b> the last lines of \(escape(node))</summary>
+      <pre>\(escape(lines.joined(separator: "\n")))</pre></details>
+      """
+    }.joined(separator: "\n")
+  }
+
   /// The text with the five characters written as entities that mean something in HTML, and the
   /// characters escaped that no reader would see (`PrintableText`), but for the end of a line.
   static func escape(_ text: String) -> String {

@@ -53,8 +53,8 @@ extension HTMLReport {
     let rates = result.timeline.map { Double($0.operationCount) / $0.seconds }
     let ticks = Chart.linearTicks(to: rates.max() ?? 1) { Quantity.grouped(Quantity.whole($0)) }
     let chart = Chart(
-      scale: .linear, xRange: 0...end, yRange: 0...(ticks.last?.value ?? 1), xTicks: timeTicks,
-      yTicks: ticks, description: "Operations a second over time, by kind")
+      scale: .linear, xEnd: end, xTicks: timeTicks, yTicks: ticks,
+      description: "Operations a second over time, by kind")
     let series = result.figures.tallies.enumerated().map { kind, tally in
       Chart.Series(
         name: tally.name, style: Self.style(ofKind: kind),
@@ -63,7 +63,7 @@ extension HTMLReport {
             x: start, y: Double(interval.counts[kind]) / interval.seconds)
         })
     }
-    return chart.stackedBars(series, end: end)
+    return chart.stackedBars(series)
   }
 
   private var latencyOverTime: String {
@@ -84,8 +84,8 @@ extension HTMLReport {
     let values = all.flatMap(\.points).map(\.y)
     let ticks = latencyTicks(values)
     let chart = Chart(
-      scale: .logarithmic, xRange: 0...end, yRange: latencyRange(ticks), xTicks: timeTicks,
-      yTicks: ticks, description: "Latency percentiles of each second")
+      scale: .logarithmic, xEnd: end, xTicks: timeTicks, yTicks: ticks,
+      description: "Latency percentiles of each second")
     return chart.lines(all)
   }
 
@@ -113,11 +113,11 @@ extension HTMLReport {
       (5, "99.999 %"), (6, "99.9999 %"), (7, "99.99999 %"),
     ]
     let chart = Chart(
-      scale: .logarithmic, xRange: 0...nines, yRange: latencyRange(ticks),
+      scale: .logarithmic, xEnd: nines,
       xTicks: marks.filter { $0.0 <= nines }.map { Chart.Tick(value: $0.0, label: $0.1) },
       yTicks: ticks, height: 200,
       description: "Latency by percentile, for each kind of operation")
-    return chart.curves(series)
+    return chart.lines(series, dotCountMax: 0)
   }
 
   private func latencyTicks(_ values: [Double]) -> [Chart.Tick] {
@@ -128,9 +128,5 @@ extension HTMLReport {
       return text.replacingOccurrences(of: ".00 ", with: " ")
         .replacingOccurrences(of: ".0 ", with: " ")
     }
-  }
-
-  private func latencyRange(_ ticks: [Chart.Tick]) -> ClosedRange<Double> {
-    (ticks.first?.value ?? 1)...(ticks.last?.value ?? 10)
   }
 }

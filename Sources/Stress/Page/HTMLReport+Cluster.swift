@@ -22,15 +22,14 @@ extension HTMLReport {
   private var nodes: String {
     let rows = result.nodes.map { node in
       let usage = node.ending.usage
-      return row(
+      return [
         node.name,
-        [
-          Quantity.fixed(usage.userSeconds, digits: 2) + " s",
-          Quantity.fixed(usage.systemSeconds, digits: 2) + " s",
-          usage.peakMemoryByteCount.map(Quantity.size) ?? "unknown", String(node.startCount),
-        ])
+        Quantity.fixed(usage.userSeconds, digits: 2) + " s",
+        Quantity.fixed(usage.systemSeconds, digits: 2) + " s",
+        usage.peakMemoryByteCount.map(Quantity.size) ?? "unknown", String(node.startCount),
+      ]
     }
-    return table(["node", "user", "system", "peak memory", "lives"], rows)
+    return HTML.table(["node", "user", "system", "peak memory", "lives"], rows)
   }
 
   private var messages: String {
@@ -46,62 +45,27 @@ extension HTMLReport {
     for (name, counts) in zip(result.messageKinds, network.byKind) where counts.sent > 0 {
       rows.append(row("of type \(name)", counts))
     }
-    let links = links
+    let links = network.usedLinks.map { row("\($0.source) → \($0.destination)", $0.counts) }
     if links.count <= Self.linkCountTold { rows += links }
-    return table(head, rows)
+    return HTML.table(head, rows)
   }
-
-  private var links: [String] {
-    let endpoints = result.network.endpoints
-    return network.byLink.indices.compactMap { link in
-      let counts = network.byLink[link]
-      guard counts.sent > 0 else { return nil }
-      let source = endpoints.endpoint(link / endpoints.count).name
-      return row("\(source) → \(endpoints.endpoint(link % endpoints.count).name)", counts)
-    }
-  }
-
-  private var network: NetworkCounts { result.network }
 
   private var injectedFaults: String {
     guard let summary = InjectedFaultCounts.text(result.injectedFaults) else { return "" }
     let rows = result.injectedFaults.map { fault in
-      row(
-        fault.event.kind.rawValue,
-        [
-          Quantity.duration(fault.start), fault.end.map { Quantity.duration($0) } ?? "to the end",
-          fault.event.text,
-        ])
+      let end = fault.end.map { Quantity.duration($0) } ?? "to the end"
+      return [fault.event.kind.rawValue, Quantity.duration(fault.start), end, fault.event.text]
     }
     return "<p class=\"note\">\(HTML.escape(summary))</p>"
-      + table(["fault", "from", "to", "what"], rows)
+      + HTML.table(["fault", "from", "to", "what"], rows)
   }
 
-  private func row(_ name: String, _ counts: MessageCounts) -> String {
-    let share = judgement.perOperation(counts)
-    return row(
-      name,
-      [
-        Quantity.grouped(counts.sent), share.map { Quantity.fixed($0, digits: 3) } ?? "–",
-      ]
-        + [
-          counts.delivered, counts.lostToCuts, counts.lostByChance, counts.lostToKills,
-          counts.duplicated, counts.reordered,
-        ].map(Quantity.grouped))
-  }
-
-  func row(_ name: String, _ cells: [String]) -> String {
-    "<tr><th>\(HTML.escape(name))</th>"
-      + cells.map { "<td>\(HTML.escape($0))</td>" }.joined() + "</tr>"
-  }
-
-  func table(_ head: [String], _ rows: [String]) -> String {
-    """
-    <div class="scroll"><table>
-    <thead><tr>\(head.map { "<th>\($0)</th>" }.joined())</tr></thead>
-    <tbody>
-    \(rows.joined(separator: "\n"))
-    </tbody></table></div>
-    """
+  private func row(_ name: String, _ counts: MessageCounts) -> [String] {
+    let share = judgement.perOperation(counts).map { Quantity.fixed($0, digits: 3) } ?? "–"
+    let fates = [
+      counts.delivered, counts.lostToCuts, counts.lostByChance, counts.lostToKills,
+      counts.duplicated, counts.reordered,
+    ]
+    return [name, Quantity.grouped(counts.sent), share] + fates.map(Quantity.grouped)
   }
 }

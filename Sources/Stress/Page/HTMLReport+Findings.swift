@@ -8,9 +8,7 @@ import Foundation
 
 extension HTMLReport {
   var findings: String {
-    let anomalies = judgement.check.anomalies.map {
-      AnomalySection($0, result.injectedFaults).html
-    }
+    let anomalies = judgement.check.anomalies.map { $0.html(faults: result.injectedFaults) }
     let faults = result.faults.kinds.map(section)
     let failures = judgement.failures.map(section)
     guard !anomalies.isEmpty || !faults.isEmpty || !failures.isEmpty else {
@@ -19,6 +17,7 @@ extension HTMLReport {
         \(HTML.escape(result.workload.soundness))</p></section>
         """
     }
+    let nodeLog = HTML.lastWords(result.nodes.map { ($0.name, $0.lastWords) })
     return "<section><h2>What went wrong</h2>\n"
       + (faults + failures + anomalies).joined(separator: "\n") + "\n\(nodeLog)</section>"
   }
@@ -47,17 +46,6 @@ extension HTMLReport {
       """
   }
 
-  private var nodeLog: String {
-    result.nodes.filter { !$0.lastWords.isEmpty }.map { node in
-      """
-      <details open><summary><b>stderr</b> the last lines of \(node.name)</summary>
-      <pre>\(HTML.escape(node.lastWords.joined(separator: "\n")))</pre></details>
-      """
-    }.joined(separator: "\n")
-  }
-}
-
-extension HTMLReport {
   /// One kind of failed requests, with the lines of the first.
   func section(_ failure: FailureReport) -> String {
     """
@@ -65,7 +53,7 @@ extension HTMLReport {
     <summary><b class="\(failure.isOrdinary ? "open" : "bad")">\(HTML.escape(failure.title))</b> \
     \(Quantity.times(failure.count))</summary>
     <p>\(HTML.escape(failure.explanation.summary))</p>
-    <div class="lines">\(failure.explanation.lines.map(AnomalySection.line).joined(separator: "\n"))</div>
+    <div class="lines">\(failure.explanation.lines.map(\.html).joined(separator: "\n"))</div>
     </details>
     """
   }

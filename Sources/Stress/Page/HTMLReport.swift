@@ -13,7 +13,7 @@ struct HTMLReport {
 
   var html: String {
     HTML.page(
-      title: "\(programName): \(judgement.verdict.rawValue)",
+      title: "\(result.programName): \(judgement.verdict.rawValue)",
       """
       \(header)
       \(small?.html ?? "")
@@ -25,10 +25,6 @@ struct HTMLReport {
       \(findings)
       \(footer)
       """)
-  }
-
-  var programName: String {
-    result.program.split(separator: "/").last.map(String.init) ?? result.program
   }
 
   // MARK: Head
@@ -43,7 +39,7 @@ struct HTMLReport {
       .map { "<p class=\"reason\">\(HTML.escape($0))</p>" }.joined()
     return """
       <header>
-      <h1>\(HTML.escape(programName)) <span class="verdict \(judgement.verdict.rawValue)">\
+      <h1>\(HTML.escape(result.programName)) <span class="verdict \(judgement.verdict.rawValue)">\
       \(judgement.verdict.rawValue)</span>\(beyond)</h1>
       <p class="sub">Maelstrom’s \(result.workload.name) workload · \(nodeCount)\(options.clientCount) clients, \(loop) · \
       \(Quantity.fixed(result.figures.seconds, digits: 1)) s · seed \(result.seed)\
@@ -66,7 +62,6 @@ struct HTMLReport {
     let figures = result.figures
     let latencies = figures.latencies.texts(at: [0.5, 0.99, 1])
     let usage = result.usage
-    let count = Double(max(figures.operationCount, 1))
     let tiles = [
       ("operations a second", Quantity.grouped(Quantity.whole(figures.rate))),
       ("median latency", latencies[0]),
@@ -74,12 +69,7 @@ struct HTMLReport {
       ("longest", latencies[2]),
       ("available", Quantity.share(figures.availability)),
       ("errors", Quantity.grouped(figures.errorCount)),
-      (
-        "node’s CPU an operation",
-        figures.nodeProcessorSeconds.map {
-          "\(Quantity.fixed($0 * 1e6 / count, digits: 2)) µs"
-        } ?? "unknown"
-      ),
+      ("node’s CPU an operation", figures.nodeTimeText ?? "unknown"),
       ("node’s peak memory", usage.peakMemoryByteCount.map(Quantity.size) ?? "unknown"),
     ]
     let cells = tiles.map { name, value in
@@ -91,23 +81,11 @@ struct HTMLReport {
   // MARK: Tables
 
   private var operations: String {
-    let figures = result.figures
-    let quantiles = [0.5, 0.9, 0.99, 0.999, 1]
-    func row(_ name: String, _ counts: OperationCounts, _ latencies: LatencyRecorder) -> String {
-      let numbers = [
-        counts.count, Quantity.whole(Double(counts.count) / figures.seconds),
-        counts.fail + counts.info,
-      ]
-      return self.row(name, numbers.map(Quantity.grouped) + latencies.texts(at: quantiles))
-    }
-    let rows =
-      figures.occurred.map { row($0.name, $0.counts, $0.latencies) }
-      + [row("all", figures.counts, figures.latencies)]
     let head = ["", "count", "a second", "errors", "p50", "p90", "p99", "p99.9", "max"]
     return """
       <section>
       <h2>Operations</h2>
-      \(table(head, rows))
+      \(HTML.table(head, result.figures.rows(Quantity.grouped)))
       <p class="note">\(facts)</p>
       </section>
       """

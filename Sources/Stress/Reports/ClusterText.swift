@@ -71,3 +71,13 @@ extension MessageCounts {
     return parts.isEmpty ? nil : parts.joined(separator: ", ")
   }
 }
+
+extension NetworkCounts {
+  /// The links over which messages were sent.
+  var usedLinks: [(source: String, destination: String, counts: MessageCounts)] {
+    byLink.indices.filter { byLink[$0].sent > 0 }.map { link in
+      let (source, destination) = link.quotientAndRemainder(dividingBy: endpoints.count)
+      return (endpoints.endpoint(source).name, endpoints.endpoint(destination).name, byLink[link])
+    }
+  }
+}

@@ -17,12 +17,13 @@ struct FailureReport: Sendable {
   /// Whether a right node may well give such an error: it says that something cannot be, or not now.
   var isOrdinary: Bool { [11, 14, 20, 21, 22, 30].contains(code) }
 
-  /// How it is called: `error 13 (crash): "no handler for send"`.
-  var title: String {
-    guard name != Self.noReply else { return name }
-    let code = code.map { String($0) } ?? "without a code"
-    return "error \(code) (\(name))\(text.map { ": \($0)" } ?? "")"
+  /// `error 13 (crash)`, or `no reply`.
+  var label: String {
+    name == Self.noReply ? name : "error \(code.map { String($0) } ?? "without a code") (\(name))"
   }
+
+  /// `error 13 (crash): "no handler for send"`.
+  var title: String { label + (text.map { ": \($0)" } ?? "") }
 
   static let noReply = "no reply"
 

@@ -22,12 +22,10 @@ extension JSONEmitter {
         emitter.member("type", kind.0)
         emitter.append(kind.1)
       }
-      let endpoints = network.endpoints
-      let links = network.byLink.indices.filter { network.byLink[$0].sent > 0 }
-      emitter.objects("links", links) { emitter, link in
-        emitter.member("from", endpoints.endpoint(link / endpoints.count).name)
-        emitter.member("to", endpoints.endpoint(link % endpoints.count).name)
-        emitter.append(network.byLink[link])
+      emitter.objects("links", network.usedLinks) { emitter, link in
+        emitter.member("from", link.source)
+        emitter.member("to", link.destination)
+        emitter.append(link.counts)
       }
     }
   }

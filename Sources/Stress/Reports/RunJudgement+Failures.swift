@@ -10,19 +10,10 @@ extension RunJudgement {
 
   /// All failures in a line: `error 13 (crash) 20 times, no reply 4 times`; `nil` where there are none.
   var failuresText: String? {
-    var counts: [(name: String, count: Int)] = []
-    for failure in failures {
-      let name =
-        failure.name == FailureReport.noReply
-        ? failure.name
-        : "error \(failure.code.map { String($0) } ?? "without a code") (\(failure.name))"
-      if let place = counts.firstIndex(where: { $0.name == name }) {
-        counts[place].count += failure.count
-      } else {
-        counts.append((name, failure.count))
-      }
+    let texts = failures.map(\.label).distinct.map { label in
+      let count = failures.filter { $0.label == label }.reduce(0) { $0 + $1.count }
+      return "\(label) \(Quantity.times(count))"
     }
-    return counts.isEmpty
-      ? nil : counts.map { "\($0.name) \(Quantity.times($0.count))" }.joined(separator: ", ")
+    return texts.isEmpty ? nil : texts.joined(separator: ", ")
   }
 }

@@ -168,11 +168,7 @@ extension Availability {
 extension ProtocolFaults {
   /// The names of the nodes whose faults have this consequence, as far as they were kept.
   fileprivate func names(causing consequence: ProtocolFaultKind.Consequence) -> String {
-    var names: [String] = []
-    for fault in kept where fault.kind.consequence == consequence && !names.contains(fault.node) {
-      names.append(fault.node)
-    }
-    return names.joined(separator: ", ")
+    kept.filter { $0.kind.consequence == consequence }.map(\.node).distinct.joined(separator: ", ")
   }
 }
 

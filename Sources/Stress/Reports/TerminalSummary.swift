@@ -21,13 +21,12 @@ struct TerminalSummary {
   private var heading: String {
     let options = result.options
     let loop = options.ratePerSecond.map { "\(Quantity.rate($0)) due each second" }
-    let name = result.program.split(separator: "/").last.map(String.init) ?? result.program
     let nodes = options.nodeCount == 1 ? "" : "\(Quantity.grouped(options.nodeCount)) nodes, "
     let facts =
       "\(nodes)\(Quantity.counted(options.clientCount, "client")), \(loop ?? "closed loop"), "
       + "\(Quantity.fixed(result.figures.seconds, digits: 1)) s, seed \(result.seed)"
       + (result.isInterrupted ? ", interrupted" : "")
-    let head = TerminalColumns.cut(PrintableText.of(name), to: 30) + "   "
+    let head = TerminalColumns.cut(PrintableText.of(result.programName), to: 30) + "   "
     return wrapped(facts, head: head, indent: head.count)
   }
 
@@ -36,8 +35,6 @@ struct TerminalSummary {
   }
 
   // MARK: Operations
-
-  private static let quantiles = [0.5, 0.9, 0.99, 0.999, 1]
 
   /// The rows, in columns as wide as what stands in them.
   ///
@@ -56,16 +53,8 @@ struct TerminalSummary {
   }
 
   private func rows(_ number: (Int) -> String) -> [[String]] {
-    let figures = result.figures
-    func row(_ name: String, _ counts: OperationCounts, _ latencies: LatencyRecorder) -> [String] {
-      [
-        name, number(counts.count), number(Quantity.whole(Double(counts.count) / figures.seconds)),
-        number(counts.fail + counts.info),
-      ] + latencies.texts(at: Self.quantiles)
-    }
-    return [["", "count", "ops/s", "errors", "p50", "p90", "p99", "p99.9", "max"]]
-      + figures.occurred.map { row($0.name, $0.counts, $0.latencies) }
-      + [row("all", figures.counts, figures.latencies)]
+    [["", "count", "ops/s", "errors", "p50", "p90", "p99", "p99.9", "max"]]
+      + result.figures.rows(number)
   }
 
   /// Rows in columns: the first begins at the left, all others end at the right.
@@ -86,63 +75,16 @@ struct TerminalSummary {
   private static let nodeCountTold = 8
 
   private var facts: String {
-    let figures = result.figures
-    let count = max(figures.operationCount, 1)
-    let usage = result.usage
-    var lines = [
-      (
-        "bytes",
-        "\(Quantity.size(figures.requestByteCount)) to the \(nodes), "
-          + "\(Quantity.size(figures.replyByteCount)) from \(isCluster ? "them" : "it"), "
-          + "\((figures.requestByteCount + figures.replyByteCount) / count) an operation"
-      ),
-      (
-        "messages",
-        "\(Quantity.fixed(figures.messagesPerOperation, digits: 2)) an operation, "
-          + "\(Quantity.grouped(figures.timeoutCount)) timeouts\(neverBegun)"
-      ),
+    let facts: [(head: String, text: String?)] = [
+      ("bytes", bytes), ("messages", messages), ("failed", judgement.failuresText),
+      ("servers", servers), ("faults", InjectedFaultCounts.text(result.injectedFaults)),
+      (nodes, usage), ("each", usageOfEach), ("busy", busy), ("final phase", finalPhase),
+      ("checked", checked), ("read twice", readTwice),
+      ("available", Quantity.share(result.figures.availability)),
+      ("figures", figuresOfMaelstrom), ("allowed", allowed),
     ]
-    if let failures = judgement.failuresText { lines.append(("failed", failures)) }
-    lines += cluster
-    lines += [
-      (
-        nodes,
-        "\(Quantity.fixed(usage.userSeconds, digits: 2)) s user and "
-          + "\(Quantity.fixed(usage.systemSeconds, digits: 2)) s system, \(nodeMicroseconds) an "
-          + "operation, \(nodeMemory)"
-      )
-    ]
-    lines += each
-    lines += [
-      (
-        "busy",
-        figures.operationCount == 0
-          ? "there was no load"
-          : "\(nodes) \(figures.nodeBusyShare.map(percent) ?? "unknown") and bench "
-            + "\(percent(figures.benchBusyShare)) of a core during the load\(bound)"
-      ),
-      ("final phase", finalPhase),
-      (
-        "checked",
-        "\(Quantity.grouped(judgement.operationCount)) operations in "
-          + "\(Quantity.fixed(judgement.analysisSeconds, digits: 2)) s; with load and final phase "
-          + "\(Quantity.grouped(Quantity.whole(judgement.checkedRate))) checked operations a second"
-      ),
-      (
-        "read twice",
-        "\(Quantity.grouped(result.secondReading.comparedCount)) replies, by Foundation's JSON: "
-          + (judgement.benchFailure == nil ? "no difference" : "a difference")
-      ),
-      ("available", Quantity.share(figures.availability)),
-    ]
-    if !judgement.check.figures.isEmpty { lines.append(("figures", figuresOfMaelstrom)) }
-    let allowed = judgement.check.allowed.map {
-      "\($0.kind.rawValue) \(Quantity.grouped($0.count))"
-    }
-    if !allowed.isEmpty {
-      lines.append(("allowed", "\(allowed.joined(separator: ", ")) by the consistency model"))
-    }
-    return lines.map { wrapped($1, head: $0, indent: 13) }.joined(separator: "\n")
+    return facts.compactMap { head, text in text.map { wrapped($0, head: head, indent: 13) } }
+      .joined(separator: "\n")
   }
 
   private var isCluster: Bool { result.options.nodeCount > 1 }
@@ -150,36 +92,53 @@ struct TerminalSummary {
   /// What the nodes are called.
   private var nodes: String { isCluster ? "nodes" : "node" }
 
-  /// The messages between nodes, and the injected faults.
-  private var cluster: [(String, String)] {
-    let servers = result.network.servers
-    var lines: [(String, String)] = []
-    if servers.sent > 0 || isCluster {
-      let share = Quantity.fixed(judgement.perOperation(servers) ?? 0, digits: 3)
-      lines.append(
-        (
-          "servers",
-          "\(Quantity.grouped(servers.sent)) messages of nodes and services, \(share) an operation"
-            + (servers.mishapsText.map { "; \($0)" } ?? "")
-        ))
-    }
-    if let faults = InjectedFaultCounts.text(result.injectedFaults) {
-      lines.append(("faults", faults))
-    }
-    return lines
+  private var bytes: String {
+    let (sent, received) = (result.figures.requestByteCount, result.figures.replyByteCount)
+    return "\(Quantity.size(sent)) to the \(nodes), "
+      + "\(Quantity.size(received)) from \(isCluster ? "them" : "it"), "
+      + "\((sent + received) / max(result.figures.operationCount, 1)) an operation"
   }
 
-  /// What each of a few nodes used.
-  private var each: [(String, String)] {
-    guard isCluster, result.nodes.count <= Self.nodeCountTold else { return [] }
-    let texts = result.nodes.map { node in
+  private var messages: String {
+    // Without this count, the latencies of an open loop would look better than they are.
+    let neverBegunCount = result.figures.neverBegunCount
+    return "\(Quantity.fixed(result.figures.messagesPerOperation, digits: 2)) an operation, "
+      + "\(Quantity.grouped(result.figures.timeoutCount)) timeouts"
+      + (neverBegunCount == 0 ? "" : ", \(Quantity.grouped(neverBegunCount)) due and never begun")
+  }
+
+  private var servers: String? {
+    let counts = result.network.servers
+    guard counts.sent > 0 || isCluster else { return nil }
+    let share = Quantity.fixed(judgement.perOperation(counts) ?? 0, digits: 3)
+    return "\(Quantity.grouped(counts.sent)) messages of nodes and services, \(share) an operation"
+      + (counts.mishapsText.map { "; \($0)" } ?? "")
+  }
+
+  private var usage: String {
+    let memory = result.usage.peakMemoryByteCount.map { "\(Quantity.size($0)) of memory at most" }
+    let time = result.figures.nodeTimeText ?? "unknown time"
+    return "\(Quantity.fixed(result.usage.userSeconds, digits: 2)) s user and "
+      + "\(Quantity.fixed(result.usage.systemSeconds, digits: 2)) s system, "
+      + "\(time) an operation, \(memory ?? "memory unknown")"
+  }
+
+  private var usageOfEach: String? {
+    guard isCluster, result.nodes.count <= Self.nodeCountTold else { return nil }
+    return result.nodes.map { node in
       let usage = node.ending.usage
       let seconds = Quantity.fixed(usage.userSeconds + usage.systemSeconds, digits: 2)
       let memory = usage.peakMemoryByteCount.map(Quantity.size) ?? "memory unknown"
       let starts = node.startCount == 1 ? "" : " in \(node.startCount) lives"
       return "\(node.name) \(seconds) s, \(memory)\(starts)"
-    }
-    return [("each", texts.joined(separator: "; "))]
+    }.joined(separator: "; ")
+  }
+
+  private var busy: String {
+    func percent(_ share: Double) -> String { "\(Quantity.whole((share * 100).rounded())) %" }
+    guard result.figures.operationCount > 0 else { return "there was no load" }
+    return "\(nodes) \(result.figures.nodeBusyShare.map(percent) ?? "unknown") and bench "
+      + "\(percent(result.figures.benchBusyShare)) of a core during the load\(bound)"
   }
 
   /// What a closed loop is bound by: of two single threads, the one that is always busy.
@@ -193,25 +152,6 @@ struct TerminalSummary {
     return ": bound by the \(nodeBusyShare > figures.benchBusyShare ? "node" : "bench")"
   }
 
-  private var nodeMicroseconds: String {
-    guard let seconds = result.figures.nodeProcessorSeconds else { return "unknown time" }
-    let count = Double(max(result.figures.operationCount, 1))
-    return "\(Quantity.fixed(seconds * 1e6 / count, digits: 2)) µs"
-  }
-
-  private var nodeMemory: String {
-    guard let peak = result.usage.peakMemoryByteCount else { return "memory unknown" }
-    return "\(Quantity.size(peak)) of memory at most"
-  }
-
-  /// What an open loop could not begin: latencies would look better than they are without it.
-  private var neverBegun: String {
-    let count = result.figures.neverBegunCount
-    return count == 0 ? "" : ", \(Quantity.grouped(count)) due and never begun"
-  }
-
-  private func percent(_ share: Double) -> String { "\(Quantity.whole((share * 100).rounded())) %" }
-
   private var finalPhase: String {
     let final = result.final
     guard final.readerCount > 0, let subject = result.workload.finalSubject else { return "none" }
@@ -221,9 +161,26 @@ struct TerminalSummary {
       + "in \(Quantity.fixed(final.seconds, digits: 2)) s"
   }
 
-  /// What Maelstrom reports of the workload beside its verdict, under its names.
-  private var figuresOfMaelstrom: String {
-    judgement.check.figures.map { "\($0.name) \($0.value)" }.joined(separator: ", ")
+  private var checked: String {
+    "\(Quantity.grouped(judgement.operationCount)) operations in "
+      + "\(Quantity.fixed(judgement.analysisSeconds, digits: 2)) s; with load and final phase "
+      + "\(Quantity.grouped(Quantity.whole(judgement.checkedRate))) checked operations a second"
+  }
+
+  private var readTwice: String {
+    "\(Quantity.grouped(result.secondReading.comparedCount)) replies, by Foundation's JSON: "
+      + (judgement.benchFailure == nil ? "no difference" : "a difference")
+  }
+
+  /// The figures that Maelstrom reports for the workload, under Maelstrom's names.
+  private var figuresOfMaelstrom: String? {
+    let texts = judgement.check.figures.map { "\($0.name) \($0.value)" }
+    return texts.isEmpty ? nil : texts.joined(separator: ", ")
+  }
+
+  private var allowed: String? {
+    let texts = judgement.check.allowed.map { "\($0.kind.rawValue) \(Quantity.grouped($0.count))" }
+    return texts.isEmpty ? nil : "\(texts.joined(separator: ", ")) by the consistency model"
   }
 
   private var conditions: String {

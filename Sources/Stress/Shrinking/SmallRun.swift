@@ -81,7 +81,7 @@ struct SmallRun {
     <p>\(HTML.escape(heading))</p>
     <pre>\(HTML.escape(operations.joined(separator: "\n")))</pre>
     \(fault.map { "<pre>\(HTML.escape(Progress.text($0)))</pre>" } ?? "")
-    \(anomaly.map { AnomalySection($0, []).html } ?? "")
+    \(anomaly?.html(faults: []) ?? "")
     <pre>\(HTML.escape(commands.joined(separator: "\n")))</pre></section>
     """
   }

@@ -28,11 +28,10 @@ import Testing
     #expect((2...12).contains(ticks.count))
   }
 
+  private let ticks = [Chart.Tick(value: 0, label: "0"), Chart.Tick(value: 10, label: "<10>")]
+
   @Test func everyPointLiesInThePlot() {
-    let ticks = [Chart.Tick(value: 0, label: "0"), Chart.Tick(value: 10, label: "<10>")]
-    let chart = Chart(
-      scale: .linear, xRange: 0...4, yRange: 0...10, xTicks: ticks, yTicks: ticks,
-      description: "a chart")
+    let chart = Chart(scale: .linear, xEnd: 4, xTicks: ticks, yTicks: ticks, description: "a chart")
     let points = [(0.0, 0.0), (1, 5), (2, 20), (4, 10)].map { Chart.Point(x: $0.0, y: $0.1) }
     let svg = chart.lines([Chart.Series(name: "one", style: "send", points: points)])
     let path = svg.firstMatch(of: /class="line send" d="([^"]*)"/)?.output.1 ?? ""
@@ -42,13 +41,12 @@ import Testing
   }
 
   @Test func barsStandOnEachOther() {
-    let chart = Chart(
-      scale: .linear, xRange: 0...2, yRange: 0...10, xTicks: [], yTicks: [], description: "")
+    let chart = Chart(scale: .linear, xEnd: 2, xTicks: [], yTicks: ticks, description: "")
     func series(_ style: String, _ values: [Double]) -> Chart.Series {
       let points = values.enumerated().map { Chart.Point(x: Double($0.offset), y: $0.element) }
       return Chart.Series(name: style, style: style, points: points)
     }
-    let svg = chart.stackedBars([series("send", [5, 2]), series("poll", [5, 0])], end: 2)
+    let svg = chart.stackedBars([series("send", [5, 2]), series("poll", [5, 0])])
     let bars = svg.matches(of: /class="area (send|poll)" d="([^"]*)"/).map { $0.output.2 }
     #expect(
       bars == [
