@@ -12,8 +12,7 @@ enum CompareCommand {
       return StressCommand.Status.usage
     }
     do {
-      let comparison = RunComparison(
-        try ComparedRun.read(words[0]), try ComparedRun.read(words[1]))
+      let comparison = try RunComparison(ComparedRun(path: words[0]), ComparedRun(path: words[1]))
       print(comparison.text(PrintableText.of(words[0]), PrintableText.of(words[1])))
       return StressCommand.Status.valid
     } catch {

@@ -8,16 +8,19 @@ struct ComparedRun {
   let run: [String: JSONValue]
   /// The figures of each kind of operation, and of all.
   let operations: [String: JSONValue]
-  let serverMessagesPerOperation: Double?
-  let nodes: [JSONValue]
-  let checkedOperationCount: Double
+  let errorCount: Double?
+  /// Messages of nodes and services per operation.
+  let messageShare: Double?
+  /// The nodes' processor time per operation.
+  let microseconds: Double?
+  let peakMemory: Double?
   /// How often each anomaly and each protocol fault was found, in the order of the file.
   let findings: [(kind: String, count: Double)]
-  /// What happened in each second.
-  let timeline: [[String: Double]]
+  /// The whole seconds of the timeline; its last interval is usually shorter.
+  let seconds: [JSONValue]
 
   /// - Throws: `BenchFailure` when the file cannot be read, or holds something else.
-  static func read(_ path: String) throws(BenchFailure) -> ComparedRun {
+  init(path: String) throws(BenchFailure) {
     guard let text = TextFile.read(path) else { throw BenchFailure("\(path) cannot be read") }
     let document: JSONValue
     do {
@@ -25,34 +28,28 @@ struct ComparedRun {
     } catch {
       throw BenchFailure("\(path) is no result of --json: it is not JSON (\(error.description))")
     }
-    guard let run = ComparedRun(document) else {
-      throw BenchFailure("\(path) is no result of --json: it is JSON of another kind")
-    }
-    return run
-  }
-
-  /// A result; `nil` for a document that is none.
-  private init?(_ document: JSONValue) {
     guard let verdict = document["verdict"]?.string, let run = document["run"]?.members,
       let operations = document["operations"]?.members, let nodes = document["nodes"]?.elements,
-      let checkedOperationCount = document["checked"]?["operations"]?.number,
+      let operationCount = document["checked"]?["operations"]?.number,
       let anomalies = document["anomalies"]?.elements,
       let faults = document["protocol_faults"]?.elements,
       let timeline = document["timeline"]?.elements
-    else { return nil }
+    else { throw BenchFailure("\(path) is no result of --json: it is JSON of another kind") }
     self.verdict = verdict
     self.run = run
     self.operations = operations
-    serverMessagesPerOperation =
-      document["network"]?["servers"]?["messages_per_operation"]?.number
-    self.nodes = nodes
-    self.checkedOperationCount = checkedOperationCount
+    let all = operations["all"]
+    errorCount = all?["ok"]?.number.flatMap { ok in all?["count"]?.number.map { $0 - ok } }
+    messageShare = document["network"]?["servers"]?["messages_per_operation"]?.number
+    let times = nodes.flatMap { [$0["user_seconds"], $0["system_seconds"]] }
+    microseconds = times.compactMap { $0?.number }.reduce(0, +) * 1e6 / max(operationCount, 1)
+    peakMemory = nodes.compactMap { $0["peak_memory_bytes"]?.number }.max()
     findings = (anomalies + faults).compactMap { finding in
       guard let kind = finding["kind"]?.string, let count = finding["count"]?.number else {
         return nil
       }
       return (kind, count)
     }
-    self.timeline = timeline.map { ($0.members ?? [:]).compactMapValues(\.number) }
+    seconds = timeline.filter { $0["seconds"]?.number == 1 }
   }
 }
