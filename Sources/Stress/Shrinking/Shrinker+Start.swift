@@ -107,9 +107,9 @@ extension Shrinker {
   /// something.
   ///
   /// - Returns: whether those are right in the end; otherwise they are the smallest run.
-  mutating func findRest() -> Bool {
+  mutating func findRestTime() -> Bool {
     let nodeCount = original.options.nodeCount
-    guard nodeCount > 1, isOfTime, original.workload.finalSubject != nil else { return true }
+    guard nodeCount > 1, mayBeLateness, original.workload.finalSubject != nil else { return true }
     var countLeft = 3
     var probe = run.keeping(nodeCount: nodeCount) { _, operation in
       if ["read", "poll", "list_committed_offsets"].contains(operation.body.type) { return false }
@@ -119,9 +119,7 @@ extension Shrinker {
     probe.faults = []
     guard !probe.operations.isEmpty else { return true }
     while !isOver {
-      let trials = Trial.playAll(
-        Array(repeating: options(probe), count: width), program: original.program)
-      guard let wrong = trials.first(where: fails), let wrong else { break }
+      guard let wrong = failingTrials(of: options(probe), count: width).first else { break }
       if restSeconds > 2 {
         accept(wrong)
         _ = take(run.operations.indices.map { place in options { number, _ in number == place } })

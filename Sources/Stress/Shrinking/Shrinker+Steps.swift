@@ -11,7 +11,7 @@ extension Shrinker {
   /// How many choices are tried of what is left out by chance, for each number of operations.
   private static let choiceCount = 8
   /// Of so many operations each is looked at by itself.
-  private static let lightenedCountMax = 20
+  private static let shortRunCountMax = 20
   /// So many messages are held back, one at a time, to see whether it makes a difference.
   private static let triedMessageCountMax = 40
   /// A share of runs by which a run has to fail more often for another message to be held back.
@@ -34,7 +34,7 @@ extension Shrinker {
   }
 
   /// Has fewer faults strike, for a shorter time, and less time pass, unless it fails less often then.
-  mutating func soothe() {
+  mutating func weakenFaults() {
     takeAll(least: hasFaltered ? 0.9 * share : nil) { shrinker in
       shrinker.run.milder.map { shrinker.options($0) }
     }
@@ -66,7 +66,7 @@ extension Shrinker {
   /// Leaves out several operations that stand together, or would without those of other types.
   mutating func leaveOutAnyGroup() {
     let operations = run.operations
-    guard (3...Self.lightenedCountMax).contains(operations.count), share > 0.9 else { return }
+    guard (3...Self.shortRunCountMax).contains(operations.count), share > 0.9 else { return }
     let types = Set(operations.map(\.body.type)).sorted()
     let rows =
       [Array(operations.indices)]
@@ -91,7 +91,7 @@ extension Shrinker {
   /// Leaves out operations wherever they stand: halves, quarters, and so on, until one choice still fails.
   mutating func leaveOutByChance() {
     let count = run.operations.count
-    guard count > Self.lightenedCountMax, share > 0.9 else { return }
+    guard count > Self.shortRunCountMax, share > 0.9 else { return }
     var size = count / 2
     while size > 1, !isOver {
       for _ in 0..<(Self.choiceCount + width - 1) / width {
@@ -121,9 +121,9 @@ extension Shrinker {
   }
 
   /// Leaves out what single operations ask for, where that is several things.
-  mutating func lighten() {
+  mutating func shortenTransactions() {
     var place = run.operations.count - 1
-    while place >= 0, run.operations.count <= Self.lightenedCountMax, !isOver {
+    while place >= 0, run.operations.count <= Self.shortRunCountMax, !isOver {
       let lighter = run.operations[place].body.lighter.map { body in
         var run = run
         run.operations[place].body = body
@@ -134,7 +134,7 @@ extension Shrinker {
   }
 
   /// Holds back no message that need not be, and more where that makes the run fail more often.
-  mutating func settle() {
+  mutating func adjustHeldMessages() {
     guard hasMessages, case .these(let messages)? = smallest?.options.held else { return }
     func options(holding messages: [HeldMessage]) -> Options {
       var options = self.options(run)
@@ -149,7 +149,7 @@ extension Shrinker {
       }
       return
     }
-    takeTime()
+    lengthenPauses()
     for message in (smallest?.holding.all ?? []).prefix(Self.triedMessageCountMax) where !isOver {
       guard case .these(let messages)? = smallest?.options.held, !messages.contains(message)
       else { continue }
@@ -158,7 +158,7 @@ extension Shrinker {
   }
 
   /// Has more time pass where that makes the run fail more often.
-  private mutating func takeTime() {
+  private mutating func lengthenPauses() {
     for factor in [2, 4] where share < 1 && !isOver {
       var run = run
       for place in run.operations.indices { run.operations[place].pause *= factor }
@@ -168,14 +168,10 @@ extension Shrinker {
 
   /// Takes a run if it fails clearly more often than the smallest so far.
   private mutating func takeIfSurer(_ candidate: Options) -> Bool {
-    let trials = Trial.playAll(
-      Array(repeating: candidate, count: max(width, 4)), program: original.program)
-    let count = trials.count(where: fails)
-    guard let trial = trials.first(where: fails), let trial,
-      Double(count) / Double(trials.count) > share + Self.gainMin
-    else { return false }
-    failures = (count, trials.count)
-    accept(trial)
+    let trials = failingTrials(of: candidate, count: sampleCount)
+    guard Double(trials.count) / Double(sampleCount) > share + Self.gainMin else { return false }
+    failures = (trials.count, sampleCount)
+    accept(trials[0])
     return true
   }
 

@@ -37,7 +37,7 @@ struct Shrinker {
   /// Whether it can be for want of time: something is missing, or late.
   ///
   /// What is wrong in a reply stays so.
-  let isOfTime: Bool
+  let mayBeLateness: Bool
   private let clock = MonotonicClock()
   private let deadline: Instant
   let width: Int
@@ -60,12 +60,12 @@ struct Shrinker {
     let result = judgement.result
     original = result
     self.complaint = complaint
-    isOfTime =
+    mayBeLateness =
       judgement.check.anomalies.first { $0.kind.rawValue == complaint }?.kind.isOfTheEnd ?? true
     counts = [result.figures.operationCount]
     // What the last step takes: where something is missing, nodes get time to bring it.
     let lastSeconds =
-      if isOfTime, result.workload.finalSubject != nil {
+      if mayBeLateness, result.workload.finalSubject != nil {
         result.options.nodeCount > 1 ? 11 : 4 * Double(result.patience) / 1e9
       } else { 1.0 }
     deadline =
@@ -97,7 +97,7 @@ struct Shrinker {
     progress.note("looking for a smaller run that fails in the same way")
     while !isOver {
       guard begin(with: record) else { return nil }
-      if findRest() {
+      if findRestTime() {
         var count = 0
         repeat {
           count = run.operations.count
@@ -105,9 +105,9 @@ struct Shrinker {
           simplify()
           leaveOutKinds()
           shorten()
-          soothe()
-          lighten()
-          settle()
+          weakenFaults()
+          shortenTransactions()
+          adjustHeldMessages()
           if run.operations.count == count { leaveOutAnyGroup() }
           if run.operations.count == count { leaveOutByChance() }
           prove()
@@ -136,6 +136,15 @@ struct Shrinker {
     return trial.judgement.complaints.contains(complaint)
   }
 
+  /// Plays a run several times at once, and returns the trials that fail.
+  func failingTrials(of options: Options, count: Int) -> [Trial] {
+    Trial.playAll(Array(repeating: options, count: count), program: original.program)
+      .filter(fails).compactMap(\.self)
+  }
+
+  /// How many times a run is played to estimate how often it fails.
+  var sampleCount: Int { max(width, 4) }
+
   /// How often the smallest run fails: 1 for always.
   var share: Double { Double(failures.count) / Double(failures.of) }
 
@@ -150,12 +159,9 @@ struct Shrinker {
     }
     let tryCount = min(Int(2 / share), Self.tryCountMax)
     return candidates.indices.first { place in
-      var count = 0
-      while count < tryCount, !isOver {
-        let trials = Trial.playAll(
-          Array(repeating: candidates[place], count: width), program: original.program)
-        count += width
-        if let trial = trials.first(where: fails) { return verify(trial, least) }
+      for _ in stride(from: 0, to: tryCount, by: width) where !isOver {
+        let trials = failingTrials(of: candidates[place], count: width)
+        if let trial = trials.first { return verify(trial, least) }
       }
       return false
     }
@@ -166,7 +172,7 @@ struct Shrinker {
     guard let trial, fails(trial) else { return false }
     if trial.options.clientCount == 1 || trial.options.written == nil {
       accept(trial)
-      settleProof(trial)
+      markProven(trial)
       return true
     }
     let isSteady = !hasFaltered && failures.of > 1 && failures.count == failures.of
@@ -180,29 +186,27 @@ struct Shrinker {
       return false
     }
     accept(trial)
-    settleProof(trial)
+    markProven(trial)
     return true
   }
 
-  private mutating func settleProof(_ trial: Trial) {
+  private mutating func markProven(_ trial: Trial) {
     proven = trial
     unprovenCount = 0
   }
 
   /// Plays a run some more times, and takes note of how often it fails if that is often enough.
   private mutating func goesOnFailing(_ trial: Trial, _ least: Double) -> Bool {
-    let trials = Trial.playAll(
-      Array(repeating: trial.options, count: max(width, 4)), program: original.program)
-    let count = trials.count(where: fails)
-    guard Double(count) >= least * Double(trials.count) else { return false }
-    failures = (count + 1, trials.count + 1)
+    let count = failingTrials(of: trial.options, count: sampleCount).count
+    guard Double(count) >= least * Double(sampleCount) else { return false }
+    failures = (count + 1, sampleCount + 1)
     return true
   }
 
   /// Looks whether the latest steps hold, which were taken after one run each, and goes back if they do not.
   mutating func prove() {
     guard unprovenCount > 0, let trial = smallest, !isOver else { return }
-    if goesOnFailing(trial, Self.steadyShare) { return settleProof(trial) }
+    if goesOnFailing(trial, Self.steadyShare) { return markProven(trial) }
     hasFaltered = true
     if let proven { goBack(to: proven) }
   }
@@ -259,18 +263,17 @@ struct Shrinker {
         Interrupt.nodeCountMax / smallest.options.nodeCount)
       progress.note("\(SmallRun.path(counts)); is played \(count) times")
       var options = smallest.options
-      if isOfTime {
+      if mayBeLateness {
         options.haste = Haste(
           replyTimeoutNanoseconds: original.patience, waitsForMissing: true)
         options.recoverySeconds =
           original.options.recoverySeconds
           ?? (options.nodeCount == 1 ? Double(original.patience) / 1e9 : nil)
       }
-      let trials = Trial.playAll(
-        Array(repeating: options, count: count), program: original.program)
+      let trials = failingTrials(of: options, count: count)
       if Interrupt.count > 0 { return confirm() }
-      failures = (trials.count(where: fails), trials.count)
-      guard let trial = trials.first(where: fails), let trial else {
+      failures = (trials.count, count)
+      guard let trial = trials.first else {
         // The latest steps were taken by luck.
         guard unprovenCount > 0, let proven else { return nil }
         hasFaltered = true
@@ -281,7 +284,6 @@ struct Shrinker {
     } else if unprovenCount > 0 {
       failures = (1, 1)
     }
-    return SmallRun(
-      trial: told, complaint: complaint, counts: counts, failures: failures)
+    return SmallRun(trial: told, complaint: complaint, counts: counts, failures: failures)
   }
 }
