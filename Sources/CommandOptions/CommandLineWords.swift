@@ -13,4 +13,9 @@ package enum CommandLineWords {
     }
     return Array(arguments.dropFirst())
   }
+
+  /// Whether the words before `--` name an option.
+  package static func contain(_ option: String, in words: [String]) -> Bool {
+    words.prefix { $0 != "--" }.contains { $0 == option || $0.hasPrefix(option + "=") }
+  }
 }

@@ -80,12 +80,12 @@ extension Option {
       setting: { .flag($0[keyPath: property]) })
   }
 
-  /// An option that adds to a list.
+  /// An option that may be repeated; without `setting` it is left out of `words`.
   package static func list(
     _ name: String, short shortName: String? = nil, _ placeholder: String, _ section: OptionSection,
     _ help: [String],
     add: @escaping @Sendable (inout Options, String) throws(UsageError) -> Void,
-    setting: @escaping @Sendable (Options) -> OptionSetting
+    setting: @escaping @Sendable (Options) -> OptionSetting = { _ in .nothing }
   ) -> Option {
     Option(
       name: name, shortName: shortName, placeholder: placeholder, section: section, help: help,
@@ -94,9 +94,7 @@ extension Option {
 
   /// The same option, of options that these are a part of.
   package func part<Whole>(of path: WritableKeyPath<Whole, Options> & Sendable) -> Option<Whole> {
-    let set = set
-    let setting = setting
-    return Option<Whole>(
+    Option<Whole>(
       name: name, shortName: shortName, placeholder: placeholder, section: section, help: help,
       isRepeatable: isRepeatable,
       set: { whole, text throws(UsageError) in try set(&whole[keyPath: path], text) },

@@ -9,7 +9,7 @@
 /// The options of a program, each described once.
 package struct OptionTable<Options: Equatable & Sendable>: Sendable {
   /// What a command line asks for.
-  package enum Invocation {
+  package enum Invocation: Equatable {
     case run(Options)
     case help
     case version
@@ -68,5 +68,3 @@ package struct OptionTable<Options: Equatable & Sendable>: Sendable {
     self.options.flatMap { $0.words(for: options, unlike: defaults) }
   }
 }
-
-extension OptionTable.Invocation: Equatable {}

@@ -19,9 +19,7 @@ struct AllWorkloads {
   /// - Parameter words: the options of the runs.
   /// - Throws: `UsageError` where a workload does not take them.
   init(_ words: [String]) throws(UsageError) {
-    let hasLimit = words.prefix { $0 != "--" }.contains { word in
-      ["--time-limit", "--count"].contains { word == $0 || word.hasPrefix($0 + "=") }
-    }
+    let hasLimit = ["--time-limit", "--count"].contains { CommandLineWords.contain($0, in: words) }
     self.words = hasLimit ? words : Self.timeLimit + words
     for option in ["-w", "--workload", "--json", "--report", "--history"]
     where words.contains(where: { $0 == option || $0.hasPrefix(option + "=") }) {
@@ -103,8 +101,8 @@ struct AllWorkloads {
         operations?["latency"]?[quantile]?.number.map { Quantity.duration(UInt64($0)) } ?? ""
       }
       let rate = Quantity.grouped(Quantity.whole(operations?["per_second"]?.number ?? 0))
-      let reasons = document["reasons"]?.elements?.compactMap(\.string) ?? []
-      let beyond = document["beyond_maelstrom"]?.elements?.compactMap(\.string) ?? []
+      let reasons = document["reasons"]?.strings ?? []
+      let beyond = document["beyond_maelstrom"]?.strings ?? []
       var verdict = document["verdict"]?.string ?? "unknown"
       if verdict == "valid", !beyond.isEmpty {
         verdict +=

@@ -12,9 +12,7 @@ struct GossipChallenge: Sendable {
 
   /// The words of `stress test` for it; what is added comes behind its own, and takes their place.
   func command(adding added: [String]) -> [String] {
-    let isOwnNode = !added.prefix { $0 != "--" }.contains {
-      $0 == "--bin" || $0.hasPrefix("--bin=")
-    }
+    let isOwnNode = !CommandLineWords.contain("--bin", in: added)
     let arguments = isOwnNode && !added.contains("--") ? ["--"] + nodeArguments : []
     return words.split(separator: " ").map(String.init)
       + conditions.flatMap { ["--assert", $0] } + added + arguments

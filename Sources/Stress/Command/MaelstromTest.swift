@@ -88,8 +88,7 @@ struct MaelstromTest: Equatable, Sendable {
         "--nodes", "LIST", .maelstrom, ["the nodes, with commas between"],
         add: { test, list throws(UsageError) in
           test.nodeNames = list.split(separator: ",").map(String.init)
-        },
-        setting: { _ in .nothing }),
+        }),
       .list(
         "--nodes-file", "FILE", .maelstrom, ["a file with the name of a node in each line"],
         add: { test, path throws(UsageError) in
@@ -98,14 +97,12 @@ struct MaelstromTest: Equatable, Sendable {
           }
           test.nodeNames = String(decoding: text, as: UTF8.self).split(whereSeparator: \.isNewline)
             .map(String.init)
-        },
-        setting: { _ in .nothing }),
+        }),
     ]
     + ["--username", "--password", "--ssh-private-key"].map { name in
       .list(
         name, "TEXT", .jepsen, ["passed over"],
-        add: { test, _ throws(UsageError) in test.passedOver.append(name) },
-        setting: { _ in .nothing })
+        add: { test, _ throws(UsageError) in test.passedOver.append(name) })
     }
     + [
       "--no-ssh", "--strict-host-key-checking", "--logging-json", "--leave-db-running",

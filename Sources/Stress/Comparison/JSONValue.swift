@@ -53,6 +53,7 @@ enum JSONValue: Equatable, Sendable {
   var members: [String: JSONValue]? { if case .object(let members) = self { members } else { nil } }
   var elements: [JSONValue]? { if case .array(let elements) = self { elements } else { nil } }
   var string: String? { if case .string(let text) = self { text } else { nil } }
+  var strings: [String]? { elements?.compactMap(\.string) }
   var boolean: Bool? { if case .boolean(let value) = self { value } else { nil } }
   var number: Double? { if case .number(let number) = self { number.value } else { nil } }
 }

@@ -8,7 +8,11 @@ extension Options {
   /// What follows `--` goes to the node, as on Maelstrom's command line.
   static let table = OptionTable(
     rows, defaults: Options(), helpText: helpText,
-    takeRest: { $0.programArguments += $1 }, check: checkTogether)
+    takeRest: { $0.programArguments += $1 },
+    check: { options, given throws(UsageError) in
+      try checkWorkload(options, given: given)
+      try checkValues(options, given: given)
+    })
 
   /// Those of the cluster and of each workload stand between those of any load and those of what comes
   /// of it.
@@ -22,13 +26,12 @@ extension Options {
     .value(
       "--bin", "PATH", .node, ["the node's program (default: our own for the workload)"],
       .path, \.program),
+    // A repeated command has these after `--`, where they may contain spaces.
     .list(
       "--args", "\"A B\"", .node, ["arguments for the node, split at spaces; also after --"],
       add: { options, text throws(UsageError) in
         options.programArguments += text.split(separator: " ").map(String.init)
-      },
-      // They are written behind `--`, where they may contain spaces.
-      setting: { _ in .nothing }),
+      }),
     .flag(
       "--log-stderr", .node, ["pass the node's standard error on, line by line"],
       \.passesErrorsOn),
@@ -124,13 +127,6 @@ extension Options {
       failed (also where a file could not be written), 64 a command line that makes no sense.
       """)
 
-  @Sendable private static func checkTogether(
-    _ options: Options, given: Set<String>
-  ) throws(UsageError) {
-    try checkWorkload(options, given: given)
-    try checkValues(options, given: given)
-  }
-
   /// Throws where values contradict each other.
   static func checkValues(_ options: Options, given: Set<String>) throws(UsageError) {
     if options.workload == .linKV, given.contains("--concurrency"),
@@ -156,13 +152,9 @@ extension Options {
       }
     }
   }
-}
 
-extension Options {
   /// Throws where an option or a condition is another workload's.
-  private static func checkWorkload(
-    _ options: Options, given: Set<String>
-  ) throws(UsageError) {
+  private static func checkWorkload(_ options: Options, given: Set<String>) throws(UsageError) {
     for option in rows where given.contains(option.name) {
       let owners = WorkloadName.allCases.filter { $0.sections.contains(option.section) }
       guard !owners.isEmpty, !owners.contains(options.workload) else { continue }

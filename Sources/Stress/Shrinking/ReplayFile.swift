@@ -37,14 +37,12 @@ extension Options {
     func failure(_ line: Int, _ reason: String) -> BenchFailure {
       BenchFailure("\(PrintableText.of(replayPath)), line \(line + 1): \(reason)")
     }
+    guard let head = try? JSONValue(parsing: Array(lines[0]).bytes),
+      let words = head["options"]?.strings
+    else { throw failure(0, "it begins with {\"options\":[…]}") }
     var options: Options
-    var held: [String] = []
     do throws(UsageError) {
-      guard let head = try? JSONValue(parsing: Array(lines[0]).bytes),
-        let words = head["options"]?.elements?.compactMap(\.string)
-      else { throw UsageError(message: "it begins with {\"options\":[…]}") }
       options = try merged(with: words)
-      held = head["held"]?.elements?.compactMap(\.string) ?? []
     } catch {
       throw failure(0, error.message)
     }
@@ -54,7 +52,7 @@ extension Options {
     options = options.playing(run)
     let nodes = NodeNames(count: options.nodeCount)
     options.held = .these(
-      try held.map { text in
+      try (head["held"]?.strings ?? []).map { text in
         guard let message = HeldMessage(text, between: nodes) else {
           throw failure(0, "\(PrintableText.of(text)) is no message between these nodes")
         }
@@ -172,7 +170,7 @@ extension WrittenRun {
     }
     if current != nil { return "another \(word) has not ended" }
     let fault = WrittenFault(
-      kind: kind, targets: value["of"]?.elements?.compactMap(\.string) ?? [],
+      kind: kind, targets: value["of"]?.strings ?? [],
       operations: operations.count..<Int.max)
     guard fault.event(between: nodes) != nil else {
       return "of is a list of nodes, or of links such as \"n0 n1\""
