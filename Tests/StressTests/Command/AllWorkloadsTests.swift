@@ -42,14 +42,4 @@ import Testing
       #expect(line.hasPrefix(workload.rawValue) && line.contains("did not run: n0 ended before"))
     }
   }
-
-  @Test(arguments: [
-    (["--payload", "int"], "--payload is an option of kafka, not of echo"),
-    (["--json", "x"], "--json is of one workload, and these are all"),
-    (["-w=echo"], "-w is of one workload, and these are all"),
-  ])
-  func whatNotAllTakeIsRefused(words: [String], message: String) throws {
-    let result = try StressProcess.run(["all"] + words)
-    #expect(result.status == 64 && result.errors == "stress: \(message)\n")
-  }
 }

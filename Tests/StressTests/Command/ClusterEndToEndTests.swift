@@ -1,4 +1,3 @@
-import Foundation
 import TestSupport
 import Testing
 
@@ -9,26 +8,22 @@ import Testing
 
 /// Whole runs with several nodes, at small counts.
 @Suite(.waiting) struct ClusterEndToEndTests {
-  private static let products = KafkaRun.products
-
   private func run(
     _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 10,
     _ change: (inout Options) -> Void
   ) throws -> KafkaRun {
-    try KafkaRun(URL(fileURLWithPath: program), arguments, finalSeconds: finalSeconds) {
-      $0.operationCount = 2000
+    try KafkaRun(program, arguments, finalSeconds: finalSeconds) {
       $0.clientCount = 12
       change(&$0)
     }
   }
 
-  private static let ours = products.appendingPathComponent("maelstrom-kafka").path
+  private static let ours = StressProcess.product("maelstrom-kafka")
 
   @Test(arguments: [2, 3, 5])
   func ourNodesAreValidTogether(count: Int) throws {
     let outcome = try run(Self.ours) { $0.nodeCount = count }
-    #expect(outcome.judgement.verdict == .valid, "\(outcome.judgement.reasons)")
-    #expect(outcome.result.faults.counts == [:])
+    outcome.expect(.valid)
     #expect(outcome.result.figures.availability == 1)
     #expect(outcome.result.final.finishedReaderCount == 12)
     #expect(outcome.result.nodes.map(\.name) == (0..<count).map { "n\($0)" })
@@ -53,8 +48,7 @@ import Testing
       $0.inject(kinds, every: 0.2, operationCount: 750)
       $0.recoverySeconds = 1
     }
-    #expect(outcome.judgement.verdict == .valid, "\(outcome.judgement.reasons)")
-    #expect(outcome.result.faults.counts == [:])
+    outcome.expect(.valid)
     #expect(outcome.result.final.finishedReaderCount == 12)
     let injected = outcome.result.injectedFaults
     #expect(Set(injected.map(\.event.kind)) == kinds)
@@ -66,13 +60,12 @@ import Testing
 
   /// A node that is ended comes back under its name with nothing in its memory, and the run goes on.
   @Test func aNodeThatIsEndedIsStartedAgain() throws {
-    let outcome = try run(Self.ours, finalSeconds: 2) {
+    let outcome = try run(Self.ours, finalSeconds: 1) {
       $0.inject([.kill], every: 0.3, operationCount: 1000)
       $0.recoverySeconds = 0
     }
     // What it had acknowledged is gone.
-    #expect(outcome.judgement.verdict == .invalid)
-    #expect(outcome.result.faults.counts == [:])
+    outcome.expect(.invalid)
     let kills = outcome.result.injectedFaults
     #expect(kills.count >= 2 && kills.allSatisfy { $0.event == .kill([0]) && $0.end != nil })
     #expect(outcome.result.nodes[0].startCount == kills.count + 1)
@@ -107,44 +100,25 @@ import Testing
     #expect(outcome.result.nodes.contains { $0.startCount > 1 })
   }
 
-  /// A script in the place of a node.
-  ///
-  /// It is told who it is, and does what stands in the cases, or is a node of ours.
-  ///
-  /// A shell is given its path. It cannot be the program itself: a process that another test starts while the
-  /// file is written holds it open for a moment, and a file that is open for writing cannot be run.
-  private func script(_ cases: String) throws -> String {
-    let path = FileManager.default.temporaryDirectory
-      .appendingPathComponent("node-\(UUID().uuidString).sh").path
+  /// The arguments for a shell that runs `commands` if it is this node, and our node otherwise.
+  private func script(for node: String, _ commands: String) -> [String] {
     let text = """
-      #!/bin/sh
       read -r line
       case "$line" in
-      \(cases)
+      *'"node_id":"\(node)"'*) \(commands);;
       *) (echo "$line"; cat) | exec "\(Self.ours)";;
       esac
       """
-    try text.write(toFile: path, atomically: true, encoding: .utf8)
-    return path
+    return ["-c", text]
   }
 
-  @Test func aNodeThatDoesNotStartIsNamed() throws {
-    for (cases, words) in [
-      (
-        "*'\"node_id\":\"n1\"'*) echo no >&2; exit 3;;",
-        "n1 ended before it answered init (exit status 3); it said:\nno"
-      ),
-      (
-        "*'\"node_id\":\"n2\"'*) exec 1>&-; sleep 60;;",
-        "n2 closed its stdout before it answered init"
-      ),
-    ] {
-      let path = try script(cases)
-      defer { try? FileManager.default.removeItem(atPath: path) }
-      let failure = #expect(throws: BenchFailure.self) {
-        _ = try run("/bin/sh", [path]) { $0.nodeCount = 3 }
-      }
-      #expect(failure?.description == words)
+  @Test(arguments: [
+    ("n1", "echo no >&2; exit 3", "ended before it answered init (exit status 3); it said:\nno"),
+    ("n2", "exec 1>&-; sleep 60", "closed its stdout before it answered init"),
+  ])
+  func aNodeThatDoesNotStartIsNamed(node: String, commands: String, reason: String) {
+    #expect(throws: BenchFailure("\(node) \(reason)")) {
+      try run("/bin/sh", script(for: node, commands)) { $0.nodeCount = 3 }
     }
   }
 
@@ -152,18 +126,15 @@ import Testing
     // n1 ends after its first request.
     let answer =
       #"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#
-    let path = try script(
-      "*'\"node_id\":\"n1\"'*) echo '\(answer)'; read -r line; echo enough >&2; exit 0;;")
-    defer { try? FileManager.default.removeItem(atPath: path) }
+    let arguments = script(for: "n1", "echo '\(answer)'; read -r line; echo enough >&2; exit 0")
     for keepsGoing in [false, true] {
-      let outcome = try run("/bin/sh", [path], finalSeconds: 0) {
+      let outcome = try run("/bin/sh", arguments, finalSeconds: 0) {
         $0.nodeCount = 3
         $0.keepsGoing = keepsGoing
         $0.operationCount = 600
         $0.recoverySeconds = 0
       }
-      #expect(outcome.judgement.verdict == .invalid)
-      #expect(outcome.result.faults.counts == [.exited: 1])
+      outcome.expect(.invalid, faults: [.exited: 1])
       #expect(outcome.result.faults.kept.first?.node == "n1")
       #expect(outcome.result.nodes.map(\.lastWords) == [[], ["enough"], []])
       if keepsGoing {

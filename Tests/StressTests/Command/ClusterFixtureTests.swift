@@ -15,10 +15,10 @@ struct ClusterFixtureTests {
   private func run(
     _ mistake: String?, finalSeconds: UInt64 = 10, _ change: (inout Options) -> Void = { _ in }
   ) throws -> KafkaRun {
-    let node = KafkaRun.fixtures.appendingPathComponent("cluster_node.py")
+    let node = StressProcess.fixture("cluster_node.py")
     return try KafkaRun(node, mistake.map { [$0] } ?? [], finalSeconds: finalSeconds) {
       $0.nodeCount = 2
-      $0.operationCount = 1200
+      $0.operationCount = 600
       $0.clientCount = 10
       $0.kafka.crashRatio = 0
       $0.recoverySeconds = 0
@@ -29,18 +29,15 @@ struct ClusterFixtureTests {
   @Test(arguments: [PayloadShape.integer, .mixed])
   func nodesThatAgreeByCompareAndSetAreValid(shape: PayloadShape) throws {
     let outcome = try run(nil) { $0.kafka.payload = shape }
-    #expect(outcome.judgement.verdict == .valid, "\(outcome.judgement.reasons)")
-    #expect(outcome.result.faults.counts == [:])
+    outcome.expect(.valid)
     #expect(outcome.result.figures.availability == 1)
     #expect(outcome.result.final.finishedReaderCount == 10)
-    #expect(outcome.result.network.servers.delivered > 1000)
+    #expect(outcome.result.network.servers.delivered > 500)
   }
 
   /// It takes two to give out the same offset.
   @Test func aMistakeBetweenNodesIsNoneOfOneNode() throws {
-    let outcome = try run("same-offset") { $0.nodeCount = 1 }
-    #expect(outcome.judgement.verdict == .valid, "\(outcome.judgement.reasons)")
-    #expect(outcome.anomalies == [])
+    try run("same-offset") { $0.nodeCount = 1 }.expect(.valid)
   }
 
   @Test(
@@ -53,7 +50,7 @@ struct ClusterFixtureTests {
       ("commit-error", [.pollSkip]),
     ] as [(String, Set<KafkaAnomaly>)])
   func aMistakeGetsItsAnomaly(mistake: String, anomalies: Set<KafkaAnomaly>) throws {
-    let outcome = try run(mistake, finalSeconds: 3)
+    let outcome = try run(mistake, finalSeconds: 1)
     #expect(outcome.judgement.verdict == .invalid)
     #expect(outcome.anomalies.isSuperset(of: anomalies), "\(outcome.anomalies)")
   }

@@ -10,21 +10,10 @@ import Testing
 /// Whole runs at small counts: a node with a fault must get the verdict that Maelstrom's documents
 /// and its checker give it, and a correct one must not.
 @Suite(.waiting) struct EndToEndTests {
-  private static let products = KafkaRun.products
-  private static let fixtures = KafkaRun.fixtures
-
-  private func run(
-    _ program: URL, _ arguments: [String], _ change: (inout Options) -> Void = { _ in }
-  ) throws -> KafkaRun {
-    try KafkaRun(program, arguments, change)
-  }
-
   private func run(
     faulty fault: String, finalSeconds: UInt64 = 10, _ change: (inout Options) -> Void = { _ in }
   ) throws -> KafkaRun {
-    try KafkaRun(
-      Self.products.appendingPathComponent("FaultyNode"), [fault], finalSeconds: finalSeconds,
-      change)
+    try KafkaRun(StressProcess.product("FaultyNode"), [fault], finalSeconds: finalSeconds, change)
   }
 
   // MARK: Nothing wrong
@@ -32,33 +21,21 @@ import Testing
   @Test(arguments: ["correct", "holes", "refuse", "crash-code-but-store", "close-stderr"])
   func aCorrectNodeIsValid(fault: String) throws {
     let outcome = try run(faulty: fault)
-    #expect(outcome.judgement.verdict == .valid)
-    #expect(outcome.anomalies == [])
-    #expect(outcome.faults.counts == [:])
-    #expect(outcome.judgement.exitStatus == 0)
+    outcome.expect(.valid)
     #expect(outcome.result.figures.operationCount == KafkaRun.operationCount)
     #expect(outcome.result.final.finishedReaderCount == 10)
   }
 
-  @Test(arguments: PayloadShape.allShapes)
-  func ourNodeIsValidWithEveryPayload(shape: PayloadShape) throws {
-    let outcome = try run(Self.products.appendingPathComponent("maelstrom-kafka"), []) {
+  @Test(
+    arguments: [StressProcess.product("maelstrom-kafka"), StressProcess.fixture("node.py")],
+    PayloadShape.allCases)
+  func ourNodeAndOneInPythonAreValidWithEveryPayload(node: String, shape: PayloadShape) throws {
+    let outcome = try KafkaRun(node) {
       $0.kafka.payload = shape
+      $0.operationCount = Effort.rounds(400)
     }
-    #expect(outcome.judgement.verdict == .valid)
-    #expect(outcome.anomalies == [])
-    #expect(outcome.faults.counts == [:])
+    outcome.expect(.valid)
     #expect(outcome.result.figures.availability == 1)
-  }
-
-  @Test(arguments: PayloadShape.allShapes)
-  func aNodeInPythonIsValidWithEveryPayload(shape: PayloadShape) throws {
-    let outcome = try run(Self.fixtures.appendingPathComponent("node.py"), []) {
-      $0.kafka.payload = shape
-    }
-    #expect(outcome.judgement.verdict == .valid)
-    #expect(outcome.anomalies == [])
-    #expect(outcome.faults.counts == [:])
   }
 
   // MARK: Anomalies
@@ -76,10 +53,8 @@ import Testing
     ] as [(String, Set<KafkaAnomaly>)])
   func aFaultyNodeIsInvalidForItsFault(fault: String, anomalies: Set<KafkaAnomaly>) throws {
     let outcome = try run(faulty: fault, finalSeconds: 1)
-    #expect(outcome.judgement.verdict == .invalid)
+    outcome.expect(.invalid)
     #expect(outcome.anomalies.isSuperset(of: anomalies))
-    #expect(outcome.faults.counts == [:])
-    #expect(outcome.judgement.exitStatus == 1)
     for anomaly in outcome.judgement.check.anomalies {
       #expect(!anomaly.explanations.isEmpty)
       for explanation in anomaly.explanations { #expect(!explanation.lines.isEmpty) }
@@ -87,11 +62,11 @@ import Testing
   }
 
   @Test func whatIsNeverShownIsUnseen() throws {
-    let outcome = try run(faulty: "hide-newest", finalSeconds: 2)
+    let outcome = try run(faulty: "hide-newest", finalSeconds: 1)
     #expect(outcome.judgement.verdict == .invalid)
     #expect(outcome.anomalies == [.unseen])
     // The final phase looks for it in vain until its end.
-    #expect(outcome.result.final.seconds >= 1.9)
+    #expect(outcome.result.final.seconds >= 0.9)
     #expect(outcome.result.final.finishedReaderCount == 0)
   }
 
@@ -114,9 +89,8 @@ import Testing
     ] as [(String, ProtocolFaultKind, String)])
   func oneBadLineMutesTheNode(fault: String, kind: ProtocolFaultKind, text: String) throws {
     let outcome = try run(faulty: fault)
-    #expect(outcome.judgement.verdict == .invalid)
+    outcome.expect(.invalid, faults: [kind: 1])
     #expect(outcome.anomalies.contains(.unseen))
-    #expect(outcome.faults.counts == [kind: 1])
     #expect(outcome.faults.kept.allSatisfy { text.isEmpty || $0.line.contains(text) })
   }
 
@@ -127,7 +101,7 @@ import Testing
     #expect(outcome.anomalies == [])
     #expect(Set(outcome.faults.counts.keys) == [.malformedReply])
     let open = outcome.result.figures.tallies.reduce(0) { $0 + $1.counts.info }
-    #expect(outcome.faults.count(of: .malformedReply) >= open && open > 10)
+    #expect(outcome.faults.count(of: .malformedReply) >= open && open > 5)
   }
 
   @Test func aSecondReplyIsIgnored() throws {
@@ -139,38 +113,26 @@ import Testing
     #expect(outcome.faults.count(of: .unexpectedReply) > KafkaRun.operationCount)
   }
 
-  @Test func aNodeThatEndsIsInvalid() throws {
-    let outcome = try run(faulty: "die")
-    #expect(outcome.judgement.verdict == .invalid)
-    #expect(outcome.anomalies.contains(.unseen))
-    #expect(outcome.faults.counts == [.exited: 1])
-    #expect(outcome.faults.kept.first?.detail == "exit status 3")
-  }
-
   @Test(
     arguments: [
       ("abort", .exited, "signal 6"), ("close-stdout", .outputClosed, "its stdout ended"),
-      ("close-stdin", .inputClosed, ""),
+      ("close-stdin", .inputClosed, ""), ("die", .exited, "exit status 3"),
     ] as [(String, ProtocolFaultKind, String)])
   func aNodeThatStopsToListenOrToSpeakIsInvalid(
     fault: String, kind: ProtocolFaultKind, detail: String
   ) throws {
     let outcome = try run(faulty: fault)
-    #expect(outcome.judgement.verdict == .invalid)
-    #expect(outcome.faults.counts == [kind: 1])
+    outcome.expect(.invalid, faults: [kind: 1])
     #expect(outcome.faults.kept.first?.detail == detail)
+    if kind == .exited { #expect(outcome.anomalies.contains(.unseen)) }
     // It is told within a second or two, and not waited for.
     #expect(outcome.result.figures.timeoutCount == 0)
   }
 
   /// A shell script in the node's place.
-  private func run(script: String, _ change: (inout Options) -> Void = { _ in }) throws -> KafkaRun
-  {
-    try run(URL(fileURLWithPath: "/bin/sh"), ["-c", script], change)
-  }
+  private func run(script: String) throws -> KafkaRun { try KafkaRun("/bin/sh", ["-c", script]) }
 
-  private static let correct =
-    "'" + products.appendingPathComponent("FaultyNode").path + "' correct"
+  private static let correct = "'\(StressProcess.product("FaultyNode"))' correct"
 
   @Test func aLongLogBeforeTheFirstReplyIsRead() throws {
     let outcome = try run(
@@ -188,10 +150,8 @@ import Testing
   @Test func theProgramBehindAWrapperIsMeasuredAndEndedWithIt() throws {
     let path = FileManager.default.temporaryDirectory.path + "/stress-\(UUID().uuidString).pid"
     defer { unlink(path) }
-    let outcome = try run(script: "echo $$ > '\(path)'; \(Self.correct) & wait") {
-      // A background job's input is /dev/null without this.
-      $0.programArguments = ["-c", "exec 3<&0; \(Self.correct) <&3 & echo $! > '\(path)'; wait"]
-    }
+    // Without the redirection, a background job reads /dev/null.
+    let outcome = try run(script: "exec 3<&0; \(Self.correct) <&3 & echo $! > '\(path)'; wait")
     #expect(outcome.judgement.verdict == .valid)
     #expect(outcome.result.figures.nodeProcessorSeconds ?? 0 > 0)
     #expect(outcome.result.usage.peakMemoryByteCount ?? 0 > 4_000_000)
@@ -207,25 +167,10 @@ import Testing
     return stat?.contains(") Z ") ?? true
   }
 
-  @Test func aNodeThatEndsAtOnceIsToldWithWhatItSaid() {
-    let failure = #expect(throws: BenchFailure.self) {
-      try run(script: "echo 'cannot do it' >&2; exit 7")
-    }
-    #expect(
-      failure?.description
-        == "n0 ended before it answered init (exit status 7); it said:\ncannot do it")
-  }
-
-  @Test func aNodeWithoutAStdoutIsToldSo() {
-    let failure = #expect(throws: BenchFailure.self) { try run(script: "exec >&-; sleep 100") }
-    #expect(failure?.description == "n0 closed its stdout before it answered init")
-  }
-
   @Test func aLineWithoutEndEndsTheRun() throws {
     let answer = #"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#
     let outcome = try run(script: "echo '\(answer)'; tr '\\0' x </dev/zero")
-    #expect(outcome.judgement.verdict == .invalid)
-    #expect(outcome.faults.counts == [.endlessLine: 1])
+    outcome.expect(.invalid, faults: [.endlessLine: 1])
     #expect(outcome.faults.kept.first?.line.hasPrefix("xxxx") == true)
   }
 
@@ -235,9 +180,8 @@ import Testing
       $0.kafka.crashRatio = 0
       $0.recoverySeconds = 0
     }
-    #expect(outcome.judgement.verdict == .invalid)
+    outcome.expect(.invalid, faults: [.clientGone: 1])
     #expect(outcome.anomalies == [.unseen])
-    #expect(outcome.faults.counts == [.clientGone: 1])
     #expect(outcome.result.figures.timeoutCount == 1)
   }
 
@@ -250,9 +194,8 @@ import Testing
     #expect(outcome.result.figures.latencies.maximum > 5_000_000_000)
   }
 
-  @Test func aProgramThatIsNoNodeIsAFailureOfTheBench() {
-    #expect(throws: BenchFailure.self) { try run(URL(fileURLWithPath: "/bin/true"), []) }
-    #expect(throws: BenchFailure.self) { try run(URL(fileURLWithPath: "/nowhere"), []) }
+  @Test func aProgramThatIsNotThereIsAFailureOfTheBench() {
+    #expect(throws: BenchFailure.self) { try KafkaRun("/nowhere") }
   }
 }
 

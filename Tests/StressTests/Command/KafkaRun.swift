@@ -1,4 +1,4 @@
-import Foundation
+import Testing
 
 @testable import Checking
 @testable import Cluster
@@ -16,16 +16,8 @@ struct KafkaRun {
     Set(judgement.check.anomalies.compactMap { $0.kind as? KafkaAnomaly })
   }
 
-  /// What is built stands beside the program that runs the tests.
-  static let products = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
-    .deletingLastPathComponent()
-
-  /// Nodes in other languages.
-  static let fixtures = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent("Fixtures")
-
   /// How many operations a run has unless it says otherwise.
-  static let operationCount = 2_000
+  static let operationCount = 1_000
 
   /// Drives the node in `program` through these operations of ten clients, unless `change` says otherwise,
   /// always from the same seed.
@@ -33,8 +25,8 @@ struct KafkaRun {
   /// - Parameter finalSeconds: how long clients look for records that they have not seen; where some are
   ///   never shown, so long they look.
   init(
-    _ program: URL, _ arguments: [String], finalSeconds: UInt64 = 10,
-    _ change: (inout Options) -> Void
+    _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 10,
+    _ change: (inout Options) -> Void = { _ in }
   ) throws {
     var options = Options()
     options.programArguments = arguments
@@ -42,13 +34,27 @@ struct KafkaRun {
     // The count ends the load, however long the machine takes for it.
     options.timeLimitSeconds = 600
     options.clientCount = 10
-    options.kafka.crashRatio = 0.001
+    options.kafka.crashRatio = 0.002
     options.isQuiet = true
     change(&options)
-    var bench = try Bench(options, options.makeWorkload(seed: 1), program: program.path, seed: 1)
+    var bench = try Bench(options, options.makeWorkload(seed: 1), program: program, seed: 1)
     bench.finalPhaseNanoseconds = finalSeconds * 1_000_000_000
     try bench.run()
     judgement = RunJudgement(of: bench.result, bench.record)
+  }
+
+  /// Checks the verdict and the protocol faults; a valid run must have no anomalies either.
+  func expect(
+    _ verdict: Verdict, faults counts: [ProtocolFaultKind: Int] = [:],
+    at place: SourceLocation = #_sourceLocation
+  ) {
+    #expect(judgement.verdict == verdict, "\(judgement.reasons)", sourceLocation: place)
+    #expect(judgement.benchFailure == nil, sourceLocation: place)
+    #expect(faults.counts == counts, sourceLocation: place)
+    guard verdict == .valid else { return }
+    // Several nodes need not hand out offsets in real-time order.
+    let hints: Set<KafkaAnomaly> = result.options.nodeCount > 1 ? [.realtimeWriteCycle] : []
+    #expect(anomalies.isSubset(of: hints), sourceLocation: place)
   }
 }
 

@@ -20,6 +20,11 @@ enum StressProcess {
   /// The path of another program of the package.
   static func product(_ name: String) -> String { products.appendingPathComponent(name).path }
 
+  /// The path of a file in Tests/Fixtures.
+  static func fixture(_ name: String) -> String {
+    URL(fileURLWithPath: #filePath + "/../../../Fixtures/" + name).standardized.path
+  }
+
   /// When a signal is sent.
   enum Moment {
     /// When a file has so many bytes, however long that takes.
@@ -58,7 +63,7 @@ enum StressProcess {
   ///
   /// - Parameter isAsOnMacOS: whether it and its nodes do as on macOS what can be done so here.
   static func run(
-    _ arguments: [String], in folder: URL? = nil, isAsOnMacOS: Bool = false,
+    _ arguments: [String], in folder: String? = nil, isAsOnMacOS: Bool = false,
     signals: [(number: Int32, moment: Moment)] = []
   ) throws -> Result {
     let process = Process()
@@ -67,7 +72,7 @@ enum StressProcess {
     if let count = arguments.firstIndex(of: "--count"), !arguments.contains("--time-limit") {
       process.arguments?.insert(contentsOf: ["--time-limit", "60"], at: count)
     }
-    if let folder { process.currentDirectoryURL = folder }
+    if let folder { process.currentDirectoryURL = URL(fileURLWithPath: folder) }
     if isAsOnMacOS {
       process.environment = ProcessInfo.processInfo.environment.merging(["TEST_AS_ON": "macOS"]) {
         $1

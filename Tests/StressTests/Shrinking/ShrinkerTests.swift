@@ -26,6 +26,7 @@ import Testing
     var testDescription: String { "\(workload.rawValue) \(fault)" }
   }
 
+  /// Shrinks a run with the fault, and checks that the result is nearly minimal and always fails.
   private func search(
     _ fault: Case, _ change: (inout Options) -> Void = { _ in }
   ) throws -> SmallRun {
@@ -44,7 +45,7 @@ import Testing
     options.shrinkSeconds = 600
     var program = StressProcess.product("FaultyNode")
     if fault.isOfFixture {
-      program = KafkaRun.fixtures.appendingPathComponent("cluster_node.py").path
+      program = StressProcess.fixture("cluster_node.py")
       options.programArguments = [fault.fault]
       options.operationCount = 1200
     }
@@ -66,7 +67,11 @@ import Testing
       options.seed = options.seed.map { $0 + 1 }
       trial = try #require(Trial.play(options, program: program))
     }
-    return try #require(Shrinker.run(trial.judgement, trial.record))
+    let small = try #require(Shrinker.run(trial.judgement, trial.record))
+    // Ten clusters at once may be too slow for a cut to strike in time.
+    #expect(fault.isOfCuts || small.failures.count == small.failures.of)
+    #expect((1...fault.minimum + 2).contains(small.trial.options.written?.operations.count ?? 0))
+    return small
   }
 
   private static let quickCases = [
@@ -131,9 +136,6 @@ import Testing
   @Test(arguments: quickCases + (Effort.isExhaustive ? longCases : []))
   func theSmallestRunIsFound(fault: Case) throws {
     let small = try search(fault)
-    // Ten clusters at once may be too slow for a cut to strike in time.
-    #expect(fault.isOfCuts || small.failures.count == small.failures.of)
-    #expect((1...fault.minimum + 2).contains(small.trial.options.written?.operations.count ?? 0))
     let text = small.text(columnCount: 79)
     #expect(text.contains(small.complaint) && text.split(separator: "\n").count < 50, "\(text)")
   }
@@ -143,8 +145,6 @@ import Testing
     let fault = Case(
       workload: .broadcast, fault: "early-relay", minimum: 1, nodeCount: 3, isStrict: true)
     let small = try search(fault) { $0.network.reordering = 0.005 }
-    #expect(small.failures.count == small.failures.of)
-    #expect((1...fault.minimum + 2).contains(small.trial.options.written?.operations.count ?? 0))
     #expect(small.text(columnCount: 79).contains("arrives when nothing else happens"))
   }
 
@@ -156,10 +156,7 @@ import Testing
       $0.operationCount = 100
       $0.ratePerSecond = 100
     }
-    let run = small.trial.options.written
-    #expect(small.failures.count == small.failures.of)
-    #expect((1...fault.minimum + 2).contains(run?.operations.count ?? 0))
-    #expect(run?.faults.map(\.targets.count) == [1])
+    #expect(small.trial.options.written?.faults.map(\.targets.count) == [1])
     #expect(small.text(columnCount: 79).contains("partition of n"))
   }
 
@@ -171,8 +168,7 @@ import Testing
       $0.network.distribution = .exponential
       $0.network.delivery = .ideal
     }
-    #expect(small.failures.count == small.failures.of)
-    #expect((2...fault.minimum + 2).contains(small.trial.options.written?.operations.count ?? 0))
+    #expect(small.trial.options.written?.operations.count != 1)
     #expect(small.text(columnCount: 79).contains("arrives when nothing else happens"))
   }
 }
