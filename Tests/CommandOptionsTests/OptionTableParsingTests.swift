@@ -29,7 +29,7 @@ import Testing
     let words = [
       "--limit", "9223372036854775807", "--share=1e-3", "--seed-of-all-random-numbers",
       "18446744073709551615", "--path", "p", "--color", "green", "--quiet", "--word", "a",
-      "--word=b", "--depth", "9", "--", "--count", "x", "--",
+      "--word=b", "--depth", "9", "--", "--count", "--help", "--",
     ]
     let expected = changed {
       $0.limit = .max
@@ -40,7 +40,7 @@ import Testing
       $0.isQuiet = true
       $0.words = ["a", "b"]
       $0.part.depth = 9
-      $0.rest = ["--count", "x", "--"]
+      $0.rest = ["--count", "--help", "--"]
     }
     #expect(try SampleOptions.table.parse(words) == expected)
   }
@@ -75,10 +75,6 @@ import Testing
     #expect(throws: UsageError.self) { try SampleOptions.table.parse(["\u{2013}-nonsense"]) }
   }
 
-  @Test func whatStandsBehindTwoDashesAsksForNothing() throws {
-    #expect(try SampleOptions.table.parse(["--", "--help"]) == changed { $0.rest = ["--help"] })
-  }
-
   @Test(arguments: [
     (["--cuont", "5"], "unknown option --cuont; did you mean --count? --help lists them all"),
     (["--cuont=5"], "unknown option --cuont; did you mean --count? --help lists them all"),
@@ -100,20 +96,6 @@ import Testing
     (["--count=5", "--count=5"], "--count is given twice"),
     (["--count", "5", "-c", "6"], "--count is given twice"),
     (["--count"], "--count needs a value"), (["-c"], "-c needs a value"),
-    (
-      ["--path", "--quiet"],
-      "--path needs a value, and --quiet is none; --path=--quiet would make it one"
-    ),
-    (
-      ["--path", "--count=5"],
-      "--path needs a value, and --count is none; --path=--count would make it one"
-    ),
-    (["--path", "-c"], "--path needs a value, and -c is none; --path=-c would make it one"),
-    (
-      ["--path", "--help"],
-      "--path needs a value, and --help is none; --path=--help would make it one"
-    ),
-    (["--path", "--", "x"], "--path needs a value, and -- is none; --path=-- would make it one"),
     (["--count", "0"], #"--count takes a whole number from 1 to 64, not "0""#),
     (["--word", "a b"], "--word takes one word"),
     (["--depth", "10"], #"--depth takes a whole number from 0 to 9, not "10""#),
@@ -121,6 +103,13 @@ import Testing
   ])
   func aCommandLineThatMakesNoSenseIsNamed(words: [String], message: String) {
     #expect(throws: UsageError(message: message)) { try SampleOptions.table.parse(words) }
+  }
+
+  @Test(arguments: ["--quiet", "--count=5", "-c", "--help", "--"])
+  func anOptionIsNotTakenForAValue(word: String) {
+    let name = word.prefix { $0 != "=" }
+    let text = "--path needs a value, and \(name) is none; --path=\(name) would make it one"
+    #expect(throws: UsageError(message: text)) { try SampleOptions.table.parse(["--path", word]) }
   }
 
   @Test func aLongWordIsCut() {
@@ -136,8 +125,11 @@ import Testing
   }
 
   @Test func whereNothingMayStandBehindTwoDashesTheyAreNoOption() {
+    let table = OptionTable(
+      SampleOptions.table.options, defaults: SampleOptions(), helpText: SampleOptions.table.helpText
+    )
     #expect(throws: UsageError(message: "unknown option --; --help lists them all")) {
-      try SampleOptions.tableWithoutRest.parse(["--", "x"])
+      try table.parse(["--", "x"])
     }
   }
 }

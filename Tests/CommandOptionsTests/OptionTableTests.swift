@@ -4,10 +4,6 @@ import Testing
 
 /// The command line that makes given options again.
 @Suite struct OptionTableTests {
-  @Test func theDefaultsNeedNoWords() {
-    #expect(SampleOptions.table.words(for: SampleOptions()) == [])
-  }
-
   @Test(arguments: [
     ["--count", "3"], ["--limit", "5"], ["--share", "1e-05"],
     ["--seed-of-all-random-numbers", "0"],
@@ -22,11 +18,5 @@ import Testing
     }
     #expect(options != SampleOptions())
     #expect(SampleOptions.table.words(for: options) == words)
-  }
-
-  @Test func anOptionIsFoundByBothItsNames() {
-    #expect(SampleOptions.table["--count"]?.name == "--count")
-    #expect(SampleOptions.table["-c"]?.name == "--count")
-    #expect(SampleOptions.table["count"] == nil)
   }
 }

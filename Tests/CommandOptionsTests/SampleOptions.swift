@@ -49,10 +49,6 @@ struct SampleOptions: Equatable {
         throw UsageError(message: "--limit and --count exclude each other")
       }
     })
-
-  /// The same without words behind `--`.
-  static let tableWithoutRest = OptionTable(
-    table.options, defaults: SampleOptions(), helpText: table.helpText)
 }
 
 extension OptionSection {

@@ -37,18 +37,11 @@ import Testing
     return [option.name + word] + (isKafkas ? [] : ["--workload=\(owner?.rawValue ?? "")"])
   }
 
-  private func options(_ words: [String]) throws -> Options {
-    guard case .run(let options) = try Options.table.parse(words) else {
-      throw UsageError(message: "help")
-    }
-    return options
-  }
-
   @Test(arguments: single)
   func everyOptionByItselfIsInTheCommand(words: [String]) throws {
-    let options = try options(words)
+    let options = try Options.table.parsed(words)
     #expect(options != Options())
-    #expect(try self.options(options.words) == options, "\(options.words)")
+    #expect(try Options.table.parsed(options.words) == options, "\(options.words)")
     let name = words[0].prefix { $0 != "=" }
     #expect(options.command.contains(name == "--args" ? "-- a b" : name))
   }
@@ -57,7 +50,7 @@ import Testing
   @Test func everyFieldIsSetBySomeOptionOfTheTable() throws {
     var changed: Set<String> = []
     for words in Self.single {
-      let fields = zip(Self.fields(of: try options(words)), Self.fields(of: Options()))
+      let fields = zip(Self.fields(of: try Options.table.parsed(words)), Self.fields(of: Options()))
       for (field, initial) in fields where field.text != initial.text { changed.insert(field.name) }
     }
     // What stands in the file of --replay, and what --shrink sets for its many runs.
@@ -68,9 +61,9 @@ import Testing
   @Test func allOptionsTogetherComeBackFromAShell() throws {
     let apart = ["--log-stderr", "--workload=echo"]
     let words = Self.single.filter { $0.count == 1 }.joined().filter { !apart.contains($0) }
-    let all = try options(
+    let all = try Options.table.parsed(
       words + ["--assert=rate>1", "--", "", "x y", "--rate", "\u{1B}[31m", "é*"])
-    #expect(try options(all.words) == all)
+    #expect(try Options.table.parsed(all.words) == all)
     // Bash reads `$'…'` as POSIX has it since 2024.
     let process = Process()
     process.executableURL = URL(fileURLWithPath: "/bin/bash")
@@ -83,7 +76,7 @@ import Testing
     let read = String(decoding: bytes, as: UTF8.self).split(
       separator: "\0", omittingEmptySubsequences: false
     ).dropLast().map(String.init)
-    #expect(try options(read) == all)
+    #expect(try Options.table.parsed(read) == all)
     #expect(!all.command.unicodeScalars.contains(where: PrintableText.isEscaped))
   }
 

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct OptionsTests {
   @Test func withoutWordsEveryDefaultIsMaelstroms() throws {
-    let options = try #require(try Options.table.parse([]).options)
+    let options = try Options.table.parsed([])
     #expect(options == Options())
     #expect(options.keys.count == 10)
     #expect(options.keys.writesPerKeyMax == 16)
@@ -49,17 +49,11 @@ import Testing
       "p99<5ms", "--assert=rate>1", "--report", "r.html", "--history", "h.ndjson", "--json",
       "r.json", "--quiet", "--stderr", "e.log", "--", "c", "--rate",
     ]
-    #expect(try Options.table.parse(words).options == expected)
+    #expect(try Options.table.parsed(words) == expected)
   }
 
   /// What the parser has for both programs is tested in CommandOptionsTests.
   @Test(arguments: [
-    (["--rat", "5"], "unknown option --rat; did you mean --rate? --help lists them all"),
-    (
-      ["--max-writes"],
-      "unknown option --max-writes; did you mean --max-writes-per-key? "
-        + "--help lists them all"
-    ),
     (["run.html"], "no argument \"run.html\" is expected; --help lists the options"),
     (["--log-stderr", "--stderr", "x"], "--log-stderr and --stderr exclude each other"),
     (["--json", "x", "--report", "x"], "--report and --json name the same file"),
@@ -91,9 +85,9 @@ import Testing
     (["--concurrency", "4n"], 12), (["--concurrency", "18"], 18), ([], 96), (["-w", "echo"], 100),
   ])
   func linKVHasWholeGroupsOfClients(words: [String], count: Int) throws {
-    let options = try Options.table.parse(
-      ["--node-count", "3"] + (words.first == "-w" ? [] : ["-w", "lin-kv"]) + words)
-    #expect(options.options?.clientCount == count)
+    let workload = words.first == "-w" ? [] : ["-w", "lin-kv"]
+    #expect(
+      try Options.table.parsed(["--node-count", "3"] + workload + words).clientCount == count)
   }
 
   @Test(arguments: [
@@ -107,9 +101,9 @@ import Testing
     throws
   {
     let words = ["-w", "txn-list-append", "--consistency-models", text]
-    let options = try #require(try Options.table.parse(words).options)
+    let options = try Options.table.parsed(words)
     #expect(options.transactions.models.strongest == strongest)
-    #expect(try Options.table.parse(options.words).options == options)
+    #expect(try Options.table.parsed(options.words) == options)
     #expect(Options().transactions.models.strongest == .strictSerializable)
   }
 
@@ -209,9 +203,8 @@ import Testing
     ["--assert", "p99<5ms", "--assert", "p99<5ms"], ["--bin", "-x"], ["--json=a=b"],
   ])
   func theEndsOfEveryRangeAreTaken(words: [String]) throws {
-    let options = try #require(try Options.table.parse(words).options)
-    let again = try #require(try Options.table.parse(options.words).options)
-    #expect(again == options)
+    let options = try Options.table.parsed(words)
+    #expect(try Options.table.parsed(options.words) == options)
   }
 
   @Test func helpNamesEveryOption() {
@@ -226,9 +219,10 @@ import Testing
   }
 }
 
-extension OptionTable.Invocation {
-  fileprivate var options: Options? {
-    guard case .run(let options) = self else { return nil }
+extension OptionTable {
+  /// The options of a command line that must ask for a run.
+  func parsed(_ words: [String]) throws -> Options {
+    guard case .run(let options) = try parse(words) else { throw UsageError(message: "no run") }
     return options
   }
 }

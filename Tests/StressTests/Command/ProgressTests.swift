@@ -30,10 +30,11 @@ import Testing
     #expect(Progress.line(snapshot, columnCount: 50).count == 50)
   }
 
+  private let fault = ProtocolFault(
+    kind: .notJSON, node: "n1", time: 1_500_000, detail: "expected a value at byte 0",
+    line: "got it")
+
   @Test func aFaultIsToldWithItsLineAndWhatMaelstromMakesOfIt() {
-    let fault = ProtocolFault(
-      kind: .notJSON, node: "n1", time: 1_500_000, detail: "expected a value at byte 0",
-      line: "got it")
     #expect(
       Progress.text(fault) == """
         not-json by n1 at 1.50 ms: Each line on stdout is a message in JSON; what is meant for people \
@@ -44,9 +45,6 @@ import Testing
   }
 
   @Test func onATerminalTheSentencesOfAFaultAreBrokenAtSpaces() {
-    let fault = ProtocolFault(
-      kind: .notJSON, node: "n1", time: 1_500_000, detail: "expected a value at byte 0",
-      line: "got it")
     let lines = Progress.text(fault, columnCount: 49).split(separator: "\n")
     #expect(lines.count > 5 && lines.allSatisfy { $0.count <= 49 })
     #expect(lines.contains("  got it"))

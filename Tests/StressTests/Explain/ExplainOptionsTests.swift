@@ -9,10 +9,7 @@ import Testing
       ([], "store/latest", nil), (["a"], "a", nil), (["a", "--report", "b"], "a", "b"),
       (["--report", "b", "a"], "a", "b"), (["--report=b", "a"], "a", "b"),
     ] as [([String], String, String?)] {
-      guard case .run(let options) = try ExplainOptions.table.parse(words) else {
-        Issue.record("\(words) is no run")
-        continue
-      }
+      let options = try ExplainOptions.table.parsed(words)
       #expect(options.folder == folder && options.reportPath == report, "\(words)")
     }
     #expect(throws: UsageError.self) { try ExplainOptions.table.parse(["a", "b"]) }

@@ -1,4 +1,3 @@
-import Foundation
 import TestSupport
 import Testing
 
@@ -36,18 +35,13 @@ import Testing
 
   /// Plays a list with correct nodes that lose what the network loses.
   private func play(_ text: String, _ workload: String) throws -> Trial {
-    let path = FileManager.default.temporaryDirectory
-      .appendingPathComponent("replay-\(UUID().uuidString)").path
-    try text.write(toFile: path, atomically: true, encoding: .utf8)
-    defer { try? FileManager.default.removeItem(atPath: path) }
     var options = Options()
-    options.replayPath = path
     options.program = StressProcess.product("FaultyNode")
     options.programArguments = ["correct", workload]
     options.isQuiet = true
     options.isStrict = true
     options.recoverySeconds = 0
-    options = try options.readingReplay()
+    options = try options.replaying(text)
     options.haste = Haste()
     return try #require(Trial.play(options, program: StressProcess.product("FaultyNode")))
   }

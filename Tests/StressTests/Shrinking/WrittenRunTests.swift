@@ -19,16 +19,6 @@ struct WrittenRunTests {
       })
   }
 
-  private static func reading(_ text: String) throws -> Options {
-    let path = FileManager.default.temporaryDirectory
-      .appendingPathComponent("replay-\(UUID().uuidString)").path
-    try text.write(toFile: path, atomically: true, encoding: .utf8)
-    defer { try? FileManager.default.removeItem(atPath: path) }
-    var options = Options()
-    options.replayPath = path
-    return try options.readingReplay()
-  }
-
   @Test func aBodyIsKeptWithoutWhatDependsOnTheRun() throws {
     let body = try Self.body(#"{"offsets":{"0":3},"key":"0","type":"poll","msg_id":7}"#)
     #expect(String(decoding: body.text, as: UTF8.self) == #"{"type":"poll","key":"0"}"#)
@@ -112,10 +102,17 @@ struct WrittenRunTests {
       {"src":"c5","dest":"n1","body":{"type":"read"}}
 
       """
-    let options = try Self.reading(text)
+    let options = try Options().replaying(text)
     #expect(options.workload == .broadcast && options.nodeCount == 2 && options.clientCount == 2)
     #expect(options.network.latency == 5 && options.written?.operations.count == 3)
     #expect(options.replayFile == text)
+  }
+
+  private static let kill = #"{"begin":"kill","of":["n0"]}"#
+  private static let send = #"{"src":"c1","dest":"n0","body":{"type":"send","key":"0","msg":1}}"#
+
+  private static func file(_ lines: String...) -> String {
+    ([#"{"options":[]}"#] + lines).joined(separator: "\n")
   }
 
   @Test(arguments: [
@@ -124,31 +121,34 @@ struct WrittenRunTests {
     (#"{"options":["--","x"]}"#, "line 1: it has what is no option"),
     (#"{"options":["--node-count","0"]}"#, "line 1: --node-count takes"),
     (#"{"options":[]}"#, "line 2: there is no request"),
-    ("{\"options\":[]}\n{", "line 2: it is no JSON"),
-    ("{\"options\":[]}\n{\"src\":\"n1\"}", "line 2: src is a client"),
-    ("{\"options\":[]}\n{\"src\":\"c1\",\"dest\":\"n1\"}", "line 2: dest is a node"),
-    ("{\"options\":[]}\n{\"src\":\"c1\",\"dest\":\"n0\"}", "line 2: body is an object"),
-    ("{\"options\":[]}\n{\"begin\":\"rain\"}", "line 2: there are partition, kill, pause"),
-    ("{\"options\":[]}\n{\"begin\":\"kill\",\"of\":[\"n1\"]}", "line 2: of is a list of nodes"),
-    ("{\"options\":[]}\n{\"end\":\"kill\"}", "line 2: no kill has begun"),
+    (file(#"{"#), "line 2: it is no JSON"),
+    (file(#"{"src":"n1"}"#), "line 2: src is a client"),
+    (file(#"{"src":"c1","dest":"n1"}"#), "line 2: dest is a node"),
+    (file(#"{"src":"c1","dest":"n0"}"#), "line 2: body is an object"),
+    (file(#"{"begin":"rain"}"#), "line 2: there are partition, kill, pause"),
+    (file(#"{"begin":"kill","of":["n1"]}"#), "line 2: of is a list of nodes"),
+    (file(#"{"end":"kill"}"#), "line 2: no kill has begun"),
+    (file(kill, kill), "line 3: another kill has not ended"),
     (
-      "{\"options\":[]}" + String(repeating: "\n{\"begin\":\"kill\",\"of\":[\"n0\"]}", count: 2),
-      "line 3: another kill has not ended"
-    ),
-    (
-      "{\"options\":[]}\n{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"echo\"}}",
+      file(#"{"src":"c1","dest":"n0","body":{"type":"echo"}}"#),
       "line 2: this is no request of kafka's clients"
     ),
-    (
-      "{\"options\":[]}"
-        + String(
-          repeating:
-            "\n{\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"type\":\"send\",\"key\":\"0\",\"msg\":1}}",
-          count: 2), "line 3: \"0\" 1 is sent a second time"
-    ),
+    (file(send, send), "line 3: \"0\" 1 is sent a second time"),
   ])
   func aWrongFileIsToldWithItsLine(text: String, reason: String) throws {
-    let error = #expect(throws: BenchFailure.self) { try Self.reading(text) }
+    let error = #expect(throws: BenchFailure.self) { try Options().replaying(text) }
     #expect(error?.description.contains(reason) == true, "\(error?.description ?? "")")
+  }
+}
+
+extension Options {
+  /// These options with the run of a replay file that holds `text`.
+  func replaying(_ text: String) throws -> Options {
+    let path = NSTemporaryDirectory() + "replay-\(UUID().uuidString)"
+    try text.write(toFile: path, atomically: true, encoding: .utf8)
+    defer { unlink(path) }
+    var options = self
+    options.replayPath = path
+    return try options.readingReplay()
   }
 }
