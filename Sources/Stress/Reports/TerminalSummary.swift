@@ -169,7 +169,7 @@ struct TerminalSummary {
 
   private var readTwice: String {
     "\(Quantity.grouped(result.secondReading.comparedCount)) replies, by Foundation's JSON: "
-      + (judgement.benchFailure == nil ? "no difference" : "a difference")
+      + (judgement.disagreement == nil ? "no difference" : "a difference")
   }
 
   /// The figures that Maelstrom reports for the workload, under Maelstrom's names.

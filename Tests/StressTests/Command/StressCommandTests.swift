@@ -173,6 +173,7 @@ import Testing
       signals: [(number, .written(path, byteCount: 100_000))])
     #expect(result.status == 2)
     #expect(result.output.contains("The bench itself failed: it was ended by signal \(number)"))
+    #expect(result.output.contains("no difference"))
     let all = try #require(result.output.firstMatch(of: #/\nall +([0-9,]+) /#))
     #expect(try #require(Int(all.output.1.filter { $0 != "," })) > 500)
     #expect(!result.output.contains("unseen") && !result.output.contains("invalid"))
