@@ -118,7 +118,7 @@ struct RunComparison {
   private mutating func appendLatencies() {
     for name in ["p50", "p99", "max"] {
       append(
-        name, as: { Quantity.duration(UInt64(max($0, 0))) },
+        name, as: { Quantity.duration(UInt64(clamping: Quantity.whole($0))) },
         inSecond: { $0[name]?.number }, value: { $0.operations["all"]?["latency"]?[name]?.number })
     }
   }

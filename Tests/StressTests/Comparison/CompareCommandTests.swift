@@ -34,6 +34,10 @@ import Testing
 
     let same = try StressProcess.run(["compare", good, good])
     #expect(!same.output.contains("%") && !same.output.contains("changed"))
+
+    try String(contentsOfFile: good, encoding: .utf8).replacing(/"p50":\d+/, with: #""p50":1e30"#)
+      .write(toFile: bad, atomically: true, encoding: .utf8)
+    #expect(try StressProcess.run(["compare", good, bad]).status == 0)
   }
 
   @Test(
