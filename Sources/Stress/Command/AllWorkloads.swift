@@ -22,7 +22,7 @@ struct AllWorkloads {
     let hasLimit = ["--time-limit", "--count"].contains { CommandLineWords.contain($0, in: words) }
     self.words = hasLimit ? words : Self.timeLimit + words
     for option in ["-w", "--workload", "--json", "--report", "--history"]
-    where words.contains(where: { $0 == option || $0.hasPrefix(option + "=") }) {
+    where CommandLineWords.contain(option, in: words) {
       throw UsageError(message: "\(option) is of one workload, and these are all")
     }
     for workload in WorkloadName.allCases {

@@ -38,7 +38,8 @@ enum StressCommand {
     case CompareCommand.name: return CompareCommand.run(rest)
     case ExplainCommand.name: return try ExplainCommand.run(rest)
     case "all":
-      if !rest.contains("--help") { return try AllWorkloads(rest).run() }
+      let asksForHelp = ["--help", "-h"].contains { CommandLineWords.contain($0, in: rest) }
+      if !asksForHelp { return try AllWorkloads(rest).run() }
       print(Options.table.help)
       return Status.valid
     case "test": return try run(MaelstromTest.parse(rest))

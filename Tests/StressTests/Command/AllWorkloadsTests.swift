@@ -34,7 +34,8 @@ import Testing
 
   /// One run each of all workloads, of a program that is a node of none.
   @Test func allWorkloadsAreRunAndTheWorstDecides() throws {
-    let result = try StressProcess.run(["all", "--count", "10", "--bin", "/bin/true"])
+    let node = ["--bin", "/bin/true", "--", "--json", "--help"]
+    let result = try StressProcess.run(["all", "--count", "10"] + node)
     #expect(result.status == 2 && result.errors == "")
     let lines = result.output.split(separator: "\n")
     #expect(lines.count == WorkloadName.allCases.count + 1)

@@ -27,8 +27,9 @@ import Testing
     try #require(try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])
   }
 
-  @Test func helpIsPrintedAndNothingElseHappens() throws {
-    let result = try stress("--help")
+  @Test(arguments: ["--help", "all -h"])
+  func helpIsPrintedAndNothingElseHappens(line: String) throws {
+    let result = try stress(line)
     #expect(result.status == 0 && result.output.contains("--max-writes-per-key"))
   }
 
