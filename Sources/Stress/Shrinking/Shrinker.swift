@@ -38,7 +38,6 @@ struct Shrinker {
   ///
   /// What is wrong in a reply stays so.
   let mayBeLateness: Bool
-  private let clock = MonotonicClock()
   private let deadline: Instant
   let width: Int
   private var progress: Progress
@@ -81,9 +80,10 @@ struct Shrinker {
   }
 
   /// - Returns: `nil` where nothing is wrong that could be told of a smaller run, or none was found.
-  static func run(_ judgement: RunJudgement, _ record: RunRecord) -> SmallRun? {
+  static func run(
+    _ judgement: RunJudgement, _ record: RunRecord, start: Instant = MonotonicClock.now
+  ) -> SmallRun? {
     guard judgement.result.crash == nil, !judgement.result.isInterrupted else { return nil }
-    let start = MonotonicClock().now()
     // What shows by luck alone may come with something that always shows.
     for complaint in judgement.complaints {
       var shrinker = Shrinker(judgement, complaint: complaint, startedAt: start)
@@ -125,7 +125,7 @@ struct Shrinker {
 
   // MARK: Trying
 
-  var isOver: Bool { Interrupt.count > 0 || clock.now() > deadline }
+  var isOver: Bool { Interrupt.count > 0 || MonotonicClock.now > deadline }
 
   /// The run that is the smallest so far.
   var run: WrittenRun { smallest?.options.written ?? WrittenRun() }

@@ -140,6 +140,17 @@ import Testing
     #expect(text.contains(small.complaint) && text.split(separator: "\n").count < 50, "\(text)")
   }
 
+  @Test func aSearchWhoseTimeHasPassedTriesNothing() throws {
+    let node = StressProcess.product("FaultyNode")
+    var options = try Options.table.parsed([
+      "-w=unique-ids", "--count=100", "--shrink-time=10", "--bin", node, "--args=repeat-id",
+    ])
+    options.haste = Haste()
+    let trial = try #require(Trial.play(options, program: node))
+    #expect(!trial.judgement.complaints.isEmpty)
+    #expect(Shrinker.run(trial.judgement, trial.record, start: 0) == nil)
+  }
+
   /// One message in two hundred is overtaken, and only if it is a value's first is that value lost.
   @Test func aRareRaceIsFoundByMessagesThatAreHeldBack() throws {
     let fault = Case(
