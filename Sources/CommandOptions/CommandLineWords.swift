@@ -1,8 +1,8 @@
-/// What a program was asked for on its command line.
+/// A program's command line.
 package enum CommandLineWords {
-  /// The words behind the program's own name.
+  /// The words after the program's own name.
   ///
-  /// - Throws: `UsageError` where there is not even a name. Swift reads the command line from /proc on Linux;
+  /// - Throws: `UsageError` if there is not even a name. Swift reads the command line from /proc on Linux;
   ///   where that is not mounted, every option would be ignored in silence.
   package static func read(
     from arguments: [String] = CommandLine.arguments

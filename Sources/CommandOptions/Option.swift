@@ -1,5 +1,4 @@
-/// One option of a program's command line: its name, what it says of itself, and how it is read into
-/// the program's options and written from them.
+/// A command-line option: its names, its help, and how to read and write its value.
 package struct Option<Options: Equatable & Sendable>: Sendable {
   /// As it is written, with its dashes.
   package let name: String
@@ -7,23 +6,22 @@ package struct Option<Options: Equatable & Sendable>: Sendable {
   package let shortName: String?
   /// What stands for the value in the help; `nil` for a flag.
   package let placeholder: String?
-  /// Where it stands in the help.
   package let section: OptionSection
-  /// What it does, a line of the help each.
+  /// The lines of its help.
   package let help: [String]
   /// Whether it may be given more than once, because what is given adds up.
   package let isRepeatable: Bool
-  /// Takes the text that was given for it; a flag takes none.
+  /// Parses and stores a value; a flag ignores the text.
   let set: @Sendable (inout Options, String) throws(UsageError) -> Void
   package let setting: @Sendable (Options) -> OptionSetting
 
-  /// The words that set it as it is set in `options`; none where that is what `defaults` have.
+  /// The words that give it its value in `options`; none if that is the default.
   package func words(for options: Options, unlike defaults: Options) -> [String] {
     let setting = setting(options)
     guard setting != self.setting(defaults) else { return [] }
     guard placeholder != nil else { return setting == .flag(true) ? [name] : [] }
     return setting.words.flatMap { word in
-      // What looks like an option would be taken for one that follows.
+      // A separate word with a dash could be taken for the next option.
       word.hasPrefix("-") ? ["\(name)=\(word)"] : [name, word]
     }
   }
@@ -31,14 +29,13 @@ package struct Option<Options: Equatable & Sendable>: Sendable {
 
 /// A group of options in the help.
 package struct OptionSection: Hashable, Sendable {
-  /// Its first line.
   package let title: String
 
   package init(_ title: String) { self.title = title }
 }
 
 extension Option {
-  /// An option whose value always has one.
+  /// An option with a default value.
   package static func value<Value>(
     _ name: String, short shortName: String? = nil, _ placeholder: String,
     _ section: OptionSection, _ help: [String], _ form: OptionForm<Value>,
@@ -53,7 +50,7 @@ extension Option {
       setting: { form.setting($0[keyPath: property]) })
   }
 
-  /// An option whose value there is only where it was given.
+  /// An option whose value is `nil` unless it is given.
   package static func value<Value>(
     _ name: String, short shortName: String? = nil, _ placeholder: String,
     _ section: OptionSection, _ help: [String], _ form: OptionForm<Value>,
@@ -68,7 +65,7 @@ extension Option {
       setting: { $0[keyPath: property].map(form.setting) ?? .nothing })
   }
 
-  /// An option that is there or not.
+  /// An option without a value.
   package static func flag(
     _ name: String, _ section: OptionSection, _ help: [String],
     _ property: WritableKeyPath<Options, Bool> & Sendable
@@ -92,7 +89,7 @@ extension Option {
       isRepeatable: true, set: add, setting: setting)
   }
 
-  /// The same option, of options that these are a part of.
+  /// The same option for a larger type that holds these options at `path`.
   package func part<Whole>(of path: WritableKeyPath<Whole, Options> & Sendable) -> Option<Whole> {
     Option<Whole>(
       name: name, shortName: shortName, placeholder: placeholder, section: section, help: help,

@@ -2,17 +2,15 @@ import Platform
 
 /// How one kind of value is written on the command line, and read from it.
 ///
-/// A form knows both ways, so that what was read can be written down again: `parse` takes every
-/// text that `setting` gives, and makes the same value of it.
+/// The two are inverses: `parse` returns the same value for every text that `setting` gives.
 package struct OptionForm<Value: Equatable & Sendable>: Sendable {
-  /// What may stand there, as in `a whole number from 1 to 64`.
+  /// The accepted values, as in `a whole number from 1 to 64`.
   package let expectation: String
   /// The value of a text; `nil` when it is none.
   package let parse: @Sendable (_ text: String) -> Value?
   /// The value as it is shown.
   package let setting: @Sendable (Value) -> OptionSetting
 
-  /// A form of the program's own.
   package init(
     expectation: String, parse: @escaping @Sendable (_ text: String) -> Value?,
     setting: @escaping @Sendable (Value) -> OptionSetting
@@ -76,7 +74,6 @@ extension OptionForm<Double> {
 }
 
 extension OptionForm<String> {
-  /// A path of the file system.
   package static var path: OptionForm {
     OptionForm(
       expectation: "a path", parse: { $0.isEmpty || $0.contains("\0") ? nil : $0 },
@@ -93,5 +90,4 @@ extension OptionForm where Value: RawRepresentable & CaseIterable, Value.RawValu
   }
 }
 
-/// The words for a unit, where there is one.
 private func of(_ unit: String?) -> String { unit.map { " of \($0)" } ?? "" }

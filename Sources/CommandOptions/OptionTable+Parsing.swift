@@ -53,7 +53,7 @@ extension OptionTable {
     return .run(options)
   }
 
-  /// The word with ordinary dashes, where it is an option then.
+  /// The word with ordinary dashes, if that makes it an option.
   private func withPlainDashes(_ word: String) -> String {
     let dashes = word.prefix { $0 == "-" || Self.longDashes.contains($0) }
     guard dashes.contains(where: Self.longDashes.contains) else { return word }
@@ -72,7 +72,7 @@ extension OptionTable {
     }
   }
 
-  /// The word behind an option, unless it is an option itself.
+  /// The word after an option, unless it is an option itself.
   private func value(of name: String, _ word: String?) throws(UsageError) -> String {
     guard let word else { throw UsageError(message: "\(name) needs a value") }
     let first = String(word.prefix { $0 != "=" })
@@ -95,7 +95,7 @@ extension OptionTable {
   }
 }
 
-/// How many characters must be put in, left out or replaced to make one word of the other.
+/// The Levenshtein distance, or a lower bound if `left` is much longer.
 private func editDistance(_ left: String, _ right: String) -> Int {
   let right = Array(right)
   guard left.count <= right.count + 2 else { return left.count - right.count }

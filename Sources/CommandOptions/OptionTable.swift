@@ -17,12 +17,10 @@ package struct OptionTable<Options: Equatable & Sendable>: Sendable {
 
   /// What the help says around the options.
   package struct HelpText: Sendable {
-    /// What stands before them: what the program is for, and how it is called.
+    /// The program's purpose and usage.
     let introduction: String
-    /// What stands behind them.
     let conclusion: String
 
-    /// A help with these words around the options.
     package init(introduction: String, conclusion: String) {
       self.introduction = introduction
       self.conclusion = conclusion
@@ -31,16 +29,15 @@ package struct OptionTable<Options: Equatable & Sendable>: Sendable {
 
   /// All options, in the order of the help.
   package let options: [Option<Options>]
-  /// What is so where no option says otherwise.
   package let defaults: Options
   let helpText: HelpText
-  /// Takes the words behind `--`; `nil` where there may be none.
+  /// Takes the words after `--`; `nil` if there may be none.
   let takeRest: (@Sendable (inout Options, ArraySlice<String>) -> Void)?
-  /// Throws where options that were given, by name, do not go together.
+  /// Throws if options contradict each other; `given` has the names on the command line.
   let check: @Sendable (Options, _ given: Set<String>) throws(UsageError) -> Void
 
   /// Whether a command line is read as Maelstrom reads it: of several values for an option the last one
-  /// counts, and words between the options go where those behind `--` do.
+  /// counts, and words between the options go where those after `--` do.
   let isLenient: Bool
 
   package init(
@@ -63,7 +60,7 @@ package struct OptionTable<Options: Equatable & Sendable>: Sendable {
     options.first { $0.name == name || $0.shortName == name }
   }
 
-  /// The words that make these options again, but those behind `--`.
+  /// The words that parse back to these options, without those after `--`.
   package func words(for options: Options) -> [String] {
     self.options.flatMap { $0.words(for: options, unlike: defaults) }
   }

@@ -3,6 +3,5 @@ package struct UsageError: Error, Equatable {
   /// One line that names the option and says what it takes.
   package let message: String
 
-  /// An error with these words.
   package init(message: String) { self.message = message }
 }

@@ -1,6 +1,6 @@
 @testable import CommandOptions
 
-/// The options of a program that there is not, with an option of every sort.
+/// The options of an imaginary program, with one of every kind.
 struct SampleOptions: Equatable {
   enum Color: String, CaseIterable, Sendable { case red, green }
 

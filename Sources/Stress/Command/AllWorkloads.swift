@@ -6,18 +6,17 @@ import Platform
 // Each workload runs in a process of its own, one after the other: it is this program with `-w NAME`, so
 // that a run here is the same as one by itself, and one that crashes ends no other.
 
-/// `stress all`: a short run of every workload, and a table of what came of them.
+/// `stress all`: a short run of every workload, and a table of the results.
 struct AllWorkloads {
-  /// How long operations are begun in each run, unless it is said otherwise.
+  /// The default length of each run.
   private static let timeLimit = ["--time-limit", "2"]
 
-  /// What every run is given beside the workload's name.
+  /// The arguments of every run, apart from the workload's name.
   private let words: [String]
-  /// The options of each run.
   private var runs: [Options] = []
 
   /// - Parameter words: the options of the runs.
-  /// - Throws: `UsageError` where a workload does not take them.
+  /// - Throws: `UsageError` if a workload does not take them.
   init(_ words: [String]) throws(UsageError) {
     let hasLimit = ["--time-limit", "--count"].contains { CommandLineWords.contain($0, in: words) }
     self.words = hasLimit ? words : Self.timeLimit + words
@@ -34,7 +33,7 @@ struct AllWorkloads {
   /// Runs them all, and prints a line for each as soon as it is known.
   ///
   /// - Returns: the exit status: that of the worst run, where an invalid one is worse than an unknown one.
-  /// - Throws: `BenchFailure` where a node is missing.
+  /// - Throws: `BenchFailure` if a node is missing.
   func run() throws(BenchFailure) -> Int32 {
     for options in runs { _ = try options.programPath() }
     var statuses: Set<Int32> = []
@@ -77,7 +76,7 @@ struct AllWorkloads {
     return Row(workload.rawValue, status: status, document)
   }
 
-  /// What came of one workload, as a line of the table.
+  /// One workload's line in the table.
   struct Row {
     let status: Int32
     let isInterrupted: Bool
@@ -85,7 +84,7 @@ struct AllWorkloads {
 
     static let heading = line("", ["ops/s", "p50", "p99"], "")
 
-    /// A run of which there is no result.
+    /// A run that wrote no result.
     init(_ name: String, status: Int32, problem: String) {
       self.status = status
       isInterrupted = false

@@ -5,12 +5,12 @@ struct GossipChallenge: Sendable {
   let name: String
   /// The options for Maelstrom that set it.
   let words: String
-  /// What a run must keep beside the workload's rules, as for `--assert`.
+  /// Conditions beyond the workload's rules, written as for `--assert`.
   var conditions: [String] = []
-  /// What this package's own node is given for it.
+  /// The arguments for this package's own node.
   var nodeArguments: [String] = []
 
-  /// The words of `stress test` for it; what is added comes behind its own, and takes their place.
+  /// The arguments of `stress test` for this challenge; the added ones come last, and so override.
   func command(adding added: [String]) -> [String] {
     let isOwnNode = !CommandLineWords.contain("--bin", in: added)
     let arguments = isOwnNode && !added.contains("--") ? ["--"] + nodeArguments : []

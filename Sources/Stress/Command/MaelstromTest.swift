@@ -2,14 +2,14 @@ import CommandOptions
 import Driving
 import Foundation
 
-// Maelstrom's command line as it stands in its documents and on Fly.io's pages, with `maelstrom` replaced by
-// `stress`. With the word `test` its defaults hold, and its ways with words:
+// Command lines from Maelstrom's documentation and Fly.io's pages run unchanged, with `maelstrom`
+// replaced by `stress`. The word `test` selects Maelstrom's defaults and its parsing rules:
 //
 // - the last of several values of an option counts;
 // - an option of another workload is passed over;
-// - words between the options go to the node, as those behind `--` do.
+// - words between the options go to the node, as those after `--` do.
 
-/// `stress test`: what Maelstrom's `test` is asked for.
+/// The options of `stress test`.
 struct MaelstromTest: Equatable, Sendable {
   var options: Options
   /// How many runs there are, one after the other, as long as they are valid.
@@ -29,10 +29,10 @@ struct MaelstromTest: Equatable, Sendable {
     return MaelstromTest(options: options)
   }()
 
-  /// Reads the words behind `test`.
+  /// Reads the words after `test`.
   ///
-  /// - Returns: `nil` where the help was asked for, which is printed.
-  /// - Throws: `UsageError` where Maelstrom would not take them either.
+  /// - Returns: `nil` if the help was asked for, which is printed.
+  /// - Throws: `UsageError` if Maelstrom would not take them either.
   static func parse(_ words: [String]) throws(UsageError) -> MaelstromTest? {
     switch try table.parse(words) {
     case .help, .version:
@@ -44,7 +44,7 @@ struct MaelstromTest: Equatable, Sendable {
     }
   }
 
-  /// What is to be said of words that have no effect, or another one; a line each.
+  /// Warnings about arguments that have no effect here, or a different one.
   var remarks: [String] {
     var remarks: [String] = []
     let options = passedOver.joined(separator: ", ")

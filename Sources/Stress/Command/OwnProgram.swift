@@ -4,10 +4,13 @@ import Platform
 
 /// The package's own nodes, which are programs beside the bench's.
 ///
-/// `swift run stress` builds the bench, and the node that it drives where nothing else is asked for. Other
-/// nodes are built when they are first needed.
+/// `swift run stress` builds the bench and its default node.
+///
+/// Other nodes are built on first use.
 enum OwnProgram {
-  /// Where a program lies, which is built if it is not there and the bench was run from its package.
+  /// The path of a program.
+  ///
+  /// A missing one is built if the bench runs from its package.
   ///
   /// - Throws: `BenchFailure` when there is no such program, and it cannot be built.
   static func path(of name: String) throws(BenchFailure) -> String {
@@ -25,7 +28,7 @@ enum OwnProgram {
     FileManager.default.isExecutableFile(atPath: path)
   }
 
-  /// Builds a program where the folder is one of the package's, as in `package/.build/machine/release`.
+  /// Builds a program if the folder is a build folder, such as `package/.build/machine/release`.
   private static func build(_ name: String, in folder: URL) throws(BenchFailure) {
     let builds = folder.deletingLastPathComponent().deletingLastPathComponent()
     let package = builds.deletingLastPathComponent()

@@ -16,7 +16,7 @@ enum StressCommand {
     static let usage: Int32 = 64
   }
 
-  /// Does what the command line asks for, and tells what is thrown.
+  /// Runs the command line, and reports any error.
   static func run() -> Int32 {
     do {
       return try perform(CommandLineWords.read())
@@ -24,7 +24,7 @@ enum StressCommand {
       ErrorStream.tell(error.message)
       return Status.usage
     } catch {
-      // What a node said may stand in it, line by line.
+      // The error may quote lines of a node's output.
       let lines = "\(error)".split(separator: "\n", omittingEmptySubsequences: false)
         .map { PrintableText.of(String($0), byteCountMax: 4000) }
       ErrorStream.tell(lines.joined(separator: "\n"))
@@ -64,7 +64,7 @@ enum StressCommand {
     return Status.valid
   }
 
-  /// Runs a command line of Maelstrom's; `nil` where its help was printed.
+  /// Runs a command line of Maelstrom's; `nil` if its help was printed.
   private static func run(_ test: MaelstromTest?) throws -> Int32 {
     guard let test else { return Status.valid }
     for remark in test.remarks { ErrorStream.tell(remark) }
@@ -87,8 +87,7 @@ enum StressCommand {
     return conclude(run.bench.result, run.bench.record)
   }
 
-  /// Looks whether the files can be made that the run is to fill, so that one that cannot is told
-  /// before the run; what stands in them stays until then.
+  /// Checks before the run that its output files can be written; their contents do not change.
   private static func checkFiles(_ options: Options) throws(BenchFailure) {
     for path in [options.historyPath, options.resultPath, options.reportPath] {
       if let path { try OutputFile.check(path) }
@@ -96,7 +95,7 @@ enum StressCommand {
     if case .file(let path) = options.standardError { try OutputFile.check(path) }
   }
 
-  /// Judges a run, prints what is to be said of it and writes the files that were asked for.
+  /// Judges a run, prints the summary and writes the requested files.
   private static func conclude(_ result: RunResult, _ record: RunRecord) -> Int32 {
     var judgement = RunJudgement(of: result, record)
     let columnCount = TerminalColumns.ofTerminal(1)
@@ -106,7 +105,7 @@ enum StressCommand {
         "\(node.name)'s last lines on stderr:\n" + node.lastWords.joined(separator: "\n") + "\n")
     }
     for failure in judgement.toldFailures { print(failure.text(columnCount: columnCount)) }
-    // Hints that are not held against the node stand in the files alone.
+    // Mere hints appear only in the files.
     for anomaly in judgement.check.anomalies where anomaly.consequence != .none {
       print(anomaly.text(columnCount: columnCount))
     }

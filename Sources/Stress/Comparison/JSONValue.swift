@@ -1,7 +1,9 @@
 import FastJSON
 import Platform
 
-/// A value of a JSON text, whatever it is: for small documents of the bench's own.
+/// Any JSON value, for the bench's own small documents.
+///
+/// Unlike a `JSONView`, it can be stored.
 enum JSONValue: Equatable, Sendable {
   case null
   case boolean(Bool)
@@ -12,7 +14,7 @@ enum JSONValue: Equatable, Sendable {
 
   /// Reads a text that is one value.
   ///
-  /// - Throws: `JSONError` where it is none.
+  /// - Throws: `JSONError` if it is none.
   init(parsing text: RawSpan) throws(JSONError) {
     var scanner = JSONScanner(text)
     self = try Self.read(&scanner)
@@ -65,7 +67,7 @@ struct JSONNumber: Equatable, Sendable {
   var value: Double? { Double(text) }
 
   static func == (left: JSONNumber, right: JSONNumber) -> Bool {
-    // Seeds are integers that a Double does not hold to the last digit.
+    // A seed may have more digits than a Double holds.
     if Int128(left.text) != nil, Int128(right.text) != nil { return left.text == right.text }
     return left.value == right.value
   }

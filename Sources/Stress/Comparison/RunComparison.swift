@@ -1,16 +1,15 @@
 import Checking
 import Driving
 
-// Two runs are never alike to the last digit, so a difference says something only beside the spread
-// that each run has in itself. A run's seconds show that spread: the mean of n of them is uncertain by
-// their deviation through √n. What differs by less than three times both uncertainties together is
-// called noise. Neighbouring seconds are alike, and other programs come and go, so that a small
-// difference may still be chance; many runs in turn know more than two.
+// No two runs are identical, so a difference counts only against the spread within each run. The mean of
+// a run's n seconds has a standard error of their deviation over √n. A difference below three times the
+// combined standard error is called noise. Neighbouring seconds are correlated, and other programs come
+// and go, so a small difference may still be chance; many alternating runs tell more than two.
 
 /// Two results side by side: what changed, by how much, and what is noise.
 struct RunComparison {
   private static let uncertaintyCount = 3.0
-  /// Of fewer seconds nothing can be said of their spread.
+  /// Fewer seconds give no estimate of the spread.
   private static let intervalCountMin = 3
   /// Members of `run` that are no option.
   private static let runFigures: Set = ["command", "seconds", "final_phase", "interrupted"]
@@ -40,7 +39,7 @@ struct RunComparison {
 
   // MARK: Rows
 
-  /// Appends a row of what is no quantity.
+  /// Appends a row of text.
   private mutating func append(_ name: String, _ old: String, _ new: String) {
     rows.append(([name, old, new], old == new ? "" : "changed"))
   }
@@ -70,7 +69,7 @@ struct RunComparison {
     return "\(percent < 0 ? "-" : "+")\(Quantity.fixed(abs(percent), digits: 1)) %"
   }
 
-  /// What the spread of the seconds says of a difference.
+  /// A remark if the difference is within the spread of the seconds.
   static func meaning(_ old: [Double], _ new: [Double]) -> String {
     guard min(old.count, new.count) >= intervalCountMin else { return ", too short to tell" }
     let uncertainty = (variance(old) / Double(old.count) + variance(new) / Double(new.count))
@@ -89,7 +88,7 @@ struct RunComparison {
 
   // MARK: What is compared
 
-  /// What the runs were asked for, where that differs.
+  /// Appends the options that differ.
   private mutating func appendOptions() {
     for name in Set(before.run.keys).union(after.run.keys).subtracting(Self.runFigures).sorted() {
       let (old, new) = (before.run[name] ?? .null, after.run[name] ?? .null)

@@ -2,12 +2,12 @@ import Foundation
 
 /// A file of text as UTF-8, whatever program has written it.
 enum TextFile {
-  /// The file's bytes in UTF-8, without a byte-order mark; `nil` where it cannot be read.
+  /// The file's bytes in UTF-8, without a byte-order mark; `nil` if it cannot be read.
   static func read(_ path: String) -> [UInt8]? {
     FileManager.default.contents(atPath: path).map { utf8([UInt8]($0)) }
   }
 
-  /// PowerShell's `>` writes UTF-16 behind a byte-order mark (The Unicode Standard, 23.8).
+  /// PowerShell's `>` writes UTF-16 after a byte-order mark (The Unicode Standard, 23.8).
   ///
   /// JSON begins with an ASCII character, so that UTF-16 is known by a zero also without the mark.
   static func utf8(_ bytes: [UInt8]) -> [UInt8] {

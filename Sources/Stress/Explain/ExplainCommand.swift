@@ -24,7 +24,7 @@ enum ExplainCommand {
     let run = try StoredRun(folder: options.folder, model: options.model)
     let explanation = StoreExplanation(run)
     print(explanation.text(columnCount: TerminalColumns.ofTerminal(1)))
-    // A file may be /dev/stdout, and stands behind the text then.
+    // A file may be /dev/stdout, and must then follow the text.
     fflush(nil)
     if let path = options.reportPath { try OutputFile.write(explanation.html, to: path) }
     return explanation.comparison.verdict.exitStatus

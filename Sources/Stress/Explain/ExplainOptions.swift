@@ -2,7 +2,7 @@ import Checking
 import CommandOptions
 import Driving
 
-/// What `stress explain` is asked for.
+/// The options of `stress explain`.
 struct ExplainOptions: Equatable, Sendable {
   /// The folders that are named: one at most.
   var folders: [String] = []

@@ -6,12 +6,12 @@ import Platform
 
 /// A run of Maelstrom, judged and explained.
 struct StoreExplanation {
-  /// Nodes whose last lines on stderr are told, at most, and how many lines of each.
+  /// For how many nodes stderr is shown at most, and how many lines for each.
   private static let nodeCountTold = 5
   private static let lineCountTold = 10
 
   let run: StoredRun
-  /// What went wrong whatever the workload asks for.
+  /// Problems that are independent of the workload.
   let troubles: [Anomaly]
   /// What breaks a rule of the workload.
   let judgement: Judgement
@@ -41,7 +41,7 @@ struct StoreExplanation {
     }
   }
 
-  /// What is to be shown: nothing that is held against nobody, nor twice that a request had no good reply.
+  /// The anomalies to show: no mere hints, and no second report that a request had no good reply.
   var anomalies: [Anomaly] {
     let isTold = !troubles.isEmpty
     return troubles
@@ -79,7 +79,7 @@ struct StoreExplanation {
     return comparison.areEqual ? "\(verdict), as Maelstrom says" : verdict
   }
 
-  /// Why the verdict is as it is, and what Maelstrom says where that is something else.
+  /// The reasons for the verdict, and Maelstrom's verdict if it differs.
   var sentences: [String] {
     var sentences = comparison.reasons
     if !comparison.areEqual { sentences.append(comparison.maelstrom) }

@@ -7,7 +7,7 @@ extension OptionSection {
 }
 
 extension Options {
-  /// What is between the nodes, and what strikes them: Maelstrom's names and meanings where it has them.
+  /// Options for the network and for faults, with Maelstrom's names and meanings if it has them.
   static let clusterRows: [Option<Options>] = [
     .value(
       "--node-count", "N", .cluster, ["nodes n0, n1, … that know of each other (1)"],
@@ -102,7 +102,7 @@ extension OptionForm<Set<FaultKind>> {
 }
 
 extension OptionForm<Concurrency> {
-  /// A number of clients, or of clients for each node with an `n` behind it.
+  /// A number of clients, or of clients for each node with an `n` after it.
   static var concurrency: OptionForm {
     let counts = 1...100_000
     return OptionForm(

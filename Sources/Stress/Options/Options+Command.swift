@@ -4,9 +4,9 @@ import Platform
 // A run's options as a command line.
 
 extension Options {
-  /// The command that makes a run with these options again, quoted for a shell.
+  /// The command that repeats a run with these options, quoted for a shell.
   ///
-  /// It names every option that is not the default; the table makes the same options of it.
+  /// It names every option that differs from its default, and parses back to the same options.
   var command: String {
     (["stress"] + words).map(ShellWord.quoted).joined(separator: " ")
   }
@@ -20,7 +20,7 @@ extension Options {
 
 /// A word as it is written for a shell.
 enum ShellWord {
-  /// The word as it is, or in quotes where a shell would make something else of it.
+  /// The word, quoted if a shell would otherwise interpret it.
   ///
   /// Characters that a terminal would obey, or that cannot be seen, are written as escapes in
   /// `$'…'` (POSIX.1-2024 § Shell, 2.2.4).

@@ -14,8 +14,7 @@ extension Options {
       try checkValues(options, given: given)
     })
 
-  /// Those of the cluster and of each workload stand between those of any load and those of what comes
-  /// of it.
+  /// All options, in the order of the help.
   static let rows =
     loadRows + clusterRows + KeyOptions.rows.map { $0.part(of: \.keys) }
     + KafkaOptions.rows.map { $0.part(of: \.kafka) }
@@ -127,7 +126,7 @@ extension Options {
       failed (also where a file could not be written), 64 a command line that makes no sense.
       """)
 
-  /// Throws where values contradict each other.
+  /// Throws if values contradict each other.
   static func checkValues(_ options: Options, given: Set<String>) throws(UsageError) {
     if options.workload == .linKV, given.contains("--concurrency"),
       options.concurrency.clientCount(nodeCount: options.nodeCount) != options.clientCount
@@ -153,7 +152,7 @@ extension Options {
     }
   }
 
-  /// Throws where an option or a condition is another workload's.
+  /// Throws if an option or a condition is another workload's.
   private static func checkWorkload(_ options: Options, given: Set<String>) throws(UsageError) {
     for option in rows where given.contains(option.name) {
       let owners = WorkloadName.allCases.filter { $0.sections.contains(option.section) }
@@ -206,7 +205,6 @@ extension OptionSection {
 }
 
 extension Options {
-  /// Whether the node's standard error is passed on.
   fileprivate var passesErrorsOn: Bool {
     get { standardError == .passedOn }
     set { if newValue { standardError = .passedOn } }

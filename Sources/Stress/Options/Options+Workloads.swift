@@ -13,7 +13,7 @@ extension WorkloadName {
     }
   }
 
-  /// Where options stand in the help that not every workload has, and this one does.
+  /// The sections of workload options that apply to this workload.
   var sections: Set<OptionSection> {
     switch self {
     case .kafka: [.keys, .kafka]

@@ -25,7 +25,6 @@ struct Chart {
     let y: Double
   }
 
-  /// A mark on an axis.
   struct Tick {
     let value: Double
     let label: String
@@ -141,8 +140,7 @@ struct Chart {
 }
 
 extension Chart {
-  /// Where an axis from 0 up to at least `highest` ends, and its marks: a few, at 1, 2 or 5 times
-  /// a power of ten from each other.
+  /// A few ticks from 0 to at least `highest`, in steps of 1, 2 or 5 times a power of ten.
   static func linearTicks(to highest: Double, label: (Double) -> String) -> [Tick] {
     let raw = max(highest, 1e-9) / 5
     let power = pow(10, floor(log10(raw)))

@@ -1,8 +1,7 @@
 import Platform
 
-/// Text as it may stand in a page of HTML.
+/// Building blocks of HTML pages.
 enum HTML {
-  /// A whole page around what it is to show.
   static func page(title: String, _ body: String) -> String {
     """
     <!doctype html>
@@ -51,8 +50,7 @@ enum HTML {
     }.joined(separator: "\n")
   }
 
-  /// The text with the five characters written as entities that mean something in HTML, and the
-  /// characters escaped that no reader would see (`PrintableText`), but for the end of a line.
+  /// Escapes HTML's five special characters, and invisible ones (`PrintableText`) except newlines.
   static func escape(_ text: String) -> String {
     var escaped = ""
     escaped.reserveCapacity(text.utf8.count)

@@ -98,7 +98,7 @@ extension HTMLReport {
     let series = result.figures.tallies.enumerated().compactMap { kind, tally -> Chart.Series? in
       let latencies = tally.latencies
       guard latencies.count > 0 else { return nil }
-      // Beyond where one operation of this kind is left, there is nothing more to say of it.
+      // The curve ends at the percentile that leaves a single operation.
       let known = shares.filter { (1 - $0) * Double(latencies.count) >= 1 } + [1]
       let places = known.map { $0 == 1 ? log10(Double(latencies.count)) : -log10(1 - $0) }
       return Chart.Series(

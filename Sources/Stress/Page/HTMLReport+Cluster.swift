@@ -1,10 +1,10 @@
 import Cluster
 import Driving
 
-// What several nodes used and said to each other, and what struck them.
+// The tables of a cluster: resources, messages and injected faults.
 
 extension HTMLReport {
-  /// Over how many links messages are told one by one: those of ten nodes.
+  /// Links are listed one by one up to this number, which ten nodes have.
   private static let linkCountTold = 90
 
   var cluster: String {

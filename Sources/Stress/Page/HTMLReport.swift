@@ -49,7 +49,7 @@ struct HTMLReport {
       """
   }
 
-  /// A second badge, where Maelstrom's verdict is not all there is to say.
+  /// A second badge, if there are anomalies that Maelstrom accepts.
   private var beyond: String {
     judgement.remark == nil ? "" : " <span class=\"verdict unknown\">wrong beyond Maelstrom</span>"
   }

@@ -4,16 +4,16 @@ import Platform
 
 /// Operations as bars, one below the other, drawn as inline SVG in the page's own colours.
 ///
-/// What matters is which operation had ended before which began, so the beginnings and ends stand in
-/// their order at equal distances, and not at their times. All that is measured across is a share of the
-/// width, and the text is not: so it has its size on a telephone, too.
+/// Only the order of beginnings and ends matters, so they are spaced evenly rather than by time.
+/// Horizontal positions are percentages while the text has a fixed size, which keeps it readable on a
+/// phone.
 struct IntervalDrawing {
   private static let rowHeight = 42
   private static let barHeight = 12
 
   let intervals: [ExplainedInterval]
 
-  /// The drawing; empty where there is nothing to draw.
+  /// The drawing; empty if there is nothing to draw.
   var svg: String {
     guard !intervals.isEmpty else { return "" }
     let times = Set(intervals.flatMap { [$0.start, $0.end] }).sorted(on: \.self)

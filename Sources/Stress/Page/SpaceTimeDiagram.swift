@@ -18,7 +18,6 @@ import Platform
 
 /// What happened around an anomaly, as a picture of the messages and their times.
 struct SpaceTimeDiagram {
-  /// One message.
   struct Arrow: Equatable {
     let source: String
     let destination: String
@@ -55,7 +54,7 @@ struct SpaceTimeDiagram {
     self.arrows = arrows
     parties = Self.parties(explanation)
 
-    // Of what happens at one time, what was told first stands higher.
+    // Simultaneous events keep the order of the explanation.
     var ends: [(time: Int64, arrow: Int, isEnd: Bool)] = []
     for (number, arrow) in arrows.enumerated() {
       ends.append((arrow.start, number, false))
@@ -151,7 +150,7 @@ struct SpaceTimeDiagram {
       + "\(HTML.escape(party))</text>"
   }
 
-  /// The time of each row, where it is another than that of the row before.
+  /// The time of each row, if it differs from the row before.
   private var times: String {
     var before = ""
     return moments.enumerated().map { row, moment in
@@ -176,7 +175,7 @@ struct SpaceTimeDiagram {
     let length = max(
       ((endX - startX) * (endX - startX) + (endY - startY) * (endY - startY)).squareRoot(), 1)
     let (alongX, alongY) = ((endX - startX) / length, (endY - startY) / length)
-    /// A point so far before the end, and so far beside the way.
+    /// A point relative to the arrow's tip.
     func point(_ back: Double, _ aside: Double) -> String {
       "\(fixed(endX - alongX * back - alongY * aside)) \(fixed(endY - alongY * back + alongX * aside))"
     }

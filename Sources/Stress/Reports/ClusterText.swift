@@ -1,7 +1,7 @@
 import Cluster
 import Driving
 
-// What there was between the nodes and what struck them, in words.
+// Descriptions of injected faults and of the traffic between nodes.
 
 extension FaultEvent {
   /// What it does, in a few words: `majority: n0 and n2 apart from n1`.
@@ -48,7 +48,6 @@ enum InjectedFaultCounts {
 }
 
 extension FaultKind {
-  /// What one of its faults is called.
   fileprivate var noun: String {
     switch self {
     case .partition: "partition"
@@ -61,7 +60,7 @@ extension FaultKind {
 }
 
 extension MessageCounts {
-  /// What did not simply arrive, in words; `nil` when everything did.
+  /// The messages that were lost, duplicated or reordered; `nil` if there were none.
   var mishapsText: String? {
     let parts = [
       (lostToCuts, "lost to cuts"), (lostByChance, "lost by chance"),

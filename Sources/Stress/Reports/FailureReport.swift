@@ -2,7 +2,7 @@ import Checking
 import Driving
 import Platform
 
-/// Failed requests of one kind as reports have them.
+/// The failed requests of one kind.
 struct FailureReport: Sendable {
   /// The error's code; `nil` for a request without a reply, and for a code that is no integer.
   let code: Int64?
@@ -14,7 +14,7 @@ struct FailureReport: Sendable {
   /// The first of them.
   let explanation: Explanation
 
-  /// Whether a right node may well give such an error: it says that something cannot be, or not now.
+  /// Whether a correct node may return this error, such as a failed precondition.
   var isOrdinary: Bool { [11, 14, 20, 21, 22, 30].contains(code) }
 
   /// `error 13 (crash)`, or `no reply`.

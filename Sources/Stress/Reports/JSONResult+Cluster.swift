@@ -2,7 +2,7 @@ import Cluster
 import Driving
 import FastJSON
 
-// What there was between the nodes, and what struck them.
+// The traffic between nodes, and the injected faults.
 
 extension JSONEmitter {
   /// All messages of the run as Maelstrom counts them (`net` in its results), and by link and kind.
@@ -30,7 +30,6 @@ extension JSONEmitter {
     }
   }
 
-  /// The members of one count.
   private mutating func append(_ counts: MessageCounts) {
     for (name, count) in [
       ("sent", counts.sent), ("delivered", counts.delivered), ("lost_to_cuts", counts.lostToCuts),

@@ -39,7 +39,7 @@ enum JSONResult {
   }
 }
 
-// The parts of the document: each function appends the members of the whole that are about one thing.
+// Each function appends the document's members for one topic.
 
 extension JSONEmitter {
   fileprivate mutating func append(_ judgement: RunJudgement) {
@@ -174,7 +174,6 @@ extension JSONEmitter {
     }
   }
 
-  /// What clients got in the place of replies.
   fileprivate mutating func append(_ failures: [FailureReport]) {
     objects("failed_requests", failures) { emitter, failure in
       emitter.member("code", failure.code)

@@ -2,16 +2,15 @@ import Driving
 import Libc
 import Platform
 
-/// A file that is written from start to end, in large blocks, and that is there when it is whole.
+/// An output file that appears only when it is complete.
 ///
-/// The text goes to a new file beside the one that was named, which takes its place in `finish`: what
-/// stood there before stays until there is something better. There are targets that cannot be
-/// replaced like this and are written to directly: devices, pipes, what is open already
-/// (`/dev/stdout`), and a file in a directory that nothing can be added to.
+/// The text goes to a temporary file in the same directory, which replaces the target at the end.
+/// Targets that cannot be replaced are written to directly: devices, pipes, open descriptors
+/// (`/dev/stdout`), and files in read-only directories.
 struct OutputFile: ~Copyable {
   private let path: String
   private var descriptor: Int32 = -1
-  /// The new file with the one whose place it takes; `nil` where the target itself is written to.
+  /// The temporary file and the one it replaces; `nil` if the target is written to directly.
   private var replacement: (new: String, old: String)?
 
   /// Creates a file, lets `fill` write to it, and puts it in place.
@@ -83,8 +82,7 @@ struct OutputFile: ~Copyable {
 
   // MARK: Where to write
 
-  /// Makes the new file, with the mode of the one that it replaces, or opens the old one where no
-  /// file can be made.
+  /// Creates the temporary file with the old file's mode; if that fails, opens the old file.
   private mutating func createBeside(_ old: String) {
     let status = Paths.status(old)
     let folder = Self.directory(of: old)
@@ -103,7 +101,7 @@ struct OutputFile: ~Copyable {
     }
   }
 
-  /// The file itself, behind symbolic links, when a new one may take its place.
+  /// The path with symbolic links resolved, if the file may be replaced.
   private static func replaceable(_ path: String) -> String? {
     guard !path.hasPrefix("/dev/"), !path.hasPrefix("/proc/") else { return nil }
     guard let status = Paths.status(path) else {
@@ -117,7 +115,7 @@ struct OutputFile: ~Copyable {
 
   /// The descriptor that a name such as `/dev/stdout` stands for.
   ///
-  /// To open the name would begin the file anew that the descriptor leads to.
+  /// Opening the name would truncate the file that the descriptor refers to.
   private static func openDescriptor(_ path: String) -> Int32? {
     switch path {
     case "/dev/stdout": return 1

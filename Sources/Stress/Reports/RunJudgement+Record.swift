@@ -4,11 +4,11 @@ import Driving
 import Platform
 
 extension RunJudgement {
-  /// Judges a run, with the messages between nodes that had a part in what is wrong.
+  /// Judges a run, and adds the relevant messages between nodes to each explanation.
   init(of result: RunResult, _ record: RunRecord) {
     let clock = MonotonicClock()
     var check = record.workload.judge(record.requests, record.replies, result.isCutShort)
-    // Of a few operations, a right node may refuse all of a kind.
+    // In a short run, a correct node may refuse all operations of a kind.
     if result.options.written != nil { check.allowFailedKinds() }
     func teller() -> MessageTeller {
       MessageTeller(

@@ -2,8 +2,7 @@ import Checking
 import Cluster
 import Driving
 
-/// The bench's word on a run: the checker's report, what the protocol was broken by, and whether
-/// the conditions of the command line hold.
+/// A run with its verdict, which combines the checker's, protocol faults and `--assert` conditions.
 struct RunJudgement: Sendable {
   let result: RunResult
   let check: Judgement
@@ -18,14 +17,14 @@ struct RunJudgement: Sendable {
   private(set) var remark: String?
   /// How the two JSON parsers differed on a reply, if they did.
   var disagreement: String?
-  /// What clients got in the place of replies.
+  /// Errors and timeouts.
   var failures: [FailureReport] = []
   /// How long the checker took.
   let analysisSeconds: Double
-  /// What is to be said of the files that were asked for and could not be written.
+  /// The error message for each requested file that could not be written.
   var unwrittenFiles: [String] = []
 
-  /// A condition with the figure that it was held against.
+  /// A condition with its measured value.
   struct Condition: Sendable {
     let assertion: Assertion
     /// The figure in the metric's own unit; `nil` when nothing happened that could be measured, and
@@ -73,14 +72,13 @@ struct RunJudgement: Sendable {
     NetworkCounts.perOperation(counts, operationCount: operationCount)
   }
 
-  /// The verdict in a few words: that of Maelstrom alone would pass for praise where there is more to say.
+  /// The verdict, qualified if Maelstrom's alone would mislead.
   var headline: String {
     remark != nil && verdict == .valid
       ? "valid for Maelstrom, and wrong beyond what it judges" : verdict.rawValue
   }
 
-  /// 0, 1 or 2; a bench that failed goes before everything else, and a verdict that is unknown before
-  /// a condition that failed.
+  /// A failure of the bench takes precedence, then the verdict, then a failed condition.
   var exitStatus: Int32 {
     if benchFailure != nil || !unwrittenFiles.isEmpty { return StressCommand.Status.unknown }
     if verdict == .valid, !conditions.allSatisfy(\.holds) { return StressCommand.Status.invalid }

@@ -15,7 +15,7 @@ extension RunResult {
     }
   }
 
-  /// The options as they were when the run began: also what was chosen for want of an option.
+  /// The options, with the program and the seed that were actually used.
   var repeatableOptions: Options {
     var options = options
     options.program = program

@@ -36,10 +36,9 @@ struct TerminalSummary {
 
   // MARK: Operations
 
-  /// The rows, in columns as wide as what stands in them.
+  /// The table of operations.
   ///
-  /// Where they would be too wide they move closer, then counts lose digits, and then quantiles above
-  /// the median go.
+  /// If it is too wide, the gaps shrink, then counts are abbreviated, then upper quantiles are dropped.
   private var table: String {
     for (count, gap) in [(Quantity.grouped, 2), (Quantity.grouped, 1), (Quantity.compact, 2)] {
       let lines = Self.lines(of: rows(count), gap: gap)
@@ -57,7 +56,7 @@ struct TerminalSummary {
       + result.figures.rows(number)
   }
 
-  /// Rows in columns: the first begins at the left, all others end at the right.
+  /// Aligns rows: the first column to the left, all others to the right.
   static func lines(of rows: [[String]], gap: Int) -> [String] {
     let widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
     return rows.map { row in
@@ -71,7 +70,7 @@ struct TerminalSummary {
 
   // MARK: Facts
 
-  /// Of more nodes what each used is left to the JSON.
+  /// For larger clusters, only the JSON has each node's usage.
   private static let nodeCountTold = 8
 
   private var facts: String {
@@ -89,7 +88,6 @@ struct TerminalSummary {
 
   private var isCluster: Bool { result.options.nodeCount > 1 }
 
-  /// What the nodes are called.
   private var nodes: String { isCluster ? "nodes" : "node" }
 
   private var bytes: String {
@@ -141,7 +139,7 @@ struct TerminalSummary {
       + "\(percent(result.figures.benchBusyShare)) of a core during the load\(bound)"
   }
 
-  /// What a closed loop is bound by: of two single threads, the one that is always busy.
+  /// The bottleneck of a closed loop: whichever of the two threads is always busy.
   private var bound: String {
     let figures = result.figures
     guard result.options.ratePerSecond == nil else { return "" }

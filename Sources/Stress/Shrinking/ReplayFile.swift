@@ -20,7 +20,7 @@ import Platform
 // of n0 to n1. Faults are those of `--nemesis`; one that does not end lasts as long as the requests.
 
 extension Options {
-  /// Where options stand that a file may set: what is asked, and of how many nodes in which network.
+  /// The sections whose options a replay file may set: the load and the cluster.
   private static let writtenSections: Set<OptionSection> = [
     .load, .cluster, .keys, .kafka, .sets, .transactions,
   ]
@@ -72,7 +72,7 @@ extension Options {
     return options
   }
 
-  /// These options where they say something, else those of a file's first line.
+  /// The options of a file's first line, overridden by those set here.
   private func merged(with words: [String]) throws(UsageError) -> Options {
     guard case .run(let written) = try Self.table.parse(words), written.programArguments.isEmpty
     else { throw UsageError(message: "it has what is no option") }
@@ -89,7 +89,7 @@ extension Options {
     return options
   }
 
-  /// The options with which a written run is played: nothing is drawn.
+  /// The options that play a written run, with no random operations.
   func playing(_ run: WrittenRun) -> Options {
     var options = self
     options.written = run
@@ -106,7 +106,7 @@ extension Options {
 }
 
 extension WrittenRun {
-  /// Reads the lines behind the first, and says on which of them the operations stand.
+  /// Reads the lines after the first, and says on which of them the operations stand.
   fileprivate init(
     parsing lines: [ArraySlice<UInt8>], nodeCount: Int, _ operationLines: inout [Int],
     _ failure: (Int, String) -> BenchFailure
@@ -154,7 +154,7 @@ extension WrittenRun {
     }
   }
 
-  /// Takes the beginning or the end of a fault.
+  /// Reads the beginning or the end of a fault.
   ///
   /// - Returns: what is wrong with it.
   private mutating func take(_ value: JSONValue, between nodes: NodeNames) -> String? {
@@ -226,7 +226,7 @@ extension Options {
 }
 
 extension WrittenBody {
-  /// What may be sent only once in a run, since checkers know values by their names.
+  /// Values that a run may send only once, since checkers rely on their being unique.
   var singularValues: [String] {
     func text(_ value: [UInt8]?) -> String { String(decoding: value ?? [], as: UTF8.self) }
     switch type {

@@ -26,7 +26,7 @@ extension Shrinker {
     return options
   }
 
-  /// What is between the nodes of a new run.
+  /// The network conditions of a new run.
   private enum Conditions: CaseIterable {
     /// Every message arrives at once.
     case calm
@@ -103,10 +103,9 @@ extension Shrinker {
     return options
   }
 
-  /// Finds out how long nodes need to tell each other everything, from a few operations that change
-  /// something.
+  /// Measures how long the nodes need to converge, using a few writes.
   ///
-  /// - Returns: whether those are right in the end; otherwise they are the smallest run.
+  /// - Returns: whether they converge; if not, these writes are the smallest run.
   mutating func findRestTime() -> Bool {
     let nodeCount = original.options.nodeCount
     guard nodeCount > 1, mayBeLateness, original.workload.finalSubject != nil else { return true }
@@ -136,8 +135,7 @@ extension Shrinker {
 }
 
 extension RunResult {
-  /// How long clients wait for nodes that do nothing when their replies came as fast as here, in nanoseconds:
-  /// several times the longest that one waited for a reply, a second at least.
+  /// The reply timeout for trials, in nanoseconds: five times this run's slowest reply, but 1 to 5 s.
   var patience: UInt64 {
     let latencies = figures.latencies
     let silentCount = min(figures.timeoutCount, figures.counts.info)

@@ -5,21 +5,21 @@ import Platform
 // The steps by which a written run is made smaller. Each takes what still fails.
 
 extension Shrinker {
-  /// If so many groups one after the other cannot be left out, the others of their size are not tried: as a
-  /// rule the fault counts what is asked.
+  /// After this many groups in a row prove necessary, the rest of that size are skipped: such a fault
+  /// usually depends on the number of requests.
   private static let neededCountMax = 30
-  /// How many choices are tried of what is left out by chance, for each number of operations.
+  /// How many random subsets of each size are tried.
   private static let choiceCount = 8
-  /// Of so many operations each is looked at by itself.
+  /// Runs up to this length are examined operation by operation.
   private static let shortRunCountMax = 20
   /// So many messages are held back, one at a time, to see whether it makes a difference.
   private static let triedMessageCountMax = 40
-  /// A share of runs by which a run has to fail more often for another message to be held back.
+  /// How much the failure rate must rise to justify a longer pause or another held message.
   private static let gainMin = 0.2
 
-  /// Takes one after the other of some runs that still fails.
+  /// Takes each candidate in turn that still fails.
   ///
-  /// What is left is made anew after each, and the search goes on behind those that did not fail.
+  /// The candidates are regenerated after each success, and those already rejected are skipped.
   ///
   /// - Parameter least: how often it has to fail.
   private mutating func takeAll(
@@ -33,7 +33,7 @@ extension Shrinker {
     }
   }
 
-  /// Has fewer faults strike, for a shorter time, and less time pass, unless it fails less often then.
+  /// Tries fewer and shorter faults and shorter pauses, unless the run then fails less often.
   mutating func weakenFaults() {
     takeAll(least: hasFaltered ? 0.9 * share : nil) { shrinker in
       shrinker.run.milder.map { shrinker.options($0) }
@@ -63,7 +63,7 @@ extension Shrinker {
     }
   }
 
-  /// Leaves out several operations that stand together, or would without those of other types.
+  /// Leaves out consecutive operations, or consecutive ones of one type.
   mutating func leaveOutAnyGroup() {
     let operations = run.operations
     guard (3...Self.shortRunCountMax).contains(operations.count), share > 0.9 else { return }
@@ -88,7 +88,7 @@ extension Shrinker {
     }
   }
 
-  /// Leaves out operations wherever they stand: halves, quarters, and so on, until one choice still fails.
+  /// Leaves out random halves, quarters and so on, until one choice still fails.
   mutating func leaveOutByChance() {
     let count = run.operations.count
     guard count > Self.shortRunCountMax, share > 0.9 else { return }
@@ -120,7 +120,7 @@ extension Shrinker {
     }
   }
 
-  /// Leaves out what single operations ask for, where that is several things.
+  /// Leaves out single steps of transactions.
   mutating func shortenTransactions() {
     var place = run.operations.count - 1
     while place >= 0, run.operations.count <= Self.shortRunCountMax, !isOver {
@@ -133,7 +133,7 @@ extension Shrinker {
     }
   }
 
-  /// Holds back no message that need not be, and more where that makes the run fail more often.
+  /// Releases messages that need not be held, or holds more if the run then fails more often.
   mutating func adjustHeldMessages() {
     guard hasMessages, case .these(let messages)? = smallest?.options.held else { return }
     func options(holding messages: [HeldMessage]) -> Options {
@@ -157,7 +157,7 @@ extension Shrinker {
     }
   }
 
-  /// Has more time pass where that makes the run fail more often.
+  /// Lengthens pauses if the run then fails more often.
   private mutating func lengthenPauses() {
     for factor in [2, 4] where share < 1 && !isOver {
       var run = run
@@ -180,7 +180,7 @@ extension Shrinker {
   mutating func simplify() {
     useOneKey()
     useFewerClients()
-    // With other clients it may do.
+    // With fewer clients, one key may now be enough.
     useOneKey()
   }
 

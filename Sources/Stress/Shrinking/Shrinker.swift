@@ -14,17 +14,17 @@ import Platform
 //    wrong with every fifth poll may need five less at once.
 // 4. It is played a few times with more patience. Only what fails then is told.
 //
-// Several runs are tried at once. Nodes are not deterministic: what fails at times is tried more often, and
-// kept if it goes on failing. What has always failed so far is taken after one run, and a few steps later all
-// of them are proven together.
+// Several runs are tried at once. Nodes are not deterministic: a run that fails only sometimes is
+// repeated, and kept if it goes on failing. While every run has failed, a step is accepted after one
+// trial, and a few such steps are then proven together.
 
 /// Looks for the smallest run that fails as a run did.
 struct Shrinker {
-  /// How long new runs are that are tried first.
+  /// The lengths of the new runs that are tried first.
   static let startCounts = [30, 100, 300, 1000, 3000]
   /// How often a run is tried at most to see whether it fails.
   private static let tryCountMax = 60
-  /// How often the result is played, and one that is still long.
+  /// How often the result is replayed, depending on its length.
   private static let confirmationCount = (short: 10, long: 3)
   /// So many steps are taken at most before they are proven.
   private static let unprovenCountMax = 5
@@ -32,11 +32,11 @@ struct Shrinker {
   private static let steadyShare = 0.75
 
   let original: RunResult
-  /// What is wrong with it.
+  /// The anomaly or protocol fault to reproduce.
   let complaint: String
-  /// Whether it can be for want of time: something is missing, or late.
+  /// Whether the complaint is that something is missing or late, which more time might cure.
   ///
-  /// What is wrong in a reply stays so.
+  /// A wrong reply stays wrong.
   let mayBeLateness: Bool
   private let deadline: Instant
   let width: Int
@@ -46,10 +46,10 @@ struct Shrinker {
   var smallest: Trial?
   /// In how many of how many runs the smallest one failed.
   var failures = (count: 1, of: 1)
-  /// The latest that was seen to go on failing, and how many steps were taken since.
+  /// The latest run that failed repeatedly, and the number of steps taken since.
   private var proven: Trial?
   private var unprovenCount = 0
-  /// Whether what always failed did not go on failing: then each step is proven by itself.
+  /// Whether a proof has failed; from then on each step is proven by itself.
   private(set) var hasFaltered = false
   /// How long nodes get to tell each other everything.
   var restSeconds = 0.05
@@ -62,7 +62,7 @@ struct Shrinker {
     mayBeLateness =
       judgement.check.anomalies.first { $0.kind.rawValue == complaint }?.kind.isOfTheEnd ?? true
     counts = [result.figures.operationCount]
-    // What the last step takes: where something is missing, nodes get time to bring it.
+    // Time is reserved for the confirmation, in which nodes get longer to deliver missing values.
     let lastSeconds =
       if mayBeLateness, result.workload.finalSubject != nil {
         result.options.nodeCount > 1 ? 11 : 4 * Double(result.patience) / 1e9
@@ -79,12 +79,12 @@ struct Shrinker {
     progress = Progress(isQuiet: result.options.isQuiet)
   }
 
-  /// - Returns: `nil` where nothing is wrong that could be told of a smaller run, or none was found.
+  /// - Returns: `nil` if there is no complaint to reproduce, or no smaller run was found.
   static func run(
     _ judgement: RunJudgement, _ record: RunRecord, start: Instant = MonotonicClock.now
   ) -> SmallRun? {
     guard judgement.result.crash == nil, !judgement.result.isInterrupted else { return nil }
-    // What shows by luck alone may come with something that always shows.
+    // If one complaint appears only by luck, another may be reproducible.
     for complaint in judgement.complaints {
       var shrinker = Shrinker(judgement, complaint: complaint, startedAt: start)
       if let small = shrinker.search(record) { return small }
@@ -150,7 +150,7 @@ struct Shrinker {
 
   /// Tries some runs, and takes the first that fails, and does so about as often as the smallest so far.
   ///
-  /// - Parameter least: how often it has to fail; where it is given, that is looked at at once.
+  /// - Parameter least: the required failure rate; if given, it is checked at once.
   /// - Returns: its place.
   mutating func take(_ candidates: [Options], least: Double? = nil) -> Int? {
     if share > 0.9 {
@@ -167,7 +167,7 @@ struct Shrinker {
     }
   }
 
-  /// Takes a run that has failed, if it goes on failing; of one client it is taken for granted.
+  /// Accepts a failed run if it goes on failing, which is assumed for a run of one client.
   private mutating func verify(_ trial: Trial?, _ least: Double?) -> Bool {
     guard let trial, fails(trial) else { return false }
     if trial.options.clientCount == 1 || trial.options.written == nil {
@@ -195,7 +195,7 @@ struct Shrinker {
     unprovenCount = 0
   }
 
-  /// Plays a run some more times, and takes note of how often it fails if that is often enough.
+  /// Repeats a run, and records its failure rate if that is at least `least`.
   private mutating func goesOnFailing(_ trial: Trial, _ least: Double) -> Bool {
     let count = failingTrials(of: trial.options, count: sampleCount).count
     guard Double(count) >= least * Double(sampleCount) else { return false }
@@ -203,7 +203,7 @@ struct Shrinker {
     return true
   }
 
-  /// Looks whether the latest steps hold, which were taken after one run each, and goes back if they do not.
+  /// Checks the steps that were accepted after one trial each, and undoes them if they do not hold.
   mutating func prove() {
     guard unprovenCount > 0, let trial = smallest, !isOver else { return }
     if goesOnFailing(trial, Self.steadyShare) { return markProven(trial) }

@@ -4,7 +4,7 @@ import Driving
 import FastJSON
 import Platform
 
-/// The smallest run that was found, and its story.
+/// The smallest failing run that was found.
 struct SmallRun {
   let trial: Trial
   let complaint: String
@@ -16,7 +16,6 @@ struct SmallRun {
   /// So many lines are left out at least: fewer are shown.
   private static let leftOutCountMin = 4
   private static let shownCountMax = 12
-  /// What stands between a request and its reply.
   private static let arrow = "  ⇒  "
 
   /// `1,248 operations → 96 → 11 → 4`, each at most half of the one before, but for the last.
@@ -34,7 +33,7 @@ struct SmallRun {
   static let replayName = "smallest-run.ndjson"
   static let requestsName = "smallest-requests.ndjson"
 
-  /// What is wrong, with the first time that it shows.
+  /// The anomaly, with its first finding only.
   private var anomaly: Anomaly? {
     guard
       var anomaly = trial.judgement.check.anomalies.first(where: { $0.kind.rawValue == complaint })
@@ -56,7 +55,7 @@ struct SmallRun {
   /// What fits a screen: the operations, what is wrong, and how to see it again.
   func text(columnCount: Int) -> String {
     let lines = operations.flatMap { line in
-      // Where there are few, what does not fit a line takes two.
+      // In a short list, a long operation takes two lines.
       line.count + 2 <= columnCount || operations.count > Self.shownCountMax / 2
         ? ["  " + line]
         : line.split(separator: Self.arrow).enumerated()
@@ -88,7 +87,7 @@ struct SmallRun {
 
   // MARK: Files
 
-  /// How to see it again, from the files.
+  /// The commands that reproduce the failure from the files.
   private var commands: [String] {
     let options = trial.options
     let arguments = options.programArguments.isEmpty ? [] : ["--"] + options.programArguments
@@ -105,7 +104,7 @@ struct SmallRun {
     trial.options.nodeCount == 1 && trial.result.network.servers.sent == 0
   }
 
-  /// Writes the run as a list to play, and for a node by itself what it was asked.
+  /// Writes the replay file, and the raw requests if the node can run alone.
   func writeFiles() throws {
     try OutputFile.write(trial.options.replayFile, to: Self.replayName)
     guard isOfOneNode else { return }
@@ -154,7 +153,7 @@ struct SmallRun {
       + Self.short(trial.record.replies.line(at: lines.reply))
   }
 
-  /// A message without what is the same in all: `send "key":"0","msg":1`.
+  /// A message without its envelope and IDs: `send "key":"0","msg":1`.
   private static func short(_ line: [UInt8]?) -> String {
     guard let line, let body = ObjectMember.value("body", of: line.bytes) else { return "no reply" }
     var type = ""

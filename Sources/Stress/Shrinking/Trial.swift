@@ -20,14 +20,14 @@ final class Trial {
     judgement = RunJudgement(of: result, record)
   }
 
-  /// Plays a run; `nil` where a node did not start.
+  /// Plays a run; `nil` if a node did not start.
   static func play(_ options: Options, program: String) -> Trial? {
     let seed = options.seed ?? 0
     guard
       var bench = try? Bench(
         options, options.makeWorkload(seed: seed), program: program, seed: seed)
     else { return nil }
-    // One node has stored by then what it ever will.
+    // A single node has no replication to wait for.
     if options.nodeCount == 1, let timeout = options.haste?.replyTimeoutNanoseconds {
       bench.finalPhaseNanoseconds = min(bench.finalPhaseNanoseconds, 2 * timeout)
     }
@@ -46,22 +46,21 @@ final class Trial {
       place += run.nodeCount
       let options = run
       let work = { trials[number].trial = play(options, program: program) }
-      // Where there are no more threads, this one does it.
+      // If no thread can be started, this one does the work.
       if let thread = try? SystemThread.start(work) { threads.append(thread) } else { work() }
     }
     for thread in threads { thread.join() }
     return trials.map(\.trial)
   }
 
-  /// Where a thread leaves its trial; it is looked at when the thread has ended.
+  /// A thread's result, which is read after the thread has ended.
   private final class Place {
     var trial: Trial?
   }
 }
 
 extension RunJudgement {
-  /// What makes the run invalid or its verdict unknown, by name: what ends a run first, then what the
-  /// checker found.
+  /// The names of the faults and anomalies that keep the run from being valid, fatal ones first.
   var complaints: [String] {
     func faults(_ consequences: [ProtocolFaultKind.Consequence]) -> [String] {
       result.faults.kinds.filter { consequences.contains($0.consequence) }.map(\.name)

@@ -24,7 +24,7 @@ extension WrittenRun {
     take(faults, recorded)
   }
 
-  /// Takes over the faults of a run, and how long nothing was asked.
+  /// Copies the faults of a run, and the pauses between its operations.
   mutating func take(_ faults: [InjectedFault], _ recorded: [RecordedOperation]) {
     guard !faults.isEmpty, recorded.count == operations.count else { return }
     func place(of time: UInt64?) -> Int {
@@ -42,7 +42,7 @@ extension WrittenRun {
     for number in recorded.indices.dropFirst() {
       let time = recorded[number].invoked
       let endedCount = lowerBound(in: ends.indices) { ends[$0] <= time }
-      // Since then nothing hindered it.
+      // The earliest time at which the operation could have begun.
       let ready = max(recorded[number - 1].invoked, ends[..<endedCount].last ?? 0)
       operations[number].pause = Int((time - ready) / 1_000_000)
     }

@@ -5,7 +5,7 @@ import FastJSON
 // The ways to make a written run simpler: fewer operations, milder faults, one key, shorter transactions.
 
 extension WrittenRun {
-  /// Of so many pauses each is looked at by itself.
+  /// Up to this many pauses are removed one by one.
   private static let singlePauseCountMax = 10
 
   /// The operations that are chosen, by number; clients that have nothing more to do go, too.
@@ -35,7 +35,7 @@ extension WrittenRun {
     return kept
   }
 
-  /// The same run with less of a fault, or less time, each.
+  /// Variants of this run, each with a weaker fault or shorter pauses.
   var milder: [WrittenRun] {
     var runs: [WrittenRun] = []
     func add(_ change: (inout WrittenRun) -> Void) {
@@ -67,7 +67,7 @@ extension WrittenRun {
     return runs
   }
 
-  /// The same run with one key for all, and values from 1 on; `nil` where it is that already, or has no keys.
+  /// The same run with one key for all, and values from 1 on; `nil` if it is that already, or has no keys.
   ///
   /// Such a run is easier to read, and a node that counts for each key goes on counting whatever is left out.
   var ofOneKey: WrittenRun? {
@@ -90,7 +90,7 @@ extension WrittenRun.Operation {
 }
 
 extension WrittenFault {
-  /// The same fault of fewer nodes; `nil` where it strikes none of them.
+  /// The fault limited to these nodes; `nil` if it affects none of them.
   func between(_ nodes: NodeNames) -> WrittenFault? {
     var fault = self
     fault.targets = targets.filter { target in
@@ -99,14 +99,14 @@ extension WrittenFault {
     return fault.targets.isEmpty ? nil : fault
   }
 
-  /// The same fault while other operations run; `nil` where none begins meanwhile.
+  /// The same fault while other operations run; `nil` if none begins meanwhile.
   func during(_ operations: Range<Int>) -> WrittenFault? {
     operations.isEmpty ? nil : WrittenFault(kind: kind, targets: targets, operations: operations)
   }
 }
 
 extension WrittenBody {
-  /// The same request with one thing less each: a transaction without one of its steps.
+  /// Variants of a transaction, each without one of its steps.
   var lighter: [WrittenBody] {
     let steps = elements("txn")
     guard steps.count > 1 else { return [] }
@@ -118,7 +118,7 @@ extension WrittenBody {
     }
   }
 
-  /// The same request of key 0, with the next value; `nil` where values are no numbers.
+  /// The same request of key 0, with the next value; `nil` if values are no numbers.
   fileprivate func ofOneKey(_ valueCount: inout Int) -> WrittenBody? {
     switch type {
     case "send":

@@ -5,7 +5,7 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// A whole run of the kafka workload on real processes, and what came of it.
+/// A whole run of the kafka workload on real processes.
 struct KafkaRun {
   let judgement: RunJudgement
 
@@ -19,11 +19,9 @@ struct KafkaRun {
   /// How many operations a run has unless it says otherwise.
   static let operationCount = 1_000
 
-  /// Drives the node in `program` through these operations of ten clients, unless `change` says otherwise,
-  /// always from the same seed.
+  /// Drives a node with ten clients and a fixed seed; `change` adjusts the options.
   ///
-  /// - Parameter finalSeconds: how long clients look for records that they have not seen; where some are
-  ///   never shown, so long they look.
+  /// - Parameter finalSeconds: the longest that clients look for records they have not seen.
   init(
     _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 10,
     _ change: (inout Options) -> Void = { _ in }

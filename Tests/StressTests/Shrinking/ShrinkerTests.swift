@@ -9,7 +9,7 @@ import Testing
 
 /// The smallest runs that show known faults are found.
 @Suite(.waiting) struct ShrinkerTests {
-  /// A fault, and how many operations of one client on each node somebody needs who knows it.
+  /// A fault, and the fewest operations that show it with one client on each node.
   struct Case: Sendable, CustomTestStringConvertible {
     let workload: WorkloadName
     let fault: String
