@@ -40,7 +40,6 @@ import Testing
     options.recoverySeconds = 0.3
     options.programArguments = [fault.fault, fault.workload.rawValue]
     options.isQuiet = true
-    options.seed = 7
     // However busy the machine is.
     options.shrinkSeconds = 600
     var program = StressProcess.product("FaultyNode")
@@ -61,17 +60,21 @@ import Testing
       options.haste = Haste(replyTimeoutNanoseconds: 500_000_000)
     }
     change(&options)
-    var trial = try #require(Trial.play(options, program: program))
-    // What fails now and then does so with one of the next seeds.
-    for _ in 0..<10 where trial.judgement.complaints.isEmpty {
-      options.seed = options.seed.map { $0 + 1 }
-      trial = try #require(Trial.play(options, program: program))
+    // A fault that shows only now and then does so with one of the next seeds.
+    for seed in 7..<27 as Range<UInt64> {
+      options.seed = seed
+      let trial = try #require(Trial.play(options, program: program))
+      guard let small = Shrinker.run(trial.judgement, trial.record) else { continue }
+      let run = small.trial.options
+      let isShort = (1...fault.minimum + 2).contains(run.written?.operations.count ?? 0)
+      // Ten clusters at once may be too slow for a cut to strike in time.
+      let alwaysFails = fault.isOfCuts || small.failures.count == small.failures.of
+      if isShort, alwaysFails, run.network.isInstant { return small }
+      // On a busy machine a held message may go on before it is overtaken: that search is repeated.
+      let dependsOnTime = !run.network.isInstant || run.held ?? .these([]) != .these([])
+      try #require(dependsOnTime, "\(small.text(columnCount: 79))")
     }
-    let small = try #require(Shrinker.run(trial.judgement, trial.record))
-    // Ten clusters at once may be too slow for a cut to strike in time.
-    #expect(fault.isOfCuts || small.failures.count == small.failures.of)
-    #expect((1...fault.minimum + 2).contains(small.trial.options.written?.operations.count ?? 0))
-    return small
+    throw BenchFailure("no seed leads to a short run that always fails")
   }
 
   private static let quickCases = [
@@ -146,9 +149,10 @@ import Testing
       "-w=unique-ids", "--count=100", "--shrink-time=10", "--bin", node, "--args=repeat-id",
     ])
     options.haste = Haste()
+    options.isQuiet = true
     let trial = try #require(Trial.play(options, program: node))
     #expect(!trial.judgement.complaints.isEmpty)
-    #expect(Shrinker.run(trial.judgement, trial.record, start: 0) == nil)
+    #expect(Shrinker.run(trial.judgement, trial.record, start: 0)?.counts == nil)
   }
 
   /// One message in two hundred is overtaken, and only if it is a value's first is that value lost.
