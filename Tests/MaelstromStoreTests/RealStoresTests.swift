@@ -7,8 +7,8 @@ import Testing
 @Suite struct RealStoresTests {
   private static let folders: [String] = {
     guard let directory = ProcessInfo.processInfo.environment["MAELSTROM_STORES"] else { return [] }
-    return StoreFolder.names(in: directory).sorted().map { "\(directory)/\($0)" }
-      .filter { StoreFolder.names(in: $0).contains("results.edn") }
+    return StoreFile.names(in: directory).sorted().map { "\(directory)/\($0)" }
+      .filter { StoreFile.names(in: $0).contains("results.edn") }
   }()
 
   @Test(arguments: folders) func agreesWithMaelstrom(folder: String) throws {

@@ -18,18 +18,7 @@ package enum ProcessGroup {
 
   /// The processes or threads that have folders in a folder.
   private static func numbers(in folder: String) -> [pid_t] {
-    // SAFETY: the directory is open until the end of the function. An entry is valid until the next
-    // one is read, and its name, which ends with a zero, lies within it; readdir(3).
-    guard let directory = unsafe opendir(folder) else { return [] }
-    defer { unsafe _ = closedir(directory) }
-    var numbers: [pid_t] = []
-    while let entry = unsafe readdir(directory) {
-      let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) {
-        unsafe $0.withMemoryRebound(to: CChar.self, capacity: 256) { unsafe String(cString: $0) }
-      }
-      if let number = pid_t(name) { numbers.append(number) }
-    }
-    return numbers
+    (try? Paths.names(in: folder))?.compactMap { pid_t($0) } ?? []
   }
 
   /// The usage of a group's members other than its leader, and of the children that they have waited for.

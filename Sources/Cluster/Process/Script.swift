@@ -1,4 +1,3 @@
-import Libc
 import Platform
 
 /// Finds out from a program's first bytes how it is run.
@@ -15,17 +14,5 @@ package enum Script {
     }
     let line = start.dropFirst(2).prefix(while: { $0 != 0x0A })
     return PrintableText.of(line).split(separator: " ").first.map { String($0) }
-  }
-}
-
-extension Paths {
-  /// Up to `count` bytes from the start of a file; `nil` if it cannot be read.
-  static func firstBytes(_ count: Int, of path: String) -> ArraySlice<UInt8>? {
-    let descriptor = openFile(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { return nil }
-    defer { close(descriptor) }
-    var bytes = [UInt8](repeating: 0, count: count)
-    guard let count = try? Descriptor.readSome(from: descriptor, into: &bytes) else { return nil }
-    return bytes[..<count]
   }
 }

@@ -87,17 +87,9 @@ final class SpoolFile {
       && position < writtenByteCount
     guard isInHead || isInTail else { return nil }
     let (offset, room) = place(of: position)
-    var piece = [UInt8](repeating: 0, count: min(16 << 10, room, writtenByteCount - position))
-    var count: Int
-    repeat {
-      // SAFETY: the buffer is the array's, which is held exclusively.
-      count = unsafe piece.withUnsafeMutableBytes {
-        unsafe pread(descriptor, $0.baseAddress, $0.count, off_t(offset))
-      }
-    } while count < 0 && errno == EINTR
-    guard count > 0 else { return nil }
-    piece.removeLast(piece.count - count)
-    return piece
+    let count = min(16 << 10, room, writtenByteCount - position)
+    let piece = Descriptor.bytes(count, from: descriptor, at: offset)
+    return piece.isEmpty ? nil : piece
   }
 
   /// Where the byte at a position of the stream lies in the file, and how many lie there in a row.

@@ -32,26 +32,10 @@ struct SystemFiles: FileLayer {
   }
 
   func names(in directory: String) throws(FileFailure) -> [String] {
-    // SAFETY: the path lives through the call; see the head of this file.
-    guard let stream = unsafe opendir(directory) else {
-      throw FileFailure("read the directory", directory, code: errno)
-    }
-    // SAFETY: `stream` was opened above and is closed once, here; an entry is used before the next is
-    // asked for, and its name is an array in it that ends with a zero.
-    defer { unsafe closedir(stream) }
-    var names: [String] = []
-    while true {
-      errno = 0
-      guard let entry = unsafe readdir(stream) else {
-        guard errno == 0 else { throw FileFailure("read the directory", directory, code: errno) }
-        return names
-      }
-      let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) { name in
-        unsafe name.withMemoryRebound(
-          to: CChar.self, capacity: MemoryLayout.size(ofValue: name.pointee)
-        ) { unsafe String(cString: $0) }
-      }
-      if name != ".", name != ".." { names.append(name) }
+    do {
+      return try Paths.names(in: directory)
+    } catch {
+      throw FileFailure("read the directory", directory, code: error.number)
     }
   }
 
@@ -109,25 +93,12 @@ struct SystemFiles: FileLayer {
   func read(
     _ file: OpenFile, at position: Int, count: Int, into buffer: inout [UInt8], from index: Int
   ) throws(FileFailure) -> Int {
-    precondition(index >= 0 && count >= 0 && count <= buffer.count - index, "outside of the buffer")
-    var filled = 0
-    while filled < count {
-      let start = filled
-      // SAFETY: `start < count`, so the buffer is not empty and has a base address; from
-      // `index + start` on it has `count - start` bytes, by the precondition.
-      let read = unsafe buffer.withUnsafeMutableBytes { bytes in
-        unsafe pread(
-          file.descriptor, bytes.baseAddress.unsafelyUnwrapped + index + start, count - start,
-          off_t(position + start))
-      }
-      if read == 0 { break }
-      if read > 0 {
-        filled += read
-      } else if errno != EINTR {
-        throw FileFailure("read", file.path, code: errno)
-      }
+    do {
+      return try Descriptor.fill(
+        index..<index + count, of: &buffer, from: file.descriptor, at: position)
+    } catch {
+      throw FileFailure("read", file.path, code: error.number)
     }
-    return filled
   }
 
   func write(_ bytes: RawSpan, to file: OpenFile, at position: Int) throws(FileFailure) -> Int {

@@ -77,7 +77,7 @@ package final class NetJournal {
 
   /// Reads the journal in a folder; one without a file if there is none.
   package init(folder: String) {
-    let numbers = StoreFolder.names(in: folder).compactMap { name -> Int? in
+    let numbers = StoreFile.names(in: folder).compactMap { name -> Int? in
       guard name.hasSuffix(".fressian") else { return nil }
       return Int(name.dropLast(9))
     }

@@ -15,23 +15,12 @@ final class StoreFile: Sendable {
 
   deinit { close(descriptor) }
 
+  /// The names in a folder, in any order; none if it cannot be read.
+  static func names(in folder: String) -> [String] { (try? Paths.names(in: folder)) ?? [] }
+
   /// Up to `count` bytes from a place on; fewer only at the end of the file, or if it cannot be read.
   func read(at offset: Int, count: Int) -> [UInt8] {
-    var bytes = [UInt8](repeating: 0, count: count)
-    var filled = 0
-    while filled < count {
-      // SAFETY: the buffer is the array's, which is held exclusively; `filled` is less than its count.
-      let got = unsafe bytes.withUnsafeMutableBytes { buffer in
-        unsafe pread(
-          descriptor, buffer.baseAddress?.advanced(by: filled), count - filled,
-          off_t(offset + filled))
-      }
-      if got < 0, errno == EINTR { continue }
-      if got <= 0 { break }
-      filled += got
-    }
-    bytes.removeLast(count - filled)
-    return bytes
+    Descriptor.bytes(count, from: descriptor, at: offset)
   }
 
   /// How many bytes the file has.

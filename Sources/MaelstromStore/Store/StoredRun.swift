@@ -47,7 +47,7 @@ package final class StoredRun {
   /// - Throws: `StoreError` if there is nothing to be judged.
   package init(folder: String, model: ConsistencyModel? = nil) throws(StoreError) {
     self.folder = folder
-    let names = StoreFolder.names(in: folder)
+    let names = StoreFile.names(in: folder)
     guard
       names.contains("history.edn") || names.contains("jepsen.log") || names.contains("net-journal")
     else {
@@ -98,7 +98,7 @@ package final class StoredRun {
   package var nodesToHear: [String] {
     let troubled = (log?.ended ?? []).map(\.node) + troubleFinder.silentNodeNames
     if !troubled.isEmpty || verdict != nil { return Array(Set(troubled)).sorted() }
-    return StoreFolder.names(in: "\(folder)/node-logs").sorted().compactMap {
+    return StoreFile.names(in: "\(folder)/node-logs").sorted().compactMap {
       $0.hasSuffix(".log") ? String($0.dropLast(4)) : nil
     }
   }

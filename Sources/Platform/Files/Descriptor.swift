@@ -1,6 +1,6 @@
 import Libc
 
-/// Queries on a file descriptor, and single reads and writes that may be partial.
+/// Queries on a file descriptor, and reads and writes.
 @usableFromInline
 package enum Descriptor {
   package static func isSocket(_ descriptor: Int32) -> Bool { kind(of: descriptor) == S_IFSOCK }
@@ -55,5 +55,38 @@ package enum Descriptor {
     }
     guard count >= 0 else { throw SystemError(call: "read", number: errno) }
     return count
+  }
+
+  /// Fills a range of an array with a file's bytes from `position` on: pread(2).
+  ///
+  /// - Returns: how many were read; fewer than the range holds only at the end of the file.
+  package static func fill(
+    _ range: Range<Int>, of buffer: inout [UInt8], from descriptor: Int32, at position: Int
+  ) throws(SystemError) -> Int {
+    precondition(range.lowerBound >= 0 && range.upperBound <= buffer.count, "outside of the buffer")
+    var filled = 0
+    while filled < range.count {
+      let rest = range.dropFirst(filled)
+      // SAFETY: `rest` lies within the array, by the precondition.
+      let count = unsafe buffer.withUnsafeMutableBytes { bytes in
+        let start = unsafe bytes.baseAddress?.advanced(by: rest.lowerBound)
+        return unsafe pread(descriptor, start, rest.count, off_t(position + filled))
+      }
+      if count == 0 { break }
+      if count > 0 {
+        filled += count
+      } else if errno != EINTR {
+        throw SystemError(call: "pread", number: errno)
+      }
+    }
+    return filled
+  }
+
+  /// Up to `count` bytes of a file from `position` on; none if it cannot be read.
+  package static func bytes(_ count: Int, from descriptor: Int32, at position: Int) -> [UInt8] {
+    var bytes = [UInt8](repeating: 0, count: count)
+    let filled = try? fill(0..<count, of: &bytes, from: descriptor, at: position)
+    bytes.removeLast(count - (filled ?? 0))
+    return bytes
   }
 }

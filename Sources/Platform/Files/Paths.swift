@@ -51,4 +51,36 @@ package enum Paths {
     defer { unsafe free(resolved) }
     return unsafe String(cString: resolved)
   }
+
+  /// The names in a directory, in any order and without `.` and `..`: readdir(3).
+  package static func names(in directory: String) throws(SystemError) -> [String] {
+    // SAFETY: the path lives through the call, and the stream is closed once. An entry is valid until the next
+    // is read, and its name is an array in it that ends with a zero.
+    guard let stream = unsafe opendir(directory) else {
+      throw SystemError(call: "opendir", number: errno)
+    }
+    defer { unsafe closedir(stream) }
+    var names: [String] = []
+    while true {
+      errno = 0
+      guard let entry = unsafe readdir(stream) else {
+        guard errno == 0 else { throw SystemError(call: "readdir", number: errno) }
+        return names
+      }
+      let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) { name in
+        unsafe String(cString: UnsafeRawPointer(name).assumingMemoryBound(to: CChar.self))
+      }
+      if name != ".", name != ".." { names.append(name) }
+    }
+  }
+
+  /// Up to `count` bytes from the start of a file; `nil` if it cannot be read.
+  package static func firstBytes(_ count: Int, of path: String) -> ArraySlice<UInt8>? {
+    let descriptor = openFile(path, O_RDONLY | O_CLOEXEC)
+    guard descriptor >= 0 else { return nil }
+    defer { close(descriptor) }
+    var bytes = [UInt8](repeating: 0, count: count)
+    guard let count = try? Descriptor.readSome(from: descriptor, into: &bytes) else { return nil }
+    return bytes[..<count]
+  }
 }
