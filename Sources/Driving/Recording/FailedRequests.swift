@@ -31,8 +31,6 @@ package struct FailedRequests: Sendable {
   private static let kindCountMax = 50
 
   package private(set) var errors: [Kind] = []
-  /// Errors beyond those that are told apart.
-  private(set) var otherCount = 0
   /// The first request that was not answered in time.
   package private(set) var unanswered: Request?
 
@@ -51,8 +49,6 @@ package struct FailedRequests: Sendable {
     }
     if errors.count < Self.kindCountMax {
       errors.append(Kind(code: code, text: text.copy, first: request()))
-    } else {
-      otherCount += 1
     }
   }
 

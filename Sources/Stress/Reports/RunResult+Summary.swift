@@ -4,16 +4,7 @@ import Driving
 
 extension RunResult {
   /// What the nodes used: the times of all of them, and the memory of the largest.
-  var usage: NodeProcess.Usage {
-    nodes.reduce(into: NodeProcess.Usage()) { sum, node in
-      let usage = node.ending.usage
-      sum.userSeconds += usage.userSeconds
-      sum.systemSeconds += usage.systemSeconds
-      if let peak = usage.peakMemoryByteCount {
-        sum.peakMemoryByteCount = max(sum.peakMemoryByteCount ?? 0, peak)
-      }
-    }
-  }
+  var usage: NodeProcess.Usage { nodes.reduce(NodeProcess.Usage()) { $0.adding($1.ending.usage) } }
 
   /// The options, with the program and the seed that were actually used.
   var repeatableOptions: Options {

@@ -198,7 +198,3 @@ import Testing
     #expect(throws: BenchFailure.self) { try KafkaRun("/nowhere") }
   }
 }
-
-extension PayloadShape {
-  static let allShapes: [PayloadShape] = [.integer, .string, .json, .mixed]
-}

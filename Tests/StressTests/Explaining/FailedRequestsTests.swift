@@ -54,7 +54,7 @@ struct FailedRequestsTests {
       failures.addError(
         code: 13, text: JSONSlice(start: 0, end: text.count), in: text.bytes, request(1))
     }
-    #expect(failures.errors.count == 50 && failures.otherCount == 150)
+    #expect(failures.errors.count == 50)
   }
 
   @Test func ofRequestsWithoutAReplyTheFirstIsTold() throws {

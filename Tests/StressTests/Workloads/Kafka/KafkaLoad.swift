@@ -58,7 +58,3 @@ extension LoadFigures {
   /// The names of kafka's kinds of operations.
   static let kafkaNames = KafkaOperationKind.timed.map(\.name)
 }
-
-extension WorkloadFacts {
-  init(of workload: KafkaWorkload.Type) { self = KafkaWorkload(KafkaOptions(), seed: 1).facts }
-}

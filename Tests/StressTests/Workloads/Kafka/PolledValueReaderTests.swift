@@ -22,7 +22,7 @@ import Testing
     return reader.value(of: payload.bytes)
   }
 
-  @Test(arguments: PayloadShape.allShapes) func everyPayloadIsReadBackAsItsValue(
+  @Test(arguments: PayloadShape.allCases) func everyPayloadIsReadBackAsItsValue(
     shape: PayloadShape
   ) throws {
     for value in [1, 2, 3, 16, 17, 999, 123_456_789] {
