@@ -26,9 +26,11 @@ extension Bench {
     }
     load.deliverDue()
     flushAll()
+    // Asked before reading, since a node may have written just before it went to sleep.
+    let mayRelease = isHeldMessageDue
     var hasRead = false
     for node in 0..<nodes.count where isHeard(node) {
-      if nodes[node].mayHaveOutput, fillInput(of: node) {
+      if nodes[node].mayHaveOutput || mayRelease, fillInput(of: node) {
         hasRead = true
         takeLines(of: node)
       } else if !nodes[node].isGone {
@@ -36,7 +38,8 @@ extension Bench {
       }
       nodes[node].mayHaveOutput = true
     }
-    if hasRead {
+    if mayRelease { load.releaseHeld() }
+    if hasRead || mayRelease {
       patience.endTurn(busy: clock.now().since(start))
     } else if goneCount < nodes.count {
       waitForSomething(turnBeganAt: start, until: deadline)

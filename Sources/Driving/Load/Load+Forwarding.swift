@@ -50,7 +50,6 @@ extension Load {
   /// Delivers the messages that are due: to a node's outbox, or to a service, which answers through the
   /// network.
   mutating func deliverDue() {
-    releaseHeld()
     while let request = network.deliver(
       until: now, to: &outboxes, ignoringRequestsBefore: forsakenRequests, options.trace)
     {

@@ -47,12 +47,14 @@ extension Bench {
     let isAnyOverdue = (0..<load.clients.count).contains { slot in
       load.isOverdue(slot, drainedAt: drainedAt(load.clients[slot].node))
     }
-    let areWorking =
-      isAnyOverdue
-      && (0..<nodes.count).contains { node in
-        nodes[node].isRunning && !nodes[node].isGone
-          && ProcessGroup.isWorking(nodes[node].process.processID)
-      }
-    if areWorking { load.nodesWorkedAt = patience.now }
+    if isAnyOverdue, isAnyNodeWorking { load.nodesWorkedAt = patience.now }
+  }
+
+  /// Whether a node runs, or waits for a processor or a disk.
+  var isAnyNodeWorking: Bool {
+    (0..<nodes.count).contains { node in
+      nodes[node].isRunning && !nodes[node].isGone
+        && ProcessGroup.isWorking(nodes[node].process.processID)
+    }
   }
 }

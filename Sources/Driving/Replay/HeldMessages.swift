@@ -57,7 +57,9 @@ package struct Holding {
   }
 
   /// For how long nothing must have happened before one goes on.
-  fileprivate static let quietNanoseconds = 30_000_000
+  fileprivate static let quietNanoseconds: UInt64 = 30_000_000
+  /// The same while a node works or waits for a processor; some nodes never sleep.
+  fileprivate static let busyNanoseconds: UInt64 = 500_000_000
 
   fileprivate var random = SplitMix64(seed: 0)
   fileprivate var waiting: [Waiting] = []
@@ -122,16 +124,27 @@ extension Load {
     return true
   }
 
-  /// Sends the first held message once nothing else has happened for a while.
+  /// For how long held messages have been all that is under way; 0 if there are none.
+  fileprivate var quietNanoseconds: UInt64 {
+    guard holding.isUnderWay, network.inFlightCount == 0 else { return 0 }
+    return now.since(max(holding.latestAt, Instant(nanoseconds: UInt64(clamping: latestStamp))))
+  }
+
+  /// Sends the first held message, unless something has just happened.
   mutating func releaseHeld() {
-    guard let first = holding.waiting.first, network.inFlightCount == 0,
-      Int64(clamping: now.nanoseconds) - latestStamp > Holding.quietNanoseconds,
-      now.since(holding.latestAt) > Holding.quietNanoseconds
-    else { return }
-    holding.waiting.removeFirst()
+    guard quietNanoseconds > Holding.quietNanoseconds else { return }
+    let first = holding.waiting.removeFirst()
     holding.latestAt = now
     network.send(
       first.line.bytes, from: first.message.way.source, to: first.message.way.destination, at: now,
       kind: first.kind, tag: first.tag)
+  }
+}
+
+extension Bench {
+  /// Whether a message is held, and nothing else has happened for a while.
+  var isHeldMessageDue: Bool {
+    let quiet = load.quietNanoseconds
+    return quiet > Holding.busyNanoseconds || quiet > Holding.quietNanoseconds && !isAnyNodeWorking
   }
 }
