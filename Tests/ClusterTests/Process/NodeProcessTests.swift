@@ -128,14 +128,15 @@ import Testing
   @Test func theShellRunsAScriptThatNamesNoInterpreter() throws {
     let path = NSTemporaryDirectory() + "stress-\(UUID().uuidString)"
     defer { unlink(path) }
-    func write(_ bytes: [UInt8]) throws {
-      try Data(bytes).write(to: URL(fileURLWithPath: path))
-      chmod(path, 0o755)
+    // Another process writes it. Children of this one would inherit the open file, which then cannot be run.
+    func write(_ format: String) throws {
+      let writer = try shell("printf '\(format)' > '\(path)'; chmod +x '\(path)'; echo done")
+      #expect(read(writer.output) == "done\n")
     }
-    try write(Array("echo \"$1\"".utf8))
+    try write(#"echo "$1""#)
     let node = try NodeProcess(program: path, arguments: ["hello"], standardError: .passedOn)
     #expect(read(node.output) == "hello\n")
-    try write([0x7F, 0x45, 0x4C, 0x46, 0, 0, 0, 0])
+    try write(#"\177ELF\0\0\0\0"#)
     #expect(throws: SystemError(call: "posix_spawn \(path)", number: ENOEXEC)) {
       _ = try NodeProcess(program: path, arguments: [], standardError: .passedOn)
     }

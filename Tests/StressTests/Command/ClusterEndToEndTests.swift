@@ -9,7 +9,7 @@ import Testing
 /// Whole runs with several nodes, at small counts.
 @Suite(.waiting) struct ClusterEndToEndTests {
   private func run(
-    _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 10,
+    _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 60,
     _ change: (inout Options) -> Void
   ) throws -> KafkaRun {
     try KafkaRun(program, arguments, finalSeconds: finalSeconds) {

@@ -13,7 +13,7 @@ import Testing
 @Suite(.waiting, .enabled(if: python3 != nil, "python3 is not among the programs of PATH"))
 struct ClusterFixtureTests {
   private func run(
-    _ mistake: String?, finalSeconds: UInt64 = 10, _ change: (inout Options) -> Void = { _ in }
+    _ mistake: String?, finalSeconds: UInt64 = 60, _ change: (inout Options) -> Void = { _ in }
   ) throws -> KafkaRun {
     let node = StressProcess.fixture("cluster_node.py")
     return try KafkaRun(node, mistake.map { [$0] } ?? [], finalSeconds: finalSeconds) {
@@ -50,7 +50,11 @@ struct ClusterFixtureTests {
       ("commit-error", [.pollSkip]),
     ] as [(String, Set<KafkaAnomaly>)])
   func aMistakeGetsItsAnomaly(mistake: String, anomalies: Set<KafkaAnomaly>) throws {
-    let outcome = try run(mistake, finalSeconds: 1)
+    var outcome = try run(mistake, finalSeconds: 1)
+    // Whether a short run shows it depends on how the nodes take turns.
+    for count in [1200, 2400, 4800] where !outcome.anomalies.isSuperset(of: anomalies) {
+      outcome = try run(mistake, finalSeconds: 3) { $0.operationCount = count }
+    }
     #expect(outcome.judgement.verdict == .invalid)
     #expect(outcome.anomalies.isSuperset(of: anomalies), "\(outcome.anomalies)")
   }

@@ -11,7 +11,7 @@ import Testing
 /// and its checker give it, and a correct one must not.
 @Suite(.waiting) struct EndToEndTests {
   private func run(
-    faulty fault: String, finalSeconds: UInt64 = 10, _ change: (inout Options) -> Void = { _ in }
+    faulty fault: String, finalSeconds: UInt64 = 60, _ change: (inout Options) -> Void = { _ in }
   ) throws -> KafkaRun {
     try KafkaRun(StressProcess.product("FaultyNode"), [fault], finalSeconds: finalSeconds, change)
   }

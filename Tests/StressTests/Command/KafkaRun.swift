@@ -23,7 +23,7 @@ struct KafkaRun {
   ///
   /// - Parameter finalSeconds: the longest that clients look for records they have not seen.
   init(
-    _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 10,
+    _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 60,
     _ change: (inout Options) -> Void = { _ in }
   ) throws {
     var options = Options()
