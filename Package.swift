@@ -10,8 +10,11 @@ let strict: [SwiftSetting] = [
   .enableExperimentalFeature("SuppressedAssociatedTypes"),
   .treatAllWarnings(as: .error),
 ]
-let plain: [SwiftSetting] = [
-  .enableExperimentalFeature("SuppressedAssociatedTypes"), .treatAllWarnings(as: .error),
+let testing: [SwiftSetting] = [
+  .enableExperimentalFeature("SuppressedAssociatedTypes"),
+  .treatAllWarnings(as: .error),
+  // The compiler's checks of its own output take 7 % of the time that tests need to build.
+  .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
 ]
 
 let package = Package(
@@ -80,63 +83,63 @@ let package = Package(
 
     .target(
       name: "TestSupport", dependencies: ["Platform"], path: "Tests/TestSupport",
-      swiftSettings: plain),
+      swiftSettings: testing),
     .testTarget(
       name: "FastJSONTests", dependencies: ["FastJSON", "TestSupport"], exclude: ["Data"],
-      swiftSettings: plain),
+      swiftSettings: testing),
     .testTarget(
       name: "FastJSONCodingTests", dependencies: ["FastJSONCoding", "FastJSON", "TestSupport"],
-      swiftSettings: plain),
+      swiftSettings: testing),
     .testTarget(
       name: "MaelstromTests",
       dependencies: ["Maelstrom", "FastJSON", "LinePipeline", "Platform", "TestSupport"],
-      swiftSettings: plain),
+      swiftSettings: testing),
     .testTarget(
-      name: "LogStoreTests", dependencies: ["LogStore", "TestSupport"], swiftSettings: plain),
+      name: "LogStoreTests", dependencies: ["LogStore", "TestSupport"], swiftSettings: testing),
     .testTarget(
       name: "NodeTests",
       dependencies: [
         "Node", "CommandOptions", "Maelstrom", "FastJSON", "LinePipeline", "LogStore", "Platform",
         "TestSupport",
       ],
-      swiftSettings: plain),
+      swiftSettings: testing),
     .testTarget(
-      name: "PlatformTests", dependencies: ["Platform", "TestSupport"], swiftSettings: plain),
+      name: "PlatformTests", dependencies: ["Platform", "TestSupport"], swiftSettings: testing),
     .testTarget(
-      name: "CommandOptionsTests", dependencies: ["CommandOptions"], swiftSettings: plain),
+      name: "CommandOptionsTests", dependencies: ["CommandOptions"], swiftSettings: testing),
     .testTarget(
       name: "ChallengesTests",
       dependencies: [
         "Challenges", "Checking", "CommandOptions", "FastJSONCoding", "Maelstrom", "Platform",
         "TestSupport",
       ],
-      swiftSettings: plain),
+      swiftSettings: testing),
     .testTarget(
       name: "NodeServicesTests",
-      dependencies: ["NodeServices", "FastJSON", "Platform", "TestSupport"], swiftSettings: plain),
+      dependencies: ["NodeServices", "FastJSON", "Platform", "TestSupport"], swiftSettings: testing),
     .testTarget(
       name: "ClusterTests",
       dependencies: [
         "Cluster", "FastJSON", "FaultyNode", "NodeServices", "Platform", "TestSupport",
       ],
-      swiftSettings: plain),
+      swiftSettings: testing),
     .testTarget(
       name: "CheckingTests", dependencies: ["Checking", "FastJSON", "Platform", "TestSupport"],
-      swiftSettings: plain),
+      swiftSettings: testing),
     .testTarget(
       name: "MaelstromStoreTests",
       dependencies: ["MaelstromStore", "Checking", "FastJSON", "Platform", "TestSupport"],
-      swiftSettings: plain),
+      swiftSettings: testing),
     .executableTarget(
       name: "FaultyNode", dependencies: ["Platform"], path: "Tests/FaultyNode",
-      swiftSettings: plain),
+      swiftSettings: testing),
     .testTarget(
       name: "StressTests",
       dependencies: [
         "Stress", "Checking", "Cluster", "CommandOptions", "Driving", "FaultyNode",
         "Platform", "TestSupport",
       ],
-      swiftSettings: plain),
+      swiftSettings: testing),
   ]
 )
 
@@ -148,5 +151,5 @@ if Context.environment["BENCH"] != nil {
       dependencies: [
         "FastJSON", "FastJSONCoding", "LinePipeline", "LogStore", "Maelstrom", "Node",
       ],
-      path: "Benchmarks", swiftSettings: plain))
+      path: "Benchmarks", swiftSettings: testing))
 }
