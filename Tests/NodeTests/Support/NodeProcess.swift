@@ -146,8 +146,14 @@ final class NodeProcess {
 
   /// Stops reading replies, for good.
   func closeOutput() {
-    if output >= 0 { close(output) }
+    guard output >= 0 else { return }
+    let writer = Glibc.open("/proc/self/fd/\(output)", O_WRONLY | O_CLOEXEC)
+    close(output)
     output = -1
+    guard writer >= 0 else { return }
+    // A child that another test is starting may hold the pipe's reading end for a moment.
+    _ = wait(for: writer, POLLERR, until: .now + Self.patience)
+    close(writer)
   }
 
   // MARK: Reading
