@@ -1,9 +1,9 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
-// All that is under Sources is compiled with strict memory safety: whatever is unsafe carries the
-// word, and stands in the few files that argue for it. `Lifetimes` lets `JSONScanner` hold the span
-// that it reads; a package that uses the library needs no flag of its own.
+// Everything but the tests is compiled with strict memory safety, so each unsafe expression is
+// marked `unsafe`. `Lifetimes` lets `JSONScanner` hold the span that it reads; a package that uses
+// the library needs no flag of its own.
 let strict: [SwiftSetting] = [
   .strictMemorySafety(),
   .enableExperimentalFeature("Lifetimes"),
@@ -15,6 +15,123 @@ let testing: [SwiftSetting] = [
   .treatAllWarnings(as: .error),
   // The compiler's checks of its own output take 7 % of the time that tests need to build.
   .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
+]
+
+/// Returns a library or a program whose name is the last component of its folder.
+func module(
+  _ path: String, isProgram: Bool = false, uses dependencies: [Target.Dependency] = [],
+  settings: [SwiftSetting] = strict
+) -> Target {
+  let name: String = String(path.split(separator: "/").last!)
+  return isProgram
+    ? .executableTarget(name: name, dependencies: dependencies, path: path, swiftSettings: settings)
+    : .target(name: name, dependencies: dependencies, path: path, swiftSettings: settings)
+}
+
+/// Returns a test target whose name is the last component of its folder.
+func tests(_ path: String, use dependencies: [Target.Dependency], exclude: [String] = []) -> Target
+{
+  .testTarget(
+    name: String(path.split(separator: "/").last!), dependencies: dependencies, path: path,
+    exclude: exclude, swiftSettings: testing)
+}
+
+// The kafka node and its two building blocks.
+let core: [Target] = [
+  module("Sources/FastJSON", settings: strict + [.enableExperimentalFeature("BuiltinModule")]),
+  module("Sources/LogStore", uses: ["Platform"]),
+  module(
+    "Sources/Node", isProgram: true,
+    uses: ["CommandOptions", "FastJSON", "LinePipeline", "LogStore", "Platform"]),
+
+  tests("Tests/FastJSONTests", use: ["FastJSON", "TestSupport"], exclude: ["Data"]),
+  tests("Tests/LogStoreTests", use: ["LogStore", "TestSupport"]),
+  tests(
+    "Tests/NodeTests",
+    use: [
+      "Node", "CommandOptions", "Maelstrom", "FastJSON", "LinePipeline", "LogStore", "Platform",
+      "TestSupport",
+    ]),
+]
+
+// The other libraries that users import.
+let libraries: [Target] = [
+  module("Sources/Libraries/FastJSONCoding", uses: ["FastJSON"]),
+  module(
+    "Sources/Libraries/Maelstrom",
+    uses: ["FastJSON", "FastJSONCoding", "LinePipeline", "NodeServices", "Platform"]),
+
+  tests("Tests/Libraries/FastJSONCodingTests", use: ["FastJSONCoding", "FastJSON", "TestSupport"]),
+  tests(
+    "Tests/Libraries/MaelstromTests",
+    use: ["Maelstrom", "FastJSON", "LinePipeline", "Platform", "TestSupport"]),
+]
+
+// The test bench, `stress`. It knows nodes only by their pipes.
+let bench: [Target] = [
+  // Stress does not import Node. The dependency makes `swift run stress` build the default node.
+  module(
+    "Sources/Bench/Stress", isProgram: true,
+    uses: [
+      "Checking", "Cluster", "CommandOptions", "Driving", "FastJSON", "MaelstromStore", "Node",
+      "Platform",
+    ],
+    // Command lines and reports take milliseconds to run, and four times as long to compile if optimised.
+    settings: strict + [.unsafeFlags(["-Onone"])]),
+  module(
+    "Sources/Bench/Driving", uses: ["Checking", "Cluster", "FastJSON", "NodeServices", "Platform"]),
+  module("Sources/Bench/Cluster", uses: ["FastJSON", "NodeServices", "Platform"]),
+  module("Sources/Bench/Checking", uses: ["FastJSON", "NodeServices", "Platform"]),
+  module(
+    "Sources/Bench/MaelstromStore",
+    uses: ["Checking", "Cluster", "FastJSON", "Libc", "NodeServices", "Platform"]),
+
+  tests(
+    "Tests/Bench/StressTests",
+    use: [
+      "Stress", "Checking", "Cluster", "CommandOptions", "Driving", "FaultyNode", "Platform",
+      "TestSupport",
+    ]),
+  tests(
+    "Tests/Bench/ClusterTests",
+    use: ["Cluster", "FastJSON", "FaultyNode", "NodeServices", "Platform", "TestSupport"]),
+  tests("Tests/Bench/CheckingTests", use: ["Checking", "FastJSON", "Platform", "TestSupport"]),
+  tests(
+    "Tests/Bench/MaelstromStoreTests",
+    use: ["MaelstromStore", "Checking", "FastJSON", "Platform", "TestSupport"]),
+  module("Tests/Bench/FaultyNode", isProgram: true, uses: ["Platform"], settings: testing),
+]
+
+// Code that the groups above share. Users do not import it.
+let support: [Target] = [
+  module("Sources/Support/LinePipeline", uses: ["FastJSON", "Libc", "Platform"]),
+  module("Sources/Support/NodeServices", uses: ["FastJSON", "Platform"]),
+  module("Sources/Support/CommandOptions", uses: ["Platform"]),
+  module(
+    "Sources/Support/Platform",
+    uses: ["Libc", .target(name: "LinuxTimer", condition: .when(platforms: [.linux]))]),
+  module("Sources/Support/Libc", settings: []),
+  .systemLibrary(name: "LinuxTimer", path: "Sources/Support/LinuxTimer"),
+
+  tests(
+    "Tests/Support/NodeServicesTests", use: ["NodeServices", "FastJSON", "Platform", "TestSupport"]),
+  tests("Tests/Support/CommandOptionsTests", use: ["CommandOptions"]),
+  tests("Tests/Support/PlatformTests", use: ["Platform", "TestSupport"]),
+  module("Tests/TestSupport", uses: ["Platform"], settings: testing),
+]
+
+// Nodes for the other challenges, written with the Maelstrom library.
+let examples: [Target] = [
+  module(
+    "Examples/Challenges", isProgram: true,
+    uses: ["CommandOptions", "FastJSONCoding", "Maelstrom", "Platform"]),
+
+  tests(
+    "Tests/Examples/ChallengesTests",
+    use: [
+      "Challenges", "Checking", "CommandOptions", "FastJSONCoding", "Maelstrom", "Platform",
+      "TestSupport",
+    ]),
 ]
 
 let package = Package(
@@ -29,118 +146,7 @@ let package = Package(
     .library(name: "LogStore", targets: ["LogStore"]),
     .library(name: "Maelstrom", targets: ["Maelstrom"]),
   ],
-  targets: [
-    .target(
-      name: "FastJSON", swiftSettings: strict + [.enableExperimentalFeature("BuiltinModule")]),
-    .target(name: "FastJSONCoding", dependencies: ["FastJSON"], swiftSettings: strict),
-    .target(name: "Libc"),
-    .target(name: "LogStore", dependencies: ["Platform"], swiftSettings: strict),
-    .target(name: "NodeServices", dependencies: ["FastJSON", "Platform"], swiftSettings: strict),
-    .target(
-      name: "LinePipeline", dependencies: ["FastJSON", "Libc", "Platform"], swiftSettings: strict),
-    .target(
-      name: "Maelstrom",
-      dependencies: ["FastJSON", "FastJSONCoding", "LinePipeline", "NodeServices", "Platform"],
-      swiftSettings: strict),
-    .executableTarget(
-      name: "Node",
-      dependencies: ["CommandOptions", "FastJSON", "LinePipeline", "LogStore", "Platform"],
-      swiftSettings: strict),
-    .executableTarget(
-      name: "Challenges",
-      dependencies: ["CommandOptions", "FastJSONCoding", "Maelstrom", "Platform"],
-      swiftSettings: strict),
-    .systemLibrary(name: "LinuxTimer"),
-    .target(
-      name: "Platform",
-      dependencies: ["Libc", .target(name: "LinuxTimer", condition: .when(platforms: [.linux]))],
-      swiftSettings: strict),
-    .target(name: "CommandOptions", dependencies: ["Platform"], swiftSettings: strict),
-    .target(
-      name: "Cluster",
-      dependencies: [
-        "FastJSON", "NodeServices", "Platform",
-      ], swiftSettings: strict),
-    .target(
-      name: "Checking", dependencies: ["FastJSON", "NodeServices", "Platform"],
-      swiftSettings: strict),
-    .target(
-      name: "MaelstromStore",
-      dependencies: ["Checking", "Cluster", "FastJSON", "Libc", "NodeServices", "Platform"],
-      swiftSettings: strict),
-    .target(
-      name: "Driving",
-      dependencies: ["Checking", "Cluster", "FastJSON", "NodeServices", "Platform"],
-      swiftSettings: strict),
-    .executableTarget(
-      name: "Stress",
-      dependencies: [
-        "Checking", "Cluster", "CommandOptions", "Driving", "FastJSON", "MaelstromStore", "Node",
-        "Platform",
-      ],
-      // Command lines and reports take milliseconds to run, and four times as long to compile if optimised.
-      swiftSettings: strict + [.unsafeFlags(["-Onone"])]),
-
-    .target(
-      name: "TestSupport", dependencies: ["Platform"], path: "Tests/TestSupport",
-      swiftSettings: testing),
-    .testTarget(
-      name: "FastJSONTests", dependencies: ["FastJSON", "TestSupport"], exclude: ["Data"],
-      swiftSettings: testing),
-    .testTarget(
-      name: "FastJSONCodingTests", dependencies: ["FastJSONCoding", "FastJSON", "TestSupport"],
-      swiftSettings: testing),
-    .testTarget(
-      name: "MaelstromTests",
-      dependencies: ["Maelstrom", "FastJSON", "LinePipeline", "Platform", "TestSupport"],
-      swiftSettings: testing),
-    .testTarget(
-      name: "LogStoreTests", dependencies: ["LogStore", "TestSupport"], swiftSettings: testing),
-    .testTarget(
-      name: "NodeTests",
-      dependencies: [
-        "Node", "CommandOptions", "Maelstrom", "FastJSON", "LinePipeline", "LogStore", "Platform",
-        "TestSupport",
-      ],
-      swiftSettings: testing),
-    .testTarget(
-      name: "PlatformTests", dependencies: ["Platform", "TestSupport"], swiftSettings: testing),
-    .testTarget(
-      name: "CommandOptionsTests", dependencies: ["CommandOptions"], swiftSettings: testing),
-    .testTarget(
-      name: "ChallengesTests",
-      dependencies: [
-        "Challenges", "Checking", "CommandOptions", "FastJSONCoding", "Maelstrom", "Platform",
-        "TestSupport",
-      ],
-      swiftSettings: testing),
-    .testTarget(
-      name: "NodeServicesTests",
-      dependencies: ["NodeServices", "FastJSON", "Platform", "TestSupport"], swiftSettings: testing),
-    .testTarget(
-      name: "ClusterTests",
-      dependencies: [
-        "Cluster", "FastJSON", "FaultyNode", "NodeServices", "Platform", "TestSupport",
-      ],
-      swiftSettings: testing),
-    .testTarget(
-      name: "CheckingTests", dependencies: ["Checking", "FastJSON", "Platform", "TestSupport"],
-      swiftSettings: testing),
-    .testTarget(
-      name: "MaelstromStoreTests",
-      dependencies: ["MaelstromStore", "Checking", "FastJSON", "Platform", "TestSupport"],
-      swiftSettings: testing),
-    .executableTarget(
-      name: "FaultyNode", dependencies: ["Platform"], path: "Tests/FaultyNode",
-      swiftSettings: testing),
-    .testTarget(
-      name: "StressTests",
-      dependencies: [
-        "Stress", "Checking", "Cluster", "CommandOptions", "Driving", "FaultyNode",
-        "Platform", "TestSupport",
-      ],
-      swiftSettings: testing),
-  ]
+  targets: core + libraries + bench + support + examples
 )
 
 // `swift test` neither builds nor runs the benchmarks; scripts/bench asks for them.

@@ -7,7 +7,7 @@ import Testing
 /// The page on the services shows what they do: each line after → gets the line after ←.
 @Suite struct ServicesPageTests {
   private static let page = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .deletingLastPathComponent().deletingLastPathComponent()
+    .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
     .appendingPathComponent("docs/services.md")
 
   /// The members of a message, as they stand in it.

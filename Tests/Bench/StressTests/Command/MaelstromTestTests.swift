@@ -54,7 +54,7 @@ import Testing
   /// `scripts/maelstrom` runs the same challenges in Maelstrom.
   @Test func theScriptForMaelstromHasTheSame() throws {
     let script = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-      .appendingPathComponent("../../../scripts/maelstrom")
+      .appendingPathComponent("../../../../scripts/maelstrom")
     let rows = try String(contentsOf: script, encoding: .utf8).split(separator: "\n")
       .map { $0.split(separator: "|").map { $0.trimmingCharacters(in: .whitespaces) } }
       .filter { $0.count == 3 && $0[2].hasPrefix("-w ") }

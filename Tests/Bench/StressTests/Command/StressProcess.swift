@@ -22,7 +22,7 @@ enum StressProcess {
 
   /// The path of a file in Tests/Fixtures.
   static func fixture(_ name: String) -> String {
-    URL(fileURLWithPath: #filePath + "/../../../Fixtures/" + name).standardized.path
+    URL(fileURLWithPath: #filePath + "/../../../../Fixtures/" + name).standardized.path
   }
 
   /// When a signal is sent.
