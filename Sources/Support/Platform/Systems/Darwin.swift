@@ -59,6 +59,9 @@
     /// How many processors this process may use.
     package static var availableProcessorCount: Int { max(sysconf(_SC_NPROCESSORS_ONLN), 1) }
 
+    /// The resources of getrlimit(2) that make allocations fail.
+    static var addressSpaceResources: [Int32] { [RLIMIT_AS, RLIMIT_DATA] }
+
     /// The most memory that this process has had, in bytes.
     package static var peakMemoryByteCount: Int {
       var usage = rusage()

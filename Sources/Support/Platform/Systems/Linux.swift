@@ -113,6 +113,11 @@
       _ = unsafe unsafeBitCast(symbol, to: SetOption.self)(option.rawValue, value)
     }
 
+    /// The resources of getrlimit(2) that make allocations fail.
+    static var addressSpaceResources: [Int32] {
+      [Int32(RLIMIT_AS.rawValue), Int32(RLIMIT_DATA.rawValue)]
+    }
+
     /// The most memory that this process has had, in bytes.
     package static var peakMemoryByteCount: Int {
       var usage = rusage()

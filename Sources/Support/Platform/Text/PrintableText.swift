@@ -29,15 +29,21 @@ package enum PrintableText {
     return omitted == 0 ? text : text + "… (\(omitted) \(omitted == 1 ? "byte" : "bytes") more)"
   }
 
-  /// The same of bytes that are only lent.
+  /// Returns the printable form of borrowed bytes, cut after `byteCountMax` of them.
   package static func of(_ bytes: RawSpan, byteCountMax: Int = .max) -> String {
     // SAFETY: the buffer is not used after the span, which is alive.
     unsafe bytes.withUnsafeBytes { unsafe of($0, byteCountMax: byteCountMax) }
   }
 
-  /// The same of a text.
+  /// Returns the printable form of a string, cut after `byteCountMax` bytes.
   package static func of(_ text: String, byteCountMax: Int = .max) -> String {
     of(text.utf8, byteCountMax: byteCountMax)
+  }
+
+  /// Returns a text of several lines with everything escaped except its line feeds.
+  package static func ofLines(_ text: String) -> String {
+    text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+      .map { of($0) }.joined(separator: "\n")
   }
 
   /// Whether a character would not be seen as itself.
