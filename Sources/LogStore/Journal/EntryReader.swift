@@ -31,12 +31,12 @@ struct EntryReader {
       guard let isTaken = take(kind, body, into: &visitor) else {
         throw Failure(
           position: position,
-          reason: "an entry of kind \(kind.rawValue) is not what such an entry is")
+          reason: "malformed entry of kind \(kind.rawValue)")
       }
       guard isTaken else {
         throw Failure(
           position: position,
-          reason: "an entry of kind \(kind.rawValue) cannot follow upon those before it")
+          reason: "an entry of kind \(kind.rawValue) contradicts earlier entries")
       }
       position = end
     }

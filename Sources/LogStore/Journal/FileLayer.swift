@@ -25,6 +25,9 @@ protocol FileLayer: Sendable {
 
   func byteCount(of file: OpenFile) throws(FileFailure) -> Int
 
+  /// Whether the path of an open file still leads to that file, and the file has this size.
+  func isAtItsPath(_ file: OpenFile, byteCount: Int) throws(FileFailure) -> Bool
+
   /// Reads `count` bytes into `buffer` from `index` on; fewer only at the end of the file.
   ///
   /// - Precondition: `buffer` has `count` bytes from `index` on.
@@ -96,5 +99,10 @@ public struct FileFailure: Error, Equatable, Sendable {
     self.action = action
     self.path = path
     self.code = code
+  }
+
+  /// Creates the failure for a file that another program has removed, replaced or resized.
+  init(changed path: String) {
+    self.init("continue to use", path, code: ESTALE)
   }
 }

@@ -6,6 +6,7 @@
 // A frame is good if its header is valid, its number is the next, and its entries are complete and
 // match their checksum. The reader stops at a bad frame; `rest` then examines the bytes after it.
 
+import Libc
 import Platform
 
 /// A walk over the frames of one file.
@@ -147,6 +148,11 @@ struct FrameReader {
       window.replaceSubrange(0..<kept, with: window[index..<index + kept])
     }
     if count > window.count {
+      // An allocation that fails cannot be caught. The rest of the memory is left to the entries' visitor.
+      guard count <= MemoryLimit.byteCount / 4 else {
+        throw .system(FileFailure("read a frame of \(count) bytes from", file.path, code: ENOMEM))
+      }
+      window.reserveCapacity(count)
       window.append(contentsOf: repeatElement(0, count: count - window.count))
     }
     windowStart = start

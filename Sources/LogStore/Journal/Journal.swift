@@ -2,9 +2,10 @@
 //
 //     DIR/n0/0000000001.journal   │ frame 1 │ frame 2 │ … │ frame 812 │      whole, never touched again
 //     DIR/n0/0000000002.journal   │ frame 813 │ … │ frame 1090 │             the last one: appended to
+//     DIR/n0/newest-0000000002                                               empty; names the last file
 //     DIR/n0/lock                                                            held while it is open
 //
-// Durability rests on five rules:
+// Durability rests on six rules:
 //
 // 1. A frame is one write. It is not acknowledged before a sync that began after it has succeeded
 //    (`SyncPolicy.always`).
@@ -15,6 +16,8 @@
 // 4. Recovery rewrites and syncs the frames that may be in the page cache alone, and syncs the names.
 // 5. A failed sync is never repeated. The system may have dropped the bytes and let the next call
 //    succeed. So writing ends, and the process has to restart; rule 4 then covers those bytes.
+// 6. A frame is written only if the last file is still at its path and has the expected size. Writes to
+//    a file that was removed or replaced would succeed, but no restart would find them.
 //
 // We assume that a sector of 512 bytes is written atomically, and that a successful sync makes all
 // earlier writes durable.
@@ -30,6 +33,9 @@ import Synchronization
 ///
 /// Any number of threads may use it, but only one process. It stays open until `close`, or until its
 /// last reference is gone; a running sync holds a reference too.
+///
+/// The journal finds its files by their paths. If it was opened with a relative path, do not change the
+/// working directory before it is closed.
 public final class Journal: Sendable {
   /// When frames are made durable.
   public enum SyncPolicy: Equatable, Sendable {
@@ -108,12 +114,17 @@ public final class Journal: Sendable {
 
   deinit { release() }
 
+  /// Closes the files.
+  ///
+  /// This takes `syncing`, because a sync uses the last file's descriptor without holding `appending`.
   private func release() {
-    appending.withLock { state in
-      guard state.isOpen else { return }
-      state.isOpen = false
-      files.close(state.file)
-      files.close(lockFile)
+    syncing.withLock { _ in
+      appending.withLock { state in
+        guard state.isOpen else { return }
+        state.isOpen = false
+        files.close(state.file)
+        files.close(lockFile)
+      }
     }
   }
 }
@@ -187,10 +198,15 @@ extension Journal {
 
   /// Makes everything durable, says so in a last frame, and releases the journal's lock.
   ///
-  /// - Throws: the failure of a write or a sync; the journal is closed nevertheless.
+  /// - Throws: the failure of a write or a sync, or `notDurable` if a file of the journal was removed or
+  ///   replaced. The journal is closed nevertheless.
   public func close() throws(JournalError) {
     defer { release() }
     try makeDurable()
+    try appending.withLock { (state) throws(JournalError) in
+      try requireUsable(state)
+      do throws(FileFailure) { try checkAllFiles(state) } catch { throw .notDurable(error) }
+    }
     try vouchIfThereIsRoom()
   }
 
@@ -221,6 +237,7 @@ extension Journal {
   ) throws(JournalError) -> UInt64 {
     guard state.isOpen else { throw .closed }
     if let failure = state.failure { throw .notWritten(failure) }
+    do throws(FileFailure) { try checkLastFile(state) } catch { throw state.fail(error) }
     let number = state.lastNumber + 1
     let byteCount = batch.seal(
       number: number, durableNumber: state.durableNumber, marker: state.marker)
@@ -245,7 +262,7 @@ extension Journal {
   private func takeBack(_ failure: FileFailure, _ state: inout Appending) -> JournalError {
     do throws(FileFailure) {
       try files.truncate(state.file, to: state.position)
-      if failure.isForWantOfRoom {
+      if failure.isOutOfSpace {
         try files.sync(state.file)
         return .noRoom(failure)
       }
@@ -257,6 +274,21 @@ extension Journal {
 // MARK: Files
 
 extension Journal {
+  /// Throws if another program has removed, replaced or resized the last file.
+  private func checkLastFile(_ state: Appending) throws(FileFailure) {
+    guard try files.isAtItsPath(state.file, byteCount: state.position) else {
+      throw FileFailure(changed: state.file.path)
+    }
+  }
+
+  /// Throws if the last file was changed by another program, or if an earlier file is missing.
+  private func checkAllFiles(_ state: Appending) throws(FileFailure) {
+    try checkLastFile(state)
+    if let missing = JournalNames(try files.names(in: directory.path)).missingNumber {
+      throw FileFailure(changed: directory.filePath(missing))
+    }
+  }
+
   /// Makes the last file durable as a whole, and begins another.
   ///
   /// - Throws: `noRoom`, with all as it was, or `notWritten`.
@@ -265,6 +297,7 @@ extension Journal {
     if let failure = state.failure { throw .notWritten(failure) }
     do throws(FileFailure) {
       try files.sync(state.file)
+      try checkAllFiles(state)
     } catch {
       throw state.fail(error)
     }
@@ -276,12 +309,13 @@ extension Journal {
     do throws(FileFailure) {
       unnamed = try Self.makeUnnamedFile(files, directory, header)
     } catch {
-      throw error.isForWantOfRoom ? .noRoom(error) : state.fail(error)
+      throw error.isOutOfSpace ? .noRoom(error) : state.fail(error)
     }
     do throws(FileFailure) {
       let file = try Self.nameFile(unnamed, files, directory, header)
       files.close(state.file)
       state.file = file
+      try Self.recordNewestFile(header.fileNumber, files, directory)
     } catch {
       // The new file may have its name, so nothing may be written to the old one any more.
       throw state.fail(error)
@@ -321,5 +355,24 @@ extension Journal {
       throw error
     }
     return OpenFile(descriptor: file.descriptor, path: path)
+  }
+
+  /// Records the number of the last file in the name of an empty file, so that its loss is detected.
+  ///
+  /// The record is made after the file's own name is durable, so it never names a file that a power cut
+  /// can remove. A full disk is not an error: the journal is complete without the record.
+  static func recordNewestFile(
+    _ number: UInt64, _ files: any FileLayer, _ directory: JournalDirectory
+  ) throws(FileFailure) {
+    let recorded: [UInt64] = JournalNames(try files.names(in: directory.path)).recordedNumbers
+    guard recorded != [number] else { return }
+    do throws(FileFailure) {
+      files.close(try files.open(directory.newestPath(number), .writingOrCreating))
+    } catch {
+      guard error.isOutOfSpace else { throw error }
+      return
+    }
+    try files.syncDirectory(directory.path)
+    for older in recorded where older != number { try files.remove(directory.newestPath(older)) }
   }
 }

@@ -1,4 +1,4 @@
-/// The names of a journal's files: `DIR/OWNER/0000000001.journal` and so on, and `DIR/OWNER/lock`.
+/// The names of a journal's files: `DIR/OWNER/0000000001.journal` and so on.
 struct JournalDirectory: Equatable, Sendable {
   /// The directory in which each owner has one of its own.
   let parent: String
@@ -23,16 +23,33 @@ struct JournalDirectory: Equatable, Sendable {
   /// The temporary path of a file whose header is not durable yet.
   func unfinishedPath(_ number: UInt64) -> String { filePath(number) + Self.unfinishedSuffix }
 
+  /// The empty file whose name records the number of the last file.
+  func newestPath(_ number: UInt64) -> String { path + "/" + Self.newestName(number) }
+
   private static let suffix = ".journal"
-  static let unfinishedSuffix = ".new"
+  private static let unfinishedSuffix = ".new"
+  private static let newestPrefix: String = "newest-"
 
   static func fileName(_ number: UInt64) -> String { digits(number, 10, radix: 10) + suffix }
 
-  /// The number of the file with this name; nil if it is no journal's.
+  static func newestName(_ number: UInt64) -> String {
+    newestPrefix + digits(number, 10, radix: 10)
+  }
+
+  /// The number of the file with this name; nil if it is not a journal file.
   static func fileNumber(_ name: String) -> UInt64? {
-    guard name.hasSuffix(suffix) else { return nil }
-    guard let number = UInt64(name.dropLast(suffix.count)) else { return nil }
-    return fileName(number) == name ? number : nil
+    UInt64(name.dropLast(suffix.count)).flatMap { fileName($0) == name ? $0 : nil }
+  }
+
+  /// The number that a file of this name records as the newest; nil for any other name.
+  static func newestNumber(_ name: String) -> UInt64? {
+    UInt64(name.dropFirst(newestPrefix.count)).flatMap { newestName($0) == name ? $0 : nil }
+  }
+
+  /// Whether this is the temporary name of a journal file.
+  static func isUnfinished(_ name: String) -> Bool {
+    name.hasSuffix(unfinishedSuffix)
+      && fileNumber(String(name.dropLast(unfinishedSuffix.count))) != nil
   }
 
   /// A unique directory name for an owner.

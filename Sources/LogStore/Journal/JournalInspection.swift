@@ -6,8 +6,10 @@ public struct JournalInspection: Equatable, Sendable {
   public internal(set) var owner: [UInt8]?
   /// The files, in order.
   public internal(set) var files: [JournalFileReport] = []
-  /// The first number whose file is missing before the last file; nil if none is.
+  /// The lowest number whose file is missing; nil if none is.
   public internal(set) var missingFileNumber: UInt64?
+  /// The error that describes the missing file.
+  var missingFileError: JournalError?
 
   /// Size of all files in bytes.
   public var byteCount: Int { files.reduce(0) { $0 + $1.byteCount } }
@@ -22,11 +24,7 @@ public struct JournalInspection: Equatable, Sendable {
 
   /// Why opening the journal would be refused; nil if it would not.
   public var refusal: JournalError? {
-    if let missingFileNumber {
-      return .damaged(
-        file: path + "/" + JournalDirectory.fileName(missingFileNumber), position: 0,
-        reason: "the file is missing")
-    }
+    if let missingFileError { return missingFileError }
     for case .refused(let error) in files.lazy.map(\.state) { return error }
     return nil
   }
@@ -71,6 +69,7 @@ extension Journal {
     var inspection = JournalInspection(path: directory.path, owner: owner)
     let names = JournalNames(try asking(files.names(in: directory.path)))
     inspection.missingFileNumber = names.missingNumber
+    inspection.missingFileError = names.missingFileError(in: directory)
     var firstFrameNumber: UInt64? = 1
     for number in names.numbers {
       let file = try asking(files.open(directory.filePath(number), .reading))
@@ -99,7 +98,8 @@ extension Journal {
     return try asking(files.names(in: parent)).sorted().filter { name in
       // What cannot be read as a directory is no journal.
       let names = (try? files.names(in: JournalDirectory(in: parent, named: name).path)) ?? []
-      return names.contains("lock") || !JournalNames(names).numbers.isEmpty
+      let journal: JournalNames = JournalNames(names)
+      return names.contains("lock") || !journal.numbers.isEmpty || !journal.recordedNumbers.isEmpty
     }
   }
 

@@ -53,6 +53,7 @@ extension Journal {
     }
     let journal = Journal(
       files, directory, owner: owner, options, lockFile: lockFile, appending, recovery)
+    try asking(recordNewestFile(appending.fileNumber, files, directory))
     try journal.vouchIfThereIsRoom()
     if case .every(let interval) = options.syncPolicy {
       try asking(journal.startSyncing(every: interval))
@@ -82,9 +83,7 @@ extension Journal {
     _ recovery: inout JournalRecovery, into visitor: inout Visitor
   ) throws(JournalError) -> Appending {
     let names = JournalNames(try asking(files.names(in: directory.path)))
-    if let missing = names.missingNumber {
-      throw .damaged(file: directory.filePath(missing), position: 0, reason: "the file is missing")
-    }
+    if let error = names.missingFileError(in: directory) { throw error }
     var nextFrameNumber: UInt64 = 1
     for number in names.numbers.dropLast() {
       let file = try asking(files.open(directory.filePath(number), .reading))
@@ -177,23 +176,5 @@ extension JournalRecovery {
     frameCount += scan.report.frameCount
     counts += scan.report.counts
     byteCount += scan.end
-  }
-}
-
-/// The names in a journal's directory.
-struct JournalNames {
-  /// The numbers of the files, in order.
-  let numbers: [UInt64]
-  /// Names of files that never became complete.
-  let unfinished: [String]
-
-  init(_ names: [String]) {
-    numbers = names.compactMap(JournalDirectory.fileNumber).sorted()
-    unfinished = names.filter { $0.hasSuffix(JournalDirectory.unfinishedSuffix) }
-  }
-
-  /// The first number, from 1 on, that is missing before the last file.
-  var missingNumber: UInt64? {
-    numbers.indices.first { numbers[$0] != $0 + 1 }.map { UInt64($0 + 1) }
   }
 }

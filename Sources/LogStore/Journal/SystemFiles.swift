@@ -82,12 +82,25 @@ struct SystemFiles: FileLayer {
   }
 
   func byteCount(of file: OpenFile) throws(FileFailure) -> Int {
+    Int(try status(of: file).st_size)
+  }
+
+  func isAtItsPath(_ file: OpenFile, byteCount: Int) throws(FileFailure) -> Bool {
+    let open: stat = try status(of: file)
+    guard let named: stat = Paths.status(file.path) else {
+      if errno == ENOENT || errno == ENOTDIR { return false }
+      throw FileFailure("find", file.path, code: errno)
+    }
+    return named.st_dev == open.st_dev && named.st_ino == open.st_ino && open.st_size == byteCount
+  }
+
+  private func status(of file: OpenFile) throws(FileFailure) -> stat {
     var status = stat()
     // SAFETY: `status` lives through the call.
     guard unsafe fstat(file.descriptor, &status) == 0 else {
       throw FileFailure("ask for the size of", file.path, code: errno)
     }
-    return Int(status.st_size)
+    return status
   }
 
   func read(
@@ -138,9 +151,13 @@ extension FileFailure: CustomStringConvertible {
   /// A sentence such as `cannot open data/n0/lock: Permission denied`.
   public var description: String { "cannot \(action) \(path): \(reason)" }
 
-  /// The system's words for the error.
-  public var reason: String { SystemError.text(of: code) }
+  /// The description of the error number.
+  public var reason: String {
+    code == ESTALE
+      ? "the file was removed, replaced or changed while the journal was open"
+      : SystemError.text(of: code)
+  }
 
-  /// Whether there was no room: on the disk, in the user's share, or in a file.
-  var isForWantOfRoom: Bool { code == ENOSPC || code == EDQUOT || code == EFBIG }
+  /// Whether the disk was full, or a quota or the limit of a file's size was reached.
+  var isOutOfSpace: Bool { code == ENOSPC || code == EDQUOT || code == EFBIG }
 }

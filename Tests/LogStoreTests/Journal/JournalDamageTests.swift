@@ -145,7 +145,7 @@ import Testing
     for refused in entries.indices {
       let found = disk.recover(refusedIndex: refused)
       #expect(found.entries == Array(entries[..<refused]))
-      #expect("\(try #require(found.error))".contains("cannot follow upon those before it"))
+      #expect("\(try #require(found.error))".contains("contradicts earlier entries"))
     }
   }
 

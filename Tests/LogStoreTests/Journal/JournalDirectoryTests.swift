@@ -42,6 +42,7 @@ import Testing
     #expect(JournalNames(names).missingNumber == 2)
     #expect(JournalNames([]).missingNumber == nil)
     #expect(JournalNames([JournalDirectory.fileName(2)]).missingNumber == 1)
-    #expect(JournalNames(["x.new", "lock"]).unfinished == ["x.new"])
+    let own = "0000000002.journal.new"
+    #expect(JournalNames(["x.new", "2.journal.new", ".new", own, "lock"]).unfinished == [own])
   }
 }

@@ -21,6 +21,8 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
   /// Takes writes in pieces of so many bytes.
   var pieceByteCount = Int.max
   private(set) var syncCount = 0
+  /// Runs at the start of each sync of a file.
+  var beforeSync: () -> Void = {}
   private var openFiles: [Int32: Int] = [:]
   private var nextDescriptor: Int32 = 3
   private var lockedFiles: Set<Int> = []
@@ -197,6 +199,13 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     return disk.files[try index(file)].shown.count
   }
 
+  func isAtItsPath(_ file: OpenFile, byteCount: Int) throws(FileFailure) -> Bool {
+    // The mutations that leave a file with a wrong size are to be noticed by their consequences.
+    let index = try index(file)
+    return disk.shownNames[file.path] == .file(index)
+      && (mutation != nil || disk.files[index].shown.count == byteCount)
+  }
+
   func read(
     _ file: OpenFile, at position: Int, count: Int, into buffer: inout [UInt8], from index: Int
   ) throws(FileFailure) -> Int {
@@ -242,6 +251,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
   }
 
   func sync(_ file: OpenFile) throws(FileFailure) {
+    beforeSync()
     let index = try index(file)
     defer { record() }
     do throws(FileFailure) {
