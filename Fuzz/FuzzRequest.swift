@@ -4,7 +4,7 @@ import LinePipeline
 @testable import Node
 
 /// Requests are decoded as a naive reading of the line's tree understands them, by the general
-/// decoder and by the guesses.
+/// parser and by the fast paths.
 ///
 /// The input is the first line of a stream and what follows it. It is decoded behind another line,
 /// so that positions are not those of the line.
@@ -21,14 +21,15 @@ enum FuzzRequest: FuzzTarget {
     guard expected.agrees(with: decoded, of: line) else {
       return "general: \(decoded)\nnaive: \(expected)"
     }
-    let guesses = [
-      guessed(bytes, from: before.count), guessedInAnyOrder(bytes, from: before.count),
-      guessedAsKnown(bytes, from: before.count),
+    let results = [
+      parsedCanonical(bytes, from: before.count), parsedUnordered(bytes, from: before.count),
     ]
-    for guessed in guesses.compactMap(\.self) {
-      guard guessed.end == end + 1 else { return "a guess ends at \(guessed.end), not \(end + 1)" }
-      guard guessed.request == decoded else {
-        return "guess: \(guessed.request)\ngeneral: \(decoded)"
+    for result in results.compactMap(\.self) {
+      guard result.end == end + 1 else {
+        return "a fast path ends at \(result.end), not \(end + 1)"
+      }
+      guard result.request == decoded else {
+        return "fast path: \(result.request)\ngeneral: \(decoded)"
       }
     }
     return nil
@@ -85,42 +86,33 @@ private func decodedGenerally(_ bytes: [UInt8], from start: Int, to end: Int) ->
   let text = bytes.span.bytes
   var batch = RequestBatch()
   do throws(LineProblem) {
-    try RequestDecoder.decode(text.extracting(0..<end), from: start, into: &batch)
+    try GeneralRequestParser.parse(text.extracting(0..<end), from: start, into: &batch)
     return seen(batch, bytes)
   } catch {
     return .dropped(error)
   }
 }
 
-private func guessed(_ bytes: [UInt8], from start: Int) -> (request: SeenRequest, end: Int)? {
-  var guess = RequestGuess()
+private func parsedCanonical(_ bytes: [UInt8], from start: Int) -> (request: SeenRequest, end: Int)?
+{
+  var parser = CanonicalRequestParser()
   let first = decoded(bytes) {
-    guess.decode($0, from: start, lineByteCountMax: bytes.count, into: &$1)
+    parser.parse($0, from: start, lineByteCountMax: bytes.count, into: &$1)
   }
-  // What the guess remembers of the line changes nothing when it reads it again.
+  // What the parser remembers of the line changes nothing when it reads it again.
   let again = decoded(bytes) {
-    guess.decode($0, from: start, lineByteCountMax: bytes.count, into: &$1)
+    parser.parse($0, from: start, lineByteCountMax: bytes.count, into: &$1)
   }
-  precondition(first?.request == again?.request && first?.end == again?.end, "guessed otherwise")
+  precondition(
+    first?.request == again?.request && first?.end == again?.end, "the second parse differs")
   return first
 }
 
-private func guessedInAnyOrder(
+private func parsedUnordered(
   _ bytes: [UInt8], from start: Int
 ) -> (request: SeenRequest, end: Int)? {
-  var guess = UnorderedRequestGuess()
-  return decoded(bytes) {
-    guess.decode($0, from: start, lineByteCountMax: bytes.count, into: &$1)
-  }
-}
-
-/// What is made of a line that is like one of those that `knowing` has learnt.
-private func guessedAsKnown(
-  _ bytes: [UInt8], from start: Int
-) -> (request: SeenRequest, end: Int)? {
-  var guess = knowing
-  return decoded(bytes) {
-    guess.decode($0, from: start, lineByteCountMax: bytes.count, into: &$1)
+  decoded(bytes) {
+    UnorderedRequestParser.parse($0, from: start, lineByteCountMax: bytes.count, into: &$1)
   }
 }
 
@@ -132,16 +124,6 @@ private func decoded(
   let end = decode(bytes.span.bytes, &batch)
   return end.map { (seen(batch, bytes), $0) }
 }
-
-private let knowing: KnownRequestGuess = {
-  var guess = KnownRequestGuess()
-  for line in [
-    #"{"src":"c2","dest":"n0","body":{"type":"send","msg_id":2,"key":"5","msg":1}}"#,
-    #"{"id":6,"src":"c3","dest":"n0","body":{"offsets":{"5":0},"type":"poll","msg_id":7}}"#,
-    #"{"id":6,"src":"c3","dest":"n0","body":{"keys":["5"],"type":"list_committed_offsets","msg_id":7}}"#,
-  ] { guess.learn(Array("\(line)\n".utf8).span.bytes) }
-  return guess
-}()
 
 private func seen(_ batch: borrowing RequestBatch, _ bytes: [UInt8]) -> SeenRequest {
   precondition(batch.requests.count == 1, "a line is one request")

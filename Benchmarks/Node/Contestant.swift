@@ -25,7 +25,7 @@ extension Contestant where Self: ~Copyable {
 /// The node of this package: the parts that the pipeline puts together, without the descriptors.
 struct ServedNode: Contestant, ~Copyable {
   private var node = KafkaNode(logs: Logs(), pollByteCountMax: Options().pollByteCountMax)
-  private var decoder = KafkaDecoder(lineByteCountMax: .max)
+  private var parser = RequestParser(lineByteCountMax: .max)
   private var batch = RequestBatch()
   private var outbox = Outbox()
 
@@ -37,14 +37,14 @@ struct ServedNode: Contestant, ~Copyable {
     while position < bytes.byteCount {
       batch.removeAll()
       var dropped: LineProblem?
-      position = decoder.decode(
+      position = parser.parse(
         bytes, from: position, to: bytes.byteCount, atMost: 256, into: &batch
       ) { problem, _ in dropped = problem }
       if let dropped { throw dropped }
       var index = 0
       while index < batch.count {
-        index = node.serve(batch, from: index, of: bytes, into: &outbox)
-        try handOut(outbox.lent.joined(with: outbox.lines.bytes).span.bytes)
+        index = node.execute(batch, from: index, of: bytes, into: &outbox)
+        try handOut(outbox.borrowed.joined(with: outbox.lines.bytes).span.bytes)
         outbox.removeLines()
       }
     }

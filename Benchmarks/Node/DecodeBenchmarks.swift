@@ -5,7 +5,7 @@ import XCTest
 @testable import LinePipeline
 @testable import Node
 
-/// Reading requests alone: the guess, the general decoder, and Foundation, on a line of each kind and on the
+/// Reading requests alone: the fast path, the general parser, and Foundation, on a line of each kind and on the
 /// lines of each kind of traffic, which differ from line to line.
 final class DecodeBenchmarks: NodeBenchmark {
   private static let lines = [
@@ -44,13 +44,13 @@ final class DecodeBenchmarks: NodeBenchmark {
       let text = Array("\(line)\n".utf8)
       let padded = text + slack
       let data = Data(line.utf8)
-      var guess = RequestGuess()
+      var parser = CanonicalRequestParser()
       var batch = RequestBatch()
       var decodedCount = 0
-      let guessed = Self.time(count) {
+      let fast = Self.time(count) {
         for _ in 0..<count {
           batch.removeAll()
-          let end = guess.decode(
+          let end = parser.parse(
             padded.span.bytes, from: 0, lineByteCountMax: .max, into: &batch)
           if end == text.count { decodedCount += batch.requests.count }
         }
@@ -58,7 +58,7 @@ final class DecodeBenchmarks: NodeBenchmark {
       let read = try Self.time(count) {
         for _ in 0..<count {
           batch.removeAll()
-          try RequestDecoder.decode(
+          try GeneralRequestParser.parse(
             text.span.bytes.extracting(0..<text.count - 1), from: 0, into: &batch)
           decodedCount += batch.requests.count
         }
@@ -72,7 +72,7 @@ final class DecodeBenchmarks: NodeBenchmark {
       let runs = Self.isFull ? 3 : 1
       XCTAssertEqual(decodedCount, 2 * runs * count + count / 10)
       Self.report(
-        name, "lines \(count)  bytes \(text.count)  decoded \(decodedCount)", ours: guessed,
+        name, "lines \(count)  bytes \(text.count)  decoded \(decodedCount)", ours: fast,
         others: [("general", read), ("JSONSerialization", parsed)])
     }
   }
@@ -88,10 +88,10 @@ final class DecodeBenchmarks: NodeBenchmark {
     let padded = text + slack
     let lines = text.split(separator: LineFeed.byte)
     var requestCount = 0
-    let guessed = Self.time(lines.count) {
-      var guess = RequestGuess()
+    let fast = Self.time(lines.count) {
+      var parser = CanonicalRequestParser()
       requestCount = Self.decode(text) { start, batch in
-        guess.decode(padded.span.bytes, from: start, lineByteCountMax: .max, into: &batch)
+        parser.parse(padded.span.bytes, from: start, lineByteCountMax: .max, into: &batch)
       }
     }
     // All but the first, which is the init.
@@ -100,7 +100,7 @@ final class DecodeBenchmarks: NodeBenchmark {
       requestCount = Self.decode(text) { start, batch in
         guard let end = LineFeed.firstPosition(in: text.span.bytes, from: start) else { return nil }
         let line = text.span.bytes.extracting(0..<end)
-        guard (try? RequestDecoder.decode(line, from: start, into: &batch)) != nil else {
+        guard (try? GeneralRequestParser.parse(line, from: start, into: &batch)) != nil else {
           return nil
         }
         return end + 1
@@ -118,7 +118,7 @@ final class DecodeBenchmarks: NodeBenchmark {
     XCTAssertEqual(objectCount, some.count)
     Self.report(
       "decode \(profile)", "lines \(lines.count)  bytes \(text.count)  decoded \(requestCount)",
-      ours: guessed, others: [("general", read), ("JSONSerialization", parsed)])
+      ours: fast, others: [("general", read), ("JSONSerialization", parsed)])
   }
 
   /// Decodes all lines in batches, and leaves out those that `decode` says nil to.

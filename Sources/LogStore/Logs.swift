@@ -1,7 +1,8 @@
 /// All logs by their keys, for any number of threads.
 ///
-/// One lock protects the whole table. Any number of threads may read at once, or one may write. While the lock is
-/// held, bytes are copied in memory and nothing else is done. Do not call the same `Logs` within `read` or `write`.
+/// One lock protects the whole table. Any number of threads may read at once, or one may write. The methods for
+/// single operations only search, allocate and copy under the lock. `read` and `write` hold it for as long as
+/// their closure runs; do not call the same `Logs` from that closure.
 public final class Logs: Sendable {
   @usableFromInline let lock = ReaderWriterLock()
   // SAFETY: the lock orders all access to the table, so neither the compiler nor the run time need to.

@@ -32,10 +32,10 @@ func serve(_ options: Options) -> Int32 {
     node, schedule: schedule, unreadByteCount: { host.unreadByteCount })
   let pipeline = Pipeline(service, on: host, options.pipeline)
   if !options.isQuiet {
-    host.say("version \(PackageVersion.text) reads requests from standard input")
+    host.report("version \(PackageVersion.text) reads requests from standard input")
   }
   guard let problem = pipeline.run().problem else { return EXIT_SUCCESS }
-  if !options.isQuiet { host.say(problem) }
+  if !options.isQuiet { host.report(problem) }
   return EXIT_FAILURE
 }
 

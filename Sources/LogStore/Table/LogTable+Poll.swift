@@ -78,10 +78,16 @@ extension LogTable {
   /// Whether bytes that a poll of this log has just handed out will neither move nor change.
   ///
   /// That holds in sealed segments and in an open one of full size, for as long as the table lives.
-  public func isSettled(_ bytes: RawSpan, of log: LogIndex) -> Bool {
+  public func isPinned(_ bytes: RawSpan, of log: LogIndex) -> Bool {
     let byteCount = logs[log.index].open.block.byteCount
     return byteCount >= Segment.largestByteCount
       || logs[log.index].open.block.bytes(from: 0, to: byteCount).byteOffsets(of: bytes) == nil
+  }
+
+  /// Whether bytes that a poll of this log has just handed out will neither move nor change; the former name
+  /// of `isPinned(_:of:)`.
+  public func isSettled(_ bytes: RawSpan, of log: LogIndex) -> Bool {
+    isPinned(bytes, of: log)
   }
 
   /// `forEachRange` for a poll that begins in a sealed segment.

@@ -4,7 +4,7 @@ import LinePipeline
 import Platform
 
 // A node with a journal opens it before it answers `init`. It notes each change of the logs in the outbox's
-// ledger, which the pipeline writes before the replies.
+// pending writes, which the pipeline persists before the replies.
 //
 // A record is in the logs before it is in the journal, so a poll may find it early. But replies leave in
 // order, so the poll's reply also waits until the record is kept. If the journal fails, the node ends.
@@ -66,19 +66,19 @@ extension KafkaNode {
     self.journal = journal
   }
 
-  /// Runs `body`, and moves its journal entries into the outbox's ledger if there are lines to write.
+  /// Runs `body`, and moves its journal entries into the pending writes if there are lines to write.
   ///
   /// Otherwise the entries wait, so messages of peers are written to the journal once before they are
-  /// acknowledged, not one by one. Either the node's batch or the ledger's is always empty.
-  mutating func noting<Result>(
+  /// acknowledged, not one by one. Either the node's batch or the pending one is always empty.
+  mutating func withJournal<Result>(
     in outbox: inout Outbox, _ body: (inout KafkaNode, inout Outbox) -> Result
   ) -> Result {
     guard let journal else { return body(&self, &outbox) }
-    let ledger = outbox.ledger as? JournalLedger ?? JournalLedger(journal)
-    outbox.ledger = ledger
-    if !ledger.batch.isEmpty { exchangeEntries(with: &ledger.batch) }
+    let pending = outbox.pendingWrites as? PendingJournalWrites ?? PendingJournalWrites(journal)
+    outbox.pendingWrites = pending
+    if !pending.batch.isEmpty { exchangeEntries(with: &pending.batch) }
     let result = body(&self, &outbox)
-    if outbox.lines.count > 0 { exchangeEntries(with: &ledger.batch) }
+    if outbox.lines.count > 0 { exchangeEntries(with: &pending.batch) }
     return result
   }
 

@@ -4,7 +4,7 @@ import LinePipeline
 import Platform
 
 // In a cluster, a record gets an offset from this node's share and waits until it can be polled, commits are
-// passed on (`Replicating`), and messages of peers are served. Polls and lists work as on a single node,
+// passed on (`Storage.replicated`), and messages of peers are served. Polls and lists work as on a single node,
 // since the logs hold exactly the visible records.
 
 extension KafkaNode {
@@ -110,7 +110,7 @@ extension KafkaNode {
   /// Sends the messages that are due to other nodes.
   mutating func tick(at now: Instant, into outbox: inout Outbox) {
     guard nextDeadline.map({ $0 <= now }) ?? false else { return }
-    noting(in: &outbox) { node, outbox in
+    withJournal(in: &outbox) { node, outbox in
       node.logs.read { table in node.replica?.tick(at: now, of: table, into: &outbox.lines) }
     }
   }

@@ -1,38 +1,78 @@
 import FastJSON
-import LogStore
 import LinePipeline
+import LogStore
 import Platform
 
-/// Serves requests: Maelstrom's kafka workload (`doc/workloads.md`, § Kafka) over `Logs`.
+// The plain algorithm of the node:
+//
+//     for line in standard input:                                      frame    LineFramer
+//       request = parse(line)                                          parse    RequestParser
+//       switch request.type:                                           execute  KafkaNode
+//         send:    lock exclusively; offset = logs[key].append(msg)
+//         commit:  lock exclusively; logs[key].committed = max(itself, offset), for each key
+//         poll:    lock shared; search logs[key] for offset, take the records from there, for each key
+//         list:    lock shared; take logs[key].committed, for each key
+//       reply = JSON of the result                                     emit     Reply.swift
+//       if there is a journal: persist the changes                              PendingJournalWrites
+//       print(reply)                                                   write    Worker
+//
+// The optimisations, and why each leaves the replies unchanged:
+//
+// 1. Batches. Each step handles all lines of one read, up to 256 at a time, before the next step begins.
+//    Requests still execute one by one in their order of arrival, and no reply waits for further input.
+// 2. No copies. A `Request` holds positions in the input buffer, which stays unchanged until its replies
+//    are emitted. Payloads, client names and message IDs are validated once and then copied verbatim.
+// 3. Fast paths. `RequestParser` first matches a line against Maelstrom's exact form. A fast path accepts a
+//    subset of what the general parser accepts, with the same result; any other line goes to that parser.
+// 4. One lock acquisition per run. Consecutive writes share one exclusive section, and consecutive reads one
+//    shared section. Other threads see the logs between two requests, never within one.
+// 5. Records in wire form. A log stores `[offset,payload],`, so a poll is one search and one copy. Replies
+//    are emitted under the lock, because an append may move the bytes that a poll has found.
+// 6. Borrowed records. A long range of records is not copied but passed to writev(2), after the lock is
+//    released. This is done only for pinned bytes, which never move or change while the logs exist.
+// 7. A second thread. Under load it reads and parses the next block meanwhile. Parsing shares no state, and
+//    tickets keep executing, persisting and writing in order.
+
+/// Executes the requests of Maelstrom's kafka workload (`doc/workloads.md`, § Kafka) on `Logs`.
 ///
-/// Bytes in, bytes out: it decides and answers, and does no input or output. The semantics that the
-/// workload leaves open:
+/// Its only input and output is the journal, which it opens at `init` and closes at the end. It decides what
+/// the workload leaves open as follows:
 ///
-/// - Offsets of a key begin at 0 and have no holes.
-/// - A poll returns all records from the offset asked for on that the limit of bytes for a reply has
-///   room for, key by key in the order of the request, and the first record of all whatever its size;
-///   what did not fit is there for the next poll. An offset before the first reads from the start.
-///   A key without records there, or room for none, is left out.
-/// - A committed offset only moves forward, and is kept also for a key without a log.
+/// - The offsets of a key begin at 0. On a single node they are consecutive; in a cluster they have gaps.
+/// - A poll returns the records from the requested offset on, key by key in the order of the request, until
+///   the reply reaches its size limit. The first record is returned whatever its size. An offset before
+///   the first record reads from the start. A key without records in the reply is omitted.
+/// - A committed offset only moves forward, and is stored even for a key without records.
 /// - A second `init` is answered and changes nothing.
 struct KafkaNode: ~Copyable {
-  /// The logs; others that hold them see them between two exclusive sections, never within one.
+  /// Where sends and commits are stored.
+  enum Storage {
+    case inMemory
+    /// In memory and in the journal.
+    case journaled
+    /// By the replica, which also passes them to the other nodes, and to the journal if there is one.
+    case replicated
+  }
+
+  /// The most requests under one acquisition of the lock; it bounds how long another thread waits.
+  static var runRequestCountMax: Int { 256 }
+
   let logs: Logs
   var counts = RequestCounts()
-  /// How many bytes of records a reply to a poll may hold, if its first record is not longer.
+  /// The limit for the bytes of records in a reply to a poll; its first record may exceed it.
   let pollByteCountMax: Int
-  /// Whether `init` has come, and named no other node.
-  private(set) var isAlone = false
+  /// Nil before `init`.
+  private(set) var storage: Storage?
   /// Nil before `init`, and if the logs are only in memory.
   var journal: Journal?
-  /// Journal entries that are not in an outbox's ledger yet.
+  /// Journal entries that have not been moved to an outbox yet.
   var entries = JournalBatch()
   /// Nil if the logs are only in memory.
   private let journalOptions: JournalOptions?
   /// The node's part in a cluster; nil before `init`, and if there is no other node.
   var replica: Replica?
   let clusterOptions: ClusterOptions
-  /// The node's own name in replies; empty before `init`.
+  /// The beginning of every reply; empty before `init`.
   var opening = ReplyOpening()
   private let anchor = Anchor()
 
@@ -46,179 +86,70 @@ struct KafkaNode: ~Copyable {
     clusterOptions = cluster
   }
 
-  /// How many requests are served in one exclusive section: it bounds how long a reader waits.
-  static let sectionRequestCountMax = 256
+  /// Whether `init` has come and named no other node.
+  var isAlone: Bool { storage == .inMemory || storage == .journaled }
 
-  /// Serves messages of a batch from the one at `index` on, in order, in one exclusive section of the
-  /// logs: as many as a section may have, or until the outbox is full.
+  /// Executes at least one message of a batch, in order from `index` on, and emits the replies.
   ///
-  /// - Parameters:
-  ///   - text: what the batch was decoded from.
-  ///   - outbox: where the replies are added, one line for each request, or a word that it has none.
-  /// - Returns: the index of the first message that was not served.
+  /// - Parameter text: the text that the batch was parsed from.
+  /// - Returns: the index of the first message that was not executed.
   @inline(__always)
-  mutating func serve(
-    _ batch: borrowing RequestBatch, from index: Int, of text: RawSpan,
-    into outbox: inout Outbox
+  mutating func execute(
+    _ batch: borrowing RequestBatch, from index: Int, of text: RawSpan, into outbox: inout Outbox
   ) -> Int {
-    if isAlone, journal == nil {
-      return serve(
-        batch, from: index, to: batch.requests.count, of: text, into: &outbox, by: Appending.self)
-    }
-    return serveAndNote(batch, from: index, of: text, into: &outbox)
+    guard storage == .inMemory else { return dispatch(batch, from: index, of: text, into: &outbox) }
+    // With a constant argument the compiler removes the journal and the cluster from this copy of the loop.
+    return executeRuns(
+      from: index, to: batch.count, RequestContext(batch, text), .inMemory, into: &outbox)
   }
 
-  /// Serves messages with a journal, in a cluster, or before `init`.
-  ///
-  /// This is not inlined: the usual node would set up its stack frame at each call.
+  /// Handles what `execute` does not: `init`, the journal, and the messages of other nodes.
   @inline(never)
-  private mutating func serveAndNote(
-    _ batch: borrowing RequestBatch, from index: Int, of text: RawSpan,
-    into outbox: inout Outbox
+  private mutating func dispatch(
+    _ batch: borrowing RequestBatch, from index: Int, of text: RawSpan, into outbox: inout Outbox
   ) -> Int {
-    let end = batch.requests.count
-    return noting(in: &outbox) { node, outbox in
-      if node.isAlone {
-        return node.serve(batch, from: index, to: end, of: text, into: &outbox, by: Noting.self)
+    guard let storage else {
+      initializeOrRefuse(batch.requests[index], text, into: &outbox)
+      return index + 1
+    }
+    return withJournal(in: &outbox) { node, outbox in
+      var end: Int = batch.count
+      if storage == .replicated {
+        if node.servePeer(batch, index, of: text, into: &outbox) { return index + 1 }
+        end = (index + 1..<end).first { batch.requests[$0].mayBeFromPeer } ?? end
       }
-      guard node.replica != nil else {
-        node.serveBeforeInit(batch.requests[index], text, into: &outbox)
-        return index + 1
-      }
-      if node.servePeer(batch, index, of: text, into: &outbox) { return index + 1 }
-      let next = (index + 1..<end).first { batch.requests[$0].mayBeFromPeer } ?? end
-      let served = node.serve(
-        batch, from: index, to: next, of: text, into: &outbox, by: Replicating.self)
-      node.replica?.countRequests(served - index)
-      return served
+      let next: Int = node.executeRuns(
+        from: index, to: end, RequestContext(batch, text), storage, into: &outbox)
+      node.replica?.countRequests(next - index)
+      return next
     }
   }
 
-  /// Serves requests of clients, at least one and as many as a section may have.
+  /// Executes requests of clients: each run of writes under the exclusive lock, and each run of other
+  /// requests under the shared lock.
   ///
-  /// - Returns: the index of the first that was not served.
+  /// - Returns: the index of the first request that was not executed.
   @inline(__always)
-  private mutating func serve<Keeper: RecordKeeper>(
-    _ batch: borrowing RequestBatch, from index: Int, to end: Int,
-    of text: RawSpan,
-    into outbox: inout Outbox, by keeper: Keeper.Type
+  private mutating func executeRuns(
+    from start: Int, to end: Int, _ context: RequestContext, _ storage: Storage,
+    into outbox: inout Outbox
   ) -> Int {
-    let logs = logs
-    return serve(
-      batch, from: index, to: end, of: text, in: &logs.lockedTable, into: &outbox, by: keeper)
-  }
-
-  @inline(__always)
-  private mutating func serve<Keeper: RecordKeeper>(
-    _ batch: borrowing RequestBatch, from index: Int, to end: Int,
-    of text: RawSpan,
-    in table: inout LogTable, into outbox: inout Outbox, by keeper: Keeper.Type
-  ) -> Int {
-    var index = index
+    let logs: Logs = logs
+    let end: Int = min(end, start &+ Self.runRequestCountMax)
+    var index: Int = start
     repeat {
-      serve(
-        index, of: batch, text, &table, into: &outbox.lines, lending: &outbox.lent, by: keeper)
-      index &+= 1
-    } while index < end && index % Self.sectionRequestCountMax != 0 && !outbox.isFull
+      if context.requests[index].isWrite {
+        executeWrites(
+          from: &index, to: end, context, storage, in: &logs.lockedTable, into: &outbox)
+      } else {
+        executeReads(from: &index, to: end, context, in: logs.lockedTable, into: &outbox)
+      }
+    } while index < end && !outbox.isFull
     return index
   }
 
-  @inline(__always)
-  private mutating func serve<Keeper: RecordKeeper>(
-    _ index: Int, of batch: borrowing RequestBatch, _ text: RawSpan,
-    _ table: inout LogTable, into replies: inout JSONEmitter, lending lent: inout LentBytes,
-    by keeper: Keeper.Type
-  ) {
-    let request = batch.requests[index]
-    switch request.operation {
-    case .send(let key, let payload):
-      do throws(Refusal) {
-        let appended = try Keeper.append(
-          text.extracting(payload.slice), to: key, of: batch, text, in: &table, of: &self)
-        counts.sends &+= 1
-        replies.reply(to: request, of: text, from: opening.bytes) { run in
-          run.sendOk(appended)
-        }
-      } catch {
-        Self.refuse(request, error, text, from: opening, into: &replies, &counts)
-      }
-    case .poll(let entries):
-      counts.polls &+= 1
-      replies.beginReply(
-        to: request, of: text, from: opening.bytes,
-        "\",\"body\":{\"type\":\"poll_ok\",\"msgs\":{")
-      emitRecords(entries, of: batch, text, table, into: &replies, lending: &lent)
-      replies.literal(UInt8(ascii: "}"))
-      replies.endReply(to: request, of: text)
-    case .commitOffsets(let entries):
-      counts.commits &+= 1
-      for index in entries.indices {
-        let entry = batch.entries[index]
-        Keeper.commit(
-          Offset(entry.offset), of: entry.key, of: batch, text, in: &table, of: &self)
-      }
-      replies.reply(to: request, of: text, from: opening.bytes) { run in
-        run.literal("\",\"body\":{\"type\":\"commit_offsets_ok\"")
-      }
-    case .listCommittedOffsets, .initialize, .refuse, .replicate:
-      Self.serveRareKind(
-        index, of: batch, text, table, from: opening, into: &replies, &counts)
-    }
-  }
-
-  /// Serves the rare kinds of request, outside the hot loop.
-  ///
-  /// It is static, because the compiler retains the logs around each call that may change the node.
-  @inline(never)
-  private static func serveRareKind(
-    _ index: Int, of batch: borrowing RequestBatch, _ text: RawSpan,
-    _ table: borrowing LogTable, from opening: borrowing ReplyOpening,
-    into replies: inout JSONEmitter,
-    _ counts: inout RequestCounts
-  ) {
-    let request = batch.requests[index]
-    switch request.operation {
-    case .send, .poll, .commitOffsets: preconditionFailure("these are served elsewhere")
-    case .listCommittedOffsets(let entries):
-      counts.lists &+= 1
-      replies.beginReply(
-        to: request, of: text, from: opening.bytes,
-        "\",\"body\":{\"type\":\"list_committed_offsets_ok\",\"offsets\":{")
-      emitCommittedOffsets(entries, of: batch, text, table, into: &replies)
-      replies.literal(UInt8(ascii: "}"))
-      replies.endReply(to: request, of: text)
-    case .initialize:
-      counts.inits &+= 1
-      emitInitOk(to: request, text, from: opening, into: &replies)
-    case .refuse(let refusal):
-      refuse(request, refusal, text, from: opening, into: &replies, &counts)
-    case .replicate(_, let type):
-      // This node knows of no others.
-      refuse(
-        request, .unknownType(type.slice), text, from: opening, into: &replies, &counts)
-    }
-  }
-
-  private static func refuse(
-    _ request: Request, _ refusal: Refusal, _ text: RawSpan, from opening: borrowing ReplyOpening,
-    into replies: inout JSONEmitter, _ counts: inout RequestCounts
-  ) {
-    counts.errors &+= 1
-    refusal.emitReply(to: request, of: text, from: opening.bytes, into: &replies)
-  }
-
-  private static func emitInitOk(
-    to request: Request, _ text: RawSpan, from opening: borrowing ReplyOpening,
-    into replies: inout JSONEmitter
-  ) {
-    replies.beginReply(
-      to: request, of: text, from: opening.bytes, "\",\"body\":{\"type\":\"init_ok\"")
-    replies.endReply(to: request, of: text)
-  }
-
-  /// Takes the node's name from `init`, and refuses everything else.
-  @inline(never)
-  private mutating func serveBeforeInit(
+  /// Takes the node's name from `init`, and refuses every other request.
+  private mutating func initializeOrRefuse(
     _ request: Request, _ text: RawSpan, into outbox: inout Outbox
   ) {
     if case .initialize(let nodeID, let nodeIDs) = request.operation {
@@ -234,12 +165,12 @@ struct KafkaNode: ~Copyable {
           return
         }
       }
-      isAlone = replica == nil
+      storage = replica != nil ? .replicated : journal != nil ? .journaled : .inMemory
       opening = ReplyOpening(nodeID: text.extracting(nodeID.slice))
-      Self.emitInitOk(to: request, text, from: opening, into: &outbox.lines)
+      outbox.lines.emitInitOk(to: request, of: text, from: opening.bytes)
       return
     }
-    // The node does not know its name; the client does, if it has said it.
+    // The node has no name yet, so it answers under the request's `dest`.
     guard request.destination.count > 0 else {
       outbox.dropped.append((.noDestinationBeforeInit, request.source.start))
       return
@@ -248,28 +179,6 @@ struct KafkaNode: ~Copyable {
     let named = ReplyOpening(nodeID: text.extracting(request.destination))
     let refusal: Refusal =
       if case .refuse(let reason) = request.operation { reason } else { .notInitialized }
-    refusal.emitReply(to: request, of: text, from: named.bytes, into: &outbox.lines)
-  }
-}
-
-extension LogTable {
-  /// The log of a key, or nil if there is none.
-  @inline(__always)
-  borrowing func logIndex(
-    of key: Key, of batch: borrowing RequestBatch, _ text: RawSpan
-  ) -> LogIndex? {
-    key.byteCount <= 8
-      ? logIndex(ofWord: key.word, byteCount: key.byteCount)
-      : logIndex(of: batch.bytes(of: key, in: text))
-  }
-
-  /// The log of a key, which is made if there is none.
-  @inline(__always)
-  mutating func logIndex(
-    creating key: Key, of batch: borrowing RequestBatch, _ text: RawSpan
-  ) -> LogIndex {
-    key.byteCount <= 8
-      ? logIndex(creatingWord: key.word, byteCount: key.byteCount)
-      : logIndex(creating: batch.bytes(of: key, in: text))
+    outbox.lines.emitError(refusal, to: request, of: text, from: named.bytes)
   }
 }

@@ -5,7 +5,7 @@ import Platform
 
 /// Connects `KafkaNode` to the pipeline, and prints statistics on a schedule.
 struct KafkaService: Service, ~Copyable {
-  typealias Decoder = KafkaDecoder
+  typealias Parser = RequestParser
 
   var node: KafkaNode
   private var statistics = StatisticsReport()
@@ -13,7 +13,7 @@ struct KafkaService: Service, ~Copyable {
   private var news: UnreadNews
 
   /// - Parameters:
-  ///   - schedule: when statistics are told; nil: never.
+  ///   - schedule: when statistics are printed; nil: never.
   ///   - unreadByteCount: tells how much of the output waits to be read.
   init(
     _ node: consuming KafkaNode, schedule: ReportSchedule? = nil,
@@ -25,7 +25,7 @@ struct KafkaService: Service, ~Copyable {
   }
 
   /// If there are no other nodes the schedule is the only timer, and it is set again only when it
-  /// is served.
+  /// fires.
   var isShareable: Bool { node.isAlone }
 
   var nextDeadline: Instant? {
@@ -35,30 +35,30 @@ struct KafkaService: Service, ~Copyable {
   }
 
   @inline(__always)
-  mutating func serve(
+  mutating func execute(
     _ batch: borrowing RequestBatch, from index: Int, of lines: RawSpan,
     into outbox: inout Outbox
   ) -> Int {
     // Only statistics and replication need the counts of bytes.
     if schedule == nil, node.isAlone {
-      return node.serve(batch, from: index, of: lines, into: &outbox)
+      return node.execute(batch, from: index, of: lines, into: &outbox)
     }
-    return serveAndCount(batch, from: index, of: lines, into: &outbox)
+    return executeAndCount(batch, from: index, of: lines, into: &outbox)
   }
 
   @inline(never)
-  private mutating func serveAndCount(
+  private mutating func executeAndCount(
     _ batch: borrowing RequestBatch, from index: Int, of lines: RawSpan,
     into outbox: inout Outbox
   ) -> Int {
     if index == 0 { statistics.count(batch) }
     let before = outbox.byteCount
-    let end = node.serve(batch, from: index, of: lines, into: &outbox)
+    let end = node.execute(batch, from: index, of: lines, into: &outbox)
     statistics.outputByteCount &+= outbox.byteCount &- before
     return end
   }
 
-  mutating func serveTimers(at now: Instant, into outbox: inout Outbox) {
+  mutating func fireTimers(at now: Instant, into outbox: inout Outbox) {
     if !news.isWaiting(at: now, written: statistics.outputByteCount) {
       let before = outbox.byteCount
       node.tick(at: now, into: &outbox)

@@ -8,7 +8,7 @@ struct StatisticsReport {
   var outputByteCount = 0
   private var longestBatch = 0
 
-  /// Counts requests that were decoded together.
+  /// Counts requests that were parsed together.
   mutating func count(_ batch: borrowing RequestBatch) {
     inputByteCount &+= batch.byteCount
     longestBatch = max(longestBatch, batch.count)

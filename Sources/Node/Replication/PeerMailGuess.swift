@@ -8,7 +8,7 @@ import LinePipeline
 ///     "logs":[{"key":"k1","from":0,"records":[[0,17],[2,"x"]],"floor":4,"commit":0}]}}
 ///
 /// The message is one line, and the network may add an `id` before `src`. Each byte is read once and checked,
-/// so this accepts no more than `RequestDecoder` and `PeerMail.init(body:)`, which read all other forms.
+/// so this accepts no more than `GeneralRequestParser` and `PeerMail.init(body:)`, which read all other forms.
 enum PeerMailGuess {
   /// Decodes the message that begins at `start` and its line feed.
   ///

@@ -35,6 +35,17 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
     }
   }
 
+  /// All values.
+  var span: Span<Value> {
+    @inline(__always)
+    @_lifetime(borrow self)
+    get {
+      // SAFETY: the first `count` values are initialised, and the span borrows self, so they do not move.
+      let span: Span<Value> = unsafe Span(_unsafeStart: base, count: count)
+      return unsafe _overrideLifetime(span, borrowing: self)
+    }
+  }
+
   @inline(__always)
   mutating func append(_ value: Value) {
     if count == capacity { grow() }

@@ -1,14 +1,14 @@
 import FastJSON
 
-/// Reads `offsets` and `keys` for the guesses: plain strings and integers, with any whitespace.
+/// Reads `offsets` and `keys` for the fast paths: plain strings and integers, with any whitespace.
 enum PlainLists {
   /// Reads an object whose members are plain, from after its opening brace on.
   @inline(never)
   static func offsets(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
   ) -> (entries: EntryRange, end: Int)? {
-    entries(text, from: start, endingWith: "}", into: &batch) { guess in
-      guard let member = guess.plainMemberWithSpaces() else { return nil }
+    entries(text, from: start, endingWith: "}", into: &batch) { matcher in
+      guard let member = matcher.plainMemberWithSpaces() else { return nil }
       return KeyAndOffset(member.name, member.word, offset: member.value)
     }
   }
@@ -18,8 +18,8 @@ enum PlainLists {
   static func keys(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
   ) -> (entries: EntryRange, end: Int)? {
-    entries(text, from: start, endingWith: "]", into: &batch) { guess in
-      guard let (key, word) = guess.plainStringAndWord() else { return nil }
+    entries(text, from: start, endingWith: "]", into: &batch) { matcher in
+      guard let (key, word) = matcher.plainStringAndWord() else { return nil }
       return KeyAndOffset(key, word, offset: 0)
     }
   }
@@ -30,18 +30,18 @@ enum PlainLists {
     _ text: RawSpan, from start: Int, endingWith close: Unicode.Scalar,
     into batch: inout RequestBatch, _ next: (inout JSONGuess) -> KeyAndOffset?
   ) -> (entries: EntryRange, end: Int)? {
-    var guess = JSONGuess(text, from: start)
+    var matcher = JSONGuess(text, from: start)
     let first = batch.entries.count
     var filter = KeyFilter()
-    if !guess.advance(overSpacesAnd: close) {
+    if !matcher.advance(overSpacesAnd: close) {
       repeat {
-        guard guess.advance(overSpacesAnd: "\""), let entry = next(&guess) else { return nil }
+        guard matcher.advance(overSpacesAnd: "\""), let entry = next(&matcher) else { return nil }
         filter.add(entry.key)
         batch.entries.append(entry)
-      } while guess.advance(overSpacesAnd: ",")
-      guard guess.advance(overSpacesAnd: close) else { return nil }
+      } while matcher.advance(overSpacesAnd: ",")
+      guard matcher.advance(overSpacesAnd: close) else { return nil }
     }
-    if filter.mayHoldRepeats { batch.keepLastOfEachKey(from: first, in: text) }
-    return (EntryRange(first..<batch.entries.count), guess.position)
+    if filter.mayHoldRepeats { batch.removeDuplicateKeys(from: first, in: text) }
+    return (EntryRange(first..<batch.entries.count), matcher.position)
   }
 }

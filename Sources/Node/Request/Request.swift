@@ -1,8 +1,8 @@
 import FastJSON
 
-/// One request, decoded: what is asked, by whom, and under which number.
+/// One parsed request: what is asked, by whom, and under which number.
 ///
-/// A request holds no bytes. Its slices are positions in the text that it was decoded from, so it is
+/// A request holds no bytes. Its slices are positions in the text that it was parsed from, so it is
 /// of use only together with that text, and costs a few stores to make.
 struct Request {
   private let packedSource: PackedSlice

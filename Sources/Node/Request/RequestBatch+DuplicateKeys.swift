@@ -24,7 +24,7 @@ extension RequestBatch {
   ///
   /// - Complexity: O(n) expected.
   @inline(never)
-  mutating func keepLastOfEachKey(from first: Int, in text: RawSpan) {
+  mutating func removeDuplicateKeys(from first: Int, in text: RawSpan) {
     guard entries.count - first > 1 else { return }
     if !areDifferent(from: first, in: text) { keepLast(from: first, in: text) }
   }

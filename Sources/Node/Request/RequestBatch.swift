@@ -2,9 +2,9 @@ import FastJSON
 import LinePipeline
 import Platform
 
-/// Decoded requests that wait to be served, and the keys that they name.
+/// Parsed requests that wait to be executed, and the keys that they name.
 ///
-/// A batch is filled from one text and served before that text is given up. Its memory is used again
+/// A batch is filled from one text and executed before that text changes. Its memory is used again
 /// for the next one, so that once it has grown to the size of the traffic nothing is allocated.
 struct RequestBatch: MessageBatch, ~Copyable {
   /// How many requests, and entries, there is room for at first.
@@ -24,7 +24,7 @@ struct RequestBatch: MessageBatch, ~Copyable {
   var peerMail: [(request: Int, mail: PeerMail)] = [] { didSet { hasMore = true } }
   /// Whether there may be decoded keys or mail, which is rare.
   private var hasMore = false
-  /// How many bytes of lines the requests were decoded from.
+  /// How many bytes of lines the requests were parsed from.
   var byteCount = 0
   private let anchor = Anchor()
 
@@ -32,7 +32,7 @@ struct RequestBatch: MessageBatch, ~Copyable {
 
   var count: Int { requests.count }
 
-  /// The bytes of a key of this batch, which was decoded from `text`.
+  /// The bytes of a key of this batch, which was parsed from `text`.
   @_lifetime(borrow self, copy text)
   func bytes(of key: Key, in text: RawSpan) -> RawSpan {
     // SAFETY: `bytes` is unsafe for types with padding; UInt8 has none.

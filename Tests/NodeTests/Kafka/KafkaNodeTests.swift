@@ -5,7 +5,7 @@ import Testing
 /// What the node decides: offsets, polls, commits and lists, and what `init` changes.
 ///
 /// Method: conversations with a fresh node, each reply compared byte for byte. How requests may be
-/// written is the matter of `RequestDecoderTests`.
+/// written is the matter of `GeneralRequestParserTests`.
 @Suite struct KafkaNodeTests {
   @Test(arguments: [
     (#"{"a":-9223372036854775808}"#, #"{"a":[[0,"x"],[1,"y"],[2,"z"]]}"#),

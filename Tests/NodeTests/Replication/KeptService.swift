@@ -93,7 +93,7 @@ final class NodeLogs {
 
 /// The service of a node that keeps what its replica notes, and restores it when `init` has come.
 private struct KeptService: Service, ~Copyable {
-  typealias Decoder = KafkaService.Decoder
+  typealias Parser = KafkaService.Parser
 
   private var service: KafkaService
   /// nil once the node has crashed.
@@ -108,17 +108,17 @@ private struct KeptService: Service, ~Copyable {
   var isShareable: Bool { service.isShareable }
   var nextDeadline: Instant? { service.nextDeadline }
 
-  mutating func serve(
+  mutating func execute(
     _ batch: borrowing RequestBatch, from index: Int, of lines: RawSpan,
     into outbox: inout Outbox
   ) -> Int {
-    let end = service.serve(batch, from: index, of: lines, into: &outbox)
+    let end = service.execute(batch, from: index, of: lines, into: &outbox)
     keep(before: outbox.byteCount > 0)
     return end
   }
 
-  mutating func serveTimers(at now: Instant, into outbox: inout Outbox) {
-    service.serveTimers(at: now, into: &outbox)
+  mutating func fireTimers(at now: Instant, into outbox: inout Outbox) {
+    service.fireTimers(at: now, into: &outbox)
     keep(before: outbox.byteCount > 0)
   }
 

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Node
 
-/// The guess at other nodes' messages is no looser than the general decoder, and accepts whatever nodes
+/// The guess at other nodes' messages is no looser than the general parser, and accepts whatever nodes
 /// write.
 @Suite struct PeerMailGuessTests {
   /// Lines as nodes write them, with payloads of every kind; together they touch all of the guess.
@@ -96,10 +96,10 @@ private struct DecodedMail: Equatable {
     return batch.peerMail.first.flatMap { DecodedMail(batch.requests[0], $0.mail, text) }
   }
 
-  /// What the general decoder makes of a line; nil if it is no message of a node, or a wrong one.
+  /// What the general parser makes of a line; nil if it is no message of a node, or a wrong one.
   static func read(_ line: [UInt8]) -> DecodedMail? {
     var batch = RequestBatch()
-    guard (try? RequestDecoder.decode(line.span.bytes, from: 0, into: &batch)) != nil,
+    guard (try? GeneralRequestParser.parse(line.span.bytes, from: 0, into: &batch)) != nil,
       case .replicate(let body, _) = batch.requests[0].operation,
       let mail = try? PeerMail(body: line.span.bytes.extracting(body.slice))
     else { return nil }

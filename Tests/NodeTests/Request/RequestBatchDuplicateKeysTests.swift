@@ -75,7 +75,7 @@ import Testing
         let read = DecodedRequest.read(Array(line.utf8))
         #expect(read?.offsets == kept.map { Int64($0) })
         #expect(read?.keys == kept.map { Array(keys[$0].utf8) })
-        #expect(Guess.fixed.read(Array(line.utf8)) == read)
+        #expect(FastPath.canonical.read(Array(line.utf8)) == read)
       }
     }
   }

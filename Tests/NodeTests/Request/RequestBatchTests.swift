@@ -10,7 +10,7 @@ import Testing
       #"{"src":"c","dest":"n","body":{"type":"poll","offsets":{"\u0041":0,"b":1}}}"#.utf8)
     var batch = RequestBatch()
     for _ in 0..<3 {
-      try? RequestDecoder.decode(line.span.bytes, from: 0, into: &batch)
+      try? GeneralRequestParser.parse(line.span.bytes, from: 0, into: &batch)
       #expect(batch.requests.count == 1)
       #expect(batch.entries.count == 2)
       #expect(batch.decodedKeys == [0x41])
@@ -28,9 +28,9 @@ import Testing
     let text = Array("\(good)\n\(bad)".utf8)
     let feed = good.utf8.count
     var batch = RequestBatch()
-    try RequestDecoder.decode(text.span.bytes.extracting(0..<feed), from: 0, into: &batch)
+    try GeneralRequestParser.parse(text.span.bytes.extracting(0..<feed), from: 0, into: &batch)
     #expect(throws: LineProblem.self) {
-      try RequestDecoder.decode(text.span.bytes, from: feed + 1, into: &batch)
+      try GeneralRequestParser.parse(text.span.bytes, from: feed + 1, into: &batch)
     }
     #expect(batch.requests.count == 1)
     #expect(batch.entries.count == 1)

@@ -95,11 +95,11 @@ func expectSame(
   Issue.record("\(line.prefix(300)), not \(other.prefix(300)) \(context)", sourceLocation: location)
 }
 
-/// Expects the replies of a fresh node n0 after `init`, with and without its guesses.
+/// Expects the replies of a fresh node n0 after `init`, with and without its fast paths.
 func expectReplies(
   to lines: String, _ expected: [String], at location: SourceLocation = #_sourceLocation
 ) {
-  for reading in [NodeInProcess.Reading.guessing, .general] {
+  for reading in [NodeInProcess.Reading.fast, .general] {
     var node = NodeInProcess.initialized(reading)
     expectSame(node.replies(to: lines), expected, "(\(reading))", at: location)
   }

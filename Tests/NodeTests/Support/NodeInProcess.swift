@@ -11,9 +11,9 @@ import TestSupport
 struct NodeInProcess: ~Copyable {
   /// How lines are decoded.
   enum Reading {
-    /// As the server does, by `KafkaDecoder`.
-    case guessing
-    /// All lines by `RequestDecoder`.
+    /// As the server does, by `RequestParser`.
+    case fast
+    /// All lines by `GeneralRequestParser`.
     case general
   }
 
@@ -22,19 +22,22 @@ struct NodeInProcess: ~Copyable {
 
   private let reading: Reading
   private var node: KafkaNode
-  private var decoder = KafkaDecoder(lineByteCountMax: .max)
+  private var parser = RequestParser(lineByteCountMax: .max)
   private var batch = RequestBatch()
   private var outbox = Outbox()
 
   /// A node that has seen nothing yet.
-  init(_ reading: Reading = .guessing, pollByteCountMax: Int = Options().pollByteCountMax) {
+  init(
+    _ reading: Reading = .fast, logs: Logs = Logs(),
+    pollByteCountMax: Int = Options().pollByteCountMax
+  ) {
     self.reading = reading
-    node = KafkaNode(logs: Logs(), pollByteCountMax: pollByteCountMax)
+    node = KafkaNode(logs: logs, pollByteCountMax: pollByteCountMax)
   }
 
   /// A node that is called n0 and has answered `init`.
   static func initialized(
-    _ reading: Reading = .guessing, pollByteCountMax: Int = Options().pollByteCountMax
+    _ reading: Reading = .fast, pollByteCountMax: Int = Options().pollByteCountMax
   ) -> NodeInProcess {
     var node = NodeInProcess(reading, pollByteCountMax: pollByteCountMax)
     _ = node.replies(to: initLine())
@@ -68,8 +71,8 @@ struct NodeInProcess: ~Copyable {
       }
       var index = 0
       while index < batch.requests.count {
-        index = node.serve(batch, from: index, of: bytes, into: &outbox)
-        handOut(outbox.lent.joined(with: outbox.lines.bytes).span.bytes)
+        index = node.execute(batch, from: index, of: bytes, into: &outbox)
+        handOut(outbox.borrowed.joined(with: outbox.lines.bytes).span.bytes)
         outbox.removeLines()
       }
     }
@@ -81,14 +84,14 @@ struct NodeInProcess: ~Copyable {
   }
 
   private mutating func decode(_ text: RawSpan, from start: Int, to linesEnd: Int) -> Int {
-    if reading == .guessing {
-      return decoder.decode(text, from: start, to: linesEnd, atMost: 256, into: &batch) {
+    if reading == .fast {
+      return parser.parse(text, from: start, to: linesEnd, atMost: 256, into: &batch) {
         problem, _ in dropped.append(problem)
       }
     }
     guard let end = LineFeed.firstPosition(in: text, from: start) else { return text.byteCount }
     do {
-      try RequestDecoder.decode(text.extracting(0..<end), from: start, into: &batch)
+      try GeneralRequestParser.parse(text.extracting(0..<end), from: start, into: &batch)
     } catch {
       dropped.append(error)
     }
@@ -113,11 +116,11 @@ struct DecodedRequest: Equatable {
   var offsets: [Int64] = []
   var payload: [UInt8] = []
 
-  /// What the general decoder makes of `line`, which has no line feed; nil if nobody can be answered.
+  /// What the general parser makes of `line`, which has no line feed; nil if nobody can be answered.
   static func read(_ line: [UInt8]) -> DecodedRequest? {
     var batch = RequestBatch()
     let bytes = line.span.bytes
-    try? RequestDecoder.decode(bytes, from: 0, into: &batch)
+    try? GeneralRequestParser.parse(bytes, from: 0, into: &batch)
     return DecodedRequest(batch, bytes)
   }
 

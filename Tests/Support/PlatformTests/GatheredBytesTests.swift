@@ -19,7 +19,7 @@ import Testing
     // The arrays outlive the loop, so that their bytes stay where they are.
     try withExtendedLifetime(pieces) {
       var gathered = GatheredBytes()
-      for piece in pieces { gathered.append(SettledBytes(piece.bytes)) }
+      for piece in pieces { gathered.append(PinnedBytes(piece.bytes)) }
       #expect(gathered.joined == Array(pieces.joined()))
       while !gathered.isEmpty {
         do throws(SystemError) {
@@ -65,7 +65,7 @@ import Testing
   @Test func aClosedDescriptorIsTold() {
     let text: [UInt8] = [1]
     var gathered = GatheredBytes()
-    gathered.append(SettledBytes(text.bytes))
+    gathered.append(PinnedBytes(text.bytes))
     #expect(throws: SystemError(call: "writev", number: EBADF)) { try gathered.writeSome(to: -1) }
     #expect(!gathered.isEmpty)
   }

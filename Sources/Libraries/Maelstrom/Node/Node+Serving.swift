@@ -25,7 +25,7 @@ extension Node {
   }
 
   /// Serves the timers that are due, and jobs that have come from other threads.
-  func serveTimers(at time: Instant, into outbox: inout Outbox) {
+  func fireTimers(at time: Instant, into outbox: inout Outbox) {
     now = time
     let start = outbox.lines.count
     swap(&output, &outbox.lines)

@@ -4,7 +4,7 @@ import Platform
 
 /// A node as the pipeline sees it.
 struct NodeService: Service, ~Copyable {
-  typealias Decoder = MessageDecoder
+  typealias Parser = MessageParser
 
   let node: Node
   /// Not in the node, since the runtime checks each access to an actor's variables.
@@ -23,7 +23,7 @@ struct NodeService: Service, ~Copyable {
   /// At once if jobs wait.
   var nextDeadline: Instant? { node.executor.hasJobs ? 0 : timerDeadline }
 
-  mutating func serve(
+  mutating func execute(
     _ batch: borrowing NodeBatch, from index: Int, of lines: RawSpan, into outbox: inout Outbox
   ) -> Int {
     node.run { node in
@@ -32,9 +32,9 @@ struct NodeService: Service, ~Copyable {
     }
   }
 
-  mutating func serveTimers(at now: Instant, into outbox: inout Outbox) {
+  mutating func fireTimers(at now: Instant, into outbox: inout Outbox) {
     node.run { node in
-      node.serveTimers(at: now, into: &outbox)
+      node.fireTimers(at: now, into: &outbox)
       timerDeadline = node.timers.nextDeadline
     }
   }

@@ -88,7 +88,7 @@ package final class SimulatedHost: Host, @unchecked Sendable {
   package func startThread(_ body: @escaping @Sendable () -> Void) -> Bool { false }
 
   @discardableResult
-  package func say(_ line: String) -> Bool {
+  package func report(_ line: String) -> Bool {
     notes.append(line)
     return true
   }

@@ -1,54 +1,54 @@
 import Platform
 
-/// A service of any type: closures that are called once a block.
+/// One worker's handle on a service of any type: the only type-erased call between `read` and `write`.
 ///
-/// The closures are made in the caller's module, so they are specialised for the service's type. A generic
-/// pipeline is compiled without knowing that type, and would look up its metadata for each request.
+/// The closures are made in the service's module, so they are specialised for its type. A generic `Worker`
+/// would be compiled without knowing that type, and would look up its metadata for each request.
+///
+/// A worker may call `parseAll` at any time, and the others only while its block is in `Stages.executing`.
 @usableFromInline
-package struct AnyService: Sendable {
-  let nextDeadline: @Sendable () -> Instant?
-  let isShareable: @Sendable () -> Bool
-  let serveTimers: @Sendable (Instant, inout Outbox) -> Void
-  let end: @Sendable () -> ServiceFailure?
-  /// Makes the line server of one worker.
-  let makeLineServer: @Sendable (@escaping LineDrop) -> AnyLineServer
+struct AnyService {
+  /// Calls `BatchProcessor.parse` for all lines before a position.
+  let parseAll: (RawSpan, Int) -> Void
+  /// Calls `BatchProcessor.parseAndExecute`.
+  let parseAndExecute: (RawSpan, Int, inout Outbox) -> Bool
+  let fireTimers: (Instant, inout Outbox) -> Void
+  let nextDeadline: () -> Instant?
+  let isShareable: () -> Bool
+  let end: () -> ServiceFailure?
+
+  @inlinable
+  init<S: Service & ~Copyable>(
+    _ service: Shared<S>, lineByteCountMax: Int, drop: @escaping LineDrop
+  ) {
+    let processor: Shared<BatchProcessor<S>> = Shared(
+      BatchProcessor(S.Parser(lineByteCountMax: lineByteCountMax), service, drop: drop))
+    self.init(
+      parseAll: { text, end in unsafe processor.value.parse(text, to: end, atMost: .max) },
+      parseAndExecute: { text, end, outbox in
+        unsafe processor.value.parseAndExecute(text, to: end, into: &outbox)
+      },
+      fireTimers: { now, outbox in unsafe service.value.fireTimers(at: now, into: &outbox) },
+      nextDeadline: { unsafe service.value.nextDeadline },
+      isShareable: { unsafe service.value.isShareable },
+      end: { unsafe service.value.end() })
+  }
 
   @usableFromInline
   init(
-    nextDeadline: @escaping @Sendable () -> Instant?,
-    isShareable: @escaping @Sendable () -> Bool,
-    serveTimers: @escaping @Sendable (Instant, inout Outbox) -> Void,
-    end: @escaping @Sendable () -> ServiceFailure?,
-    makeLineServer: @escaping @Sendable (@escaping LineDrop) -> AnyLineServer
+    parseAll: @escaping (RawSpan, Int) -> Void,
+    parseAndExecute: @escaping (RawSpan, Int, inout Outbox) -> Bool,
+    fireTimers: @escaping (Instant, inout Outbox) -> Void,
+    nextDeadline: @escaping () -> Instant?,
+    isShareable: @escaping () -> Bool,
+    end: @escaping () -> ServiceFailure?
   ) {
+    self.parseAll = parseAll
+    self.parseAndExecute = parseAndExecute
+    self.fireTimers = fireTimers
     self.nextDeadline = nextDeadline
     self.isShareable = isShareable
-    self.serveTimers = serveTimers
     self.end = end
-    self.makeLineServer = makeLineServer
-  }
-
-  /// - Parameter lineByteCountMax: longer lines are dropped.
-  @inlinable
-  init<S: Service & ~Copyable>(_ service: consuming S, lineByteCountMax: Int) {
-    let service = Shared(service)
-    self.init(
-      nextDeadline: { unsafe service.value.nextDeadline },
-      isShareable: { unsafe service.value.isShareable },
-      serveTimers: { now, outbox in unsafe service.value.serveTimers(at: now, into: &outbox) },
-      end: { unsafe service.value.end() },
-      makeLineServer: { drop in
-        let server = Shared(
-          LineServer<S>(
-            decoder: S.Decoder(lineByteCountMax: lineByteCountMax), service: service, drop: drop))
-        return AnyLineServer(
-          decode: { text, end in
-            unsafe server.value.decode(text, to: end, atMost: .max)
-          },
-          serve: { text, end, outbox in
-            unsafe server.value.serve(text, to: end, into: &outbox)
-          })
-      })
   }
 }
 
@@ -56,27 +56,11 @@ package struct AnyService: Sendable {
 @usableFromInline
 typealias LineDrop = (LineProblem, RawSpan) -> Void
 
-/// A `LineServer` for a service of any type.
-@usableFromInline
-package struct AnyLineServer {
-  let decode: (RawSpan, Int) -> Void
-  let serve: (RawSpan, Int, inout Outbox) -> Bool
-
-  @usableFromInline
-  init(
-    decode: @escaping (RawSpan, Int) -> Void,
-    serve: @escaping (RawSpan, Int, inout Outbox) -> Bool
-  ) {
-    self.decode = decode
-    self.serve = serve
-  }
-}
-
 /// A value that closures share.
 @usableFromInline
 final class Shared<Value: ~Copyable>: @unchecked Sendable {
-  // SAFETY: one worker at a time uses a service, which its stage sees to (`PipelineStage`); a line server is
-  // used by one worker alone. No closure is called within another.
+  // SAFETY: only the worker whose block is in `Stages.executing` uses the service, and a batch processor
+  // belongs to one worker. No closure is called within another.
   @usableFromInline @exclusivity(unchecked) nonisolated(unsafe) var value: Value
 
   @usableFromInline

@@ -3,7 +3,7 @@ import Platform
 /// Reports problems on stderr, which Maelstrom keeps as the node's log.
 ///
 /// Each problem gets one line, but only a few lines are printed each second: a flood of bad input must
-/// neither fill a disk nor slow the node down. A line is also left out if writing it would block. The number
+/// neither fill a disk nor slow the node down. A line is also omitted if writing it would block. The number
 /// of omitted problems is printed later.
 package struct Diagnostics {
   static let problemCountMaxPerSecond = 10
@@ -11,39 +11,39 @@ package struct Diagnostics {
   static let shownByteCountMax = 120
 
   private let isQuiet: Bool
-  /// The second, of the host's clock, in which problems were last told.
+  /// The second, of the host's clock, in which problems were last printed.
   private var second: UInt64?
-  private var toldCount = 0
-  private var leftOutCount = 0
+  private var printedCount = 0
+  private var omittedCount = 0
 
   init(isQuiet: Bool) {
     self.isQuiet = isQuiet
   }
 
   /// Prints a problem and the start of its line, unless there were too many in this second.
-  mutating func tell(
-    _ problem: LineProblem, line: RawSpan?, at now: Instant, say: (String) -> Bool
+  mutating func report(
+    _ problem: LineProblem, line: RawSpan?, at now: Instant, print: (String) -> Bool
   ) {
     guard !isQuiet else { return }
     let current = now.nanoseconds / 1_000_000_000
     if current != second {
       second = current
-      toldCount = 0
-      tellLeftOut(say: say)
+      printedCount = 0
+      reportOmitted(print: print)
     }
-    guard toldCount < Self.problemCountMaxPerSecond else {
-      leftOutCount += 1
+    guard printedCount < Self.problemCountMaxPerSecond else {
+      omittedCount += 1
       return
     }
-    toldCount += 1
+    printedCount += 1
     var text = "\(problem)"
     if let line { text += ": \(PrintableText.of(line, byteCountMax: Self.shownByteCountMax))" }
-    if !say(text) { leftOutCount += 1 }
+    if !print(text) { omittedCount += 1 }
   }
 
-  /// Tells how many problems were left out since the last time, if any were.
-  mutating func tellLeftOut(say: (String) -> Bool) {
-    guard leftOutCount > 0 else { return }
-    if say("\(leftOutCount) more problems were not printed") { leftOutCount = 0 }
+  /// Prints how many problems were omitted since the last time, if any were.
+  mutating func reportOmitted(print: (String) -> Bool) {
+    guard omittedCount > 0 else { return }
+    if print("\(omittedCount) more problems were not printed") { omittedCount = 0 }
   }
 }

@@ -18,8 +18,8 @@ package protocol Host: AnyObject, Sendable {
   /// - Parameter due: when lines that have not been taken are dropped; nil: never.
   func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome
 
-  /// Writes `bytes` with the lent bytes inserted; together they are whole lines.
-  func write(_ bytes: RawSpan, with lent: LentBytes, before due: Instant?) -> OutputOutcome
+  /// Writes `bytes` with the borrowed bytes inserted; together they are whole lines.
+  func write(_ bytes: RawSpan, with borrowed: BorrowedBytes, before due: Instant?) -> OutputOutcome
 
   /// Ends the input: a read that waits, and each one that follows, returns `.ended`. Any thread may
   /// call it.
@@ -32,17 +32,17 @@ package protocol Host: AnyObject, Sendable {
 
   /// Prints a line for the operator; it is not part of the output.
   ///
-  /// - Returns: whether it was taken at once; there is no wait for that.
+  /// - Returns: false if the line was dropped because printing it would block.
   @discardableResult
-  func say(_ line: String) -> Bool
+  func report(_ line: String) -> Bool
 }
 
 extension Host {
-  /// Copies all of it together, and writes that.
+  /// Copies the borrowed bytes into the text, and writes the result.
   package func write(
-    _ bytes: RawSpan, with lent: LentBytes, before due: Instant?
+    _ bytes: RawSpan, with borrowed: BorrowedBytes, before due: Instant?
   ) -> OutputOutcome {
-    write(lent.joined(with: bytes).bytes, before: due)
+    write(borrowed.joined(with: bytes).bytes, before: due)
   }
 }
 

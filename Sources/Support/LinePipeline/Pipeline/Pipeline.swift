@@ -1,43 +1,53 @@
+import Platform
+
 /// The main loop of a node, for any service.
 ///
-///     read ─▶ decode ─▶ serve ─▶ keep ─▶ write
-///
-/// Blocks of input pass reading, serving, keeping (`Ledger`) and writing in their order of arrival, so
-/// replies leave in the order of the requests. Decoding needs no shared state. One worker does everything
-/// until much input waits; then a second one starts, and the two take blocks in turns (`Worker`).
+/// Blocks of input are read, executed, persisted and written in their order of arrival, so replies leave in
+/// the order of the requests. `Worker` describes the steps.
 @usableFromInline
-package struct Pipeline {
+package struct Pipeline: Sendable {
   private let stages: Stages
+  /// Makes one worker's handle on the service.
+  private let makeService: @Sendable (@escaping LineDrop) -> AnyService
 
   @inlinable
   package init<S: Service & ~Copyable>(
     _ service: consuming S, on host: any Host, _ options: PipelineOptions = PipelineOptions()
   ) {
-    self.init(
-      AnyService(service, lineByteCountMax: options.lineByteCountMax), on: host, options)
+    let deadline: Instant? = service.nextDeadline
+    let shared: Shared<S> = Shared(service)
+    self.init(on: host, options, deadline: deadline) { drop in
+      AnyService(shared, lineByteCountMax: options.lineByteCountMax, drop: drop)
+    }
   }
 
   @usableFromInline
-  init(_ service: AnyService, on host: any Host, _ options: PipelineOptions) {
-    stages = Stages(service, on: host, options)
+  init(
+    on host: any Host, _ options: PipelineOptions, deadline: Instant?,
+    makeService: @escaping @Sendable (@escaping LineDrop) -> AnyService
+  ) {
+    stages = Stages(on: host, options, deadline: deadline)
+    self.makeService = makeService
   }
 
-  /// Serves until the input or the output ends, and then ends the service.
+  /// Runs until the input or the output ends, and then ends the service.
   package func run() -> PipelineEnd {
-    let stages = stages
-    let end = Worker(stages, firstBlock: 0) { block in
+    var worker: Worker = Worker(stages, makeService, firstTicket: 0) { ticket in
       stages.host.startThread {
-        _ = Worker(stages, firstBlock: block, startSecondWorker: nil).run()
+        var second: Worker = Worker(
+          stages, makeService, firstTicket: ticket, startSecondWorker: nil)
+        _ = second.run()
       }
-    }.run()
-    let failure = stages.serving.useAlone { $0.end() }
-    guard end.problem == nil, let failure else { return end }
+    }
+    let end: PipelineEnd = worker.run()
+    // Every block has been written, so the other worker no longer uses the service.
+    guard let failure = worker.service.end(), end.problem == nil else { return end }
     return .serviceFailed(failure)
   }
 
-  /// A single worker whose turns the caller drives, for a host that does not wait.
+  /// Returns a single worker whose turns the caller drives, for a host that does not wait.
   package func soleWorker() -> Worker {
-    Worker(stages, firstBlock: 0, startSecondWorker: nil)
+    Worker(stages, makeService, firstTicket: 0, startSecondWorker: nil)
   }
 }
 
@@ -47,13 +57,13 @@ package struct PipelineOptions: Sendable {
   @usableFromInline package var lineByteCountMax = 64 << 20
   /// How many bytes one read takes, if that many are available.
   ///
-  /// The lines of one read are served and kept together.
-  package var readByteCount = LineBlock.usualByteCount
+  /// The lines of one read are executed and persisted together.
+  package var readByteCount = LineFramer.usualByteCount
   /// Seconds after which a reply that its reader has not taken is dropped; nil: never.
   package var replyDeadline: Double?
-  /// How many threads may serve when much input waits: 1 or 2.
+  /// How many threads may work when much input waits: 1 or 2.
   package var threadCountMax = 1
-  /// Whether to say nothing to the operator.
+  /// Whether to suppress notes and reports of dropped lines.
   package var isQuiet = false
 
   @usableFromInline
@@ -72,6 +82,6 @@ package enum PipelineEnd: Equatable, Sendable {
   case readingFailed(Int32)
   /// Writing failed, with this error number.
   case writingFailed(Int32)
-  /// The service could not go on, or not keep what it must; nothing that depends on it was written.
+  /// The service failed or could not persist its changes; no reply that depends on them was written.
   case serviceFailed(ServiceFailure)
 }

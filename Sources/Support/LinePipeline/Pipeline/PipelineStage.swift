@@ -9,7 +9,7 @@ struct PipelineStage<State: ~Copyable>: ~Copyable, @unchecked Sendable {
   private let gate = TicketGate()
   private let state: UnsafeMutablePointer<State>
 
-  /// Block 0 is in the stage at first.
+  /// Creates a stage that the block with ticket 0 is in.
   init(_ state: consuming State) {
     // SAFETY: initialised here, before it is shared, and until `deinit`.
     unsafe self.state = .allocate(capacity: 1)
@@ -24,8 +24,8 @@ struct PipelineStage<State: ~Copyable>: ~Copyable, @unchecked Sendable {
 
   /// Waits until a block is in the stage: all before it have passed.
   @inline(__always)
-  func enter(_ block: Int) {
-    gate.wait(for: block)
+  func enter(_ ticket: Int) {
+    gate.wait(for: ticket)
   }
 
   /// Waits until a block is in the stage, and runs `body` with the state.
@@ -33,24 +33,16 @@ struct PipelineStage<State: ~Copyable>: ~Copyable, @unchecked Sendable {
   /// Called by the worker of the block, any number of times before the block passes, and not within
   /// `body`.
   @inline(__always)
-  func use<Result: ~Copyable>(in block: Int, _ body: (inout State) -> Result) -> Result {
-    enter(block)
+  func use<Result: ~Copyable>(with ticket: Int, _ body: (inout State) -> Result) -> Result {
+    enter(ticket)
     // SAFETY: blocks before this one have passed, those after it wait, and this one's worker is here;
     // waiting has ordered what the others did before what is done here.
     return unsafe body(&state.pointee)
   }
 
   /// Lets the current block leave the stage and the next one enter; called once for each block.
-  func pass(_ block: Int) {
-    enter(block)
+  func pass(_ ticket: Int) {
+    enter(ticket)
     gate.pass()
-  }
-
-  /// Runs `body` with the state, without waiting.
-  ///
-  /// - Precondition: no other thread uses the stage meanwhile.
-  func useAlone<Result: ~Copyable>(_ body: (inout State) -> Result) -> Result {
-    // SAFETY: the precondition.
-    unsafe body(&state.pointee)
   }
 }

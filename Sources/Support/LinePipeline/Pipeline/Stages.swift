@@ -1,65 +1,61 @@
 import Platform
 import Synchronization
 
-/// What two workers share: the stages that each block of input goes through, and the state of each.
+/// What two workers share: the stages that each block of input passes, and the state of each stage.
 ///
-/// Why no worker waits for ever: a block waits only for blocks before it, and a worker finishes each of
-/// its blocks before it begins another. So the first unfinished block never waits.
+/// No worker waits for ever: a block waits only for earlier blocks, and a worker finishes each of its blocks
+/// before it begins another. So the first unfinished block never waits.
 final class Stages: Sendable {
   let host: any Host
   let options: PipelineOptions
   let reading: PipelineStage<Reading>
-  /// The service is used in this stage alone.
-  let serving: PipelineStage<AnyService>
-  let makeLineServer: @Sendable (@escaping LineDrop) -> AnyLineServer
-  let keeping: PipelineStage<Keeping>
-  let writing: PipelineStage<Writing>
+  /// Guards the service.
+  let executing: PipelineStage<Void> = PipelineStage(())
+  let persisting: PipelineStage<Persisting> = PipelineStage(Persisting())
+  let writing: PipelineStage<Writing> = PipelineStage(Writing())
   private let diagnostics: Mutex<Diagnostics>
 
   struct Reading {
-    /// The beginning of the next line, left over from the block before.
+    /// The beginning of the next line, left over from the previous block.
     var unfinishedLine = UnfinishedLine()
-    /// When the next timer is due; nil: never.
+    /// When the next timer is due; nil if none is set.
     var deadline: Instant?
     var workerCount = 1
     var hasTriedSecondWorker = false
-    /// How the pipeline has ended; nil while it has not.
+    /// How the pipeline has ended; nil while it runs.
     var end: PipelineEnd?
   }
 
-  struct Keeping {
-    /// Whether something could not be kept, so that nothing after it may be either.
+  struct Persisting {
+    /// Whether a block could not be persisted; later blocks then must not be persisted either.
     var hasFailed = false
   }
 
   struct Writing {
-    /// Why nothing is written any more; nil while all is well.
+    /// Why no more replies are written; nil while the output works.
     var end: PipelineEnd?
   }
 
-  init(_ service: AnyService, on host: any Host, _ options: PipelineOptions) {
+  /// - Parameter deadline: when the service's first timer is due.
+  init(on host: any Host, _ options: PipelineOptions, deadline: Instant?) {
     self.host = host
     self.options = options
-    reading = PipelineStage(Reading(deadline: service.nextDeadline()))
-    serving = PipelineStage(service)
-    makeLineServer = service.makeLineServer
-    keeping = PipelineStage(Keeping())
-    writing = PipelineStage(Writing())
+    reading = PipelineStage(Reading(deadline: deadline))
     diagnostics = Mutex(Diagnostics(isQuiet: options.isQuiet))
   }
 
-  /// Reports a dropped line.
-  func tell(_ problem: LineProblem, line: RawSpan?) {
-    diagnostics.withLock { $0.tell(problem, line: line, at: host.now) { host.say($0) } }
+  /// Reports a dropped line, subject to the rate limit.
+  func report(_ problem: LineProblem, line: RawSpan?) {
+    diagnostics.withLock { $0.report(problem, line: line, at: host.now) { host.report($0) } }
   }
 
-  /// Prints a note, without the rate limit for problems.
-  func say(_ note: String) {
-    if !options.isQuiet { host.say(note) }
+  /// Prints a note, without a rate limit.
+  func report(note: String) {
+    if !options.isQuiet { host.report(note) }
   }
 
-  /// Says how many problems were not told.
-  func tellLeftOut() {
-    diagnostics.withLock { $0.tellLeftOut { host.say($0) } }
+  /// Prints how many problems the rate limit has omitted.
+  func reportOmitted() {
+    diagnostics.withLock { $0.reportOmitted { host.report($0) } }
   }
 }

@@ -1,68 +1,81 @@
 import FastJSON
 import Platform
 
-/// The work of one thread: it reads a block, decodes its lines in batches, has them served, and writes
-/// the replies before it waits for more.
+/// The loop of one thread. It takes each block of input, the lines of one read, through five steps:
 ///
-///     read ─▶ lines ─▶ batch ─▶ served ─▶ outbox ─▶ kept ─▶ write
-///      ▲                └── until the lines are done ──┘       │
-///      └────────────────────────────────────────────────────────┘
+///     read ─▶ frame ─▶ parse ─▶ execute ─▶ emit ─▶ write
+///                        ▲─── for each batch ──┘
 ///
-/// If requests come one at a time, one worker does everything, with one read and one write for each. Only if
-/// a read is so large that more input is likely to wait does it let the other worker read, while it takes its
-/// own block through the stages.
+/// `LineFramer` frames, the service's `LineParser` parses, and the `Service` executes and emits. If the
+/// service has `PendingWrites`, the worker persists them before it writes.
+///
+/// While requests come one at a time, one worker does everything, with one read and one write for each. After
+/// a read so large that more input probably waits, it lets a second worker read and parse the next block.
+/// Each block has a ticket, and blocks pass the shared `Stages` in the order of their tickets.
 package struct Worker: ~Copyable {
   package enum Turn: Equatable {
-    /// Something was read, or a timer was served.
+    /// Something was read, or a timer fired.
     case served
     /// There was nothing to do, and the host does not wait.
     case idle
-    /// There is nothing more to do, ever.
+    /// The pipeline has ended.
     case ended(PipelineEnd)
   }
 
-  /// A block of so many bytes of lines is worth waking another worker for: some 300 requests.
+  /// A block of this size is worth waking another worker for: about 300 requests.
   private static var sharedByteCountMin: Int { 32 * 1024 }
 
   private let stages: Stages
   private let host: any Host
-  /// Starts the other worker, for blocks from the given one on; nil if there must be none.
+  let service: AnyService
+  /// Starts the other worker with its first ticket; nil if there must be no other worker.
   private let startSecondWorker: ((Int) -> Bool)?
-  /// The number of the block that is this worker's to read, or the one it has read.
-  private var block: Int
-  /// Whether this worker has the reading stage, so that its buffer holds the unfinished line.
-  private var isReading = false
-  /// When the next timer is due, while this worker has the reading stage; nil: never.
-  private var deadline: Instant?
-  /// Whether serving may set timers: not if two workers may share it.
-  private var setsTimers = true
-  /// How it has ended; nil while it has not.
+  /// The ticket of the block that this worker reads next, or is working on.
+  private var ticket: Int
+  /// Whether this worker holds the reading stage, and so the unfinished line.
+  private var isReading: Bool = false
+  /// When the next timer is due; valid while this worker holds the reading stage.
+  private var timerDeadline: Instant?
+  /// Whether executing a message may set a timer; false once the service is shareable.
+  private var setsTimers: Bool = true
+  /// When replies that the reader has not taken are dropped; nil if never.
+  private var replyDeadline: Instant?
+  /// Whether anything was executed since the last call of `persist`.
+  private var needsPersisting: Bool = false
+  /// The failure that forbids writing the outbox.
+  private var failure: ServiceFailure?
+  /// How the pipeline has ended; nil while it runs.
   private var end: PipelineEnd?
-  private var input: LineBlock
-  private var server: BlockServer
+  private var input: LineFramer
+  private var outbox: Outbox = Outbox()
 
-  /// A worker for the block of this number, and for every second one if there are two workers.
-  init(_ stages: Stages, firstBlock: Int, startSecondWorker: ((Int) -> Bool)?) {
+  /// Creates the worker for the block with `firstTicket`, and for every second one if there are two workers.
+  init(
+    _ stages: Stages, _ makeService: (@escaping LineDrop) -> AnyService, firstTicket: Int,
+    startSecondWorker: ((Int) -> Bool)?
+  ) {
     self.stages = stages
     host = stages.host
+    service = makeService { problem, line in stages.report(problem, line: line) }
     self.startSecondWorker = stages.options.threadCountMax > 1 ? startSecondWorker : nil
-    block = firstBlock
-    input = LineBlock(
+    ticket = firstTicket
+    input = LineFramer(
       lineByteCountMax: stages.options.lineByteCountMax,
       readByteCount: stages.options.readByteCount)
-    server = BlockServer(stages)
   }
 
-  /// Serves until there is nothing more to do.
-  consuming func run() -> PipelineEnd {
+  /// Runs until the pipeline ends.
+  mutating func run() -> PipelineEnd {
     while true {
       if case .ended(let end) = turn() { return end }
     }
   }
 
-  /// Serves the timers that are due, reads once, and serves and writes what came.
+  // MARK: One block
+
+  /// Fires the timers that are due, reads once, and answers what was read.
   ///
-  /// It reads even if the next timer is due already. Otherwise a node whose timers are slowed down by its
+  /// It reads even if the next timer is already due. Otherwise a node whose timers are slowed down by its
   /// output would never read.
   @inline(__always)
   package mutating func turn() -> Turn {
@@ -70,136 +83,244 @@ package struct Worker: ~Copyable {
       beginReading()
       if let end { return .ended(end) }
     }
-    let isTimerDue = deadline != nil && serveTimers()
-    let outcome = input.read(from: host, before: deadline)
+    let hasFiredTimers: Bool = timerDeadline != nil && fireDueTimers()
+    let outcome: LineFramer.Outcome = input.readAndFrame(from: host, before: timerDeadline)
+    startReplyDeadline()
     guard case .filled = outcome, input.lineByteCount < Self.sharedByteCountMin else {
-      return endTurn(after: outcome, isTimerDue: isTimerDue)
+      return finishUnusualTurn(after: outcome, hasFiredTimers: hasFiredTimers)
     }
-    server.noteArrival()
-    serveAlone()
+    answerAlone()
     return .served
   }
 
-  /// Finishes a turn that has read a large block, or no lines at all.
+  /// Finishes a turn that has read a large block, an overlong line, or nothing.
   @inline(never)
-  private mutating func endTurn(after outcome: LineBlock.Outcome, isTimerDue: Bool) -> Turn {
-    server.noteArrival()
+  private mutating func finishUnusualTurn(
+    after outcome: LineFramer.Outcome, hasFiredTimers: Bool
+  ) -> Turn {
     switch outcome {
     case .nothing:
       // The host may have been woken because the service has something to do.
-      noteDeadline()
-      return isTimerDue ? .served : .idle
-    case .lineTooLong: stages.tell(.tooLong(limit: stages.options.lineByteCountMax), line: nil)
+      updateTimerDeadline()
+      return hasFiredTimers ? .served : .idle
+    case .lineTooLong: stages.report(.tooLong(limit: stages.options.lineByteCountMax), line: nil)
     case .filled:
-      if isShared() {
-        serveInTurn()
+      if hasSecondWorker() {
+        answerBesideSecondWorker()
         return .served
       }
     case .ended, .failed:
-      serveAlone()
-      return .ended(finish(after: outcome))
+      answerAlone()
+      return .ended(endPipeline(after: outcome))
     }
-    serveAlone()
+    answerAlone()
     return .served
   }
 
-  /// Serves the block, and keeps the reading stage.
+  /// Answers the block without leaving any stage.
   @inline(__always)
-  private mutating func serveAlone() {
-    server.serveAndFinish(input, in: block)
+  private mutating func answerAlone() {
+    parseAndExecute()
+    if outbox.hasOnlyLines {
+      write()
+    } else {
+      finishExecuting()
+      flush()
+    }
     input.removeLines()
-    if setsTimers { noteDeadline() }
+    if setsTimers { updateTimerDeadline() }
   }
 
-  /// Serves the timers that are due.
-  ///
-  /// - Returns: whether one was.
+  /// Answers the block and passes each stage on as early as possible, so that the other worker can follow.
   @inline(never)
-  private mutating func serveTimers() -> Bool {
-    guard let due = deadline, due <= host.now else { return false }
-    deadline = server.serveTimers(in: block)
+  private mutating func answerBesideSecondWorker() {
+    let workerCount: Int = stages.reading.use(with: ticket) { reading in
+      input.moveUnfinishedLine(into: &reading.unfinishedLine)
+      reading.deadline = timerDeadline
+      return reading.workerCount
+    }
+    isReading = false
+    stages.reading.pass(ticket)
+    service.parseAll(input.text, input.lineByteCount)
+    parseAndExecute()
+    finishExecuting()
+    stages.executing.pass(ticket)
+    persist()
+    stages.persisting.pass(ticket)
+    flush()
+    stages.writing.pass(ticket)
+    input.removeLines()
+    // This worker's next turn may be far away.
+    outbox.shrink()
+    input.shrink()
+    ticket += workerCount
+  }
+
+  // MARK: Executing
+
+  /// Parses and executes the block's lines; writes the outbox whenever it is full.
+  @inline(__always)
+  private mutating func parseAndExecute() {
+    stages.executing.enter(ticket)
+    while !service.parseAndExecute(input.text, input.lineByteCount, &outbox) {
+      needsPersisting = true
+      persistAndWrite()
+    }
+  }
+
+  /// Reports the messages that the service has dropped, and marks the outbox for `persist`.
+  @inline(never)
+  private mutating func finishExecuting() {
+    needsPersisting = true
+    guard !outbox.dropped.isEmpty else { return }
+    for (problem, position) in outbox.dropped {
+      stages.report(
+        problem, line: input.text.extracting(LineFeed.line(around: position, in: input.text)))
+    }
+    outbox.dropped.removeAll()
+  }
+
+  // MARK: Persisting and writing
+
+  /// Persists the pending writes, writes the replies, and prints the notes.
+  @inline(never)
+  private mutating func flush() {
+    persistAndWrite()
+    guard !outbox.notes.isEmpty else { return }
+    for note in outbox.notes { stages.report(note: note) }
+    outbox.notes.removeAll()
+  }
+
+  /// Persists the pending writes and writes the replies; after a failure it ends the pipeline instead.
+  @inline(never)
+  private mutating func persistAndWrite() {
+    persist()
+    guard let failure else { return write() }
+    endOutput(.serviceFailed(failure))
+    self.failure = nil
+    outbox.removeLines()
+  }
+
+  /// Persists the pending writes, or sets `failure`.
+  private mutating func persist() {
+    guard needsPersisting, outbox.pendingWrites != nil || outbox.failure != nil else { return }
+    needsPersisting = false
+    failure = stages.persisting.use(with: ticket) { persisting in
+      // An earlier failure has already ended the output.
+      guard !persisting.hasFailed else { return nil }
+      do throws(ServiceFailure) {
+        if let failure = outbox.failure { throw failure }
+        try outbox.pendingWrites?.persist()
+        return nil
+      } catch {
+        persisting.hasFailed = true
+        return error
+      }
+    }
+  }
+
+  /// Writes the lines of the outbox, unless the output has ended.
+  @inline(__always)
+  private mutating func write() {
+    guard outbox.lines.count > 0 else { return }
+    let outcome: OutputOutcome = stages.writing.use(with: ticket) { writing in
+      guard writing.end == nil else { return .written }
+      return outbox.borrowed.isEmpty
+        ? host.write(outbox.lines.bytes, before: replyDeadline)
+        : host.write(outbox.lines.bytes, with: outbox.borrowed, before: replyDeadline)
+    }
+    if case .written = outcome {} else { handleIncompleteWrite(outcome) }
+    outbox.removeLines()
+  }
+
+  @inline(never)
+  private mutating func handleIncompleteWrite(_ outcome: OutputOutcome) {
+    switch outcome {
+    case .written: break
+    case .late(let lineCount): stages.report(.notTakenInTime(lineCount: lineCount), line: nil)
+    case .closed: endOutput(.outputClosed)
+    case .stalled: endOutput(.outputStalled)
+    case .failed(let error): endOutput(.writingFailed(error))
+    }
+  }
+
+  /// Prevents all further writes, and ends the input.
+  private mutating func endOutput(_ end: PipelineEnd) {
+    stages.writing.use(with: ticket) { writing in
+      if writing.end == nil { writing.end = end }
+    }
+    host.endInput()
+  }
+
+  // MARK: Time
+
+  /// Starts the reply deadline for the input that has just arrived.
+  @inline(__always)
+  private mutating func startReplyDeadline() {
+    guard let seconds = stages.options.replyDeadline else { return }
+    replyDeadline = host.now.advanced(bySeconds: seconds)
+  }
+
+  /// Fires the timers that are due, and writes their output.
+  ///
+  /// - Returns: whether a timer was due.
+  @inline(never)
+  private mutating func fireDueTimers() -> Bool {
+    let now: Instant = host.now
+    guard let due = timerDeadline, due <= now else { return false }
+    startReplyDeadline()
+    stages.executing.enter(ticket)
+    service.fireTimers(now, &outbox)
+    timerDeadline = service.nextDeadline()
+    needsPersisting = true
+    flush()
     return true
   }
 
-  // MARK: Reading
+  /// Asks the service when its next timer is due; called while this worker holds the reading stage.
+  @inline(never)
+  private mutating func updateTimerDeadline() {
+    stages.executing.enter(ticket)
+    timerDeadline = service.nextDeadline()
+    setsTimers = !service.isShareable()
+  }
+
+  // MARK: Two workers
 
   /// Enters the reading stage and takes over its state, which may say that the pipeline has ended.
   @inline(never)
   private mutating func beginReading() {
     guard end == nil else { return }
     isReading = true
-    stages.reading.use(in: block) { reading in
-      input.takeUp(&reading.unfinishedLine)
-      deadline = reading.deadline
+    stages.reading.use(with: ticket) { reading in
+      input.resume(&reading.unfinishedLine)
+      timerDeadline = reading.deadline
       end = reading.end
     }
   }
 
-  /// Whether two workers share the work, if need be after starting the second.
-  @inline(never)
-  private func isShared() -> Bool {
-    stages.reading.use(in: block) { reading in
-      // As long as there is one worker, its block is in the serving stage too.
-      if let startSecondWorker, !reading.hasTriedSecondWorker,
-        stages.serving.use(in: block, { $0.isShareable() })
-      {
+  /// Returns whether a second worker runs; starts it at the first opportunity.
+  private mutating func hasSecondWorker() -> Bool {
+    stages.reading.use(with: ticket) { reading in
+      // Until the second worker has been tried, this worker's block is in every stage.
+      if let startSecondWorker, !reading.hasTriedSecondWorker, service.isShareable() {
         reading.hasTriedSecondWorker = true
-        if startSecondWorker(block + 1) { reading.workerCount = 2 }
+        if startSecondWorker(ticket + 1) { reading.workerCount = 2 }
       }
       return reading.workerCount > 1
     }
   }
 
-  /// Asks the service when its next timer is due, for the next read.
-  ///
-  /// Called while this worker still has the reading stage, and so the serving stage too.
-  @inline(never)
-  private mutating func noteDeadline() {
-    stages.serving.use(in: block) { service in
-      deadline = service.nextDeadline()
-      setsTimers = !service.isShareable()
-    }
-  }
-
-  /// Serves the block while the other worker reads the next one.
-  @inline(never)
-  private mutating func serveInTurn() {
-    let workerCount = stages.reading.use(in: block) { reading in
-      input.putAside(into: &reading.unfinishedLine)
-      reading.deadline = deadline
-      return reading.workerCount
-    }
-    isReading = false
-    stages.reading.pass(block)
-    // The other worker goes through its block meanwhile.
-    server.decode(input)
-    server.serve(input, in: block)
-    stages.serving.pass(block)
-    // While this block is kept the next one is served, and kept while this one is written.
-    server.keep(in: block)
-    stages.keeping.pass(block)
-    server.finish(in: block)
-    stages.writing.pass(block)
-    input.removeLines()
-    // It may be long until this worker's next turn.
-    server.shrink()
-    input.shrink()
-    block += workerCount
-  }
-
-  // MARK: The end
-
-  /// Ends the pipeline for both workers, after what the other one has under way.
-  @inline(never)
-  private mutating func finish(after outcome: LineBlock.Outcome) -> PipelineEnd {
-    var end = PipelineEnd.inputEnded
+  /// Ends the pipeline for both workers, after the other one has finished its block.
+  private mutating func endPipeline(after outcome: LineFramer.Outcome) -> PipelineEnd {
+    var end: PipelineEnd = .inputEnded
     if case .failed(let error) = outcome { end = .readingFailed(error) }
-    stages.writing.use(in: block) { if let earlier = $0.end { end = earlier } }
-    stages.reading.use(in: block) { $0.end = end }
-    stages.reading.pass(block)
+    stages.writing.use(with: ticket) { if let earlier = $0.end { end = earlier } }
+    stages.reading.use(with: ticket) { $0.end = end }
+    stages.reading.pass(ticket)
     self.end = end
     isReading = false
-    stages.tellLeftOut()
+    stages.reportOmitted()
     return end
   }
 }

@@ -37,11 +37,11 @@ package final class ProcessHost: Host {
     alarm?.ring()
   }
 
-  /// A read of more brings many requests or large ones.
+  /// Reads of this size or more indicate bulk input.
   private static var largeByteCount: Int { 4096 }
 
   @inline(never)
-  private func noteLargeRead(_ byteCount: Int) {
+  private func prepareForBulkInput(_ byteCount: Int) {
     // The heap grows by little with a few requests.
     Heap.offerGrowth()
     // A full pipe blocks its writer.
@@ -62,10 +62,10 @@ package final class ProcessHost: Host {
       // SAFETY: the room is as large as it says.
       let count = unsafe readInput(into: room)
       if count > 0 {
-        if count >= Self.largeByteCount { noteLargeRead(count) }
+        if count >= Self.largeByteCount { prepareForBulkInput(count) }
         return .bytes(count)
       }
-      // An error comes again.
+      // On error take the slow path, which retries and reports it.
       return unsafe count == 0 ? .ended : readAfterWaiting(into: room, before: nil)
     }
     return unsafe readAfterWaiting(into: room, before: deadline)
@@ -86,7 +86,7 @@ package final class ProcessHost: Host {
       // SAFETY: the room is as large as it says.
       let count = unsafe readInput(into: room)
       if count > 0 {
-        if count >= Self.largeByteCount { noteLargeRead(count) }
+        if count >= Self.largeByteCount { prepareForBulkInput(count) }
         return .bytes(count)
       }
       guard count < 0 else { return .ended }
@@ -123,9 +123,9 @@ package final class ProcessHost: Host {
   }
 
   package func write(
-    _ bytes: RawSpan, with lent: LentBytes, before due: Instant?
+    _ bytes: RawSpan, with borrowed: BorrowedBytes, before due: Instant?
   ) -> OutputOutcome {
-    unsafe output.write(bytes, with: lent, before: due)
+    unsafe output.write(bytes, with: borrowed, before: due)
   }
 
   package func endInput() {
@@ -137,7 +137,7 @@ package final class ProcessHost: Host {
   }
 
   @discardableResult
-  package func say(_ line: String) -> Bool {
+  package func report(_ line: String) -> Bool {
     StandardError.write("\(name): \(line)")
   }
 }

@@ -31,7 +31,7 @@ package final class StandardOutput {
   @inline(__always)
   package func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome {
     if due == nil, bytes.byteCount <= usualByteCountMax, !Signals.hasEndedInput {
-      // Mostly the reader takes all at once. An error comes again.
+      // Most writes complete at once. On error take the slow path, which retries and reports it.
       // SAFETY: the buffer is the span's, which is alive.
       let count = unsafe bytes.withUnsafeBytes { buffer in
         unsafe Libc.write(descriptor, buffer.baseAddress, buffer.count)
@@ -78,16 +78,16 @@ package final class StandardOutput {
     return lateLineCount == 0 ? .written : .late(lineCount: lateLineCount)
   }
 
-  /// Writes lent bytes without copying them, unless there is a deadline or the output is a socket.
+  /// Writes borrowed bytes without copying them, unless there is a deadline or the output is a socket.
   package func write(
-    _ bytes: RawSpan, with lent: LentBytes, before due: Instant?
+    _ bytes: RawSpan, with borrowed: BorrowedBytes, before due: Instant?
   ) -> OutputOutcome {
     guard due == nil, writeByteCountMax == .max else {
-      return write(lent.joined(with: bytes).bytes, before: due)
+      return write(borrowed.joined(with: bytes).bytes, before: due)
     }
-    if bytes.byteCount + lent.byteCount > Descriptor.usualPipeByteCount, !isWidened { widen() }
+    if bytes.byteCount + borrowed.byteCount > Descriptor.usualPipeByteCount, !isWidened { widen() }
     // SAFETY: the bytes are borrowed for this call.
-    var gathered = unsafe lent.gathered(with: bytes)
+    var gathered = unsafe borrowed.gathered(with: bytes)
     while !gathered.isEmpty {
       do throws(SystemError) {
         try gathered.writeSome(to: descriptor)

@@ -2,7 +2,7 @@ import Libc
 
 /// Bytes that lie in several places and are written one after the other, without being copied together.
 package struct GatheredBytes {
-  private var pieces: [SettledBytes] = []
+  private var pieces: [PinnedBytes] = []
   /// How many pieces have been written to their ends, and how many bytes of the one after them.
   private var written = (pieceCount: 0, byteCount: 0)
 
@@ -14,7 +14,7 @@ package struct GatheredBytes {
   package var isEmpty: Bool { written.pieceCount == pieces.count }
 
   /// Adds bytes after all others.
-  package mutating func append(_ bytes: SettledBytes) {
+  package mutating func append(_ bytes: PinnedBytes) {
     if bytes.byteCount > 0 { pieces.append(bytes) }
   }
 

@@ -3,12 +3,12 @@ import Testing
 
 @testable import LinePipeline
 
-/// What is shown of a line that is wrong, and how often something is told.
+/// What is shown of a line that is wrong, and how often problems are reported.
 @Suite final class DiagnosticsTests {
-  private var said = [String]()
+  private var printed = [String]()
 
-  private func say(_ text: String) -> Bool {
-    said.append(text)
+  private func print(_ text: String) -> Bool {
+    printed.append(text)
     return true
   }
 
@@ -21,27 +21,27 @@ import Testing
       String(repeating: "é", count: 60) + "… (9880 bytes more)"
     ),
   ])
-  func aProblemIsToldWithTheBeginningOfItsLine(line: String, shown: String) {
+  func aProblemIsReportedWithTheBeginningOfItsLine(line: String, shown: String) {
     var diagnostics = Diagnostics(isQuiet: false)
     let bytes = Array(line.utf8)
-    diagnostics.tell(.noSource, line: bytes.span.bytes, at: Instant(nanoseconds: 0), say: say)
-    #expect(said == ["\(LineProblem.noSource): \(shown)"])
+    diagnostics.report(.noSource, line: bytes.span.bytes, at: Instant(nanoseconds: 0), print: print)
+    #expect(printed == ["\(LineProblem.noSource): \(shown)"])
   }
 
-  @Test func quietOneSaysNothing() {
+  @Test func quietOnePrintsNothing() {
     var diagnostics = Diagnostics(isQuiet: true)
-    diagnostics.tell(.noSource, line: nil, at: Instant(nanoseconds: 0), say: say)
-    diagnostics.tellLeftOut(say: say)
-    #expect(said.isEmpty)
+    diagnostics.report(.noSource, line: nil, at: Instant(nanoseconds: 0), print: print)
+    diagnostics.reportOmitted(print: print)
+    #expect(printed.isEmpty)
   }
 
-  @Test func whatStandardErrorDoesNotTakeIsCountedAsLeftOut() {
+  @Test func whatStandardErrorDoesNotTakeIsCountedAsOmitted() {
     var diagnostics = Diagnostics(isQuiet: false)
     let time = Instant(nanoseconds: 0)
-    diagnostics.tell(.noSource, line: nil, at: time) { _ in false }
-    diagnostics.tell(.notAnObject, line: nil, at: time) { _ in false }
-    diagnostics.tellLeftOut { _ in false }
-    diagnostics.tellLeftOut(say: say)
-    #expect(said == ["2 more problems were not printed"])
+    diagnostics.report(.noSource, line: nil, at: time) { _ in false }
+    diagnostics.report(.notAnObject, line: nil, at: time) { _ in false }
+    diagnostics.reportOmitted { _ in false }
+    diagnostics.reportOmitted(print: print)
+    #expect(printed == ["2 more problems were not printed"])
   }
 }

@@ -8,12 +8,12 @@ import Platform
 ///
 /// A line `!` is dropped; `+5` sets a timer for five nanoseconds later, which then says `ring`.
 struct WordService: Service, ~Copyable {
-  typealias Decoder = LineDecoderOfWords
+  typealias Parser = WordParser
 
   var clock: SimulatedClock?
   /// Whether each timer that has rung is set again, to the present time.
   var repeatsTimers = false
-  var ledger: LedgerTests.CountingLedger?
+  var pendingWrites: PendingWritesTests.CountingWrites?
   /// The number of the line at which the service fails.
   var failingLine: Int?
   var timers = EventQueue<Int>()
@@ -23,7 +23,7 @@ struct WordService: Service, ~Copyable {
   var isShareable: Bool { clock == nil }
   var nextDeadline: Instant? { timers.next?.due }
 
-  mutating func serve(
+  mutating func execute(
     _ batch: borrowing LineBatch, from index: Int, of lines: RawSpan, into outbox: inout Outbox
   ) -> Int {
     var index = index
@@ -41,12 +41,12 @@ struct WordService: Service, ~Copyable {
       servedCount += 1
       index += 1
     } while index < batch.count && !outbox.isFull
-    ledger?.servedCount = servedCount
-    outbox.ledger = ledger
+    pendingWrites?.servedCount = servedCount
+    outbox.pendingWrites = pendingWrites
     return index
   }
 
-  mutating func serveTimers(at now: Instant, into outbox: inout Outbox) {
+  mutating func fireTimers(at now: Instant, into outbox: inout Outbox) {
     var rung: [Int] = []
     defer { if repeatsTimers { for timer in rung { timers.add(timer, at: now) } } }
     while let (timer, _) = timers.takeDue(at: now) {
@@ -59,10 +59,10 @@ struct WordService: Service, ~Copyable {
   }
 }
 
-struct LineDecoderOfWords: LineDecoder, ~Copyable {
+struct WordParser: LineParser, ~Copyable {
   let lineByteCountMax: Int
 
-  mutating func decode(
+  mutating func parse(
     _ lines: RawSpan, from position: Int, to linesEnd: Int, atMost messageCountMax: Int,
     into batch: inout LineBatch, drop: (LineProblem, RawSpan) -> Void
   ) -> Int {

@@ -40,7 +40,7 @@ import Testing
     (0..<count).flatMap { Array("line \($0)\(String(repeating: "x", count: $0 % 90))\n".utf8) }
   }
 
-  /// Writes lines; if `isLending`, every second piece of them is lent.
+  /// Writes lines; if `isLending`, every second piece of them is borrowed.
   private func write(
     _ lines: [UInt8], to descriptor: Int32, within seconds: Double? = nil, isLending: Bool = false
   ) -> OutputOutcome {
@@ -48,15 +48,15 @@ import Testing
     let due = seconds.map { MonotonicClock.now.advanced(bySeconds: $0) }
     guard isLending else { return stream.write(lines.bytes, before: due) }
     var copied: [UInt8] = []
-    var lent = LentBytes()
+    var borrowed = BorrowedBytes()
     var start = 0
     while start < lines.count {
       let end = min(start + 777, lines.count)
       copied += lines[start..<end]
       start = min(end + 1_500, lines.count)
-      lent.append(SettledBytes(lines.span.bytes.extracting(end..<start)), at: copied.count)
+      borrowed.append(PinnedBytes(lines.span.bytes.extracting(end..<start)), at: copied.count)
     }
-    return stream.write(copied.bytes, with: lent, before: due)
+    return stream.write(copied.bytes, with: borrowed, before: due)
   }
 
   @Test(arguments: [true, false], [true, false])

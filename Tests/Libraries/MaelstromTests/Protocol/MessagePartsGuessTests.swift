@@ -17,7 +17,7 @@ import Testing
 
   /// The parts as a scanner reads them; nil if the line is no message.
   private func scanned(_ line: [UInt8]) -> MessageParts? {
-    (try? MessageDecoder.parts(of: line.bytes, from: 0)) ?? nil
+    (try? MessageParser.parts(of: line.bytes, from: 0)) ?? nil
   }
 
   private func guess(_ line: [UInt8]) -> MessageParts? {

@@ -4,12 +4,12 @@ import Testing
 
 @testable import LinePipeline
 
-/// Lent bytes come to stand where they belong, copied or not.
-@Suite struct LentBytesTests {
+/// Borrowed bytes come to stand where they belong, copied or not.
+@Suite struct BorrowedBytesTests {
   @Test func withoutAnyTheTextIsTheSame() {
     let text = Array("line\n".utf8)
-    #expect(LentBytes().isEmpty && LentBytes().byteCount == 0)
-    #expect(LentBytes().joined(with: text.bytes) == text)
+    #expect(BorrowedBytes().isEmpty && BorrowedBytes().byteCount == 0)
+    #expect(BorrowedBytes().joined(with: text.bytes) == text)
   }
 
   /// At the start, at the end, several at one place, empty ones: as strings are put together.
@@ -26,14 +26,14 @@ import Testing
       }
       // The arrays outlive what is made of them, so that their bytes stay where they are.
       withExtendedLifetime(pieces) {
-        var lent = LentBytes()
+        var borrowed = BorrowedBytes()
         for (place, piece) in zip(places, pieces) {
-          lent.append(SettledBytes(piece.bytes), at: place)
+          borrowed.append(PinnedBytes(piece.bytes), at: place)
         }
-        #expect(lent.byteCount == expected.count - text.count)
-        #expect(lent.joined(with: text.bytes) == expected, "\(text.count) \(places)")
-        lent.removeAll()
-        #expect(lent.isEmpty && lent.byteCount == 0)
+        #expect(borrowed.byteCount == expected.count - text.count)
+        #expect(borrowed.joined(with: text.bytes) == expected, "\(text.count) \(places)")
+        borrowed.removeAll()
+        #expect(borrowed.isEmpty && borrowed.byteCount == 0)
       }
     }
   }

@@ -4,28 +4,15 @@ import Testing
 
 @testable import Node
 
-/// A payload is any value that lies in one line, whether values like it are known or not.
-@Suite struct PayloadReaderTests {
-  /// What two readers find at the start of a text: one that knows nothing, and one that has read values of
-  /// the same shapes.
+/// A payload is any value that lies in one line.
+@Suite struct PayloadParserTests {
+  /// The payload at the start of a text.
   private func value(_ text: String) -> String? {
     let bytes = Array(text.utf8)
-    func read(_ reader: inout PayloadReader) -> String? {
-      var guess = JSONGuess(bytes.span.bytes)
-      guard let slice = reader.value(&guess) else { return nil }
-      #expect(guess.position == slice.end)
-      return String(decoding: bytes[slice.start..<slice.end], as: UTF8.self)
-    }
-    var fresh = PayloadReader()
-    var knowing = PayloadReader()
-    for line in ["[1,\"a\"]\n", "{\"a\":[2.5]}\n", "[]\n"] {
-      let line = Array(line.utf8)
-      var guess = JSONGuess(line.span.bytes)
-      #expect(knowing.value(&guess) != nil)
-    }
-    let first = read(&fresh)
-    #expect(read(&knowing) == first)
-    return first
+    var matcher = JSONGuess(bytes.span.bytes)
+    guard let slice = PayloadParser.parse(&matcher) else { return nil }
+    #expect(matcher.position == slice.end)
+    return String(decoding: bytes[slice.start..<slice.end], as: UTF8.self)
   }
 
   @Test(arguments: [

@@ -29,10 +29,10 @@ struct NodeBatch: MessageBatch, ~Copyable {
 }
 
 /// Decodes lines into messages: any object with a sender and a body, its members in any order.
-struct MessageDecoder: LineDecoder, ~Copyable {
+struct MessageParser: LineParser, ~Copyable {
   let lineByteCountMax: Int
 
-  mutating func decode(
+  mutating func parse(
     _ lines: RawSpan, from position: Int, to linesEnd: Int, atMost messageCountMax: Int,
     into batch: inout NodeBatch, drop: (LineProblem, RawSpan) -> Void
   ) -> Int {

@@ -1,62 +1,57 @@
 import FastJSON
 import LinePipeline
 
-/// Reads requests whose fields stand in any order, with any whitespace between them, as long as each
-/// field is plain: names, keys and types without escapes, numbers without signs.
+/// The fast path for requests whose fields stand in any order, with any whitespace between them.
 ///
 ///     { "src": "c2", "body": { "msg": 1, "msg_id": 2, "type": "send", "key": "5" }, "dest": "n0" }
 ///
-/// That is how JSON libraries other than Maelstrom's write the same requests. One pass goes over the
-/// line; nothing is remembered but where each field is. A line that holds anything else (an escape, a field
-/// twice, a field that no request of its type has, a wrong type) is left to `RequestDecoder`, which reads it
-/// from its start and says what is wrong. So this is no looser than the general decoder: each byte is compared
-/// with what it must be, or read by a scanner.
-struct UnorderedRequestGuess {
-  private var payloads = PayloadReader()
-
+/// Each field must be plain: names, keys and types without escapes, and numbers without signs. One pass
+/// validates every byte and records the position of each field. A line with anything else (an escape, a
+/// duplicate or extra field, a wrong type) is left to `GeneralRequestParser`.
+enum UnorderedRequestParser {
   /// Reads the request that begins at `start` and its line feed.
   ///
   /// - Returns: the position after the line feed, or nil if the line has another form; entries
   ///   may then have been added to the batch that belong to no request.
-  mutating func decode(
+  static func parse(
     _ text: RawSpan, from start: Int, lineByteCountMax: Int, into batch: inout RequestBatch
   ) -> Int? {
-    var guess = JSONGuess(text, from: start)
+    var matcher = JSONGuess(text, from: start)
     var seen = SeenFields<EnvelopeField>()
     var source = JSONSlice(start: start, end: start)
     var destination = source
     var body = PlainBody()
-    guard guess.advance(overSpacesAnd: "{") else { return nil }
+    guard matcher.advance(overSpacesAnd: "{") else { return nil }
     repeat {
-      guard guess.advance(overSpacesAnd: "\""), let field = EnvelopeField(&guess),
-        seen.isNew(field), guess.advance(overSpacesAnd: ":")
+      guard matcher.advance(overSpacesAnd: "\""), let field = EnvelopeField(&matcher),
+        seen.insert(field), matcher.advance(overSpacesAnd: ":")
       else { return nil }
-      guess.skipSpaces()
+      matcher.skipSpaces()
       switch field {
       case .source:
-        guard let string = guess.quotedPlainString() else { return nil }
+        guard let string = matcher.quotedPlainString() else { return nil }
         source = string
       case .destination:
-        guard let string = guess.quotedPlainString() else { return nil }
+        guard let string = matcher.quotedPlainString() else { return nil }
         destination = string
       case .body:
-        guard guess.advance(over: "{"),
-          let end = body.read(text, from: guess.position, payloads: &payloads, into: &batch)
+        guard matcher.advance(over: "{"),
+          let end = body.read(text, from: matcher.position, into: &batch)
         else { return nil }
-        guess.move(to: end)
+        matcher.move(to: end)
       case .id:
-        guard guess.plainInteger() != nil else { return nil }
+        guard matcher.plainInteger() != nil else { return nil }
       }
-    } while guess.advance(overSpacesAnd: ",")
-    guard guess.advance(overSpacesAnd: "}"), guess.advance(overSpacesAnd: "\n"),
-      guess.position &- start <= lineByteCountMax,
+    } while matcher.advance(overSpacesAnd: ",")
+    guard matcher.advance(overSpacesAnd: "}"), matcher.advance(overSpacesAnd: "\n"),
+      matcher.position &- start <= lineByteCountMax,
       seen.isOnly(.source, .destination, .body, or: .id), source.count > 0,
       let operation = body.operation(text)
     else { return nil }
     batch.requests.append(
       Request(
         source: source, destination: destination, messageID: body.messageID, operation: operation))
-    return guess.position
+    return matcher.position
   }
 }
 
@@ -66,14 +61,14 @@ private enum EnvelopeField: UInt8 {
 
   /// Reads the name of a field, whose opening quote has been read, and its closing quote.
   @inline(__always)
-  init?(_ guess: inout JSONGuess) {
-    if guess.advance(over: "src\"") {
+  init?(_ matcher: inout JSONGuess) {
+    if matcher.advance(over: "src\"") {
       self = .source
-    } else if guess.advance(over: "dest\"") {
+    } else if matcher.advance(over: "dest\"") {
       self = .destination
-    } else if guess.advance(over: "body\"") {
+    } else if matcher.advance(over: "body\"") {
       self = .body
-    } else if guess.advance(over: "id\"") {
+    } else if matcher.advance(over: "id\"") {
       self = .id
     } else {
       return nil
@@ -85,20 +80,20 @@ private enum EnvelopeField: UInt8 {
 private enum BodyField: UInt8 {
   case type, messageID, key, message, offsets, keys
 
-  /// As for a message.
+  /// Reads the name of a field, whose opening quote has been read, and its closing quote.
   @inline(__always)
-  init?(_ guess: inout JSONGuess) {
-    if guess.advance(over: "type\"") {
+  init?(_ matcher: inout JSONGuess) {
+    if matcher.advance(over: "type\"") {
       self = .type
-    } else if guess.advance(over: "msg_id\"") {
+    } else if matcher.advance(over: "msg_id\"") {
       self = .messageID
-    } else if guess.advance(over: "key\"") {
+    } else if matcher.advance(over: "key\"") {
       self = .key
-    } else if guess.advance(over: "msg\"") {
+    } else if matcher.advance(over: "msg\"") {
       self = .message
-    } else if guess.advance(over: "offsets\"") {
+    } else if matcher.advance(over: "offsets\"") {
       self = .offsets
-    } else if guess.advance(over: "keys\"") {
+    } else if matcher.advance(over: "keys\"") {
       self = .keys
     } else {
       return nil
@@ -113,9 +108,9 @@ private struct SeenFields<Field: RawRepresentable<UInt8>> {
   @inline(__always)
   private static func bit(_ field: Field) -> UInt32 { 1 &<< UInt32(field.rawValue) }
 
-  /// Notes a field; returns whether it was not there before.
+  /// Adds a field; returns false if it was already present.
   @inline(__always)
-  mutating func isNew(_ field: Field) -> Bool {
+  mutating func insert(_ field: Field) -> Bool {
     let isNew = bits & Self.bit(field) == 0
     bits |= Self.bit(field)
     return isNew
@@ -141,49 +136,49 @@ private struct PlainBody {
   /// Reads the fields and the closing brace.
   ///
   /// - Parameter start: the position after the opening brace.
-  /// - Returns: the position after the closing brace; nil if the body is another.
+  /// - Returns: the position after the closing brace; nil if the body is not plain.
   @inline(__always)
   mutating func read(
-    _ text: RawSpan, from start: Int, payloads: inout PayloadReader,
+    _ text: RawSpan, from start: Int,
     into batch: inout RequestBatch
   ) -> Int? {
-    var guess = JSONGuess(text, from: start)
+    var matcher = JSONGuess(text, from: start)
     repeat {
-      guard guess.advance(overSpacesAnd: "\""), let field = BodyField(&guess),
-        seen.isNew(field), guess.advance(overSpacesAnd: ":")
+      guard matcher.advance(overSpacesAnd: "\""), let field = BodyField(&matcher),
+        seen.insert(field), matcher.advance(overSpacesAnd: ":")
       else { return nil }
-      guess.skipSpaces()
+      matcher.skipSpaces()
       switch field {
       case .type:
-        guard let string = guess.quotedPlainString() else { return nil }
+        guard let string = matcher.quotedPlainString() else { return nil }
         type = string
       case .messageID:
-        let start = guess.position
-        guard guess.plainInteger() != nil else { return nil }
-        messageID = JSONSlice(start: start, end: guess.position)
+        let start = matcher.position
+        guard matcher.plainInteger() != nil else { return nil }
+        messageID = JSONSlice(start: start, end: matcher.position)
       case .key:
-        guard guess.advance(over: "\""), let (slice, word) = guess.plainStringAndWord() else {
+        guard matcher.advance(over: "\""), let (slice, word) = matcher.plainStringAndWord() else {
           return nil
         }
         key = Key(word: word, slice: slice, isDecoded: false)
       case .message:
-        guard let slice = payloads.value(&guess) else { return nil }
+        guard let slice = PayloadParser.parse(&matcher) else { return nil }
         message = slice
       case .offsets:
-        guard guess.advance(over: "{"),
-          let (range, end) = PlainLists.offsets(text, from: guess.position, into: &batch)
+        guard matcher.advance(over: "{"),
+          let (range, end) = PlainLists.offsets(text, from: matcher.position, into: &batch)
         else { return nil }
         entries = range
-        guess.move(to: end)
+        matcher.move(to: end)
       case .keys:
-        guard guess.advance(over: "["),
-          let (range, end) = PlainLists.keys(text, from: guess.position, into: &batch)
+        guard matcher.advance(over: "["),
+          let (range, end) = PlainLists.keys(text, from: matcher.position, into: &batch)
         else { return nil }
         entries = range
-        guess.move(to: end)
+        matcher.move(to: end)
       }
-    } while guess.advance(overSpacesAnd: ",")
-    return guess.advance(overSpacesAnd: "}") ? guess.position : nil
+    } while matcher.advance(overSpacesAnd: ",")
+    return matcher.advance(overSpacesAnd: "}") ? matcher.position : nil
   }
 
   /// What the fields ask for; nil if they are not those of one request.

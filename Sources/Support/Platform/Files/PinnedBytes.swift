@@ -1,6 +1,6 @@
 /// A pointer to bytes that, as its creator promises, neither move nor change.
 @safe
-package struct SettledBytes {
+package struct PinnedBytes {
   private let start: UnsafeRawPointer?
   package let byteCount: Int
 

@@ -8,19 +8,19 @@ struct UnfinishedLine {
   fileprivate(set) var isDropped = false
 }
 
-/// The bytes that have been read and not been served yet, and the lines that are complete in them.
+/// The input buffer: it reads bytes and frames them into complete lines.
 ///
 ///     0 … … … start … … … … … … … complete … … … end … … … capacity
 ///             └── complete lines ──┘└─ unfinished ─┘└─ room to read into ─┘
 ///
-/// Blocks are read into the room at the end. The lines stay where they are: they are served
+/// Blocks are read into the room at the end. The lines stay where they are: they are parsed
 /// as one span, and only the unfinished last one is moved, to the front, before the next read.
-/// The block grows for a line that does not fit, up to the limit, and gives the memory back after
+/// The buffer grows for a line that does not fit, up to the limit, and gives the memory back after
 /// it. Of a line beyond the limit nothing is kept: its bytes are dropped as they come.
 ///
 /// Invariant: `0 ≤ start ≤ complete ≤ end ≤ capacity`, and all memory is initialised.
 @safe
-struct LineBlock: ~Copyable {
+struct LineFramer: ~Copyable {
   /// What a pipe holds, unless it is asked to hold more (pipe(7)).
   static var usualByteCount: Int { 64 * 1024 }
 
@@ -49,7 +49,7 @@ struct LineBlock: ~Copyable {
   private var usualCapacity: Int { 2 &* readByteCount }
   private let anchor = Anchor()
 
-  /// A block for lines of at most `lineByteCountMax` bytes, without their line feed.
+  /// Creates a framer for lines of at most `lineByteCountMax` bytes, without their line feed.
   ///
   /// - Parameter readByteCount: how much is read at once if so much is at hand.
   init(lineByteCountMax: Int, readByteCount: Int = usualByteCount) {
@@ -87,14 +87,14 @@ struct LineBlock: ~Copyable {
     }
   }
 
-  /// Gives up the complete lines: they have been served.
+  /// Removes the complete lines after they have been answered.
   mutating func removeLines() {
     start = complete
     if start == end { shrink() }
   }
 
-  /// Takes the unfinished line out, for another block to go on with; the complete lines stay.
-  mutating func putAside(into line: inout UnfinishedLine) {
+  /// Moves the unfinished line out, for the other worker to resume; the complete lines stay.
+  mutating func moveUnfinishedLine(into line: inout UnfinishedLine) {
     // SAFETY: complete ≤ end, and the bytes before `end` are initialised.
     unsafe line.bytes.append(
       contentsOf: UnsafeRawBufferPointer(start: base + complete, count: end - complete))
@@ -103,10 +103,10 @@ struct LineBlock: ~Copyable {
     isDropping = false
   }
 
-  /// Goes on with a line that another block has put aside.
+  /// Resumes a line that the other worker has moved out of its framer.
   ///
-  /// There must be nothing in this one.
-  mutating func takeUp(_ line: inout UnfinishedLine) {
+  /// - Precondition: this framer is empty.
+  mutating func resume(_ line: inout UnfinishedLine) {
     precondition(start == end, "bytes would come before others that came earlier")
     start = 0
     complete = 0
@@ -122,7 +122,7 @@ struct LineBlock: ~Copyable {
     line.bytes.removeAll(keepingCapacity: line.bytes.count <= readByteCount)
   }
 
-  /// Frees the memory of a long line; the block must be empty.
+  /// Frees the memory of a long line; the framer must be empty.
   mutating func shrink() {
     precondition(start == end, "bytes would be lost")
     // So the next read finds all room as it is.
@@ -130,18 +130,18 @@ struct LineBlock: ~Copyable {
     if capacity > usualCapacity { makeRoom() }
   }
 
-  /// Reads a block after what is there.
+  /// Reads once, and finds the end of the last complete line.
   ///
   /// The complete lines must have been removed.
   @inline(__always)
-  mutating func read(from host: any Host, before deadline: Instant?) -> Outcome {
+  mutating func readAndFrame(from host: any Host, before deadline: Instant?) -> Outcome {
     if end > 0 { makeRoom() }
     // SAFETY: end ≤ capacity, so the room of capacity - end bytes lies within the allocation.
     let room = unsafe UnsafeMutableRawBufferPointer(start: base + end, count: capacity &- end)
     switch unsafe host.read(into: room, before: deadline) {
     case .bytes(let count):
       precondition(count > 0 && count <= capacity &- end, "there is no room for so many bytes")
-      return take(count)
+      return frame(count)
     case .nothing: return .nothing
     case .ended: return finish()
     case .failed(let error): return .failed(error)
@@ -150,15 +150,15 @@ struct LineBlock: ~Copyable {
 
   /// Adds the bytes that were just read, and finds the lines that they complete.
   @inline(__always)
-  private mutating func take(_ count: Int) -> Outcome {
+  private mutating func frame(_ count: Int) -> Outcome {
     let new = end
     end &+= count
-    // The same word follows every last line: guesses compare a number with what stood around the last one.
+    // Constant padding lets `ExpectedLength` match: it also compares the bytes that follow a number.
     // SAFETY: end ≤ capacity, and the slack lies after the capacity.
     unsafe base.storeBytes(of: 0, toByteOffset: end, as: UInt64.self)
     // SAFETY: `count` is not 0, and so `end` is not either.
     let last = unsafe base.load(fromByteOffset: end &- 1, as: UInt8.self)
-    // Mostly whole lines come.
+    // Most reads end with a complete line.
     guard !isDropping, last == LineFeed.byte else {
       return findLines(from: new)
     }

@@ -1,18 +1,18 @@
 import FastJSON
 import LinePipeline
 
-/// The general decoder: makes a request of a line of any form, with fields in any order, any whitespace,
+/// The general parser: makes a request of a line of any form, with fields in any order, any whitespace,
 /// and escapes anywhere.
 ///
 /// The line is read once. Every byte is checked, whatever is read or skipped; what is wrong with a
 /// field is remembered until the type of the request is known, because only then is it clear which
 /// fields matter. A field that occurs twice counts the last time (RFC 8259 §4 leaves that to us).
-enum RequestDecoder {
-  /// Decodes the line of `text` that begins at `start` and ends with the text.
+enum GeneralRequestParser {
+  /// Parses the line of `text` that begins at `start` and ends with the text.
   ///
-  /// - Throws: `LineProblem` if the line names no sender. Other faults are answered: the request is
-  ///   then one that is refused.
-  static func decode(
+  /// - Throws: `LineProblem` if the line names no sender. Any other error becomes a request that is
+  ///   refused.
+  static func parse(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
   ) throws(LineProblem) {
     let entryCount = batch.entries.count
@@ -194,10 +194,10 @@ extension JSONScanner {
   > {
     guard try peek() == .number else { return try foundOther() }
     let start = position
-    var guess = JSONGuess(bytes, from: start)
-    if let number = guess.plainInteger(), guess.isNext(",") || guess.isNext("}") {
-      try skipValue(endingAt: guess.position)
-      return .value((JSONSlice(start: start, end: guess.position), number))
+    var matcher = JSONGuess(bytes, from: start)
+    if let number = matcher.plainInteger(), matcher.isNext(",") || matcher.isNext("}") {
+      try skipValue(endingAt: matcher.position)
+      return .value((JSONSlice(start: start, end: matcher.position), number))
     }
     return integer(in: try value()).map { .value($0) } ?? .wrongType
   }
@@ -267,7 +267,7 @@ extension RequestBatch {
       }
       entries.append(KeyAndOffset(key: key, name: name.quoted, offset: offset))
     }
-    keepLastOfEachKey(from: first, in: scanner.bytes)
+    removeDuplicateKeys(from: first, in: scanner.bytes)
     let range = first..<entries.count
     let areIntegers = !range.contains { wrongNames.contains(entries[$0].name.start) }
     return areIntegers ? .value(EntryRange(range)) : .wrongType
@@ -290,7 +290,7 @@ extension RequestBatch {
         try scanner.skipValue()
       }
     }
-    keepLastOfEachKey(from: first, in: scanner.bytes)
+    removeDuplicateKeys(from: first, in: scanner.bytes)
     return areStrings ? .value(EntryRange(first..<entries.count)) : .wrongType
   }
 }

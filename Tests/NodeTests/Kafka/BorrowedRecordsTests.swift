@@ -2,11 +2,11 @@ import LinePipeline
 import TestSupport
 import Testing
 
-/// Records that a reply is lent, and not given a copy of, are the right ones also when it leaves late.
+/// Records that a reply is borrowed, and not given a copy of, are the right ones also when it leaves late.
 ///
 /// Method: keys get records of all sizes and are polled from anywhere, all lines at once, so that the logs
 /// have grown by megabytes before a reply is put together; each is what arrays of records say.
-@Suite struct LentRecordsTests {
+@Suite struct BorrowedRecordsTests {
   @Test func repliesThatLeaveLateHoldWhatWasPolled() {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(8) {
@@ -38,6 +38,6 @@ import Testing
     var sizes: [Int] = []
     node.serve(Array(String(repeating: poll, count: 50).utf8)) { sizes.append($0.byteCount) }
     #expect(sizes.reduce(0, +) > 50 * 700_000)
-    #expect(sizes.allSatisfy { $0 < Outbox.lentByteCountMax + 800_000 }, "\(sizes)")
+    #expect(sizes.allSatisfy { $0 < Outbox.borrowedByteCountMax + 800_000 }, "\(sizes)")
   }
 }

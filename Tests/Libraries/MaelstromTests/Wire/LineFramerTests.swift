@@ -6,17 +6,17 @@ import Testing
 @testable import Maelstrom
 
 /// Lines come out of the buffer as they went in, in whatever pieces they came.
-@Suite struct LineBlockTests {
+@Suite struct LineFramerTests {
   /// A buffer that reads from a simulated host, and what came of it.
   private struct Feed: ~Copyable {
-    private var buffer: LineBlock
+    private var buffer: LineFramer
     private let host = SimulatedHost(clock: SimulatedClock())
     /// The complete lines so far, with their line feeds.
     private(set) var lines: [UInt8] = []
-    private(set) var outcomes: [LineBlock.Outcome] = []
+    private(set) var outcomes: [LineFramer.Outcome] = []
 
-    init(lineByteCountMax: Int, readByteCount: Int = LineBlock.usualByteCount) {
-      buffer = LineBlock(lineByteCountMax: lineByteCountMax, readByteCount: readByteCount)
+    init(lineByteCountMax: Int, readByteCount: Int = LineFramer.usualByteCount) {
+      buffer = LineFramer(lineByteCountMax: lineByteCountMax, readByteCount: readByteCount)
     }
 
     /// Hands out bytes and reads them.
@@ -28,7 +28,7 @@ import Testing
     /// Reads until there is nothing left.
     private mutating func read() {
       while host.hasInput {
-        let outcome = buffer.read(from: host, before: nil)
+        let outcome = buffer.readAndFrame(from: host, before: nil)
         lines += buffer.lines
         buffer.removeLines()
         outcomes.append(outcome)
@@ -100,7 +100,7 @@ import Testing
     #expect(feed.outcomes == [.lineTooLong, .filled, .ended])
   }
 
-  @Test(arguments: [1_000, LineBlock.usualByteCount, 1 << 20])
+  @Test(arguments: [1_000, LineFramer.usualByteCount, 1 << 20])
   func longLineGrowsTheBufferAndLosesNoByte(readByteCount: Int) {
     var random = SeededGenerator()
     var feed = Feed(lineByteCountMax: 2_000_000, readByteCount: readByteCount)
@@ -138,16 +138,16 @@ import Testing
     let host = SimulatedHost(clock: SimulatedClock())
     var unfinished = UnfinishedLine()
     var lines: [UInt8] = []
-    func read(_ buffer: inout LineBlock) -> LineBlock.Outcome {
-      buffer.takeUp(&unfinished)
-      let outcome = buffer.read(from: host, before: nil)
-      buffer.putAside(into: &unfinished)
+    func read(_ buffer: inout LineFramer) -> LineFramer.Outcome {
+      buffer.resume(&unfinished)
+      let outcome = buffer.readAndFrame(from: host, before: nil)
+      buffer.moveUnfinishedLine(into: &unfinished)
       lines += buffer.lines
       buffer.removeLines()
       return outcome
     }
-    var first = LineBlock(lineByteCountMax: 1_000)
-    var second = LineBlock(lineByteCountMax: 1_000)
+    var first = LineFramer(lineByteCountMax: 1_000)
+    var second = LineFramer(lineByteCountMax: 1_000)
     var rest = text[...]
     while !rest.isEmpty {
       let piece = Array(rest.prefix(pieceByteCount))
@@ -167,11 +167,11 @@ import Testing
 
   /// Also a reader of many bytes at once finds them after the last line, and at first always the same.
   @Test func bytesFollowWhatHasBeenRead() {
-    var buffer = LineBlock(lineByteCountMax: 100)
+    var buffer = LineFramer(lineByteCountMax: 100)
     let host = SimulatedHost(clock: SimulatedClock())
     for text in ["a long line that comes first, and then short ones\n", "b\n", "c\nd", "\n"] {
       host.send(text.utf8)
-      #expect(buffer.read(from: host, before: nil) == .filled)
+      #expect(buffer.readAndFrame(from: host, before: nil) == .filled)
       let slack = buffer.text.array.suffix(LineFeed.slackByteCount)
       #expect(slack.count == LineFeed.slackByteCount && slack.prefix(8).allSatisfy { $0 == 0 })
       buffer.removeLines()
@@ -180,17 +180,17 @@ import Testing
 
   @Test func linesThatWereNotServedAreNotOverwritten() async {
     await #expect(processExitsWith: .failure) {
-      var buffer = LineBlock(lineByteCountMax: 100)
+      var buffer = LineFramer(lineByteCountMax: 100)
       let host = SimulatedHost(clock: SimulatedClock())
       host.send("a\n".utf8)
-      _ = buffer.read(from: host, before: nil)
+      _ = buffer.readAndFrame(from: host, before: nil)
       host.send("b\n".utf8)
-      _ = buffer.read(from: host, before: nil)
+      _ = buffer.readAndFrame(from: host, before: nil)
     }
   }
 }
 
-extension LineBlock {
+extension LineFramer {
   /// A copy of the complete lines.
   fileprivate var lines: [UInt8] {
     lineByteCount > 0 ? text.extracting(0..<lineByteCount).array : []

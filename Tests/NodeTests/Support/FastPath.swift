@@ -3,13 +3,13 @@ import Testing
 
 @testable import Node
 
-/// The three fast readers of requests.
-enum Guess: CaseIterable {
-  case fixed, unordered, known
+/// The two fast paths of `RequestParser`.
+enum FastPath: CaseIterable {
+  case canonical, unordered
 
-  /// One line of each kind; together they reach every part of the guess.
+  /// One line of each kind; together they reach every part of the fast path.
   var lines: [[UInt8]] {
-    (self == .fixed ? Self.maelstromLines : Self.unorderedLines).map { Array($0.utf8) }
+    (self == .canonical ? Self.maelstromLines : Self.unorderedLines).map { Array($0.utf8) }
   }
 
   private static let maelstromLines = [
@@ -36,31 +36,23 @@ enum Guess: CaseIterable {
     #"{"src":"c2","dest":"n0","body":{"msg":"text","key":"eight by","type":"send","msg_id":7}}"#,
   ]
 
-  private static let trained = unorderedLines.reduce(into: KnownRequestGuess()) { guess, line in
-    guess.learn(Array("\(line)\n".utf8).span.bytes)
-  }
-
-  /// Reads a line up to its first line feed; nil if the guess leaves it to the general decoder.
+  /// Reads a line up to its first line feed; nil if the fast path leaves it to the general parser.
   ///
-  /// - Parameter earlier: a line that the fixed guess reads first, and whose lengths it remembers.
+  /// - Parameter earlier: a line that the canonical parser reads first, and whose lengths it remembers.
   func read(_ line: [UInt8], after earlier: [UInt8] = [], limit: Int = .max) -> DecodedRequest? {
-    let bytes = line + [LineFeed.byte] + (self == .fixed ? slack : [])
+    let bytes = line + [LineFeed.byte] + (self == .canonical ? slack : [])
     let text = bytes.span.bytes
     var batch = RequestBatch()
     let end: Int?
     switch self {
-    case .fixed:
-      var guess = RequestGuess()
+    case .canonical:
+      var parser = CanonicalRequestParser()
       let earlier = earlier + [LineFeed.byte] + slack
-      _ = guess.decode(earlier.span.bytes, from: 0, lineByteCountMax: .max, into: &batch)
+      _ = parser.parse(earlier.span.bytes, from: 0, lineByteCountMax: .max, into: &batch)
       batch.removeAll()
-      end = guess.decode(text, from: 0, lineByteCountMax: limit, into: &batch)
+      end = parser.parse(text, from: 0, lineByteCountMax: limit, into: &batch)
     case .unordered:
-      var guess = UnorderedRequestGuess()
-      end = guess.decode(text, from: 0, lineByteCountMax: limit, into: &batch)
-    case .known:
-      var guess = Self.trained
-      end = guess.decode(text, from: 0, lineByteCountMax: limit, into: &batch)
+      end = UnorderedRequestParser.parse(text, from: 0, lineByteCountMax: limit, into: &batch)
     }
     let request = DecodedRequest(batch, text)
     let feed = request == nil ? nil : LineFeed.firstPosition(in: text, from: 0)

@@ -2,13 +2,13 @@ import LinePipeline
 import TestSupport
 import Testing
 
-/// No guess is looser than the general decoder: if it accepts a line, it reads the same request.
-@Suite struct RequestGuessTests {
-  /// Whether a guess accepts a line; if so, expects the result of the general decoder.
-  private func isGuessed(_ line: [UInt8], by guess: Guess) -> Bool {
-    let request = guess.read(line)
-    if guess == .fixed {
-      let isSteady = (guess.lines + [line]).allSatisfy { guess.read(line, after: $0) == request }
+/// No fast path is looser than the general parser: if it accepts a line, it reads the same request.
+@Suite struct FastPathTests {
+  /// Whether a fast path accepts a line; if so, expects the result of the general parser.
+  private func isAccepted(_ line: [UInt8], by path: FastPath) -> Bool {
+    let request = path.read(line)
+    if path == .canonical {
+      let isSteady = (path.lines + [line]).allSatisfy { path.read(line, after: $0) == request }
       #expect(isSteady, "an earlier line changes how this one is read: \(line.text)")
     }
     guard let request else { return false }
@@ -16,29 +16,18 @@ import Testing
     return true
   }
 
-  /// A guess counts the line feed: exactly at the limit, the general decoder decides.
-  @Test(arguments: Guess.allCases)
-  func linesAreGuessedUpToTheLimitOfTheirLength(_ guess: Guess) {
-    for line in guess.lines {
-      #expect(isGuessed(line, by: guess), "\(line.text)")
+  /// A fast path counts the line feed: exactly at the limit, the general parser decides.
+  @Test(arguments: FastPath.allCases)
+  func linesAreAcceptedUpToTheLimitOfTheirLength(_ path: FastPath) {
+    for line in path.lines {
+      #expect(isAccepted(line, by: path), "\(line.text)")
       #expect(
-        (0...2).map { guess.read(line, limit: line.count + $0) != nil } == [false, true, true])
+        (0...2).map { path.read(line, limit: line.count + $0) != nil } == [false, true, true])
     }
   }
 
-  @Test(arguments: [
-    #"{ "src": "c17", "body": { "msg": {"a":[1]}, "msg_id": 0, "type": "send", "key": "" }, "dest": "n12" }"#,
-    #"{"body":{"type":"send","key":"a key that is longer than a word","msg":-1.5e3,"msg_id":123456789012},"#
-      + #""dest":"n0","id":3,"src":"c2"}"#,
-    #"{"src":"c2","dest":"n0","body":{"type":"list_committed_offsets","keys":["k1" ,"k1", "k3"]}}"#,
-    #"{"src":"c2","dest":"n0","body":{"type":"poll","offsets":{"a":1, "b" : 2,"a":3},"msg_id":7}}"#,
-  ])
-  func aLineWithOtherValuesIsKnown(_ line: String) {
-    #expect(isGuessed(Array(line.utf8), by: .known))
-  }
-
-  private static let otherForms: [Guess: [String]] = [
-    .fixed: [
+  private static let otherForms: [FastPath: [String]] = [
+    .canonical: [
       #"{"src":"c2","dest":"n0","body":{"key":"k","msg":1,"type":"send","msg_id":3}}"#,
       #"{"id":1, "src":"c2","dest":"n0","body":{"key":"k","msg":1,"type":"send","msg_id":3}}"#,
       #"{"id":1,"src":"c\u0032","dest":"n0","body":{"key":"k","msg":1,"type":"send","msg_id":3}}"#,
@@ -68,35 +57,26 @@ import Testing
       #"{"src":"c2","dest":"n0"}"#,
       #"{}"#,
     ],
-    .known: [
-      #"{ "src": "c2", "body": { "msg": 1, "msg_id": 2, "type": "poll", "key": "5" }, "dest": "n0" }"#,
-      #"{ "src": "", "body": { "msg": 1, "msg_id": 2, "type": "send", "key": "5" }, "dest": "n0" }"#,
-      #"{ "src": "c\n", "body": { "msg": 1, "msg_id": 2, "type": "send", "key": "5" }, "dest": "n0" }"#,
-      #"{ "src": "c2", "body": { "msg": 1, "msg_id": -2, "type": "send", "key": "5" }, "dest": "n0" }"#,
-      #"{ "src": "c2", "body": { "msg": 01, "msg_id": 2, "type": "send", "key": "5" }, "dest": "n0" }"#,
-      #"{"src":"c2","dest":"n0","body":{"type":"poll","offsets":{"a":1.5},"msg_id":7}}"#,
-      #"{"dest":"n0","src":"c2","body":{"type":"poll","offsets":{},"msg_id":7}}"#,
-    ],
   ]
 
   @Test func otherFormsAreLeftToTheGeneralDecoder() {
-    for (guess, lines) in Self.otherForms {
-      #expect(lines.filter { isGuessed(Array($0.utf8), by: guess) } == [], "\(guess)")
+    for (path, lines) in Self.otherForms {
+      #expect(lines.filter { isAccepted(Array($0.utf8), by: path) } == [], "\(path)")
     }
   }
 
-  @Test(arguments: Guess.allCases)
-  func aLineFeedEndsTheLineWhereverItStands(_ guess: Guess) {
-    for line in guess.lines {
+  @Test(arguments: FastPath.allCases)
+  func aLineFeedEndsTheLineWhereverItStands(_ path: FastPath) {
+    for line in path.lines {
       for place in 0...(line.lastIndex(of: UInt8(ascii: "}")) ?? 0) {
         var harmed = line
         harmed.insert(LineFeed.byte, at: place)
-        #expect(guess.read(harmed) == nil, "\(harmed.text)")
+        #expect(path.read(harmed) == nil, "\(harmed.text)")
       }
     }
   }
 
-  /// The window of the fixed guess may end at any place.
+  /// The window of the canonical parser may end at any place.
   @Test func namesAndListsOfEachLengthAreReadAlike() {
     var lines: [String] = []
     for length in 0...300 {
@@ -111,48 +91,48 @@ import Testing
       ]
     }
     // All lists, and the shorter names.
-    #expect(lines.count { isGuessed(Array($0.utf8), by: .fixed) } > 700)
+    #expect(lines.count { isAccepted(Array($0.utf8), by: .canonical) } > 700)
   }
 
-  @Test(arguments: [(Guess.fixed, 20, 1_000), (.unordered, 80, 2_000)])
-  func randomRequestsAreReadAlike(_ guess: Guess, wildPercentage: Int, lineCount: Int) {
+  @Test(arguments: [(FastPath.canonical, 20, 1_000), (.unordered, 80, 2_000)])
+  func randomRequestsAreReadAlike(_ path: FastPath, wildPercentage: Int, lineCount: Int) {
     var traffic = Traffic(SeededGenerator(), wildPercentage: wildPercentage)
     let count = (0..<Effort.rounds(lineCount)).count { _ in
-      isGuessed(Array(traffic.next().text.utf8), by: guess)
+      isAccepted(Array(traffic.next().text.utf8), by: path)
     }
     #expect(count > Effort.rounds(150))
   }
 
-  @Test(arguments: [(Guess.fixed, 2_000, 10), (.unordered, 4_000, 100), (.known, 8_000, 150)])
-  func randomlyHarmedRequestsAreReadAlike(_ guess: Guess, lineCount: Int, guessedCountMin: Int) {
+  @Test(arguments: [(FastPath.canonical, 2_000, 10), (.unordered, 4_000, 100)])
+  func randomlyHarmedRequestsAreReadAlike(_ path: FastPath, lineCount: Int, acceptedCountMin: Int) {
     var random = SeededGenerator()
     var traffic = Traffic(random, wildPercentage: 0)
-    let lines = guess.lines
+    let lines = path.lines
     let count = (0..<Effort.rounds(lineCount)).count { _ in
-      var line = guess == .fixed ? Array(traffic.next().text.utf8) : random.pick(lines)
+      var line = path == .canonical ? Array(traffic.next().text.utf8) : random.pick(lines)
       for _ in 0..<Int.random(in: 1...3, using: &random) { Harm.atRandom(&line, &random) }
-      return isGuessed(line, by: guess)
+      return isAccepted(line, by: path)
     }
-    #expect(count > Effort.rounds(guessedCountMin))
+    #expect(count > Effort.rounds(acceptedCountMin))
   }
 
-  /// A node that guesses gives the replies of one that does not, and serves the next line.
+  /// A node with fast paths gives the replies of one without, and serves the next line.
   @Test func everyFaultIsAnsweredAlike() {
     var random = SeededGenerator()
     let next = #"{"id":1,"src":"c9","dest":"n0","body":{"offsets":{},"type":"poll","msg_id":8}}"#
     let answer = #"{"src":"n0","dest":"c9","body":{"type":"poll_ok","msgs":{},"in_reply_to":8}}"#
     let ending = Array("\n\(next)\n".utf8)
-    for line in Guess.fixed.lines + Guess.unordered.lines + [Array(initLine().utf8)] {
-      var guessing = NodeInProcess.initialized(.guessing)
+    for line in FastPath.canonical.lines + FastPath.unordered.lines + [Array(initLine().utf8)] {
+      var fast = NodeInProcess.initialized(.fast)
       var general = NodeInProcess.initialized(.general)
       for harmed in Harm.inOneByte(line, sampling: 6, &random) {
-        let replies = guessing.serve(harmed + ending).lines
+        let replies = fast.serve(harmed + ending).lines
         if replies != general.serve(harmed + ending).lines || replies.last != answer {
           Issue.record("\(harmed.text): \(replies)")
         }
       }
-      #expect(guessing.dropped == general.dropped)
-      #expect(guessing.statistics.recordCount == general.statistics.recordCount)
+      #expect(fast.dropped == general.dropped)
+      #expect(fast.statistics.recordCount == general.statistics.recordCount)
     }
   }
 }

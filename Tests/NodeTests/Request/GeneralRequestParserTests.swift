@@ -3,8 +3,8 @@ import Testing
 /// How requests may be written, and what is refused.
 ///
 /// Method: tables of whole lines, or of bodies, and the replies of an initialized node, byte for
-/// byte. The tables are run with and without the guess before the general decoder.
-@Suite struct RequestDecoderTests {
+/// byte. The tables are run with and without the guess before the general parser.
+@Suite struct GeneralRequestParserTests {
   // MARK: Form
 
   /// One request in many forms: each appends `[1]` to the log of `k1`.

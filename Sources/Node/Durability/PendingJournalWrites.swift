@@ -2,7 +2,7 @@ import LogStore
 import LinePipeline
 
 /// The journal entries that must be written before the replies of one outbox.
-final class JournalLedger: Ledger {
+final class PendingJournalWrites: PendingWrites {
   private let journal: Journal
   /// The entries, in the order in which they were served.
   var batch = JournalBatch()
@@ -12,7 +12,7 @@ final class JournalLedger: Ledger {
   }
 
   /// Writes the entries with one system call, and syncs the journal if the policy asks for it.
-  func keep() throws(ServiceFailure) {
+  func persist() throws(ServiceFailure) {
     do throws(JournalError) {
       try journal.append(&batch)
     } catch {

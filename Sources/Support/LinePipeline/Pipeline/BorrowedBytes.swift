@@ -3,12 +3,12 @@ import Platform
 /// Parts of replies that are written straight from their owner's memory.
 ///
 ///     lines    …"msgs":{"k1":[]}}}⏎…
-///     lent                    ▲ [0,"…"],[1,"…"],…    in the memory of a log
+///     borrowed                ▲ [0,"…"],[1,"…"],…    in the memory of a log
 ///
 /// This saves one copy of large parts. Small parts are quicker to copy than to list.
 @usableFromInline
-package struct LentBytes {
-  private var pieces: [(bytes: SettledBytes, position: Int)] = []
+package struct BorrowedBytes {
+  private var pieces: [(bytes: PinnedBytes, position: Int)] = []
   @usableFromInline package private(set) var byteCount = 0
 
   package init() {}
@@ -17,35 +17,35 @@ package struct LentBytes {
 
   /// Inserts bytes at `position` of the text, after all earlier pieces; they must not move or change until
   /// the text has been written or dropped.
-  package mutating func append(_ bytes: SettledBytes, at position: Int) {
+  package mutating func append(_ bytes: PinnedBytes, at position: Int) {
     pieces.append((bytes, position))
     byteCount += bytes.byteCount
   }
 
-  /// Forgets them, and keeps the memory of the list.
+  /// Removes all pieces and retains the capacity of the list.
   package mutating func removeAll() {
     pieces.removeAll(keepingCapacity: true)
     byteCount = 0
   }
 
-  /// A text with these bytes in their places, to be written.
+  /// Returns the text with the borrowed bytes inserted, without copying either.
   ///
-  /// SAFETY: the caller uses it no longer than the text is where it is.
+  /// SAFETY: the caller must not use the result after the text has moved or changed.
   @unsafe
   package func gathered(with text: RawSpan) -> GatheredBytes {
     var gathered = GatheredBytes()
     var position = 0
     for piece in pieces {
-      // SAFETY: the caller's word, here and below.
-      unsafe gathered.append(SettledBytes(text.extracting(position..<piece.position)))
+      // SAFETY: guaranteed by the caller, here and below.
+      unsafe gathered.append(PinnedBytes(text.extracting(position..<piece.position)))
       gathered.append(piece.bytes)
       position = piece.position
     }
-    unsafe gathered.append(SettledBytes(text.extracting(position..<text.byteCount)))
+    unsafe gathered.append(PinnedBytes(text.extracting(position..<text.byteCount)))
     return gathered
   }
 
-  /// A copy of a text with these bytes in their places.
+  /// Returns a copy of the text with the borrowed bytes inserted.
   package func joined(with text: RawSpan) -> [UInt8] {
     // SAFETY: the text is borrowed for this call.
     unsafe gathered(with: text).joined

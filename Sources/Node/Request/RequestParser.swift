@@ -1,0 +1,72 @@
+import FastJSON
+import LinePipeline
+
+/// Parses lines into requests. Each line goes to the first of these parsers that accepts it:
+///
+/// 1. `CanonicalRequestParser`, for the exact form that Maelstrom writes.
+/// 2. `UnorderedRequestParser`, for plain fields in any order.
+/// 3. `GeneralRequestParser`, which uses `JSONScanner`, accepts any JSON, and explains what is wrong.
+///
+/// The messages of other nodes have a fast path of their own, which is tried before the last.
+struct RequestParser: LineParser, ~Copyable {
+  private let lineByteCountMax: Int
+  private var canonical: CanonicalRequestParser = CanonicalRequestParser()
+
+  init(lineByteCountMax: Int) {
+    self.lineByteCountMax = lineByteCountMax
+  }
+
+  @inline(never)
+  mutating func parse(
+    _ lines: RawSpan, from start: Int, to end: Int, atMost messageCountMax: Int,
+    into batch: inout RequestBatch, drop: (LineProblem, RawSpan) -> Void
+  ) -> Int {
+    var position: Int = start
+    repeat {
+      if let end = canonical.parse(
+        lines, from: position, lineByteCountMax: lineByteCountMax, into: &batch)
+      {
+        position = end
+      } else {
+        position = parseOtherForm(lines, from: position, into: &batch, drop)
+      }
+    } while batch.requests.count < messageCountMax && position < end
+    batch.byteCount &+= position &- start
+    return position
+  }
+
+  /// Parses one line that is not in Maelstrom's form, or drops it.
+  ///
+  /// - Returns: the position of the next line.
+  @inline(never)
+  private func parseOtherForm(
+    _ lines: RawSpan, from start: Int, into batch: inout RequestBatch,
+    _ drop: (LineProblem, RawSpan) -> Void
+  ) -> Int {
+    let entryCount: Int = batch.entries.count
+    if let end = UnorderedRequestParser.parse(
+      lines, from: start, lineByteCountMax: lineByteCountMax, into: &batch)
+    {
+      return end
+    }
+    batch.entries.truncate(to: entryCount)
+    if let end = PeerMailGuess.decode(
+      lines, from: start, lineByteCountMax: lineByteCountMax, into: &batch)
+    {
+      return end
+    }
+    // The framer ends each complete line with a line feed.
+    guard let end = LineFeed.firstPosition(in: lines, from: start) else { return lines.byteCount }
+    let line: RawSpan = lines.extracting(start..<end)
+    guard line.byteCount <= lineByteCountMax else {
+      drop(.tooLong(limit: lineByteCountMax), line)
+      return end + 1
+    }
+    do {
+      try GeneralRequestParser.parse(lines.extracting(0..<end), from: start, into: &batch)
+    } catch {
+      drop(error, line)
+    }
+    return end + 1
+  }
+}
