@@ -16,4 +16,10 @@ enum DataLimits {
   static let depthMax = 1000
   /// Bytes of a whole number of any size: Maelstrom reads numbers of up to 1,000 digits.
   static let integerByteCountMax = 512
+  /// The largest magnitude of a time in nanoseconds: 73 years, so that differences of times do not overflow.
+  static let timeMax: Int64 = 1 << 61
+  /// The largest cached value as JSON.
+  ///
+  /// Cached values can contain each other, and so grow exponentially.
+  static let cachedValueByteCountMax: Int = 1 << 20
 }

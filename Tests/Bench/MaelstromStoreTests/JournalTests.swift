@@ -52,6 +52,25 @@ import Testing
     }
   }
 
+  @Test func namespacesAndTypesThatAreNoStringsAreRead() throws {
+    let types: [TestValue] = [
+      .integer(5000), .list([.string("x")]), .string("5000"), .integer(5000),
+    ]
+    var writer = FressianWriter()
+    for (id, type) in types.enumerated() {
+      let body: TestValue.Members = [("a/b", .integer(1)), ("type", type)]
+      writer.event(id, at: 0, isSend: true, message: id, from: "n0", to: "n1", body)
+    }
+    let file = try open(writer.bytes, NameTable())
+    var offsets: [Int] = []
+    file.forEachEvent { offsets.append($1) }
+    #expect(file.faultOffset == nil && offsets.count == types.count)
+    for (offset, type) in zip(offsets, types) {
+      let line = String(decoding: file.line(at: offset) ?? [], as: UTF8.self)
+      #expect(line.hasSuffix(#"{"a/b":1,"type":\#(type.json)}}"#))
+    }
+  }
+
   @Test func aTornFileIsReadUpToItsLastWholeEvent() throws {
     var random = SeededGenerator()
     let (bytes, _) = journal(5, &random)

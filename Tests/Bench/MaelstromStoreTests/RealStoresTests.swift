@@ -1,22 +1,30 @@
+import Checking
 import Foundation
 import Testing
 
 @testable import MaelstromStore
 
-/// Folders that Maelstrom itself has left, if MAELSTROM_STORES names a directory of them.
-@Suite struct RealStoresTests {
-  private static let folders: [String] = {
-    guard let directory = ProcessInfo.processInfo.environment["MAELSTROM_STORES"] else { return [] }
-    return StoreFile.names(in: directory).sorted().map { "\(directory)/\($0)" }
-      .filter { StoreFile.names(in: $0).contains("results.edn") }
-  }()
+private let directory = ProcessInfo.processInfo.environment["MAELSTROM_STORES"]
+
+/// Runs that Maelstrom itself has written.
+@Suite(.enabled(if: directory != nil, "MAELSTROM_STORES does not name a directory of runs"))
+struct RealStoresTests {
+  private static let folders: [String] = StoreFile.names(in: directory ?? "").sorted()
+    .map { "\(directory ?? "")/\($0)" }.filter { !StoreFile.names(in: $0).isEmpty }
+
+  @Test func thereAreRuns() { #expect(!Self.folders.isEmpty) }
 
   @Test(arguments: folders) func agreesWithMaelstrom(folder: String) throws {
-    let run = try StoredRun(folder: folder)
+    let run = try StoredRun(RunLocation(folder))
     let comparison = VerdictComparison(run.judge(), run)
-    let theirs = try #require(run.verdict)
+    #expect(run.damage.sentences == [] && run.fileProblems == [])
+    guard let theirs = run.verdict else {
+      #expect(comparison.verdict != .valid)
+      return
+    }
     // If the analysis itself failed, its cause is named instead.
-    #expect(comparison.areEqual || !theirs.failures.isEmpty, "\(comparison)")
-    #expect(run.unreadableCount == 0)
+    #expect(comparison.areEqual || !theirs.failures.isEmpty, "\(comparison.reasons)")
+    #expect(run.journal.isComplete)
+    #expect(run.log == nil || run.guessedModel == nil)
   }
 }

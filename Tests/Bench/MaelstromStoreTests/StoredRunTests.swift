@@ -36,7 +36,7 @@ import Testing
     let run = try writer.read(results: Self.invalid)
     let first = try #require(run.troubles.first)
     #expect(first.kind.rawValue == "node-not-heard")
-    #expect(first.explanations.first?.summary.contains("asked it 6 times") == true)
+    #expect(first.explanations.first?.summary.contains("6 requests went unanswered") == true)
     #expect(run.nodesToHear == ["n0"])
     // Maelstrom does not look at echoes whose outcome is unknown.
     #expect(run.judge().verdict == .valid)
@@ -140,64 +140,6 @@ import Testing
 
   @Test(arguments: [
     (
-      """
-      Node n0 printed a line to STDOUT which was not well-formed JSON:
-      2 + 2 = {'a': 4}
-      Did you mean to encode this line as JSON? Or was this line intended for STDERR?
-      """, #"n0 printed a line that is no JSON: "2 + 2 = {'a': 4}"."#, "stderr"
-    ),
-    (
-      """
-      Malformed network message. Node n0 tried to send the following message via STDOUT:
-
-      {:dest "n1", :src nil}
-
-      This is malformed because:
-
-      {:src (not (instance? java.lang.String nil))}
-
-      See doc/protocol.md for more guidance.
-      """, "n0 sent a message of a wrong form (src is null and must be a string)",
-      "src, dest and body"
-    ),
-    (
-      #"Assert failed: Invalid dest for message #maelstrom.net.message.Message{:id 9, :src "n0", :dest "c7"}"#,
-      "n0 sent a message to c7, a client that had given up and was gone.", "later than 5 s"
-    ),
-  ])
-  func theLineAfterWhichANodeIsNotHeardIsShown(warning: String, text: String, cause: String) throws
-  {
-    let writer = try StoreWriter(.echo(1), .echo(2, type: "info", error: ":net-timeout"))
-    let log = """
-       :nodes ["n0"]
-      2026-12-22 14:07:33,612{GMT}\tWARN\t[n0 stdout] maelstrom.process: Error!
-      clojure.lang.ExceptionInfo: \(warning)
-      \tat slingshot.support$stack_trace.invoke(support.clj:201)
-
-      """
-    let run = try writer.read(results: Self.valid, log: log)
-    let told = try #require(run.troubles.first)
-    #expect(told.kind.rawValue == "node-not-heard")
-    #expect(told.explanations[0].summary.hasPrefix(text))
-    #expect(told.cause.contains(cause))
-  }
-
-  /// All clients leave at the end, also one whose answer is still on its way.
-  @Test func anAnswerAfterTheLoadIsNotHeldAgainstANode() throws {
-    let log = """
-       :nodes ["n0"]
-      2026-12-22 14:07:33,473{GMT}\tINFO\t[jepsen test runner] jepsen.core: Run complete, writing
-      2026-12-22 14:07:33,612{GMT}\tWARN\t[n0 stdout] maelstrom.process: Error!
-      java.lang.AssertionError: Assert failed: Invalid dest for message #maelstrom.net.message.Message{:dest "c7"}
-      \tat maelstrom.net$validate_msg.invokeStatic(net.clj:139)
-
-      """
-    let run = try StoreWriter(.echo(1)).read(results: Self.valid, log: log)
-    #expect(run.troubles.isEmpty)
-  }
-
-  @Test(arguments: [
-    (
       "{:id missing-required-key, :value disallowed-key}",
       #"id is missing, and the key "value" is one too many"#
     ),
@@ -235,7 +177,7 @@ import Testing
     let log = " :nodes [\"n0\"]\n :workload :txn-rw-register\n"
     let run = try writer.read(results: "{:workload {:valid? :unknown}, :valid? :unknown}", log: log)
     let judgement = run.judge()
-    #expect(run.unreadableCount == 0)
+    #expect(run.damage.isEmpty)
     #expect(judgement.verdict == .unknown)
     let told = try #require(judgement.anomalies.first)
     #expect(told.kind.rawValue == "key-of-other-type")
@@ -286,10 +228,10 @@ import Testing
       {:workload {:valid? :unknown, :error {:via [{:type java.lang.IndexOutOfBoundsException, :at [a b]}]}},
        :valid? :unknown}
       """
-    let run = try StoreWriter(.echo(1)).read(results: results)
+    let run = try StoreWriter(.send("9", 1, at: 0)).read(results: results)
     #expect(
       VerdictComparison(run.judge(), run).maelstrom.contains(
-        "failed: java.lang.IndexOutOfBoundsException. Offsets are missing or odd"))
+        "failed: java.lang.IndexOutOfBoundsException. Its checker looked for a record"))
   }
 
   private static let log = """
@@ -312,7 +254,7 @@ import Testing
     let judgement = run.judge()
     #expect(judgement.verdict == .invalid)
     #expect(judgement.anomalies.map { $0.kind.rawValue } == ["wrong-echo"])
-    #expect(VerdictComparison(judgement, run).maelstrom.contains("still going on"))
+    #expect(VerdictComparison(judgement, run).maelstrom.contains("still in progress"))
   }
 
   @Test func aRunThatLeftOnlyItsMessagesIsUnfinished() throws {
@@ -331,7 +273,7 @@ import Testing
     #expect(comparison.verdict == .valid)
     #expect(
       comparison.maelstrom
-        == "Maelstrom has no verdict: its analysis was ended, or is still going on.")
+        == "Maelstrom has no verdict: its analysis was interrupted, or is still in progress.")
   }
 
   @Test func aNodeThatEndedIsNamedFromTheLog() throws {
@@ -345,29 +287,16 @@ import Testing
       """
     let run = try writer.read(log: log, nodeLogs: ["n0": "one\nFatal error\n"])
     let first = try #require(run.troubles.first)
-    #expect(first.explanations.first?.summary == "n0 ended by itself, with exit status 3.")
+    #expect(first.explanations.first?.summary == "n0 exited with status 3.")
     #expect(run.nodesToHear == ["n0"])
     #expect(run.lastLines(of: "n0", countMax: 1) == ["Fatal error"])
     #expect(VerdictComparison(run.judge(), run).verdict == .invalid)
   }
 
-  @Test func aLineThatCannotBeReadCostsOnlyItself() throws {
-    var writer = try StoreWriter(.echo(1))
+  @Test func anExceptionThatIsNoEDNDoesNotSpoilItsLine() throws {
     var odd = StoreWriter.Operation.echo(2)
     odd.options = ", :exception {:my key 1"
-    writer.append(odd)
-    var torn = StoreWriter.Operation.echo(3)
-    torn.told = "]"
-    writer.append(torn)
-    writer.append(.echo(4))
-    let run = try writer.read(results: Self.valid)
-    #expect(run.operationCount == 4)
-    #expect(run.judge().verdict == .valid)
-    #expect(run.unreadableCount == 1)
-  }
-
-  @Test func aFolderWithoutResultsIsRefused() {
-    #expect(throws: StoreError.self) { try StoredRun(folder: "/nowhere") }
-    #expect(throws: StoreError.self) { try StoredRun(folder: "/") }
+    let run = try StoreWriter(.echo(1), odd).read(results: Self.valid)
+    #expect(run.operationCount == 2 && VerdictComparison(run.judge(), run).areEqual)
   }
 }

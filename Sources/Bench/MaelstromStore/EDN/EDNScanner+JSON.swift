@@ -4,7 +4,8 @@ import Platform
 // | EDN | JSON |
 // |---|---|
 // | `nil`, `true`, `false`, numbers, strings | the same |
-// | `:send`, a symbol | a string |
+// | `##Inf`, `##-Inf` | `1e999`, `-1e999` |
+// | `:send`, a symbol, `##NaN` | a string |
 // | `[1 2]`, `(1 2)`, `#{1 2}` | an array |
 // | `{:a 1, 4 2}` | an object; numbers instead of names stand in quotes |
 // | `#some.Record{…}` | what follows the tag |
@@ -42,7 +43,7 @@ extension EDNScanner {
         }
       }
       var isSet = false
-      while byte == UInt8(ascii: "#") {
+      while byte == UInt8(ascii: "#"), !isAtSymbolicValue {
         isSet = try skipTag()
         byte = try next()
       }
@@ -94,6 +95,10 @@ extension EDNScanner {
     switch first {
     case UInt8(ascii: "0")...UInt8(ascii: "9"): try convertNumber(text, to: &json)
     case UInt8(ascii: "-") where text.byteCount > 1: try convertNumber(text, to: &json)
+    case UInt8(ascii: "#") where text.byte(at: text.byteCount - 1) == UInt8(ascii: "f"):
+      // Only a number that overflows a double gives a node's JSON an infinite value.
+      let number: [UInt8] = Array((text.byte(at: 2) == UInt8(ascii: "-") ? "-1e999" : "1e999").utf8)
+      json.raw(number.bytes)
     case UInt8(ascii: ":"): json.string(utf8: text.extracting(1...))
     case UInt8(ascii: "n") where text.isEqual(to: Self.null.bytes): json.null()
     case UInt8(ascii: "t") where text.isEqual(to: Self.true.bytes): json.boolean(true)

@@ -54,7 +54,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
     var depth = 0
     while true {
       switch try next() {
-      case UInt8(ascii: "#"):
+      case UInt8(ascii: "#") where !isAtSymbolicValue:
         // The value itself follows.
         try skipTag()
         continue
@@ -82,6 +82,12 @@ struct EDNScanner: ~Copyable, ~Escapable {
       position += 1
     }
     throw .ended
+  }
+
+  /// Whether `##Inf`, `##-Inf` or `##NaN` comes next, which begins like a tag.
+  var isAtSymbolicValue: Bool {
+    position + 1 < bytes.byteCount && bytes.byte(at: position) == UInt8(ascii: "#")
+      && bytes.byte(at: position + 1) == UInt8(ascii: "#")
   }
 
   /// Skips a string.

@@ -36,6 +36,8 @@ struct FressianScanner: ~Copyable, ~Escapable {
   private let bytes: RawSpan
   private(set) var position = 0
   private let addsNames: Bool
+  /// How many names enclose the current position.
+  private var nameDepth: Int = 0
 
   @_lifetime(copy bytes)
   init(_ bytes: RawSpan, addsNames: Bool) {
@@ -127,8 +129,8 @@ struct FressianScanner: ~Copyable, ~Escapable {
 
   // MARK: Names
 
-  /// The deepest nesting of a name: a cached keyword that holds a cached string.
-  private static let nameDepthMax = 3
+  /// The deepest nesting of names, keywords and cached values in each other.
+  private static let nameDepthMax: Int = 8
 
   /// Whether a name comes next.
   var isName: Bool {
@@ -145,24 +147,37 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   private mutating func name(
-    after code: UInt8, _ caches: inout FressianCaches, depth: Int = 0
+    after code: UInt8, _ caches: inout FressianCaches
   ) throws(DataFault) -> NameNumber {
+    guard nameDepth < Self.nameDepthMax else { throw .tooDeep }
+    nameDepth += 1
+    defer { nameDepth -= 1 }
     switch code {
     case 0x80...0x9F: return try cached(Int64(code - 0x80), caches)
     case 0xCC: return try cached(integer(), caches)
     case 0xCD:
       // The name takes its place before it is read, since a keyword holds a name itself.
-      guard depth < Self.nameDepthMax else { throw .malformed }
       let place = caches.names.count
       if addsNames { caches.names.append(nil) }
-      let name = try name(after: byte(), &caches, depth: depth + 1)
+      let name = try name(&caches)
       if addsNames { caches.names[place] = name }
       return name
     case 0xCA:
-      // A keyword: no namespace, and its name.
-      guard depth < Self.nameDepthMax, try byte() == 0xF7 else { throw .malformed }
-      return try name(after: byte(), &caches, depth: depth + 1)
-    default: return caches.table.number(of: try string(after: code))
+      // A keyword is a namespace or nil, and a name. Maelstrom reads the member "a/b" as `:a/b`.
+      let first: UInt8 = try byte()
+      if first == 0xF7 { return try name(&caches) }
+      let namespace: NameNumber = try name(after: first, &caches)
+      let name: NameNumber = try name(&caches)
+      let text: [UInt8] = caches.table[namespace] + [UInt8(ascii: "/")] + caches.table[name]
+      guard text.count <= DataLimits.cachedValueByteCountMax else { throw .tooLong }
+      return caches.table.number(of: text)
+    case 0xDA...0xE3: return caches.table.number(of: try string(after: code))
+    default:
+      // Maelstrom caches whatever a node sends as its `type`.
+      position -= 1
+      var json: JSONEmitter = JSONEmitter()
+      try convertValue(to: &json, &caches)
+      return caches.table.number(ofJSON: json.bytes.copy)
     }
   }
 
@@ -243,6 +258,9 @@ struct FressianScanner: ~Copyable, ~Escapable {
   ) throws(DataFault) {
     var open: [Container] = []
     repeat {
+      guard nameDepth == 0 || json.bytes.byteCount <= DataLimits.cachedValueByteCountMax else {
+        throw .tooLong
+      }
       if let last = open.last {
         if try isAtEnd(last.count) {
           guard !last.isMap || last.isNameDue else { throw .malformed }
@@ -288,7 +306,8 @@ struct FressianScanner: ~Copyable, ~Escapable {
       json.raw(digits.bytes)
     case 0x80...0x9F, 0xCC, 0xCD, 0xCA:
       let name = try name(after: code, &caches)
-      json.string(utf8: caches.table[name].bytes)
+      let text: [UInt8] = caches.table[name]
+      if caches.table.isJSON(name) { json.raw(text.bytes) } else { json.string(utf8: text.bytes) }
     default:
       if let integer = try integer(after: code) { return json.integer(integer) }
       let text = try string(after: code)

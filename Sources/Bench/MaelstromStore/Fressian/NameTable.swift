@@ -18,6 +18,7 @@ enum KnownName: String, CaseIterable {
 /// The names that stand in a journal, each once.
 final class NameTable {
   private var numbers: [[UInt8]: NameNumber] = [:]
+  private var valueNumbers: [[UInt8]: NameNumber] = [:]
   private var names: [[UInt8]] = []
 
   init() {
@@ -31,6 +32,20 @@ final class NameTable {
     numbers[name] = number
     names.append(name)
     return number
+  }
+
+  /// Returns the number of a value that is used like a name and is not a string, such as `"type":5000`.
+  func number(ofJSON text: [UInt8]) -> NameNumber {
+    if let number: NameNumber = valueNumbers[text] { return number }
+    let number: NameNumber = NameNumber(names.count)
+    valueNumbers[text] = number
+    names.append(text)
+    return number
+  }
+
+  /// Whether a number stands for JSON text rather than for the characters of a string.
+  func isJSON(_ number: NameNumber) -> Bool {
+    !valueNumbers.isEmpty && valueNumbers[names[Int(number)]] == number
   }
 
   /// The bytes of a name.

@@ -9,6 +9,8 @@ struct IndexedOperation {
   var completed: Int64 = .max
   /// How it ended; `nil` while it has not.
   var outcome: Outcome?
+  /// Why it did not succeed.
+  var error: OperationError.Kind?
   /// Whether it asks a node something.
   var asks: Bool
   /// What was asked and answered for it.
@@ -17,54 +19,73 @@ struct IndexedOperation {
   var worker = 0
 }
 
-/// All operations of a history in the order in which they began, and what struck the cluster meanwhile.
+/// All operations of a history in the order of their invocations, and the partitions between them.
 struct HistoryIndex {
+  /// An operation that did not succeed, with the details that its line gives.
+  struct Failure {
+    /// The operation's value, as EDN.
+    let value: String
+    let error: OperationError
+  }
+
+  /// How many failures of each kind keep their details, if their errors are short and if they are long.
+  private static let shortFailureCountMax: Int = 20_000
+  private static let longFailureCountMax: Int = 100
+
   private(set) var operations: [IndexedOperation] = []
-  private(set) var clues = WorkloadClues()
-  /// When the last line was written.
+  private(set) var clues: WorkloadClues = WorkloadClues()
+  /// The time of the last line.
   private(set) var end: Int64 = 0
-  /// Maelstrom's complaints about the first malformed replies, by operation.
-  private(set) var reasons: [Int: String] = [:]
+  /// The first failures of each kind, by the index of their operation.
+  private(set) var failures: [Int: Failure] = [:]
   /// The partitions, in the order in which they began.
   private(set) var partitions: [StoredPartition] = []
+  private(set) var defects: HistorySource.Defects = HistorySource.Defects()
+  /// How many operations have an invocation and no completion.
+  private(set) var openCount: Int = 0
+  /// Whether a poll that succeeded lacks its records; see `PollRecords`.
+  private(set) var hasPollsWithoutRecords: Bool = false
 
-  /// Reads a history; an empty one if there is none.
+  /// Whether the run may have had more operations than these.
+  var isPartial: Bool { isFromLog || openCount > 0 || defects.isLastLineCut }
+  private var isFromLog: Bool = false
+
+  /// Reads a history; the index is empty if there is none.
   init(_ source: HistorySource?) {
     guard let source else { return }
+    isFromLog = source.isLog
     var open: [Int32: Int] = [:]
-    _ = source.forEachLine { line, bytes in
+    var failureCounts: [OperationError.Kind: Int] = [:]
+    defects = source.forEachLine { line, bytes in
       end = line.time
-      guard let process = line.process else {
+      guard let process: Int32 = line.process else {
         return StoredPartition.note(line, bytes, in: &partitions)
       }
+      clues.note(line, bytes)
       if line.outcome == nil {
         open[process] = operations.count
-        operations.append(
+        openCount += 1
+        return operations.append(
           IndexedOperation(
             process: process, name: line.name, invoked: line.time,
             asks: line.name != .crash && !line.seeksToBeginning))
-      } else if let number = open.removeValue(forKey: process) {
-        operations[number].completed = line.time
-        operations[number].outcome = line.outcome
-        if let error = line.error { note(bytes.extracting(error).copy, of: number) }
       }
-      clues.note(line, bytes)
+      guard let number: Int = open.removeValue(forKey: process) else { return }
+      openCount -= 1
+      operations[number].completed = line.time
+      operations[number].outcome = line.outcome
+      if PollRecords.areMissing(line, bytes) { hasPollsWithoutRecords = true }
+      guard let range: Range<Int> = line.error else { return }
+      let error: OperationError = OperationError(bytes.extracting(range))
+      operations[number].error = error.kind
+      if error.kind == .noClient { operations[number].asks = false }
+      failureCounts[error.kind, default: 0] += 1
+      let isShort: Bool = range.count <= 1000
+      let countMax: Int = isShort ? Self.shortFailureCountMax : Self.longFailureCountMax
+      guard failureCounts[error.kind, default: 0] <= countMax else { return }
+      let value: String = PrintableText.of(bytes.extracting(line.value), byteCountMax: 120)
+      failures[number] = Failure(value: value, error: error)
     }
-  }
-
-  /// The error if no client could be made, and so nothing was asked.
-  private static let noClient = Array("[:no-client".utf8)
-  private static let reasonCountMax = 100
-
-  private mutating func note(_ error: [UInt8], of number: Int) {
-    if error.starts(with: Self.noClient) { operations[number].asks = false }
-    // Ordinary errors are short; only a long one can describe a malformed reply.
-    guard error.count > 200, reasons.count < Self.reasonCountMax else { return }
-    let text = String(decoding: error, as: UTF8.self)
-    guard let start = text.firstRange(of: #"This is malformed because:\n\n"#) else { return }
-    let end = text[start.upperBound...].firstRange(of: #"\n\n"#)?.lowerBound ?? text.endIndex
-    let faults = text[start.upperBound..<end].replacing(#"\""#, with: "\"")
-    reasons[number] = SchemaFault.text(of: faults.replacing(#"\n"#, with: " ").utf8)
   }
 
   /// Puts the calls of an operation beside it.

@@ -6,6 +6,8 @@ enum OperationName: String {
   case echo, generate, broadcast, read, add, write, cas, txn, send, poll, assign, crash
   case startPartition = "start-partition"
   case stopPartition = "stop-partition"
+  /// An operation that no checker looks at. The nemesis's other operations are read as this, too.
+  case ignored = "debug-topic-partitions"
 }
 
 /// One line of a history: the beginning of an operation, or its end.
@@ -24,6 +26,8 @@ struct HistoryLine {
   var isFinal = false
   /// Whether an assign begins every key from its start again, and asks the node nothing.
   var seeksToBeginning = false
+  /// The line's `:index`, which counts the lines of a complete history from 0.
+  var index: Int?
 }
 
 extension HistoryLine {
@@ -33,12 +37,14 @@ extension HistoryLine {
   init(_ line: RawSpan) throws(DataFault) {
     var type: String?
     var name: OperationName?
-    var process: Range<Int>?
+    var process: String?
     var time: Int64?
     var value: Range<Int>?
     var error: Range<Int>?
     var isFinal = false
     var seeksToBeginning = false
+    var index: Int?
+    guard Self.endsWithBrace(line) else { throw .ended }
     var scanner = EDNScanner(line)
     try scanner.beginMap()
     // An exception may hold names that no reader of EDN can take; what stands before it counts all the same.
@@ -47,7 +53,8 @@ extension HistoryLine {
       switch line.extracting(member) {
       case "type": type = Self.keyword(found, line)
       case "f": name = OperationName(rawValue: Self.keyword(found, line))
-      case "process": process = found
+      case "index": index = Int(Self.text(found, line))
+      case "process": process = Self.text(found, line)
       case "time": time = Int64(Self.text(found, line))
       case "value": value = found
       case "error": error = found
@@ -56,12 +63,21 @@ extension HistoryLine {
       default: break
       }
     }
-    guard let type, let name, let process, let time, time >= 0, let value else {
-      throw .malformed
-    }
+    if process == ":nemesis", name == nil { name = .ignored }
+    guard let type, let name, let process, let time, (0...DataLimits.timeMax).contains(time),
+      let value
+    else { throw .malformed }
     self.init(
-      outcome: try Self.outcome(type), process: try Self.process(process, line), name: name,
-      time: time, value: value, error: error, isFinal: isFinal, seeksToBeginning: seeksToBeginning)
+      outcome: try Self.outcome(type), process: try Self.process(process), name: name, time: time,
+      value: value, error: error, isFinal: isFinal, seeksToBeginning: seeksToBeginning, index: index
+    )
+  }
+
+  /// Whether the last byte other than a space closes a map; a truncated line seldom does.
+  private static func endsWithBrace(_ line: RawSpan) -> Bool {
+    var end: Int = line.byteCount
+    while end > 0, line.byte(at: end - 1) <= 0x20 { end -= 1 }
+    return end > 0 && line.byte(at: end - 1) == UInt8(ascii: "}")
   }
 
   /// The outcome that a line's `:type` names; `nil` for an invocation.
@@ -76,8 +92,7 @@ extension HistoryLine {
   }
 
   /// The number of a process; `nil` for the nemesis.
-  private static func process(_ found: Range<Int>, _ line: RawSpan) throws(DataFault) -> Int32? {
-    let text = text(found, line)
+  static func process(_ text: String) throws(DataFault) -> Int32? {
     if text == ":nemesis" { return nil }
     guard let process = Int32(text), process >= 0 else { throw .malformed }
     return process

@@ -1,33 +1,88 @@
 import Platform
 
-/// Where the operations of a run are told: in `history.edn`, or in the log of a run that never got so far as
-/// to write one.
+/// The file that lists the operations of a run: `history.edn`, or `jepsen.log` if the history is missing.
 struct HistorySource {
-  let file: StoreFile
+  /// The problems that were found in the lines of a file.
+  struct Defects {
+    /// How many lines are not operations, and the number of the first.
+    var unreadableCount: Int = 0
+    var firstUnreadableLine: Int?
+    /// Whether the last line is not an operation.
+    ///
+    /// It is not included in `unreadableCount`.
+    var isLastLineCut: Bool = false
+    /// The first line whose `:index` does not follow that of the line before.
+    var firstLineOutOfSequence: Int?
+    /// How many operations of clients were skipped because no checker looks at them.
+    var ignoredCount: Int = 0
+    /// The error that ended the reading.
+    var error: TextFileError?
+  }
+
+  /// A file is abandoned if this many lines at its start are not operations.
+  private static let leadingUnreadableCountMax: Int = 1000
+
+  let file: TextFile
   let isLog: Bool
 
-  /// Reads the whole file, and hands over each line with its bytes.
+  /// Reads the whole file, and passes each line to `body` with its bytes.
   ///
-  /// The times that are handed over rise from line to line, so that they tell the order of the lines, which
-  /// Maelstrom goes by.
-  ///
-  /// - Returns: how many lines of a history could not be read.
-  func forEachLine(_ body: (HistoryLine, RawSpan) -> Void) -> Int {
-    var reader = LineReader(file)
-    var log = LogReader()
-    var unreadableCount = 0
+  /// Times are adjusted to increase strictly, because Maelstrom's checkers go by the order of the lines.
+  @discardableResult
+  func forEachLine(_ body: (HistoryLine, RawSpan) -> Void) -> Defects {
+    var defects: Defects = Defects()
     var time: Int64 = -1
-    while let bytes = reader.next() {
-      do throws(DataFault) {
-        let read = try isLog ? log.operation(in: bytes) : HistoryLine(bytes.bytes)
-        guard var line = read else { continue }
-        line.time = max(line.time, time + 1)
-        time = line.time
-        body(line, bytes.bytes)
-      } catch {
-        unreadableCount += 1
-      }
+    func pass(_ line: HistoryLine, _ bytes: RawSpan) {
+      var line: HistoryLine = line
+      line.time = max(line.time, time + 1)
+      time = line.time
+      if line.name != .ignored { body(line, bytes) }
     }
-    return unreadableCount
+    do throws(TextFileError) {
+      if isLog { try readLog(pass) } else { try readHistory(&defects, pass) }
+    } catch {
+      defects.error = error
+    }
+    return defects
+  }
+
+  private func readLog(_ body: (HistoryLine, RawSpan) -> Void) throws(TextFileError) {
+    var records: LogRecords = LogRecords(file)
+    var reader: LogReader = LogReader()
+    while let record: LogRecord = try records.next() {
+      let bytes: [UInt8] = record.bytes
+      if let line: HistoryLine = reader.operation(in: record) { body(line, bytes.bytes) }
+    }
+  }
+
+  private func readHistory(
+    _ defects: inout Defects, _ body: (HistoryLine, RawSpan) -> Void
+  ) throws(TextFileError) {
+    file.rewind()
+    var lineCount: Int = 0
+    var previousLineNumber: Int = 0
+    while let bytes: ArraySlice<UInt8> = try file.nextNonblankLine() {
+      if defects.isLastLineCut {
+        defects.unreadableCount += 1
+        defects.firstUnreadableLine = defects.firstUnreadableLine ?? previousLineNumber
+      }
+      if lineCount == Self.leadingUnreadableCountMax, defects.unreadableCount == lineCount {
+        throw TextFileError(
+          path: file.path,
+          reason: "is not a history: its first \(lineCount) lines are not operations"
+        )
+      }
+      let line: HistoryLine? = try? HistoryLine(bytes.bytes)
+      defects.isLastLineCut = line == nil
+      if let line {
+        if line.index ?? lineCount != lineCount, defects.firstLineOutOfSequence == nil {
+          defects.firstLineOutOfSequence = file.lineNumber
+        }
+        if line.name == .ignored, line.outcome == nil { defects.ignoredCount += 1 }
+        body(line, bytes.bytes)
+      }
+      lineCount += 1
+      previousLineNumber = file.lineNumber
+    }
   }
 }

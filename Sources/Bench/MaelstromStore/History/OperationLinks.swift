@@ -37,18 +37,18 @@ struct OperationLinks {
     }.sorted(on: \.self)
     let invoked = index.operations.filter(\.asks).map(\.invoked)
     clock = zip(sent, invoked).map { $0 - $1 }.min() ?? sent.first ?? 0
+    let requestTypes: [NameNumber] = index.operations.map { $0.name.requestType(in: journal.names) }
     for file in files.indices.sorted(on: { -files[$0].count }) {
       let calls = journal.calls[file]
       let firsts = files[file]
-      let fitting = workers.filter { worker, numbers in
-        (numbers.count == firsts.count || journal.isTorn)
-          && zip(numbers, firsts).allSatisfy { number, first in
-            index.operations[number].name.requestType == journal.names[calls[first].type]
-          }
-      }
-      let nearest = fitting.min { one, other in
-        distance(one.value, firsts, calls, index)
-          < distance(other.value, firsts, calls, index)
+      // The nearest worker is nearly always the right one, so few rows are compared in full.
+      let candidates: [(distance: Int64, key: Int, value: [Int])] =
+        workers
+        .filter { $0.value.count == firsts.count || !journal.isComplete || index.isPartial }
+        .map { (distance($0.value, firsts, calls, index), $0.key, $0.value) }
+        .sorted { ($0.distance, $0.key) < ($1.distance, $1.key) }
+      let nearest: (distance: Int64, key: Int, value: [Int])? = candidates.first { candidate in
+        zip(candidate.value, firsts).allSatisfy { requestTypes[$0] == calls[$1].type }
       }
       guard let nearest else { continue }
       workers[nearest.key] = nil
@@ -89,7 +89,9 @@ struct OperationLinks {
     }
     let greatest = Int(begun.keys.max() ?? 0)
     let later = begun.sorted { -Int($0.key) }
-    for concurrency in least...max(least, greatest + 1) {
+    // The greatest process either is one of the first, or replaces one that crashed.
+    let candidates: [Int] = crashed.keys.map { greatest - Int($0) }.filter { $0 >= least }.sorted()
+    for concurrency in candidates {
       let isRight = later.allSatisfy { process, time in
         process < concurrency || crashed[process - Int32(concurrency)].map { $0 < time } ?? false
       }
@@ -109,7 +111,7 @@ struct OperationLinks {
 
 extension OperationName {
   /// The type of the request that an operation begins with.
-  fileprivate var requestType: [UInt8] {
-    Array((self == .assign ? "list_committed_offsets" : rawValue).utf8)
+  fileprivate func requestType(in names: NameTable) -> NameNumber {
+    names.number(of: Array((self == .assign ? "list_committed_offsets" : rawValue).utf8))
   }
 }

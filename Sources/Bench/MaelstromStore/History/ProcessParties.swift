@@ -5,9 +5,12 @@ struct ProcessParties {
   private var clients: [Int32: UInt32] = [:]
   private var nodes: [Int: UInt16] = [:]
   private let concurrency: Int
+  private let nodeCount: Int
 
-  init(_ index: HistoryIndex, _ links: OperationLinks, _ journal: NetJournal) {
+  /// - Parameter nodeCount: how many nodes the log lists, for workers whose messages are missing.
+  init(_ index: HistoryIndex, _ links: OperationLinks, _ journal: NetJournal, nodeCount: Int) {
     concurrency = links.concurrency
+    self.nodeCount = max(nodeCount, 1)
     var silent: Set<Int32> = []
     for operation in index.operations where clients[operation.process] == nil {
       guard let place = operation.calls.first else {
@@ -28,5 +31,8 @@ struct ProcessParties {
 
   func client(of process: Int32) -> UInt32 { clients[process] ?? UInt32(process) }
 
-  func node(of process: Int32) -> UInt16 { nodes[Int(process) % concurrency] ?? 0 }
+  func node(of process: Int32) -> UInt16 {
+    let worker: Int = Int(process) % concurrency
+    return nodes[worker] ?? UInt16(clamping: worker % nodeCount)
+  }
 }

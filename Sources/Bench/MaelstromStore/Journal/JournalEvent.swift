@@ -3,6 +3,8 @@ import Platform
 
 /// Something that happened to a message: what a journal says of it, without the message's body.
 struct JournalEvent {
+  /// The event's number, which counts from 0 over all files of the journal.
+  let id: Int64
   /// Nanoseconds of a clock that began at any time.
   let time: Int64
   /// Whether the message was sent; else it was received.
@@ -56,12 +58,12 @@ extension FressianScanner {
   /// Reads an event up to the body of its message.
   mutating func eventHead(_ caches: inout FressianCaches) throws(DataFault) -> JournalEvent {
     try beginRecord(.event, &caches)
-    _ = try integer()
-    let time = try integer()
+    let id: Int64 = try integer()
+    let time: Int64 = min(max(try integer(), -DataLimits.timeMax), DataLimits.timeMax)
     let isSend = try name(&caches) == KnownName.send.number
     try beginRecord(.message, &caches)
     return JournalEvent(
-      time: time, isSend: isSend, message: try integer(), source: try name(&caches),
+      id: id, time: time, isSend: isSend, message: try integer(), source: try name(&caches),
       destination: try name(&caches))
   }
 

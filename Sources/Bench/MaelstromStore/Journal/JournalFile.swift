@@ -9,6 +9,7 @@ final class JournalFile {
   /// The size of the first read for an event; few events are longer.
   private static let usualByteCount = 4096
 
+  let path: String
   private let file: StoreFile
   private var caches: FressianCaches
   /// Bytes at the end that are no whole event: the run was ended, or is going on.
@@ -17,9 +18,12 @@ final class JournalFile {
   private(set) var faultOffset: Int?
 
   init(_ path: String, _ names: NameTable) throws(SystemError) {
+    self.path = path
     caches = FressianCaches(table: names)
     file = try StoreFile(path)
   }
+
+  var byteCount: Int { file.byteCount }
 
   /// Reads the whole file once, and hands over each event with the place where it begins.
   func forEachEvent(_ body: (JournalEvent, Int) -> Void) {

@@ -69,20 +69,44 @@ package final class NetJournal {
   /// When the last message of a client was sent.
   var end: Int64 { calls.compactMap { $0.last?.sentAt }.max() ?? 0 }
 
+  /// How many operations the requests belong to; a commit is part of the poll before it.
+  var operationCount: Int {
+    let commit: NameNumber = KnownName.commitOffsets.number
+    return calls.lazy.joined().count { $0.type != commit }
+  }
+
   /// What the journal's clock showed when the run began, once that is known.
   var clock: Int64 = 0
 
-  /// Whether a file ends within an event, or is empty: the run was ended, or is going on.
-  private(set) var isTorn = false
+  /// Whether the journal has every message of the run.
+  ///
+  /// Only then does a missing message prove anything.
+  package private(set) var isComplete: Bool = true
+  /// The files that cannot be read to their end, a sentence each.
+  private(set) var problems: [String] = []
 
-  /// Reads the journal in a folder; one without a file if there is none.
-  package init(folder: String) {
-    let numbers = StoreFile.names(in: folder).compactMap { name -> Int? in
-      guard name.hasSuffix(".fressian") else { return nil }
-      return Int(name.dropLast(9))
+  /// A journal of this size takes a second to read.
+  private static let largeByteCount: Int = 50_000_000
+
+  /// Reads the journal in a directory; the journal is empty if there is no such directory.
+  package init(folder: String?, reportProgress: TextFile.ProgressHandler? = nil) {
+    let numbers: [Int] = (folder.map(StoreFile.names) ?? []).compactMap { name in
+      name.hasSuffix(".fressian") ? Int(name.dropLast(".fressian".count)) : nil
     }
-    files = numbers.sorted(on: \.self).compactMap { [names] in
-      try? JournalFile("\(folder)/\($0).fressian", names)
+    var files: [JournalFile] = []
+    for number in numbers.sorted() {
+      let path: String = "\(folder ?? "")/\(number).fressian"
+      do throws(SystemError) {
+        files.append(try JournalFile(path, names))
+      } catch {
+        problems.append(
+          "\(PrintableText.of(path)) cannot be read: \(SystemError.text(of: error.number)).")
+      }
+    }
+    self.files = files
+    let byteCount: Int = files.reduce(0) { $0 + $1.byteCount }
+    if byteCount >= Self.largeByteCount {
+      reportProgress?("reading \(PrintableText.of(folder ?? "")): \(byteCount / 1_000_000) MB")
     }
     read()
   }
@@ -102,10 +126,14 @@ package final class NetJournal {
     var replies: [UInt64: Reply] = [:]
     var receipts: [(number: Int64, time: Int64)] = []
     var parties: [Party?] = []
+    var eventCount: Int64 = 0
+    var lastEventID: Int64 = -1
     for (place, file) in files.enumerated() {
       var asked: [Call] = []
       file.forEachEvent { event, offset in
         let line = Int64(place) << Self.offsetBitCount | Int64(offset)
+        eventCount += 1
+        lastEventID = max(lastEventID, event.id)
         let source = party(event.source, &parties)
         let destination = party(event.destination, &parties)
         if case .client(let client) = destination {
@@ -151,9 +179,15 @@ package final class NetJournal {
           receipts.append((event.message, event.time))
         }
       }
-      if file.tornByteCount > 0 { isTorn = true }
+      if file.tornByteCount > 0 || file.byteCount == 0 { isComplete = false }
+      if let offset: Int = file.faultOffset {
+        problems.append(
+          "\(PrintableText.of(file.path)) is damaged at byte \(offset); its later messages are missing."
+        )
+      }
       if !asked.isEmpty { calls.append(asked) }
     }
+    if eventCount == 0 || lastEventID != eventCount - 1 || !problems.isEmpty { isComplete = false }
     connect(&replies)
     connect(receipts)
     let asked = Set(calls.lazy.joined().map(\.node))
@@ -218,12 +252,15 @@ package final class NetJournal {
     return party
   }
 
+  /// The checkers have tables that are as long as the highest client number.
+  private static let clientCountMax: UInt32 = 1 << 24
   private static let services = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"].map { Array($0.utf8) }
 
   static func party(_ name: [UInt8]) -> Party {
     if services.contains(name) { return .service }
     if name.first == UInt8(ascii: "c"),
-      let client = UInt32(String(decoding: name.dropFirst(), as: UTF8.self))
+      let client = UInt32(String(decoding: name.dropFirst(), as: UTF8.self)),
+      client < clientCountMax
     {
       return .client(client)
     }

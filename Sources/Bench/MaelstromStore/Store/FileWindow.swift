@@ -1,10 +1,10 @@
-// Pieces of unknown length, such as lines and events, are read from a window that moves over the file. Where
-// a piece goes on after the window's end, the window grows, and the piece is read again from its start.
+// Events have unknown lengths, so they are read from a window that moves over the file. If an event
+// continues past the window's end, the window grows, and the event is read again from its start.
 
 /// The part of a file that is being read.
 struct FileWindow {
   private static let blockByteCount = 1 << 18
-  /// No message and no line of a history is larger: Maelstrom takes strings of 20 million characters.
+  /// No message is larger: Maelstrom takes strings of 20 million characters.
   private static let byteCountMax = 1 << 28
 
   private let file: StoreFile

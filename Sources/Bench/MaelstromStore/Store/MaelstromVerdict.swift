@@ -22,19 +22,25 @@ struct MaelstromVerdict {
   /// What the workload's checker found, by its names.
   private(set) var anomalies: [String] = []
   private(set) var failures: [Failure] = []
+  /// How many operations completed.
+  private(set) var operationCount: Int?
 
   init(_ text: RawSpan) throws(DataFault) {
+    var hasVerdict: Bool = false
     var scanner = EDNScanner(text)
     try scanner.beginMap()
     while let name = try scanner.nextName() {
       let name = Self.text(name, text)
       let value = try scanner.skipValue()
       switch name {
-      case "valid?": overall = Self.text(value, text)
+      case "valid?":
+        overall = Self.text(value, text)
+        hasVerdict = true
       case "error": failures.append(Failure(part: "", reason: Self.reason(value, text)))
       default: try readPart(name, text.extracting(value))
       }
     }
+    guard hasVerdict else { throw .malformed }
   }
 
   private mutating func readPart(_ part: String, _ text: RawSpan) throws(DataFault) {
@@ -48,10 +54,12 @@ struct MaelstromVerdict {
       case "valid?":
         let verdict = Self.text(value, text)
         if part == "workload" { workload = verdict }
-        if part != "workload", verdict == "false" { otherFaults.append(part) }
+        if part != "workload", verdict == "false" { otherFaults.append(PrintableText.of(part)) }
       case "error": failures.append(Failure(part: part, reason: Self.reason(value, text)))
+      case "count" where part == "stats": operationCount = Int(Self.text(value, text))
       case "anomaly-types", "bad-error-types":
-        anomalies += Self.text(value, text).split { " ():[]\n".contains($0) }.map(String.init)
+        anomalies += Self.text(value, text).split { " ():[]#{},\n".contains($0) }
+          .filter { $0 != "nil" }.map { PrintableText.of(String($0), byteCountMax: 60) }
       default:
         // The graphs that gnuplot draws are parts of a part.
         if part == "perf" { try readPart(part, text.extracting(value)) }

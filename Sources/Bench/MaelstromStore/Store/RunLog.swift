@@ -1,148 +1,135 @@
 import Platform
 
-// Maelstrom begins `jepsen.log` with the options of the run, one a line, and ends it with what went wrong:
+// `jepsen.log` begins with the options of the run as a pretty-printed map. A value that does not fit on
+// its line begins on the next one, and a list from the command line has parentheses:
 //
 //      :concurrency 12
-//      :workload :kafka
-//      :consistency-models [:read-committed]
-//     …WARN⇥[n0 stdout] maelstrom.process: Error!
-//     java.lang.AssertionError: Assert failed: Invalid dest for message #maelstrom.net.message.Message{…}
-//     clojure.lang.ExceptionInfo: Node n0 crashed with exit status 3. …
+//      :nodes
+//      ["n0"
+//       "n1"]
+//      :consistency-models (:read-committed)
 
-/// What is taken from `jepsen.log` beside the operations.
+/// The options of a run and its problems, as `jepsen.log` records them.
 struct RunLog: Sendable {
   private(set) var workload: StoredWorkload?
   private(set) var concurrency: Int?
-  /// The consistency models that the run was asked to keep, as they are written.
+  /// The names of the consistency models that were requested.
   private(set) var models: [String] = []
-  /// What `--availability` asked for: `total`, or a share.
+  /// The value of `--availability`: `total`, or a fraction.
   private(set) var availability: String?
-  /// The nodes' names, in the order in which workers take them.
+  /// The nodes' names, in the order in which workers are assigned to them.
   private(set) var nodes: [String] = []
-  /// Nodes that ended before the test did, with their exit statuses.
+  /// The nodes that exited before the test ended, with their exit statuses.
   private(set) var ended: [(node: String, status: Int?)] = []
-  /// By node, the line after which Maelstrom read nothing more of its stdout.
-  private(set) var complaints: [StdoutComplaint] = []
-  /// Why the test itself broke, in Maelstrom's words.
+  /// For each node, the line after which Maelstrom stopped reading its stdout.
+  private(set) var rejectedLines: [RejectedLine] = []
+  /// Maelstrom's reason if the test itself crashed.
   private(set) var crash: String?
-  /// Whether the load is over and all clients are gone: an answer that comes now is missed by nobody.
-  private var isOver = false
+  /// How many operations were invoked.
+  private(set) var operationCount: Int = 0
+  /// Whether all nodes answered `init`, so that the load could begin.
+  private(set) var areNodesInitialized: Bool = false
 
-  init(_ file: StoreFile) {
-    var reader = LineReader(file)
-    var isHead = true
-    var warning: Warning?
-    while let line = reader.next() {
-      if isHead, line.starts(with: Self.optionMark) { readOption(line) }
-      let isDated = Self.isDated(line)
-      // The text of a warning follows its first line, up to the stack trace.
-      if isDated || line.starts(with: Self.traceMark) {
-        if let ended = warning.take() { take(ended) }
-      } else {
-        warning?.append(line)
+  /// When each node was started, in the log's milliseconds.
+  private var startTimes: [String: Int64] = [:]
+  /// Whether the load is over, after which clients and nodes leave the network.
+  private var isOver: Bool = false
+
+  init(_ file: TextFile) throws(TextFileError) {
+    var records: LogRecords = LogRecords(file)
+    while let record: LogRecord = try records.next() { take(record) }
+  }
+
+  private mutating func take(_ record: LogRecord) {
+    let message: ArraySlice<UInt8> = record.message
+    func begins(_ text: String) -> Bool { message.starts(with: text.utf8) }
+    if begins(LogReader.operationPrefix) {
+      if message.prefix(40).drop(while: { $0 != 0x09 }).starts(with: "\t:invoke".utf8) {
+        operationCount += 1
       }
-      if LogReader.firstField(of: line) != nil { continue }
-      readEnd(line)
-      if isDated {
-        // The options are over when the second kind of line begins: one with a time.
-        if isHead, !nodes.isEmpty { isHead = false }
-        if line.suffix(Self.endMark.count).elementsEqual(Self.endMark) { isOver = true }
-        warning = Warning(line)
-      }
-    }
-    if let ended = warning.take() { take(ended) }
-  }
-
-  /// A warning that is being read.
-  private struct Warning {
-    private static let stdoutMark = Array(" stdout] ".utf8)
-    private static let crashMark = Array("jepsen.core: Test crashed!".utf8)
-    private static let byteCountMax = 10_000
-
-    /// The node whose stdout it is about; `nil` if it tells why the test broke.
-    let node: String?
-    private(set) var text: [UInt8] = []
-
-    /// Reads the first line; `nil` if it is of no interest.
-    init?(_ line: ArraySlice<UInt8>) {
-      let head = line.prefix(120)
-      guard head.split(separator: 0x09).dropFirst().first?.elementsEqual("WARN".utf8) ?? false,
-        let bracket = head.firstIndex(of: UInt8(ascii: "["))
-      else { return nil }
-      if line.suffix(Self.crashMark.count).elementsEqual(Self.crashMark) {
-        node = nil
-      } else if let end = head[bracket...].firstIndex(of: UInt8(ascii: " ")),
-        line[end...].starts(with: Self.stdoutMark)
-      {
-        node = String(decoding: line[(bracket + 1)..<end], as: UTF8.self)
-      } else {
-        return nil
-      }
-    }
-
-    mutating func append(_ line: ArraySlice<UInt8>) {
-      guard text.count < Self.byteCountMax else { return }
-      text += line.prefix(Self.byteCountMax) + [0x0A]
+      areNodesInitialized = true
+    } else if begins("jepsen.core: Running test") || record.milliseconds == nil {
+      readOptions(message)
+    } else if !record.isInformational {
+      readWarning(record)
+    } else if begins("jepsen.core: Relative time begins") {
+      areNodesInitialized = true
+    } else if begins("jepsen.core: Run complete") || begins("maelstrom.db: Tearing down") {
+      isOver = true
+    } else if begins("maelstrom.db: Setting up ") {
+      let node: ArraySlice<UInt8> = message.prefix { $0 != 0x0A }.split(separator: 0x20).last ?? []
+      startTimes[String(decoding: node, as: UTF8.self)] = record.milliseconds
+      // Jepsen tears down and tries again if a setup fails.
+      isOver = false
     }
   }
-
-  private mutating func take(_ warning: Warning) {
-    let text = String(decoding: warning.text, as: UTF8.self)
-    if let node = warning.node {
-      if complaints.contains(where: { $0.node == node }) { return }
-      let complaint = StdoutComplaint(node: node, text)
-      if !isOver || !complaint.isLate { complaints.append(complaint) }
-    } else if crash == nil, let first = text.split(separator: "\n").first {
-      // Java's name of the kind of error says nothing to others.
-      let words = first.firstRange(of: "Exception: ").map { first[$0.upperBound...] } ?? first
-      // What a node wrote before it ended stands below, and in its own log.
-      let sentence = words.prefix(
-        upTo: words.firstRange(of: " Before crashing")?.lowerBound ?? words.endIndex)
-      crash = PrintableText.of(
-        String(sentence).replacing("clojure.lang.ExceptionInfo: ", with: ""), byteCountMax: 400)
-    }
-  }
-
-  private static let traceMark = Array("\tat ".utf8)
-  private static let endMark = Array("jepsen.core: Run complete, writing".utf8)
-
-  /// Whether a line begins with a date and a time: `2026-12-22 08:48`.
-  private static func isDated(_ line: ArraySlice<UInt8>) -> Bool {
-    let head = Array(line.prefix(16))
-    return head.count == 16 && head[4] == UInt8(ascii: "-") && head[7] == UInt8(ascii: "-")
-      && head[10] == 0x20 && head[13] == UInt8(ascii: ":")
-  }
-  private static let optionMark = Array(" :".utf8)
 
   // MARK: Options
 
-  private mutating func readOption(_ line: ArraySlice<UInt8>) {
-    let text = String(decoding: line.dropFirst(2).prefix(10_000), as: UTF8.self)
-    let parts = text.split(separator: " ", maxSplits: 1)
-    guard parts.count == 2 else { return }
-    // The last option is followed by the end of them all.
-    let words = parts[1].split { " []{}:,\"".contains($0) }.map(String.init)
-    switch parts[0] {
-    case "workload": workload = words.first.flatMap { StoredWorkload(rawValue: $0) }
-    case "concurrency": concurrency = words.first.flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
-    case "consistency-models": models = words
-    case "availability": availability = words.first == "nil" ? nil : words.first
-    case "nodes": nodes = words
-    default: break
+  private mutating func readOptions(_ text: ArraySlice<UInt8>) {
+    var name: String = ""
+    var values: [String: [String]] = [:]
+    for line in text.split(separator: 0x0A) {
+      var words: [String] = line.split { " []{}():,\"".utf8.contains($0) }
+        .map { String(decoding: $0, as: UTF8.self) }
+      if line.starts(with: " :".utf8) || line.starts(with: "{:".utf8), !words.isEmpty {
+        name = words.removeFirst()
+      }
+      values[name, default: []] += words
+    }
+    workload = values["workload"]?.first.flatMap { StoredWorkload(rawValue: $0) } ?? workload
+    if let count: Int = values["concurrency"]?.first.flatMap({ Int($0) }), count > 0 {
+      concurrency = count
+    }
+    if let value: String = values["availability"]?.first, value != "nil" { availability = value }
+    models = values["consistency-models"]?.filter { $0 != "nil" } ?? models
+    nodes = values["nodes"] ?? nodes
+  }
+
+  // MARK: Warnings
+
+  private mutating func readWarning(_ record: LogRecord) {
+    let details: ArraySlice<UInt8> = record.message.drop { $0 != 0x0A }.dropFirst()
+    let text: String = String(decoding: details.prefix(20_000), as: UTF8.self)
+    let thread: String = record.thread
+    if thread.hasSuffix(" stdout") {
+      let node: String = String(thread.dropLast(" stdout".count))
+      guard !rejectedLines.contains(where: { $0.node == node }) else { return }
+      let line: RejectedLine = RejectedLine(
+        node: node, warning: text,
+        millisecondsSinceStart: startTimes[node].flatMap { start in
+          record.milliseconds.map { $0 - start }
+        })
+      if !isOver || !line.isMisaddressed { rejectedLines.append(line) }
+      return
+    }
+    for line in text.split(separator: "\n") { readExit(line) }
+    if crash == nil, record.message.starts(with: "jepsen.core: Test crashed!".utf8) {
+      crash = text.split(separator: "\n").first.map(Self.reason)
     }
   }
 
-  // MARK: Nodes
+  /// Removes the Java class from an exception, and the node's output that may follow the reason.
+  private static func reason(_ line: Substring) -> String {
+    let message: Substring =
+      line.firstRange(of: "Exception: ").map { line[$0.upperBound...] } ?? line
+    let end: String.Index =
+      message.firstRange(of: " Before crashing")?.lowerBound ?? message.endIndex
+    return PrintableText.of(
+      String(message[..<end]).replacing("clojure.lang.ExceptionInfo: ", with: ""), byteCountMax: 400
+    )
+  }
 
-  /// Notes a node that ended by itself, as in `Node n0 crashed with exit status 3`.
-  private mutating func readEnd(_ line: ArraySlice<UInt8>) {
-    let words = line.prefix(10_000).split(separator: 0x20)
-    guard let place = words.firstIndex(where: { $0.elementsEqual("crashed".utf8) }), place >= 2,
-      words[place - 2].suffix(4).elementsEqual("Node".utf8), words.count > place + 4
+  /// Notes a node that exited, as in `Node n0 crashed with exit status 3`.
+  private mutating func readExit(_ line: Substring) {
+    guard let phrase: Range<String.Index> = line.firstRange(of: " crashed with exit status ") else {
+      return
+    }
+    let words: [Substring] = line[..<phrase.lowerBound].split(separator: " ")
+    guard let node: Substring = words.last, words.dropLast().last?.hasSuffix("Node") == true,
+      !ended.contains(where: { $0.node == node })
     else { return }
-    let node = String(decoding: words[place - 1], as: UTF8.self)
-    let status = words[place + 4].prefix { $0 == UInt8(ascii: "-") || (0x30...0x39).contains($0) }
-    if ended.contains(where: { $0.node == node }) { return }
-    ended.append((node, Int(String(decoding: status, as: UTF8.self))))
+    let status: Substring = line[phrase.upperBound...].prefix { $0 == "-" || $0.isNumber }
+    ended.append((String(node), Int(status)))
   }
 }

@@ -9,7 +9,7 @@ final class StoreFile: Sendable {
   ///
   /// - Throws: `SystemError`.
   init(_ path: String) throws(SystemError) {
-    descriptor = Paths.openFile(path, O_RDONLY | O_CLOEXEC)
+    descriptor = Paths.openFile(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)
     guard descriptor >= 0 else { throw SystemError(call: "open", number: errno) }
   }
 

@@ -8,16 +8,19 @@ package struct StoredMessages {
   package let endpoints: EndpointNumbers
   package let log: DeliveryLog
   package let faults: [InjectedFault]
-  /// Whether there were none at all.
+  /// Whether it is certain that there were none.
   package let areNone: Bool
-  /// Whether a message never arrived.
-  package let hasLosses: Bool
+  /// Whether it is certain that every message arrived.
+  package let haveAllArrived: Bool
 
   package init(_ run: StoredRun) {
     let journal = run.journal
-    let messages = journal.messages
-    areNone = messages.isEmpty
-    hasLosses = messages.contains { $0.receivedAt == nil }
+    // In an incomplete journal, a message without a receipt may have arrived.
+    let messages: [NetJournal.Message] = journal.messages.filter {
+      journal.isComplete || $0.receivedAt != nil
+    }
+    areNone = journal.isComplete && messages.isEmpty
+    haveAllArrived = journal.isComplete && messages.allSatisfy { $0.receivedAt != nil }
     let nodes = Set(messages.flatMap { [$0.source, $0.destination] }).compactMap {
       Self.node(journal.names.text(of: $0))
     }

@@ -1,7 +1,7 @@
 import Checking
 import Platform
 
-// From a folder to a judgement:
+// From a directory to a judgement:
 //
 //     net-journal/ ─▶ NetJournal ────────────┐
 //     history.edn ──▶ HistoryIndex ─▶ OperationLinks ─▶ StoredHistory ─▶ a checker ─▶ Judgement
@@ -12,121 +12,155 @@ import Platform
 // Only the data that the checkers need is kept, because the lists of broadcast's reads grow
 // quadratically.
 
-/// Why a folder cannot be explained.
+/// The reason why a stored run cannot be explained.
 package struct StoreError: Error, CustomStringConvertible {
   package let description: String
 }
 
-/// What a run of Maelstrom has left behind.
+/// The files that a run of Maelstrom has written.
 package final class StoredRun {
-  package let folder: String
-  /// `nil` if nothing tells of an operation.
+  package let location: RunLocation
+  /// `nil` if neither the log nor an operation shows it.
   package let workload: StoredWorkload?
-  let log: RunLog?
-  /// What Maelstrom says; `nil` if there is no `results.edn`.
-  let verdict: MaelstromVerdict?
   package let journal: NetJournal
-  /// Whether the run was ended before its history was written, or is still going on.
+  /// Whether the run was interrupted before its history was written, or is still in progress.
   package let isUnfinished: Bool
-  /// Whether anything was asked beyond what sets up the nodes.
+  /// Whether any request was sent after the setup of the nodes.
   package let hasBegun: Bool
-  /// The consistency model that the run was to keep, if it is known.
-  private let model: ConsistencyModel?
-  /// Whether transactions were judged under a model that was guessed from Maelstrom's verdict.
-  private(set) var isModelGuessed = false
-  /// How many lines could not be read, and are left out.
-  package private(set) var unreadableCount = 0
+  /// The consistency model under which transactions were judged, if it had to be guessed.
+  private(set) var guessedModel: ConsistencyModel?
 
+  private let files: RunFiles
   private let source: HistorySource?
-  private var index: HistoryIndex
-  private let links: OperationLinks
+  private let index: HistoryIndex
+  private let parties: ProcessParties
+  private let pollRecords: PollRecords
+  /// The consistency model that was requested, if it is known.
+  private let model: ConsistencyModel?
+  /// The damage that the first reading found.
+  private let indexDamage: HistoryDamage
+  /// All damage to the history; complete after `judge()`.
+  private(set) var damage: HistoryDamage
 
-  /// Reads a folder such as `store/latest`.
+  var log: RunLog? { files.log }
+  /// Maelstrom's verdict; `nil` if `results.edn` is missing or unreadable.
+  var verdict: MaelstromVerdict? { files.verdict }
+  var isVerdictUnreadable: Bool { files.isVerdictUnreadable }
+  var partitions: [StoredPartition] { index.partitions }
+
+  /// Reads a run.
   ///
-  /// - Parameter model: the consistency model that the run was to keep, if it is given.
-  /// - Throws: `StoreError` if there is nothing to be judged.
-  package init(folder: String, model: ConsistencyModel? = nil) throws(StoreError) {
-    self.folder = folder
-    let names = StoreFile.names(in: folder)
-    guard
-      names.contains("history.edn") || names.contains("jepsen.log") || names.contains("net-journal")
-    else {
-      let isThere = Paths.status(folder) != nil
-      throw StoreError(
-        description: "\(PrintableText.of(folder)) "
-          + (isThere ? "is no folder with results of Maelstrom" : "does not exist"))
+  /// - Parameters:
+  ///   - location: the run's directory or its only file.
+  ///   - models: the consistency models to check, in place of those in the log.
+  ///   - reportProgress: called at intervals while large files are read.
+  /// - Throws: `StoreError` if the files contain nothing that can be explained.
+  package init(
+    _ location: RunLocation, models: ConsistencyModels? = nil,
+    reportProgress: TextFile.ProgressHandler? = nil
+  ) throws(StoreError) {
+    let files: RunFiles = try RunFiles(location, reportProgress: reportProgress)
+    let journal: NetJournal = NetJournal(
+      folder: location == .directory(location.path) ? "\(location.path)/net-journal" : nil,
+      reportProgress: reportProgress)
+    let log: RunLog? = files.log
+    var source: HistorySource? = files.history.map { HistorySource(file: $0, isLog: false) }
+    var index: HistoryIndex = HistoryIndex(source)
+    var damage: HistoryDamage = files.historyError.map { HistoryDamage($0) } ?? HistoryDamage()
+    if let history: TextFile = files.history {
+      let counts: [(file: String, count: Int)] = [
+        ("results.edn", files.verdict?.operationCount ?? 0),
+        ("jepsen.log", log?.operationCount ?? 0),
+        ("net-journal", journal.operationCount),
+      ]
+      damage = HistoryDamage(index, path: history.path, otherCounts: counts)
+    } else if files.historyError == nil, files.verdict != nil {
+      damage = HistoryDamage(TextFileError(path: "history.edn", reason: "is missing"))
     }
-    func open(_ name: String) -> StoreFile? {
-      names.contains(name) ? try? StoreFile("\(folder)/\(name)") : nil
+    isUnfinished = files.history == nil && damage.isEmpty
+    if let logFile: TextFile = files.logFile, let log,
+      log.operationCount > index.operations.count + index.defects.ignoredCount
+        || damage.hasGaps && log.operationCount > 0
+    {
+      source = HistorySource(file: logFile, isLog: true)
+      index = HistoryIndex(source)
+      if !isUnfinished { damage.noteUseOfLog() }
     }
-    let logFile = open("jepsen.log")
-    log = logFile.map { RunLog($0) }
-    verdict = open("results.edn").flatMap { file in
-      let text = file.read(at: 0, count: file.byteCount)
-      return try? MaelstromVerdict(text.bytes)
-    }
-    journal = NetJournal(folder: "\(folder)/net-journal")
-    let historyFile = open("history.edn")
-    isUnfinished = historyFile == nil
-    source = (historyFile ?? logFile).map { HistorySource(file: $0, isLog: historyFile == nil) }
-    index = HistoryIndex(source)
-    workload = log?.workload ?? index.clues.workload
     hasBegun = !index.operations.isEmpty || !journal.calls.isEmpty
-    guard hasBegun || !journal.setups.isEmpty || log?.crash != nil else {
+    let hasProblem: Bool = log.map { $0.crash != nil || !$0.rejectedLines.isEmpty } ?? false
+    guard hasBegun || hasProblem || !journal.setups.isEmpty else {
+      let problems: [String] = damage.sentences + files.problems + journal.problems
       throw StoreError(
-        description: "\(PrintableText.of(folder)) tells of no operation: the run was ended too soon"
-      )
+        description: problems.isEmpty
+          ? "\(PrintableText.of(location.path)) has no operations: the run ended before its load began"
+          : problems.joined(separator: " "))
     }
-    links = OperationLinks(&index, journal, concurrency: log?.concurrency)
-    journal.clock = links.clock
-    self.model = model ?? log?.models.first.flatMap { ConsistencyModel(rawValue: $0) }
+    let links: OperationLinks = OperationLinks(&index, journal, concurrency: log?.concurrency)
+    journal.clock = hasBegun ? links.clock : journal.setups.map(\.sentAt).min() ?? 0
+    self.location = location
+    self.files = files
+    self.journal = journal
+    self.source = source
+    self.index = index
+    self.damage = damage
+    indexDamage = damage
+    workload = log?.workload ?? index.clues.workload
+    parties = ProcessParties(index, links, journal, nodeCount: log?.nodes.count ?? 0)
+    pollRecords = PollRecords(for: index, log: files.logFile)
+    model = (models ?? ConsistencyModels(log?.models.joined(separator: ",") ?? ""))?.strongest
   }
 
-  /// What went wrong between the nodes and Maelstrom, whatever the verdict is; told before the anomalies.
+  /// The problems between the nodes and Maelstrom, which are reported before the workload's anomalies.
   package var troubles: [Anomaly] { troubleFinder.anomalies() }
 
   private var troubleFinder: RunTroubles {
-    // Without an operation, time counts from the first message.
-    let start = hasBegun ? nil : journal.setups.first?.sentAt
-    return RunTroubles(index: index, journal: journal, clock: start ?? links.clock, log: log)
+    RunTroubles(index: index, journal: journal, parties: parties, log: log)
   }
 
-  var partitions: [StoredPartition] { index.partitions }
+  /// Remarks on files that are missing or unreadable, other than the history.
+  package var fileProblems: [String] {
+    let problems: [String] = files.problems + journal.problems
+    let others: [String] =
+      problems.count > 3 ? ["\(problems.count - 3) more files cannot be read."] : []
+    return problems.prefix(3) + others
+  }
 
-  /// The nodes whose stderr may tell what went wrong: those that ended, those that were heard no more, or all
-  /// if the test broke and its log does not say why.
+  /// The nodes whose stderr may show what went wrong: those that exited or went silent, or all nodes if
+  /// there are no such nodes and Maelstrom has no verdict.
   package var nodesToHear: [String] {
-    let troubled = (log?.ended ?? []).map(\.node) + troubleFinder.silentNodeNames
+    let troubled: [String] = (log?.ended ?? []).map(\.node) + troubleFinder.silentNodeNames
     if !troubled.isEmpty || verdict != nil { return Array(Set(troubled)).sorted() }
-    return StoreFile.names(in: "\(folder)/node-logs").sorted().compactMap {
+    return StoreFile.names(in: "\(location.path)/node-logs").sorted().compactMap {
       $0.hasSuffix(".log") ? String($0.dropLast(4)) : nil
     }
   }
 
-  /// What a node wrote last on stderr, or from where it began to tell of a crash.
+  /// Returns the last lines of a node's stderr, or the first lines of its crash report.
   package func lastLines(of node: String, countMax: Int) -> [String] {
-    guard let file = try? StoreFile("\(folder)/node-logs/\(node).log") else { return [] }
-    let byteCount = min(file.byteCount, LastWords.byteCountMax)
+    guard !node.contains("/"),
+      let file: StoreFile = try? StoreFile("\(location.path)/node-logs/\(node).log")
+    else { return [] }
+    let byteCount: Int = min(file.byteCount, LastWords.byteCountMax)
     return LastWords.lines(
       of: file.read(at: file.byteCount - byteCount, count: byteCount), countMax: countMax)
   }
 
-  /// How many operations the history has; of a run without one, how many requests there were.
+  /// How many operations were read; without a history or a log, how many the journal has.
   package var operationCount: Int {
-    index.operations.isEmpty
-      ? journal.calls.reduce(0) { $0 + $1.count } : index.operations.count
+    source == nil ? journal.operationCount : index.operations.count
   }
 
   // MARK: Judging
 
-  /// Judges the run by the checker of its workload.
+  /// Judges the run with the checker of its workload.
   package func judge() -> Judgement {
-    switch source == nil ? nil : workload {
-    case .echo, nil: judge(StoredEchoes())
+    switch workload {
+    case .echo: judge(StoredEchoes())
     case .uniqueIDs: judge(StoredIDs())
     case .broadcast: judge(StoredSet(.broadcast))
     case .growOnlySet: judge(StoredSet(.growOnlySet))
-    case .growOnlyCounter, .counter: judge(StoredSums())
+    // Without a successful read, the operations do not show whether they are of a set or a counter.
+    case .growOnlyCounter, .counter, nil: judge(StoredSums())
     case .linKV: judge(StoredRegisters())
     case .registers: judgeTransactions(.registers)
     case .lists: judgeTransactions(.lists)
@@ -134,25 +168,31 @@ package final class StoredRun {
     }
   }
 
+  /// Judges under the requested model, or else under the strongest model that finds nothing beyond
+  /// what Maelstrom found.
+  ///
+  /// If there is no such model, the weakest is used.
   private func judgeTransactions(_ style: TransactionStyle) -> Judgement {
-    isModelGuessed = model == nil
-    let first = judge(StoredTransactions(style, promising: model ?? .strictSerializable))
-    guard isModelGuessed, let verdict, verdict.workload != nil else { return first }
-    // The guess is the strongest model under which we find nothing that Maelstrom has not found.
-    for model in ConsistencyModel.allCases.reversed() {
-      let next =
-        model == .strictSerializable ? first : judge(StoredTransactions(style, promising: model))
-      let faults = next.anomalies.filter { $0.consequence == .invalid }
-      if faults.allSatisfy({ verdict.anomalies.contains($0.kind.rawValue) }) { return next }
+    if let model { return judge(StoredTransactions(style, promising: model)) }
+    for model in ConsistencyModel.allCases.dropFirst().reversed() {
+      let judgement: Judgement = judge(StoredTransactions(style, promising: model))
+      let isConsistent: Bool = judgement.anomalies.allSatisfy {
+        $0.consequence != .invalid || verdict?.anomalies.contains($0.kind.rawValue) ?? false
+      }
+      guessedModel = model
+      if isConsistent { return judgement }
     }
-    return first
+    guessedModel = .readUncommitted
+    return judge(StoredTransactions(style, promising: .readUncommitted))
   }
 
   private func judge(_ history: any StoredHistory) -> Judgement {
-    var filling = HistoryFilling(history, index, links, journal)
-    unreadableCount = source?.forEachLine { line, bytes in filling.take(line, bytes) } ?? 0
+    var filling: HistoryFilling = HistoryFilling(history, index, journal, parties, pollRecords)
+    source?.forEachLine { line, bytes in filling.take(line, bytes) }
     filling.finish()
-    unreadableCount += filling.unreadableCount
-    return filling.history.judge(journal, isCutShort: isUnfinished)
+    damage = indexDamage
+    damage.noteUnreadableValues(
+      count: filling.unreadableCount, pollWithoutRecordsCount: filling.pollWithoutRecordsCount)
+    return filling.history.judge(journal, isCutShort: isUnfinished || !indexDamage.isEmpty)
   }
 }

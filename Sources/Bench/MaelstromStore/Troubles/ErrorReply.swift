@@ -20,6 +20,14 @@ struct ErrorReply {
     text = "\(code)\(name)\(told)"
   }
 
+  /// Reads the error of an operation, which has the name of its code.
+  init(_ error: OperationError) {
+    let description: String = error.errorText
+    let name: String = String(description.prefix { $0 != " " })
+    code = (0...30).first { ErrorName.of($0) == name }
+    text = (code.map { "\($0) " } ?? "") + description
+  }
+
   /// Whether a correct node answers so: it says that a key has no value, or another one than a cas expects.
   func isUsual(for request: String) -> Bool {
     code == 20 && ["read", "cas"].contains(request) || code == 22 && request == "cas"

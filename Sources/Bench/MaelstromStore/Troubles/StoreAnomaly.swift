@@ -5,6 +5,8 @@ enum StoreAnomaly: String, AnomalyKind {
   case nodeEnded = "node-ended"
   case nodeNotHeard = "node-not-heard"
   case notStarted = "not-started"
+  /// Maelstrom crashed before the load, and no node is known to be the reason.
+  case testCrashed = "test-crashed"
   case malformedReply = "malformed-reply"
   case unanswered = "no-answer"
   case errorReply = "error"
@@ -13,7 +15,7 @@ enum StoreAnomaly: String, AnomalyKind {
 
   var consequence: AnomalyConsequence {
     switch self {
-    case .nodeEnded, .nodeNotHeard, .notStarted: .invalid
+    case .nodeEnded, .nodeNotHeard, .notStarted, .testCrashed: .invalid
     case .malformedReply: .beyond
     case .keyOfOtherType:
       .unknown(
@@ -34,6 +36,7 @@ enum StoreAnomaly: String, AnomalyKind {
         + "Maelstrom reads nothing more of that node, and all that it is asked later fails."
     case .notStarted:
       "Before anything else a node answers init with init_ok, and in broadcast topology with topology_ok."
+    case .testCrashed: "Maelstrom must be able to start the nodes and to write its store."
     case .malformedReply:
       "A reply has the members that its type asks for, and no others but msg_id and in_reply_to."
     case .keyOfOtherType: "A reply to a transaction names each key as its request does."
@@ -46,35 +49,24 @@ enum StoreAnomaly: String, AnomalyKind {
 
   var causes: [Cause] {
     switch self {
-    case .nodeEnded:
-      [
-        Cause("an error that is not caught"),
-        Cause("an end of main while requests are still being answered"),
-      ]
+    case .nodeEnded: [Cause("an uncaught error"), Cause("main returns before stdin is closed")]
     case .nodeNotHeard:
       [
-        Cause("an answer that comes after its client has given up and is gone"),
-        Cause("a line for people, such as of print, that belongs on stderr"),
-        Cause("two threads that write at once"), Cause("the node stands still"),
+        Cause("a reply came after its client had timed out and gone"),
+        Cause("output for people was written to stdout instead of stderr"),
+        Cause("two threads wrote at once"), Cause("the node is blocked"),
       ]
-    case .notStarted:
-      [
-        Cause(
-          "most languages hold back what is printed to a pipe until it is much: flush stdout after each line"
-        ),
-        Cause("the message has no handler"),
-        Cause("its handler waits for another node"),
-      ]
+    case .notStarted: [Cause("the request has no handler"), Cause("stdout is not flushed")]
+    case .testCrashed: [Cause("see Maelstrom's message")]
     case .malformedReply:
       [
-        Cause("a member has another name or type than in doc/workloads.md"),
+        Cause("a member has another name or type than in Maelstrom's doc/workloads.md"),
         Cause("a request's members are copied into the reply"),
       ]
     case .unanswered:
       [
-        Cause("the node waits for another one, or for a service, that a partition keeps away"),
-        Cause("a type of message has no handler"),
-        Cause("an error ended a handler before it replied"),
+        Cause("the node waits for another node that a partition cuts off", needs: .lostMessages),
+        Cause("the request has no handler"), Cause("its handler failed or is blocked"),
       ]
     case .keyOfOtherType:
       [Cause("the names in an object, and so the keys of most maps, are strings in JSON")]

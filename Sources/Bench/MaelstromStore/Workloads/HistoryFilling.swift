@@ -7,22 +7,26 @@ struct HistoryFilling: ~Copyable {
   private(set) var history: any StoredHistory
   /// How many operations had values that cannot be, and count as without a result.
   private(set) var unreadableCount = 0
+  /// How many polls succeeded with records that no file has.
+  private(set) var pollWithoutRecordsCount: Int = 0
 
   private let index: HistoryIndex
   private let journal: NetJournal
   private let parties: ProcessParties
+  private let pollRecords: PollRecords
   private var open: [Int32: BegunOperation] = [:]
   private var begunCount = 0
   private var json = JSONEmitter()
 
   init(
-    _ history: any StoredHistory, _ index: HistoryIndex, _ links: OperationLinks,
-    _ journal: NetJournal
+    _ history: any StoredHistory, _ index: HistoryIndex, _ journal: NetJournal,
+    _ parties: ProcessParties, _ pollRecords: PollRecords
   ) {
     self.history = history
     self.index = index
     self.journal = journal
-    parties = ProcessParties(index, links, journal)
+    self.parties = parties
+    self.pollRecords = pollRecords
   }
 
   /// Takes the next line of the history.
@@ -42,9 +46,16 @@ struct HistoryFilling: ~Copyable {
         try history.begin(operation)
         open[process] = operation
       } else if let outcome = line.outcome, let operation = open.removeValue(forKey: process) {
-        let value = outcome == .ok ? try json(line, bytes) : []
         let ended = ended(operation, process, outcome, at: line.time)
         do {
+          let value: [UInt8]? =
+            PollRecords.areMissing(line, bytes)
+            ? pollRecords.value(of: operation.number, in: index, journal)
+            : outcome == .ok ? try json(line, bytes) : []
+          guard let value else {
+            pollWithoutRecordsCount += 1
+            return try endWithoutResult(operation, process, at: line.time)
+          }
           try history.end(operation, ended, value: value.bytes)
         } catch {
           unreadableCount += 1

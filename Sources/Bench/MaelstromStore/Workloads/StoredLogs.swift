@@ -75,7 +75,8 @@ struct StoredLogs: StoredHistory {
     try scanner.enterArray()
     try scanner.enterArray()
     try scanner.skipValue()
-    guard try scanner.nextElement() else { return history.endPolled() }
+    try scanner.expectElement()
+    if try scanner.peek() == .null { return history.endPolled() }
     try scanner.beginObject()
     var records: [ShownRecord] = []
     while let name = try scanner.nextName() {
@@ -115,8 +116,11 @@ struct StoredLogs: StoredHistory {
     var keys: [KeyNumber] = []
     try scanner.beginArray()
     while try scanner.nextElement() {
-      let name = try scanner.string()
-      keys.append(history.key(named: scanner.text(of: name)))
+      // The final assigns of some runs have integer keys.
+      let isString: Bool = try scanner.peek() == .string
+      let name: String =
+        isString ? scanner.text(of: try scanner.string()) : String(try scanner.integer() as Int64)
+      keys.append(history.key(named: name))
     }
     history.appendAssign(ended, keys: history.keySet(keys))
   }

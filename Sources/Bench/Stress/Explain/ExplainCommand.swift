@@ -1,9 +1,11 @@
 import Checking
 import CommandOptions
+import Driving
 import Libc
 import MaelstromStore
+import Platform
 
-/// `stress explain [FOLDER]`: what the results of Maelstrom itself mean.
+/// `stress explain [PATH]`: explains a run of Maelstrom from its files.
 enum ExplainCommand {
   static let name = "explain"
 
@@ -21,8 +23,14 @@ enum ExplainCommand {
 
   private static func run(_ options: ExplainOptions) throws -> Int32 {
     if let path = options.reportPath { try OutputFile.check(path) }
-    let run = try StoredRun(folder: options.folder, model: options.model)
+    let location: RunLocation = try RunLocation(options.paths.first)
+    if location.path != options.paths.first, location.path + "/" != options.paths.first {
+      ErrorStream.tell("explaining \(PrintableText.of(location.path))")
+    }
+    let run: StoredRun = try StoredRun(
+      location, models: options.models, reportProgress: ErrorStream.tell)
     let explanation = StoreExplanation(run)
+    ErrorStream.flush()
     print(explanation.text(columnCount: TerminalColumns.ofTerminal(1)))
     // A file may be /dev/stdout, and must then follow the text.
     fflush(nil)

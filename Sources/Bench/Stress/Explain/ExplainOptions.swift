@@ -4,13 +4,10 @@ import Driving
 
 /// The options of `stress explain`.
 struct ExplainOptions: Equatable, Sendable {
-  /// The folders that are named: one at most.
-  var folders: [String] = []
+  /// The paths on the command line: at most one.
+  var paths: [String] = []
   var reportPath: String?
-  var model: ConsistencyModel?
-
-  /// The folder that Maelstrom has left.
-  var folder: String { folders.first ?? "store/latest" }
+  var models: ConsistencyModels?
 }
 
 extension ExplainOptions {
@@ -20,35 +17,34 @@ extension ExplainOptions {
     .value(
       "--report", "FILE", section, ["a page of HTML with the explanations"], .path, \.reportPath),
     .value(
-      "--consistency-models", "NAME", section,
+      "--consistency-models", "LIST", section,
       [
-        "what transactions were asked to keep, as for `stress`;",
-        "only needed where there is no jepsen.log",
+        "the models for transactions, as for `stress`;",
+        "by default those in jepsen.log",
       ],
-      .name, \.model),
+      .consistencyModels, \.models),
   ]
 
   static let table = OptionTable(
     rows, defaults: ExplainOptions(),
     helpText: OptionTable<ExplainOptions>.HelpText(
       introduction: """
-        stress explain: says what the results of Maelstrom itself mean
+        stress explain: explains a run of Maelstrom from the files that it wrote
 
-        usage: stress explain [FOLDER] [options]
+        usage: stress explain [PATH] [options]
 
-        FOLDER is what a run has left, such as store/kafka/20261222T081759; without it store/latest
-        is taken. First comes what went wrong between the nodes and Maelstrom, then each anomaly with
-        the rule, its usual cause and the lines that prove it, then the verdict beside Maelstrom's.
+        PATH is a run's directory, such as store/latest, or a file in it, or a directory above it, of
+        which the newest run is taken, or a history or log that stands alone. The default is the newest
+        run in ./store. The output lists the problems between the nodes and Maelstrom, then each anomaly
+        with its rule, cause and evidence, then the verdict and Maelstrom's verdict.
         """,
       conclusion: """
-        Exit status: 0 valid, 1 invalid, 2 unknown, also where there is nothing to read, 64 a command
-        line that makes no sense.
+        Exit status: 0 valid, 1 invalid, 2 unknown or unreadable, 64 wrong command line.
         """),
-    takeRest: { $0.folders += $1 },
+    takeRest: { $0.paths += $1 },
     check: { options, _ throws(UsageError) in
-      guard options.folders.count < 2 else {
-        throw UsageError(
-          message: "explain takes one folder, and \(options.folders.count) are named")
+      guard options.paths.count < 2 else {
+        throw UsageError(message: "explain takes one path, and \(options.paths.count) are given")
       }
     },
     isLenient: true)

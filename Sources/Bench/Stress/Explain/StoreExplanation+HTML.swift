@@ -11,7 +11,7 @@ extension StoreExplanation {
       <header>
       <h1>\(HTML.escape(workloadName)) <span class="verdict \(comparison.verdict.rawValue)">\
       \(comparison.verdict.rawValue)</span></h1>
-      <p class="sub">A run of Maelstrom · \(HTML.escape(heading)) · \(HTML.escape(run.folder))</p>
+      <p class="sub">A run of Maelstrom · \(HTML.escape(heading)) · \(HTML.escape(PrintableText.of(run.location.path)))</p>
       \((sentences + agreement).map { "<p class=\"reason\">\(HTML.escape($0))</p>" }.joined())
       </header>
       <section><h2>What went wrong</h2>

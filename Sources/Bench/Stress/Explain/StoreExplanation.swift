@@ -29,7 +29,7 @@ struct StoreExplanation {
     MessageTeller(
       messages.log, between: messages.endpoints, requests: run.journal, replies: run.journal
     ).tell(in: &judgement.anomalies)
-    if !messages.hasLosses { judgement.exclude(.lostMessages) }
+    if messages.haveAllArrived { judgement.exclude(.lostMessages) }
     if messages.areNone, !run.isUnfinished, run.workload != .uniqueIDs {
       judgement.noteSilenceBetweenNodes()
     }
@@ -45,7 +45,7 @@ struct StoreExplanation {
   var anomalies: [Anomaly] {
     let isTold = !troubles.isEmpty
     return troubles
-      + judgement.anomalies.filter {
+      + comparison.anomalies.filter {
         $0.consequence != .none
           && !(isTold && $0.consequence == .beyond
             && $0.kind.rawValue == EchoAnomaly.noEcho.rawValue)
@@ -83,11 +83,11 @@ struct StoreExplanation {
   var sentences: [String] {
     var sentences = comparison.reasons
     if !comparison.areEqual { sentences.append(comparison.maelstrom) }
-    if let beyond = judgement.beyondSentence { sentences.append(beyond) }
-    if run.unreadableCount > 0 {
-      let lines = run.unreadableCount == 1 ? "One line" : "\(run.unreadableCount) lines"
-      sentences.append("\(lines) of the history could not be read, and counted for nothing.")
+    if !comparison.anomalies.isEmpty, let beyond: String = judgement.beyondSentence {
+      sentences.append(beyond)
     }
+    if let remark: String = comparison.modelRemark { sentences.append(remark) }
+    sentences += run.fileProblems
     return sentences
   }
 }

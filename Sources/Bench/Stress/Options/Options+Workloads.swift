@@ -97,7 +97,7 @@ extension TransactionOptions {
 }
 
 extension OptionForm<ConsistencyModels> {
-  fileprivate static var consistencyModels: OptionForm {
+  static var consistencyModels: OptionForm {
     let known = ConsistencyModel.allCases.map(\.rawValue).joined(separator: ", ")
     return OptionForm(
       expectation: "names of consistency models, such as \(known)",

@@ -22,7 +22,11 @@ struct FressianWriter {
     bytes += [0xC0, 0xED]
     for (name, value) in body {
       keyword(name)
-      if name == "type", case .string(let type) = value { self.name(type) } else { write(value) }
+      switch value {
+      case .string(let type) where name == "type": self.name(type)
+      case _ where name == "type": if !reference("=" + value.json) { write(value) }
+      default: write(value)
+      }
     }
     bytes.append(0xFD)
   }
@@ -147,8 +151,9 @@ struct FressianWriter {
 
   mutating func keyword(_ text: String) {
     if reference(":" + text) { return }
-    bytes += [0xCA, 0xF7]
-    name(text)
+    let parts = text.split(separator: "/", maxSplits: 1).map(String.init)
+    bytes += parts.count == 2 ? [0xCA] : [0xCA, 0xF7]
+    for part in parts.count == 2 ? parts : [text] { name(part) }
   }
 
   /// Writes a reference to a name that is in the cache; puts one there that is not.

@@ -20,7 +20,7 @@ struct StoreWriter {
 
   private let folder: TemporaryFolder
   private let concurrency: Int
-  private var history: [String] = []
+  var history: [String] = []
   private var journals: [FressianWriter]
   private var time: Int64 = 1_000_000
   private var eventCount = 0
@@ -98,6 +98,12 @@ struct StoreWriter {
   /// Takes away the end of what the nodes said, as where a run is killed.
   mutating func tearEndOfNodes(byteCount: Int) { journals[concurrency].bytes.removeLast(byteCount) }
 
+  /// Overwrites a byte in the middle of what the nodes said.
+  mutating func damageNodes(at position: Int) { journals[concurrency].bytes[position] = 0xF1 }
+
+  /// Removes the journal, as in a copy of a run or a short run that was interrupted.
+  mutating func removeJournal() { journals = [] }
+
   /// Writes the folder and reads it as a run; the nodes' logs last only as long as the writer.
   func read(
     results: String? = nil, log: String? = nil, hasHistory: Bool = true,
@@ -116,7 +122,7 @@ struct StoreWriter {
     for (number, journal) in journals.enumerated() {
       try write(journal.bytes, "net-journal/\(number).fressian")
     }
-    return try withExtendedLifetime(folder) { try StoredRun(folder: folder.path) }
+    return try withExtendedLifetime(folder) { try StoredRun(RunLocation(folder.path)) }
   }
 }
 

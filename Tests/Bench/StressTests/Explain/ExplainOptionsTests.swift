@@ -1,3 +1,4 @@
+import Checking
 import CommandOptions
 import Testing
 
@@ -6,14 +7,16 @@ import Testing
 @Suite struct ExplainOptionsTests {
   @Test func oneWordIsTheFolder() throws {
     for (words, folder, report) in [
-      ([], "store/latest", nil), (["a"], "a", nil), (["a", "--report", "b"], "a", "b"),
+      ([], nil, nil), (["a"], "a", nil), (["a", "--report", "b"], "a", "b"),
       (["--report", "b", "a"], "a", "b"), (["--report=b", "a"], "a", "b"),
-    ] as [([String], String, String?)] {
+    ] as [([String], String?, String?)] {
       let options = try ExplainOptions.table.parsed(words)
-      #expect(options.folder == folder && options.reportPath == report, "\(words)")
+      #expect(options.paths.first == folder && options.reportPath == report, "\(words)")
     }
     #expect(throws: UsageError.self) { try ExplainOptions.table.parse(["a", "b"]) }
     #expect(throws: UsageError.self) { try ExplainOptions.table.parse(["--report"]) }
     #expect(try ExplainOptions.table.parse(["a", "--help"]) == .help)
+    let options = try ExplainOptions.table.parsed(["--consistency-models", "snapshot-isolation"])
+    #expect(options.models?.strongest == .readAtomic)
   }
 }

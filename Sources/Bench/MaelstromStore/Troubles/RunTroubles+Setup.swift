@@ -1,0 +1,107 @@
+import Checking
+import Platform
+
+extension RunTroubles {
+  static let causeOfNoOutput: String =
+    "stdout is not flushed after each line, which most languages need for a pipe; or a line has no "
+    + "newline; or the node does not read stdin or has no handler for the request."
+
+  /// If the load never began, returns the nodes that did not answer `init` or `topology` properly.
+  ///
+  /// - Parameter explainedNodes: the nodes whose silence has another explanation.
+  func notStarted(explainedNodes: Set<NameNumber>) -> [Anomaly] {
+    guard journal.calls.isEmpty, index.operations.isEmpty else { return [] }
+    let found: [(explanation: Explanation, cause: String)] = journal.setups
+      .filter { !explainedNodes.contains($0.node) }.compactMap(describeSetup)
+    guard found.isEmpty, explainedNodes.isEmpty, let crash: String = log?.crash else {
+      return anomaly(.notStarted, found)
+    }
+    let explanation: Explanation = Explanation(summary: "Maelstrom says: \(crash)", lines: [])
+    let isUnanswered: Bool = crash.contains("to respond to an init message")
+    return anomaly(
+      isUnanswered ? .notStarted : .testCrashed,
+      [(explanation, isUnanswered ? Self.causeOfNoOutput : nil)])
+  }
+
+  /// Describes what came instead of an `init_ok` or a `topology_ok`; `nil` if it came.
+  private func describeSetup(_ call: Call) -> (explanation: Explanation, cause: String)? {
+    let name = journal.names.text(of: call.node)
+    let type = journal.names.text(of: call.type)
+    if call.answeredAt != nil {
+      guard let bytes = journal.line(at: call.reply) else { return nil }
+      let refusal = RefusedReply(bytes.bytes)
+      let found = refusal.value("type") ?? "missing"
+      if found == "\"\(type)_ok\"" { return nil }
+      let reason =
+        call.isError ? refusal.error : "type is \(found) and must be \"\(type)_ok\""
+      let reply = line(call.reply, call, .reply, at: call.answeredAt ?? 0, "", marking: "type")
+      return (
+        Explanation(
+          summary: "\(name) answered \(type) with something else: \(reason).",
+          lines: [request(call, ""), reply]),
+        call.isError
+          ? "See the text of the error." : "The type of a reply is that of its request and _ok."
+      )
+    }
+    if let reply = misdirectedReply(to: call) {
+      return (
+        Explanation(
+          summary: "\(name) did not answer \(type): \(reply.reason).",
+          lines: [request(call, ""), reply.line]), reply.cause
+      )
+    }
+    // If the run was interrupted, the node may not have had its time.
+    guard journal.isComplete, log == nil || log?.crash != nil else { return nil }
+    let hasSpoken = journal.lastSaid[call.node] != nil
+    return (
+      Explanation(
+        summary: "\(name) did not answer \(type)"
+          + (hasSpoken ? "." : ", and nothing came from its stdout."),
+        lines: [request(call, "no answer")]),
+      hasSpoken
+        ? "\(type) has no handler, or its handler waits for something." : Self.causeOfNoOutput
+    )
+  }
+
+  /// What was meant as the answer to a request, and is none.
+  struct MisdirectedReply {
+    let line: ExplainedLine
+    let reason: String
+    let cause: String
+  }
+
+  /// What a node said that seems to be meant as the answer to a request, and why it is none.
+  func misdirectedReply(to call: Call) -> MisdirectedReply? {
+    let times = call.sentAt...call.sentAt + Self.patience
+    let stray = journal.strays.first {
+      $0.node == call.node && times.contains($0.sentAt)
+        && ($0.client == call.client || $0.request == call.number)
+    }
+    if let stray, stray.client == call.client {
+      let reason = journal.line(at: stray.line).flatMap {
+        RefusedReply($0.bytes).reason(answering: Int(call.number))
+      }
+      guard let reason else { return nil }
+      return said(stray.line, at: stray.sentAt, "", marking: Self.inReplyTo).map {
+        MisdirectedReply(
+          line: $0, reason: reason,
+          cause: "A reply has the msg_id of its request as in_reply_to, as the number that it is.")
+      }
+    }
+    let toItself = journal.messages.first {
+      $0.source == call.node && $0.destination == call.node && times.contains($0.sentAt)
+    }
+    let other = stray.map { ($0.line, $0.sentAt) } ?? toItself.map { ($0.line, $0.sentAt) }
+    guard let other, let bytes = journal.line(at: other.0),
+      RefusedReply(bytes.bytes).reason(answering: Int(call.number)) == nil,
+      let line = said(other.0, at: other.1, "", marking: [.member("dest")]), let route = line.route
+    else { return nil }
+    return MisdirectedReply(
+      line: line, reason: "dest is \(route.destination) and must be c\(call.client)",
+      cause: "A reply goes to the src of its request.")
+  }
+
+  /// How long Maelstrom waits for an answer at most.
+  private static let patience: Int64 = 10_000_000_000
+  private static let inReplyTo: [JSONStep] = [.member("body"), .member("in_reply_to")]
+}
