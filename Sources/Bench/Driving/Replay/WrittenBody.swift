@@ -2,23 +2,22 @@ import Checking
 import FastJSON
 import Platform
 
-/// The body of a request that begins an operation, without what depends on the run: the number of the
-/// message, and the offsets of a poll.
+/// The body of a request that begins an operation, without its `msg_id`.
 package struct WrittenBody: Equatable, Sendable {
   /// One JSON object, `type` first.
   package let text: [UInt8]
   package let type: String
 
-  /// - Parameter text: a JSON object; `nil` if it is none, or has no type.
-  package init?(_ text: [UInt8]) {
+  /// Returns `nil` if `text` is not a JSON object with a string as its type.
+  package init?(_ text: [UInt8], keepsOffsets: Bool = true) {
     var members = ObjectMember.all(of: text.bytes)
     guard let place = members.firstIndex(where: { $0.name == "type" }),
-      let document = try? JSONDocument(text.bytes), let type = try? document["type"].string()
+      let type: String = ReplayReader.string(members[place].value)
     else { return nil }
     members.insert(members.remove(at: place), at: 0)
     var emitter = JSONEmitter(capacity: text.count)
     emitter.beginObject()
-    for (name, value) in members where name != "msg_id" && name != "offsets" {
+    for (name, value) in members where name != "msg_id" && (keepsOffsets || name != "offsets") {
       emitter.name(name)
       emitter.raw(value.bytes)
     }
@@ -27,10 +26,10 @@ package struct WrittenBody: Equatable, Sendable {
     self.type = type
   }
 
-  /// The body of a message.
+  /// The body of a recorded request, without the offsets of a poll, which depend on earlier replies.
   package init?(inLine line: [UInt8]) {
     guard let body = ObjectMember.value("body", of: line.bytes) else { return nil }
-    self.init(body)
+    self.init(body, keepsOffsets: false)
   }
 
   /// The value of a member, as it stands there.
@@ -47,8 +46,10 @@ package struct WrittenBody: Equatable, Sendable {
     self[name].flatMap { Self.integer($0, in: range) }
   }
 
-  /// Keys and values are numbers that count up from 0 or 1, and tables are as long as the highest.
-  static let numbers = 0...1_000_000
+  /// The integers that workloads accept as keys and values; `Aliases` keeps them small.
+  static let numbers: ClosedRange<Int> = 0...Int(Int32.max)
+  /// The offsets that a request may have: those that every JSON reader holds exactly.
+  static let offsets: ClosedRange<Int> = 0...(1 << 53)
 
   package static func integer(_ text: [UInt8], in range: ClosedRange<Int> = numbers) -> Int? {
     parsedInteger(text).flatMap { range.contains($0) ? $0 : nil }

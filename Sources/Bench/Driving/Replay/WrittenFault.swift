@@ -7,6 +7,8 @@ package struct WrittenFault: Equatable, Sendable {
   /// Links that are cut, as `n0 n1` for what n0 sends to n1; of other faults nodes.
   package var targets: [String]
   /// The operations that begin meanwhile.
+  ///
+  /// If there are none, the fault ends as soon as it has begun.
   package var operations: Range<Int>
 
   package init(kind: FaultKind, targets: [String], operations: Range<Int>) {
@@ -21,7 +23,8 @@ package struct WrittenFault: Equatable, Sendable {
       let names = target.split(separator: " ").compactMap {
         nodes.node(named: Array($0.utf8).bytes)
       }
-      return names.count == (kind.isOfLinks ? 2 : 1) ? names : nil
+      let count: Int = kind.isOfLinks ? 2 : 1
+      return Set(names).count == count && target.split(separator: " ").count == count ? names : nil
     }
     guard !struck.isEmpty, struck.count == targets.count else { return nil }
     var links = Links(endpointCount: nodes.count)
@@ -37,6 +40,33 @@ package struct WrittenFault: Equatable, Sendable {
   }
 }
 
+extension WrittenRun {
+  /// The beginning or the end of a fault.
+  package typealias FaultStep = (fault: WrittenFault, isBeginning: Bool)
+
+  /// Whether a fault begins after the last operation.
+  package var hasTrailingFaults: Bool {
+    faults.contains { $0.operations.lowerBound == operations.count }
+  }
+
+  /// The steps of all faults in order, by the index of the operation that they precede.
+  ///
+  /// Without trailing faults there are no steps after the last operation: the end of the load ends all
+  /// faults.
+  package var faultSteps: [Int: [FaultStep]] {
+    var steps: [Int: [FaultStep]] = [:]
+    for fault in faults where !fault.operations.isEmpty {
+      steps[fault.operations.upperBound, default: []].append((fault, false))
+    }
+    for fault in faults {
+      steps[fault.operations.lowerBound, default: []].append((fault, true))
+      if fault.operations.isEmpty { steps[fault.operations.lowerBound]?.append((fault, false)) }
+    }
+    if !hasTrailingFaults { steps[operations.count] = nil }
+    return steps
+  }
+}
+
 /// How far a written run has come.
 struct WrittenProgress {
   /// How many operations were ready to begin, and since when the last of them is.
@@ -44,34 +74,56 @@ struct WrittenProgress {
   fileprivate var readyAt: Instant = 0
   /// What is done to the cluster before that one begins.
   fileprivate var dueEvents: [FaultEvent] = []
+  fileprivate var faultSteps: [Int: [WrittenRun.FaultStep]] = [:]
+  /// The nodes that were restarted, until they have answered `init`, and the time when they must have.
+  fileprivate var startingNodes: [Int] = []
+  fileprivate var startDeadline: Instant = 0
 }
 
 extension Load {
-  /// Whether the next operation of a written run, which no other hinders, has to wait for a fault or a while.
+  /// Whether the next operation of a written run, which no other blocks, has to wait for a fault, a restart
+  /// or its pause.
   mutating func isWaiting(_ run: WrittenRun) -> Bool {
     let number = begunCount
     if writtenProgress.readyCount == number {
+      if number == 0 { writtenProgress.faultSteps = run.faultSteps }
       writtenProgress.readyCount += 1
       writtenProgress.readyAt = now
-      writtenProgress.dueEvents =
-        run.faults.filter { $0.operations.upperBound == number }
-        .compactMap { $0.event(between: nodes)?.ending }
-        + run.faults.filter { $0.operations.lowerBound == number }
-        .compactMap { $0.event(between: nodes) }
+      writtenProgress.dueEvents = (writtenProgress.faultSteps[number] ?? []).compactMap { step in
+        let event: FaultEvent? = step.fault.event(between: nodes)
+        return step.isBeginning ? event : event?.ending
+      }
     }
-    return !writtenProgress.dueEvents.isEmpty || now < nextWrittenTime ?? now
+    return !writtenProgress.dueEvents.isEmpty || isAnyNodeRestarting || now < nextWrittenTime ?? now
+  }
+
+  private var isAnyNodeRestarting: Bool {
+    now < writtenProgress.startDeadline
+      && writtenProgress.startingNodes.contains { suspendedNodes[$0] }
   }
 
   /// When the pause before the next written operation ends.
   var nextWrittenTime: Instant? {
-    guard let run = options.written, mayBegin, writtenProgress.readyCount > begunCount else {
-      return nil
-    }
-    return writtenProgress.readyAt + UInt64(run.operations[begunCount].pause) * 1_000_000
+    guard let run = options.written, mayBegin, writtenProgress.readyCount > begunCount,
+      begunCount < run.operations.count
+    else { return nil }
+    let end: Instant =
+      writtenProgress.readyAt + UInt64(run.operations[begunCount].pause) * 1_000_000
+    // While a node restarts, a time in the past would keep the event loop from sleeping.
+    return end > now ? end : nil
   }
 
-  /// The next event of a written run that is due.
+  /// Returns the next event of a written run that is due.
+  ///
+  /// No event is due while a node restarts.
   mutating func nextWrittenEvent() -> FaultEvent? {
-    writtenProgress.dueEvents.isEmpty ? nil : writtenProgress.dueEvents.removeFirst()
+    guard !writtenProgress.dueEvents.isEmpty, !isAnyNodeRestarting else { return nil }
+    let event: FaultEvent = writtenProgress.dueEvents.removeFirst()
+    writtenProgress.startingNodes = []
+    if case .restart(let nodes) = event {
+      writtenProgress.startingNodes = nodes
+      writtenProgress.startDeadline = now + Self.initTimeoutNanoseconds
+    }
+    return event
   }
 }

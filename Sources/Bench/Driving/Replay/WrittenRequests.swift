@@ -8,7 +8,14 @@ extension KafkaWorkload {
     _ body: WrittenBody, by client: inout KafkaClient, at time: Int64
   ) -> KafkaRequest? {
     switch body.type {
-    case "poll": return begin(.poll, by: &client, at: time)
+    case "poll":
+      if let offsets: [UInt8] = body["offsets"] { client.positions = positions(offsets) }
+      return begin(.poll, by: &client, at: time)
+    case "commit_offsets":
+      let committed: [KeyPosition] = positions(body["offsets"] ?? [])
+      _ = begin(.poll, by: &client, at: time)
+      client.highestPolled = committed
+      return .commitOffsets
     case "send":
       guard let key = body["key"].flatMap(WrittenBody.key), let payload = body["msg"],
         let value = payloads.value(of: payload.bytes), WrittenBody.numbers.contains(Int(value))
@@ -22,6 +29,17 @@ extension KafkaWorkload {
       for key in keys { generator.know(key: key) }
       return begin(.assign(keys: keys), by: &client, at: time)
     default: return nil
+    }
+  }
+
+  /// Reads the `offsets` of a request, and creates their keys.
+  private mutating func positions(_ offsets: [UInt8]) -> [KeyPosition] {
+    ObjectMember.all(of: offsets.bytes).compactMap { name, text in
+      guard let key: Int = WrittenBody.integer(Array(name.utf8)),
+        let offset: Int = WrittenBody.integer(text, in: WrittenBody.offsets)
+      else { return nil }
+      generator.know(key: key)
+      return KeyPosition(key: key, offset: Int64(offset))
     }
   }
 }
@@ -83,7 +101,7 @@ extension TransactionWorkload {
       guard parts.count == 3, let key = WrittenBody.integer(parts[1]) else { return nil }
       if parts[0] == Array("\"r\"".utf8) { return PlannedStep(key: Int32(key), value: 0) }
       guard parts[0] == Array("\"\(makeBody().writeName)\"".utf8),
-        let value = WrittenBody.integer(parts[2], in: 1...1_000_000)
+        let value = WrittenBody.integer(parts[2], in: 1...WrittenBody.numbers.upperBound)
       else { return nil }
       return PlannedStep(key: Int32(key), value: Int32(value))
     }
@@ -97,7 +115,7 @@ extension LinKVWorkload {
   mutating func begin(
     _ body: WrittenBody, by client: inout LinKVClient, at time: Int64
   ) -> Request? {
-    guard let key = body.integer("key", in: 0...10_000) else { return nil }
+    guard let key = body.integer("key") else { return nil }
     _ = begin(.write(0), by: &client, at: time)
     client.key = UInt32(key)
     client.value = RegisterHistory.unset

@@ -13,8 +13,8 @@ import Platform
 //     2  c3  poll                          ├─────┤      after the reply to 1, not to 0
 //     3  c1  poll                                  ├─┤
 //
-// What follows from replies is not written down: which offsets a poll asks for, what is committed, and the
-// final phase. If faults struck, they stand between the operations, and so does the time that passed.
+// What follows from replies need not be written down: which offsets a poll asks for, what is committed,
+// and the final phase. If faults struck, they stand between the operations, and so does the time that passed.
 
 /// The operations of a run, one after the other.
 package struct WrittenRun: Equatable, Sendable {
@@ -61,22 +61,29 @@ extension Load {
   mutating func beginWritten(_ run: WrittenRun) {
     while mayBegin {
       let number = begunCount
+      guard number < run.operations.count else {
+        // The trailing faults follow the last reply.
+        if outstandingCount == 0, !isWaiting(run) { stopBeginning() }
+        return
+      }
       let operation = run.operations[number]
-      let isHindered = (0..<clients.count).contains { slot in
-        clients[slot].request != nil
-          && (slot == operation.client || clients[slot].overlapEnd < number)
-      }
-      let node = clients[operation.client].node
-      let isStarting = suspendedNodes[node] && initializations[node].standing == .underWay
-      guard !isHindered, !isStarting, !isWaiting(run) else { return }
+      let isBlocked: Bool =
+        outstandingCount > 0
+        && (0..<clients.count).contains { slot in
+          clients[slot].request != nil
+            && (slot == operation.client || clients[slot].overlapEnd < number)
+        }
+      guard !isBlocked, !isWaiting(run) else { return }
       replaceIfGone(operation.client)
-      let time = stamp()
-      guard let request = workload.beginWritten(operation.client, time, operation.body) else {
-        preconditionFailure("a list is checked when it is read")
+      let isPoll: Bool = operation.body.type == "poll"
+      let positions: [KeyPosition] = isPoll ? pollPositions(of: operation.client) : []
+      guard let request = workload.beginWritten(operation.client, stamp(), operation.body) else {
+        preconditionFailure("ReplayReader has validated the request")
       }
+      if !positions.isEmpty { recordSeek(by: operation.client, from: positions) }
       begunCount += 1
       clients[operation.client].overlapEnd = number + operation.overlap
-      begin(request, operation.client, dueAt: now, at: time)
+      begin(request, operation.client, dueAt: now, at: stamp())
     }
   }
 }

@@ -1,8 +1,13 @@
 extension Options {
   /// Makes the workload that was chosen.
-  ///
-  /// This is the only place that knows all workloads by their types.
   package func makeWorkload(seed: UInt64) -> AnyWorkload {
+    let workload: AnyWorkload = makeGeneratedWorkload(seed: seed)
+    if let written { workload.prepare(toPlay: written, self) }
+    return workload
+  }
+
+  /// This is the only place that knows all workloads by their types.
+  private func makeGeneratedWorkload(seed: UInt64) -> AnyWorkload {
     switch workload {
     case .kafka: AnyWorkload(KafkaWorkload(kafka, keys, clientCount: clientCount, seed: seed))
     case .echo: AnyWorkload(EchoWorkload(seed: seed))

@@ -85,21 +85,21 @@ package final class AnyWorkload {
   /// Begins the first operation that was drawn for a client and waits.
   let beginDrawn: (_ slot: Int, _ time: Int64) -> ClientRequest
   /// Begins an operation that is written down; `nil` if it is none of this workload's.
-  package let beginWritten: (_ slot: Int, _ time: Int64, WrittenBody) -> ClientRequest?
+  package var beginWritten: (_ slot: Int, _ time: Int64, WrittenBody) -> ClientRequest?
   /// Appends the members of the request that a client makes; see `Workload.write`.
-  let write: (_ slot: Int, inout ByteBuffer) -> Void
+  var write: (_ slot: Int, inout ByteBuffer) -> Void
 
   /// Reads a member of a reply's body; see `ReplyBody`.
   let readMember: ReplyReader.MemberReading
   /// Compares the latest body with Foundation's reading; see `ReplyBody.difference`.
   let bodyDifference: SecondReading.BodyDifference
   /// Has a client take the reply that was read last; see `Workload.take`.
-  let take:
+  var take:
     (_ slot: Int, InputBuffer.Line, _ time: Int64, inout [ProtocolFaultKind]) -> ClientRequest?
   /// How the operation of a client ends that got an error or nothing; see `Workload.outcome`.
   let outcome: (_ slot: Int, _ isDefinite: Bool) -> Outcome
   /// Puts the operation of a client into the history.
-  let end: (_ slot: Int, EndedOperation) -> Void
+  var end: (_ slot: Int, EndedOperation) -> Void
   /// Puts into the history that a client's life has ended.
   let noteCrash: (EndedOperation) -> Void
   /// Has a new client take the place of one whose life has ended.
@@ -115,7 +115,7 @@ package final class AnyWorkload {
   package let operationCount: () -> Int
   /// What the history has of an operation, by its number.
   package let recorded: (Int) -> RecordedOperation
-  package let judge:
+  package var judge:
     (_ requests: any RecordedLines, _ replies: any RecordedLines, _ isCutShort: Bool) ->
       Judgement
   /// Appends the members of an operation's line in the operation log.

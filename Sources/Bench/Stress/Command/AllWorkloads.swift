@@ -68,7 +68,9 @@ struct AllWorkloads {
     let complaints = (try? errors.fileHandleForReading.readToEnd()) ?? Data()
     process.waitUntilExit()
     let status = process.terminationStatus
-    guard let text = TextFile.read(path), let document = try? JSONValue(parsing: text.bytes) else {
+    guard let text = try? TextFile.contents(of: path),
+      let document = try? JSONValue(parsing: text.bytes)
+    else {
       let first = String(decoding: complaints, as: UTF8.self).split(separator: "\n").first ?? ""
       return Row(
         workload.rawValue, status: status, problem: String(first.trimmingPrefix("stress: ")))

@@ -1,6 +1,7 @@
 import CommandOptions
 import Driving
 import Foundation
+import Platform
 
 // Command lines from Maelstrom's documentation and Fly.io's pages run unchanged, with `maelstrom`
 // replaced by `stress`. The word `test` selects Maelstrom's defaults and its parsing rules:
@@ -92,7 +93,7 @@ struct MaelstromTest: Equatable, Sendable {
       .list(
         "--nodes-file", "FILE", .maelstrom, ["a file with the name of a node in each line"],
         add: { test, path throws(UsageError) in
-          guard let text = TextFile.read(path) else {
+          guard let text = try? TextFile.contents(of: path) else {
             throw UsageError(message: "--nodes-file \(path) cannot be read")
           }
           test.nodeNames = String(decoding: text, as: UTF8.self).split(whereSeparator: \.isNewline)

@@ -1,5 +1,6 @@
 import Driving
 import FastJSON
+import Platform
 
 /// What a comparison needs of a run's result, as `--json` has written it.
 struct ComparedRun {
@@ -21,7 +22,13 @@ struct ComparedRun {
 
   /// - Throws: `BenchFailure` when the file cannot be read, or holds something else.
   init(path: String) throws(BenchFailure) {
-    guard let text = TextFile.read(path) else { throw BenchFailure("\(path) cannot be read") }
+    let text: [UInt8]
+    do throws(TextFileError) {
+      text = try TextFile.contents(of: path, reportProgress: ErrorStream.tell)
+    } catch {
+      throw BenchFailure(error.description)
+    }
+    guard !text.isEmpty else { throw BenchFailure("\(path) is empty") }
     let document: JSONValue
     do {
       document = try JSONValue(parsing: text.bytes)

@@ -5,77 +5,107 @@ import Driving
 import FastJSON
 import Platform
 
-// A file with a run to play, a JSON object a line. The first has the options that the run needs, the others
-// what clients ask, one after the other:
+// A replay file has one JSON object on each line. The first has the options that the run needs. The others
+// are requests and faults, which `ReplayReader` reads; docs/replay.md describes them.
 //
 //     {"options":["--workload","kafka","--node-count","2"],"held":["n0 n1 3"]}
-//     {"src":"c2","dest":"n0","body":{"type":"send","key":"0","msg":1},"meanwhile":1}
-//     {"src":"c3","dest":"n1","body":{"type":"poll"}}
+//     {"src":"c2","dest":"n0","body":{"type":"send","key":"k1","msg":"hello"},"meanwhile":1}
 //     {"begin":"partition","of":["n0 n1","n1 n0"]}
-//     {"src":"c3","dest":"n1","body":{"type":"poll"},"wait":200}
+//     {"src":"c3","dest":"n1","body":{"type":"poll","offsets":{"k1":0}},"wait":200}
 //     {"end":"partition"}
-//
-// `meanwhile` says how many of the requests that follow do not wait for the reply, `wait` how many
-// milliseconds pass before the request, and `held` which messages between nodes are held back: here the third
-// of n0 to n1. Faults are those of `--nemesis`; one that does not end lasts as long as the requests.
 
 extension Options {
+  private typealias Refusal = ReplayReader.Refusal
+
   /// The sections whose options a replay file may set: the load and the cluster.
   private static let writtenSections: Set<OptionSection> = [
     .load, .cluster, .keys, .kafka, .sets, .transactions,
   ]
+  /// The options that shape a generated load, which the requests of a file replace.
+  private static let generatorOptions: [String] = [
+    "--rate", "--count", "--time-limit", "--concurrency",
+  ]
+  /// The whole run is held in memory.
+  private static let replayByteCountMax: Int = 256_000_000
 
-  /// The same options with the run of their file, if they name one.
+  /// Returns these options with the run of their replay file, if they name one.
   ///
-  /// - Throws: `BenchFailure` that says where the file is wrong.
+  /// - Throws: `TextFileError` if the file cannot be read; `BenchFailure` with the line and the reason
+  ///   if it is refused.
   func readingReplay() throws -> Options {
     guard let replayPath else { return self }
-    guard let text = TextFile.read(replayPath) else {
-      throw BenchFailure("\(PrintableText.of(replayPath)) cannot be read")
+    let file: TextFile = try TextFile(
+      replayPath, byteCountMax: Self.replayByteCountMax,
+      reportProgress: isQuiet ? nil : { ErrorStream.tell($0) })
+    do {
+      let head: ArraySlice<UInt8>? = try file.nextNonblankLine()
+      guard let head else { throw TextFileError(path: replayPath, reason: "is empty") }
+      let options: Options = try readingHead(head.bytes)
+      var reader: ReplayReader = ReplayReader(options)
+      while let line: ArraySlice<UInt8> = try file.nextNonblankLine() {
+        try reader.read(line.bytes)
+      }
+      return options.playing(try reader.finish())
+    } catch let refusal as Refusal {
+      throw BenchFailure(
+        "\(PrintableText.of(replayPath)), line \(file.lineNumber): \(refusal.reason)")
     }
-    let lines = text.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-    func failure(_ line: Int, _ reason: String) -> BenchFailure {
-      BenchFailure("\(PrintableText.of(replayPath)), line \(line + 1): \(reason)")
+  }
+
+  /// Returns these options merged with the first line of a file.
+  private func readingHead(_ line: RawSpan) throws(Refusal) -> Options {
+    let members: [(name: String, value: [UInt8])] = try ReplayReader.members(of: line)
+    guard members.contains(where: { $0.name == "options" }) else {
+      throw Refusal(
+        "the first line must have the options, such as {\"options\":[\"-w\",\"kafka\"]}")
     }
-    guard let head = try? JSONValue(parsing: Array(lines[0]).bytes),
-      let words = head["options"]?.strings
-    else { throw failure(0, "it begins with {\"options\":[…]}") }
+    try ReplayReader.check(members, of: "the first line", allowed: ["options", "held"])
     var options: Options
+    let words: [String] = try Self.words("options", in: members)
     do throws(UsageError) {
       options = try merged(with: words)
     } catch {
-      throw failure(0, error.message)
+      throw Refusal(error.message)
     }
-    var operationLines: [Int] = []
-    let run = try WrittenRun(
-      parsing: lines, nodeCount: options.nodeCount, &operationLines, failure)
-    options = options.playing(run)
-    let nodes = NodeNames(count: options.nodeCount)
-    options.held = .these(
-      try (head["held"]?.strings ?? []).map { text in
-        guard let message = HeldMessage(text, between: nodes) else {
-          throw failure(0, "\(PrintableText.of(text)) is no message between these nodes")
-        }
-        return message
-      })
-    let workload = options.makeWorkload(seed: 0)
-    workload.makeClients(options.clientCount)
-    var values: Set<String> = []
-    for (number, operation) in zip(operationLines, run.operations) {
-      if workload.beginWritten(operation.client, 0, operation.body) == nil {
-        throw failure(number, "this is no request of \(options.workload.rawValue)'s clients")
+    let nodes: NodeNames = NodeNames(count: options.nodeCount)
+    var held: [HeldMessage] = []
+    for text in try Self.words("held", in: members) {
+      guard let message: HeldMessage = HeldMessage(text, between: nodes) else {
+        throw Refusal(
+          "held has \"\(PrintableText.of(text, byteCountMax: 60))\", and must name a node, a node or "
+            + "service, and a number from 1, such as \"n0 lin-kv 3\"")
       }
-      for value in operation.body.singularValues where !values.insert(value).inserted {
-        throw failure(number, "\(PrintableText.of(value)) is sent a second time")
-      }
+      held.append(message)
     }
+    options.held = .these(held)
     return options
+  }
+
+  /// Returns the elements of an array of strings and numbers; none if the member is absent.
+  private static func words(
+    _ name: String, in members: [(name: String, value: [UInt8])]
+  ) throws(Refusal) -> [String] {
+    guard let text: [UInt8] = members.first(where: { $0.name == name })?.value else { return [] }
+    let elements: [[UInt8]] = ObjectMember.elements(of: text.bytes)
+    let words: [String] = elements.compactMap { element in
+      let number: String = String(decoding: element, as: UTF8.self)
+      return ReplayReader.string(element) ?? (Double(number) == nil ? nil : number)
+    }
+    guard text.first == UInt8(ascii: "["), words.count == elements.count else {
+      throw Refusal(
+        "\(name) is \(PrintableText.of(text, byteCountMax: 60)), and must be an array of strings")
+    }
+    return words
   }
 
   /// The options of a file's first line, overridden by those set here.
   private func merged(with words: [String]) throws(UsageError) -> Options {
     guard case .run(let written) = try Self.table.parse(words), written.programArguments.isEmpty
-    else { throw UsageError(message: "it has what is no option") }
+    else { throw UsageError(message: "options has a word that is not an option of a run") }
+    for word in words where Self.generatorOptions.contains(String(word.prefix { $0 != "=" })) {
+      throw UsageError(
+        message: "\(PrintableText.of(word)) has no effect: the file lists the requests")
+    }
     for option in Self.rows where !Self.writtenSections.contains(option.section) {
       guard option.words(for: written, unlike: Options()).isEmpty else {
         throw UsageError(message: "\(option.name) is for the command line")
@@ -93,7 +123,8 @@ extension Options {
   func playing(_ run: WrittenRun) -> Options {
     var options = self
     options.written = run
-    options.operationCount = run.operations.count
+    // Trailing faults take one more turn.
+    options.operationCount = run.operations.count + (run.hasTrailingFaults ? 1 : 0)
     options.ratePerSecond = 0
     options.timeLimitSeconds = haste == nil ? 86_400 : 10
     options.kafka.crashSeconds = 0
@@ -102,81 +133,6 @@ extension Options {
     let group = workload == .linKV ? LinKVGroups.clientCount(nodeCount: nodeCount) : 1
     options.clientCount = (count + group - 1) / group * group
     return options
-  }
-}
-
-extension WrittenRun {
-  /// Reads the lines after the first, and says on which of them the operations stand.
-  fileprivate init(
-    parsing lines: [ArraySlice<UInt8>], nodeCount: Int, _ operationLines: inout [Int],
-    _ failure: (Int, String) -> BenchFailure
-  ) throws(BenchFailure) {
-    self.init()
-    let nodes = NodeNames(count: nodeCount)
-    var slots = ClientSlots(nodeCount: nodeCount)
-    var nodesOfClients: [Int: Int] = [:]
-    for (number, line) in lines.enumerated() where number > 0 && !line.isEmpty {
-      guard let value = try? JSONValue(parsing: Array(line).bytes) else {
-        throw failure(number, "it is no JSON")
-      }
-      if value["begin"] != nil || value["end"] != nil {
-        if let reason = take(value, between: nodes) { throw failure(number, reason) }
-        continue
-      }
-      guard let source = value["src"]?.string, source.first == "c",
-        let client = Int(source.dropFirst())
-      else { throw failure(number, "src is a client, such as c1") }
-      guard let node = value["dest"]?.string.flatMap({ nodes.node(named: Array($0.utf8).bytes) })
-      else { throw failure(number, "dest is a node, such as n0, of \(nodeCount)") }
-      guard nodesOfClients.updateValue(node, forKey: client) ?? node == node else {
-        throw failure(number, "\(source) has asked another node before")
-      }
-      guard let body = WrittenBody(inLine: Array(line)) else {
-        throw failure(number, "body is an object with a type")
-      }
-      let overlap = value["meanwhile"]?.number ?? 0
-      guard (0...1_000_000).contains(overlap) else {
-        throw failure(number, "meanwhile is a number of lines")
-      }
-      let pause = value["wait"]?.number ?? 0
-      guard (0...1_000_000).contains(pause) else {
-        throw failure(number, "wait is a number of milliseconds")
-      }
-      operationLines.append(number)
-      operations.append(
-        Operation(
-          client: slots.slot(of: client, node: node), body: body, overlap: Int(overlap),
-          pause: Int(pause)))
-    }
-    if operations.isEmpty { throw failure(1, "there is no request") }
-    faults = faults.compactMap {
-      $0.during($0.operations.lowerBound..<min($0.operations.upperBound, operations.count))
-    }
-  }
-
-  /// Reads the beginning or the end of a fault.
-  ///
-  /// - Returns: what is wrong with it.
-  private mutating func take(_ value: JSONValue, between nodes: NodeNames) -> String? {
-    let word = (value["begin"] ?? value["end"])?.string ?? ""
-    guard let kind = FaultKind(rawValue: word) else {
-      return "there are \(FaultKind.allCases.map(\.rawValue).joined(separator: ", "))"
-    }
-    let current = faults.lastIndex { $0.kind == kind && $0.operations.upperBound == .max }
-    guard value["begin"] != nil else {
-      guard let current else { return "no \(word) has begun" }
-      faults[current].operations = faults[current].operations.lowerBound..<operations.count
-      return nil
-    }
-    if current != nil { return "another \(word) has not ended" }
-    let fault = WrittenFault(
-      kind: kind, targets: value["of"]?.strings ?? [],
-      operations: operations.count..<Int.max)
-    guard fault.event(between: nodes) != nil else {
-      return "of is a list of nodes, or of links such as \"n0 n1\""
-    }
-    faults.append(fault)
-    return nil
   }
 }
 
@@ -194,7 +150,7 @@ extension Options {
     head.staleness = staleness
     head.seed = network.isInstant ? nil : seed
     let nodes = NodeNames(count: nodeCount)
-    let firstClient = makeWorkload(seed: 0).setup(nodes) == nil ? nodeCount : 2 * nodeCount
+    let firstClient = head.makeWorkload(seed: 0).setup(nodes) == nil ? nodeCount : 2 * nodeCount
     var emitter = JSONEmitter(capacity: 4096)
     emitter.line { emitter in
       emitter.member("options", head.words)
@@ -202,16 +158,17 @@ extension Options {
         emitter.member("held", messages.map(\.text))
       }
     }
-    for (number, operation) in (written?.operations ?? []).enumerated() {
-      for fault in written?.faults ?? [] where fault.operations.upperBound == number {
-        emitter.line { $0.member("end", fault.kind.rawValue) }
-      }
-      for fault in written?.faults ?? [] where fault.operations.lowerBound == number {
+    let run: WrittenRun = written ?? WrittenRun()
+    let steps: [Int: [WrittenRun.FaultStep]] = run.faultSteps
+    for number in 0...run.operations.count {
+      for (fault, isBeginning) in steps[number] ?? [] {
         emitter.line { emitter in
-          emitter.member("begin", fault.kind.rawValue)
-          emitter.member("of", fault.targets)
+          emitter.member(isBeginning ? "begin" : "end", fault.kind.rawValue)
+          if isBeginning { emitter.member("of", fault.targets) }
         }
       }
+      guard number < run.operations.count else { break }
+      let operation: WrittenRun.Operation = run.operations[number]
       emitter.line { emitter in
         emitter.member("src", "c\(firstClient + operation.client)")
         emitter.member("dest", nodes.name(of: operation.client % nodeCount))
@@ -222,24 +179,6 @@ extension Options {
       }
     }
     return emitter.text
-  }
-}
-
-extension WrittenBody {
-  /// Values that a run may send only once, since checkers rely on their being unique.
-  var singularValues: [String] {
-    func text(_ value: [UInt8]?) -> String { String(decoding: value ?? [], as: UTF8.self) }
-    switch type {
-    case "send": return ["\(text(self["key"])) \(text(self["msg"]))"]
-    case "broadcast": return [text(self["message"])]
-    case "add": return self["element"].map { [text($0)] } ?? []
-    case "txn":
-      return elements("txn").compactMap { step in
-        let parts = ObjectMember.elements(of: step.bytes).map(text)
-        return parts.first == "\"r\"" ? nil : parts.dropFirst().joined(separator: " ")
-      }
-    default: return []
-    }
   }
 }
 

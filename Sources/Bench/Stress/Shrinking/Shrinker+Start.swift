@@ -40,6 +40,11 @@ extension Shrinker {
 
   /// Finds a run that can be written down: a new one, as short as possible, or the one that failed.
   mutating func begin(with record: RunRecord) -> Bool {
+    if let run: WrittenRun = original.options.written {
+      var options: Options = hurried.playing(run)
+      options.held = original.options.held
+      return [0.3, 0].contains { !isOver && take([options], least: $0) != nil }
+    }
     let originalCount = original.figures.operationCount
     var seed = original.seed
     // A run that fails now and then is better than none.

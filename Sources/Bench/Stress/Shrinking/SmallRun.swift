@@ -127,6 +127,7 @@ struct SmallRun {
           + text(Int(operation.client), Int(operation.node), operation.lines ?? Exchange())
       ]
     }
+    lines += run.events(before: run.operations.count)
     // A node may fall silent when everything is read in the end.
     if let last = trial.result.failures.unanswered,
       !asked.contains(where: { $0.lines?.request == last.lines.request })
@@ -174,11 +175,12 @@ struct SmallRun {
 extension WrittenRun {
   /// What happens before an operation, in words.
   func events(before number: Int) -> [String] {
-    let ended = faults.filter { $0.operations.upperBound == number }
-    let begun = faults.filter { $0.operations.lowerBound == number }
     let pause = operations.indices.contains(number) ? operations[number].pause : 0
-    return ended.map { "end of \($0.kind.rawValue)" }
-      + begun.map { "\($0.kind.rawValue) of \($0.targets.joined(separator: ", "))" }
+    return (faultSteps[number] ?? []).map { fault, isBeginning in
+      isBeginning
+        ? "\(fault.kind.rawValue) of \(fault.targets.joined(separator: ", "))"
+        : "end of \(fault.kind.rawValue)"
+    }
       + (pause > 0 ? ["\(pause) ms pass"] : [])
   }
 }

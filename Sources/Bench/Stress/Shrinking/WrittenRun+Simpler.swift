@@ -99,9 +99,10 @@ extension WrittenFault {
     return fault.targets.isEmpty ? nil : fault
   }
 
-  /// The same fault while other operations run; `nil` if none begins meanwhile.
+  /// The same fault while other operations run; `nil` if it has lost all its operations.
   func during(_ operations: Range<Int>) -> WrittenFault? {
-    operations.isEmpty ? nil : WrittenFault(kind: kind, targets: targets, operations: operations)
+    guard !operations.isEmpty || self.operations.isEmpty else { return nil }
+    return WrittenFault(kind: kind, targets: targets, operations: operations)
   }
 }
 
@@ -137,6 +138,7 @@ extension WrittenBody {
       }
       return WrittenBody(type, [("txn", "[\(steps.joined(separator: ","))]")])
     default:
+      guard self["offsets"] == nil else { return nil }
       guard self["key"] != nil else { return self }
       let members = ObjectMember.all(of: text.bytes).filter { $0.name != "type" }
       return WrittenBody(

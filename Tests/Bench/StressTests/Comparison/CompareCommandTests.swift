@@ -44,7 +44,8 @@ import Testing
     arguments: [
       ([], 64, "compare takes two files that --json has written"),
       (["a", "b", "c"], 64, "compare takes two files that --json has written"),
-      (["/nowhere", "/nowhere"], 2, "/nowhere cannot be read"),
+      (["/nowhere", "/nowhere"], 2, "/nowhere cannot be read: No such file"),
+      (["/dev/null", "/nowhere"], 2, "/dev/null is empty"),
       (["/proc/self/status", "/nowhere"], 2, "/proc/self/status is no result of --json"),
     ] as [([String], Int32, String)])
   func whatIsNoResultIsSaidToBeNone(words: [String], status: Int32, text: String) throws {

@@ -16,17 +16,4 @@ import Testing
     #expect(try value("[true,null,\"x\",2.0]").description == "true none x 2")
     for text in ["", "{", "1 2", "[1,]"] { #expect(throws: (any Error).self) { try value(text) } }
   }
-
-  @Test func aTextIsReadInEveryFormOfUnicode() {
-    let text = "{\"é\":\"😀\"}"
-    let plain = Array(text.utf8)
-    let little = text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
-    let big = text.utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
-    for bytes in [
-      plain, [0xEF, 0xBB, 0xBF] + plain, little, [0xFF, 0xFE] + little, big, [0xFE, 0xFF] + big,
-    ] {
-      #expect(TextFile.utf8(bytes) == plain)
-    }
-    for bytes in [[], [0], [0xFF], [0x7B]] as [[UInt8]] { #expect(TextFile.utf8(bytes) == bytes) }
-  }
 }

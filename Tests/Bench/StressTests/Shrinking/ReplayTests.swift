@@ -74,6 +74,46 @@ import Testing
     #expect(trial.result.injectedFaults.count == 1)
   }
 
+  /// The node has no journal, so each restart loses what it had acknowledged.
+  @Test(arguments: [true, false]) func aKillWithoutRequestsHappens(isTrailing: Bool) throws {
+    let read = #"{"src":"c2","dest":"n0","body":{"type":"read"}}"#
+    let trial = try play(
+      """
+      {"options":["--workload","broadcast"]}
+      {"src":"c2","dest":"n0","body":{"type":"broadcast","message":0}}
+      {"begin":"kill","of":["n0"]}
+      {"end":"kill"}
+      {"begin":"kill","of":["n0"]}
+      {"end":"kill"}
+      \(isTrailing ? "" : read)
+      """, "broadcast")
+    #expect(trial.result.injectedFaults.count == 2 && trial.result.nodes[0].startCount == 3)
+    #expect(trial.judgement.verdict != .valid)
+  }
+
+  @Test func offsetsAreSentAsWrittenAndASeekIsNoAnomaly() throws {
+    let bodies = [
+      #""key":"k1","msg":"hello","type":"send""#, #""key":"k1","msg":0,"type":"send""#,
+      #""key":"k1","msg":{"a":[1]},"type":"send""#, #""offsets":{"k1":0},"type":"poll""#,
+      #""offsets":{"k1":0,"other":5},"type":"poll""#, #""offsets":{"k1":2},"type":"poll""#,
+      #""offsets":{"k1":1,"other":9},"type":"commit_offsets""#,
+      #""keys":["k1"],"type":"list_committed_offsets""#,
+    ]
+    let lines = bodies.map { #"{"src":"c1","dest":"n0","body":{\#($0)}}"# }
+    var options = Options()
+    options.isQuiet = true
+    options.isStrict = true
+    options = try options.replaying(([#"{"options":[]}"#] + lines).joined(separator: "\n"))
+    let trial = try #require(Trial.play(options, program: StressProcess.product("maelstrom-kafka")))
+    #expect(trial.judgement.complaints == [] && trial.judgement.verdict == .valid)
+    var position: Int64 = 0
+    for body in [#""type":"init""#] + bodies {
+      let line = try #require(trial.record.requests.line(at: position))
+      #expect(String(decoding: line, as: UTF8.self).contains(body))
+      position += Int64(line.count + 1)
+    }
+  }
+
   @Test(arguments: WorkloadName.allCases)
   func aCorrectNodeIsNeverAccused(workload: WorkloadName) throws {
     var random = SeededGenerator()

@@ -19,8 +19,9 @@ struct WrittenRunTests {
       })
   }
 
-  @Test func aBodyIsKeptWithoutWhatDependsOnTheRun() throws {
-    let body = try Self.body(#"{"offsets":{"0":3},"key":"0","type":"poll","msg_id":7}"#)
+  @Test func aRecordedBodyIsKeptWithoutWhatDependsOnTheRun() throws {
+    let line = #"{"body":{"offsets":{"0":3},"key":"0","type":"poll","msg_id":7}}"#
+    let body = try #require(WrittenBody(inLine: Array(line.utf8)))
     #expect(String(decoding: body.text, as: UTF8.self) == #"{"type":"poll","key":"0"}"#)
     #expect(WrittenBody(Array("{}".utf8)) == nil && WrittenBody(Array("7".utf8)) == nil)
   }
@@ -99,7 +100,12 @@ struct WrittenRunTests {
       {"begin":"pause","of":["n1"]}
       {"src":"c5","dest":"n1","body":{"type":"read"},"wait":20}
       {"end":"partition"}
+      {"begin":"kill","of":["n0"]}
+      {"end":"kill"}
       {"src":"c5","dest":"n1","body":{"type":"read"}}
+      {"end":"pause"}
+      {"begin":"kill","of":["n1"]}
+      {"end":"kill"}
 
       """
     let options = try Options().replaying(text)
@@ -115,29 +121,60 @@ struct WrittenRunTests {
     ([#"{"options":[]}"#] + lines).joined(separator: "\n")
   }
 
-  @Test(arguments: [
-    ("", "line 1: it begins with"),
+  private static func request(_ body: String, _ rest: String = "") -> String {
+    #"{"src":"c1","dest":"n0","body":{\#(body)}\#(rest)}"#
+  }
+
+  @Test func blankLinesNumbersAndMessageIDsAreAccepted() throws {
+    let line = Self.request(#""type":"poll","msg_id":4"#, #","id":9,"wait":20.0"#)
+    let options = try Options().replaying(
+      "\u{FEFF} \r\n{\"options\":[\"--node-count\",2]}\r\n\r\n\(line)\r\n \t\r\n")
+    #expect(options.nodeCount == 2 && options.written?.operations.map(\.pause) == [20])
+  }
+
+  private static let wrongFiles: [(String, String)] = [
+    ("", "is empty"), (send, "line 1: the first line must have the options"),
     (#"{"options":["--bin","x"]}"#, "line 1: --bin is for the command line"),
-    (#"{"options":["--","x"]}"#, "line 1: it has what is no option"),
+    (#"{"options":["--","x"]}"#, "line 1: options has a word that is not an option"),
     (#"{"options":["--node-count","0"]}"#, "line 1: --node-count takes"),
-    (#"{"options":[]}"#, "line 2: there is no request"),
-    (file(#"{"#), "line 2: it is no JSON"),
-    (file(#"{"src":"n1"}"#), "line 2: src is a client"),
-    (file(#"{"src":"c1","dest":"n1"}"#), "line 2: dest is a node"),
-    (file(#"{"src":"c1","dest":"n0"}"#), "line 2: body is an object"),
-    (file(#"{"begin":"rain"}"#), "line 2: there are partition, kill, pause"),
-    (file(#"{"begin":"kill","of":["n1"]}"#), "line 2: of is a list of nodes"),
+    (#"{"options":["--rate",5]}"#, "line 1: --rate has no effect"),
+    (#"{"options":[null]}"#, "line 1: options is [null], and must be an array"),
+    (#"{"options":[],"held":"n0 n0 1"}"#, #"line 1: held is "n0 n0 1", and must be an array"#),
+    (#"{"options":[],"held":["n0 n5 1"]}"#, #"line 1: held has "n0 n5 1""#),
+    (#"{"options":[],"Held":[]}"#, #"line 1: the first line has no member "Held""#),
+    (#"{"options":[]}"#, "line 1: there is no request"),
+    (file("", "{"), "line 3: each line must be one JSON object"),
+    (file(#"{"src":"n1"}"#), #"line 2: src is "n1", and must be a client"#),
+    (file(#"{"src":"c1","dest":"n1"}"#), #"line 2: dest is "n1", and must be a node"#),
+    (file(#"{"src":"c1","dest":"n0"}"#), "line 2: body is missing"),
+    (file(#"{"begin":"rain"}"#), "must be one of partition, kill, pause"),
+    (
+      file(#"{"begin":"kill","of":["n1"]}"#),
+      #"line 2: of is ["n1"], and must be an array of nodes"#
+    ),
+    (file(#"{"begin":"kill","of":["n0",1]}"#), "line 2: of is"),
+    (file(#"{"begin":"partition","of":["n0 n0"]}"#), "must be an array of links"),
     (file(#"{"end":"kill"}"#), "line 2: no kill has begun"),
+    (file(kill, #"{"end":"kill","wait":5}"#), #"line 3: the end of a fault has no member "wait""#),
     (file(kill, kill), "line 3: another kill has not ended"),
     (
-      file(#"{"src":"c1","dest":"n0","body":{"type":"echo"}}"#),
-      "line 2: this is no request of kafka's clients"
+      file(request(#""type":"echo""#)), #"type is "echo", and the requests of kafka are send, poll"#
     ),
-    (file(send, send), "line 3: \"0\" 1 is sent a second time"),
-  ])
+    (file(request(#""type":"poll""#, #","wait":"2000""#)), #"wait is "2000", and must be a whole"#),
+    (file(request(#""type":"poll""#, #","meanwhile":1.5"#)), "meanwhile is 1.5"),
+    (file(request(#""type":"poll""#, #","Wait":1"#)), #"a request has no member "Wait""#),
+    (file(request(#""type":"poll""#, #","wait":1,"wait":2"#)), "wait is given twice"),
+    (file(request(#""type":"poll","wait":1"#)), #"poll has no member "wait""#),
+    (file(request(#""type":"poll","offsets":{"a":-1}"#)), #"offsets is {"a":-1}, and must be"#),
+    (file(request(#""type":"commit_offsets""#)), "offsets is missing"),
+    (file(request(#""type":"send","key":0,"msg":1"#)), "key is 0, and must be a string"),
+    (file(send, send), #"line 3: 1 is sent a second time to key "0""#),
+  ]
+
+  @Test(arguments: wrongFiles)
   func aWrongFileIsToldWithItsLine(text: String, reason: String) throws {
-    let error = #expect(throws: BenchFailure.self) { try Options().replaying(text) }
-    #expect(error?.description.contains(reason) == true, "\(error?.description ?? "")")
+    let error = try #require(throws: (any Error).self) { try Options().replaying(text) }
+    #expect("\(error)".contains(reason), "\(error)")
   }
 }
 

@@ -1,13 +1,13 @@
 /// Gives clients their slots, as few as there can be: a slot belongs to one node.
-struct ClientSlots {
+package struct ClientSlots {
   let nodeCount: Int
   private var slots: [Int: Int] = [:]
   private var counts: [Int: Int] = [:]
 
-  init(nodeCount: Int) { self.nodeCount = nodeCount }
+  package init(nodeCount: Int) { self.nodeCount = nodeCount }
 
   /// The slot of a client that asks a node.
-  mutating func slot(of client: Int, node: Int) -> Int {
+  package mutating func slot(of client: Int, node: Int) -> Int {
     if let slot = slots[client] { return slot }
     let slot = node + counts[node, default: 0] * nodeCount
     counts[node, default: 0] += 1
