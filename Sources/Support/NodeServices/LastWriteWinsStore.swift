@@ -2,24 +2,21 @@ import Platform
 
 /// Maelstrom's `lww-kv`, in which a value that was read may disappear again.
 ///
-/// Two replicas tell each other now and then what they have, and of two values of a key keep the later
-/// one by a Lamport clock.
-///
-/// A request first has one replica, drawn at random, take over what another one knows, which may be
-/// itself, and is then done on a replica drawn at random. Of two equal times the teller's value wins.
-/// Unlike the other services it does not create keys by compare-and-set.
+/// There are two replicas. Each request first merges a random replica into a random replica, which may
+/// be the same one, and is then served by a random replica. A merge keeps the value with the later Lamport
+/// time, and the source's value if the times are equal. Unlike the other services, this one does not
+/// create keys by compare-and-set.
 package struct LastWriteWinsStore: Sendable {
+  private struct Entry: Sendable {
+    let time: UInt64
+    let value: ServiceValue
+  }
+
   private struct Replica: Sendable {
     var clock: UInt64 = 0
-    var values: [ServiceValue: (time: UInt64, value: ServiceValue)] = [:]
-
-    mutating func take(from other: Replica) {
-      clock = max(clock, other.clock)
-      for (key, theirs) in other.values {
-        if let ours = values[key], ours.time > theirs.time { continue }
-        values[key] = theirs
-      }
-    }
+    var entries: [ServiceValue: Entry] = [:]
+    /// The keys written here since this replica was last merged into the other one.
+    var dirtyKeys: [ServiceValue] = []
   }
 
   private var random: SplitMix64
@@ -29,20 +26,35 @@ package struct LastWriteWinsStore: Sendable {
     random = SplitMix64(seed: seed)
   }
 
+  /// Serves a request in amortized constant time.
   package mutating func answer(_ request: KeyValueRequest) -> KeyValueReply {
-    let teller = drawReplica()
-    let hearer = drawReplica()
-    if teller != hearer { replicas[hearer].take(from: replicas[teller]) }
+    let source: Int = drawReplica()
+    let target: Int = drawReplica()
+    if source != target { merge(source, into: target) }
 
-    let place = drawReplica()
-    var value = replicas[place].values[request.key]?.value
+    let index: Int = drawReplica()
+    var value: ServiceValue? = replicas[index].entries[request.key]?.value
     if case .compareAndSet = request, value == nil { return .keyDoesNotExist }
-    let reply = request.apply(to: &value)
+    let reply: KeyValueReply = request.apply(to: &value)
     if let value, reply == .writeOK || reply == .compareAndSetOK {
-      replicas[place].clock += 1
-      replicas[place].values[request.key] = (replicas[place].clock, value)
+      replicas[index].clock += 1
+      replicas[index].entries[request.key] = Entry(time: replicas[index].clock, value: value)
+      replicas[index].dirtyKeys.append(request.key)
     }
     return reply
+  }
+
+  /// Merges the dirty keys only.
+  ///
+  /// For any other key the target has the same entry or a later one.
+  private mutating func merge(_ source: Int, into target: Int) {
+    replicas[target].clock = max(replicas[target].clock, replicas[source].clock)
+    while let key: ServiceValue = replicas[source].dirtyKeys.popLast() {
+      guard let entry: Entry = replicas[source].entries[key],
+        entry.time >= replicas[target].entries[key]?.time ?? 0
+      else { continue }
+      replicas[target].entries[key] = entry
+    }
   }
 
   private mutating func drawReplica() -> Int {

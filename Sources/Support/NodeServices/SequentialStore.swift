@@ -60,9 +60,24 @@ package struct SequentialStore: Sendable {
     newestState += 1
     seenStates[client] = newestState
     if let value = present {
-      versions[request.key, default: []].append(Version(state: newestState, value: value))
+      Self.append(
+        Version(state: newestState, value: value), to: &versions[request.key, default: []],
+        oldestVisibleState: staleness == .worst ? 0 : newestState - Self.keptStateCount + 1)
     }
     return newest
+  }
+
+  /// Appends a version, and drops versions that no client can be shown again.
+  ///
+  /// Versions are dropped in batches, so a write takes amortized constant time.
+  private static func append(
+    _ version: Version, to versions: inout [Version], oldestVisibleState: Int
+  ) {
+    versions.append(version)
+    guard versions.count > keptStateCount * 2,
+      versions[keptStateCount].state <= oldestVisibleState
+    else { return }
+    versions.removeFirst(keptStateCount)
   }
 
   private mutating func drawState(for client: String) -> Int {

@@ -52,7 +52,8 @@ package struct Services: Sendable {
       nextTimestamp += 1
     } else {
       guard let operation = request.operation else { return nil }
-      emit(answer(operation, by: service, from: sender), by: service, into: &emitter)
+      let reply: KeyValueReply = answer(operation, by: service, from: sender)
+      Self.emit(reply, by: service, into: &emitter)
     }
     emitter.name("in_reply_to")
     emitter.raw(request.messageID.bytes)
@@ -71,7 +72,11 @@ package struct Services: Sendable {
     }
   }
 
-  private func emit(_ reply: KeyValueReply, by service: Name, into emitter: inout JSONEmitter) {
+  // Static, because an instance method would hold a copy of the stores while its argument is computed,
+  // and the write in that argument would then copy every key.
+  private static func emit(
+    _ reply: KeyValueReply, by service: Name, into emitter: inout JSONEmitter
+  ) {
     emitter.name("type")
     switch reply {
     case .readOK(let value):
@@ -88,7 +93,7 @@ package struct Services: Sendable {
     }
   }
 
-  private func emitError(_ code: Int, _ text: String, into emitter: inout JSONEmitter) {
+  private static func emitError(_ code: Int, _ text: String, into emitter: inout JSONEmitter) {
     emitter.string("error")
     emitter.name("code")
     emitter.integer(code)

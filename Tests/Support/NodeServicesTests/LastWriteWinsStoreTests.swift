@@ -1,3 +1,4 @@
+import Platform
 import TestSupport
 import Testing
 
@@ -20,6 +21,30 @@ import Testing
     }
     // A read goes to the other replica, untold, in 3 of 8 cases.
     #expect(missedCount > 20 && missedCount < 140)
+  }
+
+  /// The naive twin merges every key at each request.
+  @Test func mergingDirtyKeysEqualsMergingAllKeys() {
+    var random = SeededGenerator()
+    let seed = random.next()
+    var (store, draws) = (LastWriteWinsStore(seed: seed), SplitMix64(seed: seed))
+    var clocks = [0, 0]
+    var replicas: [[Int: (time: Int, value: Int)]] = [[:], [:]]
+    for number in 0..<5000 {
+      let (source, target) = (Int(draws.next() % 2), Int(draws.next() % 2))
+      let theirs = replicas[source]
+      replicas[target].merge(theirs) { $0.time > $1.time ? $0 : $1 }
+      clocks[target] = max(clocks[target], clocks[source])
+      let (index, key) = (Int(draws.next() % 2), Int.random(in: 0..<3, using: &random))
+      if random.oneIn(2) {
+        clocks[index] += 1
+        replicas[index][key] = (clocks[index], number)
+        _ = store.answer(.write(value(key), value(number)))
+      } else {
+        let expected = replicas[index][key].map { KeyValueReply.readOK(value($0.value)) }
+        #expect(store.answer(.read(value(key))) == expected ?? .keyDoesNotExist)
+      }
+    }
   }
 
   @Test func onlyWrittenValuesAreRead() {

@@ -67,6 +67,22 @@ import Testing
     }
   }
 
+  /// Versions are dropped as writes go on, and a new client still gets the states that it may see.
+  @Test func droppingOldVersionsKeepsEveryVisibleState() {
+    var random = SeededGenerator()
+    var stores = [.maelstrom, .worst].map { SequentialStore($0, seed: random.next()) }
+    for number in 1...400 {
+      for index in 0..<2 { _ = stores[index].answer(.write(value(0), value(number)), from: "n0") }
+      let visible = (number - 31...number).map {
+        $0 > 0 ? .readOK(value($0)) : KeyValueReply.keyDoesNotExist
+      }
+      for client in 0..<20 {
+        #expect(visible.contains(stores[0].answer(.read(value(0)), from: "c\(number)-\(client)")))
+      }
+    }
+    #expect(stores[1].answer(.read(value(0)), from: "n1") == .keyDoesNotExist)
+  }
+
   /// Otherwise the test above could not fail.
   @Test func noOrderExplainsAValueThatGoesBack() {
     let key = value(0)
