@@ -1,8 +1,18 @@
+import Cluster
 import Driving
 import Libc
 import Platform
 
 StandardStreams.takePlaces()
-let status = StressCommand.run()
+if CommandLine.arguments.dropFirst() == [Watchdog.argument] {
+  Watchdog.watch()
+  exit(0)
+}
+// If the parent ignores SIGCHLD, the exit status of every child would be lost; see wait(2).
+signal(SIGCHLD, SIG_DFL)
+OpenDescriptors.closeInheritedOnExec()
+OutOfMemory.listen()
+let status: Int32 = StressCommand.run()
+Watchdog.stop()
 ErrorStream.flush()
 exit(status)

@@ -6,8 +6,8 @@ import Platform
 ///
 /// The child leads a process group of its own, so that Ctrl-C ends the bench's load and not the
 /// node: what happened is still judged, with the node alive. It is ended as Maelstrom ends nodes,
-/// by SIGKILL and without a word before, and with it all that it has started in its group: a node
-/// may be a wrapper around the program that does the work.
+/// by SIGKILL and without warning. A node may be a wrapper around the program that does the work, so signals
+/// and usage figures cover all processes that it has started; see `ProcessTable`.
 package struct NodeProcess: ~Copyable {
   package let processID: pid_t
   /// Where requests are written; does not block.
@@ -64,6 +64,8 @@ package struct NodeProcess: ~Copyable {
   private var peakMemoryByteCount = 0
   /// The bench's own peak when the node began to run its own program; see `wait`.
   private let peakOfParent: Int
+  /// The processes that the node is known to have started.
+  private var members: Set<ProcessStatus.Identity> = []
 
   /// Held while a node is started.
   ///
@@ -84,6 +86,7 @@ package struct NodeProcess: ~Copyable {
     // Now that the child runs its own program: it has shared what the bench took until then.
     peakOfParent = System.peakMemoryByteCount
     processID = child.processID
+    Watchdog.nodeStarted(group: processID)
     input = child.requests.writeEnd
     output = child.replies.readEnd
     errors = child.complaints?.readEnd
@@ -95,8 +98,8 @@ package struct NodeProcess: ~Copyable {
 
   deinit {
     if ending == nil {
-      kill(-processID, SIGKILL)
-      // Nothing is stored.
+      send(SIGKILL, to: processes(in: ProcessTable()))
+      Watchdog.nodeEnded(group: processID)
       _ = waitpid(processID, nil, 0)
     }
     for descriptor in [input, output, errors] {
@@ -126,29 +129,55 @@ package struct NodeProcess: ~Copyable {
 
   /// Ends the node and whatever it has started, if it has not ended, and says what they used.
   @discardableResult
-  package mutating func end() -> Ending {
+  package mutating func end(in table: @autoclosure () -> ProcessTable = ProcessTable()) -> Ending {
     if let ending { return ending }
     notePeakMemory()
-    let others = ProcessGroup.usageOfFollowers(in: processID)
-    kill(-processID, SIGKILL)
-    let result = wait(others)
+    let family: [ProcessStatus] = processes(in: table())
+    var others: Usage = Usage()
+    for process in family where process.id != processID {
+      others = others.adding(
+        Usage(
+          userSeconds: process.userSeconds, systemSeconds: process.systemSeconds,
+          peakMemoryByteCount: ProcessStatus.peakMemoryByteCount(of: process.id)))
+    }
+    send(SIGKILL, to: family)
+    Watchdog.nodeEnded(group: processID)
+    let result: Ending = wait(others)
     ending = result
     return result
   }
 
-  /// Stops the node and whatever it has started, until `resume`: it does nothing and does not notice.
-  package func pause() {
-    if ending == nil { kill(-processID, SIGSTOP) }
+  /// Stops the node and all processes that it has started, until `resume`.
+  package func pause(in table: ProcessTable = ProcessTable()) {
+    send(SIGSTOP, to: processes(in: table))
   }
 
-  /// Lets a node go on that was stopped.
-  package func resume() {
-    if ending == nil { kill(-processID, SIGCONT) }
+  /// Continues a node that was paused.
+  package func resume(in table: ProcessTable = ProcessTable()) {
+    send(SIGCONT, to: processes(in: table))
+  }
+
+  /// Remembers the processes that the node has started, so that they are found even if their parent exits.
+  package mutating func trackProcesses(in table: ProcessTable) {
+    for process in processes(in: table) where process.id != processID {
+      guard members.insert(process.identity).inserted else { continue }
+      Watchdog.track(process.identity)
+    }
+  }
+
+  private func processes(in table: ProcessTable) -> [ProcessStatus] {
+    ending == nil ? table.family(of: [processID], including: members) : []
+  }
+
+  private func send(_ signal: Int32, to family: [ProcessStatus]) {
+    guard ending == nil else { return }
+    kill(-processID, signal)
+    for process in family where process.group != processID { process.send(signal) }
   }
 
   /// Looks how much memory the node has used so far, while it lives.
   package mutating func notePeakMemory() {
-    let peak = ProcessGroup.peakMemoryByteCount(of: processID) ?? 0
+    let peak = ProcessStatus.peakMemoryByteCount(of: processID) ?? 0
     peakMemoryByteCount = max(peakMemoryByteCount, peak)
   }
 
@@ -157,9 +186,20 @@ package struct NodeProcess: ~Copyable {
 
   /// The processor time that the node and whatever it has started have used so far, in seconds;
   /// `nil` if that cannot be known.
-  package var processorSeconds: Double? {
+  package func processorSeconds(in table: ProcessTable) -> Double? {
     if let usage = ending?.usage { return usage.userSeconds + usage.systemSeconds }
-    return ProcessGroup.processorSeconds(of: processID)
+    let seconds: [Double] = processes(in: table).compactMap(\.processorSeconds)
+    return seconds.isEmpty ? nil : seconds.reduce(0, +)
+  }
+
+  /// The longest time that one of the node's threads has spent waiting for a processor, in seconds.
+  package func runQueueSeconds(in table: ProcessTable) -> Double {
+    processes(in: table).map(\.runQueueSeconds).max() ?? 0
+  }
+
+  /// Whether one of the node's threads is running, or is waiting for a processor or a disk.
+  package func isWorking(in table: ProcessTable) -> Bool {
+    processes(in: table).contains(where: \.isWorking)
   }
 
   private func wait(_ others: Usage) -> Ending {

@@ -24,16 +24,25 @@ package final class ProtocolFaultKind: Sendable {
   package let rule: String
   /// What Maelstrom would make of it, in one plain sentence.
   package let verdictOfMaelstrom: String
+  /// Whether a correct node can show it too, for example when it is paused or slow.
+  package let isAdvisory: Bool
+
+  /// Whether Maelstrom's verdict can be valid despite it, although no correct node shows it.
+  package var isToleratedViolation: Bool {
+    !isAdvisory && (consequence == .isIgnored || consequence == .leavesOperationOpen)
+  }
 
   /// A kind of faults.
   ///
   /// - Parameter verdictOfMaelstrom: what its consequence does not say already.
   package init(
-    _ name: String, _ consequence: Consequence, _ rule: String, verdictOfMaelstrom: String? = nil
+    _ name: String, _ consequence: Consequence, _ rule: String, verdictOfMaelstrom: String? = nil,
+    isAdvisory: Bool = false
   ) {
     self.name = name
     self.consequence = consequence
     self.rule = rule
+    self.isAdvisory = isAdvisory
     self.verdictOfMaelstrom = verdictOfMaelstrom ?? consequence.verdictOfMaelstrom
   }
 }
@@ -83,6 +92,20 @@ extension ProtocolFaultKind {
   package static let clientGone = ProtocolFaultKind(
     "client-gone", .mutesNode,
     "A reply goes to a client that is gone: it gave up after 5 s, or crashed after its answer.")
+  package static let secondInitOK: ProtocolFaultKind = ProtocolFaultKind(
+    "second-init-ok", .mutesNode,
+    "The node's init was answered twice. A library such as Maelstrom's for Go answers init itself, so an "
+      + "init handler must not reply.",
+    verdictOfMaelstrom:
+      "Maelstrom closes the client that sent init after the first answer. If the second one "
+      + "arrives later than that, Maelstrom stops reading the node's stdout.")
+  package static let earlyMessage: ProtocolFaultKind = ProtocolFaultKind(
+    "early-message", .isIgnored,
+    "The node wrote to a peer right after init, when the peer may not have been started yet. Wait "
+      + "for the first message that is not init, or for a second.",
+    verdictOfMaelstrom:
+      "Maelstrom starts nodes in parallel. In a run in which the peer is not there yet, it stops "
+      + "reading the sender's stdout.")
   package static let trailingBytes = ProtocolFaultKind(
     "trailing-bytes", .isIgnored, "Something follows the message on its line.")
   package static let notUTF8 = ProtocolFaultKind(
@@ -98,6 +121,20 @@ extension ProtocolFaultKind {
   package static let unexpectedReply = ProtocolFaultKind(
     "unexpected-reply", .isIgnored,
     "A reply answers no request that its client has under way.")
+  package static let lateReply: ProtocolFaultKind = ProtocolFaultKind(
+    "late-reply", .isIgnored, "A reply arrived after its request had timed out.", isAdvisory: true)
+  package static let flood: ProtocolFaultKind = ProtocolFaultKind(
+    "flood", .isIgnored,
+    "The node sends a flood of messages and answers few requests or none, as a retry loop without "
+      + "a pause does.",
+    verdictOfMaelstrom: "Maelstrom keeps every message, and may run out of memory.",
+    isAdvisory: true)
+  package static let notPaused: ProtocolFaultKind = ProtocolFaultKind(
+    "not-paused", .isIgnored,
+    "The node kept writing while it was paused, so its work is done by a process that the bench "
+      + "cannot reach, such as one in a container. Pauses, kills and figures of memory and "
+      + "processor time miss that process.",
+    verdictOfMaelstrom: "Maelstrom's verdict does not depend on it.", isAdvisory: true)
   package static let endlessLine = ProtocolFaultKind(
     "endless-line", .mutesNode,
     "A line on stdout has no end: the bench reads no more than "
@@ -110,12 +147,14 @@ extension ProtocolFaultKind {
   package static let restless = ProtocolFaultKind(
     "talks-when-idle", .isIgnored,
     "The nodes go on talking to each other long after anything new has come.",
-    verdictOfMaelstrom: "Maelstrom counts what they say then, too, in msgs-per-op.")
+    verdictOfMaelstrom: "Maelstrom counts what they say then, too, in msgs-per-op.",
+    isAdvisory: true)
   package static let silent = ProtocolFaultKind(
     "silent", .isIgnored,
     "The node has answered none of its clients for 5 s: it does not read on, or does not flush its "
       + "stdout after each line.",
-    verdictOfMaelstrom: "Maelstrom's clients wait 5 s for each reply: each operation times out.")
+    verdictOfMaelstrom: "Maelstrom's clients wait 5 s for each reply: each operation times out.",
+    isAdvisory: true)
   package static let outputClosed = ProtocolFaultKind(
     "stdout-closed", .mutesNode, "The node closed its stdout and went on.")
   package static let inputClosed = ProtocolFaultKind(
@@ -133,7 +172,7 @@ extension ProtocolFaultKind {
   package static let all = [
     notJSON, blankLine, notAMessage, unknownSource, foreignSource, unknownDestination, clientGone,
     trailingBytes, notUTF8, controlCharacter, malformedReply, unexpectedReply, endlessLine,
-    noNewline, restless,
+    noNewline, restless, secondInitOK, earlyMessage, lateReply, flood, notPaused,
     silent, outputClosed, inputClosed, exited, notInitialized,
   ]
 }

@@ -50,6 +50,8 @@ package struct Sleeper: ~Copyable {
   package mutating func sleep(_ nanoseconds: UInt64, _ precision: Precision) {
     forgetLastSleep()
     isOver = true
+    // Only the ready ones are kept, so that `isReady` stays cheap with a thousand nodes.
+    defer { descriptors.removeAll { $0.revents == 0 } }
     if case .early(let margin) = precision, timer >= 0 {
       guard nanoseconds > margin else { return }
       TimerDescriptor.set(timer, nanoseconds - margin)
@@ -64,7 +66,7 @@ package struct Sleeper: ~Copyable {
 
   /// Whether a descriptor was among those that ended the latest sleep, by an end of its stream, too.
   package func isReady(_ descriptor: Int32) -> Bool {
-    descriptors.contains { $0.fd == descriptor && $0.revents != 0 }
+    descriptors.contains { $0.fd == descriptor }
   }
 
   private mutating func forgetLastSleep() {

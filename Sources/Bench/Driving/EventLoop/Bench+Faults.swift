@@ -10,6 +10,11 @@ import Platform
 // test is over, and so is ours.
 
 extension Bench {
+  /// How long SIGSTOP may take to stop a node.
+  private static let pauseDelayNanoseconds: UInt64 = 50_000_000
+  /// On a busy machine, a write that was under way may still end later than that.
+  private static let pausedReadCountMax: Int = 3
+
   /// Starts the schedule of faults, with the load.
   mutating func beginFaults() {
     // A sequence of its own: the network draws from the seed, too.
@@ -60,21 +65,44 @@ extension Bench {
     case .healOneWay: load.network.heal(.oneWay, at: load.now)
     case .cutServices(let struck): load.network.cutServices(from: struck, at: load.now)
     case .healServices: load.network.heal(.services, at: load.now)
-    case .pause(let struck): for node in struck { nodes[node].process.pause() }
-    case .resume(let struck): for node in struck { nodes[node].process.resume() }
-    case .kill(let struck): for node in struck { kill(node) }
+    case .pause(let struck):
+      let table: ProcessTable = trackProcesses()
+      for node in struck {
+        nodes[node].process.pause(in: table)
+        nodes[node].pausedAt = patience.now
+      }
+    case .resume(let struck):
+      let table: ProcessTable = trackProcesses()
+      for node in struck {
+        nodes[node].process.resume(in: table)
+        nodes[node].pausedAt = nil
+      }
+    case .kill(let struck):
+      let table: ProcessTable = trackProcesses()
+      for node in struck { kill(node, in: table) }
     case .restart(let struck): for node in struck { restart(node) }
     }
+  }
+
+  // MARK: Pauses
+
+  /// Reports, once, a node that keeps writing although it is paused; called after each read.
+  mutating func checkPause(of node: Int) {
+    // What it wrote before the signal took effect has been read once its pipe is found empty afterwards.
+    guard let pausedAt: Instant = nodes[node].pausedAt,
+      nodes[node].drain.time.since(pausedAt) > Self.pauseDelayNanoseconds
+    else { return }
+    nodes[node].readCountWhilePaused += 1
+    if nodes[node].readCountWhilePaused == Self.pausedReadCountMax { note(.notPaused, of: node) }
   }
 
   // MARK: Kills
 
   /// Kills a node without warning; the lines that it has already written are still read.
-  private mutating func kill(_ node: Int) {
+  private mutating func kill(_ node: Int, in table: ProcessTable) {
     guard nodes[node].isRunning, !nodes[node].isGone else { return }
     load.suspend(node)
-    _ = nodes[node].process.end()
-    guardGroup(0, of: node)
+    _ = nodes[node].process.end(in: table)
     nodes[node].isRunning = false
     load.network.setRunning(false, node: node, at: load.now)
     nodes[node].initDeadline = nil
@@ -90,7 +118,6 @@ extension Bench {
       let process = try NodeProcess(
         program: program, arguments: options.nodeArguments,
         standardError: options.standardError)
-      guardGroup(process.processID, of: node)
       nodes[node].run(process)
       load.network.setRunning(true, node: node, at: load.now)
       nodes[node].initDeadline = clock.now() + Load.initTimeoutNanoseconds

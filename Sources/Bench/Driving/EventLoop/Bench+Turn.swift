@@ -1,4 +1,5 @@
 import Libc
+import Checking
 import Cluster
 import Platform
 
@@ -13,6 +14,8 @@ extension Bench {
   private var flushByteCount: Int { min(40 * options.clientCount, 16 << 10) }
   /// How long a node that closed its stdin or stdout has to end.
   private static let endingNanoseconds: UInt64 = 1_000_000_000
+  /// The interval over which each node's messages are counted to detect a flood.
+  private static let trafficIntervalNanoseconds: UInt64 = 500_000_000
   /// How long a line may stay unfinished before its missing newline is reported.
   private static let silenceNanoseconds: UInt64 = 1_000_000_000
 
@@ -28,11 +31,13 @@ extension Bench {
     flushAll()
     // Asked before reading, since a node may have written just before it went to sleep.
     let mayRelease = isHeldMessageDue
+    let replyCount: Int = load.awaitedReplyCount
     var hasRead = false
     for node in 0..<nodes.count where isHeard(node) {
       if nodes[node].mayHaveOutput || mayRelease, fillInput(of: node) {
         hasRead = true
         takeLines(of: node)
+        checkPause(of: node)
       } else if !nodes[node].isGone {
         nodes[node].drain.noteEmptyPipe(position: nodes[node].input.position, at: patience.now)
       }
@@ -40,7 +45,8 @@ extension Bench {
     }
     if mayRelease { load.releaseHeld() }
     if hasRead || mayRelease {
-      patience.endTurn(busy: clock.now().since(start))
+      patience.endTurn(
+        busy: clock.now().since(start), hadReplies: load.awaitedReplyCount > replyCount)
     } else if goneCount < nodes.count {
       waitForSomething(turnBeganAt: start, until: deadline)
     }
@@ -88,7 +94,11 @@ extension Bench {
 
   /// Handles the lines that a node wrote before it ended.
   mutating func readRest(of node: Int) {
-    while case .bytes? = try? nodes[node].input.fill(from: nodes[node].process.output) {
+    // A process that the kill did not reach may write without end. The rest cannot exceed a pipe's capacity.
+    let end: Int64 = nodes[node].input.position + Int64(Descriptor.widestPipeByteCount)
+    while nodes[node].input.position < end,
+      case .bytes? = try? nodes[node].input.fill(from: nodes[node].process.output)
+    {
       takeLines(of: node)
     }
   }
@@ -168,7 +178,12 @@ extension Bench {
       if load.figures.timeoutCount > timeoutCount {
         noteMissingNewline(of: node, now)
         noteSilence(of: node)
+        latestTimeoutAt = now
       }
+    }
+    if now.since(trafficIntervalStart) >= Self.trafficIntervalNanoseconds { detectFloods(at: now) }
+    if let limit: PhaseLimit = phaseLimit, patience.elapsed.since(limit.start) > limit.nanoseconds {
+      expiredPhase = limit
     }
     if load.phase == .final { load.resumeFinal() }
     if load.phase != .initial, load.advanceTimeline() {
@@ -177,6 +192,38 @@ extension Bench {
     }
     lookAfterNodes()
     lookAfterRestarts()
+  }
+
+  /// Ends an interval of counting messages, and reports each node's first flood.
+  mutating func detectFloods(at now: Instant) {
+    let hasClientTimedOut: Bool = latestTimeoutAt.map { $0 >= trafficIntervalStart } ?? false
+    for node in 0..<nodes.count where !load.traffic[node].isFloodReported {
+      // The last interval of a run may be too short to measure a rate.
+      if now.since(trafficIntervalStart) >= Self.trafficIntervalNanoseconds {
+        load.traffic[node].endInterval(seconds: now.seconds(since: trafficIntervalStart))
+      }
+      guard let flood = load.traffic[node].flood(hasClientTimedOut: hasClientTimedOut) else {
+        continue
+      }
+      load.traffic[node].isFloodReported = true
+      report(flood, of: node)
+    }
+    trafficIntervalStart = now
+  }
+
+  private mutating func report(_ flood: NodeTraffic.Flood, of node: Int) {
+    let line: [UInt8] = load.replySpool.line(at: load.traffic[node].latestPosition) ?? []
+    let destination: [UInt8] = ObjectMember.value("dest", of: line.bytes) ?? []
+    let unreadByteCount: Int = load.outboxes[node].pendingCount
+    var detail: String =
+      "\(nodes[node].name) sent \(Quantity.grouped(flood.messageCount)) messages in "
+      + "\(Quantity.fixed(flood.seconds, digits: 1)) s, the latest to "
+      + "\(String(decoding: destination.dropFirst().dropLast(), as: UTF8.self)), and answered "
+      + Quantity.counted(flood.replyCount, "request")
+    if unreadByteCount > Descriptor.widestPipeByteCount {
+      detail += "; it has not read \(Quantity.size(unreadByteCount)) of its input"
+    }
+    if let fault = load.note(.flood, of: node, detail, unfinished: line.bytes) { tell(fault) }
   }
 
   /// When all that a node had said was last handled, by the clock of `Patience`.
@@ -229,17 +276,19 @@ extension Bench {
     if let fault = load.note(kind, of: node, detail, behind: &nodes[node].input) { tell(fault) }
   }
 
-  /// Reports a fault at once; a fault during `init` is kept for the `BenchFailure` instead.
+  /// Reports a fault at once; a fault during `init` is kept until it is known whether the run starts.
   private mutating func tell(_ fault: ProtocolFault) {
-    if areNodesInitialized { progress.report(fault) } else { faultOfInitialization = fault }
+    guard areNodesInitialized else { return faultsOfInitialization.append(fault) }
+    progress.report(fault)
   }
 
   /// Nothing more comes on a node's stdout: it has ended, as a rule.
   private mutating func outputHasEnded(of node: Int, _ reason: String) {
     nodes[node].isGone = true
     // The end of a pipe is seen a moment before the process can be waited for, and a node may say
-    // much on stderr before it ends.
-    let deadline = clock.now() + Self.endingNanoseconds
+    // much on stderr before it ends. If one node has closed its stdout and lived on, the others are not waited for.
+    let isFirst: Bool = load.faults.count(of: .outputClosed) == 0
+    let deadline = clock.now() + (isFirst ? Self.endingNanoseconds : 0)
     var ending = nodes[node].process.endingIfAny()
     while ending == nil, clock.now() < deadline {
       usleep(2000)

@@ -26,6 +26,10 @@ package struct Bench: ~Copyable {
   private static let momentNanoseconds: UInt64 = 500_000_000
   /// How long the final phase begins polls, as Maelstrom clips it.
   package var finalPhaseNanoseconds: UInt64 = 10_000_000_000
+  /// How much longer than expected a phase may last by the wall clock.
+  private static let phaseMarginNanoseconds: UInt64 = 20_000_000_000
+  /// A bound on those limits, for tests.
+  var phaseNanosecondsMax: UInt64 = .max
   private let anchor = Anchor()
   let options: Options
   let program: String
@@ -42,8 +46,14 @@ package struct Bench: ~Copyable {
   var injectedFaults: [InjectedFault] = []
   /// Whether all nodes have answered `init`.
   var areNodesInitialized = false
-  /// The latest fault from before that.
-  var faultOfInitialization: ProtocolFault?
+  /// The faults from before that, which have not been reported yet.
+  var faultsOfInitialization: [ProtocolFault] = []
+  /// The wall-clock limit of the current phase, unless the phase ends by the wall clock anyway.
+  private(set) var phaseLimit: PhaseLimit?
+  /// The limit that was reached, which ends the run.
+  var expiredPhase: PhaseLimit?
+  var trafficIntervalStart: Instant = 0
+  var latestTimeoutAt: Instant?
   /// How often the bench was asked to end before the load had ended.
   private var interruptCountOfLoad = 0
   private var isCutShort = false
@@ -59,6 +69,7 @@ package struct Bench: ~Copyable {
   ) throws(BenchFailure) {
     // A node that ends while requests are written to it must not end the bench.
     signal(SIGPIPE, SIG_IGN)
+    try Self.reserveDescriptors(nodeCount: options.nodeCount)
     let load = try Self.makeLoad(options, workload, seed: seed)
     let nodes = try Self.startNodes(load.nodes, options, program: program)
     self.init(options, program, seed, nodes, load)
@@ -87,42 +98,15 @@ package struct Bench: ~Copyable {
     }
   }
 
-  /// Starts all nodes; if one cannot be started, those before it are ended.
-  private static func startNodes(
-    _ names: NodeNames, _ options: Options, program: String
-  ) throws(BenchFailure) -> PerNode<NodeUnderTest> {
-    let passOn: (@Sendable (String) -> Void)? =
-      if options.standardError == .passedOn { { ErrorStream.pass($0) } } else { nil }
-    if case .file(let path) = options.standardError {
-      // They append to it; what stood there from the run before goes.
-      let file = Paths.openFile(path, O_WRONLY | O_TRUNC)
-      if file >= 0 { close(file) }
-    }
-    var nodes = PerNode<NodeUnderTest>(capacity: names.count)
-    for name in names.all {
-      do {
-        let process = try NodeProcess(
-          program: program, arguments: options.nodeArguments,
-          standardError: options.standardError)
-        nodes.append(NodeUnderTest(name: name, process, NodeLog(of: name, passingOn: passOn)))
-      } catch {
-        throw BenchFailure("\(name) cannot be started: \(ProgramFault.text(of: error, program))")
-      }
-    }
-    return nodes
-  }
-
   /// Drives the nodes through the whole run and ends them.
   /// - Throws: `BenchFailure` when one does not answer `init`.
   package mutating func run() throws(BenchFailure) {
-    for node in 0..<nodes.count { guardGroup(nodes[node].process.processID, of: node) }
-    defer { for node in 0..<load.nodes.count { guardGroup(0, of: node) } }
     try initialize()
     drive()
     rest()
     if !isOver { readEverything() }
-    isCutShort = isInterruptedAgain
-    setTime()
+    isCutShort = isInterruptedAgain || expiredPhase != nil
+    detectFloods(at: setTime())
     load.giveUpAll()
     lookAfterNodes()
     endNodes()
@@ -132,9 +116,10 @@ package struct Bench: ~Copyable {
     progress.finish()
   }
 
-  private mutating func endNodes() {
+  mutating func endNodes() {
+    let table: ProcessTable = ProcessTable()
     for node in 0..<nodes.count {
-      let ending = nodes[node].end()
+      let ending = nodes[node].end(in: table)
       outcomes.append(
         NodeOutcome(
           name: nodes[node].name, ending: ending, startCount: nodes[node].startCount,
@@ -177,16 +162,16 @@ package struct Bench: ~Copyable {
       secondReading: load.secondReading,
       final: final, network: load.networkCounts, messageKinds: load.messageKinds.names,
       injectedFaults: injectedFaults, nodes: outcomes, isInterrupted: Interrupt.count > 0,
-      isCutShort: isCutShort,
+      isCutShort: isCutShort, expiredPhase: expiredPhase,
       crash: crash)
   }
 
-  /// Whether nothing more can be heard from the nodes, or the run was interrupted again.
+  /// Whether nothing more can be heard from the nodes, the run was interrupted again, or it is out of time.
   ///
   /// A node that is gone or muted ends the run, unless it is to go on; without any node, there is no
   /// going on.
   var isOver: Bool {
-    if load.isOver || isInterruptedAgain { return true }
+    if load.isOver || isInterruptedAgain || expiredPhase != nil { return true }
     guard goneCount > 0 || load.isMuted else { return false }
     return !options.keepsGoing
       || (0..<nodes.count).allSatisfy { nodes[$0].isGone || load.mutedNodes[$0] }
@@ -205,99 +190,50 @@ package struct Bench: ~Copyable {
 
   // MARK: Phases
 
-  private mutating func initialize() throws(BenchFailure) {
-    for node in 0..<nodes.count { load.requestInitialization(of: node) }
-    try waitForAnswers(to: "init", nanoseconds: Load.initTimeoutNanoseconds)
-    if load.requestSetup(), let request = load.workload.setup(load.nodes) {
-      try waitForAnswers(
-        to: "\(request.type)", nanoseconds: load.workload.facts.replyTimeoutNanoseconds)
-    }
-    areNodesInitialized = true
-    // One that came with the last answer has not been told.
-    if let faultOfInitialization { progress.report(faultOfInitialization) }
+  /// The processor use of the nodes and of the bench so far.
+  private struct ProcessorUse {
+    /// The sum over all nodes; `nil` if the time of one is not known.
+    var nodeSeconds: Double?
+    var benchSeconds: Double
+    /// How long the bench, and then each node, has waited for a processor.
+    var runQueueSeconds: [Double]
   }
 
-  /// Waits until every node has answered a request without which there is no run.
-  private mutating func waitForAnswers(
-    to request: String, nanoseconds: UInt64
-  ) throws(BenchFailure) {
-    let deadline = clock.now() + nanoseconds
-    while !load.areNodesInitialized, load.nodeOfFailedInitialization == nil, clock.now() < deadline,
-      goneCount == 0, !load.isMuted, Interrupt.count == 0
-    {
-      turn(until: deadline)
-    }
-    guard load.areNodesInitialized else {
-      throw failureToAnswer(request, withinSeconds: nanoseconds / 1_000_000_000)
-    }
+  /// Returns `nil` in the runs that shrinking tries, which have no use for the figures.
+  private mutating func measureProcessorUse() -> ProcessorUse? {
+    guard options.haste == nil else { return nil }
+    let table: ProcessTable = trackProcesses()
+    let seconds: [Double] = (0..<nodes.count).compactMap { nodes[$0].processorSeconds(in: table) }
+    return ProcessorUse(
+      nodeSeconds: seconds.count == nodes.count ? seconds.reduce(0, +) : nil,
+      benchSeconds: ProcessorClock.secondsOfThisThread ?? 0,
+      runQueueSeconds: [ProcessStatus.runQueueSecondsOfThisThread]
+        + (0..<nodes.count).map { nodes[$0].process.runQueueSeconds(in: table) })
   }
 
-  /// Why a node has not answered a request, with all that it has said instead.
-  private mutating func failureToAnswer(
-    _ request: String, withinSeconds seconds: UInt64
-  ) -> BenchFailure {
-    let waiting = (0..<nodes.count).filter { load.initializations[$0].standing != .done }
-    // Blame a node that has failed rather than one that is still starting.
-    let node =
-      load.nodeOfFailedInitialization ?? waiting.first { !isHeard($0) } ?? waiting.first ?? 0
-    let ended = nodes[node].process.endingIfAny().map { " (\($0.text))" } ?? ""
-    var answer: String?
-    if case .failed(let line) = load.initializations[node].standing { answer = line }
-    if let fault = faultOfInitialization, fault.node == nodes[node].name, !nodes[node].isGone {
-      answer = [fault.detail, fault.kind.rule, fault.line].filter { !$0.isEmpty }
-        .joined(separator: "\n")
-    }
-    let manner =
-      if let answer {
-        "answered \(request) with what is no \(request)_ok for "
-          + "c\(load.initializations[node].client): "
-          + answer
-      } else if Interrupt.count > 0 {
-        "had not answered \(request) when the bench was interrupted"
-      } else if nodes[node].isGone, ended.isEmpty {
-        "closed its stdout before it answered \(request)"
-      } else if nodes[node].isGone || !ended.isEmpty {
-        "ended before it answered \(request)\(ended)"
-          + (ProgramFault.textOfEnding(program).map { "; \($0)" } ?? "")
-      } else if nodes[node].input.position == 0 {
-        "did not answer \(request) within \(seconds) s, and wrote nothing on stdout; most "
-          + "languages hold back what is printed to a pipe until it is much: flush stdout after "
-          + "each line"
-      } else {
-        "did not answer \(request) within \(seconds) s"
-      }
-    endNodes()
-    // Nothing is read after the line that ended the run, so that what stands there is not unfinished.
-    var words = answer == nil ? unfinishedLineInWords(node) : ""
-    let lines = nodes[node].log.lastWords
-    if !lines.isEmpty { words += "; it said:\n" + lines.joined(separator: "\n") }
-    return BenchFailure("\(nodes[node].name) \(manner)\(words)")
+  /// Looks for the processes that the nodes have started, and returns the table in which it looked.
+  @discardableResult
+  mutating func trackProcesses() -> ProcessTable {
+    let table: ProcessTable = ProcessTable()
+    for node in 0..<nodes.count { nodes[node].process.trackProcesses(in: table) }
+    Watchdog.trackChildren(in: table)
+    return table
   }
 
-  /// What a node has written without a newline after it; empty when it is nothing.
-  private func unfinishedLineInWords(_ node: Int) -> String {
-    let unfinished = nodes[node].input.unfinishedLine.bytes
-    guard !unfinished.isEmpty else { return "" }
-    return "; it wrote \(unfinished.byteCount) bytes on stdout and no newline, and is not heard "
-      + "without one:\n\(PrintableText.of(unfinished, byteCountMax: 2000))"
-  }
-
-  /// The processor time that all nodes have used, in seconds; `nil` if that of one is not known.
-  private var nodeProcessorSeconds: Double? {
-    // It takes a look at each process of the machine.
-    if options.haste != nil { return nil }
-    var sum = 0.0
-    for node in 0..<nodes.count {
-      guard let seconds = nodes[node].processorSeconds else { return nil }
-      sum += seconds
-    }
-    return sum
+  /// Bounds the phase that begins now by the wall clock.
+  ///
+  /// A phase normally ends by the clock of `Patience`, which stands still while the bench handles replies.
+  /// The limit adds time for a last operation with two requests, and a margin for a slow machine.
+  private mutating func limitPhase(_ name: String, expectedNanoseconds: UInt64 = 0) {
+    let nanoseconds: UInt64 = expectedNanoseconds + 2 * load.workload.facts.replyTimeoutNanoseconds
+    phaseLimit = PhaseLimit(
+      name: name, nanoseconds: min(nanoseconds + Self.phaseMarginNanoseconds, phaseNanosecondsMax),
+      start: patience.elapsed)
   }
 
   /// The load, from the first operation to the end of the last.
   private mutating func drive() {
-    let nodeSeconds = nodeProcessorSeconds
-    let benchSeconds = ProcessorClock.secondsOfThisThread ?? 0
+    let before: ProcessorUse? = measureProcessorUse()
     notePeakMemory()
     setTime()
     load.beginMainPhase(at: clock.now())
@@ -312,14 +248,18 @@ package struct Bench: ~Copyable {
     }
     load.stopBeginning()
     endFaultsOfNodes()
+    limitPhase("Waiting for the last replies of the load")
     while load.outstandingCount > 0 || load.holding.isUnderWay, !isOver { turn() }
+    phaseLimit = nil
     load.endMainPhase()
     if load.workload.facts.finalSubject != nil { healNetwork() }
-    if let nodeSeconds, let end = nodeProcessorSeconds {
-      load.figures.nodeProcessorSeconds = max(end - nodeSeconds, 0)
+    guard let before, let after: ProcessorUse = measureProcessorUse() else { return }
+    if let start: Double = before.nodeSeconds, let end: Double = after.nodeSeconds {
+      load.figures.nodeProcessorSeconds = max(end - start, 0)
     }
-    load.figures.benchProcessorSeconds =
-      (ProcessorClock.secondsOfThisThread ?? benchSeconds) - benchSeconds
+    load.figures.benchProcessorSeconds = after.benchSeconds - before.benchSeconds
+    load.figures.runQueueSeconds =
+      zip(after.runQueueSeconds, before.runQueueSeconds).map { $0 - $1 }.max() ?? 0
   }
 
   /// Lets the nodes come together after faults, and waits for late replies as long as Maelstrom rests, and
@@ -328,10 +268,12 @@ package struct Bench: ~Copyable {
   /// When they come to clients that have crashed since, the node is muted.
   private mutating func rest() {
     var nanoseconds: UInt64 = 0
-    if load.faults.count(of: .unexpectedReply) > 0 { nanoseconds = Self.momentNanoseconds }
+    if load.faults.count(of: .unexpectedReply) + load.faults.count(of: .lateReply) > 0 {
+      nanoseconds = Self.momentNanoseconds
+    }
     if load.workload.facts.finalSubject != nil, let seconds = options.recoverySeconds {
       nanoseconds = .nanoseconds(inSeconds: seconds)
-    } else if let purpose = purposeOfRest, interruptCountOfLoad == 0 {
+    } else if let purpose = purposeOfRest, interruptCountOfLoad == 0, !isOver {
       progress.note("waiting 10 s for \(purpose), as Maelstrom does")
       nanoseconds = Self.restNanoseconds
     }
@@ -379,6 +321,11 @@ package struct Bench: ~Copyable {
     let start = clock.now()
     // The time in which the bench reads what it has got is not the node's.
     let deadline = patience.now + finalPhaseNanoseconds
+    // The longer the load was, the more there is to read.
+    limitPhase(
+      "The final phase",
+      expectedNanoseconds: finalPhaseNanoseconds + .nanoseconds(inSeconds: 2 * load.figures.seconds)
+    )
     while patience.now < deadline, !load.isFinalPhaseOver, !isOver { turn() }
     load.stopBeginning()
     while load.outstandingCount > 0, !isOver { turn() }

@@ -6,39 +6,19 @@ import Synchronization
 ///
 /// The first time asks the load to end, and the run to be judged; once the load has ended, or the
 /// second time, the run is judged as it is, at once. The third time ends the bench, as a program
-/// would that did not listen, and the nodes with it. Ctrl-\ does so the first time.
+/// would that did not listen, and `Watchdog` ends the nodes. Ctrl-\ does so the first time.
 package enum Interrupt {
   /// The number of requests that ends the bench at once.
   private static let lastCount = 3
 
   private static let requestCount = Atomic(0)
-  /// The process groups that must not outlive the bench, by the nodes' numbers; 0 if there is none.
-  private static let nodeGroups = InlineArray<1000, Atomic<pid_t>> { _ in Atomic(0) }
 
   /// How often it was asked so far.
   package static var count: Int { requestCount.load(ordering: .relaxed) }
 
-  /// Names the group of a node, which is ended if the bench is; 0 when there is none any more.
-  ///
-  /// - Precondition: `node` is less than `nodeCountMax`.
-  static func guardGroup(_ group: pid_t, of node: Int) {
-    nodeGroups[node].store(group, ordering: .relaxed)
-  }
-
-  /// For how many nodes there is room.
-  package static var nodeCountMax: Int { nodeGroups.count }
-
-  /// Ends the nodes at once, as a signal handler may.
-  static func endNodes() {
-    for node in nodeGroups.indices {
-      let group = nodeGroups[node].load(ordering: .relaxed)
-      if group > 0 { kill(-group, SIGKILL) }
-    }
-  }
-
   package static func listen() {
     // Static properties are initialised on first use, which must not happen in the handler.
-    guardGroup(0, of: 0)
+    _ = count
     let signals = [SIGINT, SIGTERM, SIGHUP, SIGQUIT]
     for signal in signals {
       // SAFETY: each value lives through its calls. A handler is compared as a number, for it is one
@@ -57,12 +37,11 @@ package enum Interrupt {
     SignalMask.change(SIG_UNBLOCK, signals)
   }
 
-  /// A handler may only do what is safe between any two instructions: atomic operations, kill(2),
+  /// A handler may only do what is safe between any two instructions: atomic operations,
   /// signal(2) and raise(3); signal-safety(7).
   private static let handle: @convention(c) (Int32) -> Void = { number in
     let count = Interrupt.requestCount.wrappingAdd(1, ordering: .relaxed).newValue
     guard number == SIGQUIT || count >= Interrupt.lastCount else { return }
-    Interrupt.endNodes()
     signal(number, SIG_DFL)
     raise(number)
   }

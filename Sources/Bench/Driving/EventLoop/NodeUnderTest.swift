@@ -20,6 +20,10 @@ struct NodeUnderTest: ~Copyable {
   var latestReadAt: Instant = 0
   /// Whether its silence has been reported.
   var isToldSilent = false
+  /// When it was paused; `nil` unless it is paused.
+  var pausedAt: Instant?
+  /// How many reads have returned output although it had been paused for a while.
+  var readCountWhilePaused: Int = 0
   /// When a write found that it reads its stdin no more.
   var inputClosedAt: Instant?
   /// Whether it has been started and not ended since.
@@ -66,8 +70,8 @@ struct NodeUnderTest: ~Copyable {
   }
 
   /// The processor time that it has used so far, in seconds; `nil` if that cannot be known.
-  var processorSeconds: Double? {
-    process.processorSeconds.map {
+  func processorSeconds(in table: ProcessTable) -> Double? {
+    process.processorSeconds(in: table).map {
       $0 + earlierUsage.userSeconds + earlierUsage.systemSeconds
     }
   }
@@ -80,14 +84,15 @@ struct NodeUnderTest: ~Copyable {
     input = InputBuffer()
     drain = Drain()
     inputClosedAt = nil
+    pausedAt = nil
     isRunning = true
     mayHaveOutput = true
     startCount += 1
   }
 
   /// Ends the node, and takes what is left of what it said on stderr.
-  mutating func end() -> NodeProcess.Ending {
-    let ending = process.end()
+  mutating func end(in table: ProcessTable) -> NodeProcess.Ending {
+    let ending = process.end(in: table)
     readLog()
     log.finish()
     return NodeProcess.Ending(cause: ending.cause, usage: earlierUsage.adding(ending.usage))

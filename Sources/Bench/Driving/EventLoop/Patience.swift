@@ -8,24 +8,36 @@ import Platform
 /// replies that follow wait in the pipe, or in a node that cannot write on because the pipe is full.
 /// That is none of the node's doing. So:
 ///
-/// 1. A turn of the loop that took longer than a millisecond without its sleep is taken off, whole.
-///    Shorter turns are left in: no more replies wait for them than there are clients.
+/// 1. A turn of the loop that handled replies, and took longer than a millisecond without its sleep, is
+///    taken off, whole. Shorter turns are left in: no more replies wait for them than there are clients.
+///    Turns without a reply are left in too, because a node that floods the network must not stop the clock.
 /// 2. So is the part of a sleep that lasted longer than was asked for.
 /// 3. A reply is late only when all that its node had written by then has been handled (`Drain`).
 struct Patience: Sendable {
   private static let shortNanoseconds: UInt64 = 1_000_000
+  /// The most that one turn without a reply counts for; the bench may have been stopped during it.
+  private static let turnNanosecondsMax: UInt64 = 100_000_000
+  /// A turn or an oversleep that lasts longer than this means that the bench was stopped.
+  private static let stopNanoseconds: UInt64 = 2_000_000_000
 
   /// The time by this clock; it stands still within a turn.
   private(set) var now: Instant = 0
+  /// The wall-clock time of all turns, except while the bench was stopped, as by Ctrl-Z.
+  private(set) var elapsed: Instant = 0
 
   /// Ends a turn of the loop.
   ///
   /// - Parameters:
   ///   - busy: nanoseconds in which the bench worked.
   ///   - slept: nanoseconds in which it slept, of the `asked` at most that it meant to.
-  mutating func endTurn(busy: UInt64, slept: UInt64 = 0, asked: UInt64 = 0) {
+  ///   - hadReplies: whether it handled a reply that a client was waiting for.
+  mutating func endTurn(
+    busy: UInt64, slept: UInt64 = 0, asked: UInt64 = 0, hadReplies: Bool = false
+  ) {
     let oversleep = slept > asked ? slept - asked : 0
-    now = now + (busy > Self.shortNanoseconds ? 0 : busy)
+    elapsed = elapsed + min(busy + slept, asked + Self.stopNanoseconds)
+    now =
+      now + (hadReplies && busy > Self.shortNanoseconds ? 0 : min(busy, Self.turnNanosecondsMax))
     now = now + (oversleep > Self.shortNanoseconds ? asked : slept)
   }
 }

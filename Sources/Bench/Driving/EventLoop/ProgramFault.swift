@@ -22,6 +22,9 @@ package enum ProgramFault {
       let remark = interpreter.hasSuffix("\\r") ? ": its lines end as on Windows, with \\r\\n" : ""
       return "its first line names \(interpreter), and there is no such program\(remark)"
     case ENOEXEC: return "\(path) is no program for this machine"
+    case EAGAIN: return "the limit on processes (ulimit -u, or pids.max of the cgroup) is reached"
+    case EMFILE: return "the limit on open files (ulimit -n) is reached"
+    case ENOMEM: return "out of memory"
     default: return error.description
     }
   }

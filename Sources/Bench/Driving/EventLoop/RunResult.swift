@@ -1,4 +1,5 @@
 import Cluster
+import Platform
 
 /// What came of a run, before it has been judged.
 package struct RunResult: Sendable {
@@ -22,8 +23,19 @@ package struct RunResult: Sendable {
   package let isInterrupted: Bool
   /// Whether the bench was asked to end before everything had been read.
   package var isCutShort = false
+  /// The phase that reached its wall-clock limit and so ended the run, if any.
+  package var expiredPhase: PhaseLimit?
   /// How the bench crashed, if it did: what was recorded until then is all there is.
   package var crash: String?
+}
+
+/// A bound on a phase of the run by the wall clock.
+package struct PhaseLimit: Sendable {
+  /// What the phase does, as the subject of a sentence.
+  package let name: String
+  package let nanoseconds: UInt64
+  /// When the phase began, by `Patience.elapsed`.
+  let start: Instant
 }
 
 /// What became of a node.

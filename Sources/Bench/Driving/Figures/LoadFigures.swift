@@ -30,6 +30,8 @@ package struct LoadFigures: Sendable {
   /// `nil` if the system does not tell.
   package var nodeProcessorSeconds: Double?
   var benchProcessorSeconds = 0.0
+  /// The longest time that a thread of a node or of the bench waited for a processor during the load.
+  package var runQueueSeconds: Double = 0
 
   /// - Parameter kindNames: the names of the workload's kinds of operations.
   init(of kindNames: [String], startedAt: Instant) {

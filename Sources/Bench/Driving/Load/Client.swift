@@ -69,6 +69,12 @@ struct Client {
   }
 }
 
+/// Identifies a request by its client's name and its `msg_id`.
+struct RequestID: Hashable {
+  let client: Int
+  let messageID: Int64
+}
+
 /// All clients, found by slot and by name.
 ///
 /// A client that is replaced leaves its slot to the next.

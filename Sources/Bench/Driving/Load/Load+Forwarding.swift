@@ -10,6 +10,11 @@ import Platform
 // `id` that its sender gave it.
 
 extension Load {
+  /// Services ignore a node that has left this many bytes of its input unread.
+  ///
+  /// Otherwise a node that asks for a large value in a loop would fill the bench's memory.
+  private static let unreadByteCountMax: Int = 256 << 20
+
   /// Passes the message that is being handled on to a node or a service.
   mutating func forward(
     _ line: InputBuffer.Line, _ defect: ReplyReader.Defect?, to destination: Endpoint
@@ -54,6 +59,7 @@ extension Load {
       until: now, to: &outboxes, ignoringRequestsBefore: forsakenRequests, options.trace)
     {
       guard case .node(let sender) = request.source,
+        outboxes[sender].pendingCount < Self.unreadByteCountMax,
         let body = ObjectMember.value("body", of: request.line.bytes),
         let answer = services.answer(body, to: request.service, from: nodes.name(of: sender))
       else { continue }

@@ -22,11 +22,19 @@ struct Initialization: Equatable {
   /// Whether it was the workload's setup request rather than `init`.
   var isSetup = false
   var standing = Standing.none
+  /// When the answer was read.
+  var answeredAt: Instant?
+  /// Whether the node has sent a message to a peer, or has been sent one.
+  var hasPeerTraffic: Bool = false
 }
 
 extension Load {
   /// How long Maelstrom waits for `init_ok`.
   static let initTimeoutNanoseconds: UInt64 = 10_000_000_000
+  /// A node that waits a second after `init` before it writes to peers is safe in Maelstrom.
+  ///
+  /// Half of that is allowed here, because the bench may have read `init_ok` late.
+  private static let earlyNanoseconds: UInt64 = 500_000_000
 
   /// Appends the `init` request for a node: of the client with its number when it is started first, of
   /// one with a new name later.
@@ -57,9 +65,6 @@ extension Load {
     sendAtOnce(type, sender) { $0.append(Array(members.utf8).bytes) }
   }
 
-  /// Whether every node has answered what it was sent last.
-  var areNodesInitialized: Bool { initializations.allSatisfy { $0.standing == .done } }
-
   /// The first node whose client got something else than it waits for.
   var nodeOfFailedInitialization: Int? {
     initializations.firstIndex {
@@ -80,7 +85,21 @@ extension Load {
     let reason = refusal(of: line, from: node, awaited)
     initializations[node].standing =
       reason.map { .failed(answer: "\($0)\n\(text(of: line))") } ?? .done
+    initializations[node].answeredAt = now
     return true
+  }
+
+  /// Records a message between nodes before the load; returns whether Maelstrom might not have started the
+  /// receiver yet.
+  ///
+  /// Only a node's first message counts, and only if the node has received nothing but `init`.
+  mutating func registerPeerMessage(from sender: Int, to receiver: Int) -> Bool {
+    guard sender != receiver else { return false }
+    let state: Initialization = initializations[sender]
+    initializations[sender].hasPeerTraffic = true
+    initializations[receiver].hasPeerTraffic = true
+    return !state.isSetup && !state.hasPeerTraffic
+      && now.since(state.answeredAt ?? now) < Self.earlyNanoseconds
   }
 
   /// Notes an answer that a node sends to a node, where a client waits for it.

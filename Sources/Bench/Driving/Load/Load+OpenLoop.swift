@@ -1,6 +1,6 @@
 import Platform
 
-// The open loop: operations are due at fixed times, whatever the node does.
+// The open loop with even pacing: operations are due at fixed times, whatever the node does.
 //
 // Operation n is due n / rate seconds after the start, is drawn then, and belongs to client n modulo
 // the number of clients. So which client does what, and when that is due, depends on the seed and on
@@ -34,6 +34,7 @@ extension Load {
   /// What is due for a client that is busy begins with the reply that it waits for, and needs no
   /// timer. O(1): of the operations to come, a bounded number are looked at.
   var nextDueTime: Instant? {
+    if let pacer { return mayBegin && !pacer.isBlocked ? pacer.dueAt : nil }
     guard let rate = options.ratePerSecond, rate > 0, mayDraw else { return nil }
     var next = drawnCount
     let last = next + min(Self.lookAheadCount, clients.count) - 1
@@ -82,6 +83,7 @@ extension Load {
 
   /// How many operations have been due by now, or by the end of the load, and were not begun.
   var neverBegunCount: Int {
+    if let pacer { return pacer.lostCount(at: now) }
     guard let rate = options.ratePerSecond else { return 0 }
     let dueCount = min(now, endsAt).seconds(since: startedAt) * rate
     let count = Int(exactly: dueCount.rounded(.down)) ?? .max

@@ -67,13 +67,22 @@ extension Load {
       guard clients.haveSeen(name: name) else {
         return add(.unknownDestination, "c\(name)", line, of: node)
       }
+      if reply.kind == .initOK { return add(.secondInitOK, "", line, of: node) }
       let isOfInit = initializations.contains { $0.client == name }
       let detail = isOfInit ? "c\(name), which sent init alone and has had its answer" : "c\(name)"
       return add(.clientGone, detail, line, of: node)
     case .node(let receiver):
-      if phase == .initial { noteStrayAnswer(line, of: node) }
+      if phase == .initial {
+        noteStrayAnswer(line, of: node)
+        if registerPeerMessage(from: node, to: receiver) {
+          fault = add(.earlyMessage, "", line, of: node) ?? fault
+        }
+      }
+      traffic[node].countMessage(at: line.position)
       forward(line, defect, to: .node(receiver))
-    case .service(let service): forward(line, defect, to: .service(service))
+    case .service(let service):
+      traffic[node].countMessage(at: line.position)
+      forward(line, defect, to: .service(service))
     case .stranger:
       let services = Services.Name.allCases.map(\.rawValue).joined(separator: ", ")
       return add(
@@ -104,8 +113,10 @@ extension Load {
       reply.present.contains(.inReplyTo), !reply.wrong.contains(.inReplyTo),
       reply.inReplyTo == Int64(clients[slot].messageID)
     else {
-      return add(.unexpectedReply, unexpectedDetail(slot, line), line, of: node)
+      return addUnawaitedReply(line, of: node, to: slot)
     }
+    traffic[node].replyCount += 1
+    awaitedReplyCount += 1
     if request.isLater {
       clients[slot].laterLines?.reply = line.position
     } else {
@@ -146,6 +157,19 @@ extension Load {
     for kind in replyFaults { fault = add(kind, "", line, of: node) ?? fault }
     replyFaults.removeAll(keepingCapacity: true)
     return fault
+  }
+
+  private mutating func addUnawaitedReply(
+    _ line: InputBuffer.Line, of node: Int, to slot: Int
+  ) -> ProtocolFault? {
+    traffic[node].countMessage(at: line.position)
+    let request: RequestID = RequestID(client: clients[slot].name, messageID: reply.inReplyTo)
+    if reply.present.contains(.inReplyTo), !reply.wrong.contains(.inReplyTo),
+      timedOutRequests.remove(request) != nil
+    {
+      return add(.lateReply, "", line, of: node)
+    }
+    return add(.unexpectedReply, unexpectedDetail(slot, line), line, of: node)
   }
 
   private func unexpectedDetail(_ slot: Int, _ line: InputBuffer.Line) -> String {

@@ -8,7 +8,7 @@ import Platform
 ///
 /// The event loop tells it the time and hands it lines; it appends requests to `outboxes`. A client
 /// whose operation is over begins the next at once (closed loop), or waits until one of its own is
-/// due (open loop; see Load+OpenLoop.swift). Reading a reply and appending the next request allocates
+/// due (open loop; see Load+OpenLoop.swift and Pacer.swift). Reading a reply and appending the next request allocates
 /// nothing once warm, but for what a workload draws.
 package struct Load: ~Copyable {
   enum Phase {
@@ -61,6 +61,12 @@ package struct Load: ~Copyable {
   private(set) var forsakenRequests: [UInt64]
   /// Requests and replies that did not pass through the network.
   var directMessageCount = 0
+  /// How many replies have reached a client that was waiting for them.
+  var awaitedReplyCount: Int = 0
+  /// What each node has written lately.
+  var traffic: [NodeTraffic]
+  /// The requests that have timed out and have not been answered since.
+  var timedOutRequests: Set<RequestID> = []
 
   var phase = Phase.initial
   /// How each node has taken the `init` that it was sent last.
@@ -93,6 +99,11 @@ package struct Load: ~Copyable {
   /// The operations of an open loop that have been given to clients, and those that still wait.
   var drawnCount = 0
   var waitingCount = 0
+  /// The schedule under random pacing; `nil` under even pacing and in a closed loop.
+  var pacer: Pacer?
+  private let pacingSeed: UInt64
+  /// Picks the client for each operation of `pacer`.
+  var clientChoice: SplitMix64
 
   init(
     _ options: Options, _ workload: AnyWorkload, seed: UInt64, requestSpool: Spool,
@@ -118,6 +129,9 @@ package struct Load: ~Copyable {
     var seeds = SplitMix64(seed: seed)
     network = ClusterNetwork(options.network, seed: seeds.next())
     services = Services(staleness: options.staleness, seed: seeds.next())
+    pacingSeed = seeds.next()
+    clientChoice = SplitMix64(seed: seeds.next())
+    traffic = Array(repeating: NodeTraffic(), count: nodes.count)
     holding = Holding(options.held)
     delaysClients = options.network.delaysClients
     writer = RequestWriter(to: nodes)
@@ -137,6 +151,12 @@ package struct Load: ~Copyable {
     endsAt = now + .nanoseconds(inSeconds: options.timeLimitSeconds)
     figures = LoadFigures(of: workload.facts.kindNames, startedAt: now)
     timeline = Timeline(kindCount: workload.facts.kindNames.count, start: now)
+    if let rate: Double = options.ratePerSecond, rate > 0, options.pacing != .even,
+      options.written == nil
+    {
+      pacer = Pacer(
+        rate: rate, hasBursts: options.pacing == .bursts, during: now..<endsAt, seed: pacingSeed)
+    }
   }
 
   /// Begins no more operations.
@@ -198,7 +218,9 @@ package struct Load: ~Copyable {
   /// loop what its clients are free for.
   mutating func beginDue() {
     if let run = options.written { return beginWritten(run) }
-    if let rate = options.ratePerSecond {
+    if pacer != nil {
+      beginPaced()
+    } else if let rate = options.ratePerSecond {
       drawDue(rate: rate)
     } else if begunCount == 0 {
       for slot in 0..<clients.count where mayBegin { becomeIdle(slot) }
@@ -210,14 +232,15 @@ package struct Load: ~Copyable {
     guard !suspendedNodes[clients[slot].node] else { return }
     switch phase {
     case .final: continueFinal(slot)
+    case .main where pacer != nil: beginPaced(freedSlot: slot)
     case .main where options.ratePerSecond != nil: beginWaiting(slot)
     case .main where mayBegin: beginOperation(slot)
     case .initial, .main, .draining, .finalDraining: break
     }
   }
 
-  /// Begins the next operation of a closed loop.
-  private mutating func beginOperation(_ slot: Int) {
+  /// Draws a client's next operation and begins it.
+  mutating func beginOperation(_ slot: Int) {
     replaceIfGone(slot)
     var time = stamp()
     var request = workload.beginNext(slot, time)
@@ -357,6 +380,8 @@ package struct Load: ~Copyable {
       guard isOverdue(slot, drainedAt: drainedAt) else { continue }
       figures.timeoutCount += 1
       failures.addUnanswered(failedRequest(slot))
+      timedOutRequests.insert(
+        RequestID(client: clients[slot].name, messageID: Int64(clients[slot].messageID)))
       endOperation(slot, outcome: workload.outcome(slot, false))
       becomeIdle(slot)
     }

@@ -3,6 +3,11 @@ import NodeServices
 
 /// What a run is asked to do: every option of the command line, with its default.
 package struct Options: Equatable, Sendable {
+  /// The largest cluster.
+  ///
+  /// The network has a link for each pair of nodes.
+  package static let nodeCountMax: Int = 1000
+
   /// The node's program; `nil` is the workload's own, beside the bench's executable.
   package var program: String?
   /// What the node is given on its command line.
@@ -10,6 +15,8 @@ package struct Options: Equatable, Sendable {
 
   /// Operations due each second; `nil` is a closed loop, as fast as the node answers.
   package var ratePerSecond: Double?
+  /// How operations are spread over time, if there is a rate.
+  package var pacing: Pacing = .even
   /// How long operations are begun; the final phase comes after it.
   package var timeLimitSeconds = 10.0
   /// How many operations are begun at most; `nil` leaves the end to the clock.

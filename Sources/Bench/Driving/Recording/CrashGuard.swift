@@ -8,11 +8,13 @@ import Platform
 // The load runs on a thread of its own, and the main thread waits for its end. A trap, or a signal
 // of its kind from outside, is handled on the thread that it strikes:
 //
-// 1. on the load's thread: the node is ended, the main thread is told, and the thread stays where it
+// 1. on the load's thread: the main thread is told, and the thread stays where it
 //    is for ever. The main thread goes on with what was recorded up to there: it judges it, and says
 //    that the bench has failed.
-// 2. on any other thread, or when that goes wrong, too: the node is ended, the files with the lines
+// 2. on any other thread, or when that goes wrong, too: the files with the lines
 //    get a name, which is said, and the process ends as it would have.
+//
+// A crash for lack of memory leaves none to judge with; see `OutOfMemory`.
 //
 // Why this may be done: the thread that crashed does not run any more, and the write and read of the
 // pipe order what it did before what the main thread does. What it was in the middle of may be half
@@ -107,7 +109,7 @@ enum CrashGuard {
         SystemThread(word: thread).send(number)
         return
       }
-      Interrupt.endNodes()
+      OutOfMemory.handleCrash()
       if isLoadThread {
         CrashGuard.end(number)
         while true { pause() }

@@ -31,7 +31,7 @@ package struct FailedRequests: Sendable {
   private static let kindCountMax = 50
 
   package private(set) var errors: [Kind] = []
-  /// The first request that was not answered in time.
+  /// The earliest request that was not answered in time.
   package private(set) var unanswered: Request?
 
   /// Counts an error.
@@ -54,6 +54,7 @@ package struct FailedRequests: Sendable {
 
   /// Notes a request that was not answered in time.
   mutating func addUnanswered(_ request: Request) {
-    if unanswered == nil { unanswered = request }
+    // Requests that time out together are reported in the order of their clients.
+    if request.lines.request < unanswered?.lines.request ?? .max { unanswered = request }
   }
 }

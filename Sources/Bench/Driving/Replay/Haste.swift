@@ -15,8 +15,6 @@ package struct Haste: Equatable, Sendable {
   package var replyTimeoutNanoseconds: UInt64?
   /// Whether the final phase goes on while something is missing; else it is over when nothing is under way.
   var waitsForMissing: Bool
-  /// The first of the places at which the nodes' processes are guarded (`Interrupt`).
-  package var firstPlace = 0
 
   package init(replyTimeoutNanoseconds: UInt64? = nil, waitsForMissing: Bool = false) {
     self.replyTimeoutNanoseconds = replyTimeoutNanoseconds
@@ -36,11 +34,6 @@ extension Load {
 }
 
 extension Bench {
-  /// Names the process group of a node that must not outlive the bench.
-  func guardGroup(_ group: pid_t, of node: Int) {
-    Interrupt.guardGroup(group, of: (options.haste?.firstPlace ?? 0) + node)
-  }
-
   /// Notes that nodes are at work, if a client is about to give up on them in haste.
   mutating func noteWorkInHaste() {
     guard options.haste?.replyTimeoutNanoseconds != nil else { return }
@@ -52,9 +45,9 @@ extension Bench {
 
   /// Whether a node runs, or waits for a processor or a disk.
   var isAnyNodeWorking: Bool {
-    (0..<nodes.count).contains { node in
-      nodes[node].isRunning && !nodes[node].isGone
-        && ProcessGroup.isWorking(nodes[node].process.processID)
+    let table: ProcessTable = ProcessTable()
+    return (0..<nodes.count).contains { node in
+      nodes[node].isRunning && !nodes[node].isGone && nodes[node].process.isWorking(in: table)
     }
   }
 }

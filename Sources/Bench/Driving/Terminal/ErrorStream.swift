@@ -17,9 +17,15 @@ package enum ErrorStream {
   private static let passedByteCount = Atomic(0)
   private static let omittedLineCount = Atomic(0)
 
-  /// Writes what the bench itself has to say.
+  /// Writes the bench's own text, with all control characters but line feeds escaped.
   package static func write(_ text: String) {
-    writer.async { put(text) }
+    writer.async { put(PrintableText.ofLines(text)) }
+  }
+
+  /// Replaces the terminal's current line.
+  static func replaceLine(with text: String) {
+    // CR moves to the start of the line; CSI K clears what a longer line left behind.
+    writer.async { put("\r\(PrintableText.of(text))\u{1B}[K") }
   }
 
   /// Writes a sentence of the bench's, perhaps with lines of a node's below it.

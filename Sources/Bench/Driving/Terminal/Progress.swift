@@ -95,8 +95,7 @@ package struct Progress: Sendable {
 
   private mutating func write(_ text: String) {
     guard !isQuiet else { return }
-    // CR to the start of the line; CSI K clears what a longer line left behind.
-    ErrorStream.write(isTerminal ? "\r\(text)\u{1B}[K" : "\(text)\n")
+    if isTerminal { ErrorStream.replaceLine(with: text) } else { ErrorStream.write(text + "\n") }
     isLineOpen = isTerminal
   }
 }

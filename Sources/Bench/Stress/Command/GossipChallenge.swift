@@ -9,6 +9,8 @@ struct GossipChallenge: Sendable {
   var conditions: [String] = []
   /// The arguments for this package's own node.
   var nodeArguments: [String] = []
+  /// Whether the node must also stay correct under partitions, in a second run without the conditions.
+  var hasPartitionRun: Bool = false
 
   /// The arguments of `stress test` for this challenge; the added ones come last, and so override.
   func command(adding added: [String]) -> [String] {
@@ -37,11 +39,12 @@ struct GossipChallenge: Sendable {
         words: "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition"),
       GossipChallenge(
         name: "3d", words: broadcast,
-        conditions: ["messages-per-op<30", "stable.p50<400ms", "stable.max<600ms"]),
+        conditions: ["messages-per-op<30", "stable.p50<400ms", "stable.max<600ms"],
+        hasPartitionRun: true),
       GossipChallenge(
         name: "3e", words: broadcast,
         conditions: ["messages-per-op<20", "stable.p50<1s", "stable.max<2s"],
-        nodeArguments: ["--window", "1200"]),
+        nodeArguments: ["--window", "1200"], hasPartitionRun: true),
       GossipChallenge(
         name: "4",
         words: "-w g-counter --node-count 3 --rate 100 --time-limit 20 --nemesis partition"),

@@ -25,6 +25,7 @@ struct MaelstromTest: Equatable, Sendable {
     options.workload = .linKV
     options.nodeCount = 5
     options.ratePerSecond = 5
+    options.pacing = .bursts
     options.timeLimitSeconds = 60
     options.concurrency = .clientsPerNode(1)
     return MaelstromTest(options: options)
@@ -41,6 +42,13 @@ struct MaelstromTest: Equatable, Sendable {
       return nil
     case .run(var test):
       if !test.nodeNames.isEmpty { test.options.nodeCount = test.nodeNames.count }
+      // With a latency of a gap or more, operations overlap in the network anyway. Bursts would then only
+      // flatter the figures that such runs are about: stable latencies and messages per operation.
+      let latencyInGaps: Double =
+        test.options.network.latency / 1000 * (test.options.ratePerSecond ?? 0)
+      if latencyInGaps >= 1, !CommandLineWords.contain("--pacing", in: words) {
+        test.options.pacing = .random
+      }
       return test
     }
   }
@@ -68,7 +76,8 @@ struct MaelstromTest: Equatable, Sendable {
         usage: stress test [options] [arguments for the node]
 
         What is in brackets below holds without the word test. With it there are lin-kv, five nodes, a client
-        for each, 5 operations a second and 60 s, as in Maelstrom.
+        for each, 5 operations a second and 60 s, as in Maelstrom. The pacing is bursts, or random
+        if --latency is at least the mean gap between operations.
         """,
       conclusion: "Exit status: as without the word test."),
     takeRest: { $0.options.programArguments += $1 },

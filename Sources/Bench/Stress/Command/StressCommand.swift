@@ -42,49 +42,66 @@ enum StressCommand {
       if !asksForHelp { return try AllWorkloads(rest).run() }
       print(Options.table.help)
       return Status.valid
-    case "test": return try run(MaelstromTest.parse(rest))
+    case "test":
+      guard let test: MaelstromTest = try MaelstromTest.parse(rest) else { return Status.valid }
+      return try run(test).last?.exitStatus ?? Status.unknown
     case "serve":
       throw UsageError(
         message: "there is no web server for results; --report page.html writes a page of a run")
     case let name?:
       guard let challenge = GossipChallenge.named(name) else { break }
-      let test = try MaelstromTest.parse(challenge.command(adding: rest))
-      let status = try run(test)
-      if let test, !test.options.isQuiet {
-        print("\nchallenge \(name) is \(status == Status.valid ? "passed" : "not passed")")
-      }
-      return status
+      return try challenge.run(adding: rest)
     case nil: break
     }
     switch try Options.table.parse(words) {
     case .help: print(Options.table.help)
     case .version: print("stress \(PackageVersion.text)")
-    case .run(let options): return try run(options)
+    case .run(let options): return try run(options).exitStatus
     }
     return Status.valid
   }
 
-  /// Runs a command line of Maelstrom's; `nil` if its help was printed.
-  private static func run(_ test: MaelstromTest?) throws -> Int32 {
-    guard let test else { return Status.valid }
+  /// Runs a command line of Maelstrom's, as often as it asks for or until a run fails.
+  ///
+  /// - Parameter writesFilesOnSuccess: whether a successful run replaces the output files too.
+  /// - Returns: the last run, after the first run with a remark if there is one.
+  static func run(
+    _ test: MaelstromTest, writesFilesOnSuccess: Bool = true
+  ) throws -> [RunJudgement] {
     for remark in test.remarks { ErrorStream.tell(remark) }
-    var status = Status.valid
-    for _ in 0..<test.runCount where status == Status.valid && Interrupt.count == 0 {
-      status = try run(test.options)
+    var options: Options = test.options
+    // Maelstrom starts the target of a symbolic link, which matters to a program that reads its own name.
+    if let program: String = options.program, ProgramFault.text(of: program) == nil,
+      let link: stat = Paths.statusOfLink(program), link.st_mode & S_IFMT == S_IFLNK
+    {
+      options.program = Paths.resolved(program) ?? program
     }
-    return status
+    var judgements: [RunJudgement] = []
+    for _ in 0..<test.runCount where judgements.allSatisfy(\.isSuccess) && Interrupt.count == 0 {
+      judgements =
+        judgements.filter { $0.remark != nil }.prefix(1)
+        + [try run(options, writesFilesOnSuccess: writesFilesOnSuccess)]
+    }
+    return judgements
   }
 
-  private static func run(_ options: Options) throws -> Int32 {
+  private static func run(
+    _ options: Options, writesFilesOnSuccess: Bool = true
+  ) throws -> RunJudgement {
     let options = try options.readingReplay()
     let program = try options.programPath()
     try checkFiles(options)
     let seed = options.seed ?? UInt64.random(in: 0...0xFFFF_FFFF)
     Interrupt.listen()
+    do {
+      try Watchdog.start()
+    } catch {
+      throw BenchFailure("no process can be started: \(ProgramFault.text(of: error, "stress"))")
+    }
     let workload = options.makeWorkload(seed: seed)
     let run = GuardedRun(try Bench(options, workload, program: program, seed: seed))
     try run.run()
-    return conclude(run.bench.result, run.bench.record)
+    return conclude(run.bench.result, run.bench.record, writesFilesOnSuccess: writesFilesOnSuccess)
   }
 
   /// Checks before the run that its output files can be written; their contents do not change.
@@ -96,9 +113,18 @@ enum StressCommand {
   }
 
   /// Judges a run, prints the summary and writes the requested files.
-  private static func conclude(_ result: RunResult, _ record: RunRecord) -> Int32 {
+  private static func conclude(_ result: RunResult, _ record: RunRecord, writesFilesOnSuccess: Bool)
+    -> RunJudgement
+  {
     var judgement = RunJudgement(of: result, record)
     let columnCount = TerminalColumns.ofTerminal(1)
+    let options = result.options
+    let isValid = judgement.isSuccess
+    let width = TerminalColumns.available(on: 1)
+    // An overload may explain everything that follows.
+    if let overload: String = judgement.overload, !options.isQuiet || !isValid {
+      print(TerminalColumns.wrapped(overload, head: "", indent: 0, columnCount: width) + "\n")
+    }
     // Why a node ended explains what is missing from then on.
     for node in result.nodes where !node.lastWords.isEmpty {
       print(
@@ -109,12 +135,10 @@ enum StressCommand {
     for anomaly in judgement.check.anomalies where anomaly.consequence != .none {
       print(anomaly.text(columnCount: columnCount))
     }
-    let options = result.options
-    let isValid = judgement.exitStatus == Status.valid
-    let width = TerminalColumns.available(on: 1)
     if !options.isQuiet || !isValid {
       print(TerminalSummary(judgement: judgement, columnCount: width).text)
     }
+    if isValid, !writesFilesOnSuccess { return judgement }
 
     // A file that cannot be written does not keep the others from being written.
     func attempt(_ write: () throws -> Void) {
@@ -146,7 +170,7 @@ enum StressCommand {
       let document = JSONResult.text(of: judgement)
       attempt { try OutputFile.write(document, to: path) }
     }
-    return judgement.exitStatus
+    return judgement
   }
 }
 

@@ -11,7 +11,7 @@ extension Options {
   static let clusterRows: [Option<Options>] = [
     .value(
       "--node-count", "N", .cluster, ["nodes n0, n1, … that know of each other (1)"],
-      .integer(1...Interrupt.nodeCountMax), \.nodeCount),
+      .integer(1...Options.nodeCountMax), \.nodeCount),
     .value(
       "--latency", "MS", .cluster,
       ["mean time of a message between nodes, or to a service (0)"],

@@ -14,6 +14,9 @@ extension Options {
       try checkValues(options, given: given)
     })
 
+  /// Each client takes a few hundred bytes before the run begins.
+  private static let clientCountMax: Int = 10_000_000
+
   /// All options, in the order of the help.
   static let rows =
     loadRows + clusterRows + KeyOptions.rows.map { $0.part(of: \.keys) }
@@ -51,11 +54,18 @@ extension Options {
     .value(
       "--rate", "N", .load,
       [
-        "open loop: operations due each second, latency from when one",
-        "was due; without it each client goes on as soon as it can;",
-        "0: no operations, and the nodes are left to themselves",
+        "operations a second; without it each client goes on as",
+        "soon as it can; 0: no operations",
       ],
       .rate, \.ratePerSecond),
+    .value(
+      "--pacing", "MODE", .load,
+      [
+        "gaps under --rate (even). even: equal, latency from when",
+        "an operation was due; random: as in Maelstrom, latency",
+        "from the request; bursts: random, and overlapping",
+      ],
+      .name, \.pacing),
     .value(
       "--concurrency", "N", .load,
       ["clients, each with one request under way (100); 4n: four a node"],
@@ -134,6 +144,11 @@ extension Options {
       let group = LinKVGroups.clientCount(nodeCount: options.nodeCount)
       throw UsageError(
         message: "--concurrency of lin-kv is a multiple of \(group), twice the number of nodes")
+    }
+    if options.clientCount > clientCountMax {
+      throw UsageError(
+        message: "--concurrency and --node-count make \(Quantity.grouped(options.clientCount)) "
+          + "clients, and the limit is \(Quantity.grouped(clientCountMax))")
     }
     if given.contains("--log-stderr"), given.contains("--stderr") {
       throw UsageError(message: "--log-stderr and --stderr exclude each other")

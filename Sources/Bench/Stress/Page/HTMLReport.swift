@@ -31,17 +31,15 @@ struct HTMLReport {
 
   private var header: String {
     let options = result.options
-    let loop =
-      options.ratePerSecond.map { "open loop, \(Quantity.rate($0)) due each second" }
-      ?? "closed loop"
     let remarks = [judgement.remark, judgement.benchFailure].compactMap(\.self)
-    let reasons = (judgement.reasons + remarks)
+    let reasons =
+      ([judgement.overload].compactMap(\.self) + judgement.warnings + judgement.reasons + remarks)
       .map { "<p class=\"reason\">\(HTML.escape($0))</p>" }.joined()
     return """
       <header>
       <h1>\(HTML.escape(result.programName)) <span class="verdict \(judgement.verdict.rawValue)">\
       \(judgement.verdict.rawValue)</span>\(beyond)</h1>
-      <p class="sub">Maelstrom’s \(result.workload.name) workload · \(nodeCount)\(options.clientCount) clients, \(loop) · \
+      <p class="sub">Maelstrom’s \(result.workload.name) workload · \(nodeCount)\(options.clientCount) clients, \(result.loadText) · \
       \(Quantity.fixed(result.figures.seconds, digits: 1)) s · seed \(result.seed)\
       \(result.isInterrupted ? " · interrupted" : "")</p>
       \(reasons)
@@ -96,8 +94,8 @@ struct HTMLReport {
     return """
       \(Quantity.size(figures.requestByteCount)) to the node and \
       \(Quantity.size(figures.replyByteCount)) from it, \
-      \(Quantity.fixed(figures.messagesPerOperation, digits: 2)) messages an operation\
-      \(neverBegun).\(finalPhase) \
+      \(Quantity.fixed(figures.messagesPerOperation, digits: 2)) messages an operation.\
+      \(reachedRate)\(finalPhase) \
       \(Quantity.grouped(judgement.operationCount)) operations were checked in \
       \(Quantity.fixed(judgement.analysisSeconds, digits: 2)) s: with load and final phase, \
       \(Quantity.grouped(Quantity.whole(judgement.checkedRate))) checked operations a second. \
@@ -123,12 +121,7 @@ struct HTMLReport {
       """
   }
 
-  private var neverBegun: String {
-    let count = result.figures.neverBegunCount
-    return count == 0
-      ? ""
-      : "; \(Quantity.grouped(count)) operations were due and never begun, as no client was free"
-  }
+  private var reachedRate: String { result.rateText.map { " The run reached \($0)." } ?? "" }
 
   private var conditions: String {
     guard !judgement.conditions.isEmpty else { return "" }
@@ -149,8 +142,7 @@ struct HTMLReport {
     return """
       <footer>
       <p>The same requests again: <code>\(HTML.escape(result.command))</code></p>
-      <p>Latencies of a closed loop count from when a client began, those of an open loop from when \
-      the operation was due, so that a stall of the node is not hidden. The polls of the final phase \
+      <p>In this run, \(result.latencyOriginText). The polls of the final phase \
       are left out of all figures.</p>
       </footer>
       """

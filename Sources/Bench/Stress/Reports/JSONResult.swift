@@ -45,8 +45,9 @@ extension JSONEmitter {
   fileprivate mutating func append(_ judgement: RunJudgement) {
     member("verdict", judgement.verdict.rawValue)
     member("verdict_of_maelstrom", judgement.verdictOfMaelstrom.rawValue)
-    member("beyond_maelstrom", judgement.check.beyond.map { $0.kind.rawValue })
+    member("beyond_maelstrom", judgement.toleratedViolations.map(\.name))
     member("reasons", judgement.reasons)
+    member("warnings", [judgement.overload].compactMap(\.self) + judgement.warnings)
     object("workload_figures") { emitter in
       for figure in judgement.check.figures {
         emitter.name(figure.name)

@@ -40,6 +40,7 @@ struct OutputFile: ~Copyable {
 
   deinit {
     if let replacement { Paths.unlinkFile(replacement.new) }
+    OutOfMemory.setUnfinishedFile(nil)
     if descriptor >= 0 { close(descriptor) }
   }
 
@@ -95,6 +96,7 @@ struct OutputFile: ~Copyable {
     } while descriptor < 0 && errno == EEXIST
     if descriptor >= 0 {
       replacement = (new, old)
+      OutOfMemory.setUnfinishedFile(new)
       if let status { fchmod(descriptor, status.st_mode & 0o7777) }
     } else if status != nil {
       descriptor = Paths.openFile(old, O_WRONLY | O_TRUNC | O_CLOEXEC)

@@ -13,7 +13,7 @@ struct RunJudgement: Sendable {
   private(set) var verdict: Verdict
   /// Why the verdict is not `valid`, a plain sentence each.
   private(set) var reasons: [String]
-  /// A sentence on the anomalies that Maelstrom accepts; a strict run has it among the reasons instead.
+  /// What Maelstrom accepts although no correct node does it; a strict run has it among the reasons instead.
   private(set) var remark: String?
   /// How the two JSON parsers differed on a reply, if they did.
   var disagreement: String?
@@ -42,7 +42,11 @@ struct RunJudgement: Sendable {
     disagreement = result.secondReading.disagreement
     (verdict, reasons) = Self.combine(check, result.options.availability, result.faults)
     verdictOfMaelstrom = verdict
-    guard let beyond = check.beyondSentence else { return }
+    if let limit: PhaseLimit = result.expiredPhase {
+      reasons.append(
+        "\(limit.name) was stopped at its limit of \(Quantity.duration(limit.nanoseconds)).")
+    }
+    guard let beyond = toleratedSentences else { return }
     if result.options.isStrict {
       verdict = .invalid
       reasons.append(beyond)
@@ -78,12 +82,17 @@ struct RunJudgement: Sendable {
       ? "valid for Maelstrom, and wrong beyond what it judges" : verdict.rawValue
   }
 
-  /// A failure of the bench takes precedence, then the verdict, then a failed condition.
+  /// A failure of the bench takes precedence, then an invalid verdict or a failed condition.
   var exitStatus: Int32 {
     if benchFailure != nil || !unwrittenFiles.isEmpty { return StressCommand.Status.unknown }
-    if verdict == .valid, !conditions.allSatisfy(\.holds) { return StressCommand.Status.invalid }
+    // A measured figure that misses its bound outweighs an unknown verdict; a missing figure does not.
+    if conditions.contains(where: { !$0.holds && (verdict == .valid || $0.value != nil) }) {
+      return StressCommand.Status.invalid
+    }
     return verdict.exitStatus
   }
+
+  var isSuccess: Bool { exitStatus == StressCommand.Status.valid }
 
   /// Adds to the checker's verdict what it cannot know.
   ///
@@ -105,7 +114,7 @@ struct RunJudgement: Sendable {
           + "was asked for.")
     }
     if faults.contain(.mutesNode) {
-      if verdict == .valid { verdict = .invalid }
+      verdict = .invalid
       reasons.append(
         "\(faults.names(causing: .mutesNode)) did something after which Maelstrom and it do not "
           + "hear each other any more.")
@@ -131,7 +140,10 @@ struct RunJudgement: Sendable {
     case .errors: return hasOperations ? Double(figures.errorCount) : nil
     case .messagesPerOperation: return perOperation(result.network.servers)
     case .stableLatency(let quantile): return check.stableLatency(quantile).map { Double($0) * 1e6 }
-    case .memory: return result.usage.peakMemoryByteCount.map { Double($0) }
+    case .memory:
+      // The figure is only a wrapper's if the process that does the work is out of reach.
+      guard result.faults.count(of: .notPaused) == 0 else { return nil }
+      return result.usage.peakMemoryByteCount.map { Double($0) }
     }
   }
 }

@@ -17,6 +17,48 @@ extension RunResult {
   /// The command that makes the same requests again.
   var command: String { repeatableOptions.command }
 
+  /// The kind of load in a few words, for headings.
+  var loadText: String {
+    guard let rate: Double = options.ratePerSecond else { return "closed loop" }
+    return switch options.pacing {
+    case .even: "\(Quantity.rate(rate)) due each second"
+    case .random: "up to \(Quantity.rate(rate)) a second"
+    case .bursts: "up to \(Quantity.rate(rate)) a second in bursts"
+    }
+  }
+
+  /// The share of the requested rate that was reached; `nil` if the run had no rate.
+  ///
+  /// It compares counts of operations, so that random gaps do not change it.
+  var reachedRateShare: Double? {
+    guard let rate: Double = options.ratePerSecond, rate > 0, figures.operationCount > 0 else {
+      return nil
+    }
+    let count: Double = Double(figures.operationCount)
+    return count / (count + Double(figures.neverBegunCount))
+  }
+
+  /// The same in words: `162 of the 1,000 operations a second that were asked for (16 %)`.
+  var rateText: String? {
+    guard let rate: Double = options.ratePerSecond, let share: Double = reachedRateShare else {
+      return nil
+    }
+    let reached: Double = rate * share
+    let number: String =
+      share == 1
+      ? Quantity.rate(rate)
+      : reached < 100
+        ? Quantity.fixed(reached, digits: 1) : Quantity.grouped(Quantity.whole(reached))
+    return "\(number) of the \(Quantity.rate(rate)) operations a second that were asked for "
+      + "(\(Quantity.whole(share * 100)) %)"
+  }
+
+  /// From when latencies are measured.
+  var latencyOriginText: String {
+    options.ratePerSecond != nil && options.pacing == .even
+      ? "latency counts from when an operation was due" : "latency counts from the request"
+  }
+
   var programName: String { program.split(separator: "/").last.map(String.init) ?? program }
 }
 

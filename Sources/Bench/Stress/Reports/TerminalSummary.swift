@@ -20,10 +20,9 @@ struct TerminalSummary {
 
   private var heading: String {
     let options = result.options
-    let loop = options.ratePerSecond.map { "\(Quantity.rate($0)) due each second" }
     let nodes = options.nodeCount == 1 ? "" : "\(Quantity.grouped(options.nodeCount)) nodes, "
     let facts =
-      "\(nodes)\(Quantity.counted(options.clientCount, "client")), \(loop ?? "closed loop"), "
+      "\(nodes)\(Quantity.counted(options.clientCount, "client")), \(result.loadText), "
       + "\(Quantity.fixed(result.figures.seconds, digits: 1)) s, seed \(result.seed)"
       + (result.isInterrupted ? ", interrupted" : "")
     let head = TerminalColumns.cut(PrintableText.of(result.programName), to: 30) + "   "
@@ -75,6 +74,7 @@ struct TerminalSummary {
 
   private var facts: String {
     let facts: [(head: String, text: String?)] = [
+      ("rate", result.rateText.map { "\($0); \(result.latencyOriginText)" }),
       ("bytes", bytes), ("messages", messages), ("failed", judgement.failuresText),
       ("servers", servers), ("faults", InjectedFaultCounts.text(result.injectedFaults)),
       (nodes, usage), ("each", usageOfEach), ("busy", busy), ("final phase", finalPhase),
@@ -99,7 +99,7 @@ struct TerminalSummary {
 
   private var messages: String {
     // Without this count, the latencies of an open loop would look better than they are.
-    let neverBegunCount = result.figures.neverBegunCount
+    let neverBegunCount = result.options.pacing == .even ? result.figures.neverBegunCount : 0
     return "\(Quantity.fixed(result.figures.messagesPerOperation, digits: 2)) an operation, "
       + "\(Quantity.grouped(result.figures.timeoutCount)) timeouts"
       + (neverBegunCount == 0 ? "" : ", \(Quantity.grouped(neverBegunCount)) due and never begun")
@@ -190,9 +190,11 @@ struct TerminalSummary {
 
   private var verdict: String {
     var lines = [judgement.headline]
-    lines += (judgement.reasons + [judgement.remark].compactMap(\.self)).map {
-      wrapped($0, head: "", indent: 2)
-    }
+    // The overload was also reported first, but after a failure that line has scrolled away.
+    let sentences: [String?] =
+      [judgement.isSuccess ? nil : judgement.overload] + judgement.warnings + judgement.reasons
+      + [judgement.remark]
+    lines += sentences.compactMap(\.self).map { wrapped($0, head: "", indent: 2) }
     if let failure = judgement.benchFailure {
       lines.append(wrapped("The bench itself failed: \(failure)", head: "", indent: 2))
     }

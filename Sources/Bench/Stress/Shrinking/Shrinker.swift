@@ -75,7 +75,7 @@ struct Shrinker {
     random = SplitMix64(seed: result.seed)
     let processors = System.availableProcessorCount
     // While one node starts, another one answers.
-    width = max(1, min(2 * processors, Interrupt.nodeCountMax / result.options.nodeCount))
+    width = max(1, min(2 * processors, Options.nodeCountMax / result.options.nodeCount))
     progress = Progress(isQuiet: result.options.isQuiet)
   }
 
@@ -260,7 +260,7 @@ struct Shrinker {
       let isShort = run.operations.count <= Self.startCounts[2]
       let count = min(
         isShort ? Self.confirmationCount.short : Self.confirmationCount.long,
-        Interrupt.nodeCountMax / smallest.options.nodeCount)
+        Options.nodeCountMax / smallest.options.nodeCount)
       progress.note("\(SmallRun.path(counts)); is played \(count) times")
       var options = smallest.options
       if mayBeLateness {

@@ -39,12 +39,7 @@ final class Trial {
   static func playAll(_ runs: [Options], program: String) -> [Trial?] {
     let trials = runs.map { _ in Place() }
     var threads: [SystemThread] = []
-    var place = 0
-    for (number, run) in runs.enumerated() {
-      var run = run
-      run.haste?.firstPlace = place
-      place += run.nodeCount
-      let options = run
+    for (number, options) in runs.enumerated() {
       let work = { trials[number].trial = play(options, program: program) }
       // If no thread can be started, this one does the work.
       if let thread = try? SystemThread.start(work) { threads.append(thread) } else { work() }
@@ -72,7 +67,7 @@ extension RunJudgement {
         .map { $0.kind.rawValue }
     }
     return faults([.mutesNode, .failsTest]) + anomalies { $0 == .invalid }
-      + (result.options.isStrict ? anomalies { $0 == .beyond } : [])
+      + (result.options.isStrict ? anomalies { $0 == .beyond } + toleratedFaults.map(\.name) : [])
       + anomalies { if case .unknown = $0 { true } else { false } } + faults([.leavesVerdictOpen])
   }
 }

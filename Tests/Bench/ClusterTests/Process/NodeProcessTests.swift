@@ -77,23 +77,46 @@ import Testing
     #expect(try #require(mask) & (1 << UInt64(SIGPIPE - 1)) == 0)
   }
 
-  @Test func whatTheNodeHasStartedEndsWithIt() throws {
-    var node = try shell("sleep 100 & echo $!; wait")
+  /// Wrappers around a program that prints its process id and then echoes its input.
+  ///
+  /// The first keeps it in the node's group; the others give it a group or a session of its own.
+  @Test(arguments: ["", "timeout 100", "setsid", "timeout 100 setsid"])
+  func signalsAndFiguresReachAProgramBehindAWrapper(wrapper: String) throws {
+    let program = #"x=$(head -c 20000000 /dev/zero | tr "\0" x); echo $$; cat"#
+    var node = try shell("\(wrapper) sh -c '\(program); sleep 100'; sleep 100")
     let child = try #require(pid_t(read(node.output).dropLast()))
-    #expect(ProcessGroup.members(of: node.processID).sorted() == [node.processID, child].sorted())
-    node.end()
-    // A process that has ended may stay in the group, without memory, until somebody waits for it.
-    #expect(eventually { ProcessGroup.peakMemoryByteCount(of: child) == nil })
+    func isStopped() -> Bool {
+      (try? String(contentsOfFile: "/proc/\(child)/stat", encoding: .utf8))?.contains(") T ")
+        == true
+    }
+    node.pause()
+    #expect(eventually(isStopped))
+    node.resume()
+    #expect(eventually { !isStopped() })
+    let peak = node.end().usage.peakMemoryByteCount
+    #expect(peak ?? 0 > 20_000_000)
+    // A process that has exited stays, without memory, until somebody waits for it.
+    #expect(eventually { ProcessStatus.peakMemoryByteCount(of: child) == nil })
+  }
+
+  @Test func aProcessThatHasLostItsParentStillEndsWithTheNode() throws {
+    var node = try shell("setsid sh -c 'echo $$; exec sleep 100' & read line")
+    let child = try #require(pid_t(read(node.output).dropLast()))
+    node.trackProcesses(in: ProcessTable())
+    _ = write(node.input, "\n", 1)
+    #expect(eventually { node.endingIfAny() != nil })
+    #expect(eventually { ProcessStatus.peakMemoryByteCount(of: child) == nil })
   }
 
   @Test func aNodeIsAtWorkWhileOneOfItsProcessesIs() throws {
     let idle = try shell("sleep 100 & echo; wait")
     _ = read(idle.output)
     // The last to get there is its child.
-    #expect(eventually { !ProcessGroup.isWorking(idle.processID) })
+    #expect(eventually { !idle.isWorking(in: ProcessTable()) })
     let busy = try shell("(while :; do :; done) & echo; wait")
     _ = read(busy.output)
-    #expect(ProcessGroup.isWorking(busy.processID))
+    let isWorking = busy.isWorking(in: ProcessTable())
+    #expect(isWorking)
   }
 
   @Test func whatTheNodeHasStartedEndsWhenTheNodeEndsByItself() throws {
@@ -119,7 +142,7 @@ import Testing
 
   @Test func theTimeOfTheNodeIsThatOfAllItsProcesses() throws {
     var node = try shell("(while :; do :; done) & wait")
-    #expect(eventually { node.processorSeconds ?? 0 >= 0.1 })
+    #expect(eventually { node.processorSeconds(in: ProcessTable()) ?? 0 >= 0.1 })
     let usage = node.end().usage
     #expect(usage.userSeconds + usage.systemSeconds > 0.05)
   }

@@ -65,6 +65,51 @@ import Testing
     }
   }
 
+  private func test(_ challenge: GossipChallenge, _ line: String = "") throws -> MaelstromTest {
+    let words = challenge.command(adding: line.split(separator: " ").map(String.init))
+    return try #require(try MaelstromTest.parse(words))
+  }
+
+  @Test(arguments: [
+    ("3d", "--bin x --seed 1 --strict --json r --log-net-send --time-limit 20 -- a", ""),
+    ("3d", "--node-count 1 --time-limit 0.2", "--time-limit --node-count"),
+    ("4", "--pacing even --seq-kv fresh", "--pacing --seq-kv"),
+    ("6a", "--availability 0.5", "--availability"), ("5a", "--poll-ratio 0", "--poll-ratio"),
+    ("6c", "--consistency-models read-uncommitted", "--consistency-models"),
+    ("1", "--count 5", "--count"), ("1", "--replay x", "--replay"),
+  ])
+  func optionsThatChangeAChallengeAreFound(name: String, line: String, changed: String) throws {
+    let challenge = try #require(GossipChallenge.named(name))
+    let found = try challenge.changedOptions(in: test(challenge, line).options)
+    #expect(found.joined(separator: " ") == changed)
+  }
+
+  @Test func onlyACompleteAndUnchangedChallengeIsPassed() throws {
+    let challenge = try #require(GossipChallenge.named("3d"))
+    let (valid, invalid) = (SampleRun().judgement, try SampleRun.failed().judgement)
+    let conclusions = [
+      challenge.conclusion([valid, valid], changed: [], isInterrupted: false),
+      challenge.conclusion([valid, invalid], changed: [], isInterrupted: false),
+      challenge.conclusion([valid], changed: [], isInterrupted: true),
+      challenge.conclusion([valid], changed: ["--rate"], isInterrupted: false),
+    ]
+    #expect(
+      conclusions.map { $0.dropFirst("challenge 3d ".count) } == [
+        "is passed", "is not passed", "was not completed: the run was interrupted",
+        "was not run as specified: --rate changed",
+      ])
+  }
+
+  @Test func challenges3dAnd3eHaveASecondRunUnderPartitions() throws {
+    for challenge in GossipChallenge.all {
+      let first = try test(challenge)
+      let second = challenge.partitionRun(after: first)?.options
+      let hasLimits = ["3d", "3e"].contains(challenge.name)
+      #expect(first.options.pacing == (hasLimits ? .random : .bursts))
+      #expect((second?.faults.kinds == [.partition] && second?.assertions == []) == hasLimits)
+    }
+  }
+
   @Test func everyChallengeCanBeRun() throws {
     for challenge in GossipChallenge.all {
       let test = try #require(try MaelstromTest.parse(challenge.command(adding: ["--rate", "7"])))

@@ -17,7 +17,7 @@ import Testing
     "--nemesis": "kill,partition", "--nemesis-interval": "2.5", "--loss": "0.1",
     "--duplicate": "0.2", "--reorder": "0.3", "--seq-kv": "worst", "--recovery": "0",
     "--args": "a b", "--stderr": "-e",
-    "--time-limit": "0.5",
+    "--time-limit": "0.5", "--pacing": "bursts",
     "--count": "7", "--rate": "12345.5", "--concurrency": "3", "--seed": "18446744073709551615",
     "--key-count": "3", "--max-writes-per-key": "4", "--poll-ratio": "0.1",
     "--assign-ratio": "1e-05", "--crash-ratio": "0.3", "--crash-interval": "2.5",

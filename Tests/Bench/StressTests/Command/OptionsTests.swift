@@ -128,6 +128,7 @@ import Testing
       ("--node-count", "a whole number from 1 to 1000", noIntegers + ["0", "1001"]),
       ("--latency", "a number of milliseconds from 0 to 100000", noNumbers + ["100001"]),
       ("--latency-dist", "one of constant, uniform, exponential", ["", "normal"]),
+      ("--pacing", "one of even, random, bursts", ["", "poisson"]),
       ("--delivery", "one of maelstrom, ideal", ["", "tcp"]),
       (
         "--nemesis", "some of partition, kill, pause, one-way, services",

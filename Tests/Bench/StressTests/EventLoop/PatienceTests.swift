@@ -17,11 +17,27 @@ import Testing
 
   @Test func timeInWhichTheBenchIsBusyIsNot() {
     var patience = Patience()
-    patience.endTurn(busy: 7 * Self.second)
+    patience.endTurn(busy: 7 * Self.second, hadReplies: true)
     #expect(patience.now == 0)
     // Short turns are left in, or a node under load would have all the time in the world.
-    for _ in 0..<1000 { patience.endTurn(busy: Self.millisecond) }
+    for _ in 0..<1000 { patience.endTurn(busy: Self.millisecond, hadReplies: true) }
     #expect(patience.now.nanoseconds == Self.second)
+  }
+
+  @Test func timeInWhichTheBenchServesAFloodIsTheNodes() {
+    var patience = Patience()
+    for _ in 0..<100 { patience.endTurn(busy: 50 * Self.millisecond) }
+    #expect(patience.now.nanoseconds == 5 * Self.second && patience.elapsed == patience.now)
+  }
+
+  @Test func theWallClockCountsEveryTurnButNotAStop() {
+    var patience = Patience()
+    patience.endTurn(busy: Self.second, hadReplies: true)
+    #expect(patience.elapsed.nanoseconds == Self.second)
+    patience.endTurn(busy: 0, slept: 600 * Self.second, asked: Self.millisecond)
+    patience.endTurn(busy: 600 * Self.second)
+    #expect(
+      patience.elapsed.nanoseconds < 6 * Self.second && patience.now.nanoseconds < Self.second)
   }
 
   @Test func timeInWhichTheBenchWasStoppedIsNot() {

@@ -193,13 +193,13 @@ import Testing
     }
     #expect(
       load.take(#"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#) == nil)
-    #expect(load.areNodesInitialized == false)
+    #expect(load.initializations.map(\.standing) == [.done, .underWay])
     #expect(
       load.take(#"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#) == nil)
-    #expect(load.areNodesInitialized && load.nodeOfFailedInitialization == nil)
+    #expect(load.initializations.map(\.standing) == [.done, .done])
     // Its client is gone then.
     let fault = load.take(#"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#)
-    #expect(fault?.kind == .clientGone)
+    #expect(fault?.kind == .secondInitOK)
   }
 
   @Test(

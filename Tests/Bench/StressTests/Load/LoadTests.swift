@@ -121,8 +121,9 @@ import Testing
     load.giveUpOverdue(of: 0, drainedAt: 5_000_000_001)
     #expect(load.clients[0].name == 1 && load.outstandingCount == 0)
     let fault = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 9_000_000_000)
-    #expect(fault?.kind == .unexpectedReply && !load.isMuted)
-    #expect(fault?.detail == "its client gave up waiting for it")
+    #expect(fault?.kind == .lateReply && !load.isMuted)
+    let second = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 9_000_000_000)
+    #expect(second?.kind == .unexpectedReply)
   }
 
   @Test(

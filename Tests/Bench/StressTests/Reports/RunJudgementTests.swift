@@ -23,7 +23,7 @@ import Testing
       (.valid, [.unexpectedReply, .trailingBytes, .noNewline, .malformedReply], .valid, 0),
       (.valid, [.notJSON], .invalid, 1), (.valid, [.clientGone], .invalid, 1),
       (.valid, [.exited], .invalid, 1), (.unknown, [.exited], .invalid, 1),
-      (.unknown, [.notJSON], .unknown, 2), (.valid, [.foreignKey], .unknown, 2),
+      (.unknown, [.notJSON], .invalid, 1), (.valid, [.foreignKey], .unknown, 2),
       (.invalid, [.foreignKey], .unknown, 2),
     ] as [(Verdict, [ProtocolFaultKind], Verdict, Int32)])
   func faultsOfTheProtocolCountBesideTheCheckersVerdict(
@@ -55,7 +55,8 @@ import Testing
     let judgement = try judgement(.valid, assertions: ["rate>1", "errors<1"])
     #expect(judgement.verdict == .valid && judgement.exitStatus == 1)
     #expect(judgement.conditions.map(\.holds) == [true, false])
-    #expect(try self.judgement(.unknown, assertions: ["errors<1"]).exitStatus == 2)
+    #expect(try self.judgement(.unknown, assertions: ["errors<1"]).exitStatus == 1)
+    #expect(try self.judgement(.unknown, assertions: ["stable.p50<1s"]).exitStatus == 2)
   }
 
   @Test(arguments: [

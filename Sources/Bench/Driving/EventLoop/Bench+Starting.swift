@@ -1,0 +1,190 @@
+import Cluster
+import Libc
+import Platform
+
+// Starting the nodes' processes, waiting for their answers to `init`, and explaining why either failed.
+
+extension Bench {
+  /// The pipes of a node's three standard streams.
+  private static let descriptorCountPerNode: Int = 3
+  /// The bench's own files, and the child's ends of the pipes while a node is started.
+  private static let descriptorCountOfBench: Int = 32
+  /// No further node is started if the machine has less memory available than this.
+  private static let availableByteCountMin: Int = 64 << 20
+  /// Clusters larger than this take long enough to start that a progress line is shown.
+  private static let quickNodeCountMax: Int = 100
+  /// How long the nodes of a cluster are observed after `init`, to catch what they send right after `init_ok`.
+  private static let observationNanoseconds: UInt64 = 20_000_000
+
+  // MARK: Processes
+
+  /// Raises the limit on open files for a cluster of this size, or refuses the size.
+  static func reserveDescriptors(nodeCount: Int) throws(BenchFailure) {
+    let count: Int = nodeCount * descriptorCountPerNode + descriptorCountOfBench
+    let limit: Int = OpenDescriptors.raiseLimit(to: count)
+    guard limit < count else { return }
+    throw BenchFailure(
+      "--node-count \(nodeCount) needs \(Quantity.grouped(count)) open files, and the limit "
+        + "(ulimit -n) is \(Quantity.grouped(limit))")
+  }
+
+  /// Starts all nodes; if one cannot be started, those before it are ended.
+  static func startNodes(
+    _ names: NodeNames, _ options: Options, program: String
+  ) throws(BenchFailure) -> PerNode<NodeUnderTest> {
+    let passOn: (@Sendable (String) -> Void)? =
+      if options.standardError == .passedOn { { ErrorStream.pass($0) } } else { nil }
+    if case .file(let path) = options.standardError {
+      // The nodes append to the file, so the previous run's content is removed here.
+      let file: Int32 = Paths.openFile(path, O_WRONLY | O_TRUNC)
+      if file >= 0 { close(file) }
+    }
+    var progress: Progress = Progress(isQuiet: options.isQuiet)
+    defer { progress.finish() }
+    var nodes: PerNode<NodeUnderTest> = PerNode(capacity: names.count)
+    for name in names.all {
+      if names.count > quickNodeCountMax, nodes.count % quickNodeCountMax == 0 {
+        progress.note("starting nodes: \(nodes.count) of \(Quantity.grouped(names.count))")
+      }
+      do throws(BenchFailure) {
+        let process: NodeProcess = try startProcess(options, program: program)
+        nodes.append(NodeUnderTest(name: name, process, NodeLog(of: name, passingOn: passOn)))
+      } catch {
+        let table: ProcessTable = ProcessTable()
+        for node in 0..<nodes.count { nodes[node].process.end(in: table) }
+        throw BenchFailure("\(name) cannot be started: \(error)")
+      }
+    }
+    return nodes
+  }
+
+  private static func startProcess(
+    _ options: Options, program: String
+  ) throws(BenchFailure) -> NodeProcess {
+    if options.nodeCount > quickNodeCountMax, Interrupt.count > 0 {
+      throw BenchFailure("the bench was interrupted")
+    }
+    if let available: Int = OutOfMemory.availableByteCount, available < availableByteCountMin {
+      throw BenchFailure("the machine has only \(Quantity.size(available)) of memory left")
+    }
+    do {
+      return try NodeProcess(
+        program: program, arguments: options.nodeArguments, standardError: options.standardError)
+    } catch {
+      throw BenchFailure(ProgramFault.text(of: error, program))
+    }
+  }
+
+  // MARK: init
+
+  /// Sends `init`, and the workload's setup request if it has one, and waits for the answers.
+  mutating func initialize() throws(BenchFailure) {
+    for node in 0..<nodes.count { load.requestInitialization(of: node) }
+    try waitForAnswers(to: "init", nanoseconds: Load.initTimeoutNanoseconds)
+    if nodes.count > 1, options.haste == nil {
+      let deadline: Instant = clock.now() + Self.observationNanoseconds
+      while clock.now() < deadline, !isOver { turn(until: deadline) }
+    }
+    if !isOver, load.requestSetup(), let request: SetupRequest = load.workload.setup(load.nodes) {
+      try waitForAnswers(
+        to: "\(request.type)", nanoseconds: load.workload.facts.replyTimeoutNanoseconds)
+    }
+    areNodesInitialized = true
+    for fault in faultsOfInitialization { progress.report(fault) }
+  }
+
+  /// Waits until every node has answered a request without which there is no run.
+  ///
+  /// A node that fails after its answer does not prevent the run. The verdict reports it.
+  private mutating func waitForAnswers(
+    to request: String, nanoseconds: UInt64
+  ) throws(BenchFailure) {
+    let deadline: Instant = clock.now() + nanoseconds
+    let lost: [Int] = (0..<nodes.count).filter { !isHeard($0) }
+    while true {
+      let waiting: [Int] = (0..<nodes.count).filter { node in
+        load.initializations[node].standing != .done && !lost.contains(node)
+          && !hasAnsweredInitTwice(node)
+      }
+      let failed: Int? = load.nodeOfFailedInitialization ?? waiting.first { !isHeard($0) }
+      if failed == nil, waiting.isEmpty || isOver && Interrupt.count == 0 { return }
+      if failed != nil || clock.now() >= deadline || Interrupt.count > 0 {
+        throw failure(
+          of: failed ?? waiting[0], toAnswer: request, withinSeconds: nanoseconds / 1_000_000_000)
+      }
+      turn(until: deadline)
+    }
+  }
+
+  private func hasAnsweredInitTwice(_ node: Int) -> Bool {
+    load.mutedNodes[node] && latestFault(of: node)?.kind == .secondInitOK
+  }
+
+  /// The latest fault of a node that may have kept its answer from being read.
+  private func latestFault(of node: Int) -> ProtocolFault? {
+    faultsOfInitialization.last { fault in
+      fault.node == nodes[node].name && fault.kind != .earlyMessage
+    }
+  }
+
+  /// Ends the nodes, and explains why one has not answered a request, with what it wrote instead.
+  private mutating func failure(
+    of node: Int, toAnswer request: String, withinSeconds seconds: UInt64
+  ) -> BenchFailure {
+    let ended: String = nodes[node].process.endingIfAny().map { " (\($0.text))" } ?? ""
+    var answer: String?
+    if case .failed(let line) = load.initializations[node].standing { answer = line }
+    if let fault: ProtocolFault = latestFault(of: node), !nodes[node].isGone {
+      answer = [fault.detail, fault.kind.rule, fault.line].filter { !$0.isEmpty }
+        .joined(separator: "\n")
+    }
+    let manner: String =
+      if let answer {
+        "answered \(request) with what is no \(request)_ok for "
+          + "c\(load.initializations[node].client): "
+          + answer
+      } else if Interrupt.count > 0 {
+        "had not answered \(request) when the bench was interrupted"
+      } else if nodes[node].isGone, ended.isEmpty {
+        "closed its stdout before it answered \(request)"
+      } else if nodes[node].isGone || !ended.isEmpty {
+        "ended before it answered \(request)\(ended)"
+          + (ProgramFault.textOfEnding(program).map { "; \($0)" } ?? "")
+      } else if isStarved(node) {
+        "did not answer \(request) within \(seconds) s, because the machine could not keep up: "
+          + "\(load.initializations.count { $0.standing == .done }) of "
+          + "\(Quantity.counted(nodes.count, "node")) answered, on "
+          + Quantity.counted(System.availableProcessorCount, "processor")
+      } else if nodes[node].input.position == 0 {
+        "did not answer \(request) within \(seconds) s, and wrote nothing on stdout; most "
+          + "languages hold back what is printed to a pipe until it is much: flush stdout after "
+          + "each line"
+      } else {
+        "did not answer \(request) within \(seconds) s"
+      }
+    endNodes()
+    // Nothing is read after the line that ended the run, so that what stands there is not unfinished.
+    var words: String = answer == nil ? unfinishedLineInWords(node) : ""
+    let lines: [String] = nodes[node].log.lastWords
+    if !lines.isEmpty { words += "; it said:\n" + lines.joined(separator: "\n") }
+    return BenchFailure("\(nodes[node].name) \(manner)\(words)")
+  }
+
+  /// Whether a node still wants a processor, and has to share each one with many others.
+  private func isStarved(_ node: Int) -> Bool {
+    let table: ProcessTable = ProcessTable()
+    guard nodes[node].process.isWorking(in: table) else { return false }
+    let workingCount: Int = (0..<nodes.count).count { nodes[$0].process.isWorking(in: table) }
+    let halfTimeoutSeconds: Double = Double(Load.initTimeoutNanoseconds) / 2e9
+    return workingCount > 2 * System.availableProcessorCount
+      || nodes[node].process.runQueueSeconds(in: table) > halfTimeoutSeconds
+  }
+
+  /// Describes what a node has written without a newline after it; empty if there is nothing.
+  private func unfinishedLineInWords(_ node: Int) -> String {
+    let unfinished: RawSpan = nodes[node].input.unfinishedLine.bytes
+    guard !unfinished.isEmpty else { return "" }
+    return "; it wrote \(unfinished.byteCount) bytes on stdout and no newline, and is not heard "
+      + "without one:\n\(PrintableText.of(unfinished, byteCountMax: 2000))"
+  }
+}

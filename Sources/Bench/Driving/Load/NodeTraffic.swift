@@ -1,0 +1,55 @@
+import Platform
+
+/// Counts a node's output, to detect a node that sends a flood of messages instead of answering.
+struct NodeTraffic {
+  /// A flood in progress.
+  struct Flood: Equatable {
+    var messageCount: Int = 0
+    var replyCount: Int = 0
+    var seconds: Double = 0
+  }
+
+  /// A node floods if it sends this many messages a second, and `messagesPerReplyMin` for each reply.
+  private static let messageRateMin: Double = 200
+  private static let messagesPerReplyMin: Int = 100
+  /// A flood of this rate is reported even if no client times out.
+  private static let severeMessageRate: Double = 10_000
+  /// A shorter flood may be a node that catches up after a partition.
+  private static let floodSecondsMin: Double = 3
+
+  /// Replies that a client was waiting for, in the current interval.
+  var replyCount: Int = 0
+  /// All other messages in the current interval.
+  private var messageCount: Int = 0
+  /// The position of the latest of those in the spool.
+  private(set) var latestPosition: Int64 = 0
+  /// The sums over the latest intervals, as long as the node has flooded in each.
+  private var flood: Flood = Flood()
+  var isFloodReported: Bool = false
+
+  /// Counts a message that no client was waiting for.
+  mutating func countMessage(at position: Int64) {
+    messageCount += 1
+    latestPosition = position
+  }
+
+  /// Ends an interval of about a second.
+  mutating func endInterval(seconds: Double) {
+    if Double(messageCount) >= Self.messageRateMin * seconds,
+      messageCount >= Self.messagesPerReplyMin * replyCount
+    {
+      flood.messageCount += messageCount
+      flood.replyCount += replyCount
+      flood.seconds += seconds
+    } else {
+      flood = Flood()
+    }
+    (messageCount, replyCount) = (0, 0)
+  }
+
+  /// The current flood, if it is severe or coincides with a timeout.
+  func flood(hasClientTimedOut: Bool) -> Flood? {
+    let isSevere: Bool = Double(flood.messageCount) >= Self.severeMessageRate * flood.seconds
+    return flood.seconds >= Self.floodSecondsMin && (isSevere || hasClientTimedOut) ? flood : nil
+  }
+}

@@ -1,0 +1,117 @@
+import Checking
+import Cluster
+import Driving
+
+// What a reader needs to know beside the verdict: violations that Maelstrom tolerates, and circumstances
+// that distorted the run.
+
+extension RunJudgement {
+  // MARK: Tolerated violations
+
+  /// The protocol faults that Maelstrom tolerates although no correct node has them.
+  var toleratedFaults: [ProtocolFaultKind] { result.faults.kinds.filter(\.isToleratedViolation) }
+
+  /// The names of all tolerated violations, with their counts.
+  var toleratedViolations: [(name: String, count: Int)] {
+    check.beyond.map { ($0.kind.rawValue, $0.count) }
+      + toleratedFaults.map { ($0.name, result.faults.count(of: $0)) }
+  }
+
+  /// Describes the tolerated violations; `nil` if there are none.
+  var toleratedSentences: String? {
+    guard !toleratedViolations.isEmpty else { return nil }
+    let list: String = toleratedViolations.map { "\($0.name) (\($0.count))" }.joined(
+      separator: ", ")
+    var text: String = "Maelstrom lets this pass, and no correct node does it: \(list)."
+    let malformedCount: Int = result.faults.count(of: .malformedReply)
+    if malformedCount > 0 {
+      text +=
+        malformedCount == 1
+        ? " 1 reply was malformed" : " \(Quantity.grouped(malformedCount)) replies were malformed"
+      // Maelstrom accepts such a kind if it succeeds in the final phase.
+      for tally in result.figures.occurred where tally.counts.ok == 0 {
+        text += "; no \(tally.name) of the load succeeded"
+      }
+      text += "."
+    }
+    if toleratedFaults.contains(.earlyMessage) {
+      text += " An early message does break a Maelstrom run in which the peer starts late."
+    }
+    return text
+  }
+
+  // MARK: Circumstances
+
+  /// Sentences on what distorted the run.
+  ///
+  /// They do not change the verdict.
+  var warnings: [String] {
+    var warnings: [String] = []
+    if let flood: ProtocolFault = result.faults.kept.first(where: { $0.kind == .flood }) {
+      warnings.append("There was a flood of messages: \(flood.detail).")
+    }
+    if let fault: ProtocolFault = result.faults.kept.first(where: { $0.kind == .notPaused }) {
+      warnings.append("Faults did not reach \(fault.node). \(fault.kind.rule)")
+    }
+    return warnings
+  }
+
+  /// A run is behind its rate if this share of its operations was never begun.
+  private static let lostShareMin: Double = 0.1
+  /// Fewer lost operations than this are the noise of a short run.
+  private static let lostCountMin: Int = 20
+  /// The machine is overloaded if a thread waited for a processor for this share of the load.
+  private static let runQueueShareMin: Double = 0.2
+  /// The bench is the bottleneck if it was busy for this share of the load.
+  private static let benchBusyShareMin: Double = 0.9
+  /// With a median latency of this many nanoseconds, timeouts are the tail of a queue.
+  private static let queueingNanoseconds: UInt64 = 1_000_000_000
+
+  /// Says that the machine, the bench or the nodes could not keep up, if that affected the run.
+  var overload: String? {
+    let figures: LoadFigures = result.figures
+    guard figures.operationCount > 0, result.faults.count(of: .flood) == 0 else { return nil }
+    let shortfall: String? = shortfall
+    let waitShare: Double = min(figures.runQueueSeconds / figures.seconds, 1)
+    if waitShare >= Self.runQueueShareMin, shortfall != nil || hasMissedDeadline {
+      return "The machine could not keep up: a node or the bench waited for a processor "
+        + "\(Quantity.whole(waitShare * 100)) % of the time\(shortfall.map { ", and \($0)" } ?? ""). "
+        + "Latencies and timeouts may not be the node's fault."
+    }
+    if let shortfall, figures.benchBusyShare >= Self.benchBusyShareMin {
+      return "The bench could not keep up: \(shortfall)."
+    }
+    // Clients also wait for a node that is cut off or paused, or that has dropped their requests.
+    guard result.injectedFaults.isEmpty else { return nil }
+    let subject: String = result.options.nodeCount == 1 ? "The node" : "The nodes"
+    if figures.timeoutCount == 0 { return shortfall.map { "\(subject) could not keep up: \($0)." } }
+    let lateCount: Int = result.faults.count(of: .lateReply) + result.faults.count(of: .clientGone)
+    guard lateCount > 0, figures.counts.ok > 1,
+      let median: UInt64 = figures.latencies.valueIfAny(at: 0.5), median >= Self.queueingNanoseconds
+    else { return nil }
+    return "\(subject) could not keep up with "
+      + "\(Quantity.counted(result.options.clientCount, "client")): the median latency was "
+      + "\(Quantity.duration(median)), and some replies came after their timeout."
+  }
+
+  /// How much of the requested rate was reached, if that was clearly less than all of it.
+  private var shortfall: String? {
+    let lostCount: Int = result.figures.neverBegunCount
+    let dueCount: Double = Double(lostCount) + Double(result.figures.operationCount)
+    guard lostCount >= Self.lostCountMin, Double(lostCount) >= Self.lostShareMin * dueCount else {
+      return nil
+    }
+    return result.rateText.map { "the run reached \($0)" }
+  }
+
+  /// Whether something failed that depends on time.
+  private var hasMissedDeadline: Bool {
+    let hasMissedLimit: Bool = conditions.contains { condition in
+      switch condition.assertion.metric {
+      case .latency, .stableLatency, .rate: !condition.holds
+      case .availability, .errors, .messagesPerOperation, .memory: false
+      }
+    }
+    return hasMissedLimit || result.figures.timeoutCount > 0 || result.expiredPhase != nil
+  }
+}

@@ -1,0 +1,127 @@
+import Foundation
+import TestSupport
+import Testing
+
+@testable import Driving
+@testable import Stress
+
+/// Runs of the command against nodes and environments that could hang it, crash it or leave something behind.
+@Suite(.waiting) struct RunEndingTests {
+  private let folder: TemporaryFolder
+
+  init() throws { folder = try TemporaryFolder() }
+
+  /// Shell code that answers `init`, and defines `ok` to answer it again.
+  private static let start = #"""
+    read -r line; n=${line#*'"node_id":"n'}; n=${n%%'"'*}
+    ok() { echo '{"src":"n'$n'","dest":"c'$n'","body":{"type":"init_ok","in_reply_to":1}}'; }
+    ok
+    """#
+
+  private func stress(
+    _ line: String, script: String, signals: [(Int32, StressProcess.Moment)] = []
+  ) throws -> StressProcess.Result {
+    try StressProcess.run(
+      line.split(separator: " ").map(String.init) + ["--bin", "/bin/sh", "--", "-c", script],
+      in: folder.path, signals: signals)
+  }
+
+  /// Runs a shell command in which `$0` is the bench; returns its status and everything that it printed.
+  private func shell(_ command: String) throws -> (status: Int32, output: String) {
+    let (process, output) = (Process(), Pipe())
+    process.executableURL = URL(fileURLWithPath: "/bin/bash")
+    process.arguments = ["-c", command, StressProcess.product("stress")]
+    process.currentDirectoryURL = URL(fileURLWithPath: folder.path)
+    (process.standardOutput, process.standardError) = (output, output)
+    try process.run()
+    let text = try output.fileHandleForReading.readToEnd() ?? Data()
+    process.waitUntilExit()
+    return (process.terminationStatus, String(decoding: text, as: UTF8.self))
+  }
+
+  @Test(arguments: ["-w echo", "-w broadcast", "-w echo --keep-going --time-limit 0.001 --rate 0"])
+  func aSecondInitOKIsBlamedOnItsNode(line: String) throws {
+    let script = "\(Self.start)\n[ $n != 0 ] || ok; sleep 100"
+      .replacing("\nok\n", with: "\n[ $n = 0 ] || sleep 0.3; ok\n")
+    let result = try stress(line + " --node-count 3", script: script)
+    #expect(result.status == 1 && result.errors.contains("second-init-ok by n0"), "\(result)")
+    #expect(!result.errors.contains("n1"))
+  }
+
+  @Test func aNodeInARetryLoopIsReportedAndTheRunEnds() throws {
+    let request = #"{"src":"n0","dest":"lin-kv","body":{"type":"read","key":1,"msg_id":1}}"#
+    let result = try stress(
+      "-w echo --count 1 --concurrency 1",
+      script:
+        "\(Self.start)\nread line; while :; do yes '\(request)' | head -n 100; sleep 0.02; done")
+    #expect(result.status == 1 && result.output.contains("There was a flood of messages: n0 sent"))
+    #expect(result.errors.contains("the latest to lin-kv, and answered 0 requests"))
+  }
+
+  @Test func aPhaseEndsAtItsWallClockLimit() throws {
+    var options = Options()
+    (options.workload, options.isQuiet, options.operationCount) = (.echo, true, 1)
+    options.program = "/bin/sh"
+    options.programArguments = ["-c", "\(Self.start)\nsleep 100"]
+    var bench = try Bench(options, options.makeWorkload(seed: 1), program: "/bin/sh", seed: 1)
+    bench.phaseNanosecondsMax = 1
+    try bench.run()
+    let judgement = RunJudgement(of: bench.result, bench.record)
+    #expect(judgement.verdict == .unknown && judgement.result.figures.timeoutCount == 0)
+    #expect(judgement.reasons.last?.contains("of the load was stopped at its limit") == true)
+  }
+
+  /// The helpers are in the node's group, in a group of their own, and detached from their parent.
+  @Test(arguments: [SIGKILL, SIGTERM])
+  func noChildOutlivesTheBench(signal: Int32) throws {
+    let helper = "sh -c 'echo $$ >>ids; exec sleep 100'"
+    let script = """
+      : >ids; \(helper) & timeout 100 \(helper) & (setsid \(helper) &)
+      while [ $(wc -l <ids) -lt 3 ]; do sleep 0.01; done
+      \(Self.start)
+      read line; echo >ready; wait
+      """
+    _ = try stress(
+      "-w echo --time-limit 60", script: script,
+      signals: [(signal, .written(folder.path + "/ready", byteCount: 1))]
+        + (signal == SIGKILL ? [] : [(signal, .seconds(0.5))]))
+    let ids = try String(contentsOfFile: folder.path + "/ids", encoding: .utf8).split(
+      separator: "\n")
+    #expect(ids.count == 3)
+    #expect(
+      eventually {
+        ids.allSatisfy {
+          FileManager.default.contents(atPath: "/proc/\($0)/cmdline")?.isEmpty ?? true
+        }
+      })
+  }
+
+  @Test func aNodeInheritsNoDescriptorAndItsStatusIsKnownIfSIGCHLDIsIgnored() throws {
+    let result = try shell(
+      #"trap '' CHLD; exec 7</dev/null; exec "$0" --bin /bin/sh -- -c '[ -e /dev/fd/7 ] || exit 3'"#
+    )
+    #expect(result.output.contains("n0 ended before it answered init (exit status 3)"))
+  }
+
+  @Test func aNodeCountBeyondTheLimitOnFilesIsRefused() throws {
+    let result = try shell(#"ulimit -n 64; "$0" --node-count 100"#)
+    let text = "stress: --node-count 100 needs 332 open files, and the limit (ulimit -n) is 64\n"
+    #expect(result.status == 2 && result.output == text)
+  }
+
+  @Test func runningOutOfMemoryEndsWithOneSentenceAndNoFiles() throws {
+    let result = try shell(
+      #"ulimit -v 600000; TMPDIR=. "$0" --node-count 100 --concurrency 100000n"#)
+    #expect(result.status == 2 && result.output.hasPrefix("stress: out of memory"), "\(result)")
+    #expect(result.output.count { $0 == "\n" } == 1)
+    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path).isEmpty)
+  }
+
+  @Test(arguments: ["--bin NAME", "--report NAME/x", "explain NAME", "compare NAME NAME", "--NAME"])
+  func controlCharactersInNamesDoNotReachTheTerminal(line: String) throws {
+    let words = line.split(separator: " ").map { String($0.replacing("NAME", with: "a\u{1B}[2Jb")) }
+    let result = try StressProcess.run(words, in: folder.path)
+    let text = result.output + result.errors
+    #expect(text.contains(#"a\u001b[2Jb"#) && !text.contains("\u{1B}"))
+  }
+}

@@ -1,0 +1,57 @@
+import Testing
+
+@testable import Cluster
+@testable import Driving
+@testable import Platform
+
+@Suite struct LoadInitializationTests {
+  /// Three nodes that have been sent `init`, of which n0 and n1 have answered.
+  private func load() throws -> Load {
+    var load = try Load(nodeCount: 3)
+    load.phase = .initial
+    for node in 0..<3 { load.requestInitialization(of: node) }
+    for node in 0..<2 { _ = load.take(initOK(node)) }
+    return load
+  }
+
+  private func initOK(_ node: Int) -> String {
+    #"{"src":"n\#(node)","dest":"c\#(node)","body":{"type":"init_ok","in_reply_to":1}}"#
+  }
+
+  private func hello(_ source: String, _ destination: String) -> String {
+    #"{"src":"\#(source)","dest":"\#(destination)","body":{"type":"hello"}}"#
+  }
+
+  @Test func aSecondInitOKIsNamed() throws {
+    var load = try load()
+    let fault = load.take(initOK(1))
+    #expect(fault?.kind == .secondInitOK && fault?.node == "n1")
+  }
+
+  /// Each row has the milliseconds after `init_ok`, the messages, and the nodes that are reported.
+  @Test(
+    arguments: [
+      (0, ["n0 n2", "n0 n1"], ["n0"]), (0, ["n2 n0"], ["n2"]), (0, ["n0 n1", "n1 n2"], ["n0"]),
+      (1000, ["n0 n2", "n2 n1"], []), (0, ["n0 n0", "n0 lin-kv"], []),
+    ] as [(UInt64, [String], [String])])
+  func aMessageToAPeerRightAfterInitIsReported(
+    milliseconds: UInt64, messages: [String], reported: [String]
+  ) throws {
+    var load = try load()
+    load.advance(to: Instant(nanoseconds: milliseconds * 1_000_000))
+    for names in messages.map({ $0.split(separator: " ").map(String.init) }) {
+      _ = load.take(hello(names[0], names[1]))
+    }
+    let faults = load.faults
+    #expect(faults.kept.map(\.node) == reported && faults.kinds.allSatisfy { $0 == .earlyMessage })
+  }
+
+  @Test func theEarliestRequestWithoutAReplyIsKept() throws {
+    var load = try Load(nodeCount: 2)
+    load.becomeIdle(1)
+    load.becomeIdle(0)
+    for node in 0..<2 { load.giveUpOverdue(of: node, drainedAt: 6_000_000_000) }
+    let request = load.failures.unanswered
+    #expect(request?.node == 1)
+  }
+}

@@ -1,0 +1,76 @@
+import Testing
+
+@testable import Checking
+@testable import Cluster
+@testable import Driving
+@testable import Platform
+@testable import Stress
+
+@Suite struct RunRemarksTests {
+  /// A thousand operations in two seconds.
+  private func run(_ change: (inout SampleRun) -> Void) -> RunJudgement {
+    var run = SampleRun()
+    run.addLoad()
+    change(&run)
+    return run.judgement
+  }
+
+  @Test(
+    arguments: ProtocolFaultKind.all.filter { $0.consequence == .isIgnored } + [.malformedReply])
+  func aToleratedFaultIsRemarkedAndCountsUnderStrict(kind: ProtocolFaultKind) {
+    let advisory: [ProtocolFaultKind] = [.lateReply, .flood, .notPaused, .restless, .silent]
+    let (lenient, strict) = (judge(kind, isStrict: false), judge(kind, isStrict: true))
+    #expect(lenient.exitStatus == 0 && strict.exitStatus == (advisory.contains(kind) ? 0 : 1))
+    #expect((lenient.remark?.contains("\(kind.name) (1)") ?? false) != advisory.contains(kind))
+  }
+
+  private func judge(_ kind: ProtocolFaultKind, isStrict: Bool) -> RunJudgement {
+    run {
+      $0.faults.add(kind, of: "n0", time: 0)
+      $0.options.isStrict = isStrict
+    }
+  }
+
+  @Test func malformedRepliesAreCountedWithTheKindThatNeverSucceeded() {
+    var run = SampleRun()
+    run.figures.record(0, outcome: .ok, nanoseconds: 1, at: 1)
+    for _ in 0..<24 {
+      run.figures.record(2, outcome: .info, nanoseconds: 1, at: 1)
+      run.faults.add(.malformedReply, of: "n0", time: 0)
+    }
+    let sentence = "24 replies were malformed; no assign of the load succeeded."
+    #expect(run.judgement.remark?.contains(sentence) == true)
+  }
+
+  /// Each row has the operations never begun, the timeouts, the seconds spent waiting for a processor, and
+  /// the start of the sentence.
+  @Test(
+    arguments: [
+      (0, 0, 0, nil), (50, 0, 0, nil), (0, 0, 1.5, nil), (3000, 4, 0, nil),
+      (3000, 0, 0, "The node could not keep up: the run reached 500 of the 2,000 operations a"),
+      (
+        3000, 0, 1, "The machine could not keep up: a node or the bench waited for a processor 50 %"
+      ),
+      (0, 4, 1, "The machine could not keep up"),
+    ] as [(Int, Int, Double, String?)])
+  func anOverloadIsReportedIfItAffectedTheRun(
+    lostCount: Int, timeoutCount: Int, waitSeconds: Double, start: String?
+  ) {
+    let overload = run {
+      $0.options.ratePerSecond = 2000
+      $0.figures.neverBegunCount = lostCount
+      $0.figures.timeoutCount = timeoutCount
+      $0.figures.runQueueSeconds = waitSeconds
+    }.overload
+    #expect(overload.map { String($0.prefix(start?.count ?? .max)) } == start)
+  }
+
+  @Test func aMemoryLimitDoesNotHoldForANodeOutOfReach() throws {
+    let assertion = try Assertion(parsing: "memory<1GB")
+    let judgement = run {
+      $0.options.assertions = [assertion]
+      $0.faults.add(.notPaused, of: "n0", time: 0)
+    }
+    #expect(judgement.exitStatus == 1 && judgement.warnings[0].hasPrefix("Faults did not reach n0"))
+  }
+}
