@@ -7,6 +7,7 @@ import Testing
   private enum Follower: UInt8 { case number, word, end }
 
   /// What follows each piece of a text, as `pieces` find them; nil if no text like it is known.
+  @available(*, deprecated)
   private func followers(
     of text: String, in pieces: KnownPieces<Follower>
   ) -> [Follower]? {
@@ -26,6 +27,7 @@ import Testing
   }
 
   /// Learns a text in which `#` stands for a number and `"` for a word's contents and closing quote.
+  @available(*, deprecated)
   private func learn(_ text: String, _ pieces: inout KnownPieces<Follower>) {
     var bytes: [UInt8] = []
     var parts: [(piece: JSONSlice, follower: Follower)] = []
@@ -41,6 +43,7 @@ import Testing
     pieces.learn(bytes.span.bytes, parts)
   }
 
+  @available(*, deprecated)
   @Test func textsThatBeginAlikeAreToldApart() {
     var pieces = KnownPieces<Follower>()
     #expect(followers(of: "a=1", in: pieces) == nil)
@@ -57,6 +60,7 @@ import Testing
   }
 
   /// Pieces around the 32 bytes that are compared at once.
+  @available(*, deprecated)
   @Test(arguments: [0, 1, 7, 8, 9, 31, 32, 33, 63, 64, 65, 200])
   func aPieceMayHaveAnyLength(count: Int) {
     var pieces = KnownPieces<Follower>()
@@ -73,6 +77,7 @@ import Testing
   }
 
   /// 32 bytes are compared at once, but none after the text.
+  @available(*, deprecated)
   @Test func aPieceIsFoundAtEveryDistanceFromTheEnd() {
     let memory = GuardedMemory()
     for count in 1...33 {
@@ -91,6 +96,7 @@ import Testing
     }
   }
 
+  @available(*, deprecated)
   @Test func whatThereIsNoRoomForIsNotKept() {
     var pieces = KnownPieces<Follower>()
     let names = (0..<9).map { "name \($0)" }
@@ -104,6 +110,7 @@ import Testing
     #expect(followers(of: "name 0=1" + String(repeating: "-1", count: 100), in: pieces) == nil)
   }
 
+  @available(*, deprecated)
   @Test func withoutRoomAllIsForgottenThatNoLongerHelps() {
     var pieces = KnownPieces<Follower>()
     for name in 0..<8 { learn("\(name)=#", &pieces) }

@@ -28,6 +28,7 @@
 ///
 /// A few texts are kept. If there is no room for another one, it is not, as long as most texts are like those
 /// that are known; otherwise all are forgotten.
+@available(*, deprecated, message: "Match a fixed form with JSONGuess, or use JSONScanner.")
 public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
   /// The tree: pieces hold the places of others, and the first one is its empty root.
   @usableFromInline var pieces: [KnownPiece<Follower>]
@@ -166,6 +167,7 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
   }
 }
 
+@available(*, deprecated, message: "Match a fixed form with JSONGuess, or use JSONScanner.")
 extension JSONGuess {
   /// Steps over the next piece of a known text.
   ///
@@ -181,4 +183,5 @@ extension JSONGuess {
   }
 }
 
+@available(*, deprecated)
 extension KnownPieces: Sendable where Follower: Sendable {}
