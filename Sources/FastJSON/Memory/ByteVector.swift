@@ -15,6 +15,7 @@ extension SIMD16<UInt8> {
   /// Marks the bytes that are no decimal digits.
   ///
   /// Adding 0x50 makes 0x80…0x89 of the digits, which are the least signed numbers.
+  @inlinable
   @inline(__always)
   var nonDigits: Self { Self(repeating: 0x89).below(signed: adding(0x50)) }
 

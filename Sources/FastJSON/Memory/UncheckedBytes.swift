@@ -81,7 +81,7 @@ extension RawSpan {
   @inlinable
   @inline(__always)
   @unsafe
-  func word(unchecked position: Int) -> UInt64 {
+  package func word(unchecked position: Int) -> UInt64 {
     UInt64(
       littleEndian: unsafe unsafeLoadUnaligned(
         fromUncheckedByteOffset: position, as: UInt64.self))
@@ -93,7 +93,7 @@ extension RawSpan {
   @inlinable
   @inline(__always)
   @unsafe
-  func byte(unchecked position: Int) -> UInt8 {
+  package func byte(unchecked position: Int) -> UInt8 {
     unsafe unsafeLoad(fromUncheckedByteOffset: position, as: UInt8.self)
   }
 
@@ -125,7 +125,7 @@ extension RawSpan {
   @inlinable
   @inline(__always)
   @unsafe
-  func pair(unchecked position: Int) -> UInt16 {
+  package func pair(unchecked position: Int) -> UInt16 {
     UInt16(
       littleEndian: unsafe unsafeLoadUnaligned(
         fromUncheckedByteOffset: position, as: UInt16.self))
@@ -206,6 +206,16 @@ extension RawSpan {
   @unsafe
   func vector(unchecked position: Int) -> SIMD16<UInt8> {
     unsafe unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: SIMD16<UInt8>.self)
+  }
+
+  /// A bit for each of the sixteen bytes from `position` on that is not a digit, the first byte's the lowest.
+  ///
+  /// SAFETY: the caller has shown that 0 ≤ position and position + 16 ≤ byteCount.
+  @inlinable
+  @inline(__always)
+  @unsafe
+  package func nonDigitMask(unchecked position: Int) -> UInt64 {
+    UInt64(unsafe vector(unchecked: position).nonDigits.topBits)
   }
 
   /// Whether 64 bytes follow from `position` on.

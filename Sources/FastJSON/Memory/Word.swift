@@ -8,7 +8,7 @@
 /// Arithmetic on the eight bytes of a word.
 @usableFromInline
 @frozen
-enum Word {
+package enum Word {
   /// A word whose eight bytes all are `byte`.
   @inlinable
   static func repeating(_ byte: UInt8) -> UInt64 { 0x0101_0101_0101_0101 &* UInt64(byte) }
@@ -91,7 +91,7 @@ enum Word {
   ///
   /// - Precondition: `count` is in 1...8 and these bytes are digits.
   @inlinable
-  static func decimal(_ word: UInt64, count: Int) -> UInt64 {
+  package static func decimal(_ word: UInt64, count: Int) -> UInt64 {
     let values = (word ^ repeating(ASCII.zero)) &<< UInt64(truncatingIfNeeded: 64 &- count &* 8)
     let pairs = (values &* 0x0A01) &>> 8 & 0x00FF_00FF_00FF_00FF
     let fours = (pairs &* 0x64_0001) &>> 16 & 0x0000_FFFF_0000_FFFF

@@ -21,55 +21,57 @@ extension KafkaNode {
   ) {
     let text: RawSpan = context.text
     repeat {
-      let request: Request = context.requests[index]
+      let request: Request = context.request(at: index)
       switch request.operation {
       case .send, .commitOffsets: return
       case .poll(let entries):
         counts.polls &+= 1
-        outbox.lines.beginPollOk(to: request, of: text, from: opening.bytes)
-        poll(entries, context, in: table, into: &outbox)
+        outbox.lines.beginPollOk(to: request, of: text, from: opening)
+        Self.poll(entries, context, byteLimit: pollByteCountMax, in: table, into: &outbox)
         outbox.lines.endObjectAndReply(to: request, of: text)
       case .listCommittedOffsets(let entries):
         counts.lists &+= 1
-        outbox.lines.beginListOk(to: request, of: text, from: opening.bytes)
-        listCommittedOffsets(entries, context, in: table, into: &outbox.lines)
+        outbox.lines.beginListOk(to: request, of: text, from: opening)
+        Self.listCommittedOffsets(entries, context, in: table, into: &outbox.lines)
         outbox.lines.endObjectAndReply(to: request, of: text)
       case .initialize:
         counts.inits &+= 1
-        outbox.lines.emitInitOk(to: request, of: text, from: opening.bytes)
+        outbox.lines.emitInitOk(to: request, of: text, from: opening)
       case .refuse(let refusal):
         counts.errors &+= 1
-        outbox.lines.emitError(refusal, to: request, of: text, from: opening.bytes)
+        outbox.lines.emitError(refusal, to: request, of: text, from: opening)
       case .replicate(_, let type):
         // Only a node without peers gets here.
         counts.errors &+= 1
-        outbox.lines.emitError(.unknownType(type.slice), to: request, of: text, from: opening.bytes)
+        outbox.lines.emitError(.unknownType(type.slice), to: request, of: text, from: opening)
       }
       index &+= 1
     } while index < end && !outbox.isFull
   }
 
   /// Finds the records of each key and emits them as the members of `msgs`: `"k1":[[0,1],[1,2]],"k2":[[7,5]]`.
-  @inline(__always)
-  private func poll(
-    _ entries: EntryRange, _ context: RequestContext, in table: borrowing LogTable,
+  @inline(never)
+  private static func poll(
+    _ range: EntryRange, _ context: RequestContext, byteLimit: Int, in table: borrowing LogTable,
     into outbox: inout Outbox
   ) {
     let text: RawSpan = context.text
-    var bytesLeft: Int = pollByteCountMax
+    var bytesLeft: Int = byteLimit
+    let entries: Span<KeyAndOffset> = context.entries(range)
     var isFirst: Bool = true
     for index in entries.indices {
-      let entry: KeyAndOffset = context.entries[index]
-      let start: Offset = Offset(max(entry.offset, Offset.first.rawValue))
       // Most keys of most polls have no new records.
-      guard let log = table.logIndex(of: entry.key, context), start < table.endOffset(of: log)
+      guard let log = table.logIndex(of: entries[index].key, context),
+        Offset(entries[index].offset) < table.endOffset(of: log)
       else { continue }
-      let byteLimit: Int = min(bytesLeft, Self.copiedByteCountMax)
-      if let records = table.onlyRange(of: log, from: start, byteLimit: byteLimit) {
+      let entry: KeyAndOffset = entries[index]
+      let start: Offset = Offset(max(entry.offset, Offset.first.rawValue))
+      let copyLimit: Int = min(bytesLeft, copiedByteCountMax)
+      if let records = table.onlyRange(of: log, from: start, byteLimit: copyLimit) {
         outbox.lines.emitRecords(records, named: entry.name, of: text, isFirst: isFirst)
         bytesLeft &-= records.byteCount
       } else {
-        let totals: PollTotals = Self.pollRanges(
+        let totals: PollTotals = pollRanges(
           of: log, named: entry.name, of: text, from: start, byteLimit: bytesLeft,
           isFirst: isFirst, in: table, into: &outbox)
         guard totals.recordCount > 0 else { continue }
@@ -106,14 +108,15 @@ extension KafkaNode {
   }
 
   /// Finds the committed offset of each key and emits them as the members of `offsets`: `"k1":12,"k2":3`.
-  @inline(__always)
-  private func listCommittedOffsets(
-    _ entries: EntryRange, _ context: RequestContext, in table: borrowing LogTable,
+  @inline(never)
+  private static func listCommittedOffsets(
+    _ range: EntryRange, _ context: RequestContext, in table: borrowing LogTable,
     into replies: inout JSONEmitter
   ) {
+    let entries: Span<KeyAndOffset> = context.entries(range)
     var isFirst: Bool = true
     for index in entries.indices {
-      let entry: KeyAndOffset = context.entries[index]
+      let entry: KeyAndOffset = entries[index]
       guard let log = table.logIndex(of: entry.key, context),
         let offset = table.committedOffset(of: log)
       else { continue }

@@ -15,25 +15,26 @@ extension KafkaNode {
   ) {
     let text: RawSpan = context.text
     repeat {
-      let request: Request = context.requests[index]
+      let request: Request = context.request(at: index)
       switch request.operation {
       case .send(let key, let payload):
         do throws(Refusal) {
           let appended: Appended = try append(
             text.extracting(payload.slice), to: key, in: &table, context, storage)
           counts.sends &+= 1
-          outbox.lines.emitSendOk(appended, to: request, of: text, from: opening.bytes)
+          outbox.lines.emitSendOk(appended, to: request, of: text, from: opening)
         } catch {
           counts.errors &+= 1
-          outbox.lines.emitError(error, to: request, of: text, from: opening.bytes)
+          outbox.lines.emitError(error, to: request, of: text, from: opening)
         }
-      case .commitOffsets(let entries):
+      case .commitOffsets(let range):
+        let entries: Span<KeyAndOffset> = context.entries(range)
         for index in entries.indices {
-          let entry: KeyAndOffset = context.entries[index]
+          let entry: KeyAndOffset = entries[index]
           commit(Offset(entry.offset), of: entry.key, in: &table, context, storage)
         }
         counts.commits &+= 1
-        outbox.lines.emitCommitOk(to: request, of: text, from: opening.bytes)
+        outbox.lines.emitCommitOk(to: request, of: text, from: opening)
       default: return
       }
       index &+= 1
@@ -48,14 +49,14 @@ extension KafkaNode {
     _ payload: RawSpan, to key: Key, in table: inout LogTable, _ context: RequestContext,
     _ storage: Storage
   ) throws(Refusal) -> Appended {
-    if storage == .replicated {
+    if case .replicated = storage {
       if let refusal = refusal(of: payload, to: key) { throw refusal }
       let log: LogIndex = table.logIndex(creating: key, context)
       guard let appended = replica?.send(payload, to: log, of: &table) else { throw .noOffsetLeft }
       return appended
     }
     let appended: Appended = table.append(payload, to: table.logIndex(creating: key, context))
-    if storage == .journaled {
+    if case .journaled = storage {
       if key.byteCount <= 8 {
         entries.addRecord(payload, toWord: key.word, byteCount: key.byteCount, at: appended.offset)
       } else {

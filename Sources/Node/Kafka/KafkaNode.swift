@@ -97,10 +97,14 @@ struct KafkaNode: ~Copyable {
   mutating func execute(
     _ batch: borrowing RequestBatch, from index: Int, of text: RawSpan, into outbox: inout Outbox
   ) -> Int {
-    guard storage == .inMemory else { return dispatch(batch, from: index, of: text, into: &outbox) }
+    guard case .inMemory = storage else {
+      return dispatch(batch, from: index, of: text, into: &outbox)
+    }
     // With a constant argument the compiler removes the journal and the cluster from this copy of the loop.
-    return executeRuns(
-      from: index, to: batch.count, RequestContext(batch, text), .inMemory, into: &outbox)
+    let end: Int = batch.count
+    return batch.withContext(text) { context in
+      executeRuns(from: index, to: end, context, .inMemory, into: &outbox)
+    }
   }
 
   /// Handles what `execute` does not: `init`, the journal, and the messages of other nodes.
@@ -118,8 +122,9 @@ struct KafkaNode: ~Copyable {
         if node.servePeer(batch, index, of: text, into: &outbox) { return index + 1 }
         end = (index + 1..<end).first { batch.requests[$0].mayBeFromPeer } ?? end
       }
-      let next: Int = node.executeRuns(
-        from: index, to: end, RequestContext(batch, text), storage, into: &outbox)
+      let next: Int = batch.withContext(text) { context in
+        node.executeRuns(from: index, to: end, context, storage, into: &outbox)
+      }
       node.replica?.countRequests(next - index)
       return next
     }
@@ -134,18 +139,20 @@ struct KafkaNode: ~Copyable {
     from start: Int, to end: Int, _ context: RequestContext, _ storage: Storage,
     into outbox: inout Outbox
   ) -> Int {
-    let logs: Logs = logs
     let end: Int = min(end, start &+ Self.runRequestCountMax)
-    var index: Int = start
-    repeat {
-      if context.requests[index].isWrite {
-        executeWrites(
-          from: &index, to: end, context, storage, in: &logs.lockedTable, into: &outbox)
-      } else {
-        executeReads(from: &index, to: end, context, in: logs.lockedTable, into: &outbox)
-      }
-    } while index < end && !outbox.isFull
-    return index
+    // SAFETY: the node owns the logs throughout. A strong reference would be retained for each lone request.
+    return unsafe Unmanaged.passUnretained(logs)._withUnsafeGuaranteedRef { logs in
+      var index: Int = start
+      repeat {
+        if context.request(at: index).isWrite {
+          executeWrites(
+            from: &index, to: end, context, storage, in: &logs.lockedTable, into: &outbox)
+        } else {
+          executeReads(from: &index, to: end, context, in: logs.lockedTable, into: &outbox)
+        }
+      } while index < end && !outbox.isFull
+      return index
+    }
   }
 
   /// Takes the node's name from `init`, and refuses every other request.
@@ -167,7 +174,7 @@ struct KafkaNode: ~Copyable {
       }
       storage = replica != nil ? .replicated : journal != nil ? .journaled : .inMemory
       opening = ReplyOpening(nodeID: text.extracting(nodeID.slice))
-      outbox.lines.emitInitOk(to: request, of: text, from: opening.bytes)
+      outbox.lines.emitInitOk(to: request, of: text, from: opening)
       return
     }
     // The node has no name yet, so it answers under the request's `dest`.
@@ -179,6 +186,6 @@ struct KafkaNode: ~Copyable {
     let named = ReplyOpening(nodeID: text.extracting(request.destination))
     let refusal: Refusal =
       if case .refuse(let reason) = request.operation { reason } else { .notInitialized }
-    outbox.lines.emitError(refusal, to: request, of: text, from: named.bytes)
+    outbox.lines.emitError(refusal, to: request, of: text, from: named)
   }
 }

@@ -54,6 +54,19 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
     count &+= 1
   }
 
+  /// Has `fill` append values as far as the present capacity allows.
+  ///
+  /// Unlike a series of `append(_:)`, this keeps the count in a register.
+  @inline(__always)
+  mutating func append<Result>(with fill: (inout OutputSpan<Value>) -> Result) -> Result {
+    // SAFETY: by the invariant, the buffer is this column's memory and its first `count` values are initialised.
+    let buffer: UnsafeMutableBufferPointer<Value> = unsafe .init(start: base, count: capacity)
+    var values: OutputSpan<Value> = unsafe OutputSpan(buffer: buffer, initializedCount: count)
+    let result: Result = fill(&values)
+    count = unsafe values.finalize(for: buffer)
+    return result
+  }
+
   /// Removes the values from `count` on.
   ///
   /// - Precondition: `count` is in `0...self.count`.

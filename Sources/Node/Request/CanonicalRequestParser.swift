@@ -95,51 +95,30 @@ struct CanonicalRequestParser {
   @inline(__always)
   private static var sendEnding: StaticString { ",\"type\":\"send\",\"msg_id\":" }
 
-  /// Reads a poll, a commit or a list from its keys on, up to the number of the message.
-  @inline(never)
+  /// Parses a poll, a commit or a list, from the name of its first field up to the digits of `msg_id`.
+  @inline(__always)
   private static func parseKeyedOperation(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
   ) -> (operation: Request.Operation, end: Int)? {
-    var base = start
-    guard let window = text.window(at: base) else { return nil }
-    var matcher = JSONGuess(window)
-    let first = batch.entries.count
-    var filter = KeyFilter()
+    var matcher: JSONGuess = JSONGuess(text, from: start)
     if matcher.advance(over: "offsets\":{") {
-      if !matcher.advance(over: "}") {
-        guard matcher.advance(over: "\"") else { return nil }
-        repeat {
-          if !matcher.isBefore(128) {
-            base &+= matcher.position
-            guard let window = text.window(at: base) else { return nil }
-            matcher = JSONGuess(window)
-          }
-          guard let member = matcher.plainMember() else { return nil }
-          let entry = KeyAndOffset(
-            member.name.moved(by: base), member.word, offset: member.value)
-          filter.add(entry.key)
-          batch.entries.append(entry)
-        } while matcher.advance(over: ",\"")
-        guard matcher.advance(over: "}") else { return nil }
-      }
-      if filter.mayHoldRepeats { batch.removeDuplicateKeys(from: first, in: text) }
-      let range = EntryRange(first..<batch.entries.count)
+      guard let (entries, end) = PlainLists.offsets(text, from: matcher.position, into: &batch)
+      else { return nil }
+      matcher.move(to: end)
       if matcher.advance(over: ",\"type\":\"poll\",\"msg_id\":") {
-        return (.poll(range), base &+ matcher.position)
+        return (.poll(entries), matcher.position)
       }
-      if matcher.advance(over: ",\"type\":\"commit_offsets\",\"msg_id\":") {
-        return (.commitOffsets(range), base &+ matcher.position)
-      }
-      return nil
+      guard matcher.advance(over: ",\"type\":\"commit_offsets\",\"msg_id\":") else { return nil }
+      return (.commitOffsets(entries), matcher.position)
     }
     guard matcher.advance(over: "keys\":["),
-      let (entries, end) = PlainLists.keys(text, from: start &+ matcher.position, into: &batch)
+      let (entries, end) = PlainLists.keys(text, from: matcher.position, into: &batch)
     else { return nil }
-    var ending = JSONGuess(text, from: end)
-    guard ending.advance(over: ",\"type\":\"list_committed_offsets\",\"msg_id\":") else {
+    matcher.move(to: end)
+    guard matcher.advance(over: ",\"type\":\"list_committed_offsets\",\"msg_id\":") else {
       return nil
     }
-    return (.listCommittedOffsets(entries), ending.position)
+    return (.listCommittedOffsets(entries), matcher.position)
   }
 }
 

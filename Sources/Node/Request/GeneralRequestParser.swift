@@ -25,7 +25,8 @@ enum GeneralRequestParser {
       batch.decodedKeys.removeSubrange(decodedCount...)
       if error.kind == .expectedObject { throw .notAnObject }
       // The scanner counts from the start of the text; the reader of the message knows only the line.
-      let inLine = JSONError(error.kind, at: error.offset - start)
+      var inLine: JSONError = error
+      inLine.offset -= start
       var sender = InvalidLineSender(text, from: start)
       guard let request = sender.request(refusedFor: inLine) else { throw .invalidJSON(inLine) }
       batch.requests.append(request)

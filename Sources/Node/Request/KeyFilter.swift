@@ -1,25 +1,49 @@
-/// A quick test that keys are distinct: a word with one bit for each key.
+/// A quick test that the keys of one request are distinct.
 ///
-/// A key's bit is its last byte, ten times the one before, a hundred times the one before that and
-/// so on. For a key that is a number this is its value, so that consecutive numbers, which is what
-/// Maelstrom's keys are, have different bits. Keys of more than eight bytes count by their first
-/// ones.
-struct KeyFilter {
-  private var seen: UInt64 = 0
-  private var seenTwice: UInt64 = 0
+/// It is a hash table without keys: each slot holds the stamp of the last request that had a key with that
+/// hash. A key that finds the current stamp in its slot may be a duplicate. Changing the stamp empties the
+/// table. A collision, or a stamp that has wrapped around, only causes an exact check.
+@safe
+struct KeyFilter: ~Copyable {
+  /// With 4,096 slots, fewer than one in ten requests of 27 keys has a collision.
+  private static var slotBitCount: Int { 12 }
 
-  /// Whether two of the keys may be the same; false only if all are different.
-  var mayHoldRepeats: Bool { seenTwice != 0 }
+  private let stamps: UnsafeMutablePointer<UInt16>
+  private var stamp: UInt16 = 1
+  /// Whether two keys since the last `reset` may be equal; false only if all are distinct.
+  private(set) var mayHoldDuplicates: Bool = false
 
-  @inline(__always)
-  mutating func add(_ key: Key) {
-    // The last byte comes to the upper end, where the sum of the products then is, in six bits.
-    let bytes = key.word &<< UInt64(truncatingIfNeeded: 64 &- 8 &* key.byteCount)
-    let bit = 1 &<< ((bytes &* Self.powersOfTen) &>> 56)
-    seenTwice |= seen & bit
-    seen |= bit
+  init() {
+    // SAFETY: all slots are initialised here, and live until `deinit`.
+    unsafe stamps = .allocate(capacity: 1 << Self.slotBitCount)
+    unsafe stamps.initialize(repeating: 0, count: 1 << Self.slotBitCount)
   }
 
-  /// 10⁰ in the lowest byte, 10¹ in the next, and so on, modulo 256.
-  private static var powersOfTen: UInt64 { 0x8040_A010_E864_0A01 }
+  deinit {
+    // SAFETY: this is the only owner, and its life ends here.
+    unsafe stamps.deallocate()
+  }
+
+  /// Forgets all keys.
+  @inline(__always)
+  mutating func reset() {
+    stamp &+= 1
+    mayHoldDuplicates = false
+  }
+
+  /// Adds a key; only its first eight bytes count.
+  @inline(__always)
+  mutating func add(_ key: Key) {
+    let slot: Int = Int(
+      truncatingIfNeeded: (key.word &* Key.hashFactor) >> (64 - Self.slotBitCount))
+    // SAFETY: the shift leaves `slotBitCount` bits, so the slot is in the table.
+    if unsafe _slowPath(stamps[slot] == stamp) { mayHoldDuplicates = true }
+    unsafe stamps[slot] = stamp
+  }
+}
+
+extension Key {
+  /// The factor of a multiplicative hash: 2⁶⁴ divided by the golden ratio.
+  @inline(__always)
+  static var hashFactor: UInt64 { 0x9E37_79B9_7F4A_7C15 }
 }

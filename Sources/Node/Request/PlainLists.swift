@@ -1,47 +1,67 @@
 import FastJSON
 
-/// Reads `offsets` and `keys` for the fast paths: plain strings and integers, with any whitespace.
+/// Parses `offsets` and `keys` for the fast paths: plain strings and integers, with any whitespace.
 enum PlainLists {
-  /// Reads an object whose members are plain, from after its opening brace on.
+  /// The entries of a list, without duplicates, and the position after its closing brace or bracket.
+  typealias Parsed = (entries: EntryRange, end: Int)
+
+  /// Parses an object whose members are plain, starting after its opening brace.
   @inline(never)
-  static func offsets(
+  static func offsets(_ text: RawSpan, from start: Int, into batch: inout RequestBatch) -> Parsed? {
+    let first: Int = batch.entries.count
+    batch.keyFilter.reset()
+    if let end = NumericOffsetsParser.parse(text, from: start, into: &batch) {
+      return (batch.distinctEntries(from: first, in: text), end)
+    }
+    batch.entries.truncate(to: first)
+    return offsetsWithAnyKeys(text, from: start, into: &batch)
+  }
+
+  @inline(never)
+  private static func offsetsWithAnyKeys(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
-  ) -> (entries: EntryRange, end: Int)? {
+  ) -> Parsed? {
     entries(text, from: start, endingWith: "}", into: &batch) { matcher in
       guard let member = matcher.plainMemberWithSpaces() else { return nil }
       return KeyAndOffset(member.name, member.word, offset: member.value)
     }
   }
 
-  /// Reads an array of plain strings, from after its opening bracket on.
+  /// Parses an array of plain strings, starting after its opening bracket.
   @inline(never)
-  static func keys(
-    _ text: RawSpan, from start: Int, into batch: inout RequestBatch
-  ) -> (entries: EntryRange, end: Int)? {
+  static func keys(_ text: RawSpan, from start: Int, into batch: inout RequestBatch) -> Parsed? {
     entries(text, from: start, endingWith: "]", into: &batch) { matcher in
       guard let (key, word) = matcher.plainStringAndWord() else { return nil }
       return KeyAndOffset(key, word, offset: 0)
     }
   }
 
-  /// Reads entries with commas between them, each from after its opening quote on by `next`.
+  /// Parses entries that are separated by commas; `next` parses one, starting after its opening quote.
   @inline(__always)
   private static func entries(
     _ text: RawSpan, from start: Int, endingWith close: Unicode.Scalar,
     into batch: inout RequestBatch, _ next: (inout JSONGuess) -> KeyAndOffset?
-  ) -> (entries: EntryRange, end: Int)? {
-    var matcher = JSONGuess(text, from: start)
-    let first = batch.entries.count
-    var filter = KeyFilter()
+  ) -> Parsed? {
+    var matcher: JSONGuess = JSONGuess(text, from: start)
+    let first: Int = batch.entries.count
+    batch.keyFilter.reset()
     if !matcher.advance(overSpacesAnd: close) {
       repeat {
         guard matcher.advance(overSpacesAnd: "\""), let entry = next(&matcher) else { return nil }
-        filter.add(entry.key)
+        batch.keyFilter.add(entry.key)
         batch.entries.append(entry)
       } while matcher.advance(overSpacesAnd: ",")
       guard matcher.advance(overSpacesAnd: close) else { return nil }
     }
-    if filter.mayHoldRepeats { batch.removeDuplicateKeys(from: first, in: text) }
-    return (EntryRange(first..<batch.entries.count), matcher.position)
+    return (batch.distinctEntries(from: first, in: text), matcher.position)
+  }
+}
+
+extension RequestBatch {
+  /// Returns the entries from `first` on, whose keys are in the filter, after removing duplicates.
+  @inline(__always)
+  fileprivate mutating func distinctEntries(from first: Int, in text: RawSpan) -> EntryRange {
+    if keyFilter.mayHoldDuplicates { removeDuplicateKeys(from: first, in: text) }
+    return EntryRange(first..<entries.count)
   }
 }

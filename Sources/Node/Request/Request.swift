@@ -82,64 +82,57 @@ struct EntryRange {
 struct Key {
   /// The first eight bytes, the first in the lowest byte, and zeros beyond the end.
   let word: UInt64
-  /// Where the bytes are: the start in the lower half, the count in the upper one, and `decodedMark`.
+  private let start: UInt32
+  /// The number of bytes, and `decodedFlag`.
   ///
-  /// A flag of its own would have spare bits, in which `Request.Operation` would keep its case, and
-  /// would have to be taken apart bit by bit.
-  fileprivate let place: UInt64
+  /// A `Bool` would have spare bits, in which `Request.Operation` would store its case; reading the case would
+  /// then be slow.
+  private let countAndFlag: UInt32
 
-  private static var decodedMark: UInt64 { 1 << 63 }
+  private static var decodedFlag: UInt32 { 1 << 31 }
 
   @inline(__always)
   init(word: UInt64, slice: JSONSlice, isDecoded: Bool) {
     self.word = word
-    place = Self.place(of: slice) | (isDecoded ? Self.decodedMark : 0)
+    start = UInt32(truncatingIfNeeded: slice.start)
+    countAndFlag = UInt32(truncatingIfNeeded: slice.count) | (isDecoded ? Self.decodedFlag : 0)
   }
 
-  @inline(__always)
-  fileprivate static func place(of slice: JSONSlice) -> UInt64 {
-    UInt64(UInt32(truncatingIfNeeded: slice.start))
-      | UInt64(truncatingIfNeeded: slice.count) &<< 32
-  }
+  var byteCount: Int { Int(countAndFlag & ~Self.decodedFlag) }
 
-  @inline(__always)
-  fileprivate static func slice(at place: UInt64) -> JSONSlice {
-    let start = Int(UInt32(truncatingIfNeeded: place))
-    return JSONSlice(start: start, end: start &+ Int(truncatingIfNeeded: place &>> 32))
-  }
+  var slice: JSONSlice { JSONSlice(start: Int(start), end: Int(start) &+ byteCount) }
 
-  var byteCount: Int { slice.count }
-
-  var slice: JSONSlice { Self.slice(at: place & ~Self.decodedMark) }
-
-  /// Whether the bytes are in the batch's own memory, decoded there because they held escapes;
-  /// otherwise they are in the text.
-  var isDecoded: Bool { place & Self.decodedMark != 0 }
+  /// Whether the key had escapes, so that `slice` refers to the batch's decoded keys instead of the text.
+  var isDecoded: Bool { countAndFlag & Self.decodedFlag != 0 }
 }
 
 /// A key and an offset: a member of the `offsets` of a poll or a commit, or an element of `keys`,
 /// which has no offset.
 struct KeyAndOffset {
   let key: Key
-  private let placeOfName: UInt64
+  /// The name of a key that had escapes; unused otherwise.
+  private let escapedName: PackedSlice
   let offset: Int64
 
   @inline(__always)
   init(key: Key, name: JSONSlice, offset: Int64) {
     self.key = key
-    placeOfName = Key.place(of: name)
+    escapedName = PackedSlice(name)
     self.offset = offset
   }
 
-  /// An entry whose key has no escapes: its bytes are those between the quotes.
+  /// Creates an entry whose key has no escapes: its bytes are those between the quotes.
   @inline(__always)
   init(_ key: JSONSlice, _ word: UInt64, offset: Int64) {
-    self.key = Key(word: word, slice: key, isDecoded: false)
-    // It begins one byte before the key, and has two more.
-    placeOfName = self.key.place &- 1 &+ (2 << 32)
-    self.offset = offset
+    self.init(
+      key: Key(word: word, slice: key, isDecoded: false), name: JSONSlice(start: 0, end: 0),
+      offset: offset)
   }
 
   /// The key as the request wrote it, with its quotes: the form in which it is sent back.
-  var name: JSONSlice { Key.slice(at: placeOfName) }
+  @inline(__always)
+  var name: JSONSlice {
+    key.isDecoded
+      ? escapedName.slice : JSONSlice(start: key.slice.start &- 1, end: key.slice.end &+ 1)
+  }
 }

@@ -1,17 +1,13 @@
 import FastJSON
 import Platform
 
-// An object may name a key twice; then the last one counts (RFC 8259 §4 leaves that to the
-// reader), and the answer must not name the key twice. Hardly any request does this, but every
-// request has to be looked at, so the look is a filter that costs a few instructions an entry:
+// If a request names a key twice, the last entry counts (RFC 8259 §4 leaves that to the parser), and the reply
+// must not name the key twice. Few requests do this, but all must be checked, so the check has three levels:
 //
-//     a bit in a word for each entry        no bit twice: the keys are different. Done.
-//     a bit twice                           a larger filter, with a better mix of the keys' bytes.
-//     two entries with the same bit there   compare the keys themselves.
-//
-// Many entries whose fingerprints were made to collide could make the comparisons take quadratic
-// time; after some comparisons in vain, and beyond some thousand entries, a set does it instead, with
-// the standard library's seeded hash.
+// 1. The fast paths add each key to a `KeyFilter` while they parse. Most requests end here.
+// 2. A bit set of fingerprints of the whole keys; entries whose fingerprints collide are compared.
+// 3. A `Set` with the standard library's seeded hash removes the duplicates. It also takes over after too many
+//    comparisons and for very long lists, so that keys chosen to collide cannot cause quadratic time.
 
 extension RequestBatch {
   /// Up to so many entries a filter of 64 words holds a bit for each, then one of 1,024 does.
@@ -26,7 +22,7 @@ extension RequestBatch {
   @inline(never)
   mutating func removeDuplicateKeys(from first: Int, in text: RawSpan) {
     guard entries.count - first > 1 else { return }
-    if !areDifferent(from: first, in: text) { keepLast(from: first, in: text) }
+    if !areDifferent(from: first, in: text) { keepLastEntries(from: first, in: text) }
   }
 
   /// Whether the entries have different keys; false even if finding out would cost much.
@@ -49,14 +45,14 @@ extension RequestBatch {
     for index in first..<entries.count {
       let fingerprint = fingerprint(of: entries[index].key, in: text)
       let mask = 1 &<< (fingerprint &>> 58)
-      let place = Int(truncatingIfNeeded: fingerprint &>> 48) & (wordCount - 1)
-      if filter[place] & mask != 0 {
+      let slot = Int(truncatingIfNeeded: fingerprint &>> 48) & (wordCount - 1)
+      if filter[slot] & mask != 0 {
         comparisonCount += 1
         guard comparisonCount <= Self.comparisonCountMax,
           !isRepeated(index, from: first, in: text)
         else { return false }
       }
-      filter[place] |= mask
+      filter[slot] |= mask
     }
     return true
   }
@@ -70,7 +66,7 @@ extension RequestBatch {
 
   /// Keeps the last entry of each key, by a set of keys.
   @inline(never)
-  private mutating func keepLast(from first: Int, in text: RawSpan) {
+  private mutating func keepLastEntries(from first: Int, in text: RawSpan) {
     var seen: Set<[UInt8]> = []
     var kept: [KeyAndOffset] = []
     for index in (first..<entries.count).reversed()
@@ -89,11 +85,11 @@ extension RequestBatch {
   /// A mix of the bytes of a key and its length, best in the upper bits.
   @inline(__always)
   private func fingerprint(of key: Key, in text: RawSpan) -> UInt64 {
-    let mixed = (key.word ^ UInt64(truncatingIfNeeded: key.byteCount)) &* Self.fingerprintFactor
+    let mixed = (key.word ^ UInt64(truncatingIfNeeded: key.byteCount)) &* Key.hashFactor
     return key.byteCount <= 8 ? mixed : fingerprint(of: key, in: text, from: mixed)
   }
 
-  /// The same for a key of more than eight bytes: keys often begin alike.
+  /// Mixes in the bytes of a key after its first eight, because long keys often share a prefix.
   @inline(never)
   private func fingerprint(of key: Key, in text: RawSpan, from start: UInt64) -> UInt64 {
     let bytes = bytes(of: key, in: text)
@@ -101,11 +97,8 @@ extension RequestBatch {
     var mixed = start
     for position in stride(from: 8, to: key.byteCount, by: 8) {
       let word = scanner.leadingWord(of: JSONSlice(start: position, end: key.byteCount))
-      mixed = (mixed ^ mixed &>> 32 ^ word) &* Self.fingerprintFactor
+      mixed = (mixed ^ mixed &>> 32 ^ word) &* Key.hashFactor
     }
     return mixed
   }
-
-  /// An odd number without a pattern in its bits: 2⁶⁴ divided by the golden ratio.
-  private static var fingerprintFactor: UInt64 { 0x9E37_79B9_7F4A_7C15 }
 }

@@ -18,6 +18,8 @@ struct RequestBatch: MessageBatch, ~Copyable {
   var requests = BatchColumn<Request>(capacity: initialCapacity)
   /// The entries of polls, commits and lists; an operation holds its range.
   var entries = BatchColumn<KeyAndOffset>(capacity: initialCapacity)
+  /// Detects duplicates among the keys of the request that is being parsed.
+  var keyFilter = KeyFilter()
   /// The bytes of keys that held escapes.
   var decodedKeys: [UInt8] = [] { didSet { hasMore = true } }
   /// Messages of peers that are decoded already, with the indices of their requests.

@@ -4,33 +4,35 @@ import Testing
 
 @testable import Node
 
-/// The filter never says that keys are different if two of them are the same.
+/// The filter never reports distinct keys if two of them are equal.
 @Suite struct KeyFilterTests {
-  private func filter(_ keys: [String]) -> KeyFilter {
-    var filter = KeyFilter()
+  private func mayHoldDuplicates(_ keys: [String], _ filter: inout KeyFilter) -> Bool {
+    filter.reset()
     for key in keys {
       let bytes = Array(key.utf8)
       let word = bytes.prefix(8).reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-      let slice = JSONSlice(start: 0, end: bytes.count)
-      filter.add(Key(word: word, slice: slice, isDecoded: false))
+      filter.add(Key(word: word, slice: JSONSlice(start: 0, end: bytes.count), isDecoded: false))
     }
-    return filter
+    return filter.mayHoldDuplicates
   }
 
-  @Test func filterMissesNoRepeatedKey() {
-    var random = SeededGenerator("filterMissesNoRepeatedKey")
+  @Test func aDuplicateIsFoundEvenWhenTheStampWrapsAround() {
+    var random = SeededGenerator()
+    var filter = KeyFilter()
+    for _ in 0..<65_525 { filter.reset() }
     for count in 0...20 {
-      let bytes = (0..<count).map { _ in UInt8.random(in: 0x20...0x7E, using: &random) }
-      let key = String(decoding: bytes, as: UTF8.self)
-      #expect(filter([key, "another", key]).mayHoldRepeats)
+      let key = (0..<count).map { _ in UInt8.random(in: 0x20...0x7E, using: &random) }.text
+      let isFound = mayHoldDuplicates([key, "another", key], &filter)
+      #expect(isFound)
     }
-    #expect(!filter([]).mayHoldRepeats)
-    #expect(!filter([""]).mayHoldRepeats)
   }
 
-  /// The keys of Maelstrom's polls pass without a closer look.
-  @Test(arguments: [0, 20, 37, 140, 999_937])
-  func consecutiveNumbersPassTheFilter(_ first: Int) {
-    #expect(!filter((first..<first + 10).map { "\($0)" }).mayHoldRepeats)
+  /// Each poll repeats most keys of the previous one.
+  @Test func mostPollsOfConsecutiveKeysNeedNoExactCheck() {
+    var filter = KeyFilter()
+    let count = (0..<500).count { index in
+      mayHoldDuplicates((7 * index..<7 * index + 27).map { "\($0)" }, &filter)
+    }
+    #expect(count < 50)
   }
 }

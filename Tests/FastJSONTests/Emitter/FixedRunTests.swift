@@ -1,0 +1,34 @@
+import FastJSON
+import Testing
+
+/// A fixed run writes the actual bytes of its pieces, and charges their maximum sizes.
+@Suite struct FixedRunTests {
+  @Test func piecesOfEveryLengthAndPositionAreCopiedOrRefused() {
+    let text = (0..<40).map { UInt8($0 + 0x30) }
+    GuardedMemory().withTextAtEnd(text) { bytes in
+      for start in 0...text.count {
+        for end in start...text.count {
+          let piece = FixedRun.Piece(JSONSlice(start: start, end: end), of: bytes)
+          #expect((piece != nil) == (end - start <= 16 && start + 16 <= text.count))
+          guard let piece else { continue }
+          var emitter = JSONEmitter(capacity: 0)
+          emitter.fixedRun(atMost: 8 + 16 + 1) { run in
+            run.word(0x2E2E_2121, count: 2)
+            run.copy(piece)
+            run.literal("]")
+          }
+          #expect(
+            emitter.bytes.withUnsafeBytes { Array($0) } == [0x21, 0x21] + text[start..<end] + [0x5D]
+          )
+        }
+      }
+    }
+  }
+
+  @Test func aPieceIsChargedItsMaximumSize() async {
+    await #expect(processExitsWith: .failure) {
+      var emitter = JSONEmitter()
+      emitter.fixedRun(atMost: 7) { run in run.word(0x21, count: 1) }
+    }
+  }
+}
