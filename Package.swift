@@ -17,12 +17,16 @@ let testing: [SwiftSetting] = [
   .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
 ]
 
+func lastComponent(of path: String) -> String {
+  String(path.split(separator: "/").last ?? "")
+}
+
 /// Returns a library or a program whose name is the last component of its folder.
 func module(
   _ path: String, isProgram: Bool = false, uses dependencies: [Target.Dependency] = [],
   settings: [SwiftSetting] = strict
 ) -> Target {
-  let name: String = String(path.split(separator: "/").last!)
+  let name: String = lastComponent(of: path)
   return isProgram
     ? .executableTarget(name: name, dependencies: dependencies, path: path, swiftSettings: settings)
     : .target(name: name, dependencies: dependencies, path: path, swiftSettings: settings)
@@ -32,7 +36,7 @@ func module(
 func tests(_ path: String, use dependencies: [Target.Dependency], exclude: [String] = []) -> Target
 {
   .testTarget(
-    name: String(path.split(separator: "/").last!), dependencies: dependencies, path: path,
+    name: lastComponent(of: path), dependencies: dependencies, path: path,
     exclude: exclude, swiftSettings: testing)
 }
 
@@ -42,7 +46,7 @@ let core: [Target] = [
   module("Sources/LogStore", uses: ["Platform"]),
   module(
     "Sources/Node", isProgram: true,
-    uses: ["CommandOptions", "FastJSON", "LinePipeline", "LogStore", "Platform"]),
+    uses: ["CommandOptions", "FastJSON", "LinePipeline", "LogStore", "NodeServices", "Platform"]),
 
   tests("Tests/FastJSONTests", use: ["FastJSON", "TestSupport"], exclude: ["Data"]),
   tests("Tests/LogStoreTests", use: ["LogStore", "TestSupport"]),

@@ -22,10 +22,10 @@ do throws(UsageError) {
 /// - Returns: the exit status.
 func serve(_ options: Options) -> Int32 {
   let host = ProcessHost(name: "maelstrom-kafka")
-  // A limit of the size of files is a write that fails, and told like any other.
+  // Without the signal, a write beyond `ulimit -f` fails and is reported like any other.
   if options.journal != nil { signal(SIGXFSZ, SIG_IGN) }
   let node = KafkaNode(
-    logs: Logs(), pollByteCountMax: options.pollByteCountMax, cluster: options.cluster,
+    logs: options.makeLogs(), pollByteCountMax: options.pollByteCountMax, cluster: options.cluster,
     journal: options.journal)
   let schedule = options.statisticsInterval.map { ReportSchedule(interval: $0, from: host.now) }
   let service = KafkaService(
@@ -35,7 +35,7 @@ func serve(_ options: Options) -> Int32 {
     host.report("version \(PackageVersion.text) reads requests from standard input")
   }
   guard let problem = pipeline.run().problem else { return EXIT_SUCCESS }
-  if !options.isQuiet { host.report(problem) }
+  host.report(problem)
   return EXIT_FAILURE
 }
 

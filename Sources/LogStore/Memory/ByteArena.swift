@@ -25,6 +25,16 @@ struct ByteArena: ~Copyable {
   /// Bytes allocated for the strings and the list of chunks.
   var footprint: Int { chunkFootprint + chunks.byteCount }
 
+  /// Returns an upper bound for how much `footprint` grows if strings of this total size are appended.
+  func growthByteCountMax(appending byteCount: Int) -> Int {
+    guard byteCount > Self.largestSharedByteCount || byteCount > freeByteCount else { return 0 }
+    // At most a quarter of a chunk stays unused.
+    return byteCount + byteCount / 2 + Self.chunkByteCount + 16
+      + chunks.growthByteCountMax(appending: byteCount / Self.largestSharedByteCount + 2)
+  }
+
+  private var freeByteCount: Int { open.map { Self.chunkByteCount - $0.usedByteCount } ?? 0 }
+
   /// Copies `bytes` in, and tells where they are from now on.
   mutating func append(_ bytes: RawSpan) -> UInt64 {
     let byteCount = bytes.byteCount

@@ -60,6 +60,12 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
     capacity == 0 ? 0 : Self.headerByteCount + capacity * MemoryLayout<Element>.stride
   }
 
+  /// Returns an upper bound for how much `byteCount` grows if this many elements are appended.
+  func growthByteCountMax(appending added: Int) -> Int {
+    count + added <= capacity
+      ? 0 : Self.headerByteCount + max(4, 2 * (count + added)) * MemoryLayout<Element>.stride
+  }
+
   /// The element at `index`, in place.
   ///
   /// - Precondition: `index` is in `0..<count`.

@@ -64,7 +64,13 @@ struct Pages<Element: ~Copyable>: ~Copyable {
   }
 
   /// Bytes allocated for the elements and the directory.
-  var footprint: Int {
-    directory.byteCount + directory.count * (Self.pageCount * MemoryLayout<Element>.stride + 64)
+  var footprint: Int { directory.byteCount + directory.count * Self.pageFootprint }
+
+  /// Returns an upper bound for how much `footprint` grows if this many elements are appended.
+  func growthByteCountMax(appending added: Int) -> Int {
+    let newPageCount: Int = (count + added + Self.pageCount - 1) >> Self.pageShift - directory.count
+    return newPageCount * Self.pageFootprint + directory.growthByteCountMax(appending: newPageCount)
   }
+
+  private static var pageFootprint: Int { pageCount * MemoryLayout<Element>.stride + 64 }
 }

@@ -19,14 +19,23 @@ extension ReplicatedLogs {
     of log: LogIndex, from offset: Offset, byteLimit: Int, of table: borrowing LogTable,
     _ body: (RawSpan) -> Void
   ) -> OwnRecords {
+    forEachRange(of: log, writtenBy: own.node, from: offset, byteLimit: byteLimit, of: table, body)
+  }
+
+  /// Hands out the records of any one node, as `forEachOwnRange` does for this node.
+  package func forEachRange(
+    of log: LogIndex, writtenBy node: Int, from offset: Offset, byteLimit: Int,
+    of table: borrowing LogTable, _ body: (RawSpan) -> Void
+  ) -> OwnRecords {
     guard log.index < states.count else {
-      return OwnRecords(end: max(offset, own.first), recordCount: 0, byteCount: 0)
+      return OwnRecords(end: max(offset, floor(of: node, in: log)), recordCount: 0, byteCount: 0)
     }
     var reading = OwnReading(byteLimit: byteLimit)
     if offset < states[log.index].visibleEnd {
-      table.forEachRange(of: log, from: offset, givenBy: own, reading: &reading, body)
+      let share: NodeShare = NodeShare(of: node, among: own.nodeCount)
+      table.forEachRange(of: log, from: offset, givenBy: share, reading: &reading, body)
     }
-    let place = place(log, own.node)
+    let place = place(log, node)
     if !reading.isCut {
       standings[place].waiting.forEachRange(from: offset, reading: &reading, body)
     }

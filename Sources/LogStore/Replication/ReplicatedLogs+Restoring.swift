@@ -16,7 +16,7 @@ extension ReplicatedLogs {
     let node = Int(offset.rawValue % Int64(own.nodeCount))
     let place = place(log, node)
     guard offset >= standings[place].floor else { return false }
-    waitingByteCount += standings[place].waiting.append(payload, at: offset, using: &spares)
+    changeQueue(at: place) { $0.append(payload, at: offset, using: &$1) }
     if node == own.node {
       standings[place].floor = own.next(above: offset)
     } else {
@@ -33,15 +33,21 @@ extension ReplicatedLogs {
   public mutating func restore(
     floor: Offset, commit: Offset?, of node: Int, in log: LogIndex, of table: inout LogTable
   ) -> Bool {
-    guard node >= 0, node < own.nodeCount, node != own.node,
+    node != own.node && replay(floor: floor, commit: commit, of: node, in: log, of: &table)
+  }
+
+  /// Replays the floor and the commit of any node; this node's own are those that a peer has returned.
+  ///
+  /// - Returns: whether they are consistent with the earlier entries.
+  package mutating func replay(
+    floor: Offset, commit: Offset?, of node: Int, in log: LogIndex, of table: inout LogTable
+  ) -> Bool {
+    guard node >= 0, node < own.nodeCount,
       floor.rawValue <= Offset.last.rawValue + Int64(own.nodeCount)
     else { return false }
     prepare(log)
-    let place = place(log, node)
-    guard floor >= standings[place].floor else { return false }
-    standings[place].floor = floor
-    raiseVisibleEnd(of: log, of: &table)
-    if let commit { hear(commit: commit, of: log, of: &table) }
+    guard floor >= standings[place(log, node)].floor else { return false }
+    raise(floor: floor, commit: commit, of: node, in: log, of: &table)
     return true
   }
 }

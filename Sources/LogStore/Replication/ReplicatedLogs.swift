@@ -26,6 +26,10 @@ public struct ReplicatedLogs: ~Copyable {
   var spares = SpareSegments()
   /// Bytes of the records that wait, as they will be in the log.
   public internal(set) var waitingByteCount = 0
+  /// Bytes allocated for the records that wait.
+  package private(set) var waitingFootprint: Int = 0
+  /// How many queues, one for each log and node, have waiting records.
+  package private(set) var waitingQueueCount: Int = 0
 
   struct Standing: ~Copyable {
     /// The node will never again give an offset below, and its records below have arrived here.
@@ -58,6 +62,20 @@ public struct ReplicatedLogs: ~Copyable {
 
   func place(_ log: LogIndex, _ node: Int) -> Int {
     log.index * own.nodeCount + node
+  }
+
+  /// Changes a queue of waiting records and updates the totals.
+  ///
+  /// - Parameter change: returns by how many bytes the waiting records have grown.
+  @inline(__always)
+  mutating func changeQueue(
+    at index: Int, _ change: (inout WaitingRecords, inout SpareSegments) -> Int
+  ) {
+    let before: Int = standings[index].waiting.footprint
+    waitingByteCount += change(&standings[index].waiting, &spares)
+    let after: Int = standings[index].waiting.footprint
+    waitingFootprint += after - before
+    waitingQueueCount += after.signum() - before.signum()
   }
 }
 
@@ -102,11 +120,19 @@ extension ReplicatedLogs {
 extension ReplicatedLogs {
   /// Bytes allocated for all of this, the table's own not counted.
   ///
-  /// - Complexity: O(logs × nodes), and O(n) in what waits.
-  public var allocatedByteCount: Int {
-    var byteCount = standings.footprint + states.footprint + spares.footprint
-    for index in 0..<standings.count { byteCount += standings[index].waiting.footprint }
-    return byteCount
+  /// - Complexity: O(1).
+  public var allocatedByteCount: Int { stateFootprint + spares.footprint + waitingFootprint }
+
+  /// Bytes allocated for the floors and commits of all logs.
+  package var stateFootprint: Int { standings.footprint + states.footprint }
+
+  /// Returns the highest commit of a log that this node knows, whether or not it is listed yet.
+  package func highestCommit(of log: LogIndex, of table: borrowing LogTable) -> Offset? {
+    let listed: Offset? = table.committedOffset(of: log)
+    guard log.index < states.count, let held: Offset = states[log.index].heldCommit else {
+      return listed
+    }
+    return max(held, listed ?? held)
   }
 }
 
@@ -126,7 +152,7 @@ extension ReplicatedLogs {
     let place = place(log, own.node)
     let offset = standings[place].floor
     guard offset <= .last else { return nil }
-    waitingByteCount += standings[place].waiting.append(payload, at: offset, using: &spares)
+    changeQueue(at: place) { $0.append(payload, at: offset, using: &$1) }
     standings[place].floor = Offset(offset.rawValue + Int64(own.nodeCount))
     raiseVisibleEnd(of: log, of: &table)
     return Appended(offset: offset, digits: OffsetDigits(of: offset))
@@ -180,20 +206,47 @@ extension ReplicatedLogs {
     of log: LogIndex, of table: inout LogTable
   ) -> Hearing {
     precondition(node != own.node, "a node is not told its own records")
+    return apply(segment, with: records, in: text, by: node, of: log, of: &table) ? .taken : .gap
+  }
+
+  /// Applies a segment of any node, this one included, and skips the records that are known.
+  ///
+  /// - Precondition: as for `hear(_:with:in:by:of:of:)`.
+  /// - Returns: false, with nothing applied, if records before the segment are missing.
+  package mutating func apply(
+    _ segment: HeardSegment, with records: ArraySlice<HeardRecord>, in text: RawSpan, by node: Int,
+    of log: LogIndex, of table: inout LogTable
+  ) -> Bool {
     prepare(log)
     let place = place(log, node)
     let known = standings[place].floor
-    guard segment.from <= known else { return .gap }
-    for record in records where record.offset >= known {
-      let form = text.extracting(record.start..<record.end)
-      waitingByteCount += standings[place].waiting.append(
-        form: form, at: record.offset, using: &spares)
+    guard segment.from <= known else { return false }
+    changeQueue(at: place) { queue, spares in
+      var byteCount: Int = 0
+      for record in records where record.offset >= known {
+        let form: RawSpan = text.extracting(record.start..<record.end)
+        byteCount += queue.append(form: form, at: record.offset, using: &spares)
+      }
+      return byteCount
     }
-    standings[place].floor = max(known, segment.floor)
     if let last = records.last { raiseOwnFloor(above: last.offset, in: log) }
+    raise(floor: segment.floor, commit: segment.commit, of: node, in: log, of: &table)
+    return true
+  }
+
+  /// Raises a node's floor and commit to the given ones, and with them the high watermark.
+  mutating func raise(
+    floor: Offset, commit: Offset?, of node: Int, in log: LogIndex, of table: inout LogTable
+  ) {
+    if node != own.node {
+      standings[place(log, node)].floor = max(standings[place(log, node)].floor, floor)
+    } else {
+      raiseOwnFloor(above: Offset(floor.rawValue - 1), in: log)
+      // A returned commit may not have reached all other nodes, so this node passes it on.
+      if let commit { states[log.index].ownCommit = max(commit, ownCommit(of: log) ?? commit) }
+    }
     raiseVisibleEnd(of: log, of: &table)
-    if let commit = segment.commit { hear(commit: commit, of: log, of: &table) }
-    return .taken
+    if let commit { hear(commit: commit, of: log, of: &table) }
   }
 
   mutating func hear(commit: Offset, of log: LogIndex, of table: inout LogTable) {
@@ -249,9 +302,9 @@ extension ReplicatedLogs {
         }
       }
       guard let first else { return }
-      waitingByteCount -=
-        standings[place(log, first.node)].waiting.move(
-          below: end, to: log, of: &table, using: &spares)
+      changeQueue(at: place(log, first.node)) {
+        -$0.move(below: end, to: log, of: &table, using: &$1)
+      }
     }
   }
 }

@@ -6,17 +6,14 @@ struct SpareSegments: ~Copyable {
   private var segments = OwnedArray<Segment>()
   /// How many of `segments` are there to be taken, from the front; the others are empty.
   private(set) var count = 0
+  private var blockFootprint: Int = 0
 
   /// That is 256 KiB at most.
   static var countMax: Int { 64 }
   private static var largestByteCount: Int { 4096 }
 
   /// Bytes allocated.
-  var footprint: Int {
-    var byteCount = segments.byteCount
-    for index in 0..<count { byteCount += segments[index].block.footprint }
-    return byteCount
-  }
+  var footprint: Int { segments.byteCount + blockFootprint }
 
   /// An empty segment: a spare one if there is any, else a new one.
   mutating func take(at base: Offset) -> Segment {
@@ -24,6 +21,7 @@ struct SpareSegments: ~Copyable {
     if count > 0 {
       count -= 1
       swap(&segment, &segments[count])
+      blockFootprint -= segment.block.footprint
       segment.recordByteCount = 0
       segment.count = 0
       segment.base = base
@@ -40,6 +38,7 @@ struct SpareSegments: ~Copyable {
     guard used.block.byteCount > 0, used.block.byteCount <= Self.largestByteCount,
       count < Self.countMax
     else { return }
+    blockFootprint += used.block.footprint
     if count == segments.count {
       segments.append(used)
     } else {

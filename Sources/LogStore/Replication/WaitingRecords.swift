@@ -16,6 +16,8 @@ struct WaitingRecords: ~Copyable {
   private var head: UInt32 = 0
   /// The index of the first record in it.
   private var first: UInt32 = 0
+  /// Bytes allocated for the blocks of all segments.
+  private var blockFootprint: Int = 0
 
   init() {}
 
@@ -30,12 +32,8 @@ struct WaitingRecords: ~Copyable {
     return segments[last].offset(of: segments[last].recordCount - 1)
   }
 
-  /// Bytes allocated.
-  var footprint: Int {
-    var byteCount = segments.byteCount
-    for index in 0..<segments.count { byteCount += segments[index].block.footprint }
-    return byteCount
-  }
+  /// Bytes allocated; 0 exactly if no record waits.
+  var footprint: Int { segments.byteCount + blockFootprint }
 
   /// Adds a record after all others.
   ///
@@ -66,6 +64,10 @@ struct WaitingRecords: ~Copyable {
     for byteCount: Int, at offset: Offset, using spares: inout SpareSegments
   ) {
     let last = segments.count - 1
+    // Only the last segment grows, and at most one is added.
+    let changed: Int = max(last, 0)
+    blockFootprint -= footprintOfBlocks(from: changed)
+    defer { blockFootprint += footprintOfBlocks(from: changed) }
     let isShared = byteCount <= Segment.largestSharedByteCount
     if last >= 0, isShared, segments[last].makeRoom(for: byteCount, at: offset) { return }
     let isFull = last >= 0 && segments[last].block.byteCount == Segment.largestByteCount
@@ -80,6 +82,12 @@ struct WaitingRecords: ~Copyable {
     guard isShared else { return }
     let hasRoom = segments[last + 1].makeRoom(for: byteCount, at: offset)
     precondition(hasRoom, "an empty segment takes any record that may share one")
+  }
+
+  private func footprintOfBlocks(from start: Int) -> Int {
+    var byteCount: Int = 0
+    for index in start..<segments.count { byteCount += segments[index].block.footprint }
+    return byteCount
   }
 
   /// Moves all records below `limit` to the end of a log.
@@ -99,6 +107,7 @@ struct WaitingRecords: ~Copyable {
       if isWhole, Int(segments[index].recordByteCount) >= Segment.largestByteCount / 2 {
         var whole = Segment(base: 0)
         swap(&whole, &segments[index])
+        blockFootprint -= whole.block.footprint
         movedByteCount += Int(whole.recordByteCount)
         table.adopt(whole, into: log)
         first = UInt32(recordCount)
@@ -125,6 +134,7 @@ struct WaitingRecords: ~Copyable {
 
   /// Gives up the first segment, whose records have all left.
   private mutating func dropHead(to spares: inout SpareSegments) {
+    blockFootprint -= segments[Int(head)].block.footprint
     spares.give(&segments[Int(head)])
     head += 1
     first = 0

@@ -84,6 +84,13 @@ struct KeyIndex: ~Copyable {
 
   /// Bytes allocated.
   var footprint: Int { entries.block.footprint + outgrown.block.footprint }
+
+  /// Returns the most bytes that an index with this many logs has allocated: its array and the outgrown one.
+  static func peakFootprint(forLogCount count: Int) -> Int {
+    let leastSlotCount: Int = max((4 * count + 2) / 3, 64)
+    let slotCount: Int = 1 << (Int.bitWidth - (leastSlotCount - 1).leadingZeroBitCount)
+    return 12 * slotCount + 32
+  }
 }
 
 extension KeyIndex {

@@ -19,6 +19,10 @@ public struct LogTable: ~Copyable {
   @usableFromInline var recordByteCount = 0
   /// Bytes allocated for segments.
   @usableFromInline var segmentFootprint = 0
+  /// Bytes allocated for everything else, with the index at the peak that it reaches while it grows.
+  @usableFromInline package internal(set) var keyFootprint: Int = 0
+  /// The limit that the methods named `…WithinLimit` observe, in bytes.
+  @usableFromInline package var byteCountMax: Int = .max
   private let anchor = Anchor()
 
   /// Makes a table without logs.
@@ -26,6 +30,7 @@ public struct LogTable: ~Copyable {
   /// - Parameter seed: for the hash of keys. Keep it secret, or others can choose keys that collide.
   public init(seed: UInt64 = .random(in: .min ... .max)) {
     hash = KeyHash(seed: seed)
+    updateKeyFootprint()
   }
 }
 
@@ -135,6 +140,7 @@ extension LogTable {
     let logIndex = LogIndex(logs.count)
     logs.append(log)
     index.insert(hash, logIndex)
+    updateKeyFootprint()
     return logIndex
   }
 

@@ -12,21 +12,29 @@ extension Options {
       [
         "most bytes of records in one reply to a poll, all keys",
         "together; only its first record may be longer",
-        "(default 16777216)",
+        "(default 16777216; less if memory is scarce)",
       ],
       .integer(1...Int.max, of: "bytes"), \.pollByteCountMax),
     .value(
       "--max-line-bytes", "N", .options,
       [
         "longest line that is read, in bytes; a longer one is dropped",
-        "(default 67108864)",
+        "(default 67108864; less if memory is scarce)",
       ],
       .integer(64...lineByteCountLimit, of: "bytes"), \.lineByteCountMax),
+    .value(
+      "--max-log-bytes", "N", .options,
+      [
+        "most memory for records, keys, commits and indexes; beyond",
+        "it sends are refused (default: derived from the memory",
+        "that the process may use; --stats shows it)",
+      ],
+      .integer(1...Int.max, of: "bytes"), \.logByteCountMax),
     .value(
       "--replication-interval", "MS", .options,
       [
         "with several nodes: milliseconds between two messages to",
-        "another node while there is news for it (default 45)",
+        "another node while there are updates for it (default 45)",
       ],
       .integer(1...60_000, of: "milliseconds"), \.replicationInterval),
     .value(
@@ -74,7 +82,7 @@ extension Options {
         "(default 2; 1 where there is only one processor)",
       ],
       .integer(1...2), \.threadCountMax),
-    .flag("--quiet", .options, ["print nothing on stderr"], \.isQuiet),
+    .flag("--quiet", .options, ["print only errors on stderr"], \.isQuiet),
   ]
 
   /// The longest line that may be asked for: 1 GiB.
@@ -116,8 +124,8 @@ extension Options {
       SIGTERM and SIGINT end the input; a SIGINT that was ignored at the start stays so.
 
       Exit status: 0 at the end of input or when nobody reads the replies any more, 1 if
-      reading or writing fails or, after a signal, the reader takes nothing for 0.7 seconds,
-      64 a command line that makes no sense.
+      reading, writing or storing fails or, after a signal, the reader takes nothing for 0.7
+      seconds, 64 for an invalid command line.
       """)
 }
 

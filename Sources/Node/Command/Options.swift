@@ -4,10 +4,12 @@ import LinePipeline
 /// What the command line asks for, with the default of each option.
 struct Options: Equatable, Sendable {
   /// How many bytes of records a reply to a poll may hold, if its first record is not longer.
-  var pollByteCountMax = 16 << 20
+  var pollByteCountMax: Int = MemoryBudget.ofProcess.pollByteCountMax
   /// How long a line may be, in bytes, without its line feed.
-  var lineByteCountMax = 64 << 20
-  /// Milliseconds between two messages to another node while there is news for it.
+  var lineByteCountMax: Int = MemoryBudget.ofProcess.lineByteCountMax
+  /// How much memory the logs may use, in bytes; nil: what the `MemoryBudget` leaves for them.
+  var logByteCountMax: Int?
+  /// Milliseconds between two messages to another node while there are updates for it.
   var replicationInterval = 45
   /// How many bytes of records may wait for other nodes before sends are refused.
   var waitingByteCountMax = 1 << 30
@@ -23,12 +25,22 @@ struct Options: Equatable, Sendable {
   var replyDeadline: Double?
   /// How many threads may serve when much input waits: 1 or 2.
   var threadCountMax = 2
-  /// Whether to keep silent on stderr.
+  /// Whether to print only errors on stderr.
   var isQuiet = false
 
   /// How many bytes are read at once if each block is synced: a sync takes as long for one request as
   /// for thousands, and a user's pipes may hold so much (pipe(7)).
   private static let syncedByteCount = 1 << 20
+
+  /// Returns empty logs with the memory limit that these options imply.
+  func makeLogs() -> Logs {
+    let logs: Logs = Logs()
+    logs.lockedTable.byteCountMax =
+      logByteCountMax
+      ?? MemoryBudget.ofProcess.logByteCountMax(
+        lineByteCountMax: lineByteCountMax, pollByteCountMax: pollByteCountMax)
+    return logs
+  }
 
   var pipeline: PipelineOptions {
     var pipeline = PipelineOptions()
@@ -48,7 +60,10 @@ struct Options: Equatable, Sendable {
   /// The part that matters if `init` names other nodes.
   var cluster: ClusterOptions {
     var cluster = ClusterOptions()
-    cluster.lineByteCountMax = lineByteCountMax
+    cluster.replication.lineByteCountMax = lineByteCountMax
+    // Held messages are buffers too, so they shrink with the line limit under a memory limit.
+    cluster.replication.heldByteCountMax = min(
+      cluster.replication.heldByteCountMax, max(lineByteCountMax / 4, 256 << 10))
     cluster.replication.interval = Int64(replicationInterval) * 1_000_000
     cluster.replication.waitingByteCountMax = waitingByteCountMax
     return cluster

@@ -13,30 +13,29 @@ struct DataDirectoryReport {
   /// - Throws: if the directory, or one in it, cannot be read.
   init(of directory: String) throws(JournalError) {
     let names = try Journal.directoryNames(in: directory)
-    var sections: [String] = []
+    var lines: [String] = []
     var isSound = true
     for name in names {
       var visitor = MembersVisitor()
       let journal = try Journal.inspect(in: directory, named: name, handingTo: &visitor)
-      var section = Self.section(of: journal, visitor.members)
+      if !lines.isEmpty { lines.append("") }
+      lines += Self.lines(about: journal, visitor.members)
       if journal.refusal != nil { isSound = false }
       if let remark = NodeDirectory.wrongName(name, ownedBy: journal.owner) {
-        section += "\n  " + remark
+        lines.append("  " + remark)
         isSound = false
       }
-      sections.append(section)
     }
     let remark = names.isEmpty ? NodeDirectory.mistakenForDataDirectory(directory) : nil
-    text =
-      names.isEmpty
-      ? remark ?? "there is no journal in \(directory)" : sections.joined(separator: "\n\n")
+    if names.isEmpty { lines = [remark ?? "there is no journal in \(directory)"] }
+    text = lines.map { PrintableText.of($0) }.joined(separator: "\n")
     self.isSound = isSound && remark == nil
   }
 
-  private static func section(of journal: JournalInspection, _ members: NodeMembers?) -> String {
+  private static func lines(about journal: JournalInspection, _ members: NodeMembers?) -> [String] {
     var lines: [String] = []
     let owner = journal.owner.map { "journal of \(String(decoding: $0, as: UTF8.self))" }
-    lines.append("\(journal.path): \(owner ?? "journal of nobody that could be made out")")
+    lines.append("\(journal.path): \(owner ?? "journal of an unknown node")")
     if let members, members.names.count > 1 { lines.append("  one of the nodes \(members)") }
     if let missing = journal.missingFileNumber {
       lines.append("  file \(missing) is missing")
@@ -51,7 +50,7 @@ struct DataDirectoryReport {
       lines.append(row("all", journal.byteCount, journal.frameCount, journal.counts))
     }
     lines.append("  " + verdict(on: journal))
-    return lines.joined(separator: "\n")
+    return lines
   }
 
   private static func row(

@@ -3,28 +3,28 @@ import LogStore
 import LinePipeline
 import Platform
 
-// A node with a journal opens it before it answers `init`. It notes each change of the logs in the outbox's
+// A node with a journal opens it before it answers `init`. It records each change of the logs in the outbox's
 // pending writes, which the pipeline persists before the replies.
 //
 // A record is in the logs before it is in the journal, so a poll may find it early. But replies leave in
-// order, so the poll's reply also waits until the record is kept. If the journal fails, the node ends.
+// order, so the poll's reply also waits until the record is persisted. If the journal fails, the node ends.
 
 extension KafkaNode {
   /// Opens the journal and replays it into the logs; a new journal gets the names of the nodes.
   ///
   /// - Parameters:
   ///   - name: the node's own.
-  ///   - names: all nodes, this one too, in the order of `init`.
+  ///   - members: all nodes, this one too, in the order of `init`.
   ///   - notes: receives a summary of the recovery.
   mutating func openJournal(
-    _ options: JournalOptions, of name: [UInt8], among names: [[UInt8]], notes: inout [String]
+    _ options: JournalOptions, of name: [UInt8], among members: NodeMembers, notes: inout [String]
   ) throws(ServiceFailure) {
     if let remark = NodeDirectory.mistakenForDataDirectory(options.directory) {
       throw ServiceFailure(remark)
     }
     let renamed = NodeDirectory.renamedJournal(of: name, in: options.directory)
     let owner = String(decoding: name, as: UTF8.self)
-    var recovery = NodeRecovery(members: NodeMembers(names))
+    var recovery = NodeRecovery(members: members)
     swap(&recovery.replica, &replica)
     let result = logs.write { table in
       swap(&table, &recovery.table)
@@ -42,21 +42,20 @@ extension KafkaNode {
     if let problem = recovery.problem { throw refusal(problem) }
     let journal: Journal
     do throws(JournalError) { journal = try result.get() } catch { throw refusal(error) }
-    let run = System.machineRunName
-    guard recovery.unsyncedRun.isEmpty || recovery.unsyncedRun == run else {
+    let bootID: [UInt8] = System.bootID
+    guard recovery.unsyncedBoot.isEmpty || recovery.unsyncedBoot == bootID else {
       throw refusal(
-        "\(owner) was not ended before its machine was switched off or lost its power, and did not "
-          + "sync each batch: so it may have forgotten what the other nodes know of it. Start all "
-          + "nodes with empty directories")
+        "the machine was restarted while \(owner) had unsynced entries, so \(owner) may have lost data "
+          + "that the other nodes rely on; empty its directory, and they will return its records")
     }
     var opening = recovery.opening
     if replica != nil {
-      let unsynced = options.syncPolicy == .always ? [] : run
-      if unsynced != recovery.unsyncedRun { opening.add(.unsyncedRun, unsynced.bytes) }
-      replica?.beginLife(notingIn: &opening)
+      let unsynced: [UInt8] = options.syncPolicy == .always ? [] : bootID
+      if unsynced != recovery.unsyncedBoot { opening.add(.unsyncedBoot, unsynced.bytes) }
+      replica?.finishReplay(addingTo: &opening)
     }
     do throws(JournalError) {
-      // Durable whatever the policy: the run has to be noted before anything can be lost to its end.
+      // This is synced under any policy, so the boot ID is durable before a shutdown can lose anything.
       try journal.makeDurable(through: journal.write(&opening))
     } catch {
       throw refusal(error)
@@ -83,7 +82,7 @@ extension KafkaNode {
   }
 
   private mutating func exchangeEntries(with batch: inout JournalBatch) {
-    if isAlone { swap(&entries, &batch) } else { replica?.exchangeEntries(with: &batch) }
+    if isAlone { swap(&entries, &batch) } else { replica?.journal.exchangeEntries(with: &batch) }
   }
 
   // MARK: The end
@@ -93,7 +92,7 @@ extension KafkaNode {
     guard let journal else { return nil }
     self.journal = nil
     do throws(JournalError) {
-      if replica != nil, journal.options.syncPolicy != .always { try noteEnd(in: journal) }
+      if replica != nil, journal.options.syncPolicy != .always { try recordCleanEnd(in: journal) }
       try journal.close()
       return nil
     } catch {
@@ -101,12 +100,12 @@ extension KafkaNode {
     }
   }
 
-  /// Notes that a shutdown of the machine can no longer lose anything.
+  /// Records that a shutdown of the machine can no longer lose anything.
   ///
   /// If this entry survives, so do all earlier ones. On a full disk it is left out.
-  private func noteEnd(in journal: Journal) throws(JournalError) {
+  private func recordCleanEnd(in journal: Journal) throws(JournalError) {
     var end = JournalBatch()
-    end.add(.unsyncedRun, [UInt8]().bytes)
+    end.add(.unsyncedBoot, [UInt8]().bytes)
     do throws(JournalError) {
       _ = try journal.write(&end)
     } catch .noRoom {

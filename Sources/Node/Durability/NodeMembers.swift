@@ -1,3 +1,4 @@
+import FastJSON
 import LogStore
 
 /// The nodes of a cluster, in the order of `init`; that order assigns the offsets, so a journal is useless in
@@ -8,6 +9,19 @@ struct NodeMembers: Equatable {
   let names: [[UInt8]]
 
   init(_ names: [[UInt8]]) {
+    self.names = names
+  }
+
+  /// Reads the distinct names of `node_ids`, which must be a valid array of strings.
+  init(_ nodeIDs: JSONSlice, in text: RawSpan) {
+    var names: [[UInt8]] = []
+    var seen: Set<[UInt8]> = []
+    var scanner: JSONScanner = JSONScanner(text, from: nodeIDs.start)
+    try? scanner.beginArray()
+    while (try? scanner.nextElement()) == true, let string: JSONString = try? scanner.string() {
+      let name: [UInt8] = text.unescaped(string.slice)
+      if seen.insert(name).inserted { names.append(name) }
+    }
     self.names = names
   }
 
@@ -37,5 +51,15 @@ extension NodeMembers: CustomStringConvertible {
   /// The names, with commas between them.
   var description: String {
     names.map { String(decoding: $0, as: UTF8.self) }.joined(separator: ", ")
+  }
+}
+
+extension RawSpan {
+  /// Returns the bytes of a valid JSON string without escapes, given the slice between its quotes.
+  func unescaped(_ contents: JSONSlice) -> [UInt8] {
+    var bytes: [UInt8] = []
+    var scanner: JSONScanner = JSONScanner(self, from: contents.start - 1)
+    if let string: JSONString = try? scanner.string() { scanner.decode(string, into: &bytes) }
+    return bytes
   }
 }

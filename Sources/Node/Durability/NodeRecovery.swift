@@ -4,16 +4,16 @@ import Platform
 /// Rebuilds the logs of a node from the entries of its journal.
 struct NodeRecovery: JournalVisitor, ~Copyable {
   /// The logs; swapped in before the journal is read, and out after it.
-  var table = LogTable(seed: 0)
+  var table: LogTable = LogTable(seed: 0)
   /// The state of replication; nil if the node is alone.
   var replica: Replica?
   /// The nodes that `init` names.
   private let members: NodeMembers
   /// Whether the first entry, which lists the members, has been read.
-  private(set) var hasMembers = false
-  /// The last entry of the kind `unsyncedRun`.
-  private(set) var unsyncedRun: [UInt8] = []
-  /// Why the journal is not this node's, in words; nil if it is.
+  private(set) var hasMembers: Bool = false
+  /// The last entry of the kind `unsyncedBoot`.
+  private(set) var unsyncedBoot: [UInt8] = []
+  /// Why an intact journal cannot be used; nil if it can.
   private(set) var problem: String?
 
   init(members: NodeMembers) {
@@ -21,25 +21,31 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
   }
 
   mutating func takeRecord(_ payload: RawSpan, of key: RawSpan, at offset: Offset) -> Bool {
-    guard hasMembers else { return refuseWithoutMembers() }
-    return replica?.logs.restore(payload, at: offset, of: table.logIndex(creating: key), of: &table)
+    // A large record must be checked before it is allocated; it never fits into memory that is in use.
+    guard requireMembers(), payload.byteCount < 1 << 20 || requireRoom(for: payload.byteCount)
+    else {
+      return false
+    }
+    let isConsistent: Bool =
+      replica?.logs.restore(payload, at: offset, of: table.logIndex(creating: key), of: &table)
       ?? table.takeRecord(payload, of: key, at: offset)
+    return isConsistent && requireRoom()
   }
 
   mutating func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool {
-    guard hasMembers else { return refuseWithoutMembers() }
-    guard replica != nil else { return table.takeCommit(offset, of: key) }
-    _ = replica?.logs.commit(offset, of: table.logIndex(creating: key), of: &table)
-    return true
+    guard requireMembers() else { return false }
+    let log: LogIndex = table.logIndex(creating: key)
+    if replica?.logs.commit(offset, of: log, of: &table) == nil { table.commit(offset, of: log) }
+    return requireRoom()
   }
 
   mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool {
     guard kind == .members else {
-      guard hasMembers else { return refuseWithoutMembers() }
-      guard kind == .unsyncedRun else {
-        return replica?.restore(kind, bytes, of: &table) ?? false
+      guard requireMembers() else { return false }
+      guard kind == .unsyncedBoot else {
+        return replica?.replay(kind, bytes, of: &table) == true && requireRoom()
       }
-      unsyncedRun = bytes.copy
+      unsyncedBoot = bytes.copy
       return true
     }
     guard !hasMembers, let found = NodeMembers(bytes.copy) else { return false }
@@ -53,13 +59,22 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
 
   /// The first entry of a new journal; empty if the journal has one.
   var opening: JournalBatch {
-    var batch = JournalBatch()
+    var batch: JournalBatch = JournalBatch()
     if !hasMembers { batch.add(.members, members.bytes.bytes) }
     return batch
   }
 
-  private mutating func refuseWithoutMembers() -> Bool {
+  private mutating func requireMembers() -> Bool {
+    if hasMembers { return true }
     problem = "it was not written by this program: it does not begin with the names of nodes"
+    return false
+  }
+
+  /// Returns whether the logs are within their limit, with this many bytes more.
+  private mutating func requireRoom(for byteCount: Int = 0) -> Bool {
+    let used: Int = replica?.byteCount(with: table) ?? table.chargedByteCount
+    if used + byteCount <= table.byteCountMax { return true }
+    problem = "its logs need more memory than the \(table.byteCountMax) bytes of --max-log-bytes"
     return false
   }
 }
@@ -68,10 +83,10 @@ extension JournalEntryKind {
   /// The `NodeMembers`; the first entry of a journal.
   static var members: JournalEntryKind { JournalEntryKind(16) }
 
-  /// The name of the machine's run (from boot to shutdown) in which the node does not sync each batch.
+  /// The boot ID of the machine while the node does not sync each batch.
   ///
-  /// A node in a cluster must not forget what it has told its peers. A kill loses nothing that was written, but
-  /// the end of the machine's run may lose unsynced data. So a node that finds the name of another run refuses
-  /// to start. The last such entry counts; an empty one says that everything is durable.
-  static var unsyncedRun: JournalEntryKind { JournalEntryKind(21) }
+  /// A node in a cluster must not forget what it has sent to its peers. A kill loses nothing that was written,
+  /// but a shutdown or a power cut may lose unsynced data. So a node that finds another boot ID refuses to
+  /// start. The last such entry counts; an empty one means that everything is durable.
+  static var unsyncedBoot: JournalEntryKind { JournalEntryKind(21) }
 }

@@ -29,6 +29,14 @@ extension KafkaNode {
         }
       case .commitOffsets(let range):
         let entries: Span<KeyAndOffset> = context.entries(range)
+        let isReplicated: Bool = if case .replicated = storage { true } else { false }
+        if isReplicated || !table.hasAmpleRoom(forKeysIn: text.byteCount),
+          let refusal: Refusal = Self.refusal(ofCommit: entries, context, in: table, replica)
+        {
+          counts.errors &+= 1
+          outbox.lines.emitError(refusal, to: request, of: text, from: opening)
+          break
+        }
         for index in entries.indices {
           let entry: KeyAndOffset = entries[index]
           commit(Offset(entry.offset), of: entry.key, in: &table, context, storage)
@@ -49,13 +57,14 @@ extension KafkaNode {
     _ payload: RawSpan, to key: Key, in table: inout LogTable, _ context: RequestContext,
     _ storage: Storage
   ) throws(Refusal) -> Appended {
-    if case .replicated = storage {
-      if let refusal = refusal(of: payload, to: key) { throw refusal }
-      let log: LogIndex = table.logIndex(creating: key, context)
-      guard let appended = replica?.send(payload, to: log, of: &table) else { throw .noOffsetLeft }
+    if case .replicated = storage,
+      let appended: Appended = try replica?.send(payload, to: context.bytes(of: key), in: &table)
+    {
       return appended
     }
-    let appended: Appended = table.append(payload, to: table.logIndex(creating: key, context))
+    guard let log: LogIndex = table.logIndexWithinLimit(creating: key, context),
+      let appended: Appended = table.appendWithinLimit(payload, to: log)
+    else { throw .memoryLimit }
     if case .journaled = storage {
       if key.byteCount <= 8 {
         entries.addRecord(payload, toWord: key.word, byteCount: key.byteCount, at: appended.offset)
@@ -66,22 +75,55 @@ extension KafkaNode {
     return appended
   }
 
+  /// Returns why a commit must be refused, before any of its keys is changed; nil if it is accepted.
+  ///
+  /// Only a key without a log can be a reason, because only such a key needs memory.
+  @inline(never)
+  private static func refusal(
+    ofCommit entries: Span<KeyAndOffset>, _ context: RequestContext, in table: borrowing LogTable,
+    _ replica: borrowing Replica?
+  ) -> Refusal? {
+    var (newCount, longKeyByteCount): (Int, Int) = (0, 0)
+    for index in entries.indices {
+      let key: RawSpan = context.bytes(of: entries[index].key)
+      guard table.logIndex(of: key) == nil else { continue }
+      switch replica {
+      case .some(let replica) where !replica.canReplicate(payloadByteCount: 0, key: key):
+        return .keyTooLongToReplicate
+      default: break
+      }
+      newCount += 1
+      if key.byteCount > 8 { longKeyByteCount += key.byteCount }
+    }
+    guard newCount > 0 else { return nil }
+    switch replica {
+    case .some(let replica)
+    where !replica.hasRoomForClients(longKeyByteCount, newLogCount: newCount, in: table):
+      return .memoryLimit
+    default:
+      return table.hasRoom(forLogCount: newCount, longKeyByteCount: longKeyByteCount)
+        ? nil : .memoryLimit
+    }
+  }
+
   /// Raises the committed offset of a key.
+  ///
+  /// A commit that changes nothing is not journaled. Its reply still follows the earlier commit's into the
+  /// output, and so leaves only when that commit is durable.
   @inline(__always)
   private mutating func commit(
     _ offset: Offset, of key: Key, in table: inout LogTable, _ context: RequestContext,
     _ storage: Storage
   ) {
-    let log: LogIndex = table.logIndex(creating: key, context)
-    switch storage {
-    case .inMemory:
-      table.commit(offset, of: log)
-    case .journaled:
-      table.commit(offset, of: log)
-      entries.addCommit(offset, of: context.bytes(of: key))
-    case .replicated:
-      replica?.commit(offset, of: log, of: &table)
+    if case .replicated = storage {
+      replica?.commit(offset, of: context.bytes(of: key), in: &table)
+      return
     }
+    let log: LogIndex = table.logIndex(creating: key, context)
+    if case .journaled = storage, table.isRaised(byCommitting: offset, of: log) {
+      entries.addCommit(offset, of: context.bytes(of: key))
+    }
+    table.commit(offset, of: log)
   }
 }
 
@@ -103,5 +145,15 @@ extension LogTable {
     key.byteCount <= 8
       ? logIndex(creatingWord: key.word, byteCount: key.byteCount)
       : logIndex(creating: context.bytes(of: key))
+  }
+
+  /// Returns the log of a key, and creates it if there is none; nil if the memory limit forbids that.
+  @inline(__always)
+  fileprivate mutating func logIndexWithinLimit(
+    creating key: Key, _ context: RequestContext
+  ) -> LogIndex? {
+    key.byteCount <= 8
+      ? logIndexWithinLimit(creatingWord: key.word, byteCount: key.byteCount)
+      : logIndexWithinLimit(creatingLong: context.bytes(of: key))
   }
 }

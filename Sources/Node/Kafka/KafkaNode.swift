@@ -119,7 +119,13 @@ struct KafkaNode: ~Copyable {
     return withJournal(in: &outbox) { node, outbox in
       var end: Int = batch.count
       if storage == .replicated {
-        if node.servePeer(batch, index, of: text, into: &outbox) { return index + 1 }
+        if node.receiveFromPeer(batch, index, of: text, into: &outbox) { return index + 1 }
+        if node.isConflicted {
+          node.counts.errors &+= 1
+          outbox.lines.emitError(
+            .conflicted, to: batch.requests[index], of: text, from: node.opening)
+          return index + 1
+        }
         end = (index + 1..<end).first { batch.requests[$0].mayBeFromPeer } ?? end
       }
       let next: Int = batch.withContext(text) { context in
@@ -159,23 +165,34 @@ struct KafkaNode: ~Copyable {
   private mutating func initializeOrRefuse(
     _ request: Request, _ text: RawSpan, into outbox: inout Outbox
   ) {
-    if case .initialize(let nodeID, let nodeIDs) = request.operation {
-      counts.inits &+= 1
-      let (own, names) = Self.members(of: nodeID.slice, among: nodeIDs.slice, text)
-      replica = makeReplica(of: own, among: names)
-      if let journalOptions {
-        do throws(ServiceFailure) {
-          try openJournal(journalOptions, of: own, among: names, notes: &outbox.notes)
-        } catch {
-          replica = nil
-          outbox.failure = error
-          return
-        }
+    var refusal: Refusal = .notInitialized
+    switch request.operation {
+    case .initialize(let nodeID, let nodeIDs):
+      let name: [UInt8] = text.unescaped(nodeID.slice)
+      let members: NodeMembers = NodeMembers(nodeIDs.slice, in: text)
+      do throws(Refusal) {
+        replica = try makeReplica(named: name, among: members)
+      } catch {
+        refusal = error
+        break
       }
+      counts.inits &+= 1
+      do throws(ServiceFailure) {
+        if let journalOptions {
+          try openJournal(journalOptions, of: name, among: members, notes: &outbox.notes)
+        }
+      } catch {
+        replica = nil
+        outbox.failure = error
+        return
+      }
+      moveReplicaOutput(into: &outbox)
       storage = replica != nil ? .replicated : journal != nil ? .journaled : .inMemory
       opening = ReplyOpening(nodeID: text.extracting(nodeID.slice))
       outbox.lines.emitInitOk(to: request, of: text, from: opening)
       return
+    case .refuse(let reason): refusal = reason
+    default: break
     }
     // The node has no name yet, so it answers under the request's `dest`.
     guard request.destination.count > 0 else {
@@ -184,8 +201,6 @@ struct KafkaNode: ~Copyable {
     }
     counts.errors &+= 1
     let named = ReplyOpening(nodeID: text.extracting(request.destination))
-    let refusal: Refusal =
-      if case .refuse(let reason) = request.operation { reason } else { .notInitialized }
     outbox.lines.emitError(refusal, to: request, of: text, from: named)
   }
 }

@@ -10,7 +10,7 @@ struct KafkaService: Service, ~Copyable {
   var node: KafkaNode
   private var statistics = StatisticsReport()
   private var schedule: ReportSchedule?
-  private var news: UnreadNews
+  private var backlog: OutputBacklog
 
   /// - Parameters:
   ///   - schedule: when statistics are printed; nil: never.
@@ -21,7 +21,7 @@ struct KafkaService: Service, ~Copyable {
   ) {
     self.node = node
     self.schedule = schedule
-    news = UnreadNews(unreadByteCount: unreadByteCount)
+    backlog = OutputBacklog(unreadByteCount: unreadByteCount)
   }
 
   /// If there are no other nodes the schedule is the only timer, and it is set again only when it
@@ -30,7 +30,7 @@ struct KafkaService: Service, ~Copyable {
 
   var nextDeadline: Instant? {
     guard !node.isAlone, var due = node.nextDeadline else { return schedule?.due }
-    if let look = news.nextLook { due = max(due, look) }
+    if let check = backlog.nextCheck { due = max(due, check) }
     return schedule.map { min($0.due, due) } ?? due
   }
 
@@ -59,18 +59,22 @@ struct KafkaService: Service, ~Copyable {
   }
 
   mutating func fireTimers(at now: Instant, into outbox: inout Outbox) {
-    if !news.isWaiting(at: now, written: statistics.outputByteCount) {
+    if !backlog.isWaiting(at: now, written: statistics.outputByteCount) {
       let before = outbox.byteCount
       node.tick(at: now, into: &outbox)
       if outbox.byteCount > before {
         statistics.outputByteCount += outbox.byteCount - before
-        news.add(endingAt: statistics.outputByteCount)
+        backlog.add(endingAt: statistics.outputByteCount)
       }
     }
     guard let due = schedule?.due, due <= now else { return }
     schedule?.advance(past: now)
-    outbox.notes.append(statistics.line(node.counts, node.logs.statistics) + node.replicaReport)
+    let line: String = statistics.line(
+      node.counts, node.logs.statistics, logByteCountMax: node.logs.lockedTable.byteCountMax)
+    outbox.notes.append(line + node.replicaReport)
   }
 
-  mutating func end() -> ServiceFailure? { node.closeJournal() }
+  mutating func end() -> ServiceFailure? {
+    node.closeJournal() ?? (node.isConflicted ? ServiceFailure(Replica.conflictDescription) : nil)
+  }
 }

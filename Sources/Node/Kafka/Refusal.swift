@@ -15,11 +15,23 @@ enum Refusal: Error {
   case unknownType(JSONSlice)
   /// A request came before `init`.
   case notInitialized
-  /// A record cannot be taken before others have reached the other nodes.
+  /// The `node_id` of `init` is not among its `node_ids`.
+  case notAMember
+  /// `init` names several nodes, and the line limit is below what their messages need.
+  case lineLimitTooLow(minimum: Int)
+  /// A record or a new key does not fit within `--max-log-bytes`.
+  case memoryLimit
+  /// Too many records wait above the high watermark.
   case tooManyWait
-  /// A record could not be passed on to other nodes within the limits of a message.
+  /// A record would not fit into a message to another node.
   case tooLargeToReplicate
+  /// The key of a commit would not fit into a message to another node.
+  case keyTooLongToReplicate
   case noOffsetLeft
+  /// The node is getting its own records back from its peers.
+  case recovering
+  /// The node has contradicted an earlier incarnation.
+  case conflicted
 
   /// The fields that can be missing or of the wrong kind, by their names on the wire.
   enum Field: String {
@@ -32,9 +44,12 @@ enum Refusal: Error {
 
   var code: Int64 {
     switch self {
-    case .invalidJSON, .missing, .wrongType, .tooLargeToReplicate: 12  // malformed-request
+    case .invalidJSON, .missing, .wrongType, .notAMember, .lineLimitTooLow, .tooLargeToReplicate,
+      .keyTooLongToReplicate:
+      12  // malformed-request
     case .unknownType: 10  // not-supported
-    case .notInitialized, .tooManyWait, .noOffsetLeft: 11  // temporarily-unavailable
+    case .notInitialized, .memoryLimit, .tooManyWait, .noOffsetLeft, .recovering, .conflicted:
+      11  // temporarily-unavailable
     }
   }
 }
@@ -75,6 +90,19 @@ extension Refusal {
       emitter.literal("\"")
     case .notInitialized:
       emitter.quoted("the node has not been initialized; send \"init\" first")
+    case .notAMember:
+      emitter.quoted("\"node_id\" must be one of \"node_ids\"")
+    case .lineLimitTooLow(let minimum):
+      emitter.quoted("these nodes need a --max-line-bytes of at least \(minimum)")
+    case .memoryLimit:
+      emitter.quoted("the logs have reached their memory limit, --max-log-bytes")
+    case .keyTooLongToReplicate:
+      emitter.quoted("a key is too long to be passed on to other nodes")
+    case .recovering:
+      emitter.quoted("the node has lost its data and is fetching its records from the other nodes")
+    case .conflicted:
+      emitter.quoted(
+        "the node has lost its data and assigned offsets twice, so it has stopped serving")
     case .tooManyWait:
       emitter.quoted("too many records wait for other nodes, which do not answer")
     case .tooLargeToReplicate:

@@ -14,14 +14,14 @@ struct StatisticsReport {
     longestBatch = max(longestBatch, batch.count)
   }
 
-  func line(_ counts: RequestCounts, _ logs: Statistics) -> String {
+  func line(_ counts: RequestCounts, _ logs: Statistics, logByteCountMax: Int) -> String {
     """
     requests=\(counts.total) init=\(counts.inits) send=\(counts.sends) poll=\(counts.polls) \
     commit=\(counts.commits) list=\(counts.lists) error=\(counts.errors) \
     bytes_in=\(inputByteCount) bytes_out=\(outputByteCount) logs=\(logs.logCount) \
     records=\(logs.recordCount) record_bytes=\(logs.recordByteCount) \
     log_memory=\(logs.allocatedByteCount) peak_memory=\(System.peakMemoryByteCount) \
-    longest_batch=\(longestBatch)
+    longest_batch=\(longestBatch) log_memory_limit=\(logByteCountMax)
     """
   }
 }

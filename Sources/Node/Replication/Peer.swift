@@ -1,142 +1,211 @@
 import LogStore
 import Platform
 
-/// The state of the exchange with one other node: acknowledged, in flight, and still to be sent.
+/// The exchange with one other node: what to send to it and when, and what it has acknowledged.
 struct Peer {
-  /// Its name, decoded.
+  /// What the messages to the peer carry.
+  enum Mode: Equatable {
+    /// This node's records and commits.
+    case replicating
+    /// The peer's own records, which its new incarnation has lost.
+    case returning
+    /// No updates, because the records of this incarnation, the peer's or this node's, are in conflict.
+    case halted(conflict: Int64)
+  }
+
   let name: [UInt8]
-  /// What the peer has of each log, by the number of the log.
-  var tails = PeerTails()
-  /// Logs with news for the peer, the oldest first, from `newsStart` on.
-  private var news: [LogIndex] = []
-  private var newsStart = 0
+  /// The peer's index in `node_ids`.
+  let node: Int
+  let nodeCount: Int
+  let options: ReplicationOptions
+  /// The limits for messages to the peer: those of this node, or the peer's if they are lower.
+  private(set) var limits: MessageLimits
+  /// The peer's current incarnation; nil until its first message arrives.
+  private(set) var incarnation: Int64?
+  private(set) var mode: Mode = .replicating
+  var progress: PeerProgress = PeerProgress()
+  /// The logs whose next update does not fit into a line of the peer.
+  var oversizedLogs: Set<LogIndex> = []
+  /// Whether the peer has acknowledged a message since this process started and since `mode` last changed.
+  ///
+  /// Until then it is sent a message even if there are no updates.
+  var isGreeted: Bool = false
+  /// Whether the peer has shown, since this process started, that it has nothing (more) to return.
+  var hasNothingToReturn: Bool = false
+  var counts: PeerCounts = PeerCounts()
+  /// The key of the log that is being emitted.
+  var key: [UInt8] = []
 
-  // MARK: Messages on their way
+  // MARK: Messages in flight
 
-  /// Messages that were sent and not acknowledged, the oldest first; those given up are kept for a
-  /// while, since they may be acknowledged late.
-  var batches: [SentBatch] = []
-  /// The number of the next message; none is ever used again.
+  /// The unacknowledged messages, the oldest first.
+  ///
+  /// Lost ones stay for a while, as they may only be late.
+  var sent: [SentMessage] = []
+  /// The messages that were acknowledged since the last tick.
+  var newlyAcknowledged: [SentMessage] = []
+  /// The number of the next message; no number is used twice.
   var nextNumber: Int64 = 1
-  /// Bytes of the messages that are not given up.
-  var byteCountInFlight = 0
-  /// How many bytes may be on their way: less after a loss, and more with each acknowledgement.
+  /// The bytes of the unacknowledged messages that do not count as lost.
+  var byteCountInFlight: Int = 0
+  /// How many bytes may be in flight: fewer after a loss, and more with each acknowledgement.
   var windowByteCount: Int
   var roundTrip: RoundTrip
-  /// The same for messages that ask to be acknowledged at once.
-  var promptRoundTrip = RoundTrip(acknowledgementDelay: 0)
-  /// The end of the recovery after a loss; until then messages ask for a prompt acknowledgement, so that
-  /// another loss is noticed soon.
-  var recovery: Instant?
+  /// The round trip of messages that ask for an immediate acknowledgement.
+  var promptRoundTrip: RoundTrip = RoundTrip(acknowledgementDelay: 0)
+  /// Until this time messages ask for an immediate acknowledgement, so that a further loss is noticed soon.
+  var lossRecoveryEnd: Instant?
   /// Messages from this number on are used to measure the round trip.
   ///
   /// Earlier ones were sent during a loss, so the peer may have held them before it acknowledged them.
   var firstMeasuredNumber: Int64 = 0
-  /// When the last message was sent, and how many requests had been served by then.
+  /// When updates were last sent.
   var lastSent: Instant?
-  var requestCountAtLastSent = 0
-  /// Whether there was more news than the window allows.
-  var isBacklogged = false
-  /// Whether the next message is to be sent after the short interval in any case.
-  var isHurried = false
+  /// How many requests of clients this node had served by then.
+  var requestCountAtLastSent: Int = 0
+  /// Whether updates wait only for room in the window, and not for the end of the interval.
+  var isBacklogged: Bool = false
+  /// Whether the next message is due after the short interval, however few requests were served.
+  var isUrgent: Bool = false
 
-  // MARK: If the peer does not answer
+  // MARK: A peer that does not answer
 
-  /// When to try again; nil: it answers.
+  /// When to send the next probe; nil while the peer answers.
   var nextProbe: Instant?
-  var pause = ReplicationOptions.shortestPause
-  /// When it was asked whether it has what was last sent to it; nil: it has answered since.
-  var asked: Instant?
-  /// When an acknowledgement last came.
-  var lastAnswer: Instant?
-  /// Whether anything came from it since the last tick, and whether it waits for an answer to that.
-  var isHeard = false
-  var isAnswerWanted = false
+  /// The number of probes since the peer last answered.
+  var probeCount: Int = 0
+  /// When the peer was asked for its outstanding acknowledgements; nil if it has answered since.
+  var askedAt: Instant?
+  /// When the last acknowledgement arrived.
+  var lastAcknowledged: Instant?
 
-  // MARK: What came from the peer
+  // MARK: Messages of the peer
 
-  /// The number of the peer's present life, and of the one before; nil: unknown.
-  var session: Int64?
-  var formerSession: Int64?
-  /// Numbers of messages that came and are to be acknowledged.
+  /// Whether a message has arrived since the last tick.
+  var hasReceived: Bool = false
+  /// Whether the peer needs an immediate answer.
+  var needsAnswer: Bool = false
+  /// The numbers of the applied messages that have not been acknowledged yet, and their bytes.
   var acknowledgements: [Int64] = []
-  var unacknowledgedByteCount = 0
-  /// When to acknowledge, if nothing else is sent before.
+  var unacknowledgedByteCount: Int = 0
+  /// When to acknowledge, if no other message is sent before.
   var acknowledgementDue: Instant?
-  /// Messages that cannot be used before an earlier one comes.
-  var held: [EarlyMessage] = []
-  var heldByteCount = 0
+  /// The messages that cannot be applied yet.
+  private var held: [HeldMessage] = []
+  private(set) var heldByteCount: Int = 0
 
-  // MARK: Statistics
-
-  var counts = PeerCounts()
-
-  init(name: [UInt8], acknowledgementDelay: Int64, windowByteCount: Int) {
-    self.name = name
-    self.windowByteCount = windowByteCount
-    roundTrip = RoundTrip(acknowledgementDelay: acknowledgementDelay)
+  init(node: Int, among names: [[UInt8]], options: ReplicationOptions) {
+    name = names[node]
+    self.node = node
+    nodeCount = names.count
+    self.options = options
+    limits = MessageLimits(lineByteCountMax: options.lineByteCountMax, names: names)
+    windowByteCount = options.windowByteCountMax
+    roundTrip = RoundTrip(
+      acknowledgementDelay: options.acknowledgementDelay(nodeCount: names.count))
   }
 
-  // MARK: News
+  var displayName: String { String(decoding: name, as: UTF8.self) }
 
-  var hasNews: Bool { newsStart < news.count }
-
-  var newsCount: Int { news.count - newsStart }
-
-  /// The log whose news is the oldest.
-  var firstNews: LogIndex? { hasNews ? news[newsStart] : nil }
-
-  /// When a message is given up, if it is not acknowledged.
-  func deadline(of batch: SentBatch) -> Instant {
-    let timeout = batch.isPrompt ? promptRoundTrip.timeout : roundTrip.timeout
-    return batch.time.advanced(byNanoseconds: timeout)
+  var isHalted: Bool {
+    if case .halted = mode { true } else { false }
   }
 
-  /// When to ask for an acknowledgement: if there is no more news, the peer might delay it for long.
-  var askDue: Instant? {
-    let delay = promptRoundTrip.timeout + ReplicationOptions.quietTime
-    guard asked == nil, nextProbe == nil, !hasNews, delay < roundTrip.timeout,
-      let oldest = batches.first(where: { !$0.isGivenUp })
-    else { return nil }
-    return oldest.time.advanced(byNanoseconds: delay)
-  }
-
-  /// When a peer that was asked is taken to be silent.
-  var answerDue: Instant? {
-    asked?.advanced(byNanoseconds: promptRoundTrip.timeout)
-  }
-
-  /// Notes that there is news of a log, unless that is noted already.
-  mutating func note(_ log: LogIndex) {
-    guard !tails[log].isNoted else { return }
-    tails[log].isNoted = true
-    news.append(log)
-  }
-
-  mutating func removeFirstNews() {
-    tails[news[newsStart]].isNoted = false
-    newsStart += 1
-    if newsStart == news.count {
-      news.removeAll(keepingCapacity: news.count <= 4_096)
-      newsStart = 0
-    } else if newsStart >= 1_024, newsStart * 2 >= news.count {
-      news.removeFirst(newsStart)
-      newsStart = 0
-    }
+  /// Marks a log in which this node's records, floor or commit have changed.
+  mutating func markDirty(_ log: LogIndex) {
+    if mode == .replicating { progress.markDirty(log) }
   }
 }
 
-/// A message that was sent.
-struct SentBatch {
+// MARK: Incarnations and modes
+
+extension Peer {
+  /// Adopts the incarnation that a message names; one that replaces another gets its records back.
+  ///
+  /// Incarnations have no order, so a delayed message of a former one also causes a change. That is harmless:
+  /// the former incarnation cannot acknowledge anything, so its updates are never applied, and the next
+  /// message of the current one changes the incarnation back.
+  mutating func adopt(_ newIncarnation: Int64, logCount: Int) {
+    defer { incarnation = newIncarnation }
+    guard incarnation != nil else { return }
+    acknowledgements.removeAll()
+    _ = removeHeldMessages()
+    begin(.returning, logCount: logCount)
+  }
+
+  /// Changes the mode, and forgets what the peer was sent in the previous one.
+  mutating func begin(_ newMode: Mode, logCount: Int) {
+    mode = newMode
+    isGreeted = false
+    isBacklogged = true
+    sent.removeAll()
+    byteCountInFlight = 0
+    oversizedLogs.removeAll()
+    progress = PeerProgress()
+    if !isHalted { progress.markAllDirty(logCount: logCount) }
+  }
+
+  /// Whether the peer has acknowledged everything that this node has to return to it.
+  var isReturnComplete: Bool {
+    mode == .returning && isGreeted && progress.dirtyCount == 0 && byteCountInFlight == 0
+      && oversizedLogs.isEmpty
+  }
+}
+
+// MARK: Receiving
+
+extension Peer {
+  /// Records the arrival of a message of the current incarnation.
+  mutating func receiveHeader(of message: ReplicateMessage, byteCount: Int) {
+    counts.receivedMessages += 1
+    counts.receivedBytes += byteCount
+    hasReceived = true
+    if message.isPrompt { needsAnswer = true }
+    let limit: Int = min(
+      max(Int(clamping: message.lineByteCountMax), limits.lineByteCountMin),
+      options.lineByteCountMax)
+    if limit > limits.lineByteCountMax {
+      for log in oversizedLogs.sorted(by: { $0.number < $1.number }) { progress.markDirty(log) }
+      oversizedLogs.removeAll()
+    }
+    limits.lineByteCountMax = limit
+  }
+
+  /// Schedules the acknowledgement of a message that has been applied completely.
+  mutating func acknowledge(_ number: Int64, byteCount: Int) {
+    acknowledgements.append(number)
+    unacknowledgedByteCount += byteCount
+  }
+
+  /// Holds a message that cannot be applied yet.
+  ///
+  /// Without room it is dropped, and the peer sends it again.
+  mutating func hold(_ message: HeldMessage) {
+    guard heldByteCount + message.body.count <= options.heldByteCountMax,
+      !held.contains(where: { $0.message.number == message.message.number })
+    else { return }
+    held.append(message)
+    heldByteCount += message.body.count
+  }
+
+  /// Removes the held messages and returns them in the order in which they were sent.
+  mutating func removeHeldMessages() -> [HeldMessage] {
+    defer { (held, heldByteCount) = ([], 0) }
+    return held.sorted { $0.message.number ?? 0 < $1.message.number ?? 0 }
+  }
+}
+
+/// A numbered message to a peer.
+struct SentMessage {
   let number: Int64
   let time: Instant
   let byteCount: Int
   let parts: [Part]
-  /// Whether it asks to be acknowledged at once.
+  /// Whether it asks for an immediate acknowledgement.
   let isPrompt: Bool
-  var isGivenUp = false
+  var isLost: Bool = false
 
-  /// The news of one log.
+  /// The update of one log.
   struct Part {
     let log: LogIndex
     let floor: Offset
@@ -144,17 +213,18 @@ struct SentBatch {
   }
 }
 
-/// A message that came before one that it builds on.
-struct EarlyMessage {
-  let mail: PeerMail
-  let text: [UInt8]
+/// A received message with the parts that have not been applied yet.
+struct HeldMessage {
+  var message: ReplicateMessage
+  /// The bytes that the message's positions refer to.
+  let body: [UInt8]
 }
 
-/// How much went to a peer and came from it.
+/// The traffic to and from a peer.
 struct PeerCounts: Equatable {
-  var sentMessages = 0
-  var sentBytes = 0
-  var heardMessages = 0
-  var heardBytes = 0
-  var givenUp = 0
+  var sentMessages: Int = 0
+  var sentBytes: Int = 0
+  var receivedMessages: Int = 0
+  var receivedBytes: Int = 0
+  var lostMessages: Int = 0
 }

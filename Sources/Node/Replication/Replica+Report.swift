@@ -3,42 +3,49 @@ import LogStore
 import Platform
 
 extension Replica {
-  /// The statistics of replication: the bytes of waiting records, and each peer's lag and traffic.
+  /// Returns the statistics of replication: the bytes of waiting records, and each peer's lag and traffic.
   ///
   /// - Complexity: O(logs × nodes).
   func report(of table: borrowing LogTable) -> String {
-    var text = " waiting_bytes=\(logs.waitingByteCount)"
-    for place in others {
-      let (peer, counts) = (peers[place], peers[place].counts)
-      let state = peer.nextProbe == nil ? "answers" : "silent"
+    var text: String = " waiting_bytes=\(logs.waitingByteCount)"
+    for peer in peers {
+      let counts: PeerCounts = peer.counts
+      let state: String = peer.nextProbe == nil ? "answers" : "silent"
       text += """
-         \(String(decoding: peer.name, as: UTF8.self))=\(state) \(lag(behind: place, of: table)) \
-        lacks_logs=\(peer.newsCount) \
+         \(peer.displayName)=\(state) \(lag(behind: peer.node, of: table)) \
+        lacks_logs=\(peer.progress.dirtyCount + peer.oversizedLogs.count) \
         unacknowledged_bytes=\(peer.byteCountInFlight) sent_messages=\(counts.sentMessages) \
-        sent_bytes=\(counts.sentBytes) heard_messages=\(counts.heardMessages) \
-        heard_bytes=\(counts.heardBytes) given_up=\(counts.givenUp) held_bytes=\(peer.heldByteCount)
+        sent_bytes=\(counts.sentBytes) heard_messages=\(counts.receivedMessages) \
+        heard_bytes=\(counts.receivedBytes) given_up=\(counts.lostMessages) \
+        held_bytes=\(peer.heldByteCount)
         """
     }
     return text
   }
 
-  /// How many logs wait for a peer's promise before they show more records, and which one lags most.
-  private func lag(behind place: Int, of table: borrowing LogTable) -> String {
-    var logCount = 0
+  /// Describes how many logs wait for a node's floor before they show more records, and which lags most.
+  private func lag(behind node: Int, of table: borrowing LogTable) -> String {
+    var logCount: Int = 0
     var worst: (log: LogIndex, offsetCount: Int64)?
     for number in 0..<logs.logCount {
-      let log = LogIndex(number: number)
-      let offsetCount = logs.lag(behind: place, in: log)
+      let log: LogIndex = LogIndex(number: number)
+      let offsetCount: Int64 = logs.lag(behind: node, in: log)
       if offsetCount > 0 { logCount += 1 }
       if offsetCount > worst?.offsetCount ?? 0 { worst = (log, offsetCount) }
     }
     guard let worst else { return "lag_logs=0 lag_offsets=0" }
+    let key: String = table.quotedKey(of: worst.log)
+    return "lag_logs=\(logCount) lag_offsets=\(worst.offsetCount) lag_key=\(key)"
+  }
+}
+
+extension LogTable {
+  /// Returns the key of a log as a JSON string for standard error; a long key is cut.
+  func quotedKey(of log: LogIndex) -> String {
     var key: [UInt8] = []
-    table.appendKey(of: worst.log, to: &key)
-    // As JSON: it may hold spaces and line feeds.
-    var quoted = JSONEmitter(capacity: key.count + 16)
+    appendKey(of: log, to: &key)
+    var quoted: JSONEmitter = JSONEmitter(capacity: key.count + 16)
     quoted.string(utf8: key.bytes)
-    let name = String(decoding: quoted.bytes.copy, as: UTF8.self)
-    return "lag_logs=\(logCount) lag_offsets=\(worst.offsetCount) lag_key=\(name)"
+    return PrintableText.of(quoted.bytes, byteCountMax: 200)
   }
 }

@@ -2,172 +2,159 @@ import FastJSON
 import LogStore
 import Platform
 
-// The rules, for each key apart; `ReplicatedLogs` explains why they suffice.
+// The replication protocol. It treats each key separately; `ReplicatedLogs` explains why it suffices.
 //
-// - A message says of some logs: my records from `from` up to `floor` are exactly these. A node that knows
-//   the sender's records up to `from` or further takes it; others keep it until what is missing has
-//   come. So messages may come in any order, more than once, or not at all.
-// - Each message has a number of its own, by which it is acknowledged with the next message the other
-//   way, or alone if there is none for a while. What is not acknowledged in time is said again from
-//   where the peer is known to be, in a new message.
-// - Records, and commits that are news, make news for every peer. So does hearing of a record, since
-//   it raises the floor. Hearing of a floor makes none; so exchanges end, and a quiet cluster is
-//   silent.
+// - A message states for some logs: my records from `from` up to `floor` are exactly these. A node applies
+//   this if it has the sender's records up to `from` or further, and otherwise holds it until it does. So
+//   messages may be reordered, duplicated or lost.
+// - Each message has its own number, which the next message in the other direction acknowledges. What is not
+//   acknowledged in time is sent again in a new message, from where the peer is known to be.
+// - A new record or a higher commit makes a log dirty for every peer. So does a received record, because it
+//   raises this node's floor. A received floor does not, so every exchange ends and an idle cluster is silent.
+// - A node that has lost its data gets its own records back from its peers (`Membership`).
 //
-// It knows no clock and does no input or output: times are handed in, messages are left in an
-// emitter. Time is needed only when something is sent, so whatever else happens asks for a call of
-// `tick` at once.
+// `Replica` holds the state of the whole node and applies what arrives. `Peer` decides what to send to one
+// other node. Neither reads a clock or does input or output: `tick` is given the time and an emitter.
 
-/// One node of several: what it has of the logs, and its exchange with the others.
+/// One node's part in a cluster.
 struct Replica: ~Copyable {
-  /// The floors and waiting records of the logs.
+  /// The floors of all nodes, and the records above the high watermarks.
   var logs: ReplicatedLogs
-  let options: ReplicationOptions
-  /// All nodes; this node's own entry is used only for its name.
+  var local: LocalNode
+  /// The other nodes, in the order of `node_ids`.
   var peers: [Peer]
-  /// An upper bound for the longest name, with escapes.
-  let longestNameByteCount: Int
-  /// The number of this life of the node; a peer that sees it change sends everything again.
-  var session: Int64
-  /// When to speak at the latest, if no other has spoken to this node; nil: not known yet.
-  var start: Instant?
-  /// Whether other nodes are sure to have started.
-  var isStarted = false
-  /// Whether something has happened for which the time must be known.
-  var isTickWanted = true
-  /// Messages that were acknowledged since the last tick, with the peers.
-  var answers: [(peer: Int, batch: SentBatch)] = []
-  /// How many requests of clients were served.
-  var requestCount = 0
-  /// The bytes of a key that is being emitted.
-  var keyBytes: [UInt8] = []
+  var membership: Membership = .joining
+  let options: ReplicationOptions
+  var journal: ReplicaJournal = ReplicaJournal()
+  /// How many earlier starts of this incarnation the journal records.
+  var startCount: Int = 0
+  /// Lines for standard error, which the node takes out; `errors` are printed even with `--quiet`.
+  var notes: [String] = []
+  var errors: [String] = []
+  /// Whether it has been reported that records of peers do not fit into memory.
+  var hasReportedMemoryLimit: Bool = false
 
-  // MARK: What is kept
+  /// When the startup delay ends; nil before the first tick.
+  private var startupEnd: Instant?
+  /// Whether the other nodes are known to have started.
+  var isStarted: Bool = false
+  /// Whether something has happened that needs the current time.
+  var needsTick: Bool = true
 
-  /// Whether changes are noted in `entries`.
-  var isKept = false
-  /// Journal entries that must be written before any later line leaves.
-  var entries = JournalBatch()
-  /// How many lives of the node have been restored.
-  var lifeCount = 0
-
+  /// Creates the replica of a node without data.
+  ///
   /// - Parameters:
-  ///   - names: all nodes, in an order that all of them know.
-  ///   - own: this node's place among them.
-  ///   - session: drawn anew at each start.
-  init(names: [[UInt8]], own: Int, session: Int64, options: ReplicationOptions) {
+  ///   - names: all nodes, in an order that all of them share.
+  ///   - own: this node's index in `names`.
+  init(names: [[UInt8]], own: Int, incarnation: Int64, options: ReplicationOptions) {
     logs = ReplicatedLogs(own: NodeShare(of: own, among: names.count))
-    self.options = options
-    self.session = session
-    longestNameByteCount = 6 * (names.map(\.count).max() ?? 0)
-    let delay = options.acknowledgementDelay(nodeCount: names.count)
-    peers = names.map {
-      Peer(
-        name: $0, acknowledgementDelay: delay, windowByteCount: options.windowByteCountMax)
+    local = LocalNode(name: names[own], incarnation: incarnation)
+    peers = names.indices.filter { $0 != own }.map {
+      Peer(node: $0, among: names, options: options)
     }
+    self.options = options
   }
 
-  var own: Int { logs.own.node }
-
-  /// The places of the other nodes.
-  var others: some Sequence<Int> {
-    let own = own
-    return peers.indices.lazy.filter { $0 != own }
+  /// Returns the index in `peers` of the node with this name; nil for a stranger and for this node itself.
+  func peerIndex(named name: [UInt8]) -> Int? {
+    peers.firstIndex { $0.name == name }
   }
 
-  /// The place of a node of this name; nil if it is a stranger, or this node itself.
-  func peer(named name: [UInt8]) -> Int? {
-    others.first { peers[$0].name == name }
+  /// Marks a log dirty for all peers.
+  mutating func markDirty(_ log: LogIndex) {
+    for index in peers.indices { peers[index].markDirty(log) }
   }
 }
 
-// MARK: What clients do
+// MARK: Requests of clients
 
 extension Replica {
-  /// Whether so many records wait that no more can be taken.
-  var isFull: Bool { logs.waitingByteCount >= options.waitingByteCountMax }
-
-  /// Takes a record of a client.
+  /// Appends a client's record.
   ///
-  /// - Returns: the offset it was given; nil if the node has none left.
-  mutating func send(_ payload: RawSpan, to log: LogIndex, of table: inout LogTable) -> Appended? {
-    guard let appended = logs.send(payload, to: log, of: &table) else { return nil }
-    note(log)
-    if isKept { keep(payload, at: appended.offset, of: log, of: table) }
+  /// - Throws: the reason for a refusal; no record has been added then.
+  mutating func send(
+    _ payload: RawSpan, to key: RawSpan, in table: inout LogTable
+  ) throws(Refusal) -> Appended {
+    guard membership != .recovering else { throw .recovering }
+    guard logs.waitingByteCount < options.waitingByteCountMax else { throw .tooManyWait }
+    guard canReplicate(payloadByteCount: payload.byteCount, key: key), Self.canNest(payload) else {
+      throw .tooLargeToReplicate
+    }
+    guard hasRoomForClients(payload.byteCount + key.byteCount, newLogCount: 1, in: table) else {
+      throw .memoryLimit
+    }
+    let log: LogIndex = table.logIndex(creating: key)
+    guard let appended: Appended = logs.send(payload, to: log, of: &table) else {
+      throw .noOffsetLeft
+    }
+    markDirty(log)
+    journal.addRecord(payload, at: appended.offset, of: key)
     return appended
   }
 
-  mutating func commit(_ offset: Offset, of log: LogIndex, of table: inout LogTable) {
-    if isKept { keep(commit: offset, of: log, of: table) }
-    if logs.commit(offset, of: log, of: &table) { note(log) }
+  /// Raises the committed offset of a key for a client.
+  mutating func commit(_ offset: Offset, of key: RawSpan, in table: inout LogTable) {
+    let log: LogIndex = table.logIndex(creating: key)
+    guard table.isRaised(byCommitting: offset, of: log) else { return }
+    journal.addCommit(offset, of: key)
+    if logs.commit(offset, of: log, of: &table) { markDirty(log) }
   }
 
   mutating func countRequests(_ count: Int) {
-    requestCount &+= count
+    local.requestCount &+= count
     isStarted = true
   }
 
-  /// Notes for all peers that there is news of a log.
-  mutating func note(_ log: LogIndex) {
-    for place in others { peers[place].note(log) }
+  /// Returns whether a record of this size, or a commit if the size is 0, fits into a line of every node.
+  func canReplicate(payloadByteCount: Int, key: RawSpan) -> Bool {
+    var limits: MessageLimits = peers[0].limits
+    for index in peers.indices {
+      limits.lineByteCountMax = min(limits.lineByteCountMax, peers[index].limits.lineByteCountMax)
+    }
+    return limits.admits(payloadByteCount: payloadByteCount, key: key)
+  }
+
+  /// Returns whether a payload stays within the nesting limit inside a message, where it lies deeper.
+  private static func canNest(_ payload: RawSpan) -> Bool {
+    // Each level takes at least two bytes.
+    let depthMax: Int = JSONScanner.maximumDepth - ReplicateMessage.depthOfPayloads
+    guard payload.byteCount > 2 * depthMax else { return true }
+    var scanner: JSONScanner = JSONScanner(payload, depth: ReplicateMessage.depthOfPayloads)
+    return (try? scanner.skipValue()) != nil
   }
 }
 
 // MARK: Time
 
 extension Replica {
-  /// When `tick` is to be called next; nil: when something has happened.
+  /// When `tick` is to be called next; nil if only new events can make it necessary.
   var nextDeadline: Instant? {
-    if isTickWanted { return Instant(nanoseconds: .min) }
-    var next: Instant?
-    for place in others {
-      if let due = due(for: peers[place]), next.map({ due < $0 }) ?? true { next = due }
-    }
-    guard isStarted else { return next.flatMap { _ in start } }
-    return next
+    if needsTick { return Instant(nanoseconds: .min) }
+    guard isStarted else { return startupEnd }
+    let local: LocalNode = local
+    return peers.lazy.compactMap { $0.nextDeadline(for: local) }.min()
   }
 
-  /// When something is to be done about a peer.
-  private func due(for peer: Peer) -> Instant? {
-    var due = peer.acknowledgementDue
-    func consider(_ time: Instant) { due = due.map { min($0, time) } ?? time }
-    if let probe = peer.nextProbe {
-      if peer.hasNews || peer.byteCountInFlight > 0 { consider(probe) }
-      return due
-    }
-    if peer.hasNews, peer.byteCountInFlight < peer.windowByteCount {
-      consider(newsDue(for: peer))
-    }
-    if let ask = peer.askDue { consider(ask) }
-    if let answer = peer.answerDue { consider(answer) }
-    for batch in peer.batches where !batch.isGivenUp { consider(peer.deadline(of: batch)) }
-    return due
-  }
-
-  /// When news may be sent to a peer that answers.
-  func newsDue(for peer: Peer) -> Instant {
-    guard let lastSent = peer.lastSent, !peer.isBacklogged else {
-      return Instant(nanoseconds: .min)
-    }
-    let interval = options.interval(
-      afterRequests: requestCount - peer.requestCountAtLastSent, nodeCount: peers.count)
-    return lastSent.advanced(
-      byNanoseconds: peer.isHurried ? min(interval, options.interval) : interval)
-  }
-
-  /// Does what is due at `now`: gives up messages, and emits new ones.
-  mutating func tick(
-    at now: Instant, of table: borrowing LogTable, into lines: inout JSONEmitter
-  ) {
-    isTickWanted = false
-    if start == nil { start = now.advanced(byNanoseconds: ReplicationOptions.silence) }
-    if let start, start <= now { isStarted = true }
-    countAnswers(at: now)
-    for place in others {
-      noticeReturn(of: place, at: now)
-      giveUpOverdue(place, at: now)
-      setAcknowledgementDue(place, at: now)
-      if isStarted { speak(to: place, at: now, of: table, into: &lines) }
+  /// Handles the timeouts and emits the messages that are due at `now`.
+  mutating func tick(at now: Instant, of table: borrowing LogTable, into lines: inout JSONEmitter) {
+    needsTick = false
+    let end: Instant = startupEnd ?? now.advanced(byNanoseconds: ReplicationOptions.startupDelay)
+    startupEnd = end
+    if end <= now { isStarted = true }
+    guard isStarted else { return }
+    for index in peers.indices {
+      let hadOversizedLogs: Bool = !peers[index].oversizedLogs.isEmpty
+      peers[index].updateTimers(at: now)
+      peers[index].send(at: now, from: local, logs, table, into: &lines)
+      if peers[index].isReturnComplete {
+        peers[index].begin(.replicating, logCount: logs.logCount)
+      }
+      if !hadOversizedLogs, let log: LogIndex = peers[index].oversizedLogs.first {
+        errors.append(
+          "cannot replicate key \(table.quotedKey(of: log)) to \(peers[index].displayName): an "
+            + "update does not fit into a line of \(peers[index].limits.lineByteCountMax) bytes; "
+            + "restart the nodes with a higher --max-line-bytes")
+      }
     }
   }
 }

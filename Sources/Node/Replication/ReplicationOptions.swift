@@ -1,47 +1,54 @@
-/// How a node in a cluster spreads its news.
+/// The sizes and intervals of the messages between nodes.
+///
+/// Times are in nanoseconds.
 struct ReplicationOptions: Equatable, Sendable {
-  /// Nanoseconds between two messages to one peer while there is news for it.
+  /// The line limit that a message without the field `line_limit` implies.
+  static let defaultLineByteCountMax: Int = 64 << 20
+
+  /// The time between two messages to one peer while it has pending updates.
   var interval: Int64 = 45_000_000
-  /// How many bytes of records may wait until no node can add one before them; then sends are refused.
-  var waitingByteCountMax = 1 << 30
+  /// Sends are refused while this many bytes of records wait above the high watermark.
+  var waitingByteCountMax: Int = 1 << 30
 
-  /// A message may be this long.
+  /// The longest line that this node reads.
   ///
-  /// Only one record that does not fit makes it longer.
-  var messageByteCountMax = 1_000_000
-  /// How many bytes are sent to a peer before it has acknowledged any of them.
-  var windowByteCountMax = 4_000_000
-  /// How many bytes of messages that came too early are kept for each peer.
-  var heldByteCountMax = 8_000_000
-  /// The size of a message to a peer that does not answer.
-  var probeByteCountMax = 4_000
-  /// So many bytes are acknowledged at once, since the sender may be waiting for it.
-  var promptByteCount = 250_000
+  /// `MessageLimits` derives the size of messages from it.
+  var lineByteCountMax: Int = defaultLineByteCountMax
+  /// The size up to which updates are combined into one message, if the line limits allow it.
+  var messageByteCountMax: Int = 1_000_000
+  /// The size up to which updates are combined for a peer that does not answer.
+  var probeByteCountMax: Int = 4_000
+  /// How many bytes may be sent to a peer before it acknowledges any of them.
+  var windowByteCountMax: Int = 4_000_000
+  /// How many bytes of messages that cannot be applied yet are held for each peer.
+  var heldByteCountMax: Int = 8_000_000
+  /// This many received bytes are acknowledged at once, because the sender's window may be full.
+  var promptByteCount: Int = 250_000
 
-  /// So many requests of clients are worth a message to a peer.
-  static let requestCountPerMessage = 12
-  /// After this many requests, one more message costs almost nothing.
-  static let requestCountPerQuickMessage = 100
-  /// Nanoseconds between two messages to one peer at most, unless a longer interval was asked for.
+  /// This many requests of clients justify one message to a peer.
+  static let requestCountPerMessage: Int = 12
+  /// After this many requests, the cost of one more message is negligible.
+  static let requestCountPerQuickMessage: Int = 100
+  /// The longest time between two messages to one peer, unless `interval` is longer.
   static let longestInterval: Int64 = 2_000_000_000
-  /// Nanoseconds after `init` before the node speaks first, if no other has spoken to it: other nodes
-  /// may not have started yet.
-  static let silence: Int64 = 1_000_000_000
-  /// The longest pause between two messages to a peer that does not answer, in nanoseconds.
-  static let longestPause: Int64 = 500_000_000
-  static let shortestPause: Int64 = 250_000_000
-  /// Nanoseconds for which messages to a peer are acknowledged at once after one was lost.
-  static let recoveryTime: Int64 = 2_000_000_000
-  /// Nanoseconds without anything to say after which a peer is asked for an acknowledgement.
-  static let quietTime: Int64 = 200_000_000
-  /// Nanoseconds that a message given up is remembered, in case that it is acknowledged late.
-  static let memoryOfLost: Int64 = 10_000_000_000
-
-  /// Nanoseconds between two messages to one peer, if the node has served so many requests since the
-  /// last one.
+  /// How long after `init` a node waits before it sends the first message, unless it receives one.
   ///
-  /// The sooner the better if that costs little: clients that poll ask for each key whose newest
-  /// records they have not seen yet, so late records make long polls.
+  /// The other nodes may not have started yet.
+  static let startupDelay: Int64 = 1_000_000_000
+  /// The first and the longest time between two probes of a peer that does not answer.
+  static let shortestProbeInterval: Int64 = 250_000_000
+  static let longestProbeInterval: Int64 = 500_000_000
+  /// For how long after a loss messages ask for an immediate acknowledgement.
+  static let lossRecoveryTime: Int64 = 2_000_000_000
+  /// After this long without updates, a peer is asked for its outstanding acknowledgements.
+  static let idleTime: Int64 = 200_000_000
+  /// How long a message that counts as lost is remembered, in case it is acknowledged late.
+  static let lostMessageLifetime: Int64 = 10_000_000_000
+
+  /// Returns the time between two messages to one peer, given the requests served since the last one.
+  ///
+  /// A busy node sends more often. Clients poll every key whose newest records they have not seen, so late
+  /// records make polls long.
   func interval(afterRequests requestCount: Int, nodeCount: Int) -> Int64 {
     switch requestCount / (nodeCount - 1) {
     case ..<Self.requestCountPerMessage: longInterval(nodeCount: nodeCount)
@@ -50,16 +57,16 @@ struct ReplicationOptions: Equatable, Sendable {
     }
   }
 
-  /// Nanoseconds between two messages to one peer of a node that serves few requests.
+  /// Returns the time between two messages to one peer for a node that serves few requests.
   ///
   /// A cluster sends n × (n − 1) messages in each interval, so the interval grows to keep the rate of two
   /// nodes. A record is visible everywhere after two intervals, so the growth stops at two seconds.
   func longInterval(nodeCount: Int) -> Int64 {
-    let pairCount = Int64(nodeCount * (nodeCount - 1) / 2)
+    let pairCount: Int64 = Int64(nodeCount * (nodeCount - 1) / 2)
     return max(interval, min(interval * pairCount, Self.longestInterval))
   }
 
-  /// Nanoseconds that an acknowledgement waits for a message to travel with.
+  /// Returns how long an acknowledgement waits for a message that can carry it.
   func acknowledgementDelay(nodeCount: Int) -> Int64 {
     min(2 * longInterval(nodeCount: nodeCount), 500_000_000)
   }

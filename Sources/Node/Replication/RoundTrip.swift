@@ -1,7 +1,7 @@
-// As TCP does it (RFC 6298): the mean and the mean deviation of what was measured, each new time
-// counted by an eighth and a quarter. Each message has a number of its own, so it is always known
-// which one an acknowledgement is for, even if it comes late; and so the time is not doubled blindly
-// after each loss, as TCP must, but made longer when an answer was late, by as much as it was.
+// The estimator is TCP's (RFC 6298): a smoothed mean and mean deviation, in which each new sample has a
+// weight of an eighth and a quarter. Each message has its own number, so even a late acknowledgement
+// identifies its message. The timeout is therefore not doubled after each loss, as in TCP, but extended to
+// cover the delay that was observed.
 
 /// How long to wait for an acknowledgement.
 struct RoundTrip: Equatable, Sendable {
@@ -15,7 +15,7 @@ struct RoundTrip: Equatable, Sendable {
   private static let longest: Int64 = 5_000_000_000
   private static let reserve: Int64 = 50_000_000
 
-  /// After how many nanoseconds a message that is not acknowledged is given up.
+  /// After how many nanoseconds a message that is not acknowledged counts as lost.
   private(set) var timeout: Int64
 
   init(acknowledgementDelay: Int64) {
@@ -38,9 +38,8 @@ struct RoundTrip: Equatable, Sendable {
     timeout = min(max(mean + 4 * deviation, least), Self.longest)
   }
 
-  /// A message that had been given up was acknowledged after so long: the next ones are waited for
-  /// longer, until there is a new measure.
-  mutating func noteLate(_ time: Int64) {
+  /// Lengthens the timeout, until the next measurement, after a message was acknowledged too late.
+  mutating func extendTimeout(toCover time: Int64) {
     timeout = min(max(timeout, time + time / 4), Self.longest)
   }
 }

@@ -122,6 +122,9 @@ private struct RequestEnvelope {
         let nodeID = try body.nodeID.required(.nodeID)
         guard nodeID.count > 0 else { throw .wrongType(.nodeID) }
         let nodeIDs = try body.nodeIDs.required(.nodeIDs)
+        guard NodeMembers(nodeIDs, in: text).names.contains(text.unescaped(nodeID)) else {
+          throw .notAMember
+        }
         return .initialize(nodeID: PackedSlice(nodeID), nodeIDs: PackedSlice(nodeIDs))
       }
       if scanner.matches(type, "replicate") {

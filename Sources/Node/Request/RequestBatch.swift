@@ -23,7 +23,9 @@ struct RequestBatch: MessageBatch, ~Copyable {
   /// The bytes of keys that held escapes.
   var decodedKeys: [UInt8] = [] { didSet { hasMore = true } }
   /// Messages of peers that are decoded already, with the indices of their requests.
-  var peerMail: [(request: Int, mail: PeerMail)] = [] { didSet { hasMore = true } }
+  var replicateMessages: [(request: Int, message: ReplicateMessage)] = [] {
+    didSet { hasMore = true }
+  }
   /// Whether there may be decoded keys or mail, which is rare.
   private var hasMore = false
   /// How many bytes of lines the requests were parsed from.
@@ -54,7 +56,7 @@ struct RequestBatch: MessageBatch, ~Copyable {
   @inline(never)
   private mutating func removeMore() {
     decodedKeys.removeAll(keepingCapacity: decodedKeys.capacity <= Self.keptKeyByteCountMax)
-    peerMail.removeAll()
+    replicateMessages.removeAll()
     hasMore = false
   }
 }

@@ -50,7 +50,7 @@ struct RequestParser: LineParser, ~Copyable {
       return end
     }
     batch.entries.truncate(to: entryCount)
-    if let end = PeerMailGuess.decode(
+    if let end = ReplicateMessageParser.parse(
       lines, from: start, lineByteCountMax: lineByteCountMax, into: &batch)
     {
       return end

@@ -55,6 +55,7 @@ import Testing
     (
       "--replication-interval", "a whole number of milliseconds from 1 to 60000", ["0", "60001"]
     ),
+    ("--max-log-bytes", "a whole number of bytes from 1", ["0", "1G"]),
     ("--max-waiting-bytes", "a whole number of bytes from 1", ["0"]),
     ("--stats", "a whole number of seconds from 1 to 86400", ["0", "0.5", "86401"]),
     (

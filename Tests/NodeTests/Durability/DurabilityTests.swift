@@ -58,6 +58,40 @@ import Testing
     #expect(try node.end().contains("; the last 12 bytes of \(file.path), from byte "))
   }
 
+  @Test(arguments: [[], ["n1"]])
+  func aCommitThatChangesNothingIsNotJournaled(peers: [String]) throws {
+    let node = try NodeProcess(["--data-dir", directory.path]).initialized(peers: peers)
+    func commit(_ offset: Int) throws -> Int {
+      try node.write(Turn.commit(#"{"k":\#(offset)}"#).requestLine())
+      while try !node.readLine().contains("commit_offsets_ok") {}
+      return try Data(contentsOf: file).count
+    }
+    let size = try commit(5)
+    #expect(try [commit(5), commit(4)] == [size, size])
+    #expect(try commit(6) > size)
+  }
+
+  /// The first commit cannot be written, so its repetition, which needs no write, must not be answered.
+  @Test(arguments: [0, 600])
+  func aRepeatedCommitWaitsForTheFirstOne(requestsBetween: Int) throws {
+    let node = try start()
+    try FileManager.default.removeItem(at: file)
+    let commit = Turn.commit(#"{"k":5}"#)
+    try? node.write(([commit] + .emptyPolls(requestsBetween) + [commit]).requests)
+    #expect(try node.readToEnd().isEmpty)
+    try node.expectExit(1)
+  }
+
+  @Test(arguments: ["always", "never", "0.01"], [true, false])
+  func aRemovedDirectoryEndsTheNodeAtTheNextWriteOrAtTheEnd(sync: String, sends: Bool) throws {
+    let node = try start(["--sync", sync, "--quiet"])
+    try FileManager.default.removeItem(atPath: directory.path)
+    if sends { try node.write(Turn.send("1", at: 0).requestLine()) } else { node.closeInput() }
+    #expect(try node.readToEnd().isEmpty)
+    #expect(
+      try node.expectExit(1).contains("\(file.path): the file was removed, replaced or changed"))
+  }
+
   // MARK: Standard streams
 
   @Test(arguments: [(NodeProcess.End.closed, NodeProcess.End.pipe), (.pipe, .closed)])
@@ -87,6 +121,23 @@ import Testing
     #expect(
       try problem(path).contains(
         "the journal in \(path) cannot be used: cannot use as a directory \(path): No such file"))
+  }
+
+  @Test func aFatalErrorIsPrintedEvenIfQuietAndWithoutControlCharacters() throws {
+    let node = try NodeProcess(["--quiet", "--data-dir", directory.path + "/\u{1B}[2J\n"])
+    let message = try node.failureAtInit()
+    #expect(message.contains(#"/\u001b[2J\n cannot be used"#))
+    #expect(message.unicodeScalars.count { $0.value < 0x20 } == 1)
+  }
+
+  @Test func theNameOfANodeIsEscapedInNotesAndInspections() throws {
+    let node = try NodeProcess(["--data-dir", directory.path])
+    try node.exchange(
+      #"{"src":"c","dest":"n","body":{"type":"init","node_id":"\u001b\n","node_ids":["\u001b\n"]}}"#
+        .utf8)
+    #expect(try node.expectExit(0).contains(#"\u001b\n goes on with 0 records"#))
+    #expect(
+      try NodeProcess(["--inspect", directory.path]).readLines()[0].hasSuffix(#"of \u001b\n"#))
   }
 
   @Test func aFileInPlaceOfTheDirectoryIsNamed() throws {
@@ -166,7 +217,7 @@ import Testing
   @Test(arguments: ["always", "never"])
   func aLimitOfTheSizeOfFilesEndsTheNodeBeforeItAnswers(sync: String) throws {
     let node = try NodeProcess(
-      ["--data-dir", directory.path, "--sync", sync], fileBlockCountMax: 50)
+      ["--data-dir", directory.path, "--sync", sync], limit: "-f 50")
     let (answeredCount, said) = try fill(node.initialized())
     #expect(said.contains("what was sent cannot be kept: cannot write to \(directory.path)/n0/"))
     #expect(said.contains("File too large"))

@@ -114,6 +114,19 @@ import Testing
         == [#"{"src":"n0","dest":"c1","body":{"type":"send_ok","offset":0,"in_reply_to":5}}"#])
   }
 
+  @Test(arguments: ["[]", #"["n1"]"#, #"["n1","N0","n00"]"#])
+  func anInitThatDoesNotListTheNodeIsRefused(names: String) {
+    let refused = Turn.refused(
+      #""type":"init","node_id":"n0","node_ids":\#(names)"#,
+      #"\"node_id\" must be one of \"node_ids\""#)
+    let turns = [
+      refused, Turn(#""type":"init","node_id":"n0","node_ids":["n0"]"#, #""type":"init_ok""#),
+      refused,
+    ]
+    var node = NodeInProcess()
+    expectSame(node.replies(to: turns.requests), turns.replies)
+  }
+
   @Test func secondInitIsAnsweredAndKeepsNameAndState() {
     expectConversation([
       .send("1", at: 0),

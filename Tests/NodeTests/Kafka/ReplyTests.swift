@@ -14,7 +14,7 @@ import Testing
     var node = NodeInProcess()
     let replies = node.replies(
       to: """
-        {"src":"\(client)","dest":"","body":{"type":"init","node_id":"\(name)","node_ids":[]}}
+        {"src":"\(client)","dest":"","body":{"type":"init","node_id":"\(name)","node_ids":["\(name)"]}}
         {"src":"\(client)","dest":"elsewhere","body":{"type":"send","key":"k","msg":1}}
         {"id":1,"src":"\(client)","dest":"x","body":{"offsets":{"k":0},"type":"poll","msg_id":1}}
         {"src":"\(client)","dest":"\(name)","body":{"type":"commit_offsets","offsets":{"k":0}}}

@@ -25,14 +25,15 @@ import Testing
     let counts = RequestCounts(inits: 1, sends: 2, polls: 3, commits: 4, lists: 5, errors: 6)
     let line = report.line(
       counts,
-      Statistics(logCount: 7, recordCount: 8, recordByteCount: 90, allocatedByteCount: 1_234))
+      Statistics(logCount: 7, recordCount: 8, recordByteCount: 90, allocatedByteCount: 1_234),
+      logByteCountMax: 5_000)
     let expected =
       "requests=21 init=1 send=2 poll=3 commit=4 list=5 error=6 bytes_in=1024 bytes_out=99 "
       + "logs=7 records=8 record_bytes=90 log_memory=1234 peak_memory="
     #expect(line.hasPrefix(expected))
     let rest = line.dropFirst(expected.count).split(separator: " ")
     #expect(try #require(Int(rest[0])) > 1 << 20)
-    #expect(rest.dropFirst() == ["longest_batch=17"])
+    #expect(rest.dropFirst() == ["longest_batch=17", "log_memory_limit=5000"])
   }
 
   @Test func statisticsAreToldOnStandardErrorSoOften() throws {

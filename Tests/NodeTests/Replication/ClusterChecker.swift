@@ -24,7 +24,7 @@ struct ClusterChecker {
     case poll(key: String, from: Int64, client: Int?)
     case commit(key: String, offset: Int64)
     case list(key: String)
-    case final(key: String)
+    case final(key: String, from: Int64)
     case finalList(key: String)
   }
 
@@ -53,7 +53,7 @@ struct ClusterChecker {
   private var listed: [String: Int64] = [:]
   private var finals: [String: [[SeenRecord]]] = [:]
   private var finalLists: [String: [Int64?]] = [:]
-  private var lastPoll: [SeenRecord] = []
+  private(set) var lastPoll: [SeenRecord] = []
   private var lastListed: Int64?
   /// The last record that was acknowledged.
   private(set) var lastAcknowledged: (key: String, offset: Int64)?
@@ -105,6 +105,28 @@ struct ClusterChecker {
     }
   }
 
+  /// Notes a definite error: a refused record must never appear.
+  mutating func noteRefusal(of question: Question) {
+    (lastPoll, lastListed) = ([], nil)
+    if case .send(_, let value, _) = question { keys[value] = nil }
+  }
+
+  /// Forgets what a wiped node has shown, and what it has acknowledged unless another node has shown it.
+  mutating func forget(node: Int) {
+    polls.removeAll { $0.node == node }
+    for (key, records) in acknowledged {
+      let shown = polls.compactMap { $0.key == key ? $0.records.last?.offset : nil }.max() ?? -1
+      acknowledged[key] = records.filter { Int($0.key) % nodeCount != node || $0.key <= shown }
+      ends[key] = acknowledged[key]?.keys.max()
+    }
+    lastSent = lastSent.filter { $0.key.split(separator: " ")[1] != "\(node)" }
+    listed = listed.filter { !$0.key.hasPrefix("\(node) ") }
+    committedAt = committedAt.filter { !$0.key.hasPrefix("\(node) ") }
+    for key in highestCommit.keys {
+      highestCommit[key] = (0..<nodeCount).flatMap { committedAt["\($0) \(key)"] ?? [] }.max()
+    }
+  }
+
   // MARK: Answers
 
   mutating func hear(_ reply: Message, to question: Question, from node: Int) throws {
@@ -150,7 +172,10 @@ struct ClusterChecker {
         fail("node \(node) does not list \(own) of \(key), which was committed there")
       }
       listed[place] = lastListed
-    case .final(let key): finals[key, default: []].append(try records(key))
+    case .final(let key, let from):
+      lastPoll = try records(key)
+      let earlier = from == 0 ? [] : finals[key]?.popLast() ?? []
+      finals[key, default: []].append(earlier + lastPoll)
     case .finalList(let key): finalLists[key, default: []].append(try listedOffset(key))
     }
   }

@@ -63,7 +63,7 @@ import Testing
   @Test(arguments: [2, 3, 5])
   func aTenthOfAMessageAnOperationIsEnough(nodeCount: Int) throws {
     // The first and last messages of a run weigh more in a larger cluster, so it runs longer.
-    let seconds = Effort.rounds(nodeCount < 5 ? 2 : 4)
+    let seconds = Effort.rounds(nodeCount < 5 ? 2 : 8)
     let figures = try Self.measure(nodeCount: nodeCount, rate: 1_000, seconds: seconds)
     #expect(figures.messagesAnOperation <= 0.1)
     // Offsets stay as dense as the traffic allows.

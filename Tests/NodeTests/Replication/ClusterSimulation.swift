@@ -19,9 +19,17 @@ final class ClusterSimulation {
     var cutInterval: Duration?
     /// For how long a node stands still, now and then; nil: never.
     var pause: Duration?
-    /// Whether nodes keep what they are told, crash now and then, and go on where they were.
+    /// Whether nodes have a journal, crash now and then, and restart from it.
     var hasCrashes = false
+    /// Whether a crash of node 0 may also wipe its journal.
+    var hasWipes = false
+    /// Whether clients send to a wiped node before it has learned that it was wiped.
+    var sendsToWipedNode = false
     var options = ReplicationOptions()
+    /// The line limit of the last node, if it is higher than that of the others.
+    var lastLineByteCountMax: Int?
+    var logByteCountMax = Int.max
+    var pollByteCountMax = 16 << 20
     /// How long clients are busy.
     var duration = Duration.seconds(5)
     /// Requests a second.
@@ -30,6 +38,8 @@ final class ClusterSimulation {
     var skew = 0
     /// Bytes of padding of a record, at most.
     var paddingMax = 0
+    /// Bytes of padding of every key.
+    var keyPadding = 0
 
     /// The plan that a seed stands for.
     static func random(_ random: inout SeededGenerator) -> Plan {
@@ -49,17 +59,37 @@ final class ClusterSimulation {
       plan.duration = .seconds(random.pick([2, 5, 12]))
       plan.rate = random.pick([5, 20, 60])
       plan.skew = random.pick([0, 0, 60, 100])
-      if random.oneIn(3) {
-        // Limits so small that news is cut into many messages, and messages are refused.
-        plan.options.messageByteCountMax = random.pick([300, 700])
-        plan.options.windowByteCountMax = random.pick([1_000, 3_000])
-        plan.options.heldByteCountMax = random.pick([500, 6_000])
-        plan.options.probeByteCountMax = random.pick([150, 400])
-        plan.options.promptByteCount = random.pick([100, 1_000])
-        plan.paddingMax = 60
-      }
+      plan.hasWipes = plan.hasCrashes && random.oneIn(2)
+      plan.sendsToWipedNode = random.oneIn(2)
+      if random.oneIn(2) { plan.drawLimits(&random) }
       plan.options.interval = random.pick([10, 40, 40, 200]) * 1_000_000
       return plan
+    }
+
+    /// Draws every size limit independently, so small that updates are split, dropped and refused.
+    private mutating func drawLimits(_ random: inout SeededGenerator) {
+      func draw(_ range: ClosedRange<Int>, or usual: Int) -> Int {
+        random.oneIn(3) ? usual : Int.random(in: range, using: &random)
+      }
+      options.lineByteCountMax = draw(640...3_000, or: options.lineByteCountMax)
+      options.messageByteCountMax = draw(300...2_000, or: options.messageByteCountMax)
+      options.windowByteCountMax = draw(1_000...3_000, or: options.windowByteCountMax)
+      options.heldByteCountMax = draw(500...6_000, or: options.heldByteCountMax)
+      options.probeByteCountMax = draw(150...1_000, or: options.probeByteCountMax)
+      options.promptByteCount = draw(100...1_000, or: options.promptByteCount)
+      options.waitingByteCountMax = draw(1_000...20_000, or: options.waitingByteCountMax)
+      pollByteCountMax = draw(2_000...20_000, or: pollByteCountMax)
+      let fixedByteCount = 600_000 + nodeCount * 180_000
+      logByteCountMax = draw(fixedByteCount...fixedByteCount + 200_000, or: logByteCountMax)
+      keyPadding = random.pick([0, 0, 10])
+      paddingMax = 60
+      guard options.lineByteCountMax <= 3_000 else { return }
+      if random.oneIn(3) {
+        lastLineByteCountMax = random.pick([5_000, ReplicationOptions.defaultLineByteCountMax])
+      } else if random.oneIn(2) {
+        // The longest records fit into a request, but not into a message.
+        paddingMax = options.lineByteCountMax - 250
+      }
     }
   }
 
@@ -67,10 +97,10 @@ final class ClusterSimulation {
   let network: Network
   private let client: NetworkClient
   private var random: SeededGenerator
-  /// What each node has in memory, and what it has kept.
-  private let logs: [NodeLogs]
+  let states: [NodeState]
   private var paused: Set<Int> = []
   private var isHealed = false
+  private var hasSentToWipedNode = false
   private(set) var checker: ClusterChecker
   private(set) var requestCount = 0
   /// How long after the last fault every record that was acknowledged could be polled everywhere.
@@ -82,12 +112,18 @@ final class ClusterSimulation {
     self.plan = plan
     random = SeededGenerator(seed: seed)
     checker = ClusterChecker(nodeCount: plan.nodeCount)
-    let logs = (0..<plan.nodeCount).map { _ in NodeLogs(areKept: plan.hasCrashes) }
-    self.logs = logs
+    let states = (0..<plan.nodeCount).map { _ in NodeState(hasJournal: plan.hasCrashes) }
+    self.states = states
     network = try Network(seed: seed, nodes: plan.nodeCount) { name, clock, _ in
-      let place = Int(name.dropFirst()) ?? 0
-      let cluster = ClusterOptions(replication: plan.options, session: Int64(place + 1))
-      return SimulatedNode(on: clock, cluster, logs[place])
+      let node = Int(name.dropFirst()) ?? 0
+      var cluster = ClusterOptions(
+        replication: plan.options, incarnation: Int64(node + 1 + 100 * states[node].wipeCount))
+      if node == plan.nodeCount - 1, let limit = plan.lastLineByteCountMax {
+        cluster.replication.lineByteCountMax = limit
+      }
+      return SimulatedNode(
+        on: clock, cluster, states[node], logByteCountMax: plan.logByteCountMax,
+        pollByteCountMax: plan.pollByteCountMax)
     }
     client = network.client()
     network.latency = plan.latency
@@ -105,12 +141,24 @@ final class ClusterSimulation {
     }
     heal()
     let end = network.time
-    if pass(silenceLimit, until: { self.isConverged }) { convergenceTime = network.time - end }
+    if pass(silenceLimit, until: { self.isConverged || self.hasConflict }) {
+      convergenceTime = network.time - end
+    }
     guard pass(silenceLimit, until: { self.network.isAtRest }) else {
       return checker.fail("the cluster is not silent \(silenceLimit) after the last fault")
     }
-    try settle()
+    if hasConflict { try checkConflict() } else { try settle() }
+    for (node, state) in states.enumerated() {
+      if let problem = state.problem { checker.fail(problem) }
+      // A node cannot know of a lower limit before the first message of that peer.
+      let limit = node == plan.nodeCount - 1 ? plan.lastLineByteCountMax : nil
+      if state.longestMessage > limit ?? plan.options.lineByteCountMax {
+        checker.fail("node \(node) has sent a line of \(state.longestMessage) bytes")
+      }
+    }
   }
+
+  var hasConflict: Bool { states.contains { $0.membership == .conflicted } }
 
   /// Lets time pass, until something holds.
   @discardableResult
@@ -123,21 +171,18 @@ final class ClusterSimulation {
 
   /// After how long nothing may be left to say.
   ///
-  /// Where messages are so small that news is cut into many, and overtake each other, there is at least
-  /// one that is taken each second, as a rule.
-  private var silenceLimit: Duration {
-    let recordByteCount = 60 + plan.paddingMax
-    return .seconds(120 + requestCount * recordByteCount / plan.options.messageByteCountMax)
-  }
+  /// Where messages are so small that each carries one record, and overtake each other, about one is applied
+  /// each second. After a wipe all records are sent three times.
+  private var silenceLimit: Duration { .seconds(120 + 3 * requestCount) }
 
   /// Whether a node's polls show the record at an offset.
   func shows(_ offset: Int64, of key: String, at node: Int) -> Bool {
-    logs[node].show(offset, of: key)
+    states[node].shows(offset, of: key)
   }
 
   /// Whether every record that was acknowledged can be polled everywhere.
   private var isConverged: Bool {
-    checker.ends.allSatisfy { key, last in logs.allSatisfy { $0.show(last, of: key) } }
+    checker.ends.allSatisfy { key, last in states.allSatisfy { $0.shows(last, of: key) } }
   }
 
   // MARK: Faults
@@ -175,7 +220,7 @@ final class ClusterSimulation {
     network.heal()
     network.lossRate = 0
     network.duplicationRate = 0
-    for logs in logs { logs.crash = nil }
+    for state in states { state.crash = nil }
   }
 
   private func cut() {
@@ -227,15 +272,20 @@ final class ClusterSimulation {
       crash(node)
     } else {
       // As soon as it has done something more, and before anything of it leaves.
-      logs[node].crash = { self.crash(node) }
+      states[node].crash = { self.crash(node) }
     }
   }
 
   /// Ends a node, which keeps what was durable and perhaps some of what was not.
   private func crash(_ node: Int) {
-    logs[node].crash = nil
-    logs[node].loseSome(&random)
+    states[node].crash = nil
+    states[node].loseSome(&random)
     network.kill("n\(node)")
+    // A further wipe would remove the evidence of a conflict.
+    if plan.hasWipes, node == 0, !hasSentToWipedNode, Bool.random(using: &random) {
+      states[0].wipe()
+      checker.forget(node: 0)
+    }
     network.after(.milliseconds(Int.random(in: 0...1_500, using: &random))) {
       do {
         try self.network.restart("n\(node)")
@@ -247,9 +297,13 @@ final class ClusterSimulation {
 
   // MARK: Clients
 
+  private var keys: [String] {
+    (0..<plan.keyCount).map { "k\($0)" + String(repeating: "\"", count: plan.keyPadding) }
+  }
+
   private func request() throws {
     requestCount += 1
-    let key = "k\(Int.random(in: 0..<plan.keyCount, using: &random))"
+    let key = keys[Int.random(in: 0..<plan.keyCount, using: &random)]
     let client = Int.random(in: 0..<2 * plan.nodeCount, using: &random)
     // Clients of even number stay; the others go from node to node.
     var node = client / 2
@@ -258,6 +312,10 @@ final class ClusterSimulation {
     guard serves(node) else { return }
     switch Int.random(in: 0..<10, using: &random) {
     case 0..<5:
+      if states[node].wipeCount > 0, states[node].membership == .joining {
+        guard plan.sendsToWipedNode else { return }
+        hasSentToWipedNode = true
+      }
       let value = checker.nextValue()
       let padding = String(
         repeating: "x", count: Int.random(in: 0...plan.paddingMax, using: &random))
@@ -274,8 +332,9 @@ final class ClusterSimulation {
         Body("commit_offsets", ["offsets": [key: offset]]))
     default:
       try ask(node, .list(key: key), Body("list_committed_offsets", ["keys": [key]]))
-      // What is listed can be polled there.
-      if serves(node), let listed = checker.listedElsewhere(key, at: node) {
+      // What is listed can be polled there, unless a wipe has taken it.
+      if serves(node), states[0].wipeCount == 0, let listed = checker.listedElsewhere(key, at: node)
+      {
         try poll(node, key, from: listed, client: nil)
         if serves(node) { checker.expectListedIsThere(listed, key, at: node) }
       }
@@ -300,22 +359,57 @@ final class ClusterSimulation {
         checker.fail("node \(node) does not answer \(question)")
       }
     } catch let error as RPCError {
+      if isExpected(error, from: node) { return checker.noteRefusal(of: question) }
       checker.fail("node \(node) answers \(question) with \(error)")
     }
+  }
+
+  /// Whether the plan or the state of a node explains an error.
+  private func isExpected(_ error: RPCError, from node: Int) -> Bool {
+    [
+      ("assigned offsets twice", states[node].membership == .conflicted),
+      ("fetching its records", states[node].wipeCount > 0),
+      ("too many records wait", plan.options.waitingByteCountMax < 1 << 30),
+      ("--max-log-bytes", plan.logByteCountMax < .max),
+      ("too long or too deep", plan.paddingMax > 60),
+    ].contains { text, isPossible in isPossible && error.text.contains(text) }
+  }
+
+  /// Checks that a conflict has a cause, that all nodes have reported it, and that the wiped node has stopped.
+  ///
+  /// The records of the nodes differ after a conflict, so what clients have seen is not judged.
+  private func checkConflict() throws {
+    checker = ClusterChecker(nodeCount: plan.nodeCount)
+    if !hasSentToWipedNode { checker.fail("there is a conflict without a cause") }
+    for (node, state) in states.enumerated() {
+      if state.errors.allSatisfy({ !$0.contains("assigned offsets twice") }) {
+        checker.fail("node \(node) has not reported the conflict")
+      }
+      if (state.membership == .conflicted) != (node == 0) {
+        checker.fail("the wrong node has stopped")
+      }
+    }
+    let number = try client.send(Body("poll", ["offsets": ["k0": 0]]), to: "n0")
+    network.run(for: .zero)
+    if (try? client.takeAnswer(to: number)) != nil { checker.fail("the wiped node still serves") }
   }
 
   /// Asks every node for everything when all is said.
   private func settle() throws {
     let before = network.serverMessageCount
     for node in 0..<plan.nodeCount {
-      for key in (0..<plan.keyCount).map({ "k\($0)" }) {
-        try ask(node, .final(key: key), Body("poll", ["offsets": [key: 0]]))
+      for key in keys {
+        var from: Int64? = 0
+        while let offset = from, checker.failures.isEmpty {
+          try ask(node, .final(key: key, from: offset), Body("poll", ["offsets": [key: offset]]))
+          from = checker.lastPoll.last.map { $0.offset + 1 }
+        }
         try ask(node, .finalList(key: key), Body("list_committed_offsets", ["keys": [key]]))
       }
     }
     if network.serverMessageCount != before { checker.fail("polls and lists made nodes talk") }
     if client.hasHeardStray { checker.fail("a node answers what was not asked") }
-    for problem in logs.compactMap(\.problem) { checker.fail(problem) }
+    for error in states.flatMap(\.errors) { checker.fail(error) }
     checker.finish()
   }
 }

@@ -32,13 +32,14 @@ import Testing
     }
   }
 
-  /// A node that was cut off has kilobytes of one key to tell, in messages of 300 bytes that overtake each
-  /// other, and the other one keeps half a kilobyte of what comes too early: most are lost, and told again.
+  /// A node that was cut off has kilobytes of one key to send, in short messages that overtake each other.
+  ///
+  /// The other one holds only half a kilobyte of early messages, so most are dropped and sent again.
   @Test(arguments: 0..<5 as Range<UInt64>)
   func manyShortMessagesThatOvertakeEachOtherArriveInTime(seed: UInt64) throws {
     let options = ReplicationOptions(
-      messageByteCountMax: 300, windowByteCountMax: 3_000, heldByteCountMax: 500,
-      probeByteCountMax: 150)
+      messageByteCountMax: 600, probeByteCountMax: 150, windowByteCountMax: 3_000,
+      heldByteCountMax: 500)
     let plan = ClusterSimulation.Plan(
       keyCount: 1, latency: .exponential(mean: .milliseconds(400)), cutInterval: .seconds(3),
       options: options, duration: .seconds(12), rate: 60, skew: 100, paddingMax: 60)

@@ -8,24 +8,34 @@ import Testing
 /// A few nodes whose messages a test passes on by hand.
 final class ManualCluster {
   let clock = SimulatedClock()
-  let nodes: [SimulatedNode]
+  private(set) var nodes: [SimulatedNode] = []
+  let states: [NodeState]
   /// Messages of nodes to nodes that were not passed on yet.
   var mail: [(to: Int, line: String)] = []
+  private var options = ClusterOptions()
 
-  /// Nodes n0, n1 and so on, whose lives are numbered from 100 on.
-  init(nodeCount: Int, _ configure: (inout ClusterOptions) -> Void = { _ in }) {
-    let clock = clock
-    var options = ClusterOptions()
+  /// Nodes n0, n1 and so on, whose incarnations are numbered from 100 on.
+  init(
+    nodeCount: Int, logByteCountMax: Int = .max,
+    _ configure: (inout ClusterOptions) -> Void = { _ in }
+  ) {
     configure(&options)
-    nodes = (0..<nodeCount).map { index in
-      var options = options
-      options.session = Int64(100 + index)
-      return SimulatedNode(on: clock, options)
-    }
-    let names = (0..<nodeCount).map { "\"n\($0)\"" }.joined(separator: ",")
-    for index in nodes.indices {
-      _ = ask(index, #""type":"init","node_id":"n\#(index)","node_ids":[\#(names)]"#)
-    }
+    states = (0..<nodeCount).map { _ in NodeState(hasJournal: true) }
+    for index in states.indices { restart(index, logByteCountMax: logByteCountMax) }
+  }
+
+  /// Starts a node from its journal; each wipe of that adds 100 to its incarnation.
+  func restart(
+    _ index: Int, logByteCountMax: Int = .max,
+    _ configure: (inout ClusterOptions) -> Void = { _ in }
+  ) {
+    var options = options
+    options.incarnation = Int64(100 + index + 100 * states[index].wipeCount)
+    configure(&options)
+    let node = SimulatedNode(on: clock, options, states[index], logByteCountMax: logByteCountMax)
+    if index < nodes.count { nodes[index] = node } else { nodes.append(node) }
+    let names = states.indices.map { "\"n\($0)\"" }.joined(separator: ",")
+    _ = ask(index, #""type":"init","node_id":"n\#(index)","node_ids":[\#(names)]"#)
   }
 
   /// Sends the members of a body to a node as a client, and returns the replies.
@@ -62,15 +72,19 @@ final class ManualCluster {
   }
 
   /// Passes messages on for a while, those that arise too, and gives them in order.
+  ///
+  /// - Parameter network: returns a line as it arrives, or nil if it is lost.
   @discardableResult
-  func passOn(milliseconds: Int64 = 2_000) -> [String] {
+  func passOn(
+    milliseconds: Int64 = 2_000, through network: (String) -> String? = { $0 }
+  ) -> [String] {
     var passed: [String] = []
     for _ in 0..<milliseconds / 10 {
       let due = mail
       mail = []
       for (receiver, line) in due {
         passed.append(line)
-        _ = give(line, to: receiver)
+        if let line = network(line) { _ = give(line, to: receiver) }
       }
       wait(milliseconds: 10)
     }

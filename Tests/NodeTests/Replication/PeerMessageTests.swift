@@ -37,26 +37,27 @@ import Testing
   @Test(arguments: [
     (body(#""batch":1,"logs":[]"#), "the field \"session\" is missing"),
     (body(#""session":9,"logs":[{"key":"k","floor":1}]"#), "the field \"batch\" is missing"),
+    (body(#""session":9,"returning":true"#), "the field \"to\" is missing"),
     (log(#""floor":1"#), "the field \"key\" is missing"),
     (log(#""key":"k""#), "the field \"floor\" is missing"),
-    (log(#""key":7,"floor":1"#), "its body is not as it must be: expected a string"),
-    (log(#""key":"k","floor":"1""#), "its body is not as it must be: expected a number"),
-    (log(#""key":"k","floor":1.5"#), "its body is not as it must be: expected an integer"),
-    (body(#""session":9,"acks":{}"#), "its body is not as it must be: expected an array"),
+    (log(#""key":7,"floor":1"#), "its body is malformed: expected a string"),
+    (log(#""key":"k","floor":"1""#), "its body is malformed: expected a number"),
+    (log(#""key":"k","floor":1.5"#), "its body is malformed: expected an integer"),
+    (body(#""session":9,"acks":{}"#), "its body is malformed: expected an array"),
     // n0 says what it cannot say: another's offset, falling ones, one beyond the floor, …
-    (log(#""key":"k","floor":4,"records":[[1,5]]"#), "it says what its sender cannot say"),
-    (log(#""key":"k","floor":4,"records":[[2,5],[0,5]]"#), "it says what its sender cannot say"),
-    (log(#""key":"k","floor":4,"records":[[4,5]]"#), "it says what its sender cannot say"),
-    (log(#""key":"k","from":2,"floor":4,"records":[[0,5]]"#), "it says what its sender cannot say"),
-    (log(#""key":"k","from":5,"floor":4"#), "it says what its sender cannot say"),
-    (log(#""key":"k","from":-2,"floor":4"#), "it says what its sender cannot say"),
-    (log(#""key":"k","floor":9223372036854775807"#), "it says what its sender cannot say"),
+    (log(#""key":"k","floor":4,"records":[[1,5]]"#), "invalid offsets for this sender"),
+    (log(#""key":"k","floor":4,"records":[[2,5],[0,5]]"#), "invalid offsets for this sender"),
+    (log(#""key":"k","floor":4,"records":[[4,5]]"#), "invalid offsets for this sender"),
+    (log(#""key":"k","from":2,"floor":4,"records":[[0,5]]"#), "invalid offsets for this sender"),
+    (log(#""key":"k","from":5,"floor":4"#), "invalid offsets for this sender"),
+    (log(#""key":"k","from":-2,"floor":4"#), "invalid offsets for this sender"),
+    (log(#""key":"k","floor":9223372036854775807"#), "invalid offsets for this sender"),
     // Records must have the form in which they are stored.
     (log(#""key":"k","floor":4,"records":[[-0,5]]"#), "a record is not of the form"),
     (log(#""key":"k","floor":4,"records":[[0,5,6]]"#), "a record is not of the form"),
     (log(#""key":"k","floor":4,"records":[[0]]"#), "a record is not of the form"),
     (log(#""key":"k","floor":4,"records":[[]]"#), "a record is not of the form"),
-    (log(#""key":"k","floor":4,"records":[5]"#), "its body is not as it must be"),
+    (log(#""key":"k","floor":4,"records":[5]"#), "its body is malformed"),
     (#""type":"error","code":12"#, "it is refused with error 10"),
   ])
   func aWrongMessageIsToldAndDroppedAndHurtsNothing(_ body: String, _ reason: String) {
@@ -130,7 +131,7 @@ import Testing
   // MARK: What cannot be passed on
 
   @Test func aRecordThatOtherNodesCouldNotReadIsRefused() {
-    let cluster = ManualCluster(nodeCount: 2) { $0.lineByteCountMax = 4_000 }
+    let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 4_000 }
     let text = #"\"msg\" is too long or too deep to be passed on to other nodes"#
     for payload in [letters(3_600), nestedArrays(1_019)] {
       cluster.expect(0, .refused(Turn.send(payload, at: 0).request, text))
@@ -152,15 +153,5 @@ import Testing
     cluster.expect(0, .poll(records: ""))
     cluster.passOn()
     cluster.expect(0, send)
-  }
-
-  @Test func aNodeWithoutItsMemoryIsToldEverythingAgain() {
-    for value in 0..<3 { _ = cluster.ask(0, #""type":"send","key":"k","msg":\#(value)"#) }
-    cluster.passOn()
-    let hello =
-      #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":555,"batch":1,"logs":[]}}"#
-    _ = cluster.give(hello, to: 0)
-    let said = cluster.mail.map(\.line) + cluster.passOn(milliseconds: 200)
-    #expect(said.contains { $0.contains(#""from":0,"records":[[0,0],[2,1],[4,2]]"#) })
   }
 }

@@ -9,17 +9,15 @@ import Testing
   @Test func theLagOfEachPeerIsToldWithTheKeyThatIsFurthestBehind() throws {
     var table = LogTable(seed: 1)
     var replica = Replica(
-      names: ["n0", "n1", "n2"].map { Array($0.utf8) }, own: 0, session: 7,
+      names: ["n0", "n1", "n2"].map { Array($0.utf8) }, own: 0, incarnation: 7,
       options: ReplicationOptions())
-    func send(_ key: String, _ replica: inout Replica) {
-      let log = table.logIndex(creating: Array(key.utf8).bytes)
-      let appended = replica.send([0x31].bytes, to: log, of: &table)
-      #expect(appended != nil)
+    func send(_ key: String, _ replica: inout Replica) throws {
+      _ = try replica.send([0x31].bytes, to: Array(key.utf8).bytes, in: &table)
     }
     let nothing = replica.report(of: table)
     #expect(nothing.hasPrefix(" waiting_bytes=0 n1=answers lag_logs=0 lag_offsets=0 lacks_logs=0"))
-    send("k", &replica)
-    for _ in 0..<3 { send("a \n", &replica) }
+    try send("k", &replica)
+    for _ in 0..<3 { try send("a \n", &replica) }
     let waiting = replica.report(of: table)
     #expect(waiting.contains(#" n1=answers lag_logs=2 lag_offsets=7 lag_key="a \n" lacks_logs=2 "#))
     #expect(waiting.contains(#" n2=answers lag_logs=2 lag_offsets=7 lag_key="a \n" lacks_logs=2 "#))
@@ -27,8 +25,8 @@ import Testing
     // n1 promises, n2 does not.
     let text = Array(
       #"{"session":1,"batch":1,"logs":[{"key":"a \n","from":0,"records":[],"floor":10}]}"#.utf8)
-    let outcome = replica.hear(try PeerMail(body: text.bytes), in: text.bytes, from: 1, of: &table)
-    #expect(outcome == .taken)
+    replica.membership = .member
+    try replica.receive(ReplicateMessage(body: text.bytes), in: text.bytes, from: 0, of: &table)
     let heard = replica.report(of: table)
     #expect(heard.contains(#" n1=answers lag_logs=1 lag_offsets=1 lag_key="k" "#))
     #expect(heard.contains(#" n2=answers lag_logs=2 lag_offsets=7 lag_key="a \n" "#))

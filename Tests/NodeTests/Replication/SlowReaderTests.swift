@@ -11,7 +11,7 @@ import Testing
     nodes: Int, linesPerSecond: Int?
   ) throws -> (wait: Duration, openCount: Int, messageCount: Int) {
     let network = try Network(seed: 1, nodes: nodes) { _, clock, session in
-      SimulatedNode(on: clock, ClusterOptions(session: Int64(session >> 12)))
+      SimulatedNode(on: clock, ClusterOptions(incarnation: Int64(session >> 12)))
     }
     network.latency = .constant(.milliseconds(10))
     if let linesPerSecond {

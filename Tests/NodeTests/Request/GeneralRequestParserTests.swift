@@ -54,7 +54,7 @@ import Testing
 
   @Test func everyTypeMayBeWrittenWithEscapes() {
     expectConversation([
-      Turn(#""node_ids":[],"node_id":"x","type":"in\u0069t""#, #""type":"init_ok""#),
+      Turn(#""node_ids":["\u0078"],"node_id":"x","type":"in\u0069t""#, #""type":"init_ok""#),
       Turn(#""type":"\u0070oll", "offsets" : { } "#, Turn.emptyPoll.reply),
       Turn(#""type":"commit_\u006fffsets","offsets":{ "k" : -1 }"#, #""type":"commit_offsets_ok""#),
       Turn(

@@ -63,10 +63,13 @@ struct NaiveNode {
       }
       return #""type":"list_committed_offsets_ok","offsets":{\#(members.joined(separator: ","))}"#
     case "init":
-      _ = try field(body, "node_id", "a string that is not empty") {
+      let name = try field(body, "node_id", "a string that is not empty") {
         ($0 as? String).flatMap { $0.isEmpty ? nil : $0 }
       }
-      _ = try field(body, "node_ids", "an array of strings") { $0 as? [String] }
+      let names = try field(body, "node_ids", "an array of strings") { $0 as? [String] }
+      guard names.contains(where: { $0.utf8.elementsEqual(name.utf8) }) else {
+        throw Refused(code: 12, text: #""node_id" must be one of "node_ids""#)
+      }
       return #""type":"init_ok""#
     default:
       throw Refused(code: 10, text: #"unknown request type "\#(type)""#)

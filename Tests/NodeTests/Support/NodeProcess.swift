@@ -49,18 +49,17 @@ final class NodeProcess {
 
   /// Starts the node.
   ///
-  /// - Parameter fileBlockCountMax: how large its files may become, in blocks of 512 or 1,024 bytes, as
-  ///   the shell counts; nil: as large as they like.
+  /// - Parameter limit: the arguments of the shell's `ulimit`, such as `-f 50`; nil: none.
   /// - Parameter isAsOnMacOS: whether it does as on macOS what can be done so here.
   init(
     _ arguments: [String] = [], input: End = .pipe, output: End = .pipe, errors: End = .pipe,
-    inheriting inheritance: Inheritance = Inheritance(), fileBlockCountMax: Int? = nil,
+    inheriting inheritance: Inheritance = Inheritance(), limit: String? = nil,
     isAsOnMacOS: Bool = false
   ) throws {
     let command =
       (isAsOnMacOS ? ["/usr/bin/env", "TEST_AS_ON=macOS"] : [])
-      + (fileBlockCountMax.map {
-        ["/bin/sh", "-c", "ulimit -f \($0) && exec \"$0\" \"$@\"", Self.path]
+      + (limit.map {
+        ["/bin/sh", "-c", "ulimit \($0) && exec \"$0\" \"$@\"", Self.path]
       } ?? [Self.path])
     // A node that has gone must not end the tests; in the node itself the default is restored.
     signal(SIGPIPE, SIG_IGN)

@@ -8,8 +8,8 @@ import Testing
   #if os(Linux)
     @Test func theRunOfTheMachineHasTheNameThatTheSystemGives() throws {
       let text = try String(contentsOfFile: "/proc/sys/kernel/random/boot_id", encoding: .utf8)
-      #expect(String(decoding: System.machineRunName, as: UTF8.self) + "\n" == text)
-      #expect(UUID(uuidString: String(decoding: System.machineRunName, as: UTF8.self)) != nil)
+      #expect(String(decoding: System.bootID, as: UTF8.self) + "\n" == text)
+      #expect(UUID(uuidString: String(decoding: System.bootID, as: UTF8.self)) != nil)
     }
   #endif
 

@@ -15,8 +15,10 @@ package final class SimulatedNode {
   var isBeingRead = false
 
   /// A node that serves as `service` does.
-  package init<S: Service & ~Copyable>(_ service: consuming S, on host: SimulatedHost) {
-    var worker = Pipeline(service, on: host).soleWorker()
+  package init<S: Service & ~Copyable>(
+    _ service: consuming S, on host: SimulatedHost, _ options: PipelineOptions = PipelineOptions()
+  ) {
+    var worker = Pipeline(service, on: host, options).soleWorker()
     self.host = host
     turn = { worker.turn() == .served }
     end = {}

@@ -23,6 +23,8 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   @usableFromInline package var borrowed = BorrowedBytes()
   /// Lines for the operator.
   package var notes: [String] = [] { didSet { updateHasOnlyLines() } }
+  /// Lines for the operator that are printed even if the pipeline is quiet.
+  package var errors: [String] = [] { didSet { updateHasOnlyLines() } }
   /// Messages that cannot be answered, each with a position in its line.
   package var dropped: [(problem: LineProblem, position: Int)] = [] {
     didSet { updateHasOnlyLines() }
@@ -31,7 +33,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   package var pendingWrites: (any PendingWrites)? { didSet { updateHasOnlyLines() } }
   /// Why the service cannot continue; the pipeline then drops the lines and ends.
   package var failure: ServiceFailure? { didSet { updateHasOnlyLines() } }
-  /// Whether the four properties above are empty; the hot path checks only this.
+  /// Whether the five properties above are empty; the hot path checks only this.
   private(set) var hasOnlyLines = true
   private let anchor = Anchor()
 
@@ -46,7 +48,8 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   }
 
   private mutating func updateHasOnlyLines() {
-    hasOnlyLines = notes.isEmpty && dropped.isEmpty && pendingWrites == nil && failure == nil
+    hasOnlyLines =
+      notes.isEmpty && errors.isEmpty && dropped.isEmpty && pendingWrites == nil && failure == nil
   }
 
   /// Removes the lines after they have been written.

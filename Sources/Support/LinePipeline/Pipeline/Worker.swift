@@ -186,9 +186,11 @@ package struct Worker: ~Copyable {
   @inline(never)
   private mutating func flush() {
     persistAndWrite()
-    guard !outbox.notes.isEmpty else { return }
+    guard !outbox.notes.isEmpty || !outbox.errors.isEmpty else { return }
     for note in outbox.notes { stages.report(note: note) }
+    for error in outbox.errors { host.report(error) }
     outbox.notes.removeAll()
+    outbox.errors.removeAll()
   }
 
   /// Persists the pending writes and writes the replies; after a failure it ends the pipeline instead.

@@ -20,8 +20,11 @@ enum Heap {
   }
 
   /// Has the heap grow in steps that have room for large pages, from now on.
+  ///
+  /// An address-space limit counts the unused part of a step, so the steps stay small under a low limit.
   static func growInLargeSteps() {
-    System.setHeap(.step, to: stepByteCount)
+    let share: Int = (MemoryLimit.addressSpaceByteCount ?? .max) / 128
+    System.setHeap(.step, to: min(stepByteCount, Int32(clamping: share)))
     end.store(System.heapEnd, ordering: .relaxed)
   }
 

@@ -30,7 +30,7 @@
     }
 
     /// An identifier of this boot of the machine; empty if there is none.
-    package static var machineRunName: [UInt8] {
+    package static var bootID: [UInt8] {
       var name = [UInt8](repeating: 0, count: 64)
       var byteCount = name.count
       // SAFETY: at most `byteCount` bytes are stored in the array, which is held exclusively, and

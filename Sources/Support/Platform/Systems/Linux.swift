@@ -42,7 +42,7 @@
     package static func syncFile(_ descriptor: Int32) -> Int32 { fdatasync(descriptor) }
 
     /// An identifier of this boot of the machine; empty if there is none.
-    package static var machineRunName: [UInt8] {
+    package static var bootID: [UInt8] {
       // A UUID and a line feed (random(4)).
       let file = Paths.openFile("/proc/sys/kernel/random/boot_id", O_RDONLY | O_CLOEXEC)
       guard file >= 0 else { return [] }

@@ -5,30 +5,30 @@ import Testing
 
 @testable import Node
 
-/// The guess at other nodes' messages is no looser than the general parser, and accepts whatever nodes
+/// The fast path for other nodes' messages is no looser than the general parser, and accepts whatever nodes
 /// write.
-@Suite struct PeerMailGuessTests {
-  /// Lines as nodes write them, with payloads of every kind; together they touch all of the guess.
+@Suite struct ReplicateMessageParserTests {
+  /// Lines as nodes write them, with payloads of every kind; together they touch all of the fast path.
   private static let lines = [
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"batch":1,"#
       + #""logs":[{"key":"k1","from":0,"records":[[0,"hello"]],"floor":2}]}}"#,
     #"{"id":77,"src":"n0","dest":"n1","body":{"type":"replicate","session":9007199254740991,"#
-      + #""to":1234567890123456,"acks":[4294967297,2,-3],"prompt":true,"batch":3,"logs":["#
+      + #""to":1234567890123456,"line_limit":2000,"acks":[4294967297,2,-3],"prompt":true,"batch":3,"logs":["#
       + #"{"key":"a long key","from":0,"records":[],"floor":4,"commit":2},"#
       + #"{"key":"","from":2,"records":[[2,17],[4,-1.5e3],[6,{"a":[1, null]}],[8,"é\n"],"#
       + #"[10,123456789012345678],[12,[]],[14,true]],"floor":16}]}}"#,
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"acks":[1]}}"#,
-    #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"prompt":true}}"#,
+    #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"prompt":true,"batch":1,"logs":[]}}"#,
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100}}"#,
   ]
 
   @Test(arguments: lines)
-  func whatNodesWriteIsGuessed(_ line: String) throws {
-    let guessed = try #require(DecodedMail.guessed(Array("\(line)\n".utf8)))
-    #expect(guessed == DecodedMail.read(Array(line.utf8)))
+  func whatNodesWriteIsMatched(_ line: String) throws {
+    let matched = try #require(ParsedMessage.matched(Array("\(line)\n".utf8)))
+    #expect(matched == ParsedMessage.read(Array(line.utf8)))
   }
 
-  @Test func allThatNodesSayToEachOtherIsGuessed() {
+  @Test func allThatNodesSayToEachOtherIsMatched() {
     let cluster = ManualCluster(nodeCount: 3)
     var random = SeededGenerator()
     var lines: [String] = []
@@ -43,34 +43,34 @@ import Testing
     }
     #expect(lines.count > 30)
     for line in lines {
-      #expect(DecodedMail.guessed(Array("\(line)\n".utf8)) != nil, "\(line)")
+      #expect(ParsedMessage.matched(Array("\(line)\n".utf8)) != nil, "\(line)")
     }
   }
 
   @Test(arguments: lines)
-  func aFaultAnywhereIsReadAlikeOrNotGuessed(_ line: String) {
+  func aFaultAnywhereIsReadAlikeOrNotMatched(_ line: String) {
     var random = SeededGenerator()
-    var guessedCount = 0
+    var matchCount = 0
     for line in Harm.inOneByte(Array(line.utf8), sampling: 2, &random) {
-      guard let guessed = DecodedMail.guessed(line + [LineFeed.byte]) else { continue }
-      guessedCount += 1
-      #expect(guessed == .read(Array(line.prefix { $0 != LineFeed.byte })), "\(line.text)")
+      guard let matched = ParsedMessage.matched(line + [LineFeed.byte]) else { continue }
+      matchCount += 1
+      #expect(matched == .read(Array(line.prefix { $0 != LineFeed.byte })), "\(line.text)")
     }
     // Other digits and other names are no faults.
-    #expect(guessedCount > 10)
+    #expect(matchCount > 10)
   }
 
-  @Test func lineIsGuessedUpToTheLimitOfItsLength() {
+  @Test func lineIsMatchedUpToTheLimitOfItsLength() {
     let line = Array(Self.lines[0].utf8)
     for limit in line.count - 1...line.count + 1 {
-      let mail = DecodedMail.guessed(line + [LineFeed.byte], lineByteCountMax: limit)
-      #expect((mail != nil) == (limit >= line.count))
+      let message = ParsedMessage.matched(line + [LineFeed.byte], lineByteCountMax: limit)
+      #expect((message != nil) == (limit >= line.count))
     }
   }
 }
 
-/// What a line of another node was decoded into, in a form that can be compared.
-private struct DecodedMail: Equatable {
+/// What a line of another node was parsed into, in a form that can be compared.
+private struct ParsedMessage: Equatable {
   /// Sender, receiver, body and type.
   var texts: [[UInt8]] = []
   var numbers: [Int64?]
@@ -81,45 +81,49 @@ private struct DecodedMail: Equatable {
   var recordRanges: [Range<Int>] = []
   var records: [HeardRecord] = []
 
-  /// What the guess makes of a text that ends with a line feed; nil if it accepts nothing.
-  static func guessed(_ text: [UInt8], lineByteCountMax: Int = .max) -> DecodedMail? {
+  /// What the fast path makes of a text that ends with a line feed; nil if it accepts nothing.
+  static func matched(_ text: [UInt8], lineByteCountMax: Int = .max) -> ParsedMessage? {
     var batch = RequestBatch()
-    let end = PeerMailGuess.decode(
+    let end = ReplicateMessageParser.parse(
       text.span.bytes, from: 0, lineByteCountMax: lineByteCountMax, into: &batch)
     guard let end else {
       #expect(batch.requests.count == 0)
-      #expect(batch.peerMail.isEmpty)
+      #expect(batch.replicateMessages.isEmpty)
       return nil
     }
     #expect(text[..<end].firstIndex(of: LineFeed.byte) == end - 1)
-    #expect(batch.peerMail.first?.request == 0)
-    return batch.peerMail.first.flatMap { DecodedMail(batch.requests[0], $0.mail, text) }
+    #expect(batch.replicateMessages.first?.request == 0)
+    return batch.replicateMessages.first.flatMap {
+      ParsedMessage(batch.requests[0], $0.message, text)
+    }
   }
 
   /// What the general parser makes of a line; nil if it is no message of a node, or a wrong one.
-  static func read(_ line: [UInt8]) -> DecodedMail? {
+  static func read(_ line: [UInt8]) -> ParsedMessage? {
     var batch = RequestBatch()
     guard (try? GeneralRequestParser.parse(line.span.bytes, from: 0, into: &batch)) != nil,
       case .replicate(let body, _) = batch.requests[0].operation,
-      let mail = try? PeerMail(body: line.span.bytes.extracting(body.slice))
+      let message = try? ReplicateMessage(body: line.span.bytes.extracting(body.slice))
     else { return nil }
-    return DecodedMail(batch.requests[0], mail, line)
+    return ParsedMessage(batch.requests[0], message, line)
   }
 
-  private init?(_ request: Request, _ mail: PeerMail, _ text: [UInt8]) {
+  private init?(_ request: Request, _ message: ReplicateMessage, _ text: [UInt8]) {
     guard case .replicate(let body, let type) = request.operation else { return nil }
     let bytes = text.span.bytes
-    numbers = [mail.session, mail.to, mail.number]
-    isPrompt = mail.isPrompt
-    acknowledgements = mail.acknowledgements
+    numbers = [
+      message.incarnation, message.receiverIncarnation, message.lineByteCountMax, message.number,
+    ]
+    isPrompt = message.isPrompt
+    acknowledgements = message.acknowledgements
     texts = [request.source, request.destination, body.slice, type.slice].map {
       Array(text[$0.start..<$0.end])
     }
-    for part in mail.parts {
-      keys.append(mail.key(of: part, in: bytes.extracting(body.slice)).array)
+    for part in message.parts {
+      keys.append(message.key(of: part, in: bytes.extracting(body.slice)).array)
       segments.append(part.segment)
       recordRanges.append(part.records)
     }
-    records = mail.records
+    records = message.records
   }
 }

@@ -2,45 +2,51 @@ import FastJSON
 import LogStore
 import Platform
 
-/// A decoded message of another node (`docs/formats.md`).
+/// A parsed message of another node (`docs/formats.md`).
 ///
-/// Positions are those of the text that it was decoded from.
-struct PeerMail {
-  /// A random number that identifies the sender's life.
-  var session: Int64 = 0
-  /// The receiver's session, if the sender knows it.
-  var to: Int64?
+/// Its positions refer to the body of the message.
+struct ReplicateMessage {
+  /// The sender's incarnation; `session` on the wire.
+  var incarnation: Int64 = 0
+  /// The receiver's incarnation, if the sender knows one; `to` on the wire.
+  var receiverIncarnation: Int64?
+  /// The longest line that the sender reads.
+  var lineByteCountMax: Int64 = Int64(ReplicationOptions.defaultLineByteCountMax)
+  /// Whether the sender is returning the receiver's records; the parts then describe those.
+  var isReturning: Bool = false
+  /// The incarnation, of the sender or of the receiver, whose records conflict with earlier ones.
+  var conflict: Int64?
   /// The number to acknowledge; nil if the message needs no acknowledgement.
   var number: Int64?
-  /// Whether the sender waits for this message to be acknowledged.
-  var isPrompt = false
-  /// Numbers of the receiver's messages that have come.
+  /// Whether the sender asks for an immediate answer.
+  var isPrompt: Bool = false
+  /// The numbers of the receiver's messages that the sender has applied.
   var acknowledgements: [Int64] = []
   var parts: [Part] = []
   var records: [HeardRecord] = []
-  /// Keys that held escapes, decoded.
+  /// The keys that contained escapes, without them.
   private(set) var decodedKeys: [UInt8] = []
 
-  /// The news of one log.
+  /// The update of one log.
   struct Part {
-    var segment = HeardSegment(from: .first, floor: .first, commit: nil)
-    /// Which of the message's records are this log's.
-    var records = 0..<0
-    fileprivate var key = JSONSlice(start: 0, end: 0)
-    fileprivate var isKeyDecoded = false
-    fileprivate var isKeySaid = false
-    fileprivate var isFloorSaid = false
-    fileprivate var hasInexactRecord = false
+    var segment: HeardSegment = HeardSegment(from: .first, floor: .first, commit: nil)
+    /// The indices of this log's records in the message's `records`.
+    var records: Range<Int> = 0..<0
+    fileprivate var key: JSONSlice = JSONSlice(start: 0, end: 0)
+    fileprivate var isKeyDecoded: Bool = false
+    fileprivate var hasKey: Bool = false
+    fileprivate var hasFloor: Bool = false
+    fileprivate var hasInexactRecord: Bool = false
 
     fileprivate init() {}
 
-    /// A part whose key has no escapes.
+    /// Creates a part whose key has no escapes.
     init(key: JSONSlice, _ segment: HeardSegment, records: Range<Int>) {
       self.key = key
       self.segment = segment
       self.records = records
-      isKeySaid = true
-      isFloorSaid = true
+      hasKey = true
+      hasFloor = true
     }
   }
 
@@ -51,23 +57,29 @@ struct PeerMail {
   }
 }
 
-extension PeerMail {
-  /// Decodes the body of a message, the text as a whole.
+extension ReplicateMessage {
+  /// Parses the body of a message.
   ///
-  /// Fields may come in any order and with any whitespace, unknown ones are passed over, and of two
-  /// with one name the last counts, as in requests. Records alone must have the exact form in which
-  /// they are stored, since they are stored as they come.
-  init(body text: RawSpan) throws(PeerMailFault) {
-    var isSessionSaid = false
+  /// Fields may come in any order and with any whitespace. Unknown fields are skipped, and of two with the
+  /// same name the last counts, as in requests. Only records must have the exact form in which they are
+  /// stored, because they are stored as they arrive.
+  init(body text: RawSpan) throws(ReplicateError) {
+    var hasIncarnation: Bool = false
     do {
       var scanner = JSONScanner(text)
       try scanner.beginObject()
       while let name = try scanner.nextName() {
         if scanner.matches(name, "session") {
-          session = try scanner.integer()
-          isSessionSaid = true
+          incarnation = try scanner.integer()
+          hasIncarnation = true
         } else if scanner.matches(name, "to") {
-          to = try scanner.integer() as Int64
+          receiverIncarnation = try scanner.integer() as Int64
+        } else if scanner.matches(name, "line_limit") {
+          lineByteCountMax = try scanner.integer()
+        } else if scanner.matches(name, "returning") {
+          isReturning = try scanner.boolean()
+        } else if scanner.matches(name, "conflict") {
+          conflict = try scanner.integer() as Int64
         } else if scanner.matches(name, "batch") {
           number = try scanner.integer() as Int64
         } else if scanner.matches(name, "prompt") {
@@ -87,18 +99,19 @@ extension PeerMail {
       }
       try scanner.end()
     } catch {
-      throw .wrongForm(error)
+      throw .malformed(error)
     }
-    guard isSessionSaid else { throw .missing("session") }
+    guard hasIncarnation else { throw .missing("session") }
+    guard !isReturning || receiverIncarnation != nil else { throw .missing("to") }
     guard parts.isEmpty || number != nil else { throw .missing("batch") }
     for part in parts {
-      guard part.isKeySaid else { throw .missing("key") }
-      guard part.isFloorSaid else { throw .missing("floor") }
+      guard part.hasKey else { throw .missing("key") }
+      guard part.hasFloor else { throw .missing("floor") }
       guard !part.hasInexactRecord else { throw .inexactRecord }
     }
   }
 
-  /// Reads what is said of one log.
+  /// Reads the update of one log.
   private mutating func readPart(_ scanner: inout JSONScanner) throws(JSONError) {
     var part = Part()
     part.records = records.count..<records.count
@@ -106,7 +119,7 @@ extension PeerMail {
     while let name = try scanner.nextName() {
       if scanner.matches(name, "key") {
         let key = try scanner.string()
-        part.isKeySaid = true
+        part.hasKey = true
         part.isKeyDecoded = key.hasEscapes
         part.key = key.slice
         if key.hasEscapes {
@@ -118,7 +131,7 @@ extension PeerMail {
         part.segment.from = Offset(try scanner.integer())
       } else if scanner.matches(name, "floor") {
         part.segment.floor = Offset(try scanner.integer())
-        part.isFloorSaid = true
+        part.hasFloor = true
       } else if scanner.matches(name, "commit") {
         part.segment.commit = Offset(try scanner.integer())
       } else if scanner.matches(name, "records") {
@@ -164,8 +177,8 @@ extension PeerMail {
   }
 }
 
-extension PeerMail {
-  /// A valid text of JSON without the white space between its tokens.
+extension ReplicateMessage {
+  /// Returns a valid JSON document without the whitespace between its tokens.
   static func withoutWhitespace(_ text: RawSpan) -> [UInt8] {
     var compact: [UInt8] = []
     compact.reserveCapacity(text.byteCount)
@@ -208,24 +221,25 @@ extension HeardRecord {
 }
 
 /// Why a message of another node is dropped.
-enum PeerMailFault: Error, CustomStringConvertible {
+enum ReplicateError: Error, CustomStringConvertible {
   /// A field has a value of the wrong type.
-  case wrongForm(JSONError)
+  case malformed(JSONError)
   case missing(StaticString)
   /// A record is not in the form in which it would be stored.
   case inexactRecord
   case unknownSender
-  case impossible
+  /// The offsets do not rise, lie outside the stated range, or belong to another node.
+  case invalidOffsets
   /// A client would get an error reply for it.
   case refused(code: Int64)
 
   var description: String {
     switch self {
-    case .wrongForm(let error): "its body is not as it must be: \(error)"
+    case .malformed(let error): "its body is malformed: \(error)"
     case .missing(let field): "the field \"\(field)\" is missing"
     case .inexactRecord: "a record is not of the form [offset,payload]"
     case .unknownSender: "its sender is not in \"node_ids\""
-    case .impossible: "it says what its sender cannot say"
+    case .invalidOffsets: "invalid offsets for this sender"
     case .refused(let code): "it is refused with error \(code)"
     }
   }

@@ -11,7 +11,7 @@ import Testing
 ///
 /// Method: the real binary, ended in each way; another run of the machine is put in by writing its name
 /// into the journal.
-@Suite(.waiting) struct UnsyncedRunTests {
+@Suite(.waiting) struct UnsyncedBootTests {
   private let directory: TemporaryFolder
 
   init() throws { directory = try TemporaryFolder() }
@@ -25,7 +25,7 @@ import Testing
     }
     mutating func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool { true }
     mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool {
-      if kind == .unsyncedRun { runs.append(bytes.copy.text) }
+      if kind == .unsyncedBoot { runs.append(bytes.copy.text) }
       return true
     }
   }
@@ -44,7 +44,7 @@ import Testing
     let journal = try Journal.open(in: directory.path, owner: "n0", replayingInto: &visitor)
     if let run {
       var batch = JournalBatch()
-      batch.add(.unsyncedRun, Array(run.utf8).bytes)
+      batch.add(.unsyncedBoot, Array(run.utf8).bytes)
       try journal.append(&batch)
     }
     try journal.close()
@@ -53,7 +53,7 @@ import Testing
 
   @Test(arguments: ["never", "0.01"])
   func aNodeWithoutSyncsGoesOnInTheSameRunAlone(sync: String) throws {
-    let current = System.machineRunName.text
+    let current = System.bootID.text
     try #require(!current.isEmpty)
     for _ in 0..<2 { try run(sync: sync, killing: true) }
     #expect(try runs() == [current])
@@ -62,7 +62,7 @@ import Testing
       let node = try NodeProcess(["--data-dir", directory.path, "--sync", sync])
       #expect(
         try node.failureAtInit(peers: ["n1"]).contains(
-          "cannot be used: n0 was not ended before its machine was switched off or lost its power"))
+          "cannot be used: the machine was restarted while n0 had unsynced entries"))
     }
     #expect(try runs() == [current, "another run"])
   }

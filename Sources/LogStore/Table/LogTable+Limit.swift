@@ -1,0 +1,105 @@
+// The limit is checked only on the paths that allocate, so an append into free space costs nothing extra.
+// Each check uses an upper bound for the allocation, so `chargedByteCount` never exceeds `byteCountMax`.
+
+extension LogTable {
+  /// The most logs that the index can address.
+  @inlinable
+  static var logCountMax: Int { 200_000_000 }
+
+  /// The memory that counts against `byteCountMax`: records, keys, committed offsets and indexes.
+  ///
+  /// - Complexity: O(1).
+  @inlinable
+  package var chargedByteCount: Int { segmentFootprint &+ keyFootprint }
+
+  /// Recomputes `keyFootprint` after a log was added.
+  mutating func updateKeyFootprint() {
+    keyFootprint =
+      recent.footprint + logs.footprint + arena.footprint
+      + KeyIndex.peakFootprint(forLogCount: logs.count)
+  }
+
+  // MARK: Keys
+
+  /// Returns whether `count` new logs fit within the limit, given the total size of their keys over 8 bytes.
+  package func hasRoom(forLogCount count: Int, longKeyByteCount: Int) -> Bool {
+    let growth: Int =
+      logs.growthByteCountMax(appending: count)
+      + KeyIndex.peakFootprint(forLogCount: logs.count + count)
+      - KeyIndex.peakFootprint(forLogCount: logs.count)
+      + arena.growthByteCountMax(appending: longKeyByteCount)
+    return count == 0
+      || logs.count + count <= Self.logCountMax && chargedByteCount + growth <= byteCountMax
+  }
+
+  /// Returns true if the keys in a text of this size certainly fit; a cheap test to make before `hasRoom`.
+  ///
+  /// A key takes at least four bytes of JSON and at most 128 bytes more than that in the table, and growing at
+  /// most doubles what the keys take already.
+  @inlinable
+  @inline(__always)
+  package func hasAmpleRoom(forKeysIn byteCount: Int) -> Bool {
+    chargedByteCount &+ keyFootprint &+ 64 &* byteCount &+ (1 &<< 18) <= byteCountMax
+      && logs.count &+ byteCount <= Self.logCountMax
+  }
+
+  /// Finds the log of a key of up to 8 bytes, given as a word, or creates it if the limit allows that.
+  ///
+  /// - Precondition: `byteCount` is in `0...8`, and `word` is zero above as many bytes.
+  @inlinable
+  @inline(__always)
+  package mutating func logIndexWithinLimit(creatingWord word: UInt64, byteCount: Int) -> LogIndex?
+  {
+    precondition(UInt(bitPattern: byteCount) <= 8, "a word has up to 8 bytes")
+    return recent.find(word: word, byteCount: byteCount)
+      ?? rememberedWithinLimit(word: word, byteCount: byteCount)
+  }
+
+  @usableFromInline
+  @inline(never)
+  mutating func rememberedWithinLimit(word: UInt64, byteCount: Int) -> LogIndex? {
+    guard
+      hasAmpleRoom(forKeysIn: 8) || hasRoom(forLogCount: 1, longKeyByteCount: 0)
+        || indexed(word: word, byteCount: byteCount) != nil
+    else { return nil }
+    return remembered(word: word, byteCount: byteCount)
+  }
+
+  /// Finds the log of a key of more than 8 bytes, or creates it if the limit allows that.
+  package mutating func logIndexWithinLimit(creatingLong key: RawSpan) -> LogIndex? {
+    if let log: LogIndex = logIndex(ofLong: key) { return log }
+    return hasRoom(forLogCount: 1, longKeyByteCount: key.byteCount) ? makeLog(long: key) : nil
+  }
+
+  // MARK: Records
+
+  /// Adds a record at the end of a log, as `append(_:to:)` does, if the limit allows that.
+  @inlinable
+  @inline(__always)
+  package mutating func appendWithinLimit(_ payload: RawSpan, to log: LogIndex) -> Appended? {
+    guard let (byteCount, appended) = logs[log.index].appendNext(payload) else {
+      return hasRoom(forPayload: payload.byteCount, in: log) ? appendSlowly(payload, to: log) : nil
+    }
+    recordCount &+= 1
+    recordByteCount &+= byteCount
+    return appended
+  }
+
+  @usableFromInline
+  func hasRoom(forPayload byteCount: Int, in log: LogIndex) -> Bool {
+    // 64 bytes cover the offset, the slot and the allocator's overhead.
+    let record: Int = byteCount + 64
+    let capacity: Int = logs[log.index].open.block.byteCount
+    let segment: Int = max(record, Segment.capacity(growingFrom: capacity, for: capacity + record))
+    // A large record seals two segments: the open one and its own.
+    let sealed: Int = logs[log.index].sealed.growthByteCountMax(appending: 2)
+    return chargedByteCount + segment + 16 + sealed <= byteCountMax
+  }
+
+  // MARK: Committed offsets
+
+  /// Returns whether committing an offset would change the committed offset of a log.
+  package func isRaised(byCommitting offset: Offset, of log: LogIndex) -> Bool {
+    committedOffset(of: log).map { $0 < offset } ?? true
+  }
+}

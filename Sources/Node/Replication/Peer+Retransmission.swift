@@ -1,0 +1,154 @@
+import LogStore
+import Platform
+
+// Each numbered message is either acknowledged or, after a timeout, counted as lost; its logs are then dirty
+// again. A peer that has acknowledged nothing since the oldest overdue message counts as unreachable. All
+// messages to it count as lost, and it gets only short probes until it answers.
+
+extension Peer {
+  /// Records that the peer has applied a message.
+  ///
+  /// - Returns: the parts of that message; none if it has been acknowledged before or forgotten.
+  mutating func receiveAcknowledgement(of number: Int64) -> [SentMessage.Part] {
+    guard let index: Int = sent.firstIndex(where: { $0.number == number }) else { return [] }
+    let message: SentMessage = sent.remove(at: index)
+    if !message.isLost { byteCountInFlight -= message.byteCount }
+    for part in message.parts { progress[part.log].markAcknowledged(part) }
+    newlyAcknowledged.append(message)
+    isGreeted = true
+    return message.parts
+  }
+
+  /// Processes what has arrived since the last tick, and the timeouts that have expired.
+  mutating func updateTimers(at now: Instant) {
+    for message in newlyAcknowledged { measure(message, acknowledgedAt: now) }
+    newlyAcknowledged.removeAll()
+    resumeAfterLoss(at: now)
+    expireOverdueMessages(at: now)
+    guard !acknowledgements.isEmpty else { return }
+    if unacknowledgedByteCount >= options.promptByteCount {
+      acknowledgementDue = now
+    } else if acknowledgementDue == nil {
+      acknowledgementDue = now.advanced(
+        byNanoseconds: options.acknowledgementDelay(nodeCount: nodeCount))
+    }
+  }
+
+  /// Returns when a message counts as lost unless it has been acknowledged.
+  func deadline(of message: SentMessage) -> Instant {
+    message.time.advanced(
+      byNanoseconds: message.isPrompt ? promptRoundTrip.timeout : roundTrip.timeout)
+  }
+
+  /// When to ask for the outstanding acknowledgements, which the peer might otherwise delay for long.
+  var askDue: Instant? {
+    let delay: Int64 = promptRoundTrip.timeout + ReplicationOptions.idleTime
+    guard askedAt == nil, nextProbe == nil, !hasUpdates, delay < roundTrip.timeout,
+      let oldest: SentMessage = sent.first(where: { !$0.isLost })
+    else { return nil }
+    return oldest.time.advanced(byNanoseconds: delay)
+  }
+
+  /// When a peer that was asked counts as unreachable.
+  var answerDue: Instant? {
+    askedAt?.advanced(byNanoseconds: promptRoundTrip.timeout)
+  }
+
+  /// Updates the round trips, the window and the probes for an acknowledged message.
+  private mutating func measure(_ message: SentMessage, acknowledgedAt now: Instant) {
+    let time: Int64 = Int64(clamping: now.since(message.time))
+    let isMeasured: Bool = message.number >= firstMeasuredNumber
+    switch (message.isLost, message.isPrompt) {
+    case (true, false): roundTrip.extendTimeout(toCover: time)
+    case (true, true): promptRoundTrip.extendTimeout(toCover: time)
+    case (false, false): if isMeasured { roundTrip.measure(time) }
+    case (false, true): if isMeasured { promptRoundTrip.measure(time) }
+    }
+    // The message was late, not lost.
+    if message.isLost { lossRecoveryEnd = nil }
+    windowByteCount = min(windowByteCount + message.byteCount, options.windowByteCountMax)
+    lastAcknowledged = now
+    if nextProbe != nil {
+      nextProbe = nil
+      probeCount = 0
+      isBacklogged = hasUpdates
+    }
+  }
+
+  /// Resumes the exchange at once if a message arrives after a loss in either direction.
+  ///
+  /// A peer that counted as unreachable is probed now. A peer that asks for an immediate answer has missed
+  /// answers itself, so what it could have acknowledged by now is lost.
+  private mutating func resumeAfterLoss(at now: Instant) {
+    if hasReceived, let probe: Instant = nextProbe {
+      let earliest: Instant = sent.last?.time.advanced(byNanoseconds: options.interval) ?? now
+      nextProbe = min(probe, max(now, earliest))
+    }
+    if hasReceived, let asked: Instant = askedAt {
+      // The answer acknowledges everything that the peer has applied.
+      askedAt = nil
+      promptRoundTrip.measure(Int64(clamping: now.since(asked)))
+      markLost(sentBefore: asked)
+    }
+    hasReceived = false
+    guard needsAnswer else { return }
+    needsAnswer = false
+    acknowledgementDue = now
+    let measured: [Int64] = [roundTrip.shortest, promptRoundTrip.shortest].compactMap(\.self)
+    guard nextProbe == nil, let shortest: Int64 = measured.min() else { return }
+    markLost(sentBefore: now.advanced(byNanoseconds: -2 * shortest))
+  }
+
+  /// Counts the messages that were not acknowledged in time as lost.
+  private mutating func expireOverdueMessages(at now: Instant) {
+    if let probe: Instant = nextProbe {
+      if probe <= now { markAllLost(at: now) }
+    } else if let answer: Instant = answerDue, answer <= now {
+      markAllLost(at: now)
+      nextProbe = now
+    } else {
+      let overdue: [Int] = sent.indices.filter { !sent[$0].isLost && deadline(of: sent[$0]) <= now }
+      guard let oldest: Int = overdue.first else { return }
+      if let lastAcknowledged, lastAcknowledged >= sent[oldest].time {
+        for index in overdue { markLost(at: index) }
+      } else {
+        markAllLost(at: now)
+        nextProbe = now
+      }
+    }
+    if lossRecoveryEnd == nil || nextProbe == nil {
+      lossRecoveryEnd = now.advanced(byNanoseconds: ReplicationOptions.lossRecoveryTime)
+    }
+    firstMeasuredNumber = nextNumber
+    sent.removeAll {
+      $0.isLost && $0.time.advanced(byNanoseconds: ReplicationOptions.lostMessageLifetime) <= now
+    }
+  }
+
+  /// Counts the messages that were sent before a time as lost, and has their updates sent again at once.
+  private mutating func markLost(sentBefore time: Instant) {
+    for index in sent.indices where !sent[index].isLost && sent[index].time < time {
+      markLost(at: index)
+      isBacklogged = true
+      firstMeasuredNumber = nextNumber
+    }
+  }
+
+  private mutating func markAllLost(at now: Instant) {
+    askedAt = nil
+    lossRecoveryEnd = now.advanced(byNanoseconds: ReplicationOptions.lossRecoveryTime)
+    for index in sent.indices where !sent[index].isLost { markLost(at: index) }
+  }
+
+  private mutating func markLost(at index: Int) {
+    windowByteCount = max(min(windowByteCount, byteCountInFlight / 2), 1)
+    let message: SentMessage = sent[index]
+    sent[index].isLost = true
+    byteCountInFlight -= message.byteCount
+    counts.lostMessages += 1
+    for part in message.parts {
+      let isMissing: Bool = progress[part.log].markLost(part, in: message.number)
+      if isMissing { progress.markDirty(part.log) }
+    }
+  }
+}

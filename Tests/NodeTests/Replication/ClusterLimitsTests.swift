@@ -1,0 +1,94 @@
+import Testing
+
+@testable import Node
+
+/// Every acknowledged record becomes visible under any limits, or a node says why it cannot.
+@Suite struct ClusterLimitsTests {
+  private func records(_ count: Int) -> String {
+    (0..<count).map { "[\(2 * $0),\($0)]" }.joined(separator: ",")
+  }
+
+  @Test func manySmallRecordsAreSplitIntoLinesThatThePeerReads() {
+    let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 2_000 }
+    for value in 0..<500 { _ = cluster.ask(0, #""type":"send","key":"k","msg":\#(value)"#) }
+    cluster.passOn()
+    cluster.expect(1, .poll(records: records(500)))
+  }
+
+  @Test func aRecordNearTheLimitTravelsAlone() {
+    let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 100_000 }
+    cluster.expect(0, .send(letters(2_000), to: "a", at: 0))
+    cluster.expect(0, .send(letters(99_000), to: "b", at: 0))
+    cluster.passOn { _ in nil }
+    cluster.passOn()
+    cluster.expect(1, .poll(key: "a", records: "[0,\(letters(2_000))]"))
+    cluster.expect(1, .poll(key: "b", records: "[0,\(letters(99_000))]"))
+  }
+
+  @Test(arguments: [String(repeating: "k", count: 1_600), String(repeating: #"\n"#, count: 800)])
+  func aCommitWhoseKeyCannotBeReplicatedIsRefusedAsAWhole(key: String) {
+    let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 2_000 }
+    let commit = Turn.commit(#"{"k":1,"\#(key)":1}"#)
+    cluster.expect(0, .refused(commit.request, "a key is too long to be passed on to other nodes"))
+    cluster.expect(0, .list(#"["k"]"#, gives: "{}"))
+  }
+
+  @Test func aLineLimitTooLowForAnyMessageRefusesInit() {
+    let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 300 }
+    let request = #""type":"init","node_id":"n0","node_ids":["n0","n1"]"#
+    cluster.expect(0, .refused(request, "these nodes need a --max-line-bytes of at least 516"))
+  }
+
+  @Test func aPeerWithALowerLimitBlocksOnlyTheKeyThatExceedsIt() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.passOn()
+    cluster.expect(0, .send(letters(3_000), to: "long", at: 0))
+    for value in 0..<500 { _ = cluster.ask(0, #""type":"send","key":"k","msg":\#(value)"#) }
+    cluster.restart(1) { $0.replication.lineByteCountMax = 2_000 }
+    cluster.passOn(milliseconds: 4_000)
+    cluster.expect(1, .poll(records: records(500)))
+    #expect(
+      cluster.states[0].errors == [
+        #"cannot replicate key "long" to n1: an update does not fit into a line of 2000 bytes; "#
+          + "restart the nodes with a higher --max-line-bytes"
+      ])
+    let text = #"\"msg\" is too long or too deep to be passed on to other nodes"#
+    cluster.expect(0, .refused(Turn.send(letters(3_000), at: 0).request, text))
+    cluster.restart(1)
+    cluster.passOn()
+    cluster.expect(1, .poll(key: "long", records: "[0,\(letters(3_000))]"))
+  }
+
+  /// Both nodes accept sends until they are full, and each then has to store the other's records too.
+  @Test(arguments: [1, 30_000])
+  func whatWasAcceptedDuringAPartitionFitsEverywhere(payloadByteCount: Int) {
+    let limit = 2_000_000
+    let cluster = ManualCluster(nodeCount: 2, logByteCountMax: limit)
+    let payload = letters(payloadByteCount)
+    let counts = (0...1).map { node in
+      (0...).first { index in
+        cluster.ask(node, Turn.send(payload, to: "\(node) \(index)", at: 0).request)[0]
+          .contains("--max-log-bytes")
+      } ?? 0
+    }
+    cluster.passOn(milliseconds: 4_000)
+    cluster.restart(1, logByteCountMax: limit)
+    for (node, count) in counts.enumerated() {
+      #expect(count > 10)
+      cluster.expect(1 - node, .poll(key: "\(node) \(count - 1)", records: "[\(node),\(payload)]"))
+    }
+    #expect(cluster.states.flatMap(\.errors).isEmpty && cluster.states[1].problem == nil)
+  }
+
+  @Test func aPeerWithoutRoomSaysSoAndGetsTheRecordsAfterARestart() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.restart(1, logByteCountMax: 600_000)
+    cluster.expect(0, .send(letters(200_000), at: 0))
+    cluster.passOn()
+    cluster.expect(0, .poll(records: ""))
+    #expect(cluster.states[1].errors.map { $0.hasSuffix("a higher --max-log-bytes") } == [true])
+    cluster.restart(1)
+    cluster.passOn()
+    cluster.expect(0, .poll(records: "[0,\(letters(200_000))]"))
+  }
+}
