@@ -2,12 +2,13 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Journals that commit 8194428 has written are opened whole.
+/// Journals of earlier releases open completely.
 ///
 /// Each folder of `Tests/Fixtures/Journals` is a `--data-dir` with the files of n0, and beside them polls of all
-/// keys and a list of all commits, with what that commit's node answered.
+/// keys and a list of all commits, with what that release answered. 2c4cd55 has written `restarted-peer`, in
+/// which n1 changes its incarnation, and 8194428 the others.
 @Suite(.waiting) struct OlderJournalTests {
-  @Test(arguments: ["alone", "cluster"])
+  @Test(arguments: ["alone", "cluster", "restarted-peer"])
   func everyRecordAndCommitIsThere(folder: String) throws {
     let written = URL(filePath: #filePath).deletingLastPathComponent()
       .appending(path: "../../Fixtures/Journals/\(folder)").standardizedFileURL
