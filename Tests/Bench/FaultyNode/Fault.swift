@@ -23,6 +23,10 @@ enum Fault: String, CaseIterable {
   case invent
   /// A poll at times shows a key that was never written.
   case inventKey = "invent-key"
+  /// No committed offset is ever listed.
+  case forgetCommits = "forget-commits"
+  /// Committed offsets are listed one too low.
+  case lowerCommits = "lower-commits"
   /// An echo at times carries the value of the one before.
   case echoOther = "echo-other"
 

@@ -89,7 +89,8 @@ struct FaultyNode {
       reply = ["type": "commit_offsets_ok"]
     case "list_committed_offsets":
       let keys = body["keys"] as? [String] ?? []
-      let known = committed.filter { keys.contains($0.key) }
+      let known = committed.filter { keys.contains($0.key) && fault != .forgetCommits }
+        .mapValues { fault == .lowerCommits ? $0 - 1 : $0 }
       reply = ["type": "list_committed_offsets_ok", "offsets": known]
     default: reply = ["type": "error", "code": 10, "text": "no such request: \(type)"]
     }

@@ -56,6 +56,9 @@ struct AcceptableSums: Equatable {
     }
   }
 
+  /// The least and the greatest sum.
+  var bounds: ClosedRange<Int64> { least...least + Int64(span) }
+
   /// Whether a final read may show this.
   func contains(_ value: Int64) -> Bool {
     let (place, hasOverflown) = value.subtractingReportingOverflow(least)

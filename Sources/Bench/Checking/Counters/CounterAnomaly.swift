@@ -21,41 +21,75 @@ package enum CounterAnomaly: String, AnomalyKind {
     case .impossibleRead:
       "A read lies between the sum of the negative and the sum of the positive deltas of all adds "
         + "that had begun when it ended."
-    case .readWentBack: "A counter that only grows does not shrink for a client on its node."
-    case .notConverged: "In the end every node shows the same value."
+    case .readWentBack: "A grow-only counter never decreases from one read of a client to its next."
+    case .notConverged: "In the end, every node returns the same value."
     }
   }
 
   package var causes: [Cause] {
     switch self {
-    case .wrongFinalRead:
-      [
-        Cause(
-          "two adds read the same old value, and one overwrites the other, for want of a "
-            + "compare-and-set",
-          needs: .overlap),
-        Cause("an add was lost with a message and not sent again", needs: .lostMessages),
-        Cause("a node counts only what it was told itself", needs: .severalNodes),
-        Cause("the read comes from an old copy, as seq-kv may give one", needs: .severalNodes),
-        Cause("an add whose reply did not come was done again", needs: .openOutcomes),
-        Cause("an add is acknowledged and not kept"),
-      ]
+    case .wrongFinalRead: Self.shortfallCauses + Self.excessCauses
     case .impossibleRead:
-      [Cause("an add counts twice"), Cause("the node has a value of an earlier run")]
+      Self.excessCauses + [
+        Cause("the node starts with a value from an earlier run", when: [.first]),
+        Cause(
+          "the node subtracts, overflows, or returns a placeholder for a missing value",
+          when: [.malformed]),
+      ]
     case .readWentBack:
       [
+        Cause("an add that read an older value writes its sum over a newer one"),
         Cause(
-          "the node replaces its own value by another node's without taking the greater",
-          needs: .severalNodes),
-        Cause("the node reads from a service that may answer with an old state, as seq-kv does"),
+          "the node replaces its count with another node's older one instead of taking the maximum",
+          needs: .nodeMessages),
+        Cause(
+          "a read leaves out the counts of nodes that it cannot reach",
+          needs: [.nodeMessages, .lostMessages]),
+        Cause("the node reads lww-kv, which may return an older value", needs: .lastWriteWinsStore),
+        .restart(),
       ]
     case .notConverged:
       [
-        Cause("the nodes do not tell each other all adds"),
-        Cause(
-          "a read comes from seq-kv, which may answer with an old state for as long as the node "
-            + "writes nothing"),
+        .silence(when: []), Cause("an add whose outcome is unknown reached only some of the nodes"),
+        Self.staleStore,
       ]
     }
   }
+
+  private static let staleStore: Cause = Cause(
+    "the read comes from seq-kv, which may return an old value until the node writes to it",
+    when: [.tooLow], needs: [.sequentialStore, .severalNodes])
+
+  /// The causes of a sum that lacks some adds.
+  private static let shortfallCauses: [Cause] = [
+    Cause("the node ignores negative deltas", when: [.positiveOnly], isConclusive: true),
+    .silence(when: [.ownUpdatesOnly]),
+    Cause(
+      "the node counts only the adds of its own clients", when: [.ownUpdatesOnly],
+      isConclusive: true),
+    Cause(
+      "two adds read the same value and one overwrites the other, because the write is not a "
+        + "compare-and-set", when: [.tooLow, .notStored], needs: .services),
+    Cause(
+      "concurrent adds update the counter without a lock", when: [.tooLow, .notStored, .concurrent]),
+    Cause("an add is acknowledged but not applied", when: [.tooLow, .notStored]),
+    Cause(
+      "the message that carried an add was lost and not sent again", when: [.tooLow],
+      needs: .lostMessages),
+    Cause(
+      "some adds never reach this node, or its reads ignore them", when: [.tooLow, .notReceived]),
+    staleStore, .shortRecovery(when: [.tooLow]), .restart(when: [.tooLow]),
+  ]
+
+  /// The causes of a sum that has some adds more than once.
+  private static let excessCauses: [Cause] = [
+    Cause("an add is applied twice", when: [.tooHigh]),
+    Cause(
+      "a write to a service is retried although it had succeeded", when: [.tooHigh],
+      needs: .services),
+    Cause(
+      "a count from another node is added each time it arrives, instead of replacing the last one",
+      when: [.tooHigh], needs: .nodeMessages),
+    Cause("an add that was refused is applied", when: [.tooHigh], needs: .refusals),
+  ]
 }

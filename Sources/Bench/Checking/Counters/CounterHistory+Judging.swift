@@ -15,8 +15,8 @@ extension CounterHistory {
   ) -> Judgement {
     var findings = CounterFindings()
     let final = FinalReadChecks(self)
-    final.run(into: &findings)
-    RunningReadChecks(history: self).run(into: &findings)
+    let impossible: Set<Int> = RunningReadChecks(history: self).run(into: &findings)
+    final.run(into: &findings, impossible: impossible)
     var judgement = findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort)
     judgement.figures = final.figures

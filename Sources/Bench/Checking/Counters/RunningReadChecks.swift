@@ -7,12 +7,14 @@ import Platform
 struct RunningReadChecks {
   let history: CounterHistory
 
-  func run(into findings: inout CounterFindings) {
+  /// Checks the reads, and returns the final reads that are impossible.
+  func run(into findings: inout CounterFindings) -> Set<Int> {
+    var impossibleFinalReads: Set<Int> = []
     let adds = history.operations.filter { $0.kind == .add && $0.outcome != .fail }
       .sorted(on: \.invoked)
     var next = 0
     var bounds: ClosedRange<Int64> = 0...0
-    var last: [UInt32: Int] = [:]
+    var last: [UInt32: (number: Int, isImpossible: Bool)] = [:]
     for (number, read) in history.operations.enumerated()
     where read.kind == .read && read.outcome == .ok {
       while next < adds.count, adds[next].invoked <= read.completed {
@@ -20,37 +22,49 @@ struct RunningReadChecks {
         bounds = bounds.lowerBound + min(delta, 0)...bounds.upperBound + max(delta, 0)
         next += 1
       }
-      if !bounds.contains(read.value) {
-        findings.add(.impossibleRead, tellImpossible(number, bounds))
+      let isImpossible: Bool = !bounds.contains(read.value)
+      if isImpossible {
+        findings.add(.impossibleRead, describeImpossible(number, bounds))
+        if read.isFinalRead { impossibleFinalReads.insert(number) }
       }
-      if let before = last.updateValue(number, forKey: read.client), !history.canFall,
-        read.value < history.operations[before].value
+      if let before = last.updateValue((number, isImpossible), forKey: read.client),
+        !history.canFall, read.value < history.operations[before.number].value
       {
-        findings.add(.readWentBack, tellWentBack(before, number))
+        findings.add(
+          .readWentBack, following: isImpossible || before.isImpossible ? .impossibleRead : nil,
+          describeWentBack(before.number, number))
       }
     }
+    return impossibleFinalReads
   }
 
-  // MARK: Telling
+  // MARK: Explanations
 
-  private func tellImpossible(
-    _ number: Int, _ bounds: ClosedRange<Int64>
-  ) -> Finding {
-    let read = history.operations[number]
+  private func describeImpossible(_ number: Int, _ bounds: ClosedRange<Int64>) -> Finding {
+    let read: CounterOperation = history.operations[number]
+    let isAbove: Bool = read.value > bounds.upperBound
+    let bound: Int64 = isAbove ? bounds.upperBound : bounds.lowerBound
+    // Repeating an add moves the sum in the direction of that add, so there must have been one.
+    var symptoms: Set<Symptom> = bound == 0 ? (isAbove ? [] : [.malformed]) : [.tooHigh]
+    let isFirst: Bool = !history.operations[..<number].contains {
+      $0.kind == .read && $0.outcome == .ok && $0.node == read.node
+    }
+    if isAbove && bound == 0 || isFirst && (isAbove || history.canFall) { symptoms.insert(.first) }
     return Finding(
-      summary: "c\(read.client) read \(read.value) on n\(read.node), when all adds that had begun "
-        + "could make \(bounds.lowerBound) to \(bounds.upperBound).",
-      evidence: [Evidence(number, .reply(.member("value")), "no adds make this")])
+      summary: "c\(read.client) read \(read.value) on n\(read.node), when the adds that had begun "
+        + "could sum to \(isAbove ? "at most" : "no less than") \(bound).",
+      evidence: [Evidence(number, .reply(.member("value")), isAbove ? "too high" : "too low")],
+      symptoms: symptoms)
   }
 
-  private func tellWentBack(_ before: Int, _ number: Int) -> Finding {
+  private func describeWentBack(_ before: Int, _ number: Int) -> Finding {
     let (earlier, later) = (history.operations[before], history.operations[number])
     return Finding(
-      summary: "c\(later.client) had read \(earlier.value) on n\(earlier.node); its next read was "
-        + "\(later.value).",
+      summary: "c\(later.client) had read \(earlier.value) on n\(earlier.node); its next read "
+        + "returned \(later.value).",
       evidence: [
-        Evidence(before, .reply(.member("value")), "it was this already"),
-        Evidence(number, .reply(.member("value")), "and now it is less"),
+        Evidence(before, .reply(.member("value")), "the earlier value"),
+        Evidence(number, .reply(.member("value")), "and now it is lower"),
       ])
   }
 }

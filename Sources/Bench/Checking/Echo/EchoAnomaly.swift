@@ -23,19 +23,22 @@ package enum EchoAnomaly: String, AnomalyKind {
     case .wrongEcho:
       [
         Cause(
-          "the reply is made from another request, where several are under way and share a "
-            + "variable",
-          needs: .overlap), Cause("the value is written anew, as another one"),
+          "concurrent requests share a variable, so one is answered with another's value",
+          when: [.misplaced, .concurrent]),
+        Cause("the node answers with the value of an earlier request", when: [.stale]),
+        Cause("the echo field of the request is not copied to the reply", when: [.placeholder]),
+        Cause("the node changes the value, or replaces it with its own", when: [.malformed]),
       ]
     case .noEcho:
       [
+        Cause("the node refuses the request with an error", when: [.refused]),
         Cause(
-          "the node answers with an error, or with a body that is not of the form of an echo_ok")
+          "the node replies with an indefinite error, or with a body that is not a valid echo_ok",
+          when: [.wrongReply]),
+        Cause(
+          "the node has stopped, or its reply is not flushed, comes after 5 s or lacks in_reply_to",
+          when: [.unanswered]),
       ]
     }
   }
-
-  /// The cause to report if none of the requests without an echo got any reply.
-  static let causeOfSilence =
-    "The node ended or is not heard any more, or it answers later than 5 s or without in_reply_to."
 }

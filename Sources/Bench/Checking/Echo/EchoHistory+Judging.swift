@@ -11,37 +11,63 @@ extension EchoHistory {
     isCutShort: Bool = false
   ) -> Judgement {
     var findings = Findings<EchoAnomaly>()
+    var unanswered: [NodePeriod] = []
     var answeredCount = 0
     var hasRefusals = false
     for (number, operation) in operations.enumerated() {
       switch received(by: operation) {
       case .same: break
-      case .other: findings.add(.wrongEcho, tellOther(operation, number))
+      case .other(let value): findings.add(.wrongEcho, describeOther(operation, number, value))
       case nil:
         let reply = operations.exchanges(of: operation).first?.reply
         let isAnswered = reply ?? Exchange.noLine >= 0
-        if isAnswered { answeredCount += 1 }
+        if isAnswered {
+          answeredCount += 1
+        } else {
+          let period: ClosedRange<Int64> =
+            operation.invoked...max(operation.invoked, operation.completed)
+          unanswered.append(NodePeriod(node: Int(operation.node), period: period))
+        }
         if operation.outcome == .fail { hasRefusals = true }
-        findings.add(.noEcho, tellNone(operation, number, isAnswered: isAnswered))
+        findings.add(.noEcho, describeNone(operation, number, isAnswered: isAnswered))
       }
     }
-    if answeredCount == 0 { findings.note(cause: EchoAnomaly.causeOfSilence, of: [.noEcho]) }
+    if answeredCount == 0 { findings.excuse(.noEcho, by: .downtime(requests: unanswered)) }
     return findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort
     ) { $0 == .noEcho && !hasRefusals ? .beyond : .invalid }
   }
 
-  private func tellOther(_ operation: EchoOperation, _ number: Int) -> Finding {
+  private func describeOther(_ operation: EchoOperation, _ number: Int, _ value: [UInt8]) -> Finding
+  {
     Finding(
       summary: "c\(operation.client) asked for \"\(Self.value(operation.number))\" and was "
         + "answered with another value.",
       evidence: [
         Evidence(number, .request(.member("echo")), "this is sent"),
         Evidence(number, .reply(.member("echo")), "and this came back"),
-      ])
+      ], symptoms: symptoms(of: operation, answeredWith: String(decoding: value, as: UTF8.self)))
   }
 
-  private func tellNone(
+  /// Where a wrong value may come from.
+  ///
+  /// - Complexity: O(operations).
+  private func symptoms(of operation: EchoOperation, answeredWith value: String) -> Set<Symptom> {
+    if Symptom.ofUnwritten(value) == .placeholder { return [.placeholder] }
+    guard let number = UInt32(value.filter(\.isNumber)), value == "\"\(Self.value(number))\"" else {
+      return [.malformed]
+    }
+    var symptoms: Set<Symptom> = []
+    for other in operations
+    where other.number == number && other.node == operation.node
+      && other.invoked <= operation.completed
+    {
+      symptoms.formUnion(other.overlaps(operation) ? [.misplaced, .concurrent] : [.stale])
+    }
+    return symptoms.isEmpty ? [.malformed] : symptoms
+  }
+
+  private func describeNone(
     _ operation: EchoOperation, _ number: Int, isAnswered: Bool
   ) -> Finding {
     Finding(
@@ -49,6 +75,8 @@ extension EchoHistory {
         + (operation.outcome == .fail
           ? "was refused." : isAnswered ? "got something else." : "got no reply."),
       evidence: [Evidence(number, .request(.member("echo")), "this is sent")]
-        + (isAnswered ? [Evidence(number, .reply(.member("code")), "and this is no echo")] : []))
+        + (isAnswered
+          ? [Evidence(number, .reply(.member("code")), "and this is not an echo")] : []),
+      symptoms: [operation.outcome == .fail ? .refused : isAnswered ? .wrongReply : .unanswered])
   }
 }

@@ -1,23 +1,29 @@
 /// All findings of one kind.
 package struct Anomaly: Sendable {
+  /// Findings that are only a consequence of another anomaly.
+  package struct Origin: Sendable {
+    /// The anomaly that they follow from.
+    package let kind: any AnomalyKind
+    package let count: Int
+  }
+
   package var kind: any AnomalyKind
   /// The effect on this run's verdict, which depends on the kind and on the run's options.
   package var consequence: AnomalyConsequence
+  /// The number of findings, including those that follow from other anomalies.
   package var count: Int
-  /// The first few, in the order in which they were found.
+  /// The first few findings that follow from no other anomaly; empty if all do.
   package var explanations: [Explanation]
+  /// The anomalies that some or all of the findings follow from.
+  package var origins: [Origin] = []
   /// The circumstances of the run, which decide the possible causes.
-  package var circumstances = Circumstances.all
-  /// The cause, if the history shows it.
+  package var circumstances: Circumstances = .all
+  /// The cause, if the history as a whole shows it.
   package var shownCause: String?
-
-  /// The known cause, or the possible ones, in a sentence.
-  package var cause: String {
-    if let shownCause { return shownCause }
-    let possible = kind.causes.filter { circumstances.isSuperset(of: $0.needs) }.map(\.text)
-    let text = possible.joined(separator: "; or ")
-    return text.prefix(1).uppercased() + text.dropFirst() + (text.hasSuffix(".") ? "" : ".")
-  }
+  /// The conditions under which a correct node has this anomaly too.
+  var excuse: Excuse?
+  /// Whether it comes first in its judgement; a terminal shows only one example of each other one.
+  var isLeading: Bool = true
 
   package init(
     kind: any AnomalyKind, consequence: AnomalyConsequence? = nil, count: Int,
@@ -27,5 +33,52 @@ package struct Anomaly: Sendable {
     self.consequence = consequence ?? kind.consequence
     self.count = count
     self.explanations = explanations
+  }
+
+  /// Whether every finding follows from another anomaly.
+  package var isFollowOn: Bool { explanations.isEmpty && !origins.isEmpty }
+
+  /// The known cause, or the possible causes that fit the explanations.
+  package var cause: String {
+    if isFollowOn { return "\(count == 1 ? "This follows" : "These follow") from \(originNames)." }
+    if let shownCause { return shownCause }
+    let known: String? = explanations.lazy.compactMap(\.cause).first
+    let possible: String = possibleCauses.joined(separator: "; or ")
+    if possible.isEmpty { return known ?? "The history does not show the cause." }
+    let end: String = possible.hasSuffix(".") ? "" : "."
+    if let known { return "\(known) In other examples, \(possible)\(end)" }
+    return possible.prefix(1).uppercased() + possible.dropFirst() + end
+  }
+
+  /// A sentence that counts the findings without an explanation; `nil` if there is nothing to add.
+  package var remainder: String? {
+    let restCount: Int = count - explanations.count
+    guard restCount > 0, !isFollowOn else { return nil }
+    let followOnCount: Int = origins.reduce(0) { $0 + $1.count }
+    guard followOnCount > 0 else { return "… and \(restCount) more" }
+    let which: String = followOnCount == restCount ? "which" : "of which \(followOnCount)"
+    return "… and \(restCount) more, \(which) follow\(followOnCount == 1 ? "s" : "") from "
+      + originNames
+  }
+
+  /// The texts of the causes that fit an explanation whose cause is not known.
+  var possibleCauses: [String] {
+    let causes: [Cause] = kind.causes
+    let examples: [Set<Symptom>] =
+      explanations.isEmpty ? [[]] : explanations.filter { $0.cause == nil }.map(\.symptoms)
+    var texts: [String] = []
+    for cause in examples.flatMap({ causes.fitting($0, in: circumstances) })
+    where !texts.contains(cause.text) {
+      texts.append(cause.text)
+    }
+    return texts
+  }
+
+  private var originNames: String {
+    let names: [String] = origins.map { origin in
+      origin.kind.rawValue + (origin.kind.gist.map { " (\($0))" } ?? "")
+    }
+    return
+      "the \(names.count == 1 ? "bug" : "bugs") reported as \(names.joined(separator: " and "))"
   }
 }

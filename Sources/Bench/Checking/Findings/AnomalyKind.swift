@@ -9,8 +9,14 @@ where RawValue == String {
   var isOfTheEnd: Bool { get }
   /// The rule that was broken, in one sentence.
   var rule: String { get }
-  /// The possible causes, the most common first; at least one needs no circumstances.
+  /// The possible causes, the most common first.
   var causes: [Cause] { get }
+  /// What happened, in a few words, for the anomalies that follow from this one.
+  var gist: String? { get }
+}
+
+extension AnomalyKind {
+  package var gist: String? { nil }
 }
 
 /// What an anomaly does to the verdict, as Maelstrom judges.

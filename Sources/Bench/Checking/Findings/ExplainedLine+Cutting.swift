@@ -1,57 +1,58 @@
 import Platform
 
-// How much of a long line an explanation shows: the place that matters, and some of the line around it.
-
 extension ExplainedLine {
-  /// Lines up to this length are shown whole: most requests and many replies.
-  private static let wholeByteCountMax = 140
-  /// Bytes of a longer line that are shown before and after the place that matters.
-  private static let shownByteCountAround = 56
-  /// Bytes that are shown of a longer line in which no place matters.
-  private static let shownByteCountMax = 112
-  /// Bytes that are marked of a place that is itself long, such as a record with a long payload.
-  private static let markedByteCountMax = 24
-  /// Cutting away fewer bytes than this would save nothing: to say so takes as much room.
-  private static let cutByteCountMin = 16
-
   /// Shows the part of a line around the place that matters, in characters that a terminal can
   /// show, and marks the place; takes note of the message's type.
   package mutating func show(_ bytes: [UInt8], around place: Range<Int>?) {
-    if let type = JSONStep.find([.member("body"), .member("type")], in: bytes) {
-      self.type = PrintableText.of(bytes[type].dropFirst().dropLast())
+    func string(at path: JSONStep...) -> ArraySlice<UInt8>? {
+      JSONStep.find(path, in: bytes).map { bytes[$0].dropFirst().dropLast() }
     }
-    let marked = place.map {
-      Self.wholeCharacters($0.prefix(Self.markedByteCountMax), of: bytes)
+    if let type = string(at: .member("body"), .member("type")) {
+      self.type = PrintableText.of(type)
     }
-    let window = Self.wholeCharacters(Self.window(around: marked, of: bytes.count), of: bytes)
-    text = PrintableText.of(bytes[window])
-    cutBefore = window.lowerBound
-    cutAfter = bytes.count - window.upperBound
-    guard let marked else { return }
-    let start = PrintableText.of(bytes[window.lowerBound..<marked.lowerBound]).unicodeScalars.count
-    let count = PrintableText.of(bytes[marked]).unicodeScalars.count
-    mark = start..<start + count
+    peer = string(at: .member(direction == .request ? "dest" : "src")).flatMap {
+      $0.count <= 8 ? PrintableText.of($0) : nil
+    }
+    let whole: Excerpt = Excerpt(bytes, around: place)
+    (text, cutBefore, cutAfter, mark) = (whole.text, whole.cutBefore, whole.cutAfter, whole.mark)
+    bodies = Self.bodies(of: bytes, around: place)
   }
 
-  /// What is shown of a line of `byteCount` bytes.
-  private static func window(around place: Range<Int>?, of byteCount: Int) -> Range<Int> {
-    if byteCount <= wholeByteCountMax { return 0..<byteCount }
-    guard let place else { return 0..<shownByteCountMax }
-    var window = place.lowerBound - shownByteCountAround..<place.upperBound + shownByteCountAround
-    if window.lowerBound < cutByteCountMin { window = 0..<window.upperBound }
-    if byteCount - window.upperBound < cutByteCountMin { window = window.lowerBound..<byteCount }
-    return window
+  /// The body of a message, with and without its ids; none if the marked bytes lie outside it.
+  private static func bodies(of bytes: [UInt8], around place: Range<Int>?) -> [Excerpt] {
+    guard let body: Range<Int> = JSONStep.find([.member("body")], in: bytes),
+      place.map({ $0.clamped(to: body) == $0 }) ?? true
+    else { return [] }
+    var ids: [Range<Int>] = []
+    var start: Int = body.lowerBound + 1
+    for member in JSONChild.all(of: body, in: bytes) {
+      let range: Range<Int> = start..<member.range.upperBound
+      let isID: Bool = member.name == "msg_id" || member.name == "in_reply_to"
+      if isID, place?.overlaps(range) != true, ids.count < 2 { ids.append(range) }
+      start = range.upperBound
+    }
+    return [[], ids].map { compact(body, of: bytes, without: $0, around: place) }
   }
 
-  /// The window without the parts of characters at its two ends.
-  private static func wholeCharacters(_ window: Range<Int>, of bytes: [UInt8]) -> Range<Int> {
-    func isContinuation(_ index: Int) -> Bool {
-      index < bytes.count && bytes[index] & 0b1100_0000 == 0b1000_0000
+  /// A JSON object without some of its members, and without white space between its tokens.
+  private static func compact(
+    _ object: Range<Int>, of bytes: [UInt8], without omitted: [Range<Int>],
+    around place: Range<Int>?
+  ) -> Excerpt {
+    var kept: [UInt8] = []
+    var marked: Range<Int>?
+    var isInString: Bool = false
+    var isEscaped: Bool = false
+    for position in object where !omitted.contains(where: { $0.contains(position) }) {
+      let byte: UInt8 = bytes[position]
+      if !isInString, byte <= 0x20 || byte == UInt8(ascii: ",") && kept.count == 1 { continue }
+      if byte == UInt8(ascii: "\""), !isEscaped { isInString.toggle() }
+      isEscaped = byte == UInt8(ascii: "\\") && !isEscaped
+      kept.append(byte)
+      if place?.contains(position) == true {
+        marked = (marked?.lowerBound ?? kept.count - 1)..<kept.count
+      }
     }
-    var start = window.lowerBound
-    var end = window.upperBound
-    while start < end, isContinuation(start) { start += 1 }
-    while end > start, isContinuation(end) { end -= 1 }
-    return start..<end
+    return Excerpt(kept, around: marked)
   }
 }

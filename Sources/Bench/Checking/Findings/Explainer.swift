@@ -9,8 +9,29 @@ struct Explainer {
   /// The lines come in time order; those of one time stay in the order of the evidence.
   func explain(_ finding: Finding) -> Explanation {
     let lines = finding.evidence.map { line(of: $0, in: history) }
-    return Explanation(
+    var explanation: Explanation = Explanation(
       summary: finding.summary, lines: lines.sorted(on: \.time), intervals: finding.intervals)
+    explanation.symptoms = symptoms(of: finding, in: history)
+    explanation.cause = finding.cause
+    return explanation
+  }
+
+  /// The finding's own symptoms, and where and when its operations ran if it does not say so.
+  private func symptoms(of finding: Finding, in history: some ExplainedHistory) -> Set<Symptom> {
+    var symptoms: Set<Symptom> = finding.symptoms
+    let numbers: [Int] = finding.evidence.map(\.operation)
+    func anyPair(_ test: (Int, Int) -> Bool) -> Bool {
+      numbers.contains { first in numbers.contains { first < $0 && test(first, $0) } }
+    }
+    if symptoms.isDisjoint(with: [.acrossNodes, .oneNode]) {
+      let differ: Bool = anyPair { history.operations[$0].node != history.operations[$1].node }
+      symptoms.insert(differ ? .acrossNodes : .oneNode)
+    }
+    if symptoms.isDisjoint(with: [.concurrent, .sequential]) {
+      let overlap: Bool = anyPair { history.operations[$0].overlaps(history.operations[$1]) }
+      symptoms.insert(overlap ? .concurrent : .sequential)
+    }
+    return symptoms
   }
 
   private func line(of evidence: Evidence, in history: some ExplainedHistory) -> ExplainedLine {
@@ -31,7 +52,7 @@ struct Explainer {
     line.time = lines.time(at: position) ?? line.time
     let marked = place.find(in: bytes)
     line.show(bytes, around: marked)
-    if isRequest, let marked { line.subject = Subject(bytes, marked) }
+    if isRequest { line.subject = Subject(at: place, in: bytes) }
     return line
   }
 }

@@ -42,6 +42,10 @@ package struct ExplainedLine: Equatable, Sendable {
   package var subject: Subject?
   /// The route of a message between nodes, which has no client.
   package var route: Route?
+  /// Shorter forms for a narrow terminal, the longest first: the body, and the body without ids.
+  var bodies: [Excerpt] = []
+  /// The node at the other end of a client's line, as the envelope names it.
+  var peer: String?
 
   package init(
     time: Int64, client: UInt32, direction: Direction, text: String, cutBefore: Int = 0,
@@ -83,6 +87,10 @@ package struct Explanation: Equatable, Sendable {
   package var surroundings: [ExplainedLine] = []
   /// The operations involved, if their overlap matters.
   package var intervals: [ExplainedInterval]
+  /// What distinguishes the possible causes of this finding.
+  package var symptoms: Set<Symptom> = []
+  /// The cause, in a sentence, if this finding shows it.
+  var cause: String?
 
   package init(
     summary: String, lines: [ExplainedLine], intervals: [ExplainedInterval] = []

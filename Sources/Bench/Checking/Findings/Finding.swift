@@ -17,6 +17,10 @@ struct Evidence {
 struct Finding {
   var summary: String
   var evidence: [Evidence]
+  /// What distinguishes the possible causes of this finding.
+  var symptoms: Set<Symptom> = []
+  /// The cause, in a sentence, if this finding shows it.
+  var cause: String?
   /// The operations involved, if their overlap matters.
   var intervals: [ExplainedInterval] = []
 }

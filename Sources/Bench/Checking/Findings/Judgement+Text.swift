@@ -5,8 +5,8 @@ extension Judgement {
   /// with its rule, its usual cause, and the first few occurrences with the lines that prove them.
   ///
   ///     poll-skip, 12 times
-  ///       rule   A client's next poll of a key goes on with the next record that exists.
-  ///       cause  A lower offset becomes visible after a higher one has been shown; …
+  ///       rule   A client's next poll of a key continues with the next record that exists.
+  ///       cause  A poll starts above the requested offset; …
   ///
   ///       1. c12 had polled key "5" up to offset 7; its next poll of it began at offset 9 and …
   ///          1.204518 s  c12 <-  [412 bytes] … [6,7],[7,8]]},"type":"poll_ok"}}
@@ -22,6 +22,9 @@ extension Judgement {
 }
 
 extension Anomaly {
+  /// Examples after the first are shown only while all of them fit into this many lines.
+  private static let exampleLineCountMax: Int = 24
+
   /// This kind of anomaly as lines for a terminal; see `Judgement.text(columnCount:)`.
   package func text(columnCount: Int? = nil) -> String {
     func wrapped(_ sentence: String, label: String, indent: Int = 9) -> String {
@@ -29,17 +32,28 @@ extension Anomaly {
         sentence, head: "  " + label + " ", indent: indent,
         columnCount: TerminalColumns.sentence(within: columnCount)) + "\n"
     }
-    var text =
+    // The causes are those of the examples that are shown.
+    var shown: Anomaly = self
+    shown.explanations = []
+    var examples: String = ""
+    for (index, explanation) in explanations.enumerated() {
+      let longer: String =
+        examples + "\n" + wrapped(explanation.summary, label: "\(index + 1).", indent: 5)
+        + explanation.lines.map { $0.text(columnCount: columnCount) }.joined()
+      let isTooLong: Bool = longer.utf8.count { $0 == 0x0A } > Self.exampleLineCountMax
+      if index > 0, isTooLong || !isLeading { break }
+      examples = longer
+      shown.explanations.append(explanation)
+    }
+    var text: String =
       "\(kind.rawValue), \(count == 1 ? "once" : "\(count) times")\(consequence.remark)\n"
-    text += wrapped(kind.rule, label: "rule") + wrapped(cause, label: "cause")
-    for (place, explanation) in explanations.enumerated() {
-      text += "\n" + wrapped(explanation.summary, label: "\(place + 1).", indent: 5)
-      for line in explanation.lines { text += line.text(columnCount: columnCount) }
-    }
-    if explanations.count < count {
-      text += "\n  … and \(count - explanations.count) more\n"
-    }
-    return text
+    if !isFollowOn { text += wrapped(kind.rule, label: "rule") }
+    text += wrapped(shown.cause, label: "cause") + examples
+    guard let remainder: String = shown.remainder else { return text }
+    return text + "\n"
+      + TerminalColumns.wrapped(
+        remainder, head: "", indent: 2, columnCount: TerminalColumns.sentence(within: columnCount))
+      + "\n"
   }
 }
 
@@ -56,15 +70,35 @@ extension ExplainedLine {
   }
 
   /// The part of the line before `text`, when there is one: how much was cut away.
-  package var elisionBefore: String { cutBefore == 0 ? "" : "[\(cutBefore) bytes] … " }
-  /// The same after `text`.
-  package var elisionAfter: String { cutAfter == 0 ? "" : " … [\(cutAfter) bytes]" }
+  package var elisionBefore: String { excerpt.elisionBefore }
+  /// The part of the line after `text`, when there is one: how much was cut away.
+  package var elisionAfter: String { excerpt.elisionAfter }
+
+  private var excerpt: Excerpt {
+    Excerpt(text: text, cutBefore: cutBefore, cutAfter: cutAfter, mark: mark)
+  }
 
   /// The line for a terminal: when and between whom, what was said, and below it the marks and the note.
+  ///
+  /// If the line is too wide, its envelope is left out, since the arrow names both parties. A body
+  /// that is still too wide gets a row of its own, and is cut only if it exceeds that too.
   package func text(columnCount: Int? = nil) -> String {
-    let head = "\(columnCount ?? .max < 70 ? "  " : "     ")\(seconds) s  \(parties)  "
-    let line = fitted(to: columnCount.map { $0 - head.count })
-    var result = head + line.text + "\n"
+    let margin: String = columnCount ?? .max < 70 ? "  " : "     "
+    var head: String = "\(margin)\(seconds) s  \(parties)  "
+    var shown: Excerpt = excerpt
+    var result: String = ""
+    func fits(_ excerpt: Excerpt) -> Bool { excerpt.width <= (columnCount ?? .max) - head.count }
+    if !fits(shown), let shortest: Excerpt = bodies.last {
+      if route == nil, let peer { head = "\(margin)\(seconds) s  \(parties) \(peer)  " }
+      if !fits(shortest) {
+        result = head.dropLast(2) + "\n"
+        head = margin + "  "
+      }
+      shown = bodies.first(where: fits) ?? shortest
+    }
+    let line: (text: String, mark: Range<Int>?) = shown.fitted(
+      to: columnCount.map { $0 - head.count })
+    result += head + line.text + "\n"
     guard let mark = line.mark else {
       if note.isEmpty { return result }
       let indent = columnCount ?? .max < 70 ? 4 : head.count
@@ -85,40 +119,5 @@ extension ExplainedLine {
       result += TerminalColumns.wrapped(note, head: "", indent: 4, columnCount: columnCount ?? .max)
     }
     return result + "\n"
-  }
-
-  /// The line with its elisions or, if that is too wide, only the text around the mark.
-  private func fitted(to columnCount: Int?) -> (text: String, mark: Range<Int>?) {
-    let whole = elisionBefore + text + elisionAfter
-    let before = elisionBefore.unicodeScalars.count
-    let wholeMark = mark.map { before + $0.lowerBound..<before + $0.upperBound }
-    guard let columnCount, TerminalColumns.count(of: whole.unicodeScalars) > columnCount else {
-      return (whole, wholeMark)
-    }
-    let scalars = Array(text.unicodeScalars)
-    // A long place is marked where it begins.
-    let marked = mark.map { $0.prefix(max(columnCount / 3, 1)) } ?? 0..<0
-    var shown = marked
-    // Two columns are reserved for the ellipses.
-    var room = columnCount - 2 - TerminalColumns.count(of: scalars[shown])
-    var isGrowing = true
-    while isGrowing {
-      isGrowing = false
-      for place in [shown.lowerBound - 1, shown.upperBound] where scalars.indices.contains(place) {
-        let width = TerminalColumns.count(of: scalars[place...place])
-        guard width <= room else { continue }
-        room -= width
-        shown = min(shown.lowerBound, place)..<max(shown.upperBound, place + 1)
-        isGrowing = true
-      }
-    }
-    let isCutBefore = cutBefore > 0 || shown.lowerBound > 0
-    let isCutAfter = cutAfter > 0 || shown.upperBound < scalars.count
-    let piece = String(String.UnicodeScalarView(scalars[shown]))
-    let start = marked.lowerBound - shown.lowerBound + (isCutBefore ? 1 : 0)
-    return (
-      (isCutBefore ? "…" : "") + piece + (isCutAfter ? "…" : ""),
-      mark.map { _ in start..<start + marked.count }
-    )
   }
 }

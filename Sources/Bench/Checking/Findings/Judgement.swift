@@ -22,7 +22,7 @@ package struct Judgement: Sendable {
   package var verdict: Verdict
   /// Why the verdict is not `valid`, a plain sentence each; empty when it is.
   package var reasons: [String]
-  /// The kinds that occurred, in the order in which their workload lists them.
+  /// The kinds that occurred, in their workload's order; those that only follow from others last.
   package var anomalies: [Anomaly]
   /// The anomalies that the requested model allows; a correct node may have them.
   package var allowed: [Anomaly] = []
@@ -54,7 +54,8 @@ package struct Judgement: Sendable {
   ) {
     let operationCount = counts.reduce(0) { $0 + $1.count }
     let anomalies = isCutShort ? anomalies.filter { !$0.kind.isOfTheEnd } : anomalies
-    self.anomalies = anomalies
+    self.anomalies = anomalies.filter { !$0.isFollowOn } + anomalies.filter(\.isFollowOn)
+    for index in self.anomalies.indices.dropFirst() { self.anomalies[index].isLeading = false }
     (verdict, reasons) = Self.verdict(of: anomalies)
     hasFailedKind = false
     var (count, ok) = (0, 0)
@@ -63,8 +64,11 @@ package struct Judgement: Sendable {
       ok += counts.ok
       guard !isCutShort, counts.count > 0, counts.ok == 0 else { continue }
       hasFailedKind = true
+      reasons.removeAll { $0 == Self.lostFindings }
       verdict = .invalid
-      reasons.append("No \(name) succeeded, of \(counts.count) that were tried.")
+      reasons.append(
+        "No \(name) succeeded, of \(counts.count) that \(counts.count == 1 ? "was" : "were") tried."
+      )
     }
     if isCutShort, verdict == .valid {
       verdict = .unknown
@@ -90,7 +94,22 @@ package struct Judgement: Sendable {
       verdict = .unknown
       reasons.append(reason)
     }
+    if verdict == .unknown, !faults.isEmpty { reasons.append(lostFindings) }
     return (verdict, reasons)
+  }
+
+  /// Names the one exception to the rule that invalid outweighs unknown.
+  private static let lostFindings: String =
+    "The node is wrong. The verdict is unknown, not invalid, only because Maelstrom's checker fails "
+    + "before it reports the broken rules."
+
+  /// The anomaly with this name or, if it only follows from another, the one that has the evidence.
+  package func anomaly(explaining name: String) -> Anomaly? {
+    guard let anomaly: Anomaly = anomalies.first(where: { $0.kind.rawValue == name }) else {
+      return nil
+    }
+    guard anomaly.isFollowOn else { return anomaly }
+    return anomalies.first { $0.kind.rawValue == anomaly.origins[0].kind.rawValue } ?? anomaly
   }
 
   /// Does not hold it against the node that no operation of some kind succeeded.
@@ -100,28 +119,12 @@ package struct Judgement: Sendable {
     (verdict, reasons) = Self.verdict(of: anomalies)
   }
 
-  /// Rules out the causes that need circumstances which the run did not have.
-  package mutating func exclude(_ circumstances: Circumstances) {
-    for place in anomalies.indices { anomalies[place].circumstances.subtract(circumstances) }
-  }
-
-  /// Notes that several nodes said nothing to each other, nor to a service; that is the cause of whatever
-  /// only several nodes can do wrong.
-  package mutating func noteSilenceBetweenNodes() {
-    for place in anomalies.indices
-    where anomalies[place].shownCause == nil
-      && anomalies[place].circumstances.contains(.severalNodes)
-      && anomalies[place].kind.causes.contains(where: { $0.needs.contains(.severalNodes) })
-    {
-      anomalies[place].shownCause =
-        "The nodes said nothing to each other, nor to a service: none knows what another was told."
-    }
-  }
-
   /// Notes that Maelstrom's checker of the workload fails, for a reason that is not in the history: what
   /// it had found is lost.
   package mutating func endAnalysis(because reason: String) {
-    if !hasFailedKind { verdict = .unknown }
     reasons.append(reason)
+    guard !hasFailedKind else { return }
+    if verdict == .invalid { reasons.append(Self.lostFindings) }
+    verdict = .unknown
   }
 }

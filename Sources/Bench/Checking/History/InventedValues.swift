@@ -23,8 +23,6 @@ package struct InventedValues {
     return number
   }
 
-  var first: [UInt8]? { values.first }
-
   /// The bytes of an invented value; nil for a number of the generator's, and for `null`.
   subscript(number: UInt32) -> [UInt8]? {
     number < Self.firstNumber || number == Self.null ? nil : values[Int(number - Self.firstNumber)]

@@ -1,7 +1,7 @@
 // From a history to a report.
 //
 //     KafkaHistory ─▶ ValueTable ─▶ VersionOrder of each key ─▶ LogChecks
-//                     │                 └─▶ index ─▶ ClientChecks
+//                     │                 └─▶ index, KafkaOrigins ─▶ ClientChecks
 //                     └─▶ ReadChecks                      │
 //                                     Findings ◀──────────┘─▶ KafkaCauses ─▶ Explainer ─▶ Judgement
 //
@@ -19,20 +19,20 @@ extension KafkaHistory {
     let table = ValueTable(self)
     var index = [UInt32](repeating: ValueTable.none, count: table.count)
     var findings = KafkaFindings()
+    var origins: KafkaOrigins = KafkaOrigins()
     for key in 0..<KeyNumber(keyNames.count) {
       let order = VersionOrder(of: key, in: table)
       order.enter(into: &index)
-      LogChecks(self, table, order).run(into: &findings)
+      LogChecks(self, table, order).run(into: &findings, origins: &origins)
     }
     ReadChecks(history: self, table: table).run(into: &findings)
-    var clients = ClientChecks(self, table, index: index)
+    var clients = ClientChecks(self, table, index: index, origins: origins)
     clients.run(into: &findings)
     if !findings.kinds.isEmpty {
-      let causes = KafkaCauses(history: self, table: table)
-      causes.note(in: &findings)
-      findings.note(cause: clients.causeOfSkips, of: [.lostWrite, .unseen, .pollSkip])
+      let areValuesExplained: Bool = KafkaCauses(history: self, table: table).note(in: &findings)
+      findings.note(cause: clients.causeOfSkips, of: [.lostWrite, .pollSkip, .unseen])
       // Records of an earlier run explain all other findings, so they replace them.
-      if !causes.keysShareALog(),
+      if !areValuesExplained,
         let finding = EarlierRecords(history: self, table: table).find()
       {
         findings = KafkaFindings()

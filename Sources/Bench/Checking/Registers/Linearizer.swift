@@ -22,7 +22,8 @@ import Platform
 // - Of optional operations that do the same the first takes effect first: they are all open for good.
 //
 // With n writes open at once there are up to 2ⁿ possibilities, so that this is for a few clients a key,
-// which is what the workload has. Beyond a limit it gives up.
+// which is what the workload has. It gives up beyond a limit on the possibilities, and beyond a limit on its
+// work that is linear in the operations.
 
 /// Puts the operations of one key into an order, if there is one.
 struct Linearizer {
@@ -37,6 +38,13 @@ struct Linearizer {
   private static let possibilityCountMax = 20_000
   private static let slotCount = 64
 
+  /// How many comparisons of possibilities each operation adds to the budget of a run.
+  private static let comparisonsPerOperation: Int = 100_000
+
+  /// The comparisons that a run may make in addition to those; about a second's worth by default.
+  private let baseBudget: Int
+  /// The total number of comparisons at which the current run gives up.
+  private var comparisonLimit: Int = 0
   private var current: [Possibility] = []
   private var seen = PossibilitySet()
   private var kept = PossibilitySet()
@@ -47,6 +55,10 @@ struct Linearizer {
   private var openReads: UInt64 = 0
   private var optional: [KeyOperation] = []
 
+  init(baseBudget: Int = 300_000_000) { self.baseBudget = baseBudget }
+
+  private var comparisonCount: Int { seen.comparisonCount + kept.comparisonCount }
+
   /// Looks for an order.
   ///
   /// - Parameters:
@@ -54,6 +66,7 @@ struct Linearizer {
   ///   - values: what the register may hold at first.
   mutating func run(_ operations: [KeyOperation], from values: [RegisterValue]) -> Result {
     current = values.map { Possibility(value: $0, done: 0, used: 0) }
+    comparisonLimit = comparisonCount + baseBudget
     openWrites = 0
     openReads = 0
     optional.removeAll(keepingCapacity: true)
@@ -68,6 +81,7 @@ struct Linearizer {
         guard begin(operations[next], slot: &slots[next]) else { return .undecided }
         next += 1
       }
+      comparisonLimit += Self.comparisonsPerOperation
       guard end(slot: UInt64(slots[place])) else { return .undecided }
       if current.isEmpty { return .stuck(at: place) }
     }
@@ -120,6 +134,7 @@ struct Linearizer {
     while let possibility = unexplored.popLast() {
       explore(possibility, bit)
       if seen.count + kept.count > Self.possibilityCountMax { return false }
+      if comparisonCount > comparisonLimit { return false }
     }
     current.removeAll(keepingCapacity: true)
     current += kept.elements

@@ -26,6 +26,9 @@ struct PossibilitySet {
   private var heads: [UInt32] = Array(repeating: none, count: 16)
   private var previous: [UInt32] = []
 
+  /// How many possibilities `insert` has looked at since the set was made.
+  private(set) var comparisonCount: Int = 0
+
   var count: Int { elements.count }
 
   mutating func removeAll() {
@@ -44,6 +47,7 @@ struct PossibilitySet {
   mutating func insert(_ added: Possibility) -> Bool {
     var index = heads[place(of: added)]
     while index != Self.none {
+      comparisonCount += 1
       if covers(elements[Int(index)], added) { return false }
       index = previous[Int(index)]
     }

@@ -8,7 +8,8 @@ package enum RegisterAnomaly: String, AnomalyKind {
     switch self {
     case .notLinearizable: .invalid
     case .undecided:
-      .unknown(because: "So many operations of one key overlap that their orders are too many.")
+      .unknown(
+        because: "So many operations on one key overlap that not all of their orders can be tried.")
     case .nullRead: .beyond
     }
   }
@@ -20,10 +21,10 @@ package enum RegisterAnomaly: String, AnomalyKind {
     case .notLinearizable:
       "The operations on a key have an order in which each takes effect between its beginning and "
         + "its end, and each read returns what was written last."
-    case .undecided: "The orders that the operations on a key can have are few enough to be tried."
+    case .undecided: "The operations on a key have few enough possible orders to try them all."
     case .nullRead:
-      "A key that was written has a value from then on. (Maelstrom's checker takes null for any "
-        + "value.)"
+      "A key that has been written never reads as null. (Maelstrom's checker accepts null in place "
+        + "of any value.)"
     }
   }
 
@@ -31,19 +32,36 @@ package enum RegisterAnomaly: String, AnomalyKind {
     switch self {
     case .notLinearizable:
       [
+        .silence(when: [.acrossNodes]),
         Cause(
-          "a read is answered from a copy that may be old, by a leader that was replaced, or "
-            + "before a write was agreed on", needs: .severalNodes),
-        Cause("a cas is read and written without a lock", needs: .overlap),
-        Cause("a write or cas that was refused happens after all", needs: .refusals),
-        Cause("a write is acknowledged and not kept, or another key's value is returned"),
+          "a key that was never written must be answered with error 20, not with a default value",
+          when: [.placeholder]),
+        Cause("the node changes the value, or returns a number of its own", when: [.malformed]),
+        Cause(
+          "an operation is served from a copy that is out of date, such as a follower's or a "
+            + "deposed leader's", when: [.stale], needs: .severalNodes),
+        Cause("a write is acknowledged but not applied, or an old value is cached", when: [.stale]),
+        Cause(
+          "a cas compares and writes in separate steps, without a lock",
+          when: [.compareAndSet, .concurrent]),
+        Cause("a cas succeeds although the key does not hold `from`", when: [.compareAndSet]),
+        Cause("a write or cas is refused and applied all the same", when: [.refused]),
+        Cause("the node uses the value of another key", when: [.misplaced]),
+        .restart(when: [.stale]),
       ]
-    case .undecided: [Cause("very many operations on one key were never answered")]
-    case .nullRead:
+    case .undecided:
       [
         Cause(
-          "a node that does not know the key answers with null, where it should ask others or "
-            + "answer with error 20")
+          "many writes of one key got no reply, and may still take effect", when: [.unanswered]),
+        Cause("too many clients use one key at the same time", when: [.concurrent]),
+      ]
+    case .nullRead:
+      [
+        .silence(when: [.acrossNodes]),
+        Cause(
+          "a node that has not received the key answers null instead of asking the others",
+          when: [.acrossNodes]),
+        Cause("a write is acknowledged but not applied"), .restart(),
       ]
     }
   }

@@ -16,7 +16,6 @@ extension RegisterHistory {
   ) -> Judgement {
     var findings = RegisterFindings()
     RegisterChecks(history: self).run(into: &findings)
-    findings.note(cause: causeOfInventedValues, of: [.notLinearizable])
     return findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort)
   }
@@ -24,6 +23,9 @@ extension RegisterHistory {
 
 /// Checks the operations of every key.
 struct RegisterChecks {
+  /// An explanation shows at most this many operations.
+  private static let shownCountMax: Int = 8
+
   let history: RegisterHistory
 
   func run(into findings: inout RegisterFindings) {
@@ -34,11 +36,11 @@ struct RegisterChecks {
       switch linearizer.run(operations, from: [RegisterHistory.unset]) {
       case .orderly: break
       case .undecided:
-        findings.add(.undecided, tellUndecided(key))
+        findings.add(.undecided, describeUndecided(operations, key))
       case .stuck(let place):
         findings.add(
           .notLinearizable,
-          tell(UnorderableStretch(operations, stuckAt: place), of: operations, key))
+          describe(UnorderableStretch(operations, stuckAt: place), of: operations, key))
       }
       findNullReads(operations, key, &findings)
     }
@@ -55,31 +57,65 @@ struct RegisterChecks {
     guard let first else { return }
     for read in operations
     where read.kind == .read && read.first == RegisterHistory.unset && first.ended < read.invoked {
-      findings.add(.nullRead, tellNullRead(read, first, key))
+      findings.add(.nullRead, describeNullRead(read, first, key))
     }
   }
 
-  // MARK: Telling
+  // MARK: Explanations
 
-  private func tell(
+  private func describe(
     _ stretch: UnorderableStretch, of operations: [KeyOperation], _ key: UInt32
   ) -> Finding {
-    let numbers = stretch.places.map { Int(operations[$0].number) }
-    let last = stretch.places.max {
-      (operations[$0].ended, $0) < (operations[$1].ended, $1)
-    }.map { history.operations[Int(operations[$0].number)] }
-    let what = last.map { "\(describe($0)) by c\($0.client) on n\($0.node)" } ?? "an operation"
-    let before =
-      stretch.isFromTheStart
-      ? "when the key had never been written before" : "whatever the key held before"
-    let summary =
-      numbers.count == 1
-      ? "Key \(key): the \(what) cannot be: no write of what it needs had begun."
-      : "Key \(key): these \(numbers.count) operations have no order, \(before); the last to end "
-        + "is the \(what)."
+    let byEnd: [Int] = stretch.places.sorted { operations[$0].ended }
+    let shown: [Int] = byEnd.suffix(Self.shownCountMax).sorted(on: \.self)
+      .map { Int(operations[$0].number) }
+    let culprit: KeyOperation = operations[byEnd[byEnd.count - 1]]
+    let last: RegisterOperation = history.operations[Int(culprit.number)]
+    let what: String = "\(describe(last)) by c\(last.client) on n\(last.node)"
+    let before: String =
+      stretch.isFromTheStart ? "starting from an empty key" : "whatever the key held before"
+    var summary: String =
+      byEnd.count == 1
+      ? "Key \(key): the \(what) is impossible, because no operation that had begun could have "
+        + "left \(history.name(culprit.first)) there."
+      : "Key \(key): \(byEnd.count) operations have no valid order, \(before); the last to end is "
+        + "the \(what)."
+    if shown.count < byEnd.count { summary += " The last \(shown.count) are shown." }
     return Finding(
-      summary: summary, evidence: numbers.flatMap { lines(of: $0) },
-      intervals: numbers.map { interval(of: history.operations[$0]) })
+      summary: summary, evidence: shown.flatMap { lines(of: $0) },
+      symptoms: symptoms(of: last, among: shown),
+      cause: last.kind == .read ? history.causeOfChangedForm(last.readValue) : nil,
+      intervals: shown.map { interval(of: history.operations[$0]) })
+  }
+
+  /// Where the value may come from that an operation found, though no order allows it.
+  ///
+  /// - Parameter numbers: the operations that have no order, including this one.
+  /// - Complexity: O(operations).
+  private func symptoms(of last: RegisterOperation, among numbers: [Int]) -> Set<Symptom> {
+    let found: RegisterValue = last.detail.first
+    let start: Int64 = numbers.map { history.operations[$0].invoked }.min() ?? last.invoked
+    var symptoms: Set<Symptom> = last.kind == .compareAndSet ? [.compareAndSet] : []
+    var isWritten: Bool = false
+    for other in history.operations where other.kind != .read && other.invoked <= last.completed {
+      let isOfKey: Bool = other.key == last.key
+      if isOfKey, other.outcome == .ok, other.completed < last.invoked { isWritten = true }
+      guard other.newValue == found, other.client != last.client || other.invoked != last.invoked
+      else { continue }
+      if !isOfKey {
+        if numbers.count == 1 { symptoms.insert(.misplaced) }
+      } else if other.outcome != .fail {
+        if numbers.count > 1 { symptoms.insert(.stale) }
+      } else if numbers.count == 1 || other.completed >= start {
+        symptoms.insert(.refused)
+      }
+    }
+    guard last.kind == .read else { return symptoms }
+    switch Symptom.ofUnwritten(history.name(found)) {
+    case .placeholder where !isWritten: symptoms.insert(.placeholder)
+    default: if symptoms.isEmpty { symptoms.insert(.malformed) }
+    }
+    return symptoms
   }
 
   private func interval(of operation: RegisterOperation) -> ExplainedInterval {
@@ -126,15 +162,22 @@ struct RegisterChecks {
     }
   }
 
-  private func tellUndecided(_ key: UInt32) -> Finding {
-    Finding(summary: "Key \(key) has too many operations at once.", evidence: [])
+  private func describeUndecided(_ operations: [KeyOperation], _ key: UInt32) -> Finding {
+    let openCount: Int = operations.count { !$0.isRequired }
+    return Finding(
+      summary: "Key \(key) has too many overlapping operations: \(operations.count) in all, "
+        + "\(openCount) with an unknown outcome.", evidence: [],
+      symptoms: [openCount >= 10 ? .unanswered : .concurrent])
   }
 
-  private func tellNullRead(_ read: KeyOperation, _ write: KeyOperation, _ key: UInt32) -> Finding {
+  private func describeNullRead(_ read: KeyOperation, _ write: KeyOperation, _ key: UInt32)
+    -> Finding
+  {
     let operation = history.operations[Int(read.number)]
     return Finding(
-      summary: "c\(operation.client) read null of key \(key) on n\(operation.node), which had been "
-        + "written before.",
+      summary:
+        "c\(operation.client) read null from key \(key) on n\(operation.node), after the key "
+        + "had been written.",
       evidence: lines(of: Int(write.number)) + lines(of: Int(read.number)))
   }
 }

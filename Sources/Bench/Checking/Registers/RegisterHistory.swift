@@ -51,8 +51,10 @@ package struct RegisterHistory: ExplainedHistory {
   /// A value as a line shows it.
   package func name(_ value: RegisterValue) -> String { inventedValues.text(of: value) }
 
-  /// The cause of anomalies that the first invented value suggests.
-  var causeOfInventedValues: String? { ChangedForm.cause(of: inventedValues.first) }
+  /// The cause of a wrong read, if its value is a number in another form.
+  func causeOfChangedForm(_ value: RegisterValue) -> String? {
+    ChangedForm.cause(of: inventedValues[value])
+  }
 
   package func append(_ value: RegisterValue, to emitter: inout JSONEmitter) {
     inventedValues.append(value, to: &emitter)

@@ -81,7 +81,8 @@ struct UnorderableStretch {
       }
       chosen.append(operation)
     }
-    var linearizer = Linearizer()
+    // This runs up to some hundred times, and giving up only makes the stretch longer.
+    var linearizer: Linearizer = Linearizer(baseBudget: 2_000_000)
     let result = linearizer.run(chosen, from: isFromTheStart ? [RegisterHistory.unset] : values)
     if case .stuck = result { return true }
     return false

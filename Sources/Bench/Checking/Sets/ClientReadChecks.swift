@@ -1,3 +1,5 @@
+import Platform
+
 // Checks each read by itself, and against the same client's previous read.
 //
 // A client does one thing at a time and asks one node, so its earlier read had ended when its next one
@@ -8,17 +10,18 @@
 // since its previous read for a value that it had read and that is still missing.
 
 /// Checks reads for values that were never added, for duplicates, and for what has vanished again.
-struct ClientReadChecks: SetTelling {
+struct ClientReadChecks: SetDescribing {
   let history: SetHistory
   let replies: (any RecordedLines)?
 
-  func run(into findings: inout SetFindings) {
+  /// Checks all reads; `lost` has the elements that were reported as `lost`.
+  func run(into findings: inout SetFindings, lost: ElementSet) {
     for oddity in history.oddities {
-      if oddity.invented != nil { findings.add(.invented, tellInvented(oddity)) }
-      if oddity.repeated != nil { findings.add(.repeated, tellRepeated(oddity)) }
+      if oddity.invented != nil { findings.add(.invented, describeInvented(oddity)) }
+      if oddity.repeated != nil { findings.add(.repeated, describeRepeated(oddity)) }
     }
     guard history.hasLosses else { return }
-    for reads in history.readsByNode() { findLosses(reads, into: &findings) }
+    for reads in history.readsByNode() { findLosses(reads, lost: lost, into: &findings) }
   }
 
   /// A value that vanished from the lists of a node.
@@ -29,7 +32,7 @@ struct ClientReadChecks: SetTelling {
     let vanishedAt: Int
   }
 
-  private func findLosses(_ reads: [UInt32], into findings: inout SetFindings) {
+  private func findLosses(_ reads: [UInt32], lost: ElementSet, into findings: inout SetFindings) {
     var list = ElementSet()
     var listedSince = [UInt32](repeating: 0, count: Int(history.createdCount))
     var losses: [Loss] = []
@@ -55,56 +58,76 @@ struct ClientReadChecks: SetTelling {
         next -= 1
       }
       guard next >= 0, losses[next].vanishedAt > before else { continue }
-      findings.add(.readWentBack, tellWentBack(reads[before], number))
+      let element: SetElement = losses[next].element
+      findings.add(
+        .readWentBack, following: lost.contains(element) ? .lost : nil,
+        describeWentBack(reads[before], number, element))
     }
   }
 
   // MARK: Values that were never sent
 
-  /// The first value in a read that had not been sent, as it stands there.
-  private func invented(_ oddity: SetHistory.Oddity) -> [UInt8]? {
+  /// The elements of a read's list, as JSON; empty if its line was not kept.
+  private func list(of oddity: SetHistory.Oddity) -> [[UInt8]] {
     let exchanges = history.operations.exchanges(of: history.operations[Int(oddity.operation)])
-    guard let line = exchanges.first.flatMap({ replies?.line(at: $0.reply) }) else { return nil }
-    return element(oddity.invented, of: oddity, "").place.find(in: line).map { Array(line[$0]) }
+    guard let line: [UInt8] = exchanges.first.flatMap({ replies?.line(at: $0.reply) }),
+      let list: Range<Int> = LinePlace.reply(.member("\(history.words.listMember)")).find(in: line)
+    else { return [] }
+    return JSONChild.all(of: list, in: line).map { Array(line[$0.range]) }
   }
 
-  /// Notes what the first odd read shows: numbers that became strings, or values of an earlier run.
+  /// The first value in a read that had not been sent, as it stands there.
+  private func invented(_ oddity: SetHistory.Oddity) -> [UInt8]? {
+    oddity.invented.flatMap { list(of: oddity).dropFirst(Int($0)).first }
+  }
+
+  /// Notes what the first invented value shows: numbers in another form, or values of an earlier run.
   func noteCause(in findings: inout SetFindings) {
-    guard let oddity = history.oddities.first, oddity.invented != nil, let value = invented(oddity)
-    else { return }
+    guard let oddity = history.oddities.first(where: { $0.invented != nil }) else { return }
     findings.note(
-      cause: ChangedForm.cause(of: value),
-      of: [.invented, .lost, .nothingStable, .readWentBack, .notConverged])
-    let operation = history.operations[Int(oddity.operation)]
-    let isFirst = !history.operations[..<Int(oddity.operation)].contains {
-      $0.kind == .read && $0.node == operation.node
+      cause: ChangedForm.cause(of: invented(oddity)),
+      of: [.invented, .lost, .nothingStable, .notConverged])
+    let operation: Operation<SetDetail> = history.operations[Int(oddity.operation)]
+    let isFirst: Bool = !history.operations[..<Int(oddity.operation)].contains {
+      $0.kind == .read && $0.outcome == .ok && $0.node == operation.node
     }
-    // Values count up from 0, in this run as in others.
-    guard isFirst, let number = Int64(String(decoding: value, as: UTF8.self)), number >= 0 else {
-      return
+    // Values count up from 0 in every run, so an earlier run has left the next few as well.
+    let values: Set<[UInt8]> = Set(list(of: oddity))
+    let hasNext: Bool = (0..<Int(operation.detail.createdCount) + 3).allSatisfy {
+      values.contains(Array(String($0).utf8))
     }
+    guard isFirst, hasNext else { return }
     findings.note(
       cause:
         "\(node(oddity.operation)) had values before they were sent: it keeps those of an earlier "
-        + "run, in a file or in a process that still runs.", of: [.invented])
+        + "run, in a file or in a process that is still running.", of: [.invented])
   }
 
-  // MARK: Telling
+  // MARK: Explanations
 
-  private func tellInvented(_ oddity: SetHistory.Oddity) -> Finding {
-    let form = invented(oddity).flatMap { ChangedForm.text(of: $0) }
+  private func describeInvented(_ oddity: SetHistory.Oddity) -> Finding {
+    let value: [UInt8]? = invented(oddity)
+    let text: String = value.map { PrintableText.of($0, byteCountMax: 40) } ?? "a value"
+    let form: String? = value.flatMap { ChangedForm.text(of: $0) }
     return Finding(
       summary:
-        "\(client(oddity.operation)) read a value on \(node(oddity.operation)) that had not been "
-        + "sent\(form.map { ": \($0)" } ?? "").",
-      evidence: [element(oddity.invented, of: oddity, form ?? "this had not been sent")])
+        "\(client(oddity.operation)) read \(text) on \(node(oddity.operation)), which had not been "
+        + "sent\(form.map { ": it is \($0)" } ?? "").",
+      evidence: [element(oddity.invented, of: oddity, form ?? "this had not been sent")],
+      symptoms: value.map { [.ofUnwritten(String(decoding: $0, as: UTF8.self))] } ?? [])
   }
 
-  private func tellRepeated(_ oddity: SetHistory.Oddity) -> Finding {
-    Finding(
+  private func describeRepeated(_ oddity: SetHistory.Oddity) -> Finding {
+    // A list that is created with its final length, and then appended to, is half zeros.
+    let list: [[UInt8]] = list(of: oddity)
+    let zeroCount: Int = list.prefix { $0 == [UInt8(ascii: "0")] }.count
+    let isPadded: Bool = list.count > 2 && zeroCount * 2 >= list.count && zeroCount < list.count
+    return Finding(
       summary: "A read by \(client(oddity.operation)) on \(node(oddity.operation)) lists a value "
-        + "twice.",
-      evidence: [element(oddity.repeated, of: oddity, "this stands in the list before")])
+        + "more than once.",
+      evidence: [element(oddity.repeated, of: oddity, "this is in the list already")],
+      symptoms: isPadded && Set(list[zeroCount...]).count == list.count - zeroCount
+        ? [.placeholder] : [])
   }
 
   private func element(
@@ -115,16 +138,13 @@ struct ClientReadChecks: SetTelling {
       .reply(.member("\(history.words.listMember)"), .element(Int(ordinal ?? 0))), note)
   }
 
-  /// Describes the first value that the earlier of two reads listed and the later did not.
-  private func tellWentBack(_ before: UInt32, _ number: UInt32) -> Finding {
-    var missed: SetElement?
-    history.list(ofRead: Int(before)).forEach(
-      notIn: history.list(ofRead: Int(number)), below: .max
-    ) { missed = missed ?? $0 }
-    let element = missed ?? 0
-    return Finding(
+  /// Describes a value that the earlier of two reads listed and the later did not.
+  private func describeWentBack(_ before: UInt32, _ number: UInt32, _ element: SetElement)
+    -> Finding
+  {
+    Finding(
       summary: "\(client(number)) had read the value \(element) on \(node(before)); its next read "
-        + "did not find it.",
-      evidence: [finding(before, element), missing(number, element)])
+        + "lacks it.",
+      evidence: [finding(before, element), missing(number, element)], symptoms: [.vanished])
   }
 }

@@ -1,14 +1,17 @@
 // Whether all nodes have the same in the end.
 //
-// A node's last read is the one that ended last of those that were ok. A node has not converged if its
+// A node's last read counts only if it was ok and no add began after it. An earlier read may stem from
+// the middle of a partition, and says nothing about the end. A node has not converged if its
 // last read lacks a value that another node's last read has, and that was known before it began.
 // Maelstrom notices only if the read that began last of all lacks it: which node answers that one is
 // luck, so that a node that never learns of a value passes more often than not.
 
 /// Finds values that a node never got to know.
-struct ConvergenceChecks: SetTelling {
+struct ConvergenceChecks: SetDescribing {
   let history: SetHistory
   let states: ElementStates
+  /// The elements that were reported as `lost`.
+  let lost: ElementSet
 
   /// The last read of a node, and what it listed.
   private struct LastRead {
@@ -17,35 +20,57 @@ struct ConvergenceChecks: SetTelling {
   }
 
   func run(into findings: inout SetFindings) {
-    let reads = history.readsByNode().enumerated().compactMap { node, reads in
-      reads.last.map { LastRead(number: $0, list: history.latestList(ofNode: node)) }
-    }
+    let reads: [LastRead] = lastReads()
     guard reads.count > 1 else { return }
     var all = ElementSet()
     for read in reads { all.formUnion(read.list) }
+    // Which values count as lost depends on the node that was read last. If those never reached
+    // that node, the values that never reached the other nodes have the same cause.
+    let areNotSpread: Bool =
+      !history.hasLosses && findings.kept(.lost).contains { $0.symptoms.contains(.notReceived) }
     for read in reads {
       let operation = history.operations[Int(read.number)]
       all.forEach(notIn: read.list, below: operation.detail.createdCount) { element in
         let known = history.operations[Int(states.known[Int(element)])]
         guard known.completed < operation.invoked else { return }
-        findings.add(.notConverged, tell(element, read.number, among: reads))
+        findings.add(
+          .notConverged, following: areNotSpread || lost.contains(element) ? .lost : nil,
+          describe(element, read.number, among: reads))
       }
     }
   }
 
-  private func tell(
+  private func lastReads() -> [LastRead] {
+    var loadEnd: Int64 = .min
+    var lastOfNode: [UInt32?] = []
+    for (number, operation) in history.operations.enumerated() {
+      if operation.kind == .add {
+        loadEnd = max(loadEnd, operation.invoked)
+        continue
+      }
+      while lastOfNode.count <= operation.node { lastOfNode.append(nil) }
+      lastOfNode[Int(operation.node)] = operation.outcome == .ok ? UInt32(number) : nil
+    }
+    return lastOfNode.enumerated().compactMap { node, number in
+      guard let number, history.operations[Int(number)].invoked >= loadEnd else { return nil }
+      return LastRead(number: number, list: history.latestList(ofNode: node))
+    }
+  }
+
+  private func describe(
     _ element: SetElement, _ number: UInt32, among reads: [LastRead]
   ) -> Finding {
     let holders = reads.filter { $0.list.contains(element) }.map(\.number)
     let names = holders.prefix(5).map { node($0) }.joined(separator: ", ")
     let more = holders.count > 5 ? " and \(holders.count - 5) more" : ""
     let known = states.known[Int(element)]
-    var evidence = [knowing(known, element)]
+    var evidence = adding(element) + [knowing(known, element)]
     if let holder = holders.first, holder != known { evidence.append(finding(holder, element)) }
     return Finding(
       summary:
-        "In the last read of \(node(number)) the value \(element) is missing, which the "
-        + "last of \(names)\(more) found.",
-      evidence: evidence + [missing(number, element)])
+        "The last read of \(node(number)) lacks the value \(element), which \(names)\(more) "
+        + "\(holders.count == 1 ? "has" : "have").",
+      evidence: evidence + [missing(number, element)],
+      symptoms: symptoms(ofMissing: element, in: number, known: known))
   }
 }

@@ -1,10 +1,12 @@
 import Platform
 
 /// Finds what is lost and what is stale, and takes the figures that Maelstrom reports.
-struct ElementChecks: SetTelling {
+struct ElementChecks: SetDescribing {
   let history: SetHistory
   let states: ElementStates
   private(set) var figures = SetFigures()
+  /// The elements that `run` found to be lost.
+  private(set) var lost: ElementSet = ElementSet()
 
   init(_ history: SetHistory) {
     self.history = history
@@ -21,7 +23,9 @@ struct ElementChecks: SetTelling {
         if latency > 0 { stale.append((latency, element)) }
       case .lost(let latency):
         figures.lostLatencies.append(latency)
-        findings.add(.lost, tellLost(element))
+        lost.reserve(element + 1)
+        _ = lost.insert(element)
+        findings.add(.lost, describeLost(element))
       case .neverRead: figures.neverReadCount += 1
       }
     }
@@ -30,9 +34,9 @@ struct ElementChecks: SetTelling {
     figures.staleCount = stale.count
     // The worst first, since only a few are reported.
     stale = stale.sorted { -$0.latency }
-    for (latency, element) in stale { findings.add(.stale, tellStale(element, latency)) }
+    for (latency, element) in stale { findings.add(.stale, describeStale(element, latency)) }
     if figures.lostLatencies.isEmpty, figures.stableLatencies.isEmpty {
-      findings.add(.nothingStable, tellNothingStable())
+      findings.add(.nothingStable, describeNothingStable())
     }
   }
 
@@ -69,9 +73,9 @@ struct ElementChecks: SetTelling {
     max((read.map { $0 + 1 } ?? 0) - known, 0) / 1_000_000
   }
 
-  // MARK: Telling
+  // MARK: Explanations
 
-  private func tellLost(_ element: SetElement) -> Finding {
+  private func describeLost(_ element: SetElement) -> Finding {
     let known = states.known[Int(element)]
     let present = states.lastPresent[Int(element)]
     let absent = states.lastAbsent[Int(element)]
@@ -79,18 +83,19 @@ struct ElementChecks: SetTelling {
       history.operations[Int(known)].kind == .add
       ? "acknowledged by \(node(known))" : "read on \(node(known))"
     var evidence = adding(element) + [knowing(known, element)]
-    var summary = "The value \(element) was \(wasKnown), and "
-    if present == ElementStates.none {
-      summary += "no read found it"
-    } else {
-      summary += "\(client(present)) found it on \(node(present))"
-      if present != known { evidence.append(finding(present, element)) }
+    var summary: String = "The value \(element) was \(wasKnown)"
+    if present != ElementStates.none, present != known {
+      summary += " and returned to \(client(present)) by \(node(present))"
+      evidence.append(finding(present, element))
     }
-    summary += "; a later read by \(client(absent)) on \(node(absent)) did not."
-    return Finding(summary: summary, evidence: evidence + [missing(absent, element)])
+    summary += ", but a later read by \(client(absent)) on \(node(absent)) lacks it."
+    if present == ElementStates.none { summary += " No read ever returned it." }
+    return Finding(
+      summary: summary, evidence: evidence + [missing(absent, element)],
+      symptoms: symptoms(ofMissing: element, in: absent, known: known))
   }
 
-  private func tellStale(_ element: SetElement, _ latency: Int64) -> Finding {
+  private func describeStale(_ element: SetElement, _ latency: Int64) -> Finding {
     let known = states.known[Int(element)]
     let absent = states.lastAbsent[Int(element)]
     let summary =
@@ -101,13 +106,16 @@ struct ElementChecks: SetTelling {
       evidence: adding(element) + [
         knowing(known, element), missing(absent, element),
         finding(states.lastPresent[Int(element)], element),
-      ])
+      ], symptoms: [node(known) == node(absent) ? .oneNode : .acrossNodes])
   }
 
-  private func tellNothingStable() -> Finding {
-    Finding(
-      summary: "Of \(history.createdCount) values none was acknowledged and found, or found and "
-        + "not missed later.",
-      evidence: [])
+  private func describeNothingStable() -> Finding {
+    let count: Int = history.operations.count { $0.kind == .add && $0.outcome == .ok }
+    let sent: String =
+      history.createdCount == 1 ? "1 value was" : "\(history.createdCount) values were"
+    return Finding(
+      summary: "\(sent) sent and \(count) acknowledged, and none is confirmed by the last read.",
+      evidence: [],
+      symptoms: [count == 0 ? .notStored : .unanswered])
   }
 }

@@ -16,7 +16,7 @@ package enum SetAnomaly: String, AnomalyKind {
     case .lost: .invalid
     case .nothingStable:
       .unknown(
-        because: "No value was read to the end: Maelstrom's checker then has nothing to judge.")
+        because: "No value was added and then read, so Maelstrom's checker has nothing to judge.")
     case .stale: .none
     case .invented, .repeated, .readWentBack, .notConverged: .beyond
     }
@@ -31,59 +31,70 @@ package enum SetAnomaly: String, AnomalyKind {
 
   package var rule: String {
     switch self {
-    case .lost:
-      "Once a value was acknowledged or read, the read that begins last of all finds it."
-    case .nothingStable:
-      "Some value is found by the read that begins last of those that might have found it."
+    case .lost: "Once a value has been acknowledged or read, the last read of the run returns it."
+    case .nothingStable: "At least one value is added and then read."
     case .stale:
-      "A value is found by every read that begins after it was acknowledged. (Maelstrom does not "
-        + "ask for this: it takes time to spread. It reports how much.)"
-    case .invented: "A read lists only values that had been sent."
+      "A value is returned by every read that begins after it was acknowledged. (Maelstrom does "
+        + "not require this, since values take time to spread. It only reports how long.)"
+    case .invented: "A read lists only values that have been sent."
     case .repeated: "A read lists no value twice."
-    case .readWentBack: "What a client has read on its node it finds there again."
-    case .notConverged:
-      "When the run ends, every node has what another node has, and what was acknowledged before."
+    case .readWentBack: "A client's next read of its node returns every value that it has read."
+    case .notConverged: "When the run ends, all nodes have the same values."
     }
   }
 
   package var causes: [Cause] {
     switch self {
-    case .lost:
-      [
-        Cause("the node forgets the value, or acknowledges it before it has kept it"),
-        Cause("a node does not pass on what it hears", needs: .severalNodes),
-        Cause("a message to another node was lost and not sent again", needs: .lostMessages),
-      ]
+    case .lost, .notConverged, .readWentBack: Self.absenceCauses
     case .nothingStable:
-      [Cause("the nodes answer reads with nothing, or with values that vanish again")]
+      [
+        Cause("no value was acknowledged", when: [.notStored]),
+        Cause("no read succeeded after a value had been acknowledged", when: [.unanswered]),
+      ]
     case .stale:
       [
-        Cause("values are passed on at intervals, or over many hops", needs: .severalNodes),
-        Cause("values are passed on only once a partition is over", needs: .lostMessages),
-        Cause("a value is acknowledged before reads can see it"),
+        Cause("values are forwarded at intervals, or over many hops", when: [.acrossNodes]),
+        Cause(
+          "a lost message delayed the value until it was sent again", when: [.acrossNodes],
+          needs: .lostMessages),
+        Cause("a value is acknowledged before reads can see it", when: [.oneNode]),
       ]
     case .invented:
       [
-        Cause("something else than the value is kept, such as a message's number"),
-        Cause("the node has values of an earlier run"),
+        Cause("the list has a default value for an empty slot", when: [.placeholder]),
+        Cause("the node stores another number, such as a msg_id", when: [.misplaced]),
+        Cause("the node changes or wraps the value before it returns it", when: [.malformed]),
       ]
     case .repeated:
-      [Cause("values are kept in a list, to which one that comes a second time is added again")]
-    case .readWentBack:
       [
         Cause(
-          "the node's set is replaced by another node's instead of being united with it",
-          needs: .severalNodes),
-        Cause("reads are answered from several copies"),
-      ]
-    case .notConverged:
-      [
-        Cause("a node does not pass on what it hears from others"),
-        Cause(
-          "values are sent to each neighbour once, and one that is out of reach then never hears "
-            + "of them",
-          needs: .lostMessages),
+          "the list is created with a length and then appended to, so it begins with zeros",
+          when: [.placeholder], isConclusive: true),
+        Cause("values are kept in a list, without a check whether they are in it already"),
       ]
     }
   }
+
+  /// The causes of a value that a read lacks.
+  private static let absenceCauses: [Cause] = [
+    .silence(when: [.notReceived]),
+    Cause("the node acknowledges the value but does not store it", when: [.notStored]),
+    Cause(
+      "concurrent updates of the set overwrite each other", when: [.notStored], needs: .overlap),
+    Cause(
+      "the value is not forwarded to every node, or its receiver does not store it",
+      when: [.notReceived]),
+    Cause(
+      "the message that carried the value was lost and not sent again", when: [.notReceived],
+      needs: .lostMessages),
+    Cause(
+      "the read comes from seq-kv, which may return an old value until the node writes to it",
+      when: [.notReceived], needs: .sequentialStore),
+    .shortRecovery(when: [.notReceived]),
+    Cause("the node removes values, or a read returns only some of them", when: [.vanished]),
+    Cause(
+      "the node replaces its set with another node's instead of merging them", when: [.vanished],
+      needs: .nodeMessages),
+    .restart(),
+  ]
 }

@@ -26,8 +26,10 @@ extension SetHistory {
     var elements = ElementChecks(self)
     elements.run(into: &findings)
     let reads = ClientReadChecks(history: self, replies: replies)
-    reads.run(into: &findings)
-    ConvergenceChecks(history: self, states: elements.states).run(into: &findings)
+    // A run that was cut short does not report `lost`, so nothing can follow from it.
+    reads.run(into: &findings, lost: isCutShort ? ElementSet() : elements.lost)
+    ConvergenceChecks(history: self, states: elements.states, lost: elements.lost)
+      .run(into: &findings)
     reads.noteCause(in: &findings)
     var judgement = findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort)
@@ -40,11 +42,11 @@ extension SetHistory {
 typealias SetFindings = Findings<SetAnomaly>
 
 /// The words and the evidence that the checks have in common.
-protocol SetTelling {
+protocol SetDescribing {
   var history: SetHistory { get }
 }
 
-extension SetTelling {
+extension SetDescribing {
   /// The request that added an element, if the history has it.
   ///
   /// - Complexity: O(operations).
@@ -72,7 +74,39 @@ extension SetTelling {
   /// The list of a read that lacks an element.
   func missing(_ number: UInt32, _ element: SetElement) -> Evidence {
     Evidence(
-      Int(number), .reply(), "\(node(number)) has not \(element)")
+      Int(number), .reply(), "\(node(number)) lacks \(element)")
+  }
+
+  /// What became of an element that a read lacks, although it had been known since `known`.
+  ///
+  /// - Complexity: O(operations + changes).
+  func symptoms(ofMissing element: SetElement, in number: UInt32, known: UInt32) -> Set<Symptom> {
+    let read: Operation<SetDetail> = history.operations[Int(number)]
+    let since: Int64 = history.operations[Int(known)].completed
+    var origin: UInt16?
+    // For each node that ever listed the element, whether its last read does.
+    var holds: [UInt16: Bool] = [:]
+    var readSince: Set<UInt16> = []
+    for operation in history.operations {
+      if operation.kind == .add, operation.element() == element { origin = operation.node }
+      guard operation.kind == .read, operation.outcome == .ok else { continue }
+      if operation.invoked > since { readSince.insert(operation.node) }
+      for change in history.changes[operation.changes()] where change.elements.contains(element) {
+        holds[operation.node] = !change.hasVanished
+      }
+    }
+    if holds[read.node] != nil || !holds.isEmpty && !holds.values.contains(true) {
+      return [.vanished]
+    }
+    if origin == read.node { return [.notStored] }
+    var symptoms: Set<Symptom> = [.notReceived]
+    if holds.isEmpty {
+      // Without a later read of the node that took the value, either may be true.
+      guard let origin, !readSince.contains(origin) else { return [.notStored] }
+      symptoms.insert(.notStored)
+    }
+    if read.invoked - since < Symptom.convergenceNanoseconds { symptoms.insert(.soonAfterWrite) }
+    return symptoms
   }
 
   /// The name of the client of an operation: `c12`.

@@ -23,8 +23,10 @@ extension TransactionHistory {
     requests: (any RecordedLines)? = nil, replies: (any RecordedLines)? = nil,
     isCutShort: Bool = false
   ) -> Judgement {
-    var findings = TransactionFindings()
+    var findings = TransactionFindings(self)
     let writers = WriterTable(self)
+    let run: RunChecks = RunChecks(history: self, writers: writers)
+    run.findAltered(&findings)
     let time = TimeDependencies(self)
     let isEmpty: Bool
     var elleGivesUp = false
@@ -41,9 +43,7 @@ extension TransactionHistory {
       isEmpty = search.isEmpty
     }
     // The order of time is part of Elle's graph if the model asks for it.
-    RunChecks(history: self, writers: writers).run(
-      isEmpty: isEmpty && !time.areAny, into: &findings)
-    findings.note(cause: causeOfInventedValues, of: TransactionAnomaly.allCases)
+    run.run(isEmpty: isEmpty && !time.areAny, into: &findings.all)
     func consequence(of kind: TransactionAnomaly) -> AnomalyConsequence {
       kind == .invented && elleGivesUp
         ? .unknown(
@@ -52,8 +52,8 @@ extension TransactionHistory {
             + "gives up.", endsAnalysis: true)
         : kind.consequence(under: model, style)
     }
-    let isInvalid = findings.kinds.contains { consequence(of: $0) == .invalid }
-    var judgement = findings.judgement(
+    let isInvalid = findings.all.kinds.contains { consequence(of: $0) == .invalid }
+    var judgement = findings.all.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort
     ) { kind in
       // An empty graph leaves the verdict open only if nothing else makes the run invalid.
@@ -72,7 +72,8 @@ extension TransactionHistory {
     RegisterStepChecks(history: self, writers: writers).run(into: &findings)
     // If the orders of values contradict each other, Elle uses none of them.
     var dependencies = RegisterDependencies(
-      history: self, writers: writers, hasVersionOrder: !findings.kinds.contains(.cyclicVersions),
+      history: self, writers: writers,
+      hasVersionOrder: !findings.all.kinds.contains(.cyclicVersions),
       replacements: model < .serializable ? nil : RegisterReplacements(self, writers), time: time)
     let search = CycleSearch(dependencies)
     search.run(into: &findings)
@@ -80,71 +81,5 @@ extension TransactionHistory {
     // The weaker models ignore rw dependencies, but those keep Elle's graph from being empty.
     dependencies.replacements = RegisterReplacements(self, writers)
     return !BackwardStretches(dependencies).hasDependencies
-  }
-}
-
-/// Checks what is true of a whole run.
-private struct RunChecks: TransactionTelling {
-  /// How many values a node must have returned before it is suspicious that all are its own.
-  private static let readCountMin = 20
-
-  let history: TransactionHistory
-  let writers: WriterTable
-
-  func run(isEmpty: Bool, into findings: inout TransactionFindings) {
-    if isEmpty, history.count > 0 {
-      findings.add(
-        .emptyGraph,
-        Finding(
-          summary: "Of \(history.count) transactions none depends on another.", evidence: []))
-      if !history.operations.contains(where: { $0.outcome == .ok }) {
-        findings.note(cause: "No transaction succeeded.", of: [.emptyGraph])
-      }
-    }
-    if let twice = writers.twice { findings.add(.severalWriters, tell(twice)) }
-    for (number, operation) in history.operations.enumerated()
-    where operation.detail.isAltered && operation.outcome == .ok {
-      findings.add(
-        .altered,
-        Finding(
-          summary: "The reply to \(client(number)) lists other steps than its request.",
-          evidence: [
-            Evidence(number, .request(.member("txn")), "asked for"),
-            Evidence(number, .reply(.member("txn")), "and told"),
-          ]))
-    }
-    findNeverReplicated(&findings)
-  }
-
-  private func tell(
-    _ twice: (first: UInt32, second: UInt32, key: UInt32, value: TransactionValue)
-  ) -> Finding {
-    Finding(
-      summary: "\(client(Int(twice.first))) and \(client(Int(twice.second))) both wrote "
-        + "\(history.name(twice.value)) to \(name(twice.key)), as their replies tell.",
-      evidence: [twice.first, twice.second].flatMap {
-        writing(Int($0), twice.key, twice.value, "written here")
-      })
-  }
-
-  private func findNeverReplicated(_ findings: inout TransactionFindings) {
-    var readCounts: [UInt32: Int] = [:]
-    for operation in history.operations where operation.outcome == .ok {
-      for index in operation.steps where !history.steps[index].isWrite {
-        let step = history.steps[index]
-        let value =
-          history.style == .lists ? history.elements[step.list].last : step.value
-        guard let value, let writer = writers.writer(of: value, step.key) else { continue }
-        if history.operations[Int(writer)].node != operation.node { return }
-        readCounts[UInt32(operation.node), default: 0] += 1
-      }
-    }
-    let nodes = readCounts.compactMap { $1 >= Self.readCountMin ? $0 : nil }.sorted(on: \.self)
-    guard nodes.count > 1 else { return }
-    let names = nodes.map { "n\($0)" }.joined(separator: ", ")
-    findings.add(
-      .neverReplicated,
-      Finding(
-        summary: "On each of \(names) only what was written there was ever read.", evidence: []))
   }
 }

@@ -61,13 +61,9 @@ package struct TransactionHistory: ExplainedHistory {
   /// A value as a line shows it.
   func name(_ value: TransactionValue) -> String { inventedValues.text(of: value) }
 
-  /// The cause of anomalies that the first invented value suggests.
-  var causeOfInventedValues: String? {
-    let value = String(decoding: inventedValues.first ?? [], as: UTF8.self)
-    // The generator's values begin at 1.
-    return ["0", "\"\"", "false", "{}"].contains(value)
-      ? "A key that was never written reads as \(value), and has to read as null."
-      : ChangedForm.cause(of: inventedValues.first)
+  /// The cause of a wrong read, if its value is a number in another form.
+  func causeOfChangedForm(_ value: TransactionValue) -> String? {
+    ChangedForm.cause(of: inventedValues[value])
   }
 
   // MARK: One transaction after another
@@ -103,7 +99,7 @@ package struct TransactionHistory: ExplainedHistory {
     openStep = steps.count
   }
 
-  // MARK: Telling
+  // MARK: Explanations
 
   /// Appends the steps of a transaction as JSON, in the form that they have on the wire; what was read
   /// is told of one that was ok.

@@ -19,10 +19,10 @@ package enum UniqueIDsAnomaly: String, AnomalyKind {
 
   package var rule: String {
     switch self {
-    case .duplicated: "Every id is given once, by all nodes together."
+    case .duplicated: "No id is returned twice, by the same node or by different nodes."
     case .incomparable:
-      "Ids are of one JSON type whose values have an order. (Maelstrom does not ask for this, but "
-        + "its checker needs it.)"
+      "All ids have one JSON type whose values can be sorted. (The protocol does not require this, "
+        + "but Maelstrom's checker does.)"
     }
   }
 
@@ -31,12 +31,24 @@ package enum UniqueIDsAnomaly: String, AnomalyKind {
     case .duplicated:
       [
         Cause(
-          "every node counts by itself, and its name is not part of the id", needs: .severalNodes),
-        Cause("a counter is read and raised without a lock", needs: .overlap),
-        Cause("a clock is read twice within its unit"),
-        Cause("a random number has too few bits"),
+          "each node generates ids on its own, and the node's name is not part of the id",
+          when: [.acrossNodes]),
+        Cause(
+          "a shared counter is read and written without a compare-and-set", when: [.acrossNodes],
+          needs: .services),
+        Cause("a counter is read and incremented without a lock", when: [.oneNode, .concurrent]),
+        Cause(
+          "the id does not change between requests, for example because it comes from a clock",
+          when: [.repeated]),
+        Cause(
+          "a counter wraps around or is set back, or a random id has too few bits", when: [.stale]),
+        .restart(when: [.stale]),
       ]
-    case .incomparable: [Cause("some ids are numbers and others strings, or an id is an object")]
+    case .incomparable:
+      [
+        Cause("the ids are objects: use strings, numbers or arrays", when: [.malformed]),
+        Cause("the node returns ids of different JSON types", when: [.misplaced]),
+      ]
     }
   }
 }

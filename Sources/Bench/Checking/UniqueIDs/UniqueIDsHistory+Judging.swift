@@ -16,7 +16,7 @@ extension UniqueIDsHistory {
     var checks = UniqueIDsChecks(self)
     checks.run()
     var findings = Findings<UniqueIDsAnomaly>()
-    checks.tell(into: &findings)
+    checks.describe(into: &findings)
     var judgement = findings.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort)
     let counts = operations.countsByKind()[Int(UniqueIDsOperationKind.generate.rawValue)]
@@ -90,48 +90,89 @@ struct UniqueIDsChecks {
     firstTyped = firstTyped ?? (type, number)
   }
 
-  // MARK: Telling
+  // MARK: Explanations
 
-  func tell(into findings: inout Findings<UniqueIDsAnomaly>) {
+  func describe(into findings: inout Findings<UniqueIDsAnomaly>) {
     for first in repetitions.keys.sorted(on: \.self) {
-      findings.add(.duplicated, tellDuplicate(first))
+      findings.add(.duplicated, describeDuplicate(first))
     }
-    // If no single node gave an id twice, only one cause remains.
-    let areOfDifferentNodes = repetitions.allSatisfy { first, others in
-      Set(others.map(node) + [node(first)]).count == others.count + 1
-    }
-    if areOfDifferentNodes {
+    if !repetitions.isEmpty, areAllRounded() {
       findings.note(
         cause:
-          "Each node makes ids by itself, from a count, a clock or chance: put its name into them.",
-        of: [.duplicated])
+          "Every id is a number above 2^53 that a 64-bit float can hold, so the ids probably went "
+          + "through a float and lost their low bits. Go's Reply and JavaScript do that. Send each "
+          + "id as a string.", of: [.duplicated])
     }
-    if let incomparable { findings.add(.incomparable, tellIncomparable(incomparable)) }
+    if let incomparable { findings.add(.incomparable, describeIncomparable(incomparable)) }
   }
 
-  private func tellDuplicate(_ first: UInt32) -> Finding {
-    let numbers = [first] + repetitions[first, default: []]
-    let nodes = Set(numbers.map(node)).sorted(on: \.self)
-    let givers =
-      nodes.count == 1
-      ? "all by n\(nodes[0])" : "by \(nodes.prefix(5).map { "n\($0)" }.joined(separator: ", "))"
-    let times = numbers.count == 2 ? "twice" : "\(numbers.count) times"
+  /// Whether every id is a large number as a `Double` would print it, exactly or in shortest form.
+  private func areAllRounded() -> Bool {
+    func significantDigits(_ number: String) -> [UInt8] {
+      let digits: [UInt8] = number.utf8.prefix { $0 | 0x20 != UInt8(ascii: "e") }.filter {
+        $0 >= 0x30
+      }
+      return Array(digits.reversed().drop { $0 == 0x30 })
+    }
+    return history.operations.allSatisfy { operation in
+      guard operation.outcome == .ok else { return true }
+      let text: String = String(decoding: history.id(of: operation), as: UTF8.self)
+      guard let number = Double(text), number.magnitude > 0x1p53 else { return false }
+      return UInt64(exactly: number.magnitude).map { String($0)[...] } == text.drop { $0 == "-" }
+        || significantDigits(text) == significantDigits(number.description)
+    }
+  }
+
+  private func describeDuplicate(_ first: UInt32) -> Finding {
+    let numbers: [UInt32] = [first] + repetitions[first, default: []]
+    let nodes: [UInt32] = Set(numbers.map(node)).sorted(on: \.self)
+    let names: String = nodes.prefix(5).map { "n\($0)" }.joined(separator: ", ")
+    let others: String = nodes.count > 5 ? " and \(nodes.count - 5) more" : ""
+    let times: String = numbers.count == 2 ? "twice" : "\(numbers.count) times"
+    let shown: [UInt32] = Array(numbers.prefix(3))
     return Finding(
-      summary: "The id \(name(first)) was given \(times), \(givers).",
-      evidence: numbers.prefix(3).enumerated().map { place, number in
+      summary: "The id \(name(first)) was returned \(times), by \(names)\(others).",
+      evidence: shown.map { number in
         Evidence(
           Int(number), .reply(.member("id")),
-          place == 0 ? "given by n\(node(number))" : "given again, by n\(node(number))")
-      })
+          "returned \(number == first ? "" : "again ")by n\(node(number))")
+      }, symptoms: symptoms(ofRepeating: shown))
   }
 
-  private func tellIncomparable(_ pair: (UInt32, UInt32)) -> Finding {
-    Finding(
-      summary: "The ids \(name(pair.0)) and \(name(pair.1)) have no order.",
+  /// How the operations that got one id relate to each other.
+  ///
+  /// - Complexity: O(operations).
+  private func symptoms(ofRepeating numbers: [UInt32]) -> Set<Symptom> {
+    var symptoms: Set<Symptom> = []
+    for (index, number) in numbers.enumerated().dropFirst() {
+      guard let earlier: UInt32 = numbers[..<index].last(where: { node($0) == node(number) }) else {
+        symptoms.insert(.acrossNodes)
+        continue
+      }
+      let first: UniqueIDsOperation = history.operations[Int(earlier)]
+      let second: UniqueIDsOperation = history.operations[Int(number)]
+      let hasChanged: Bool = history.operations[Int(earlier)..<Int(number)].contains {
+        $0.outcome == .ok && $0.node == first.node && first.completed < $0.invoked
+          && $0.completed < second.invoked && !history.haveEqualIDs($0, first)
+      }
+      symptoms.formUnion([
+        .oneNode, first.overlaps(second) ? .concurrent : .sequential,
+        hasChanged ? .stale : .repeated,
+      ])
+    }
+    return symptoms
+  }
+
+  private func describeIncomparable(_ pair: (UInt32, UInt32)) -> Finding {
+    let areObjects: Bool = [pair.0, pair.1].allSatisfy {
+      history.firstByteOfID(of: history.operations[Int($0)]) == UInt8(ascii: "{")
+    }
+    return Finding(
+      summary: "The ids \(name(pair.0)) and \(name(pair.1)) cannot be compared.",
       evidence: [
         Evidence(Int(pair.0), .reply(.member("id")), "this one"),
         Evidence(Int(pair.1), .reply(.member("id")), "and this one"),
-      ])
+      ], symptoms: [areObjects ? .malformed : .misplaced])
   }
 
   private func node(_ number: UInt32) -> UInt32 { UInt32(history.operations[Int(number)].node) }

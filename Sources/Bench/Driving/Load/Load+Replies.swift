@@ -154,7 +154,9 @@ extension Load {
     _ line: InputBuffer.Line, of node: Int
   ) -> ProtocolFault? {
     var fault: ProtocolFault?
-    for kind in replyFaults { fault = add(kind, "", line, of: node) ?? fault }
+    for kind in replyFaults {
+      fault = add(kind, workload.detail(kind, requestSpool), line, of: node) ?? fault
+    }
     replyFaults.removeAll(keepingCapacity: true)
     return fault
   }

@@ -14,10 +14,10 @@ import Platform
 //    came to it, step by step, and the first that would have brought it and was lost. If a node had heard
 //    nothing of it, and something else to it was lost to a cut, that is told: nothing could have come.
 //    Where an explanation has one node, the others are all that there are.
+// 4. For a value that was stored twice, the message that brought it a second time is shown too.
 //
-// Whether a message names a value is a question of its text (`Subject`), since each node has messages of
-// its own making. So a number that only looks like the value may be taken for it, and a node that packs its
-// values is not understood; the messages are shown for people to read, and no verdict rests on them.
+// `Subject` decides whether a message carries a value. A node that packs its values is not understood;
+// the messages are shown for people to read, and no verdict rests on them.
 
 /// Finds the messages between nodes that had a part in what an explanation tells.
 package struct MessageTeller {
@@ -25,13 +25,15 @@ package struct MessageTeller {
   private static let readCountMax = 4_000
   private static let toldCountMax = 8
   /// How many messages are shown after a request that was not answered.
-  private static let unansweredCountMax = 6
+  private static let unansweredCountMax = 8
+  /// How many messages after a request to a service are searched for its reply.
+  private static let replyDistanceMax: Int = 1_000
   /// How many of the other messages are shown, at the beginning and at the end of the time in question.
   private static let surroundingCount = 5
 
   /// What became of messages, by when they were sent.
-  private let log: [DeliveryLog.Entry]
-  private let endpoints: EndpointNumbers
+  let log: [DeliveryLog.Entry]
+  let endpoints: EndpointNumbers
   /// The lines of clients and services, and the lines of nodes.
   private let requests: any RecordedLines
   private let replies: any RecordedLines
@@ -75,18 +77,25 @@ package struct MessageTeller {
     var subjects: [Subject] = []
     /// For each message that is told, the index of its subject.
     var told: [Int: Int] = [:]
+    var repeats: Set<Int> = []
     for line in explanation.lines {
       guard let subject = line.subject, !subjects.contains(subject) else { continue }
-      for place in news(of: subject, from: line, to: nodes, until: time.upperBound)
-      where told[place] == nil {
-        told[place] = subjects.count
+      var places: Set<Int> = news(of: subject, from: line, to: nodes, until: time.upperBound)
+      if explanation.symptoms.contains(.storedTwice),
+        let (first, second) = bothWrites(of: subject, in: instant(line.time)...time.upperBound)
+      {
+        places = [first, second]
+        repeats.insert(second)
       }
+      for place in places where told[place] == nil { told[place] = subjects.count }
       subjects.append(subject)
     }
     // What happened at one node, and reached no other node, is explained without them.
     guard nodes.count > 1 || !told.isEmpty else { return }
     let places = told.keys.sorted(on: \.self).prefix(Self.toldCountMax)
-    explanation.lines += places.map { explain(log[$0], told[$0].map { subjects[$0] }) }
+    explanation.lines += places.map {
+      explain(log[$0], told[$0].map { subjects[$0] }, isRepeat: repeats.contains($0))
+    }
     // The sort is stable.
     explanation.lines = explanation.lines.sorted(on: \.time)
     explanation.surroundings = surroundings(of: Set(places), among: nodes, in: time)
@@ -107,8 +116,8 @@ package struct MessageTeller {
     return Set(first).union(last).sorted(on: \.self).map { explain(log[$0], nil) }
   }
 
-  private func source(of entry: DeliveryLog.Entry) -> Int { Int(entry.link) / endpoints.count }
-  private func destination(of entry: DeliveryLog.Entry) -> Int { Int(entry.link) % endpoints.count }
+  func source(of entry: DeliveryLog.Entry) -> Int { Int(entry.link) / endpoints.count }
+  func destination(of entry: DeliveryLog.Entry) -> Int { Int(entry.link) % endpoints.count }
 
   private func instant(_ time: Int64) -> Instant { Instant(nanoseconds: UInt64(max(time, 0))) }
 
@@ -138,7 +147,7 @@ package struct MessageTeller {
       guard let text = text(of: entry), subject.find(in: text) != nil else { continue }
       if entry.fate != .arrived {
         losses[destination] = place
-      } else if entry.endedAt < knownSince(destination) {
+      } else if entry.endedAt < knownSince(destination), !isRefused(place, text) {
         arrivals[destination] = place
       }
     }
@@ -155,6 +164,54 @@ package struct MessageTeller {
     return told
   }
 
+  /// The first two messages that brought a value to one node or service.
+  ///
+  /// A node that writes a whole log repeats every value in every write, and one that gossips does
+  /// the same. So a later message counts only if it has the value more often than the first did,
+  /// stores it under another key, or is the same request again.
+  private func bothWrites(of subject: Subject, in time: ClosedRange<Instant>) -> (Int, Int)? {
+    var firsts: [Int: (place: Int, count: Int, key: [UInt8]?, content: [[UInt8]])] = [:]
+    for place in (firstPlace(since: time.lowerBound)..<log.count).prefix(Self.readCountMax) {
+      let entry: DeliveryLog.Entry = log[place]
+      guard entry.sentAt <= time.upperBound else { break }
+      guard entry.fate == .arrived, source(of: entry) < endpoints.nodeCount,
+        let text: [UInt8] = text(of: entry)
+      else { continue }
+      let count: Int = subject.occurrences(in: text).count
+      guard count > 0, !isRefused(place, text) else { continue }
+      let body: [UInt8] = ObjectMember.value("body", of: text.bytes) ?? []
+      let key: [UInt8]? = ObjectMember.value("key", of: body.bytes)
+      let content: [[UInt8]] = ObjectMember.all(of: body.bytes).filter { $0.name != "msg_id" }
+        .map(\.value)
+      guard let first = firsts[destination(of: entry)] else {
+        firsts[destination(of: entry)] = (place, count, key, content)
+        continue
+      }
+      if count > first.count || key != first.key || content == first.content {
+        return (first.place, place)
+      }
+    }
+    return nil
+  }
+
+  /// Whether a message is a request to a service that was answered with an error.
+  private func isRefused(_ place: Int, _ request: [UInt8]) -> Bool {
+    func member(_ name: String, of line: [UInt8]) -> ArraySlice<UInt8>? {
+      JSONStep.find([.member("body"), .member(name)], in: line).map { line[$0] }
+    }
+    let sent: DeliveryLog.Entry = log[place]
+    guard destination(of: sent) >= endpoints.nodeCount, let id = member("msg_id", of: request)
+    else { return false }
+    for entry in log[place...].prefix(Self.replyDistanceMax)
+    where source(of: entry) == destination(of: sent) && destination(of: entry) == source(of: sent) {
+      guard let reply: [UInt8] = text(of: entry), member("in_reply_to", of: reply) == id else {
+        continue
+      }
+      return member("code", of: reply) != nil
+    }
+    return false
+  }
+
   private func firstPlace(since time: Instant) -> Int {
     lowerBound(in: log.indices) { log[$0].sentAt < time }
   }
@@ -165,18 +222,21 @@ package struct MessageTeller {
   }
 
   /// A message as an explanation has it; without a subject as one that only went by.
-  private func explain(_ entry: DeliveryLog.Entry, _ subject: Subject?) -> ExplainedLine {
+  private func explain(_ entry: DeliveryLog.Entry, _ subject: Subject?, isRepeat: Bool = false)
+    -> ExplainedLine
+  {
     let destination = endpoints.endpoint(destination(of: entry)).name
     let route = ExplainedLine.Route(
       source: endpoints.endpoint(source(of: entry)).name, destination: destination,
       end: Int64(clamping: entry.endedAt.nanoseconds), isLost: entry.fate != .arrived)
     let sent = Int64(clamping: entry.sentAt.nanoseconds)
     let end = ExplainedLine.seconds(route.end)
+    let receives: String = "\(destination) receives the value\(isRepeat ? " again" : "")"
     let note =
       switch entry.fate {
       case .arrived where subject == nil: ""
-      case .arrived where end == ExplainedLine.seconds(sent): "\(destination) hears of it"
-      case .arrived: "\(destination) hears of it at \(end) s"
+      case .arrived where end == ExplainedLine.seconds(sent): receives
+      case .arrived: "\(receives) at \(end) s"
       case .lostToCut: "never arrives: the link was cut at \(end) s"
       case .lostByChance: "never arrives: it was lost by chance"
       case .lostToKill: "never arrives: \(destination) was down at \(end) s"

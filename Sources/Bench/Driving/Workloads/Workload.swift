@@ -71,6 +71,11 @@ protocol Workload: ~Copyable {
     at time: Int64, faults: inout [ProtocolFaultKind]
   ) -> Request?
 
+  /// The particulars of a violation that `take` has just reported; empty if its rule says it all.
+  ///
+  /// - Parameter requests: the requests that have been sent so far.
+  func detail(of violation: ProtocolFaultKind, requests: any RecordedLines) -> String
+
   /// Appends an operation to the history; `request` was its last one.
   mutating func end(_ request: Request, of client: inout ClientState, _ ended: EndedOperation)
 
@@ -112,6 +117,7 @@ protocol Workload: ~Copyable {
 extension Workload where Self: ~Copyable {
   func outcome(of request: Request, isDefinite: Bool) -> Outcome { isDefinite ? .fail : .info }
   func setup(of nodes: NodeNames) -> SetupRequest? { nil }
+  func detail(of violation: ProtocolFaultKind, requests: any RecordedLines) -> String { "" }
   mutating func crashesClient(at time: Int64) -> Bool { false }
   mutating func noteCrash(_ ended: EndedOperation) {}
 

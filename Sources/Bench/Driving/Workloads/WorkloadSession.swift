@@ -100,6 +100,8 @@ package final class AnyWorkload {
   let outcome: (_ slot: Int, _ isDefinite: Bool) -> Outcome
   /// Puts the operation of a client into the history.
   var end: (_ slot: Int, EndedOperation) -> Void
+  /// See `Workload.detail`.
+  let detail: (ProtocolFaultKind, _ requests: any RecordedLines) -> String
   /// Puts into the history that a client's life has ended.
   let noteCrash: (EndedOperation) -> Void
   /// Has a new client take the place of one whose life has ended.
@@ -175,6 +177,7 @@ package final class AnyWorkload {
     end = { slot, ended in
       session.workload.end(session.request(slot), of: &session.clients[slot].state, ended)
     }
+    detail = { session.workload.detail(of: $0, requests: $1) }
     noteCrash = { session.workload.noteCrash($0) }
     replaceClient = { slot in
       session.clients[slot].state = W.ClientState(succeeding: session.clients[slot].state)

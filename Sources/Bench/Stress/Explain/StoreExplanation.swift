@@ -28,11 +28,9 @@ struct StoreExplanation {
     faults = messages.faults
     MessageTeller(
       messages.log, between: messages.endpoints, requests: run.journal, replies: run.journal
-    ).tell(in: &judgement.anomalies)
-    if messages.haveAllArrived { judgement.exclude(.lostMessages) }
-    if messages.areNone, !run.isUnfinished, run.workload != .uniqueIDs {
-      judgement.noteSilenceBetweenNodes()
-    }
+    ).review(
+      &judgement, faults: faults, hasLosses: !messages.haveAllArrived,
+      isSilent: messages.areNone && !run.isUnfinished)
     self.judgement = judgement
     comparison = VerdictComparison(judgement, run)
     lastWords = run.nodesToHear.prefix(Self.nodeCountTold).compactMap { node in

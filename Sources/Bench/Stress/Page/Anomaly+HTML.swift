@@ -15,7 +15,7 @@ extension Anomaly {
       \(SpaceTimeDiagram(explanation, faults)?.html ?? "")</li>
       """
     }
-    let rest = count - explanations.count
+    let rest: String = remainder.map { "<p class=\"note\">\(HTML.escape($0)).</p>" } ?? ""
     return """
       <details open>
       <summary><b class="\(tone)">\(kind.rawValue)</b> \(Quantity.times(count))\
@@ -23,7 +23,7 @@ extension Anomaly {
       <p>\(HTML.escape(kind.rule))</p>
       <p class="note">Cause: \(HTML.escape(cause))</p>
       <ol>\(items.joined(separator: "\n"))</ol>
-      \(rest > 0 ? "<p class=\"note\">… and \(Quantity.grouped(rest)) more.</p>" : "")
+      \(rest)
       </details>
       """
   }

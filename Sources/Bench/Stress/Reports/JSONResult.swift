@@ -192,6 +192,10 @@ extension JSONEmitter {
       emitter.member("consequence", anomaly.consequence.name)
       emitter.member("rule", anomaly.kind.rule)
       emitter.member("usual_cause", anomaly.cause)
+      emitter.objects("follows_from", anomaly.origins) { emitter, origin in
+        emitter.member("kind", origin.kind.rawValue)
+        emitter.member("count", origin.count)
+      }
       emitter.objects("explanations", anomaly.explanations) { $0.append($1) }
     }
   }

@@ -15,12 +15,11 @@ extension RunJudgement {
         record.messages, between: result.network.endpoints, requests: record.requests,
         replies: record.replies)
     }
-    if result.options.nodeCount > 1, !check.anomalies.isEmpty {
-      teller().tell(in: &check.anomalies)
-      if !result.network.servers.hasLosses { check.exclude(.lostMessages) }
-      if result.network.servers.sent == 0, result.options.workload != .uniqueIDs {
-        check.noteSilenceBetweenNodes()
-      }
+    if !check.anomalies.isEmpty {
+      let counts: MessageCounts = result.network.servers
+      teller().review(
+        &check, faults: result.injectedFaults, hasLosses: counts.hasLosses,
+        isSilent: result.options.nodeCount > 1 && counts.sent == 0)
     }
     self.init(
       check, of: result, operationCount: record.workload.operationCount(),

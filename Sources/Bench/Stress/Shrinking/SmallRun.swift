@@ -35,9 +35,7 @@ struct SmallRun {
 
   /// The anomaly, with its first finding only.
   private var anomaly: Anomaly? {
-    guard
-      var anomaly = trial.judgement.check.anomalies.first(where: { $0.kind.rawValue == complaint })
-    else { return nil }
+    guard var anomaly = trial.judgement.check.anomaly(explaining: complaint) else { return nil }
     anomaly.explanations = Array(anomaly.explanations.prefix(1))
     return anomaly
   }

@@ -5,23 +5,6 @@ import Testing
 
 /// Hand-made histories: each anomaly beside the nearest history that is legal, and what is told of it.
 @Suite struct EchoCheckerTests {
-  private final class EchoRun: MadeUpRun {
-    private(set) var history = EchoHistory()
-    private(set) var lines = ExchangedLines()
-
-    /// An echo of `number`, answered with the JSON value `other` if that is given.
-    @discardableResult func echo(_ number: UInt32, _ outcome: Outcome = .ok, other: String? = nil)
-      -> Self
-    {
-      let sent = #""Please echo \#(number)""#
-      let reply = outcome == .ok ? #""echo":\#(other ?? sent)"# : #""type":"error","code":10"#
-      history.appendEcho(
-        lines.ended(1, outcome, #""echo":\#(sent)"#, outcome == .info ? nil : reply),
-        number: number, received: other.map { .other(Array($0.utf8)) } ?? .same)
-      return self
-    }
-  }
-
   @Test func oneOtherValueAmongManyIsInvalidEvenIfTheRunWasCutShort() throws {
     let run = EchoRun().echo(5).echo(7, other: #""Please echo 8""#).echo(5)
     let judgement = run.judge(isCutShort: true)

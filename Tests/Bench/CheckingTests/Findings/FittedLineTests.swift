@@ -22,6 +22,30 @@ struct FittedLineTests {
     #expect(line.text().split(separator: "\n")[0].hasSuffix(text))
   }
 
+  @Test func aNarrowTerminalGetsTheBodyWithoutTheEnvelope() {
+    func text(_ body: String, marking path: [JSONStep] = []) -> String {
+      let bytes = Array(#"{"id":23, "src":"n0", "dest":"c4", "body": \#(body)}"#.utf8)
+      var line = line("", marking: nil, note: "")
+      line.show(bytes, around: path.isEmpty ? nil : JSONStep.find(path, in: bytes))
+      return line.text(columnCount: 79)
+    }
+    #expect(
+      text(#"{"type": "cas_ok", "in_reply_to": 2}"#)
+        == #"     1.204518 s  c4 <- n0  {"type":"cas_ok","in_reply_to":2}"# + "\n")
+    #expect(
+      text(
+        #"{"in_reply_to": 2, "type": "error", "code": 20, "text": "key \"a, b\" does not exist"}"#,
+        marking: [.member("body"), .member("code")]) == #"""
+               1.204518 s  c4 <- n0
+                 {"type":"error","code":20,"text":"key \"a, b\" does not exist"}
+                                        ^^
+
+          """#)
+    // What is marked in the envelope stays.
+    #expect(
+      text(#"{"type": "cas_ok", "in_reply_to": 2}"#, marking: [.member("dest")]).contains("dest"))
+  }
+
   @Test func everyLineFitsAndTheCaretIsBelowTheMark() throws {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(700) {

@@ -2,41 +2,71 @@ import Testing
 
 @testable import Checking
 
-/// Whether a node's message passes on what a request was about, whatever form the message has.
+/// Whether a node's message carries what a client wrote, whatever form the message has.
 @Suite struct SubjectTests {
-  private let subject = Subject(value: Array("12".utf8), key: Array("5".utf8))
-
-  private static let lines: [(line: String, marked: String?)] = [
-    (#"{"key":"5","value":12}"#, #"{"key":"5","value":"#),
-    (#"{"value": 12, "key": "5"}"#, #"{"value": "#),
-    (#"{"key":"log 5","to":[1,12]}"#, #"{"key":"log 5","to":[1,"#),
-    (#"{"5":[[12,3],[4,12]]}"#, #"{"5":[["#),
-    (#"{"key":"5","value":112}"#, nil),
-    (#"{"key":"5","value":12.5}"#, nil),
-    (#"{"key":"5","value":-12}"#, nil),
-    (#"{"key":"15","value":12}"#, nil),
-    (#"{"key":5,"value":12}"#, nil),
-    (#"{"value":12}"#, nil),
-    // The numbers of messages are no values.
-    (#"{"id":12,"key":"5","msg_id":12,"in_reply_to" : 12}"#, nil),
-    (#"{"key":"5","msg_id":12,"x":12}"#, #"{"key":"5","msg_id":12,"x":"#),
-    ("", nil),
-  ]
-
-  @Test(arguments: lines.indices)
-  func theValueIsFoundWhereItsKeyIsNamed(number: Int) {
-    let (line, before) = Self.lines[number]
-    let found = subject.find(in: Array(line.utf8))
-    #expect(found == before.map { $0.utf8.count..<$0.utf8.count + 2 }, "\(line)")
+  /// Checks bodies in which a `^` precedes the value, if they carry it.
+  private func check(_ subject: Subject, _ bodies: [String]) {
+    for body in bodies {
+      let marked = Array(#"{"id":1,"src":"n0","body":\#(body)}"#.utf8)
+      let position = marked.firstIndex(of: UInt8(ascii: "^"))
+      let found = subject.find(in: marked.filter { $0 != UInt8(ascii: "^") })
+      #expect(found?.lowerBound == position, "\(body)")
+    }
   }
 
-  @Test func aRequestSaysWhatItIsAbout() {
-    let line = Array(#"{"src":"c1","body":{"key":"5","msg":{"n":1},"type":"send"}}"#.utf8)
-    let marked = Array(#"{"src":"c1","body":{"key":"5","msg":"#.utf8).count
-    let subject = Subject(line, marked..<marked + 7)
-    #expect(subject == Subject(value: Array(#"{"n":1}"#.utf8), key: Array("5".utf8)))
-    let broadcast = Array(#"{"body":{"message":7}}"#.utf8)
-    #expect(Subject(broadcast, 19..<20) == Subject(value: Array("7".utf8), key: nil))
-    #expect(Subject(value: Array("7".utf8), key: nil).find(in: Array("[7]".utf8)) == 1..<2)
+  @Test func aRecordIsFoundOnlyUnderItsKey() {
+    check(
+      Subject(value: Array("12".utf8), key: Array("5".utf8)),
+      [
+        #"{"key":"5","msg":^12}"#, #"{"msg": ^12, "key": "5"}"#, #"{"5":[[12,3],[4,^12]]}"#,
+        #"{"entries":[["6",12],["5",3,^12]]}"#,
+        #"{"all":[{"key":"6","m":12},{"key":"5","m":^12}]}"#,
+        #"{"type":"cas","key":"log 5","from":[1],"to":[1,^12]}"#,
+        #"{"type":"write","key":"n1-log5_3","value":^12}"#,
+        // Other numbers and other keys.
+        #"{"key":"5","msg":112}"#, #"{"key":"5","msg":12.5}"#, #"{"key":"5","msg":-12}"#,
+        #"{"key":"15","msg":12}"#, #"{"msg":12}"#, #"{"5":[1],"6":[12]}"#, #"{"x":[5,12]}"#,
+        #"{"type":"write","key":"6_5","value":12}"#,
+        // Offsets, counters and ids.
+        #"{"key":"5","offset":12,"msg":3}"#, #"{"5":[[12,3]]}"#, #"{"offsets":{"5":12}}"#,
+        #"{"type":"cas","key":"5","from":11,"to":12}"#,
+        #"{"type":"write","key":"commit-5","value":12}"#,
+        #"{"key":"5","msg_id":12,"in_reply_to":12}"#,
+        // A compare-and-set that only keeps the value.
+        #"{"type":"cas","key":"5","from":[12],"to":[12,13]}"#, "7", "",
+      ])
+  }
+
+  @Test func oneTokenIsNeverBothKeyAndValue() {
+    check(
+      Subject(value: Array("1".utf8), key: Array("1".utf8)),
+      [#"{"type":"read","msg_id":1001,"key":"1"}"#, #"{"key":1}"#, #"{"key":"1","msg":^1}"#])
+  }
+
+  @Test func theValueOfARegisterOrASetIsFound() {
+    check(
+      Subject(value: Array("2".utf8), key: Array("5".utf8), isRecord: false),
+      [
+        #"{"txn":[["w",4,2],["w",5,^2]]}"#, #"{"items":[[5,[2,"n0",^2]]]}"#, #"{"store":{"5":^2}}"#,
+        #"{"type":"write","key":5,"value":^2}"#, #"{"txn":[["w",2,5]]}"#, #"{"txn":[["r",5,2]]}"#,
+        #"{"items":[[5,[2,"n0",3]]]}"#, #"{"store":{"4":[[5,2]]}}"#,
+      ])
+    check(
+      Subject(value: Array("7".utf8), key: nil),
+      [#"{"messages":[6,^7]}"#, #"{"message":^7}"#, #"{"message":1,"msg_id":7,"seq":7}"#])
+  }
+
+  @Test func onlyAWrittenValueIsASubject() {
+    func subject(_ body: String, _ place: LinePlace) -> Subject? {
+      Subject(at: place, in: Array(#"{"body":\#(body)}"#.utf8))
+    }
+    #expect(
+      subject(#"{"key":"5","msg":{"n":1}}"#, .message)
+        == Subject(value: Array(#"{"n":1}"#.utf8), key: Array("5".utf8)))
+    #expect(
+      subject(#"{"txn":[["w",5,2]]}"#, .request(.member("txn"), .element(0), .element(2)))
+        == Subject(value: Array("2".utf8), key: Array("5".utf8), isRecord: false))
+    #expect(subject(#"{"offsets":{"5":1}}"#, .requestedOffset(key: "5")) == nil)
+    #expect(subject(#"{"delta":3}"#, .request(.member("delta"))) == nil)
   }
 }

@@ -21,6 +21,21 @@ import Testing
       invoked: Int64(number) * 1000, completed: Int64(number) * 1000 + 900, lines: lines)
   }
 
+  // MARK: Echo
+
+  @Test(arguments: [false, true]) func echo(isSick: Bool) {
+    let judgement = speed.measure("echo, sick \(isSick)") {
+      var history = EchoHistory()
+      for number in 0..<speed.count {
+        history.appendEcho(
+          ended(number, clientCount: 100, nodeCount: 3), number: UInt32(number % 128),
+          received: isSick ? .other(Array(#""Please echo 200""#.utf8)) : .same)
+      }
+      return history
+    }
+    #expect(judgement.verdict == (isSick ? .invalid : .valid))
+  }
+
   // MARK: Ids
 
   @Test(arguments: [false, true]) func uniqueIDs(isSick: Bool) {

@@ -21,6 +21,26 @@ struct KafkaCheckerSpeedTests {
     #expect(judgement.anomalies.isEmpty)
     if speed.isFull { print("polled records: \(simulation.polledCount)") }
   }
+
+  /// One log for the whole run, so that any work per key that is not linear shows.
+  @Test(arguments: ["drops", "one offset", "reverses", "stores twice"])
+  func aLongRunOfAFaultyLogIsInvalid(bug: String) {
+    let speed = CheckerSpeed(smallCount: 1000)
+    let judgement = speed.measure("kafka, \(bug)") {
+      let log = HistoryBuilder()
+      for page in 0..<UInt32(speed.count / 10) {
+        var records: HistoryBuilder.Records = (1...9).map { (Int64(page * 10 + $0), page * 9 + $0) }
+        if bug == "one offset" { records = records.map { (0, $0.value) } }
+        for record in records { log.send(0, "k", record.value, at: record.offset) }
+        if bug == "drops" { records.remove(at: 4) }
+        if bug == "reverses" { records.reverse() }
+        if bug == "stores twice" { records.append((Int64(page * 10 + 10), page * 9 + 2)) }
+        log.poll(1, "k", records)
+      }
+      return log.history
+    }
+    #expect(judgement.verdict == .invalid && judgement.explained.count == 1)
+  }
 }
 
 /// A correct log, its clients, and the history that they leave behind.

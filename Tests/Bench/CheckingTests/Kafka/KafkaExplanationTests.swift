@@ -13,12 +13,13 @@ struct KafkaExplanationTests {
         Rules were broken: poll-skip (1).
 
       poll-skip, once
-        rule   A client's next poll of a key goes on with the next record that
+        rule   A client's next poll of a key continues with the next record that
                exists.
-        cause  A poll starts behind the offset that was asked for.
+        cause  A poll starts above the requested offset; or a record is acknowledged
+               before polls can see it.
 
-        1. c2 had polled key "5" up to offset 0 (value 1); its next poll of it began
-           at offset 2 (value 3) and jumped over offset 1.
+        1. c2 had polled key "5" up to offset 0 (value 1); its next poll of that key
+           began at offset 2 (value 3) and skipped offset 1.
            0.002000 s  c1 ->  {"id":2,"src":"c1","dest":"n0","body":{"key":"5","msg":2,"type":"send","msg_id":2}}
                                                                                      ^ value 2 is sent
            0.003000 s  c1 <-  {"src":"n0","dest":"c1","body":{"type":"send_ok","offset":1,"in_reply_to":2}}
@@ -26,9 +27,9 @@ struct KafkaExplanationTests {
            0.006000 s  c2 <-  {"src":"n0","dest":"c2","body":{"type":"poll_ok","msgs":{"5":[[0,1]]},"in_reply_to":4}}
                                                                                             ^^^^^ the last record of key "5" in this reply
            0.008000 s  c2 ->  {"id":6,"src":"c2","dest":"n0","body":{"offsets":{"5":1},"type":"poll","msg_id":6}}
-                                                                                    ^ the next one is asked for from here
+                                                                                    ^ the requested offset
            0.009000 s  c2 <-  {"src":"n0","dest":"c2","body":{"type":"poll_ok","msgs":{"5":[[2,3]]},"in_reply_to":6}}
-                                                                                            ^^^^^ and this is the first that came
+                                                                                            ^^^^^ the first record that was returned
 
       """#
     #expect(wire.judge().text() == expected)
@@ -65,15 +66,24 @@ struct KafkaExplanationTests {
     let wire = Wire().send(1, "5", 1, offset: 10).send(1, "5", 2, offset: 11)
       .poll(2, "5", from: 0, [(11, 2)])
     #expect(wire.marks("lost-write") == ["1", "10", "[11,2]"])
-    #expect(wire.marks("unseen") == ["1", "10", "[11,2]"])
+    let tail = Wire(sending: 2).poll(2, "5", from: 0, [(1, 1)])
+    #expect(tail.marks("unseen") == ["2", "2", "[1,1]"])
   }
 
   @Test func duplicatesAndConflictsShowEveryPlace() {
     let wire = Wire().send(1, "5", 1, offset: 10).send(2, "5", 2, offset: 20)
       .poll(3, "5", from: 0, [(10, 1), (20, 1)])
-    #expect(wire.marks("duplicate") == ["1", "10", "[20,1]"])
-    #expect(wire.marks("inconsistent-offsets") == ["2", "20", "[20,1]"])
-    #expect(wire.marks("int-nonmonotonic-poll") == ["[20,1]"])
+    #expect(wire.marks("duplicate") == ["1", "10", "[10,1]", "[20,1]"])
+    let conflict = Wire().send(1, "5", 1, offset: 10).send(2, "5", 2, offset: 10)
+    #expect(conflict.marks("inconsistent-offsets") == ["1", "10", "2", "10"])
+  }
+
+  @Test func anExampleShowsOnlyTheFewValuesThatProveIt() throws {
+    let wire = Wire()
+    for value in 1...50 as ClosedRange<ValueNumber> { wire.send(1, "5", value, offset: 0) }
+    let explanation = try #require(wire.judge().explanation("inconsistent-offsets"))
+    #expect(explanation.summary.hasSuffix("holds 50 values, among them value 1 and value 2."))
+    #expect(explanation.lines.count == 4)
   }
 
   @Test func fallingOffsetsOfOneClientShowBothSends() {

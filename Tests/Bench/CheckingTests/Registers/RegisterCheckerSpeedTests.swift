@@ -20,6 +20,18 @@ struct RegisterCheckerSpeedTests {
     }
     #expect(isSick || judgement.verdict == .valid && judgement.anomalies.isEmpty)
   }
+
+  /// Writes without a reply stay open for good, and multiply the orders that are possible.
+  @Test func aRunWithTimeoutsEnds() {
+    let speed = CheckerSpeed(smallCount: 500)
+    var store = SimulatedRegisters(groupSize: 10, staleReadIn: .max)
+    store.timeoutIn = 20
+    let judgement = speed.measure("lin-kv, timeouts") {
+      store.run(speed.count)
+      return store.history
+    }
+    #expect(judgement.verdict != .invalid)
+  }
 }
 
 /// Registers that each operation changes at some time between its beginning and its end.
@@ -27,6 +39,8 @@ private struct SimulatedRegisters {
   private static let clientCount = 100
 
   private(set) var history = RegisterHistory()
+  /// One write or cas in so many gets no reply.
+  var timeoutIn: Int?
   private let groupSize: Int
   private let staleReadIn: Int
   private var random = SeededGenerator(seed: 1)
@@ -65,6 +79,7 @@ private struct SimulatedRegisters {
       if read == nil { ended.outcome = .fail }
       return history.appendRead(ended, key: number, value: read ?? RegisterHistory.unset)
     }
+    if let timeoutIn, random.oneIn(timeoutIn) { ended.outcome = .info }
     if random.oneIn(3) {
       (replaced[key], values[key]) = (values[key], value)
       return history.appendWrite(ended, key: number, value: value)
@@ -72,7 +87,7 @@ private struct SimulatedRegisters {
     let from = UInt32.random(in: 0...4, using: &random)
     if values[key] == from {
       (replaced[key], values[key]) = (from, value)
-    } else {
+    } else if ended.outcome == .ok {
       ended.outcome = .fail
     }
     history.appendCompareAndSet(ended, key: number, from: from, to: value)

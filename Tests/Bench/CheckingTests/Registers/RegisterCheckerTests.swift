@@ -95,7 +95,7 @@ struct RegisterCheckerTests {
     let explanation = try #require(run.judge().explanation("not-linearizable"))
     #expect(
       explanation.summary
-        == "Key 0: these 2 operations have no order, whatever the key held before; the last to end "
+        == "Key 0: 2 operations have no valid order, whatever the key held before; the last to end "
         + "is the read of 1 by c4 on n1.")
     #expect(explanation.lines.map(\.marked) == ["3", "", "", "1"])
   }
@@ -105,8 +105,8 @@ struct RegisterCheckerTests {
     let explanation = try #require(run.judge().explanation("not-linearizable"))
     #expect(
       explanation.summary
-        == "Key 0: the read of 4 by c1 on n1 cannot be: no write of what it needs had "
-        + "begun.")
+        == "Key 0: the read of 4 by c1 on n1 is impossible, because no operation that had "
+        + "begun could have left 4 there.")
     #expect(explanation.lines.map(\.marked) == ["", "4"])
   }
 

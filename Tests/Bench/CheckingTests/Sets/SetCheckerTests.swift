@@ -94,12 +94,12 @@ struct SetCheckerTests {
     let explanation = try #require(run.judge().explanation("lost"))
     #expect(
       explanation.summary
-        == "The value 1 was acknowledged by n0, and c1 found it on n1; a later read by c2 on n2 "
-        + "did not.")
+        == "The value 1 was acknowledged by n0 and returned to c1 by n1, but a later read by c2 on "
+        + "n2 lacks it.")
     #expect(explanation.lines.map(\.marked) == ["1", "", "1", ""])
     #expect(
       explanation.lines.map(\.note) == [
-        "1 is added", "1 is acknowledged by n0", "n1 has 1", "n2 has not 1",
+        "1 is added", "1 is acknowledged by n0", "n1 has 1", "n2 lacks 1",
       ])
   }
 
@@ -111,7 +111,7 @@ struct SetCheckerTests {
       "not-converged")
     #expect(
       notConverged?.summary
-        == "In the last read of n1 the value 0 is missing, which the last of n0, n2 found.")
+        == "The last read of n1 lacks the value 0, which n0, n2 have.")
   }
 
   @Test func withoutItsLinesAReadIsRetoldFromTheHistory() throws {
@@ -119,7 +119,7 @@ struct SetCheckerTests {
     for _ in 0..<5 { run.add(0) }
     run.read(0, [0, 1, 2, 4])
     run.read(0, [0])
-    let judgement = run.history.judge()
+    let judgement = run.history.judge(isCutShort: true)
     let explanation = try #require(judgement.explanation("read-went-back"))
     #expect(
       explanation.lines.map(\.text) == [

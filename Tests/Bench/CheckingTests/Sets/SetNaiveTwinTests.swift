@@ -170,10 +170,15 @@ private struct NaiveSetFull {
 
   func unconvergedCount(_ run: RandomSetRun) -> Int {
     var last: [UInt16: (invoked: Int64, list: Set<Int>, createdCount: Int)] = [:]
-    for (ended, event) in run.events where ended.outcome == .ok {
-      guard case .read(let list, let createdCount) = event else { continue }
-      last[ended.node] = (ended.invoked, list, createdCount)
+    var loadEnd = Int64.min
+    for (ended, event) in run.events {
+      guard case .read(let list, let createdCount) = event else {
+        loadEnd = max(loadEnd, ended.invoked)
+        continue
+      }
+      last[ended.node] = ended.outcome == .ok ? (ended.invoked, list, createdCount) : nil
     }
+    last = last.filter { $0.value.invoked >= loadEnd }
     var count = 0
     for read in last.values {
       for element in 0..<read.createdCount where !read.list.contains(element) {

@@ -218,7 +218,7 @@ struct RegisterTransactionTests {
     let explanation = try #require(run.judge(.readCommitted).explanation("G1a"))
     #expect(
       explanation.summary
-        == "c1 read 7 of key 3, which c0 had written in a transaction that had been refused.")
+        == "c1 read 7 from key 3, which c0 wrote in a transaction that was refused.")
     #expect(explanation.lines.map(\.marked) == ["7", "30", "7"])
   }
 

@@ -22,6 +22,25 @@ struct TransactionCheckerSpeedTests {
     #expect(judgement.verdict == (isSick ? .invalid : .valid))
     #expect(isSick || judgement.anomalies.isEmpty)
   }
+
+  /// Every reader precedes every writer of the one key.
+  @Test(arguments: [TransactionStyle.registers, .lists])
+  func aKeyWhoseWritesAreAllLostIsJudgedInLinearTime(style: TransactionStyle) {
+    let speed = CheckerSpeed(smallCount: 300)
+    let judgement = speed.measure("\(style), one key, all lost") {
+      var history = TransactionHistory(style)
+      let key = history.key(named: 0)
+      for number in 1...Int64(speed.count) {
+        history.beginSteps()
+        history.appendRead(key: key, value: TransactionHistory.unset)
+        history.appendWrite(key: key, value: UInt32(number))
+        history.appendTransaction(
+          EndedOperation(client: 0, invoked: number * 2, completed: number * 2 + 1, lines: nil))
+      }
+      return history
+    }
+    #expect(judgement.verdict == .invalid)
+  }
 }
 
 /// A store that does one transaction after another, and the history that it leaves behind.

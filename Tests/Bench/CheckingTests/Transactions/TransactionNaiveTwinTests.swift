@@ -362,7 +362,7 @@ private struct NaiveElle {
         // Null comes before every value, and a value before what its reader wrote.
         if read.isEmpty { edges.rw.append((b, a)) }
         if let old = firstRead(a, key)?.first, read.first == old,
-          !anomalies.contains("cyclic-versions"), writer(key, old) != nil
+          !anomalies.contains("cyclic-versions")
         {
           edges.rw.append((b, a))
         }

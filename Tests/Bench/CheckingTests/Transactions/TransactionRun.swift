@@ -21,6 +21,9 @@ struct TransactionRun {
     history = TransactionHistory(style)
   }
 
+  /// The number of a value that the generator never makes.
+  mutating func inventedValue(_ json: String) -> UInt32 { history.inventedValue(Array(json.utf8)) }
+
   mutating func txn(
     _ client: UInt32, _ steps: [Step], _ outcome: Outcome = .ok, time: ClosedRange<Int64>? = nil,
     isAltered: Bool = false

@@ -75,9 +75,9 @@ struct UniqueIDsCheckerTests {
     }
     let judgement = history.judge(requests: lines, replies: lines)
     let explanation = try #require(judgement.explanation("duplicated"))
-    #expect(explanation.summary == #"The id "x-7" was given 3 times, by n0, n1, n2."#)
+    #expect(explanation.summary == #"The id "x-7" was returned 3 times, by n0, n1, n2."#)
     #expect(explanation.lines.map(\.marked) == [#""x-7""#, #""x-7""#, #""x-7""#])
-    #expect(explanation.lines.map(\.note).last == "given again, by n2")
+    #expect(explanation.lines.map(\.note).last == "returned again by n2")
   }
 
   @Test func anIDComesBackAsItWasKept() {

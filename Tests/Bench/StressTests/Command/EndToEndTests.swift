@@ -56,9 +56,18 @@ import Testing
     outcome.expect(.invalid)
     #expect(outcome.anomalies.isSuperset(of: anomalies))
     for anomaly in outcome.judgement.check.anomalies {
-      #expect(!anomaly.explanations.isEmpty)
+      #expect(anomaly.explanations.isEmpty == anomaly.isFollowOn)
       for explanation in anomaly.explanations { #expect(!explanation.lines.isEmpty) }
     }
+  }
+
+  @Test(arguments: [
+    ("forget-commits", "but the reply lacks it"), ("lower-commits", "but the reply has"),
+  ])
+  func aWrongCommitIsShownWithItsRequest(fault: String, phrase: String) throws {
+    let detail = try #require(try run(faulty: fault, finalSeconds: 1).faults.kept.first).detail
+    #expect(detail.contains(" was committed at offset ") && detail.contains(phrase), "\(detail)")
+    #expect(detail.contains("; the commit was "))
   }
 
   @Test func whatIsNeverShownIsUnseen() throws {

@@ -23,7 +23,9 @@ private struct SaidLines: RecordedLines {
     text: String
   )
 
-  private func told(_ messages: [Message], replyOf node: Int = 2) -> Explanation {
+  private func told(_ messages: [Message], replyOf node: Int = 2, symptoms: Set<Symptom> = [])
+    -> Explanation
+  {
     let endpoints = EndpointNumbers(nodeCount: 3)
     var log = DeliveryLog()
     var said = SaidLines()
@@ -34,10 +36,12 @@ private struct SaidLines: RecordedLines {
       log.append(
         message.fate, link: link, tag: UInt64(said.lines.count), sentAt: at(message.sentAt),
         endedAt: at(message.endedAt))
-      said.lines.append(#"{"body":{"type":"gossip","x":\#(message.text)}}"#)
+      let isBody = message.text.hasPrefix(#"{"type""#)
+      let body = isBody ? message.text : #"{"type":"gossip","x":\#(message.text)}"#
+      said.lines.append(#"{"body":\#(body)}"#)
     }
     var request = ExplainedLine(time: 1_000_000, client: 3, direction: .request, text: "send")
-    request.subject = Subject(value: Array("7".utf8), key: Array("k".utf8))
+    request.subject = Subject(value: Array("7".utf8), key: Array("q".utf8))
     var reply = ExplainedLine(time: 9_000_000, client: 5, direction: .reply, text: "nothing")
     reply.node = node
     var anomalies = [
@@ -45,6 +49,7 @@ private struct SaidLines: RecordedLines {
         kind: KafkaAnomaly.unseen, count: 1,
         explanations: [Explanation(summary: "It is missing.", lines: [request, reply])])
     ]
+    anomalies[0].explanations[0].symptoms = symptoms
     MessageTeller(log, between: endpoints, requests: said, replies: said).tell(in: &anomalies)
     return anomalies[0].explanations[0]
   }
@@ -53,12 +58,12 @@ private struct SaidLines: RecordedLines {
     Instant(nanoseconds: UInt64(milliseconds * 1e6))
   }
 
-  private static let news = #"{"k":[7]}"#
+  private static let news = #"{"q":[7]}"#
 
   @Test func theWayOfTheValueIsTold() {
     let explanation = told([
       (.node(0), .node(2), 0.5, 1.5, .arrived, Self.news),  // before it was sent: another one
-      (.node(0), .node(1), 2, 3, .arrived, #"{"k":[8]}"#),  // of something else
+      (.node(0), .node(1), 2, 3, .arrived, #"{"q":[8]}"#),  // of something else
       (.node(1), .node(2), 2.5, 3.5, .arrived, Self.news),  // n1 does not know of it yet
       (.node(0), .node(1), 3, 4, .arrived, Self.news),
       (.node(0), .node(1), 3.5, 4.5, .arrived, Self.news),  // which is no news any more
@@ -68,7 +73,7 @@ private struct SaidLines: RecordedLines {
     let lines = explanation.lines
     #expect(lines.map(\.parties) == ["c3 ->", "n0 -> n1", "n1 -> n2", "c5 <-"])
     #expect(lines.map(\.time) == [1_000_000, 3_000_000, 5_000_000, 9_000_000])
-    #expect(lines[2].note == "n2 hears of it at 0.006000 s")
+    #expect(lines[2].note == "n2 receives the value at 0.006000 s")
     #expect(lines[2].type == "gossip" && lines[2].mark != nil)
     #expect(explanation.surroundings.map(\.time) == [2_000_000, 2_500_000, 3_500_000, 7_000_000])
   }
@@ -79,7 +84,51 @@ private struct SaidLines: RecordedLines {
       (.service(.linearizable), .node(2), 3, 3, .arrived, Self.news),
     ]).lines
     #expect(lines.map(\.parties) == ["c3 ->", "n0 -> lin-kv", "lin-kv -> n2", "c5 <-"])
-    #expect(lines[1].note == "lin-kv hears of it")
+    #expect(lines[1].note == "lin-kv receives the value")
+  }
+
+  @Test func aDuplicateShowsBothWritesAndNoneThatWasRefused() {
+    let store = Endpoint.service(.linearizable)
+    func cas(_ id: Int, _ from: String, _ to: String) -> Message {
+      let body = #"{"type":"cas","msg_id":\#(id),"key":"q","from":\#(from),"to":\#(to)}"#
+      return (.node(0), store, Double(id), Double(id), .arrived, body)
+    }
+    let lines = told(
+      [
+        cas(2, "[]", "[7]"),
+        (store, .node(0), 2.5, 2.5, .arrived, #"{"type":"error","code":22,"in_reply_to":2}"#),
+        cas(3, "[6]", "[6,7]"), cas(4, "[6,7]", "[6,7,8]"), cas(5, "[6,7,8]", "[6,7,8,7]"),
+      ], symptoms: [.storedTwice]
+    ).lines.dropFirst().dropLast()
+    #expect(lines.map(\.time) == [3_000_000, 5_000_000])
+    #expect(lines.last?.note == "lin-kv receives the value again")
+  }
+
+  /// Two nodes return only their own writes for eight seconds, and send a message every second.
+  @Test(arguments: [DeliveryLog.Fate.arrived, .lostToCut])
+  func nodesThatWereCutOffAreNotAccused(fate: DeliveryLog.Fate) {
+    var history = TransactionHistory(.registers, promising: .readCommitted)
+    let key = history.key(named: 0)
+    for step in 0..<Int64(100) {
+      let node = UInt16(step % 2)
+      history.beginSteps()
+      if step < 2 { history.appendWrite(key: key, value: UInt32(node) + 1) }
+      history.appendRead(key: key, value: UInt32(node) + 1)
+      let time = (step + 1) * 80_000_000
+      history.appendTransaction(
+        EndedOperation(client: UInt32(node), node: node, invoked: time, completed: time, lines: nil)
+      )
+    }
+    var log = DeliveryLog()
+    for second in 0..<8 {
+      let time = at(Double(second) * 1000)
+      log.append(second == 0 ? .arrived : fate, link: 1, tag: 0, sentAt: time, endedAt: time)
+    }
+    var judgement = history.judge()
+    MessageTeller(
+      log, between: EndpointNumbers(nodeCount: 2), requests: SaidLines(), replies: SaidLines()
+    ).review(&judgement, faults: [], hasLosses: fate != .arrived, isSilent: false)
+    #expect(judgement.beyond.isEmpty == (fate != .arrived))
   }
 
   private static let losses: [(DeliveryLog.Fate, String, String?)] = [

@@ -7,7 +7,7 @@ import Platform
 //     value    1   2   3   4 │ 1   2        though this run has sent only 1 and 2
 
 /// Finds records that were there before the first request.
-struct EarlierRecords: KafkaTelling {
+struct EarlierRecords: KafkaDescribing {
   let history: KafkaHistory
   let table: ValueTable
 
@@ -19,7 +19,7 @@ struct EarlierRecords: KafkaTelling {
       guard let least = acknowledged.map({ table.offset[Int($0)] }).min() else { continue }
       for place in table.irregular[key] ?? [] where place.offset < least && isFromBefore(place, key)
       {
-        return tell(place, key, least)
+        return describe(place, key, least)
       }
     }
     return nil
@@ -34,12 +34,12 @@ struct EarlierRecords: KafkaTelling {
       || history.operations[Int(poll)].completed < history.operations[Int(writer)].invoked
   }
 
-  private func tell(_ place: IrregularPlace, _ key: KeyNumber, _ least: Int64) -> Finding {
+  private func describe(_ place: IrregularPlace, _ key: KeyNumber, _ least: Int64) -> Finding {
     let poll = Int(table.irregularWitness[place] ?? 0)
     return Finding(
       summary:
         "\(client(poll)) polled \(name(place.id, key)) of \(name(key)) at offset \(place.offset), "
-        + "which had not been sent in this run; what this run sent to the key begins at offset "
+        + "which had not been sent in this run; the records that this run sent to the key begin at offset "
         + "\(least).",
       evidence: [
         reading(

@@ -4,36 +4,43 @@ import Platform
 // is reported instead of each anomaly's usual causes.
 
 /// Finds what is wrong with the offsets of a whole run.
-struct KafkaCauses: KafkaTelling {
+struct KafkaCauses: KafkaDescribing {
+  /// The anomalies that wrong offsets produce; the first that occurred is the one to explain.
   private static let ofOffsets: [KafkaAnomaly] = [
-    .inconsistentOffsets, .duplicate, .intNonmonotonicPoll, .nonmonotonicPoll, .intPollSkip,
-    .pollSkip, .lostWrite, .unseen, .nonmonotonicSend,
+    .duplicate, .inconsistentOffsets, .intNonmonotonicPoll, .nonmonotonicPoll, .lostWrite,
+    .intPollSkip, .pollSkip, .nonmonotonicSend, .unseen,
   ]
+  /// The anomalies that wrong values produce.
+  private static let ofValues: [KafkaAnomaly] = [.noWriter, .realtimeCycle] + ofOffsets
 
   let history: KafkaHistory
   let table: ValueTable
 
-  /// - Complexity: O(records of the keys that have irregular places).
-  func note(in findings: inout KafkaFindings) {
-    if areSwapped() {
+  /// Records the bugs that the records show.
+  ///
+  /// - Returns: whether one of them accounts for values that seem never to have been sent.
+  /// - Complexity: O(runs + values + distinct polled records).
+  func note(in findings: inout KafkaFindings) -> Bool {
+    let areSwapped: Bool = areSwapped()
+    let shareALog: Bool = keysShareALog()
+    if areSwapped {
       findings.note(
-        cause: "The pairs in msgs are [message, offset]; they have to be [offset, message].",
-        of: KafkaAnomaly.allCases)
+        cause: "The pairs in msgs are [message, offset]; they must be [offset, message].",
+        of: Self.ofValues)
     }
-    if keysShareALog() {
+    if shareALog {
       findings.note(
-        cause: "Polls of a key return the records of other keys: each key has a log of its own.",
-        of: KafkaAnomaly.allCases)
+        cause: "Polls of a key return the records of other keys. Each key needs a log of its own.",
+        of: Self.ofValues)
     }
-    let payload = table.strays.lazy.compactMap { history.inventedPayload($0.value) }.first
-    findings.note(cause: ChangedForm.cause(of: payload), of: [.noWriter, .lostWrite, .unseen])
     if repliesCountFromZero() {
       findings.note(
         cause:
-          "Polls count the records of each reply from 0; the first has the offset at which it was stored.",
+          "Polls number the records of each reply from 0. Each record must keep its own offset.",
         of: Self.ofOffsets)
     }
     findings.note(cause: causeOfShift(), of: Self.ofOffsets)
+    return areSwapped || shareALog
   }
 
   // MARK: Misplaced records
@@ -64,7 +71,7 @@ struct KafkaCauses: KafkaTelling {
   }
 
   /// Whether polls of a key return the records that other keys have at those offsets.
-  func keysShareALog() -> Bool {
+  private func keysShareALog() -> Bool {
     var sends: [Int64: UInt32] = [:]
     for id in 0..<table.count where isAcknowledged(ValueID(id)) {
       // Keys with logs of their own have equal offsets.
@@ -79,63 +86,56 @@ struct KafkaCauses: KafkaTelling {
 
   // MARK: Offsets in poll_ok
 
-  /// Whether several records of a key stand at offset 0, each where a reply begins.
+  /// Whether replies begin at offset 0 wherever in the log they begin.
+  ///
+  /// Each node is compared only with itself: nodes with logs of their own differ at offset 0 too.
   private func repliesCountFromZero() -> Bool {
-    var firsts = [ValueID](repeating: ValueTable.none, count: history.keyNames.count)
-    var otherCount = 0
-    var rightCount = 0
-    for run in history.runs where run.count > 0 {
-      let first = history.record(0, of: run)
-      guard let id = table.id(key: run.key, value: first.value), isAcknowledged(id) else {
-        continue
-      }
-      if first.offset == 0 {
-        if firsts[Int(run.key)] == ValueTable.none { firsts[Int(run.key)] = id }
-        if firsts[Int(run.key)] != id { otherCount += 1 }
-      } else if first.offset == table.offset[Int(id)] {
-        rightCount += 1
+    // The first value that each node returned at offset 0 of each key.
+    var firsts: [UInt64: ValueID] = [:]
+    var wrongCount: Int = 0
+    var rightCount: Int = 0
+    for poll in history.operations where poll.kind == .poll && poll.outcome == .ok {
+      for run in history.runs[poll.polled.range] where run.count > 0 {
+        let first: ShownRecord = history.record(0, of: run)
+        guard let id: ValueID = table.id(key: run.key, value: first.value), isAcknowledged(id)
+        else {
+          continue
+        }
+        let isRight: Bool = first.offset == table.offset[Int(id)]
+        guard first.offset == 0 else {
+          if isRight { rightCount += 1 }
+          continue
+        }
+        let name: UInt64 = UInt64(run.key) << 16 | UInt64(poll.node)
+        if firsts[name] == nil { firsts[name] = id }
+        if firsts[name] != id, !isRight { wrongCount += 1 }
       }
     }
-    return otherCount > 1 && rightCount * 10 < otherCount
+    return wrongCount > 1 && rightCount * 10 < wrongCount
   }
 
   // MARK: Offsets in send_ok
 
-  /// Explains values that were acknowledged at one offset, and polled at exactly one other.
+  /// Explains a run in which every acknowledged offset is the same distance from the polled one.
   private func causeOfShift() -> String? {
-    // The distance is how much higher the offset in the `send_ok` is.
-    var first: (id: ValueID, key: KeyNumber, polled: Int64, distance: Int64)?
-    var isConstant = true
-    for key in table.irregular.keys.sorted(on: \.self) {
-      var polled: [ValueID: Int] = [:]
-      let records = history.shown[Int(key)].records
-      let places = table.places(of: PolledRun(key: key, 0..<records.count))
+    // How much higher the offset in the `send_ok` is.
+    var shift: Int64?
+    var shiftedIDs: Set<ValueID> = []
+    for key in 0..<KeyNumber(history.keyNames.count) {
+      let records: [ShownRecord] = history.shown[Int(key)].records
+      let places: Range<Int> = table.places(of: PolledRun(key: key, 0..<records.count))
       for (record, id) in zip(records, table.shownIDs[places])
       where id != ValueTable.none && isAcknowledged(id) {
-        // A record that polls show at two offsets is stored twice.
-        let earlier = polled.updateValue(Int(record.offset), forKey: id)
-        if let earlier, earlier != record.offset { return nil }
-      }
-      for id in table.ids(of: key) {
-        guard let offset = polled[id].map({ Int64($0) }) else { continue }
-        let (distance, overflows) = table.offset[Int(id)].subtractingReportingOverflow(offset)
-        if first == nil, !overflows, distance != 0 { first = (id, key, offset, distance) }
-        if overflows || distance != first?.distance { isConstant = false }
+        let (distance, overflows): (Int64, Bool) = table.offset[Int(id)]
+          .subtractingReportingOverflow(record.offset)
+        guard !overflows, distance != 0, distance == shift ?? distance else { return nil }
+        shift = distance
+        if shiftedIDs.count < 2 { shiftedIDs.insert(id) }
       }
     }
-    guard let first else { return nil }
-    let example =
-      "The offset in send_ok is not the one at which the record stands: of "
-      + "\(name(first.id, first.key)) of \(name(first.key)) it said "
-      + "\(table.offset[Int(first.id)]), and polls have it at \(first.polled)."
-    guard isConstant else {
-      return example
-        + " The offset is read in another step than that in which the record is stored, and "
-        + "another send comes between: both need one lock."
-    }
-    return example
-      + (first.distance > 0
-        ? " It is always \(first.distance) too high: take it before the record is appended."
-        : " It is always \(-first.distance) too low.")
+    guard let shift, shiftedIDs.count > 1 else { return nil }
+    return "The offset in send_ok is always \(shift.magnitude) \(shift > 0 ? "higher" : "lower") "
+      + "than the offset at which polls return the record."
+      + (shift == 1 ? " If it is the length of the log, take it before the append." : "")
   }
 }

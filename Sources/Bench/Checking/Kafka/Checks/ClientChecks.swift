@@ -17,13 +17,18 @@
 // `nonmonotonic-send-cases` in jepsen.tests.kafka.
 
 /// Checks what each client met, operation by operation.
-struct ClientChecks: KafkaTelling {
+struct ClientChecks: KafkaDescribing {
   let history: KafkaHistory
   let table: ValueTable
   /// Where each value stands in its log; see `VersionOrder.enter(into:)`.
   let index: [UInt32]
   /// For each place in `ValueTable.shownIDs`, how many steps up to there are wrong.
   private let wrongStepCounts: [UInt32]
+  private let origins: KafkaOrigins
+  /// For the current client's polls, the keys whose records are out of order; filled on demand.
+  private var disorderedKeys: [Int: Set<KeyNumber>] = [:]
+  /// For each key, the current client's last poll that went back in it.
+  private var stepsBack: [KeyNumber: Int] = [:]
   private var read: Positions
   private var sent: Positions
   /// How many polls began a key at the expected record, one record late, or elsewhere.
@@ -33,7 +38,8 @@ struct ClientChecks: KafkaTelling {
   /// The current client's last poll whose commit was refused: what often explains a skip.
   private(set) var uncommittedPoll: Int?
 
-  init(_ history: KafkaHistory, _ table: ValueTable, index: [UInt32]) {
+  init(_ history: KafkaHistory, _ table: ValueTable, index: [UInt32], origins: KafkaOrigins) {
+    self.origins = origins
     self.history = history
     self.table = table
     self.index = index
@@ -66,6 +72,8 @@ struct ClientChecks: KafkaTelling {
       read.removeAll()
       sent.removeAll()
       uncommittedPoll = nil
+      disorderedKeys = [:]
+      stepsBack = [:]
       for number in clients[client] {
         let operation = history.operations[Int(number)]
         switch operation.kind {
@@ -93,7 +101,9 @@ struct ClientChecks: KafkaTelling {
       let id = table.id(key: operation.key, value: operation.value)
     else { return }
     if let last = sent[operation.key], let lastID = last.id, step(from: lastID, to: id) < 1 {
-      findings.add(.nonmonotonicSend, tellNonmonotonicSend(last.operation, number))
+      findings.add(
+        .nonmonotonicSend, following: origins.origin(from: lastID, to: id, index: index),
+        describeNonmonotonicSend(lastID, id, by: number))
     }
     sent.move(operation.key, to: id, by: number)
   }
@@ -155,12 +165,12 @@ struct ClientChecks: KafkaTelling {
   /// The cause of skipped records, if polls consistently began one record late.
   var causeOfSkips: String? {
     lateStartCount > 1 && exactStartCount == 0 && otherStartCount * 10 < lateStartCount
-      ? "Polls begin behind the offset that is asked for: the record at that very offset belongs "
-        + "to the reply, too." : nil
+      ? "Polls start one record after the requested offset. The record at that offset belongs in "
+        + "the reply too." : nil
   }
 
   /// Checks each step inside a run.
-  private func checkRun(
+  private mutating func checkRun(
     _ number: Int, _ places: Range<Int>, _ operation: Int, _ findings: inout KafkaFindings
   ) {
     for place in places.dropFirst() {
@@ -173,28 +183,65 @@ struct ClientChecks: KafkaTelling {
   }
 
   /// Checks the step from a value to the next of the same reply, which is listed at `place`.
-  private func checkInside(
+  private mutating func checkInside(
     _ a: ValueID, _ b: ValueID, at place: PolledPlace, _ findings: inout KafkaFindings
   ) {
-    let step = step(from: a, to: b)
-    if step > 1 {
-      findings.add(.intPollSkip, tellSkipInside(a, b, at: place))
-    } else if step < 1 {
-      findings.add(.intNonmonotonicPoll, tellStepBackInside(at: place))
+    let step: Int = step(from: a, to: b)
+    guard step != 1 else { return }
+    let origin: KafkaAnomaly? = origins.origin(from: a, to: b, index: index)
+    if step < 1 {
+      return findings.add(
+        .intNonmonotonicPoll, following: origin, describeStepBackInside(at: place))
     }
+    let disorder: KafkaAnomaly? =
+      origin ?? disorder(of: history.runs[place.run].key, in: place.operation)
+    findings.add(.intPollSkip, following: disorder, describeSkipInside(a, b, at: place))
   }
 
   /// Checks the step from the last value of one poll to the first of a later one, listed at
   /// `place`.
-  private func checkBetween(
+  private mutating func checkBetween(
     _ last: Int, _ a: ValueID, _ b: ValueID, at place: PolledPlace, _ findings: inout KafkaFindings
   ) {
-    let step = step(from: a, to: b)
-    if step > 1 {
-      findings.add(.pollSkip, tellSkip(last, a, b, at: place))
-    } else if step < 1 {
-      findings.add(.nonmonotonicPoll, tellStepBack(last, at: place))
+    let step: Int = step(from: a, to: b)
+    guard step != 1 else { return }
+    let key: KeyNumber = history.runs[place.run].key
+    var origin: KafkaAnomaly? = origins.origin(from: a, to: b, index: index)
+    if origin == nil { origin = disorder(of: key, in: last) }
+    if origin == nil { origin = disorder(of: key, in: place.operation) }
+    if step < 1 {
+      stepsBack[key] = place.operation
+      return findings.add(
+        .nonmonotonicPoll, following: origin, describeStepBack(last, a, b, at: place))
     }
+    // A client never moves back, so it seems to skip after a reply that did.
+    if origin == nil, stepsBack[key] == last { origin = .nonmonotonicPoll }
+    findings.add(.pollSkip, following: origin, describeSkip(last, a, b, at: place))
+  }
+
+  /// Returns `int-nonmonotonic-poll` if a reply lists the records of a key out of order.
+  ///
+  /// - Complexity: O(records of the reply) for the first call with a poll, then O(1).
+  private mutating func disorder(of key: KeyNumber, in poll: Int) -> KafkaAnomaly? {
+    if disorderedKeys[poll] == nil { disorderedKeys[poll] = findDisorderedKeys(in: poll) }
+    return disorderedKeys[poll]?.contains(key) == true ? .intNonmonotonicPoll : nil
+  }
+
+  private func findDisorderedKeys(in poll: Int) -> Set<KeyNumber> {
+    var keys: Set<KeyNumber> = []
+    var previous: (key: KeyNumber, id: ValueID)?
+    for run in history.runs[history.operations[poll].polled.range] {
+      if run.count == 0 { previous = nil }
+      for id in table.shownIDs[table.places(of: run)] {
+        if let previous, previous.key == run.key, step(from: previous.id, to: id) < 1,
+          origins.origin(from: previous.id, to: id, index: index) == nil
+        {
+          keys.insert(run.key)
+        }
+        previous = (run.key, id)
+      }
+    }
+    return keys
   }
 
   /// How far it is from one value to the next in their log; 1 if one of them has no index.

@@ -7,19 +7,38 @@ import Platform
 // jepsen.tests.kafka.
 
 /// Checks one key's log.
-struct LogChecks: KafkaTelling {
+struct LogChecks: KafkaDescribing {
   let history: KafkaHistory
   let table: ValueTable
   let order: VersionOrder
 
   /// The first and last index of each value that stands at several offsets; nearly always empty.
   let spans: [ValueID: ClosedRange<UInt32>]
+  /// For each index, the anomaly of its offset; empty if each offset has one value that was sent.
+  private var offsetOrigins: [KafkaAnomaly?] = []
 
   init(_ history: KafkaHistory, _ table: ValueTable, _ order: VersionOrder) {
     self.history = history
     self.table = table
     self.order = order
     spans = table.irregular[order.key] == nil ? [:] : Self.spans(of: order)
+    let offsetCount: Int = order.places.last.map { Int($0.index) + 1 } ?? 0
+    if table.irregular[order.key] != nil || offsetCount < order.places.count {
+      offsetOrigins = findOffsetOrigins()
+    }
+  }
+
+  private func findOffsetOrigins() -> [KafkaAnomaly?] {
+    var origins: [KafkaAnomaly?] = []
+    var rest: ArraySlice<VersionOrder.Place> = order.places[...]
+    while let index: UInt32 = rest.first?.index {
+      let places: ArraySlice<VersionOrder.Place> = rest.prefix { $0.index == index }
+      rest = rest.dropFirst(places.count)
+      let isConflict: Bool = places.count { origin(of: $0.id) == nil } > 1
+      origins.append(
+        isConflict ? .inconsistentOffsets : places.lazy.compactMap { origin(of: $0.id) }.first)
+    }
+    return origins
   }
 
   private static func spans(of order: VersionOrder) -> [ValueID: ClosedRange<UInt32>] {
@@ -35,18 +54,32 @@ struct LogChecks: KafkaTelling {
   /// Checks one key.
   ///
   /// - Complexity: O(n) in its places.
-  func run(into findings: inout KafkaFindings) {
+  func run(into findings: inout KafkaFindings, origins: inout KafkaOrigins) {
     findDuplicates(&findings)
     findInconsistentOffsets(&findings)
-    findLostWrites(&findings)
-    findUnseen(&findings)
+    let lost: [ValueID: KafkaAnomaly] = findLostWrites(&findings)
+    findUnseen(lost: lost, &findings)
     findRealtimeWriteCycles(&findings)
+    if !lost.isEmpty || !offsetOrigins.isEmpty { enter(lost: lost, into: &origins) }
+  }
+
+  /// Records which anomalies of this log account for the skips and steps back of its readers.
+  private func enter(lost: [ValueID: KafkaAnomaly], into origins: inout KafkaOrigins) {
+    var gap: KafkaOrigins.Gap?
+    for position in order.places.indices.reversed() where order.isChosen(position) {
+      let place: VersionOrder.Place = order.places[position]
+      if let origin: KafkaAnomaly = origin(of: place.id) { origins.misplaced[place.id] = origin }
+      if let gap { origins.gaps[place.id] = gap }
+      gap = (origin(ofOffset: place) ?? lost[place.id]).map {
+        KafkaOrigins.Gap(origin: $0, end: gap?.end ?? place.index + 1)
+      }
+    }
   }
 
   /// One value at several offsets: a send was applied twice.
   private func findDuplicates(_ findings: inout KafkaFindings) {
     for id in spans.keys.sorted(on: \.self) {
-      findings.add(.duplicate, tellDuplicate(id))
+      findings.add(.duplicate, following: origin(of: id), describeDuplicate(id))
     }
   }
 
@@ -54,7 +87,9 @@ struct LogChecks: KafkaTelling {
   private func findInconsistentOffsets(_ findings: inout KafkaFindings) {
     for position in order.places.indices.dropFirst()
     where !order.isChosen(position) && order.isChosen(position - 1) {
-      findings.add(.inconsistentOffsets, tellInconsistentOffset(at: position - 1))
+      findings.add(
+        .inconsistentOffsets, following: origin(ofOffset: order.places[position]),
+        describeInconsistentOffset(at: position - 1))
     }
   }
 
@@ -62,19 +97,24 @@ struct LogChecks: KafkaTelling {
   ///
   /// A value at several offsets need not have been read below the highest, and, having been read,
   /// proves no more than that a poll came as far as the lowest.
-  private func findLostWrites(_ findings: inout KafkaFindings) {
+  ///
+  /// - Returns: for each of these values, the anomaly under which its loss is explained.
+  private func findLostWrites(_ findings: inout KafkaFindings) -> [ValueID: KafkaAnomaly] {
     let read = order.places.lazy.filter { isRead($0.id) }
-    guard let bound = read.map({ firstIndex($0) }).max() else { return }
+    guard let bound = read.map({ firstIndex($0) }).max() else { return [:] }
+    var lost: [ValueID: KafkaAnomaly] = [:]
     for place in order.places
     where place.index <= bound && lastIndex(place) == place.index && isUnseen(place.id) {
-      findings.add(.lostWrite, tellLostWrite(place))
+      findings.add(.lostWrite, following: origin(ofOffset: place), describeLostWrite(place))
+      lost[place.id] = origin(ofOffset: place) ?? .lostWrite
     }
+    return lost
   }
 
   /// Acknowledged values that no poll returned at all.
-  private func findUnseen(_ findings: inout KafkaFindings) {
+  private func findUnseen(lost: [ValueID: KafkaAnomaly], _ findings: inout KafkaFindings) {
     for id in table.ids(of: order.key) where isUnseen(id) {
-      findings.add(.unseen, tellUnseen(id))
+      findings.add(.unseen, following: lost[id], describeUnseen(id))
     }
   }
 
@@ -90,7 +130,9 @@ struct LogChecks: KafkaTelling {
       let place = order.places[position]
       guard let writer = operation(table.writer[Int(place.id)]) else { continue }
       if let latest, writer.outcome == .ok, writer.completed < latest.invoked {
-        findings.add(.realtimeWriteCycle, tellRealtimeWriteCycle(low: latestID, high: place.id))
+        findings.add(
+          .realtimeWriteCycle, following: origin(of: latestID) ?? origin(of: place.id),
+          describeRealtimeWriteCycle(low: latestID, high: place.id))
       }
       if latest.map({ $0.invoked < writer.invoked }) ?? true {
         latest = writer
@@ -100,6 +142,16 @@ struct LogChecks: KafkaTelling {
   }
 
   // MARK: Facts
+
+  /// The anomaly that a value has in itself: it was never sent, or it has several offsets.
+  func origin(of id: ValueID) -> KafkaAnomaly? {
+    if table.writer[Int(id)] == ValueTable.none { return .noWriter }
+    return spans[id] == nil ? nil : .duplicate
+  }
+
+  private func origin(ofOffset place: VersionOrder.Place) -> KafkaAnomaly? {
+    offsetOrigins.isEmpty ? nil : offsetOrigins[Int(place.index)]
+  }
 
   func isRead(_ id: ValueID) -> Bool {
     table.firstReader[Int(id)] != ValueTable.none

@@ -26,7 +26,7 @@
 // `realtime-graph` in elle.core.
 
 /// Checks what was read, value by value.
-struct ReadChecks: KafkaTelling {
+struct ReadChecks: KafkaDescribing {
   let history: KafkaHistory
   let table: ValueTable
 
@@ -38,7 +38,7 @@ struct ReadChecks: KafkaTelling {
     for key in 0..<KeyNumber(history.keyNames.count) {
       for id in table.ids(of: key) { check(id, key, &isAborted, &findings) }
       if let poll = table.emptyPoll(ofUnshown: key) {
-        findings.add(.emptyList, tellEmptyList(key, poll))
+        findings.add(.emptyList, describeEmptyList(key, poll))
       }
     }
     for (place, stray) in table.strays.enumerated() {
@@ -55,13 +55,13 @@ struct ReadChecks: KafkaTelling {
     guard readerNumber != ValueTable.none else { return }
     let writerNumber = table.writer[Int(id)]
     guard writerNumber != ValueTable.none else {
-      findings.add(.noWriter, tellNoWriter(id, key))
+      findings.add(.noWriter, describeNoWriter(id, key))
       return
     }
     let writer = history.operations[Int(writerNumber)]
     // The first reader to complete: if it was not before the send, none was.
     if history.operations[Int(readerNumber)].completed < writer.invoked {
-      findings.add(.realtimeCycle, tellRealtimeCycle(id, key))
+      findings.add(.realtimeCycle, describeRealtimeCycle(id, key))
     }
     if writer.outcome == .fail { isAborted.insert(id) }
   }
@@ -72,7 +72,7 @@ struct ReadChecks: KafkaTelling {
     where operation.kind == .poll && operation.outcome == .ok {
       for run in history.runs[operation.polled.range] {
         for id in table.shownIDs[table.places(of: run)] where aborted.contains(id) {
-          findings.add(.abortedRead, tellAbortedRead(id, run.key, reader: number))
+          findings.add(.abortedRead, describeAbortedRead(id, run.key, reader: number))
         }
       }
     }

@@ -1,5 +1,4 @@
 import Checking
-import Cluster
 
 // The final phase: every client crashes, comes back, reads every key from the start, and polls
 // until it has seen the highest offset that is known of each.
@@ -108,26 +107,6 @@ extension KafkaWorkload {
     guard readingCount == 0, areFinalCommitsKnown else { return .done }
     client.committed = client.positions.filter { $0.offset > 0 }
     return .operation(.assign(keys: client.committed.map(\.key)))
-  }
-
-  /// Holds the committed offsets in a reply against those that a client committed last.
-  func checkCommits(
-    of client: inout KafkaClient, in line: InputBuffer.Line, faults: inout [ProtocolFaultKind]
-  ) {
-    let body = ObjectMember.value("body", of: line.bytes) ?? []
-    let offsets = ObjectMember.value("offsets", of: body.bytes) ?? []
-    var told: [Int: Int] = [:]
-    for (name, offset) in ObjectMember.all(of: offsets.bytes) {
-      guard let key = ReplyReader.canonicalNumber(Array(name.utf8).bytes) else { continue }
-      told[key] = parsedInteger(offset)
-    }
-    // A client reads on after what it committed.
-    let kinds = client.committed.compactMap { position -> ProtocolFaultKind? in
-      guard let offset = told[position.key] else { return .forgottenCommit }
-      return Int64(offset) < position.offset - 1 ? .lowerCommit : nil
-    }
-    client.committed.removeAll()
-    faults += ProtocolFaultKind.ofCommits.filter { kinds.contains($0) }
   }
 
   /// Assigns a group of keys, from the start; Maelstrom's client sends nothing for it.

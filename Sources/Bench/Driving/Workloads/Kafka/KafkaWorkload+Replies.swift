@@ -90,27 +90,17 @@ extension KafkaWorkload {
   /// Maelstrom's client means to begin at the committed offset, but looks for it beside `offsets`
   /// in the reply and never finds it.
   private func assign(_ client: inout KafkaClient) {
-    let before = client.positions
+    // If polls miss records, an assign names every key with such a record: thousands in a long run.
+    var offsets: [Int: Int64] = [:]
+    for position in client.positions.reversed() { offsets[position.key] = position.offset }
     client.positions.removeAll(keepingCapacity: true)
     for key in client.keysToAssign {
-      let offset = before.first { $0.key == key }?.offset ?? 0
-      client.positions.append(KeyPosition(key: key, offset: offset))
+      client.positions.append(KeyPosition(key: key, offset: offsets[key] ?? 0))
     }
   }
 }
 
 extension ProtocolFaultKind {
-  static let forgottenCommit = ProtocolFaultKind(
-    "forgotten-commit", .isIgnored,
-    "An offset was committed, and list_committed_offsets says nothing of its key.",
-    verdictOfMaelstrom: ofCommitsInMaelstrom)
-  static let lowerCommit = ProtocolFaultKind(
-    "lower-commit", .isIgnored,
-    "list_committed_offsets says a lower offset than was committed last.",
-    verdictOfMaelstrom: ofCommitsInMaelstrom)
-  static let ofCommits = [forgottenCommit, lowerCommit]
-  private static let ofCommitsInMaelstrom = "Maelstrom never looks at committed offsets."
-
   static let foreignKey = ProtocolFaultKind(
     "foreign-key", .leavesVerdictOpen, "A poll returns a key that was never written.",
     verdictOfMaelstrom: "Maelstrom finds values that were never sent: its verdict is unknown.")

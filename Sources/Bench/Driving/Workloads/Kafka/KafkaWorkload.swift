@@ -26,6 +26,8 @@ struct KafkaWorkload: ~Copyable, Workload {
   var finalKeys: [Int] = []
   /// How many clients have not read all of it yet.
   var readingCount = 0
+  /// The first commit that the final check found missing, and the first that it found too low.
+  var wrongCommits: [WrongCommit] = []
   /// Whether every commit of the final phase was acknowledged.
   private(set) var areFinalCommitsKnown = true
 

@@ -1,6 +1,8 @@
 @testable import Checking
 
 /// A small history of the kafka workload; operations follow one another unless times are given.
+///
+/// Clients 0 to 99 use n0, and clients from 100 on use n1.
 final class HistoryBuilder: MadeUpRun {
   typealias Records = [(offset: Int64, value: ValueNumber)]
 
@@ -63,8 +65,10 @@ final class HistoryBuilder: MadeUpRun {
   {
     if time == nil { now += 2 }
     return EndedOperation(
-      client: client, outcome: outcome, invoked: time?.lowerBound ?? now - 1,
-      completed: time?.upperBound ?? now, lines: Exchange())
+      client: client, node: UInt16(client / 100), outcome: outcome,
+      invoked: time?.lowerBound ?? now - 1,
+      completed: time?.upperBound ?? now, lines: Exchange(),
+      laterLines: outcome == .fail ? Exchange() : nil)
   }
 }
 

@@ -1,7 +1,7 @@
 // What can be said of each read of a register by itself, and of each value.
 
 /// Checks the transactions of txn-rw-register one by one.
-struct RegisterStepChecks: TransactionTelling {
+struct RegisterStepChecks: TransactionDescribing {
   let history: TransactionHistory
   let writers: WriterTable
 
@@ -9,19 +9,30 @@ struct RegisterStepChecks: TransactionTelling {
     var updates = UpdateTable(history, writers)
     for (number, operation) in history.operations.enumerated() where operation.outcome == .ok {
       for index in operation.steps where !history.steps[index].isWrite {
-        checkOwn(index, number, operation, &findings)
         checkWriter(index, number, operation, &findings)
+        checkOwn(index, number, operation, &findings)
+      }
+      for index in operation.steps where !history.steps[index].isWrite {
         let step = history.steps[index]
-        guard history.isFirst(index, in: operation),
-          history.lastWrite(of: step.key, in: operation) != nil
-        else { continue }
-        if let first = updates.note(step.key, step.value, by: UInt32(number)) {
-          findings.add(.lostUpdate, tellLostUpdate(step, Int(first), number))
+        guard history.isFirst(index, in: operation) else { continue }
+        if let writer: UInt32 = writers.writer(of: step.value, step.key), writer != number {
+          checkWhole(index, number, operation, Int(writer), &findings)
+        }
+        if history.lastWrite(of: step.key, in: operation) != nil,
+          let first = updates.note(step.key, step.value, by: UInt32(number))
+        {
+          findings.add(
+            .lostUpdate, of: step.key, in: number, describeLostUpdate(step, Int(first), number))
         }
       }
     }
     for cycle in VersionCycles.find(history, writers) {
-      findings.add(.cyclicVersions, tellCyclicVersions(cycle))
+      let numbers: [Int] = cycle.compactMap { index in
+        writers.writer(of: history.steps[index].value, history.steps[index].key).map { Int($0) }
+      }
+      if findings.countCycle(.cyclicVersions, through: numbers) {
+        findings.all.keep(.cyclicVersions, describeCyclicVersions(cycle))
+      }
     }
   }
 
@@ -40,8 +51,10 @@ struct RegisterStepChecks: TransactionTelling {
       // With null Elle compares nothing.
       let kind: TransactionAnomaly =
         before.value == TransactionHistory.unset ? .unrepeatableRead : .internal
-      findings.add(kind, tellOwn(number, earlier, index))
-      if before.isWrite { findings.add(.ownWriteMissed, tellOwn(number, earlier, index)) }
+      findings.add(kind, of: step.key, in: number, describeOwn(number, earlier, index))
+      if before.isWrite {
+        findings.add(.ownWriteMissed, of: step.key, in: number, describeOwn(number, earlier, index))
+      }
       return
     }
   }
@@ -56,27 +69,26 @@ struct RegisterStepChecks: TransactionTelling {
     guard let place = writers.place(step.key, step.value),
       writers.writer[place] != WriterTable.none
     else {
-      findings.add(.invented, tellInvented(number, index))
+      findings.add(.invented, of: step.key, in: number, describeInvented(number, index, step.value))
       return
     }
     let writerNumber = Int(writers.writer[place])
     guard writerNumber != number else { return }
     let writer = history.operations[writerNumber]
+    if operation.completed < writer.invoked {
+      findings.add(
+        .readBeforeWrite, of: step.key, in: number,
+        describeRead(number, index, step.value, of: writerNumber, "began later"))
+    }
     if writer.outcome == .fail {
       findings.add(
-        .abortedRead, tellRead(number, index, step.value, of: writerNumber, "had been refused"))
+        .abortedRead, of: step.key, in: number,
+        describeRead(number, index, step.value, of: writerNumber, "was refused"))
     }
     if !writers.isFinal[place] {
       findings.add(
-        .intermediateRead,
-        tellRead(number, index, step.value, of: writerNumber, "wrote that key again"))
-    }
-    if operation.completed < writer.invoked {
-      findings.add(
-        .readBeforeWrite, tellRead(number, index, step.value, of: writerNumber, "began later"))
-    }
-    if history.isFirst(index, in: operation) {
-      checkWhole(index, number, operation, writerNumber, &findings)
+        .intermediateRead, of: step.key, in: number,
+        describeRead(number, index, step.value, of: writerNumber, "wrote that key again"))
     }
   }
 
@@ -96,29 +108,31 @@ struct RegisterStepChecks: TransactionTelling {
       // Null comes before every value, and what the writer had read before what it then wrote.
       let replaced = history.firstRead(of: written.key, in: writer).map { history.steps[$0].value }
       if value == TransactionHistory.unset || (value == replaced && value != written.value) {
-        findings.add(.fracturedRead, tellFractured(number, index, read, of: writerNumber))
+        findings.add(
+          .fracturedRead, of: written.key, in: number,
+          describeFractured(number, index, read, of: writerNumber))
       }
     }
   }
 
-  // MARK: Telling
+  // MARK: Explanations
 
-  private func tellLostUpdate(_ step: TransactionStep, _ first: Int, _ second: Int) -> Finding {
+  private func describeLostUpdate(_ step: TransactionStep, _ first: Int, _ second: Int) -> Finding {
     let key = name(step.key)
     return Finding(
-      summary: "\(client(first)) and \(client(second)) both read \(history.name(step.value)) of "
-        + "\(key) and wrote to it.",
+      summary: "\(client(first)) and \(client(second)) both read \(history.name(step.value)) from "
+        + "\(key) and then wrote to it.",
       evidence: [first, second].flatMap {
         readingFirst($0, step.key, "read") + writingLast($0, step.key, "and replaced")
       })
   }
 
-  private func tellCyclicVersions(_ cycle: [Int]) -> Finding {
+  private func describeCyclicVersions(_ cycle: [Int]) -> Finding {
     // Each place is the step of a write; its transaction had read the one before.
     let told = cycle.map { history.name(history.steps[$0].value) }
     let key = cycle.first.map { name(history.steps[$0].key) } ?? ""
     return Finding(
-      summary: "Of \(key), \((told + told.prefix(1)).joined(separator: " was replaced by ")).",
+      summary: "In \(key), \((told + told.prefix(1)).joined(separator: " precedes ")).",
       evidence: cycle.compactMap { index in
         writers.writer(of: history.steps[index].value, history.steps[index].key).map {
           writing(Int($0), index, "this replaced what the transaction had read")

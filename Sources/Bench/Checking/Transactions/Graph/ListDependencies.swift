@@ -7,6 +7,11 @@
 
 /// The dependencies between transactions over lists.
 struct ListDependencies: DependencySource {
+  /// A reader precedes at most this many of the appends that no read has: those that ended first.
+  ///
+  /// All pairs would be quadratic in the writes of a key. Maelstrom's keys get 16 by default.
+  private static let unreadCountMax: Int = 64
+
   let history: TransactionHistory
   let writers: WriterTable
   let orders: ListOrders
@@ -74,7 +79,8 @@ struct ListDependencies: DependencySource {
           from: reader, to: writer, kinds: .readWrite, key: step.key, value: value, next: element))
       return
     }
-    for unread in orders.unread(of: step.key) where unread.writer != reader {
+    for unread in orders.unread(of: step.key).prefix(Self.unreadCountMax)
+    where unread.writer != reader {
       body(
         Dependency(
           from: reader, to: unread.writer, kinds: .readWrite, key: step.key, value: value,

@@ -27,7 +27,6 @@ enum ChangedForm {
     guard let value, let text = text(of: value) else { return nil }
     let isString = value.first == UInt8(ascii: "\"")
     return "Values come back in another form: one as \(text)."
-      + (isString
-        ? " (The names in an object, and so the keys of most maps, are strings in JSON.)" : "")
+      + (isString ? " (JSON turns the keys of a map into strings.)" : "")
   }
 }

@@ -11,7 +11,7 @@ import Platform
 // cycle.
 
 /// Finds and tells cycles.
-struct CycleSearch: TransactionTelling {
+struct CycleSearch: TransactionDescribing {
   /// The search in a component visits this many nodes, and some more for each member.
   private static let visitCountMin = 10_000
   private static let visitsPerMember = 4
@@ -20,7 +20,11 @@ struct CycleSearch: TransactionTelling {
   /// The search stops after this many cycles, and reports the shortest.
   private static let cycleCountMax = 32
 
+  /// An explanation shows at most this many dependencies of a cycle.
+  private static let shownCountMax: Int = 6
+
   let history: TransactionHistory
+  let writers: WriterTable
   private let source: any DependencySource
   /// The dependencies that can be part of a cycle; `nil` if there are none.
   private let graph: TransactionGraph?
@@ -29,6 +33,7 @@ struct CycleSearch: TransactionTelling {
 
   init(_ source: some DependencySource) {
     history = source.history
+    writers = source.writers
     self.source = source
     let stretches = BackwardStretches(source)
     isEmpty = !stretches.hasDependencies
@@ -56,11 +61,14 @@ struct CycleSearch: TransactionTelling {
         ways.enter(members)
         guard let (kind, cycle) = cycle(kind, allowed, needed, &ways) else { continue }
         for member in members { isTold[Int(member)] = true }
-        if findings.count(kind) { kept.append((kind, withoutTimes(cycle))) }
+        let edges: [Dependency] = withoutTimes(cycle)
+        if findings.countCycle(kind, through: edges.map { Int($0.from) }) {
+          kept.append((kind, edges))
+        }
       }
     }
     let reasons = reasons(of: kept.flatMap(\.cycle))
-    for (kind, cycle) in kept { findings.keep(kind, tell(cycle, reasons)) }
+    for (kind, cycle) in kept { findings.all.keep(kind, describe(cycle, reasons)) }
   }
 
   /// A cycle that includes a dependency of the `needed` kind, and its anomaly.
@@ -107,7 +115,7 @@ struct CycleSearch: TransactionTelling {
     return isOfTime ? .realtimeNonadjacentSkew : .nonadjacentSkew
   }
 
-  // MARK: Telling
+  // MARK: Explanations
 
   /// Finds the keys and values that cause some edges, since the graph does not keep them.
   ///
@@ -122,10 +130,10 @@ struct CycleSearch: TransactionTelling {
     return reasons.sorted(on: \.from)
   }
 
-  private func tell(_ edges: [Dependency], _ reasons: [Dependency]) -> Finding {
+  private func describe(_ edges: [Dependency], _ reasons: [Dependency]) -> Finding {
     var sentences: [String] = []
     var evidence: [Evidence] = []
-    for (index, edge) in edges.enumerated() {
+    for (index, edge) in edges.prefix(Self.shownCountMax).enumerated() {
       let (first, second) = ("T\(index + 1)", "T\((index + 1) % edges.count + 1)")
       let start = lowerBound(in: reasons.indices) { reasons[$0].from < edge.from }
       let reason = reasons[start...].prefix { $0.from == edge.from }.first { $0.to == edge.to }
@@ -135,15 +143,20 @@ struct CycleSearch: TransactionTelling {
         evidence.append(Evidence(Int(edge.to), .request(), "\(second) begins"))
         continue
       }
-      tell(reason, first, second, &sentences, &evidence)
+      describe(reason, first, second, &sentences, &evidence)
     }
-    let who = edges.enumerated().map { "T\($0 + 1) by \(client(Int($1.from)))" }
+    if edges.count > Self.shownCountMax {
+      sentences.append("the cycle returns to T1 after \(edges.count) transactions")
+    }
+    let who = edges.prefix(Self.shownCountMax + 1).enumerated().map {
+      "T\($0 + 1) by \(client(Int($1.from)))"
+    }
     return Finding(
       summary: sentences.joined(separator: "; ") + ". (\(who.joined(separator: ", ")).)",
       evidence: evidence)
   }
 
-  private func tell(
+  private func describe(
     _ reason: Dependency, _ first: String, _ second: String, _ sentences: inout [String],
     _ evidence: inout [Evidence]
   ) {
@@ -159,9 +172,9 @@ struct CycleSearch: TransactionTelling {
       evidence += writing(from, reason.key, reason.value, "\(first) writes this")
       evidence += reader(reason, to, "\(second) reads it")
     } else if reason.kinds.contains(.writeWrite) {
-      sentences.append("\(first) \(wrote), and \(second) \(next) behind it")
+      sentences.append("\(first) \(wrote), and \(second) appended \(next) after it")
       evidence += writing(from, reason.key, reason.value, "\(first) appends this")
-      evidence += writing(to, reason.key, reason.next, "\(second) appends this behind it")
+      evidence += writing(to, reason.key, reason.next, "\(second) appends this after it")
     } else {
       sentences.append(
         isList

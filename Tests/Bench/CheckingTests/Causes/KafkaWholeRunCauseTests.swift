@@ -3,47 +3,41 @@ import Testing
 @testable import Checking
 
 /// What the records of a run show to be wrong with all of them, told instead of usual causes.
-struct KafkaCausesTests {
+struct KafkaWholeRunCauseTests {
   @Test func pairsThatAreSwappedAreNamedAsSuch() {
     let builder = HistoryBuilder(sending: 5)
     let zero = builder.history.inventedValue(Array("0".utf8))
     builder.poll(1, "k", [(1, zero), (2, 1), (3, 2), (4, 3), (5, 4)])
     let report = builder.judge()
-    #expect(report.anomalies.count > 1 && report.anomalies[0].kafkaKind == .noWriter)
-    for anomaly in report.anomalies {
-      #expect(
-        anomaly.cause
-          == "The pairs in msgs are [message, offset]; they have to be [offset, message].")
-    }
+    #expect(report.anomalies.count > 1 && report.explained == ["no-writer-of"])
+    #expect(report.anomalies[0].cause.hasPrefix("The pairs in msgs are [message, offset]"))
   }
 
-  @Test func anOffsetThatIsAlwaysTooHighIsNamedAsSuch() throws {
-    for (shift, end) in [
-      (1, "It is always 1 too high: take it before the record is appended."),
-      (-2, "It is always 2 too low."),
-    ] as [(Int64, String)] {
-      let builder = HistoryBuilder(sending: 4, from: shift)
-        .poll(1, "k", [(0, 1), (1, 2), (2, 3), (3, 4)])
-      let anomaly = try #require(builder.judge().anomalies.first { $0.kafkaKind == .duplicate })
-      #expect(
-        anomaly.cause
-          == "The offset in send_ok is not the one at which the record stands: of value 1 of key "
-          + "\"k\" it said \(shift), and polls have it at 0. \(end)")
-    }
-  }
-
-  @Test func anOffsetThatIsReadInAnotherStepIsNamedAsSuch() throws {
-    let builder = HistoryBuilder(sending: 2).send(1, "k", 3, at: 3).send(2, "k", 4, at: 3)
-      .poll(1, "k", [(0, 1), (1, 2), (2, 3), (3, 4)])
-    let anomaly = try #require(builder.judge().anomalies.first { $0.kafkaKind == .duplicate })
-    #expect(anomaly.cause.hasSuffix("another send comes between: both need one lock."))
+  @Test(arguments: [(1, "always 1 higher"), (-2, "always 2 lower")] as [(Int64, String)])
+  func aConstantShiftIsNamedWithItsDirection(shift: Int64, phrase: String) {
+    let report = HistoryBuilder(sending: 4, from: shift)
+      .poll(1, "k", [(0, 1), (1, 2), (2, 3), (3, 4)]).judge()
+    #expect(report.explained == ["duplicate"] && report.anomalies[0].cause.contains(phrase))
+    #expect(report.anomalies[0].cause.contains("before the append") == (shift > 0))
   }
 
   @Test func repliesThatCountFromZeroAreNamedAsSuch() throws {
     let builder = HistoryBuilder(sending: 6).poll(1, "k", [(0, 1), (1, 2)])
       .poll(1, "k", [(0, 3), (1, 4)]).poll(1, "k", [(0, 5), (1, 6)])
     let anomaly = try #require(builder.judge().anomalies.first)
-    #expect(anomaly.cause.hasPrefix("Polls count the records of each reply from 0"))
+    #expect(anomaly.cause.hasPrefix("Polls number the records of each reply from 0"))
+  }
+
+  @Test func nodesWithLogsOfTheirOwnDoNotCountFromZero() {
+    let builder = HistoryBuilder().send(0, "k", 1).send(100, "k", 2).poll(1, "k", [(0, 1)])
+    for client in 101...103 as ClosedRange<UInt32> { builder.poll(client, "k", [(0, 2)]) }
+    #expect(builder.judge().anomalies[0].cause == "Each node assigns offsets on its own.")
+  }
+
+  @Test func swappedPairsWithLargeOffsetsAreNotRecordsOfAnEarlierRun() {
+    let report = HistoryBuilder(sending: 3, from: 100).poll(1, "k", [(1, 100), (2, 101), (3, 102)])
+      .judge()
+    #expect(report.anomalies[0].cause.hasPrefix("The pairs in msgs are [message, offset]"))
   }
 
   @Test func aRecordThatIsStoredTwiceHasItsUsualCauses() throws {
@@ -57,9 +51,9 @@ struct KafkaCausesTests {
   @Test func pollsThatBeginTooLateAreNamedAsSuch() {
     let builder = HistoryBuilder(sending: 6).poll(1, "k", [(1, 2), (2, 3)])
       .poll(1, "k", [(4, 5), (5, 6)]).poll(2, "k", [(1, 2)])
-    for anomaly in builder.judge().anomalies {
-      #expect(anomaly.cause.hasPrefix("Polls begin behind the offset that is asked for"))
-    }
+    let report = builder.judge()
+    #expect(report.explained == ["lost-write"])
+    #expect(report.anomalies[0].cause.hasPrefix("Polls start one record after the requested"))
   }
 
   /// Of one that returns the last record alone more is missing than the first.
@@ -77,7 +71,9 @@ struct KafkaCausesTests {
     for key in ["k", "l"] { builder.poll(1, key, [(0, 1), (1, 1), (2, 2), (3, 2)]) }
     let anomalies = builder.judge().anomalies
     #expect(!anomalies.isEmpty && !anomalies.contains { $0.kafkaKind == .earlierRecords })
-    #expect(anomalies.allSatisfy { $0.cause.hasSuffix("each key has a log of its own.") })
+    #expect(
+      anomalies[0].cause.hasSuffix("Each key needs a log of its own.")
+        && anomalies.dropFirst().allSatisfy(\.isFollowOn))
   }
 
   @Test func numbersThatComeBackAsStringsAreNamedAsSuch() throws {

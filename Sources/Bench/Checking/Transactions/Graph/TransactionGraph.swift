@@ -27,6 +27,7 @@ struct Dependency {
 /// Lists the dependencies of a history, as often as needed and always in the same order.
 protocol DependencySource {
   var history: TransactionHistory { get }
+  var writers: WriterTable { get }
   var time: TimeDependencies { get }
   /// Calls `body` with every dependency but the real-time ones.
   func forEachDependencyOfValues(_ body: (Dependency) -> Void)

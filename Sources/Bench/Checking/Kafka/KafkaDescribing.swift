@@ -11,12 +11,12 @@ struct PolledPlace {
 }
 
 /// The words and the evidence that the checks have in common.
-protocol KafkaTelling {
+protocol KafkaDescribing {
   var history: KafkaHistory { get }
   var table: ValueTable { get }
 }
 
-extension KafkaTelling {
+extension KafkaDescribing {
   /// Whether the value was sent and its send was ok.
   func isAcknowledged(_ id: ValueID) -> Bool {
     let writer = table.writer[Int(id)]
@@ -90,9 +90,21 @@ extension KafkaTelling {
       place.operation, .record(key: history.keyNames[Int(key)], ordinal: ordinal), note)
   }
 
+  /// A record in the reply to a poll.
+  func record(at place: PolledPlace) -> ShownRecord {
+    history.record(place.step, of: history.runs[place.run])
+  }
+
+  /// The first few of some offsets: `offsets 3, 4`.
+  func list(offsets: [Int64]) -> String {
+    let shown: String = offsets.prefix(5).map { String($0) }.joined(separator: ", ")
+    let rest: String = offsets.count > 5 ? " … (\(offsets.count) in all)" : ""
+    return "\(offsets.count == 1 ? "offset" : "offsets") \(shown)\(rest)"
+  }
+
   /// The name of a record: `offset 7 (value 8)`.
   func describe(_ place: PolledPlace) -> String {
-    let record = history.record(place.step, of: history.runs[place.run])
+    let record: ShownRecord = record(at: place)
     let payload = history.inventedPayload(record.value) == nil ? " (value \(record.value))" : ""
     return "offset \(record.offset)\(payload)"
   }

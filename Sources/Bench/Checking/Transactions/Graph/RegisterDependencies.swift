@@ -47,13 +47,8 @@ struct RegisterDependencies: DependencySource {
   private func forEachReadWrite(
     _ step: TransactionStep, _ reader: UInt32, _ body: (Dependency) -> Void
   ) {
-    guard let replacements else { return }
-    var place: Int?
-    if step.value != TransactionHistory.unset {
-      place = writers.place(step.key, step.value)
-      guard place != nil, hasVersionOrder else { return }
-    }
-    replacements.forEach(ofPlace: place, step.key) { replacement in
+    guard let replacements, hasVersionOrder || step.isNull else { return }
+    replacements.forEach(of: step.value, step.key) { replacement in
       guard replacement.writer != reader else { return }
       body(
         Dependency(

@@ -1,7 +1,7 @@
 // What can be said of each read of a list by itself, and of each list.
 
 /// Checks the transactions of txn-list-append one by one.
-struct ListStepChecks: TransactionTelling {
+struct ListStepChecks: TransactionDescribing {
   let history: TransactionHistory
   let writers: WriterTable
   let orders: ListOrders
@@ -19,16 +19,19 @@ struct ListStepChecks: TransactionTelling {
     var updates = UpdateTable(history, writers)
     for (number, operation) in history.operations.enumerated() where operation.outcome == .ok {
       for index in operation.steps where !history.steps[index].isWrite {
-        checkOwn(index, number, operation, &findings)
         checkElements(index, number, operation, &findings)
+        checkOwn(index, number, operation, &findings)
         checkOrder(index, number, &findings)
+      }
+      for index in operation.steps where !history.steps[index].isWrite {
         let step = history.steps[index]
         guard history.isFirst(index, in: operation) else { continue }
         checkWhole(index, number, operation, &findings)
         if history.lastWrite(of: step.key, in: operation) != nil,
           let first = updates.note(step.key, last(of: step), by: UInt32(number))
         {
-          findings.add(.lostUpdate, tellLostUpdate(step.key, Int(first), number))
+          findings.add(
+            .lostUpdate, of: step.key, in: number, describeLostUpdate(step.key, Int(first), number))
         }
       }
     }
@@ -47,16 +50,16 @@ struct ListStepChecks: TransactionTelling {
     _ findings: inout TransactionFindings
   ) {
     let step = history.steps[index]
-    if let earlier = (operation.steps.lowerBound..<index).last(where: {
-      history.steps[$0].key == step.key
-    }) {
-      checkAgain(index, earlier, number, operation, &findings)
-    }
     for later in index..<operation.steps.upperBound
     where history.steps[later].isWrite && history.steps[later].key == step.key
       && history.elements[step.list].contains(history.steps[later].value)
     {
-      findings.add(.futureRead, tellFuture(number, index, later))
+      findings.add(.futureRead, of: step.key, in: number, describeFuture(number, index, later))
+    }
+    if let earlier = (operation.steps.lowerBound..<index).last(where: {
+      history.steps[$0].key == step.key
+    }) {
+      checkAgain(index, earlier, number, operation, &findings)
     }
   }
 
@@ -81,16 +84,21 @@ struct ListStepChecks: TransactionTelling {
       }
     }
     guard let expected else {
-      if !list.isEmpty { findings.add(.unrepeatableRead, tellOwn(number, earlier, index)) }
+      if !list.isEmpty {
+        findings.add(
+          .unrepeatableRead, of: step.key, in: number, describeOwn(number, earlier, index))
+      }
       return
     }
     let isRight =
       isWhole
       ? list == expected && !step.isNull : list.reversed().starts(with: expected.reversed())
     guard !isRight else { return }
-    findings.add(.internal, tellOwn(number, earlier, index))
+    findings.add(.internal, of: step.key, in: number, describeOwn(number, earlier, index))
     let isMissed = history.steps[earlier].isWrite && !list.contains(history.steps[earlier].value)
-    if isMissed { findings.add(.ownWriteMissed, tellOwn(number, earlier, index)) }
+    if isMissed {
+      findings.add(.ownWriteMissed, of: step.key, in: number, describeOwn(number, earlier, index))
+    }
   }
 
   private mutating func checkElements(
@@ -101,22 +109,25 @@ struct ListStepChecks: TransactionTelling {
     for value in history.elements[step.list] {
       guard let place = writers.place(step.key, value), writers.writer[place] != WriterTable.none
       else {
-        findings.add(.invented, tellInvented(number, index))
+        findings.add(.invented, of: step.key, in: number, describeInvented(number, index, value))
         continue
       }
       if seenBy[place] == index {
-        findings.add(.duplicateElements, tellDuplicate(number, index, value))
+        findings.add(
+          .duplicateElements, of: step.key, in: number, describeDuplicate(number, index, value))
       }
       seenBy[place] = index
       let writerNumber = Int(writers.writer[place])
       let writer = history.operations[writerNumber]
       if writer.outcome == .fail {
         findings.add(
-          .abortedRead, tellRead(number, index, value, of: writerNumber, "had been refused"))
+          .abortedRead, of: step.key, in: number,
+          describeRead(number, index, value, of: writerNumber, "was refused"))
       }
       if operation.completed < writer.invoked {
         findings.add(
-          .readBeforeWrite, tellRead(number, index, value, of: writerNumber, "began later"))
+          .readBeforeWrite, of: step.key, in: number,
+          describeRead(number, index, value, of: writerNumber, "began later"))
       }
     }
     guard let place = writers.place(step.key, last(of: step)), !writers.isFinal[place] else {
@@ -125,8 +136,8 @@ struct ListStepChecks: TransactionTelling {
     let writer = Int(writers.writer[place])
     if writer != number {
       findings.add(
-        .intermediateRead,
-        tellRead(number, index, last(of: step), of: writer, "appended to that key again"))
+        .intermediateRead, of: step.key, in: number,
+        describeRead(number, index, last(of: step), of: writer, "appended to that key again"))
     }
   }
 
@@ -136,8 +147,23 @@ struct ListStepChecks: TransactionTelling {
     let order = orders.order(of: step.key)
     for (place, element) in step.list.enumerated()
     where history.elements[element] != history.elements[order.lowerBound + place] {
-      return findings.add(.incompatibleOrder, tellOrder(number, index, place))
+      return findings.add(
+        .incompatibleOrder, of: step.key, in: number,
+        following: origin(ofElement: order.lowerBound + place, step.key, &findings),
+        describeOrder(number, index, place))
     }
+  }
+
+  /// The reported anomaly of an element of the longest read, if it should not be there.
+  private func origin(ofElement index: Int, _ key: UInt32, _ findings: inout TransactionFindings)
+    -> TransactionAnomaly?
+  {
+    let value: TransactionValue = history.elements[index]
+    guard let writer: UInt32 = writers.writer(of: value, key) else { return .invented }
+    let first: Int? = writers.place(key, value).flatMap(orders.position)
+    if first != index - orders.order(of: key).lowerBound { return .duplicateElements }
+    let isRefused: Bool = history.operations[Int(writer)].outcome == .fail
+    return isRefused && findings.isReported(.abortedRead) ? .abortedRead : nil
   }
 
   /// Looks for an append of the same transaction that the reader did not see.
@@ -157,7 +183,9 @@ struct ListStepChecks: TransactionTelling {
         let read = history.firstRead(of: appended.key, in: operation),
         !history.elements[history.steps[read].list].contains(appended.value)
       else { continue }
-      findings.add(.fracturedRead, tellFractured(number, index, read, of: writerNumber))
+      findings.add(
+        .fracturedRead, of: appended.key, in: number,
+        describeFractured(number, index, read, of: writerNumber))
     }
   }
 
@@ -165,56 +193,58 @@ struct ListStepChecks: TransactionTelling {
 
   /// Looks for an append that was kept after one that was refused.
   private func checkRefused(_ key: UInt32, _ findings: inout TransactionFindings) {
-    var refused: (value: TransactionValue, writer: UInt32)?
+    var isAfterRefused: Bool = false
     for index in orders.order(of: key) {
       let value = history.elements[index]
       guard let writer = writers.writer(of: value, key) else { continue }
       switch history.operations[Int(writer)].outcome {
-      case .fail: refused = (value, writer)
+      case .fail: isAfterRefused = true
       case .info: break
       case .ok:
-        guard let refused else { continue }
-        findings.add(.dirtyUpdate, tellDirtyUpdate(key, refused, (value, writer)))
+        guard isAfterRefused else { continue }
+        // The longest read has the refused element, so it is an aborted read too.
+        _ = findings.all.count(.dirtyUpdate, following: .abortedRead)
         return
       }
     }
   }
 
-  // MARK: Telling
+  // MARK: Explanations
 
-  private func tellLostUpdate(_ key: UInt32, _ first: Int, _ second: Int) -> Finding {
+  private func describeLostUpdate(_ key: UInt32, _ first: Int, _ second: Int) -> Finding {
     Finding(
       summary:
-        "\(client(first)) and \(client(second)) both read \(name(key)) as it was at one time and "
-        + "appended to it.",
+        "\(client(first)) and \(client(second)) both read \(name(key)) with the same last element "
+        + "and then appended to it.",
       evidence: [first, second].flatMap {
         readingFirst($0, key, "read") + writingLast($0, key, "and appended")
       })
   }
 
-  private func tellFuture(_ number: Int, _ index: Int, _ later: Int) -> Finding {
+  private func describeFuture(_ number: Int, _ index: Int, _ later: Int) -> Finding {
     Finding(
-      summary: "\(client(number)) read \(history.name(history.steps[later].value)) of "
+      summary: "\(client(number)) read \(history.name(history.steps[later].value)) from "
         + "\(name(history.steps[index].key)), which it appended only later in that transaction.",
       evidence: [
         writing(number, later, "appended here"), reading(number, index, "and read before"),
-      ])
+      ], symptoms: [.future])
   }
 
-  private func tellDuplicate(_ number: Int, _ index: Int, _ value: TransactionValue) -> Finding {
+  private func describeDuplicate(_ number: Int, _ index: Int, _ value: TransactionValue) -> Finding
+  {
     Finding(
       summary: "\(client(number)) read \(history.name(value)) twice in "
         + "\(name(history.steps[index].key)).",
       evidence: [reading(number, index, "this has \(history.name(value)) twice")])
   }
 
-  private func tellOrder(_ number: Int, _ index: Int, _ place: Int) -> Finding {
+  private func describeOrder(_ number: Int, _ index: Int, _ place: Int) -> Finding {
     let step = history.steps[index]
     let key = step.key
     let value = history.name(history.elements[step.list.lowerBound + place])
     let other = history.name(history.elements[orders.order(of: key).lowerBound + place])
     return Finding(
-      summary: "\(client(number)) read \(name(key)) with \(value) as its element \(place), where "
+      summary: "\(client(number)) read \(name(key)) with \(value) at index \(place), where "
         + "the longest read has \(other).",
       evidence: [reading(number, index, "read here")] + longestReader(of: key))
   }
@@ -223,17 +253,5 @@ struct ListStepChecks: TransactionTelling {
     let index = orders.longest[Int(key)]
     let number = history.operations.firstIndex { $0.steps.contains(index) }
     return number.map { [reading($0, index, "and this is the longest read")] } ?? []
-  }
-
-  private func tellDirtyUpdate(
-    _ key: UInt32, _ refused: (value: TransactionValue, writer: UInt32),
-    _ kept: (value: TransactionValue, writer: UInt32)
-  ) -> Finding {
-    Finding(
-      summary: "In \(name(key)), \(history.name(kept.value)) by \(client(Int(kept.writer))) stands "
-        + "behind \(history.name(refused.value)), which had been refused.",
-      evidence: writing(Int(refused.writer), key, refused.value, "refused")
-        + writing(Int(kept.writer), key, kept.value, "and this was kept behind it")
-        + longestReader(of: key))
   }
 }

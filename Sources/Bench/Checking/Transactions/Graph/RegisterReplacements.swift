@@ -1,5 +1,6 @@
 // What replaced each value of a register, as far as that is known: a transaction that reads a value and then
-// writes the key has replaced it, and null was replaced by every value.
+// writes the key has replaced it, and null was replaced by every value. As in Elle, that holds even for a
+// value that no transaction wrote.
 //
 // A value has one such successor as a rule, and null as many as its key has writes. If there are more
 // than sixteen, which Maelstrom's generator does not make by itself, the first sixteen are kept: a
@@ -21,10 +22,14 @@ struct RegisterReplacements {
   private var heads: [UInt32]
   private var counts: [UInt8]
   private var replacements: [Replacement] = []
+  /// The index in `heads` of each value that was replaced and never written.
+  private var unwritten: [UInt64: Int] = [:]
+  private let writers: WriterTable
   private let valueCount: Int
 
   /// - Complexity: O(steps).
   init(_ history: TransactionHistory, _ writers: WriterTable) {
+    self.writers = writers
     valueCount = writers.writer.count
     heads = Array(repeating: Self.none, count: valueCount + history.keyNames.count)
     counts = Array(repeating: 0, count: heads.count)
@@ -34,11 +39,24 @@ struct RegisterReplacements {
         guard history.lastWrite(of: step.key, in: operation) == step.value else { continue }
         add(UInt32(number), step.value, at: valueCount + Int(step.key))
         guard let read = history.firstRead(of: step.key, in: operation),
-          let place = writers.place(step.key, history.steps[read].value)
+          !history.steps[read].isNull
         else { continue }
-        add(UInt32(number), step.value, at: place)
+        add(UInt32(number), step.value, at: makeIndex(of: history.steps[read].value, step.key))
       }
     }
+  }
+
+  private func index(of value: TransactionValue, _ key: UInt32) -> Int? {
+    if value == TransactionHistory.unset { return valueCount + Int(key) }
+    return writers.place(key, value) ?? unwritten[WriterTable.name(key, value)]
+  }
+
+  private mutating func makeIndex(of value: TransactionValue, _ key: UInt32) -> Int {
+    if let index: Int = index(of: value, key) { return index }
+    unwritten[WriterTable.name(key, value)] = heads.count
+    heads.append(Self.none)
+    counts.append(0)
+    return heads.count - 1
   }
 
   private mutating func add(_ writer: UInt32, _ value: TransactionValue, at place: Int) {
@@ -48,9 +66,9 @@ struct RegisterReplacements {
     heads[place] = UInt32(replacements.count - 1)
   }
 
-  /// Calls `body` with what replaced the value at a place of the table of writers; `nil` stands for null.
-  func forEach(ofPlace place: Int?, _ key: UInt32, _ body: (Replacement) -> Void) {
-    var index = heads[place ?? valueCount + Int(key)]
+  /// Calls `body` with what replaced a value of a key, which may be null.
+  func forEach(of value: TransactionValue, _ key: UInt32, _ body: (Replacement) -> Void) {
+    var index: UInt32 = self.index(of: value, key).map { heads[$0] } ?? Self.none
     while index != Self.none {
       body(replacements[Int(index)])
       index = replacements[Int(index)].next

@@ -1,0 +1,64 @@
+/// The properties of a run that can give rise to anomalies.
+package struct Circumstances: OptionSet, Sendable {
+  package let rawValue: UInt16
+
+  package init(rawValue: UInt16) { self.rawValue = rawValue }
+
+  // The history shows these.
+
+  package static let severalNodes: Circumstances = .init(rawValue: 1 << 0)
+  /// Operations of several clients ran at the same time.
+  package static let overlap: Circumstances = .init(rawValue: 1 << 1)
+  /// Some operations got no reply, or an indefinite error.
+  package static let openOutcomes: Circumstances = .init(rawValue: 1 << 2)
+  /// Some operations were refused with a definite error.
+  package static let refusals: Circumstances = .init(rawValue: 1 << 3)
+
+  // Only the network shows these; see `RunConditions`.
+
+  /// Some messages of nodes did not arrive.
+  package static let lostMessages: Circumstances = .init(rawValue: 1 << 4)
+  /// Nodes sent messages to each other.
+  package static let nodeMessages: Circumstances = .init(rawValue: 1 << 5)
+  /// Nodes sent requests to a key-value service.
+  package static let services: Circumstances = .init(rawValue: 1 << 6)
+  /// Nodes sent requests to `seq-kv`.
+  package static let sequentialStore: Circumstances = .init(rawValue: 1 << 7)
+  /// Nodes sent requests to `lww-kv`.
+  package static let lastWriteWinsStore: Circumstances = .init(rawValue: 1 << 8)
+  /// The bench killed a node.
+  package static let restarts: Circumstances = .init(rawValue: 1 << 9)
+  /// There were several nodes, and none sent a message to another node or to a service.
+  package static let silence: Circumstances = .init(rawValue: 1 << 10)
+
+  /// What is assumed of a run whose history and network are unknown.
+  package static let all: Circumstances = [
+    .severalNodes, .overlap, .openOutcomes, .refusals, .lostMessages, .nodeMessages,
+  ]
+}
+
+extension Operations {
+  /// The circumstances that the history shows.
+  ///
+  /// With several nodes it assumes that they sent messages, and that some were lost.
+  ///
+  /// - Complexity: O(count).
+  func circumstances() -> Circumstances {
+    var found: Circumstances = []
+    var latestEnd: Int64 = .min
+    let firstNode: UInt16? = first?.node
+    for operation in self {
+      if operation.node != firstNode {
+        found.formUnion([.severalNodes, .nodeMessages, .lostMessages])
+      }
+      if operation.invoked < latestEnd { found.insert(.overlap) }
+      latestEnd = Swift.max(latestEnd, operation.completed)
+      switch operation.outcome {
+      case .ok: break
+      case .fail: found.insert(.refusals)
+      case .info: found.insert(.openOutcomes)
+      }
+    }
+    return found
+  }
+}

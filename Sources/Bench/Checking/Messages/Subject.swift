@@ -1,0 +1,61 @@
+// Nodes pass values on in formats of their own, among offsets, counters and ids that are small
+// numbers too. A number counts as the value only where the structure of the message ties it to the
+// key, in one of three ways:
+//
+//     {"key":"log-5","to":[2,9]}     a member named `key` names the key
+//     {"5":[[0,2],[1,9]]}            the key is the name of a member
+//     [["w",5,9]]                    the key begins a tuple
+//
+// One token is never both the key and the value. In doubt a message does not match: an explanation
+// without a message is still true, and one with a wrong message is not.
+
+/// A value that a client wrote, as a message between nodes would carry it.
+package struct Subject: Equatable, Hashable, Sendable {
+  /// The value as it was sent: JSON.
+  package let value: [UInt8]
+  /// The key's characters; `nil` if the request has none.
+  package let key: [UInt8]?
+  /// Whether the value is a record of a log, which has an offset that must not be taken for it.
+  let isRecord: Bool
+
+  package init(value: [UInt8], key: [UInt8]?, isRecord: Bool = true) {
+    self.value = value
+    self.key = key
+    self.isRecord = isRecord
+  }
+
+  /// The value at a place in a request; `nil` if that place holds no written value.
+  init?(at place: LinePlace, in line: [UInt8]) {
+    let keyPath: [JSONStep]?
+    switch place.steps {
+    case [.member("message")], [.member("element")]: keyPath = nil
+    case [.member("msg")], [.member("value")], [.member("to")]: keyPath = [.member("key")]
+    case let steps where steps.count == 3 && steps[0] == .member("txn"):
+      keyPath = [steps[0], steps[1], .element(1)]
+    default: return nil
+    }
+    guard let marked: Range<Int> = place.find(in: line) else { return nil }
+    let key: Range<Int>? = keyPath.flatMap { JSONStep.find([.member("body")] + $0, in: line) }
+    self.init(
+      value: Array(line[marked]), key: key.map { Array(Self.unquoted(line[$0])) },
+      isRecord: place.steps == [.member("msg")])
+  }
+
+  /// The last position at which a message carries the value.
+  package func find(in line: [UInt8]) -> Range<Int>? { occurrences(in: line).last }
+
+  /// All positions at which a message carries the value.
+  ///
+  /// A compare-and-set carries it only if its `to` has it more often than its `from`.
+  package func occurrences(in line: [UInt8]) -> [Range<Int>] {
+    guard let first: UInt8 = value.first, line.contains(first),
+      let body: Range<Int> = JSONStep.find([.member("body")], in: line)
+    else { return [] }
+    return SubjectSearch(subject: self, line: line).occurrences(inBody: body)
+  }
+
+  /// The characters of a string, or any other value as it is.
+  static func unquoted(_ token: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    token.first == UInt8(ascii: "\"") ? token.dropFirst().dropLast() : token
+  }
+}

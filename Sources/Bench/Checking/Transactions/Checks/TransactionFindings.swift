@@ -1,0 +1,70 @@
+// One wrong read usually breaks several rules. A read of a refused write also contradicts its own
+// transaction, and puts that transaction on a cycle. So the checks run from the most specific rule
+// to the most general one, and
+//
+// - a finding follows from an earlier one about the same key of the same transaction;
+// - a cycle follows from an earlier finding about one of its transactions.
+//
+// Nothing follows from an anomaly that the model allows, since the report does not show it.
+
+/// The findings of a transaction workload, each attributed to the first anomaly that accounts for it.
+struct TransactionFindings {
+  var all: Findings<TransactionAnomaly> = Findings()
+
+  private let history: TransactionHistory
+  /// The first reported anomaly of each transaction; empty until there is one.
+  private var origins: [TransactionAnomaly?] = []
+  /// The transaction that is being checked, and the first reported anomaly of each of its keys.
+  private var current: Int = -1
+  private var keyOrigins: [UInt32: TransactionAnomaly] = [:]
+  /// Whether the report shows a kind, for the kinds that occurred.
+  private var reportedKinds: [(kind: TransactionAnomaly, isReported: Bool)] = []
+
+  init(_ history: TransactionHistory) { self.history = history }
+
+  /// Adds a finding about the reads of one key in one transaction.
+  ///
+  /// - Parameter origin: the anomaly that it follows from, if the caller knows of one.
+  mutating func add(
+    _ kind: TransactionAnomaly, of key: UInt32, in number: Int,
+    following origin: TransactionAnomaly? = nil, _ finding: @autoclosure () -> Finding
+  ) {
+    if current != number {
+      current = number
+      if !keyOrigins.isEmpty { keyOrigins.removeAll(keepingCapacity: true) }
+    }
+    let isAltered: Bool = history.operations[number].detail.isAltered
+    let origin: TransactionAnomaly? = isAltered ? .altered : origin ?? keyOrigins[key]
+    all.add(kind, following: origin, finding())
+    guard let root: TransactionAnomaly = origin ?? (isReported(kind) ? kind : nil) else { return }
+    keyOrigins[key] = root
+    blame(number, for: root)
+  }
+
+  /// Counts a cycle through some transactions.
+  ///
+  /// - Returns: whether it is to be explained.
+  mutating func countCycle(_ kind: TransactionAnomaly, through numbers: [Int]) -> Bool {
+    let origin: TransactionAnomaly? = numbers.lazy.compactMap { [origins] in
+      origins.isEmpty ? nil : origins[$0]
+    }.first
+    if origin == nil, isReported(kind) {
+      for number in numbers { blame(number, for: kind) }
+    }
+    return all.count(kind, following: origin)
+  }
+
+  /// Records that a transaction has a reported anomaly.
+  mutating func blame(_ number: Int, for kind: TransactionAnomaly) {
+    if origins.isEmpty { origins = Array(repeating: nil, count: history.count) }
+    if origins[number] == nil { origins[number] = kind }
+  }
+
+  /// Whether the report shows a kind under the model of this run.
+  mutating func isReported(_ kind: TransactionAnomaly) -> Bool {
+    if let known = reportedKinds.first(where: { $0.kind == kind }) { return known.isReported }
+    let isReported: Bool = kind.consequence(under: history.model, history.style) != .none
+    reportedKinds.append((kind, isReported))
+    return isReported
+  }
+}
