@@ -50,6 +50,14 @@ import Testing
       comparison.verdict == .invalid && comparison.reasons.last?.contains("truncated") == true)
   }
 
+  @Test func aGapAddsNothingToWhatMaelstromFound() throws {
+    var writer = try correctRun()
+    writer.history.removeFirst(2)
+    let results = "{:workload {:valid? false, :bad-error-types (:duplicate)}, :valid? false}"
+    let comparison = try compare(writer, results)
+    #expect(comparison.verdict == .unknown && comparison.anomalies.isEmpty)
+  }
+
   @Test(arguments: ["{:valid? false}", "{:workload {:valid? tr", "", "<html>"])
   func resultsThatAreInvalidOrUnreadableRuleOutValid(results: String) throws {
     #expect(try compare(correctRun(), results).verdict == .unknown)

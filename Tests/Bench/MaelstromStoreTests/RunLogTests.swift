@@ -146,7 +146,7 @@ import Testing
       run.troubles.flatMap(\.explanations).map(\.summary) == [
         #"n0 answered the echo "Hi" of process 0 at 0.000000 s with {:type "echo_ok", :in_reply_to 1}, "#
           + "which is malformed: echo is missing.",
-        #"n1 did not answer the echo "Hi" of process 1 at 0.000000 s in time."#,
+        #"n1 let the echo "Hi" of process 1 at 0.000000 s time out."#,
         #"14 abort "no": once, in answer to echo."#,
       ])
     #expect(!StoredMessages(run).areNone && !StoredMessages(run).haveAllArrived)

@@ -136,6 +136,7 @@ import Testing
     let told = try #require(run.troubles.first)
     #expect(
       told.explanations[0].summary.hasPrefix(#"Maelstrom says: Cannot run program "./node.py""#))
+    #expect(told.cause.contains("chmod"))
   }
 
   @Test(arguments: [

@@ -74,7 +74,9 @@ struct MaelstromVerdict {
     let told =
       messages.first { $0.contains("Cannot run program") } ?? messages.last
       ?? Self.text(error, text)
-    let line = told.replacing("\\n", with: "\n").split(separator: "\n").first ?? ""
+    // Up to Maelstrom 0.2.3, the error is a string with the stack trace.
+    let text: Substring = told.dropFirst(messages.isEmpty && told.hasPrefix("\"") ? 1 : 0)
+    let line: Substring = text.replacing("\\n", with: "\n").split(separator: "\n").first ?? ""
     return PrintableText.of(line.replacing("\\\"", with: "\"").utf8, byteCountMax: 300)
   }
 

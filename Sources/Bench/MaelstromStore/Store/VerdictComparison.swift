@@ -55,11 +55,20 @@ package struct VerdictComparison: Sendable {
   private mutating func discountDamage(_ run: StoredRun) {
     let theirs: Verdict? = run.verdict.map { Verdict($0.workload ?? $0.overall) }
     let isDoubtful: Bool = run.damage.hasGaps ? theirs != .invalid : theirs == .valid
-    if isDoubtful { anomalies = [] }
-    if isDoubtful || verdict != .invalid {
-      verdict = .unknown
-      reasons = []
+    if isDoubtful {
+      anomalies = []
+    } else if run.damage.hasGaps {
+      // Only what Maelstrom confirms is kept. Some of its checkers do not name their anomalies.
+      let names: [String] = run.verdict?.anomalies ?? []
+      anomalies.removeAll {
+        $0.consequence != .invalid || !names.isEmpty && !names.contains($0.kind.rawValue)
+      }
     }
+    let violations: [Anomaly] = anomalies.filter { $0.consequence == .invalid }
+    let list: String = violations.map { "\($0.kind.rawValue) (\($0.count))" }.joined(
+      separator: ", ")
+    verdict = violations.isEmpty ? .unknown : .invalid
+    reasons = violations.isEmpty ? [] : ["Rules were broken: \(list)."]
     reasons += run.damage.sentences
   }
 

@@ -140,7 +140,9 @@ extension RunTroubles {
       let cause: String =
         "The reply was late, or had a wrong dest or in_reply_to; or the request has no handler, or "
         + "its handler failed or is blocked. The network journal is incomplete and does not show which."
-      return (Explanation(summary: "\(start) in time.", lines: lines), cause)
+      let summary: String =
+        "\(journal.names.text(of: failure.node)) let \(requestName(failure)) time out."
+      return (Explanation(summary: summary, lines: lines), cause)
     }
     return (Explanation(summary: "\(start).", lines: lines), nil)
   }

@@ -20,7 +20,16 @@ extension RunTroubles {
     let isUnanswered: Bool = crash.contains("to respond to an init message")
     return anomaly(
       isUnanswered ? .notStarted : .testCrashed,
-      [(explanation, isUnanswered ? Self.causeOfNoOutput : nil)])
+      [(explanation, isUnanswered ? Self.causeOfNoOutput : Self.cause(ofCrash: crash))])
+  }
+
+  /// Returns the cause if Java could not start the node's program; `error` is the errno of exec(2).
+  private static func cause(ofCrash crash: String) -> String? {
+    guard crash.contains("Cannot run program") else { return nil }
+    if crash.contains("error=2,") {
+      return "The program of --bin does not exist, or the interpreter on its #! line does not."
+    }
+    return crash.contains("error=13,") ? "--bin is not an executable file; see chmod +x." : nil
   }
 
   /// Describes what came instead of an `init_ok` or a `topology_ok`; `nil` if it came.

@@ -137,6 +137,8 @@ struct RunTroubles {
     let stall: String =
       "The node is blocked, for example by a deadlock or by waiting for a message that never comes; or "
       + "it has no handler for these requests; or it does not flush stdout."
+      + (endedNodes.isEmpty
+        ? "" : " Or it exited too: Maelstrom reports only one node that exited.")
     return (
       Explanation(summary: sentences.joined(separator: " "), lines: lines.sorted(on: \.time)),
       diagnosis?.cause ?? (log == nil ? nil : stall)

@@ -32,8 +32,8 @@ enum StoreAnomaly: String, AnomalyKind {
     switch self {
     case .nodeEnded: "A node runs until Maelstrom ends it."
     case .nodeNotHeard:
-      "Each line on a node's stdout is a message to a node, client or service that exists. After any other line "
-        + "Maelstrom reads nothing more of that node, and all that it is asked later fails."
+      "A node keeps answering, and each line on its stdout is a message to a node, client or service "
+        + "that exists. After any other line, Maelstrom stops reading the node, and later requests fail."
     case .notStarted:
       "Before anything else a node answers init with init_ok, and in broadcast topology with topology_ok."
     case .testCrashed: "Maelstrom must be able to start the nodes and to write its store."

@@ -4,6 +4,9 @@ import Platform
 
 /// What a comparison needs of a run's result, as `--json` has written it.
 struct ComparedRun {
+  /// The whole document is held in memory.
+  private static let byteCountMax: Int = 256_000_000
+
   let verdict: String
   /// The options, and a few figures of the whole run.
   let run: [String: JSONValue]
@@ -24,7 +27,8 @@ struct ComparedRun {
   init(path: String) throws(BenchFailure) {
     let text: [UInt8]
     do throws(TextFileError) {
-      text = try TextFile.contents(of: path, reportProgress: ErrorStream.tell)
+      text = try TextFile.contents(
+        of: path, byteCountMax: Self.byteCountMax, reportProgress: ErrorStream.tell)
     } catch {
       throw BenchFailure(error.description)
     }

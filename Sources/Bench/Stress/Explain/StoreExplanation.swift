@@ -81,7 +81,9 @@ struct StoreExplanation {
   var sentences: [String] {
     var sentences = comparison.reasons
     if !comparison.areEqual { sentences.append(comparison.maelstrom) }
-    if !comparison.anomalies.isEmpty, let beyond: String = judgement.beyondSentence {
+    if comparison.anomalies.count == judgement.anomalies.count,
+      let beyond: String = judgement.beyondSentence
+    {
       sentences.append(beyond)
     }
     if let remark: String = comparison.modelRemark { sentences.append(remark) }

@@ -27,6 +27,8 @@ extension Options {
   ]
   /// The whole run is held in memory.
   private static let replayByteCountMax: Int = 256_000_000
+  /// The aliases of this many requests take about a second to assign.
+  private static let largeOperationCount: Int = 200_000
 
   /// Returns these options with the run of their replay file, if they name one.
   ///
@@ -45,7 +47,11 @@ extension Options {
       while let line: ArraySlice<UInt8> = try file.nextNonblankLine() {
         try reader.read(line.bytes)
       }
-      return options.playing(try reader.finish())
+      let run: WrittenRun = try reader.finish()
+      if !isQuiet, run.operations.count >= Self.largeOperationCount {
+        ErrorStream.tell("preparing \(Quantity.counted(run.operations.count, "request"))")
+      }
+      return options.playing(run)
     } catch let refusal as Refusal {
       throw BenchFailure(
         "\(PrintableText.of(replayPath)), line \(file.lineNumber): \(refusal.reason)")
