@@ -1,15 +1,42 @@
-/// What is wrong with a text, and where: the one error of this module.
-public struct JSONError: Error, Equatable, Sendable, BitwiseCopyable {
-  /// What was expected, or what rule was broken.
-  public var kind: Kind
+/// What is wrong with a text, and where.
+public struct JSONError: Error, Sendable, BitwiseCopyable {
+  @usableFromInline var cause: Cause
   /// Byte offset of the first byte that cannot be right; the length of the text when it ends early.
   public var offset: Int
 
   /// An error of `kind` at the byte `offset` of the text.
   @inlinable
   public init(_ kind: Kind, at offset: Int) {
-    self.kind = kind
+    cause = .rule(kind)
     self.offset = offset
+  }
+
+  /// What was expected, or what rule was broken.
+  public var kind: Kind {
+    get {
+      switch cause {
+      case .rule(let kind), .otherValue(let kind, _), .otherEncoding(let kind, _): kind
+      case .excessLength: .trailingBytes
+      }
+    }
+    set { cause = .rule(newValue) }
+  }
+
+  /// The kind of the value at `offset`, if another kind was asked for.
+  public var foundKind: JSONKind? {
+    if case .otherValue(_, let found) = cause { found } else { nil }
+  }
+
+  /// The broken rule, and what the scanner found instead if it can tell.
+  ///
+  /// `Kind` gets no cases for these, since programs switch over it. One enum keeps the error within two registers.
+  @usableFromInline
+  enum Cause: Sendable, BitwiseCopyable {
+    case rule(Kind)
+    case otherValue(Kind, JSONKind)
+    case otherEncoding(Kind, TextEncoding)
+    /// The text is too long for an index; the offset is the limit.
+    case excessLength
   }
 
   /// The rule that the text breaks.
@@ -63,9 +90,37 @@ public struct JSONError: Error, Equatable, Sendable, BitwiseCopyable {
   }
 }
 
+extension JSONError: Equatable {
+  /// Returns whether two errors have the same kind and offset.
+  public static func == (first: JSONError, second: JSONError) -> Bool {
+    first.kind == second.kind && first.offset == second.offset
+  }
+}
+
 extension JSONError: CustomStringConvertible {
-  /// One line for a person: what was wrong, and the byte offset.
-  public var description: String { "\(kind.explanation) at byte \(offset)" }
+  /// One line with the cause and the byte offset.
+  public var description: String {
+    switch cause {
+    case .rule: "\(kind.explanation) at byte \(offset)"
+    case .otherValue(_, let value): "\(kind.explanation), found \(value.phrase) at byte \(offset)"
+    case .otherEncoding(_, let encoding): "\(encoding.explanation) at byte \(offset)"
+    case .excessLength: "the text is longer than the limit of \(offset) bytes"
+    }
+  }
+}
+
+extension JSONKind {
+  /// The kind as a message names it.
+  package var phrase: String {
+    switch self {
+    case .object: "an object"
+    case .array: "an array"
+    case .string: "a string"
+    case .number: "a number"
+    case .boolean: "a boolean"
+    case .null: "null"
+    }
+  }
 }
 
 extension JSONError.Kind {

@@ -7,7 +7,7 @@
 /// A value of a text that has been checked, and its name if it is a member.
 @usableFromInline
 struct FoundValue {
-  /// Byte offset of the name's first letter; of an unusual name, the offset from which it is looked for.
+  /// Byte offset of the name's first letter; of an unusual name, that of its opening quote.
   @usableFromInline var name: Int
   /// Byte offset of the value.
   @usableFromInline var start: Int
@@ -30,7 +30,7 @@ struct FoundValue {
 @safe
 @usableFromInline
 struct FoundValues {
-  private var memory: FoundValueMemory
+  private(set) var memory: FoundValueMemory
   @usableFromInline var base: UnsafeMutablePointer<FoundValue>
   private var capacity: Int
   @usableFromInline var valueCount = 0
@@ -91,7 +91,17 @@ struct FoundValues {
 
 extension FoundValues: ContainerStack {
   @inline(__always)
-  mutating func addMember(name: Int, byteCount: Int?, at start: Int) {
+  mutating func addMember(name: JSONSlice, at start: Int) {
+    addMember(name: name.start, byteCount: name.count, at: start)
+  }
+
+  @inline(__always)
+  mutating func addMember(rareName name: JSONString, at start: Int) {
+    addMember(name: name.slice.start &- 1, byteCount: nil, at: start)
+  }
+
+  @inline(__always)
+  private mutating func addMember(name: Int, byteCount: Int?, at start: Int) {
     append(
       FoundValue(
         name: name, start: start,
@@ -197,7 +207,7 @@ extension RawSpan {
       return JSONString(slice: JSONSlice(start: member.name, end: end), hasEscapes: false)
     }
     let bounds = WordBounds(byteCount: byteCount)
-    let start = firstToken(from: member.name, within: bounds).place &+ 1
+    let start = member.name &+ 1
     let end = endOfCheckedString(from: start, within: bounds) &- 1
     return JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: true)
   }

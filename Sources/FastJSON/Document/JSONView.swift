@@ -7,9 +7,13 @@
 ///
 /// Each look-up begins at the first member; of equal names the first counts. `values()` goes once through all
 /// members or elements, which is quicker if you need most of them.
+///
+/// An error names the path of its value. That takes a binary search on each level, after one pass over each
+/// container on the path at its first error, so `try?` in a loop does not make the loop quadratic.
 public struct JSONView: ~Escapable {
   @usableFromInline let bytes: RawSpan
   @usableFromInline let found: Span<FoundValue>
+  @usableFromInline let memory: BorrowedMemory
   /// Byte offset of the first byte.
   @usableFromInline let start: Int
   /// Where this value is in `found`, if it is there.
@@ -17,9 +21,13 @@ public struct JSONView: ~Escapable {
 
   @inlinable
   @_lifetime(copy bytes, copy found)
-  init(_ bytes: RawSpan, _ found: Span<FoundValue>, from start: Int, at index: Int) {
+  init(
+    _ bytes: RawSpan, _ found: Span<FoundValue>, _ memory: BorrowedMemory, from start: Int,
+    at index: Int
+  ) {
     self.bytes = bytes
     self.found = found
+    self.memory = memory
     self.start = start
     self.index = index
   }
@@ -29,6 +37,7 @@ public struct JSONView: ~Escapable {
   /// The member with this name.
   ///
   /// - Throws: an error that names the path, if this is not an object or has no such member.
+  /// - Complexity: O(n) in the members before it.
   @inlinable
   public subscript(name: StaticString) -> JSONView {
     @inline(__always)
@@ -39,9 +48,11 @@ public struct JSONView: ~Escapable {
     }
   }
 
-  /// The same for a name that is not a literal.
+  /// The member with this name, for a name that is not a literal.
   ///
   /// It takes any kind of string, since one that takes a `String` alone would be chosen for literals too.
+  ///
+  /// - Complexity: O(n) in the members before it.
   @_disfavoredOverload
   @inlinable
   public subscript<Name: StringProtocol>(name: Name) -> JSONView {
@@ -65,14 +76,21 @@ public struct JSONView: ~Escapable {
   /// The element at this index, the first being at 0.
   ///
   /// - Throws: an error that names the path, if this is not an array or is too short.
+  /// - Complexity: O(1), after one pass over the array at the first access.
   public subscript(index: Int) -> JSONView {
     @_lifetime(copy self)
     get throws(JSONViewError) {
-      var elements = try values(.array)
-      var count = 0
-      while let element = elements.next() {
-        if count == index { return element }
-        count += 1
+      guard bytes.byteOrZero(at: start) == ASCII.openBracket else { throw mismatch(.expectedArray) }
+      if index > 0, isLong {
+        let children: [Child] = children
+        if index < children.count { return self[child: children[index]] }
+      } else if index >= 0 {
+        var elements: JSONViewValues = JSONViewValues(of: self)
+        var count: Int = 0
+        while let element = elements.next() {
+          if count == index { return element }
+          count += 1
+        }
       }
       throw JSONViewError("\(path)[\(index)]", .missing, at: start)
     }
@@ -83,6 +101,7 @@ public struct JSONView: ~Escapable {
   /// A member that is null is there, and its `kind` is `null`.
   ///
   /// - Throws: an error that names the path, if this is not an object.
+  /// - Complexity: O(n) in the members before it.
   @inlinable
   @inline(__always)
   @_lifetime(copy self)
@@ -91,7 +110,9 @@ public struct JSONView: ~Escapable {
     return self[at: index]
   }
 
-  /// The same for a name that is not a literal.
+  /// The member with this name, or nil if there is none, for a name that is not a literal.
+  ///
+  /// - Complexity: O(n) in the members before it.
   @_disfavoredOverload
   @_lifetime(copy self)
   public func member(_ name: String) throws(JSONViewError) -> JSONView? {
@@ -103,7 +124,7 @@ public struct JSONView: ~Escapable {
   @inlinable
   subscript(at index: Int) -> JSONView {
     @_lifetime(copy self)
-    get { JSONView(bytes, found, from: found[index].start, at: index) }
+    get { JSONView(bytes, found, memory, from: found[index].start, at: index) }
   }
 
   /// Where the member with this name is in the list.
@@ -124,7 +145,7 @@ public struct JSONView: ~Escapable {
   @inline(__always)
   func isListedObject() throws(JSONViewError) -> Bool {
     guard bytes.byteOrZero(at: start) == ASCII.openBrace else {
-      throw failure(JSONError(.expectedObject, at: start))
+      throw mismatch(.expectedObject)
     }
     return isListed
   }
@@ -136,31 +157,41 @@ public struct JSONView: ~Escapable {
   /// The members of this object or the elements of this array, one after the other.
   ///
   /// - Throws: an error that names the path, if this is neither.
+  /// - Complexity: O(1). A step of the iteration is O(1) too, but reads over a string or a number in an array.
   @_lifetime(copy self)
   public func values() throws(JSONViewError) -> JSONViewValues {
-    try values(kind == .array ? .array : .object)
-  }
-
-  @_lifetime(copy self)
-  private func values(_ kind: JSONKind) throws(JSONViewError) -> JSONViewValues {
-    let isObject = kind == .object
-    guard bytes.byteOrZero(at: start) == (isObject ? ASCII.openBrace : ASCII.openBracket) else {
-      throw failure(JSONError(isObject ? .expectedObject : .expectedArray, at: start))
+    let first: UInt8 = bytes.byteOrZero(at: start)
+    guard first == ASCII.openBrace || first == ASCII.openBracket else {
+      var error: JSONViewError = mismatch(.expectedObject)
+      error.acceptsArray = true
+      throw error
     }
-    return JSONViewValues(bytes, found, in: start, at: index, isObject: isObject)
+    return JSONViewValues(of: self)
   }
 
   // MARK: Reading
 
   /// The kind of this value.
+  ///
+  /// - Complexity: O(1).
   public var kind: JSONKind {
     var scanner = JSONScanner(bytes, from: start)
     return checked { () throws(JSONError) in try scanner.peek() }
   }
 
   /// This string, without escapes.
+  ///
+  /// - Complexity: O(n) in its bytes.
   public func string() throws(JSONViewError) -> String {
-    try read { scanner throws(JSONError) in scanner.text(of: try scanner.string()) }
+    if bytes.byteOrZero(at: start) == ASCII.quote {
+      let end: Int = bytes.endOfPlainText(
+        from: start &+ 1, within: WordBounds(byteCount: bytes.byteCount))
+      if bytes.byteOrZero(at: end) == ASCII.quote {
+        // SAFETY: plain text is ASCII.
+        return unsafe String(uncheckedUTF8: bytes.extracting(start &+ 1..<end), isASCII: true)
+      }
+    }
+    return try read { scanner throws(JSONError) in scanner.text(of: try scanner.string()) }
   }
 
   /// This number as an integer; see `JSONScanner.integer(as:)`.
@@ -195,6 +226,8 @@ public struct JSONView: ~Escapable {
   }
 
   /// The place of the value in the text; `document.bytes.extracting(value.slice)` gives its bytes.
+  ///
+  /// - Complexity: O(1) for an object or an array; O(n) in the bytes of a string or a number.
   public var slice: JSONSlice {
     if isListed, found[index].end > 0 { return JSONSlice(start: start, end: found[index].end) }
     var scanner = JSONScanner(bytes, from: start)
@@ -215,6 +248,12 @@ public struct JSONView: ~Escapable {
   /// The error that says which value is wrong.
   @usableFromInline
   func failure(_ error: JSONError) -> JSONViewError {
-    JSONViewError(path, .invalid(error.kind), at: error.offset)
+    JSONViewError(path, error)
+  }
+
+  /// The error for a value of another kind than the expected one.
+  @usableFromInline
+  func mismatch(_ expected: JSONError.Kind) -> JSONViewError {
+    JSONViewError(path, .invalid(expected), at: start, found: kind)
   }
 }

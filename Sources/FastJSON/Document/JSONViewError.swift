@@ -1,16 +1,26 @@
-/// Why a value of a `JSONDocument` could not be read, and which one.
-public struct JSONViewError: Error, Equatable, Sendable {
-  /// The way from the outermost value, as `.user.tags[3]`; empty for that value itself.
+/// Why a value of a document could not be read, and which one.
+public struct JSONViewError: Error, Sendable {
+  /// The path from the outermost value, as in `.user.tags[3]`; empty for that value itself.
   public var path: String
-  /// What is wrong with it.
+  /// What is wrong with the value.
   public var reason: Reason
   /// Byte offset of the value; of the object or array that should hold it if it is missing.
   public var offset: Int
+  /// The kind of the value, if another kind was asked for.
+  public private(set) var foundKind: JSONKind?
+  /// Whether an array would have been accepted as well as the object that `reason` names.
+  var acceptsArray: Bool = false
 
-  init(_ path: String, _ reason: Reason, at offset: Int) {
+  package init(_ path: String, _ reason: Reason, at offset: Int, found: JSONKind? = nil) {
     self.path = path
     self.reason = reason
     self.offset = offset
+    foundKind = found
+  }
+
+  /// Creates the error for a value that a scanner has refused.
+  package init(_ path: String, _ error: JSONError) {
+    self.init(path, .invalid(error.kind), at: error.offset, found: error.foundKind)
   }
 
   /// What is wrong with a value.
@@ -21,45 +31,35 @@ public struct JSONViewError: Error, Equatable, Sendable {
     case invalid(JSONError.Kind)
   }
 
-  /// The path component for a member.
-  static func step(to name: String) -> String {
-    let needsNoQuotes = name.utf8.allSatisfy { byte in
-      byte == UInt8(ascii: "_") || byte >= 0x80 || (0x30...0x39).contains(byte)
-        || (0x61...0x7A).contains(byte | 0x20)
+  /// Returns the path component for a member; any name but an identifier is written as a JSON string.
+  package static func step(to name: String) -> String {
+    let isIdentifier: Bool = name.unicodeScalars.allSatisfy { scalar in
+      scalar == "_" || ("0"..."9").contains(scalar) || (0x61...0x7A).contains(scalar.value | 0x20)
+        || scalar.value >= 0xA0
     }
-    return needsNoQuotes && !name.isEmpty ? ".\(name)" : "[\"\(name)\"]"
+    if isIdentifier, !name.isEmpty { return ".\(name)" }
+    var emitter: JSONEmitter = JSONEmitter(capacity: 64)
+    emitter.string(name)
+    return "[\(emitter.text)]"
+  }
+}
+
+extension JSONViewError: Equatable {
+  /// Returns whether two errors have the same path, reason and offset.
+  public static func == (first: JSONViewError, second: JSONViewError) -> Bool {
+    first.path == second.path && first.reason == second.reason && first.offset == second.offset
   }
 }
 
 extension JSONViewError: CustomStringConvertible {
-  /// One line for a person: the path, what is wrong, and the byte offset.
+  /// One line with the path, the cause and the byte offset.
   public var description: String {
-    let value = path.isEmpty ? "the text" : path
-    switch reason {
-    case .missing: return "\(value) is missing in the value at byte \(offset)"
-    case .invalid(let kind): return "\(value): \(kind.explanation) at byte \(offset)"
+    let value: String = path.isEmpty ? "the text" : path
+    guard case .invalid(let kind) = reason else {
+      return "\(value) is missing in the value at byte \(offset)"
     }
-  }
-}
-
-extension JSONView {
-  /// The path from the root, found by descending from there.
-  var path: String {
-    var path = ""
-    let root = bytes.firstToken(from: 0, within: WordBounds(byteCount: bytes.byteCount))
-    var view = JSONView(bytes, found, from: root.place, at: 0)
-    while view.start < start {
-      guard var values = try? view.values() else { break }
-      var index = 0
-      while let value = values.next() {
-        if start < value.slice.end {
-          path += view.kind == .object ? JSONViewError.step(to: values.name) : "[\(index)]"
-          view = value
-          break
-        }
-        index += 1
-      }
-    }
-    return path
+    let expected: String = acceptsArray ? "expected an array or an object" : kind.explanation
+    let found: String = foundKind.map { ", found \($0.phrase)" } ?? ""
+    return "\(value): \(expected)\(found) at byte \(offset)"
   }
 }

@@ -2,6 +2,7 @@
 public struct JSONViewValues: ~Copyable, ~Escapable {
   private let bytes: RawSpan
   private let found: Span<FoundValue>
+  private let memory: BorrowedMemory
   /// Where the next value that is listed is in `found`; after a call of `next()`, the one that it gave if that is listed.
   private var index: Int
   /// Where the members end in `found`; nil for an array.
@@ -10,15 +11,18 @@ public struct JSONViewValues: ~Copyable, ~Escapable {
   private var start: Int
   private var isFirst = true
 
-  /// The values in the object or array at `start`, which is at `index` in the list if it is not empty.
-  @_lifetime(copy bytes, copy found)
-  init(_ bytes: RawSpan, _ found: Span<FoundValue>, in start: Int, at index: Int, isObject: Bool) {
-    self.bytes = bytes
-    self.found = found
-    self.start = start
-    let isListed = index < found.count && found[index].start == start
-    self.index = isListed ? index + 1 : index
-    endIndex = isObject ? isListed ? Int(found[index].next) : index : nil
+  /// The values of a view that is an object or an array.
+  @_lifetime(copy container)
+  init(of container: JSONView) {
+    bytes = container.bytes
+    found = container.found
+    memory = container.memory
+    start = container.start
+    let isListed: Bool = container.isListed
+    index = isListed ? container.index + 1 : container.index
+    let isObject: Bool = container.bytes.byteOrZero(at: container.start) == ASCII.openBrace
+    endIndex =
+      isObject ? isListed ? Int(container.found[container.index].next) : container.index : nil
   }
 
   /// The next value, or nil after the last one.
@@ -70,6 +74,6 @@ public struct JSONViewValues: ~Copyable, ~Escapable {
   /// The value that was moved to.
   var value: JSONView {
     @_lifetime(copy self)
-    get { JSONView(bytes, found, from: start, at: index) }
+    get { JSONView(bytes, found, memory, from: start, at: index) }
   }
 }

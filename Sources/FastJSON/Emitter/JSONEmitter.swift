@@ -93,13 +93,32 @@ public struct JSONEmitter: ~Copyable {
     needsComma = true
   }
 
-  /// Emits the name of a member that is known to hold nothing that needs an escape.
+  /// Emits the name of a member, given as a literal.
+  ///
+  /// The optimizer checks the literal at compile time, so one that needs no escape is copied in a few stores.
   @inlinable
   @inline(__always)
   public mutating func name(_ text: StaticString) {
+    guard _fastPath(text.needsNoEscape) else { return name(escaping: text) }
     separated(atMost: text.utf8CodeUnitCount &+ 3) { run in
       run.literal(ASCII.quote)
       run.literal(text)
+      run.literal("\":")
+    }
+    needsComma = false
+  }
+
+  @usableFromInline
+  @inline(never)
+  mutating func name(escaping text: StaticString) { name(text.description) }
+
+  /// Emits a name that the caller has checked to be UTF-8 that needs no escape.
+  @inlinable
+  @inline(__always)
+  package mutating func name(unchecked text: RawSpan) {
+    separated(atMost: text.byteCount &+ 3) { run in
+      run.literal(ASCII.quote)
+      run.copy(text)
       run.literal("\":")
     }
     needsComma = false
@@ -173,5 +192,29 @@ public struct JSONEmitter: ~Copyable {
       run.word(UInt64(ASCII.comma), count: commaCount)
       fill(&run)
     }
+  }
+}
+
+extension StaticString {
+  /// Whether the literal can stand between quotes as it is.
+  ///
+  /// The loops are short enough for the optimizer to unroll them and to fold the result into a constant.
+  @inlinable
+  @inline(__always)
+  var needsNoEscape: Bool {
+    guard hasPointerRepresentation else { return false }
+    let bytes: RawSpan = utf8Span
+    var last: UInt64 = Word.repeating(ASCII.space)
+    var position: Int = 0
+    while position &+ 8 <= bytes.byteCount {
+      // SAFETY: 0 ≤ position, and the condition of the loop.
+      if Word.escapedInString(unsafe bytes.word(unchecked: position)) != 0 { return false }
+      position &+= 8
+    }
+    while position < bytes.byteCount {
+      last = last &<< 8 | UInt64(bytes.byteOrZero(at: position))
+      position &+= 1
+    }
+    return Word.escapedInString(last) == 0
   }
 }

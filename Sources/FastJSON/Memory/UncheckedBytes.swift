@@ -170,8 +170,9 @@ extension RawSpan {
   /// All the bytes of a span that has fewer than eight, the first in the lowest byte; then zeros.
   ///
   /// Loads overlap if there are fewer bytes than they have together, and find the same there.
+  @inlinable
   @inline(__always)
-  var shortWord: UInt64 {
+  package var shortWord: UInt64 {
     precondition(byteCount < 8, "the bytes are no part of a word")
     if byteCount >= 4 {
       let shift = UInt64(truncatingIfNeeded: (byteCount &- 4) &* 8)

@@ -33,7 +33,7 @@ package enum Word {
   /// bit 7 only then; subtracting 0x20 sets it only below 0x20. A byte from 0x80 up is marked by
   /// its own bit 7. A subtraction borrows from the next byte only if it has set its mark.
   @inlinable
-  static func specialInString(_ word: UInt64) -> UInt64 {
+  package static func specialInString(_ word: UInt64) -> UInt64 {
     let quotes = (word ^ repeating(ASCII.quote)) &- repeating(1)
     let backslashes = (word ^ repeating(ASCII.backslash)) &- repeating(1)
     let controls = word &- repeating(ASCII.space)
@@ -52,7 +52,7 @@ package enum Word {
   ///
   /// The lowest mark is exact.
   @inlinable
-  static func marks(of byte: UInt8, in word: UInt64) -> UInt64 {
+  package static func marks(of byte: UInt8, in word: UInt64) -> UInt64 {
     let different = word ^ repeating(byte)
     return (different &- repeating(1)) & ~different & repeating(0x80)
   }

@@ -74,14 +74,23 @@ extension JSONScanner {
     var values = FoundValues(byteCount: bytes.byteCount)
     let byte = skipWhitespace()
     if byte == ASCII.openBrace || byte == ASCII.openBracket {
-      try takeUpValue()
-      let isDone = try skipContainer(&values)
-      precondition(isDone, "a list takes any depth")
-      due = dueAfterValue
+      try skipValue(reportingTo: &values)
     } else {
       try skipValue()
     }
     return values
+  }
+
+  /// Steps over a value as `skipValue()` does, and reports its parts to an index.
+  @inline(__always)
+  mutating func skipValue(
+    reportingTo index: inout some ContainerStack & ~Copyable
+  ) throws(JSONError) {
+    _ = skipWhitespace()
+    try takeUpValue()
+    let isDone: Bool = try skipContainer(&index)
+    precondition(isDone, "an index takes any depth")
+    due = dueAfterValue
   }
 
   /// Steps over `true`, `false` or `null`.
@@ -124,9 +133,11 @@ extension JSONScanner {
   /// - Returns: whether the stack was deep enough; if not, the scanner stands somewhere within.
   @inline(__always)
   private mutating func skipContainer(
-    _ open: inout some ContainerStack
+    _ open: inout some ContainerStack & ~Copyable
   ) throws(JSONError) -> Bool {
     // Variables of our own stay in registers; `cursor` is for the methods that are called.
+    let bytes: RawSpan = bytes
+    let bounds: WordBounds = bounds
     var (place, byte) = (cursor, bytes.byteOrZero(at: cursor))
     var indentation = indentation
     while true {
@@ -134,20 +145,24 @@ extension JSONScanner {
         let member = bytes.usualMember(at: (place, byte), within: bounds)
         if _fastPath(member != nil), let member {
           (place, byte) = member.value
-          open.addMember(name: member.name.start, byteCount: member.name.count, at: place)
+          open.addMember(name: member.name, at: place)
         } else {
-          let name = place
-          (place, byte) = try skipRareName(at: name)
-          open.addMember(name: name, byteCount: nil, at: place)
+          let rare: (name: JSONString, value: Token) = try skipRareName(at: place)
+          (place, byte) = rare.value
+          open.addMember(rareName: rare.name, at: place)
         }
       }
+      let start: Int = place
       if byte == ASCII.quote {
         let end = bytes.endOfPlainText(from: place &+ 1, within: bounds)
         if _fastPath(bytes.byteOrZero(at: end) == ASCII.quote) {
           place = end &+ 1
+          let contents: JSONSlice = JSONSlice(start: start &+ 1, end: end)
+          open.addString(JSONString(slice: contents, hasEscapes: false), isPlainASCII: true)
         } else {
-          _ = try stringRest(from: place &+ 1, special: end)
+          let string: JSONString = try stringRest(from: place &+ 1, special: end)
           place = cursor
+          open.addString(string, isPlainASCII: false)
         }
       } else if Self.beginsNumber(byte) {
         if let end = bytes.endOfUsualNumber(from: place, within: bounds) {
@@ -157,27 +172,31 @@ extension JSONScanner {
           try skipNumber()
           place = cursor
         }
+        open.addLeaf(.number, from: start, to: place)
       } else if byte == ASCII.openBrace || byte == ASCII.openBracket {
         let isObject = byte == ASCII.openBrace
-        guard depth &+ open.count < Self.maximumDepth else {
+        guard depth &+ open.count < open.depthMax else {
           throw failure(.tooDeep, movingTo: place)
         }
-        let start = place
         (place, byte) = indentation.token(.inner, from: place &+ 1, in: bytes, within: bounds)
         if byte != (isObject ? ASCII.closeBrace : ASCII.closeBracket) {
           guard open.push(isObject: isObject, at: start) else { return false }
           continue
         }
         place &+= 1
+        open.addLeaf(isObject ? .object : .array, from: start, to: place)
       } else if let literal = bytes.quad(at: place), literal == ASCII.null || literal == ASCII.true
       {
         place &+= 4
+        open.addLeaf(literal == ASCII.null ? .null : .boolean, from: start, to: place)
       } else if bytes.matches("false", at: place) {
         place &+= 5
+        open.addLeaf(.boolean, from: start, to: place)
       } else {
         cursor = place
         try skipLiteral(byte)
         place = cursor
+        open.addLeaf(byte == ASCII.n ? .null : .boolean, from: start, to: place)
       }
       // The value has ended; containers may end with it.
       while true {
@@ -201,9 +220,11 @@ extension JSONScanner {
 
   /// Steps over any name, its colon and whitespace, to the member's value.
   @inline(never)
-  private mutating func skipRareName(at start: Int) throws(JSONError) -> Token {
+  private mutating func skipRareName(
+    at start: Int
+  ) throws(JSONError) -> (name: JSONString, value: Token) {
     cursor = start
-    return try anyMember().value
+    return try anyMember()
   }
 }
 
@@ -252,78 +273,5 @@ extension RawSpan {
       UInt8(truncatingIfNeeded: word) != ASCII.zero || bitCount < 16
     else { return nil }
     return start &+ bitCount &>> 3
-  }
-}
-
-/// The containers that are open, as a stack of bits, 1 for an object.
-protocol ContainerStack {
-  /// How many there are.
-  var count: Int { get }
-  /// Whether the innermost is an object.
-  var isObject: Bool { get }
-  /// Notes a member of the innermost container, whose value is at `start`.
-  ///
-  /// - Parameters:
-  ///   - name: byte offset of the name's first letter; if the name is not a usual one, an offset before its quote.
-  ///   - byteCount: how many bytes it has; nil for an unusual one.
-  mutating func addMember(name: Int, byteCount: Int?, at start: Int)
-  /// Opens a container in the innermost one; its first byte is at `start`.
-  ///
-  /// - Returns: whether there was room.
-  mutating func push(isObject: Bool, at start: Int) -> Bool
-  /// Closes the innermost container; its last byte is before `end`.
-  mutating func pop(at end: Int)
-}
-
-extension ContainerStack {
-  @inline(__always)
-  mutating func addMember(name: Int, byteCount: Int?, at start: Int) {}
-}
-
-/// Up to 64 open containers, the last one opened in the lowest bit.
-struct OpenContainers: ContainerStack {
-  private(set) var count = 0
-  private var bits: UInt64 = 0
-
-  @inline(__always)
-  var isObject: Bool { bits & 1 == 1 }
-
-  @inline(__always)
-  mutating func push(isObject: Bool, at start: Int) -> Bool {
-    guard count < 64 else { return false }
-    bits = bits &<< 1 | (isObject ? 1 : 0)
-    count &+= 1
-    return true
-  }
-
-  @inline(__always)
-  mutating func pop(at end: Int) {
-    count &-= 1
-    bits &>>= 1
-  }
-}
-
-/// Up to `JSONScanner.maximumDepth` open containers.
-struct ManyOpenContainers: ContainerStack {
-  private(set) var count = 0
-  /// The innermost of them, up to 64, the last one opened in the lowest bit.
-  private var innermost: UInt64 = 0
-  /// Full words of those around them, the outermost first.
-  private var outer: InlineArray<16, UInt64> = .init(repeating: 0)
-
-  var isObject: Bool { innermost & 1 == 1 }
-
-  mutating func push(isObject: Bool, at start: Int) -> Bool {
-    guard count < JSONScanner.maximumDepth else { return false }
-    if count & 63 == 0, count > 0 { outer[count &>> 6 &- 1] = innermost }
-    innermost = innermost &<< 1 | (isObject ? 1 : 0)
-    count &+= 1
-    return true
-  }
-
-  mutating func pop(at end: Int) {
-    count &-= 1
-    innermost &>>= 1
-    if count & 63 == 0, count > 0 { innermost = outer[count &>> 6 &- 1] }
   }
 }

@@ -39,7 +39,7 @@
 /// The grammar is RFC 8259's to the last byte, also in values that are skipped. Where the RFC
 /// leaves a choice, the scanner takes the one that keeps data unharmed:
 ///
-/// - A byte-order mark is refused (§8.1 allows either).
+/// - A byte-order mark is refused (§8.1 allows either). The error names it, as it does UTF-16 and UTF-32.
 /// - `\uD800` … `\uDFFF` outside of a pair are accepted (§8.2): a slice passes them on unchanged,
 ///   and `decode` gives each its own three bytes, so that two different strings stay different.
 /// - Names that occur twice in one object are all reported, in order (§4). The caller decides.
@@ -147,7 +147,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     guard due == .end, surroundingDepth == 0 else { throw misplacedCall() }
     due = .nothing
     if cursor < bytes.byteCount { _ = skipWhitespace() }
-    guard cursor == bytes.byteCount else { throw JSONError(.trailingBytes, at: cursor) }
+    guard cursor == bytes.byteCount else { throw failure(.trailingBytes) }
   }
 
   // MARK: Steps that the methods for all kinds of values share
@@ -266,6 +266,43 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @usableFromInline
   @inline(never)
   mutating func failure(_ kind: JSONError.Kind) -> JSONError {
-    JSONError(cursor < bytes.byteCount ? kind : .unexpectedEnd, at: cursor)
+    var error: JSONError = JSONError(cursor < bytes.byteCount ? kind : .unexpectedEnd, at: cursor)
+    error.cause = bytes.cause(of: error, inTextAt: start)
+    return error
+  }
+}
+
+extension RawSpan {
+  /// Returns the cause of an error of a scanner that began at `start`, with what was found if that explains it.
+  fileprivate func cause(of error: JSONError, inTextAt start: Int) -> JSONError.Cause {
+    // A text in another encoding fails at its first or second byte.
+    if error.offset - start <= 1,
+      let detected = TextEncoding.detect(in: extracting(droppingFirst: start))
+    {
+      return .otherEncoding(error.kind, detected.encoding)
+    }
+    switch error.kind {
+    case .expectedObject, .expectedArray, .expectedString, .expectedNumber, .expectedBoolean,
+      .expectedNull:
+      // After a letter, the error is within a misspelt literal.
+      let isInLiteral: Bool = error.offset > start && byteOrZero(at: error.offset - 1) &- 0x61 < 26
+      guard !isInLiteral, let found = kind(at: error.offset) else { return error.cause }
+      return .otherValue(error.kind, found)
+    default:
+      return error.cause
+    }
+  }
+
+  /// Returns the kind of the value that begins at a position, if one does.
+  private func kind(at position: Int) -> JSONKind? {
+    switch byteOrZero(at: position) {
+    case ASCII.openBrace: .object
+    case ASCII.openBracket: .array
+    case ASCII.quote: .string
+    case ASCII.minus, ASCII.zero...ASCII.nine: .number
+    case _ where matches("true", at: position) || matches("false", at: position): .boolean
+    case _ where matches("null", at: position): .null
+    default: nil
+    }
   }
 }

@@ -78,17 +78,48 @@ import Testing
       message { () throws(JSONViewError) in _ = try document["tags"][3].string() },
       message { () throws(JSONViewError) in _ = try document["user"]["height"].integer() },
       message { () throws(JSONViewError) in _ = try document[0].string() },
+      message { () throws(JSONViewError) in _ = try document["user"]["url"].values() },
+      message { () throws(JSONViewError) in _ = try document["user"]["url"][0] },
+      message { () throws(JSONViewError) in _ = try document["tags"][-1] },
+      message { () throws(JSONViewError) in _ = try document["a\"\u{1B}"] },
     ]
     #expect(
       messages == [
         ".user.nickname is missing in the value at byte 18",
-        ".user.name: expected a number at byte 27",
-        #".user["first name"]: expected a number at byte 53"#,
-        ".tags[2][0]: expected an object at byte 126",
+        ".user.name: expected a number, found a string at byte 27",
+        #".user["first name"]: expected a number, found a string at byte 53"#,
+        ".tags[2][0]: expected an object, found a string at byte 126",
         ".tags[3] is missing in the value at byte 114",
         ".user.height: expected an integer without fraction or exponent at byte 86",
-        "the text: expected an array at byte 0",
+        "the text: expected an array, found an object at byte 0",
+        ".user.url: expected an array or an object, found null at byte 98",
+        ".user.url: expected an array, found null at byte 98",
+        ".tags[-1] is missing in the value at byte 114",
+        #"["a\"\u001b"] is missing in the value at byte 0"#,
       ])
+  }
+
+  /// With a walk for each index and each error, this would take many minutes.
+  @Test func aLongContainerIsWalkedOnceForAllIndicesAndErrors() throws {
+    let count = 5_000
+    let rows = (0..<count).map { $0.isMultiple(of: 2) ? "\($0).5" : #"{"id":\#($0)}"# }
+    let members = (0..<count).map { #""m\#($0)":[]"# }
+    let text = Array(
+      #" {"rows":[\#(rows.joined(separator: ", "))],\#(members.joined(separator: ","))}"#.utf8)
+    let document = try JSONDocument(text.span.bytes)
+    var paths: [String] = []
+    for index in 0..<count {
+      do { _ = try document["rows"][index]["id"].string() } catch { paths.append(error.path) }
+    }
+    #expect(paths == (0..<count).map { ".rows[\($0)]" + ($0.isMultiple(of: 2) ? "" : ".id") })
+    paths = []
+    var values = try document.root.values()
+    while let value = values.next() {
+      do { _ = try value.integer() } catch { paths.append(error.path) }
+    }
+    #expect(paths == [".rows"] + (0..<count).map { ".m\($0)" })
+    let tableSizes = document.memory.object.children?.values.map(\.count).sorted()
+    #expect(tableSizes == [count, count + 1])
   }
 
   // MARK: Against the naive twin

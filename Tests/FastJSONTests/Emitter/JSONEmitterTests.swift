@@ -33,12 +33,11 @@ import Testing
     #expect(text == #"{"a":1,"b":[true,false,null,"x",0.5,1.0,[],{}],"c":{"d":null}}"#)
   }
 
-  /// A literal is a `StaticString` here, and comes out as it is.
-  @Test func namesAreEscapedUnlessTheyAreKnownToNeedNone() {
+  @Test func namesAreEscapedHoweverTheyAreGiven() {
     let notUTF8: [UInt8] = [0x22, 0xFF]
     let text = emittedText { emitter in
       emitter.beginObject()
-      emitter.name("literal\\n")
+      emitter.name("C:\\temp")
       emitter.null()
       emitter.name(String(repeating: "é\n", count: 2))
       emitter.null()
@@ -46,7 +45,19 @@ import Testing
       emitter.null()
       emitter.endObject()
     }
-    #expect(text == #"{"literal\n":null,"é\né\n":null,"\"\#u{FFFD}":null}"#)
+    #expect(text == #"{"C:\\temp":null,"é\né\n":null,"\"\#u{FFFD}":null}"#)
+  }
+
+  /// The check reads whole words and then single bytes, so the special byte moves across both.
+  @Test func aLiteralNameComesOutAsTheSameStringDoes() {
+    let names: [StaticString] = [
+      "", "\"", "size 5\"", "\\2345678", "1234567\n", "12345678\u{0}", "12345678901234\u{1F}",
+      "123456789012345\"", "1234567890123456\\", "é\t", "日本語の名前", "plain / name \u{7F}",
+      StaticString(unicodeScalarLiteral: "\""),
+    ]
+    for name in names {
+      #expect(emittedText { $0.name(name) } == emittedText { $0.name(name.description) })
+    }
   }
 
   @Test func newlineEndsATextAndTheNextBeginsWithoutAComma() {

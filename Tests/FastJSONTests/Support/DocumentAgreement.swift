@@ -50,7 +50,7 @@ enum DocumentAgreement {
       for (index, element) in elements.enumerated() {
         guard let value = values.next() else { return "an element is missing" }
         if let found = try disagreement(about: value, element) { return found }
-        if index <= 20, try view[index].slice != value.slice {
+        if try view[index].slice != value.slice {
           return "another value is at \(index)"
         }
       }

@@ -39,6 +39,24 @@ import Testing
     expect(Int.self, " 1.5", path: [], "the number 1.5 is no Int: \(fraction)", cause: fraction)
   }
 
+  @Test func aMissingContainerAndAByteOrderMarkAreNamed() {
+    expect(
+      [String: [Int]].self, #"{"tags":null}"#, path: ["tags"],
+      "expected an array, found null at byte 8", cause: JSONError(.expectedArray, at: 8))
+    expect(
+      Node.self, "\u{FEFF}{}", path: [],
+      "expected UTF-8 without a byte-order mark, found a byte-order mark at byte 0",
+      cause: JSONError(.expectedValue, at: 0))
+  }
+
+  @Test(arguments: [("[\n  {}]", 3), ("[\n {\"name\":1}]", 10), ("[\n,]", 1)])
+  func anErrorHasALineAndAColumn(text: String, column: Int) {
+    let error = #expect(throws: DecodingError.self) {
+      try FastJSONDecoder().decode([Node].self, from: text.utf8)
+    }
+    #expect(error?.location(in: text.utf8) == JSONLocation(line: 2, column: column))
+  }
+
   @Test func invalidJSONGivesTheScannersErrorEvenInUnusedMembers() {
     let comma = JSONError(.expectedValue, at: 5)
     expect([Int].self, "[1,2,]", path: [], "expected a value at byte 5", cause: comma)

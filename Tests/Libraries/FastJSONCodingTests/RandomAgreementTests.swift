@@ -26,6 +26,35 @@ import Testing
     }
   }
 
+  /// Objects on both sides of each size limit, whose names repeat, have escapes or differ only at the start.
+  @Test(arguments: [1, 2, 8, 9, 16, 17, 64, 65, 200])
+  func membersAreFoundAlikeInAnyOrder(count: Int) {
+    struct Probe: Decodable, Equatable {
+      let values: [Int?]
+      let names: [String]
+
+      init(from decoder: any Decoder) throws {
+        let container = try decoder.container(keyedBy: Name.self)
+        names = container.allKeys.map(\.stringValue).sorted()
+        values = try (names + names.reversed() + ["none", ""]).map {
+          try container.decodeIfPresent(Int.self, forKey: Name($0))
+        }
+      }
+    }
+    var random = SeededGenerator()
+    for _ in 0..<Effort.rounds(5) {
+      let members = (0..<count).map { value in
+        let name = "\(Int.random(in: 0..<count, using: &random))"
+        return
+          #""\#(name)\#(random.pick(["", "_id", "Id", #"\u005fid"#, "_same_ending"]))":\#(value)"#
+      }
+      let object = "{\(members.joined(separator: ","))}"
+      for coders in [Coders(), .snakeCase] {
+        coders.expectAgreement([Probe].self, on: "[\(object),\(object)]")
+      }
+    }
+  }
+
   /// Most changes make a text that is not JSON; some make another value, another kind, another name.
   @Test func changedTextsDecodeAlike() throws {
     var random = RandomValue(generator: SeededGenerator())

@@ -1,220 +1,128 @@
 // Finding a member by its name.
 //
-// A type asks for its members in the order of their declaration, and most texts have that order. So the
-// search begins after the member found last, and usually takes one comparison. Otherwise it goes on to
-// the end of the object and wraps around.
+// A type asks for its members in the order of their declaration, and most texts have that order. So the member after
+// the one found last is tried first, which usually takes one comparison. Otherwise a small object is searched linearly,
+// and a large one in its hash table.
 //
-// If a name occurs twice, the first counts, as in Foundation. That must hold in any order of look-ups, so
-// an object is checked for duplicates when it is first opened (`NameComparison`), unless an earlier
-// object had the same names. An object with duplicates gets a table, and so does a large one that is read
-// out of order.
-//
-// The entry of an object's first name holds this state: `next` is the index of the name to try first, and
-// `info` has the `NameFlags`.
+// The index leaves the `next` of a name unused. That of an object's first name holds the name to try first, and that of
+// a large object's second name holds the offset of its table in `slots`.
 
 import FastJSON
 
-/// Bits in the `info` of an object's first name.
-enum NameFlags {
-  /// The names have been looked at.
-  static let seen: UInt32 = 1 << 4
-  /// They are searched in a table.
-  static let inTable: UInt32 = 1 << 5
-  /// They are data, and not converted.
-  static let keptAsTheyAre: UInt32 = 1 << 6
-  /// In every name, the bits from here up hold the number of the converted name, or 0.
-  static let convertedShift: UInt32 = 7
+/// The place and the hash function of an object's table, which uses linear probing and is at most half full.
+struct MemberTable {
+  let offset: Int
+  /// The base-two logarithm of `slotCount`.
+  private let bitCount: Int
+
+  init(offset: Int, memberCount: Int) {
+    self.offset = offset
+    bitCount = Int.bitWidth &- (2 &* memberCount &- 1).leadingZeroBitCount
+  }
+
+  var slotCount: Int { 1 &<< bitCount }
+
+  /// The slot, counted from `offset`, at which the search for a name begins.
+  @inline(__always)
+  func firstSlot(of name: JSONSlice, in bytes: RawSpan) -> Int {
+    // The length and the last eight bytes tell most names apart. In a table of up to 128 slots, names that are chosen
+    // to collide cost a bounded number of comparisons. A larger one needs the seeded hash of all bytes.
+    let hash: UInt64 =
+      bitCount <= 7
+      ? (bytes.lastWord(of: name) &+ UInt64(truncatingIfNeeded: name.count))
+        &* 0x9E37_79B9_7F4A_7C15
+      : Self.seededHash(of: name, in: bytes)
+    return Int(truncatingIfNeeded: hash &>> UInt64(truncatingIfNeeded: 64 &- bitCount))
+  }
+
+  @inline(never)
+  private static func seededHash(of name: JSONSlice, in bytes: RawSpan) -> UInt64 {
+    NameHash.shared(bytes, start: name.start, count: name.count)
+  }
 }
 
 extension DecodingSession {
-  /// How many members may be searched one by one.
-  private static var searchCountMax: Int { 64 }
-
-  /// Checks and converts the names of an object when its first container is made.
-  ///
-  /// - Parameters:
-  ///   - depth, node: the way to the object, which a conversion by the caller is told.
-  func open(_ object: UInt32, depth: UInt32, node: PathNode) {
-    let first = object + 1
-    guard self[object].count > 0, self[first].info & NameFlags.seen == 0 else { return }
-    entries[Int(first)].info |= NameFlags.seen
-    entries[Int(first)].next = first
-    let converts =
-      !options.keyDecodingStrategy.isDefault && self[first].info & NameFlags.keptAsTheyAre == 0
-    if converts {
-      convertNames(object, path: path.path(depth: depth, node: node))
-    } else if !hasKnownNames(object) {
-      if hasEqualNames(object) {
-        makeTable(object, converted: name)
-      } else {
-        knownObjects[self[object].count & 15] = object
-      }
-    }
-  }
-
-  /// Keeps the names of an object from being converted.
-  func keepNames(of index: UInt32) {
-    guard self[index].kind == .object, self[index].count > 0 else { return }
-    entries[Int(index) + 1].info |= NameFlags.keptAsTheyAre
-  }
+  /// The number of members up to which an object has no table.
+  static var smallCountMax: Int { 8 }
 
   /// The index of the value of a member, or nil if the object has no such member.
   ///
-  /// - Complexity: O(1) if the member is the one after that found last; otherwise O(n) in the
-  ///   members, 64 at most, or what a look-up in a dictionary takes.
-  @inline(__always)
+  /// - Precondition: the object has been opened.
+  /// - Complexity: O(1), expected.
   func member(_ name: String, of object: UInt32) -> UInt32? {
-    let first = object &+ 1
-    let end = entries[Int(object)].next
+    let first: UInt32 = object &+ 1
+    let end: UInt32 = self[object].next
     guard first < end else { return nil }
-    if entries[Int(first)].info & NameFlags.inTable != 0 { return tables[object]?[ExactName(name)] }
-    let guess = entries[Int(first)].next
-    return name.withBytes { bytes in
-      if guess < end, isNamed(guess, bytes) {
-        entries[Int(first)].next = entries[Int(guess &+ 1)].next
-        return guess &+ 1
-      }
-      guard entries[Int(object)].count <= Self.searchCountMax else { return nil }
-      return search(bytes, from: guess, first: first, end: end)
-    } ?? memberOfMany(name, of: object)
-  }
-
-  /// Looks a member of a large object up in a table, after the guess has failed.
-  @inline(never)
-  private func memberOfMany(_ name: String, of object: UInt32) -> UInt32? {
-    guard self[object].count > Self.searchCountMax else { return nil }
-    makeTable(object, converted: self.name)
-    return tables[object]?[ExactName(name)]
-  }
-
-  /// Searches linearly, after the name at `guess` has not matched.
-  @inline(never)
-  private func search(_ name: RawSpan, from guess: UInt32, first: UInt32, end: UInt32) -> UInt32? {
-    var index = guess < end ? entries[Int(guess &+ 1)].next : end
-    while index < end {
-      if isNamed(index, name) { return found(index, first) }
-      index = entries[Int(index &+ 1)].next
+    let expected: UInt32 = self[first].next
+    let found: UInt32? = name.withBytes { bytes in
+      expected < end && !self[expected].isDuplicate && isNamed(expected, bytes)
+        ? expected : find(bytes, in: object)
     }
-    index = first
-    while index < guess {
-      if isNamed(index, name) { return found(index, first) }
-      // The first name's `next` holds the guess, so the step uses the value's.
-      index = entries[Int(index &+ 1)].next
-    }
-    return nil
-  }
-
-  private func found(_ index: UInt32, _ first: UInt32) -> UInt32 {
-    entries[Int(first)].next = entries[Int(index &+ 1)].next
-    return index &+ 1
-  }
-
-  /// Whether the name at `index` equals `bytes`.
-  @inline(__always)
-  private func isNamed(_ index: UInt32, _ bytes: RawSpan) -> Bool {
-    let name = entries[Int(index)]
-    let isVerbatim = name.info < 1 << NameFlags.convertedShift && !name.isFlagged
-    guard isVerbatim else { return isNamedAfterDecoding(name, bytes) }
-    return text.matches(bytes, from: name.start, to: name.end)
-  }
-
-  /// The same for a name that has escapes or is converted.
-  @inline(never)
-  private func isNamedAfterDecoding(_ name: IndexEntry, _ bytes: RawSpan) -> Bool {
-    self.name(name).withBytes { $0.byteCount == bytes.byteCount && $0.matches(bytes, at: 0) }
-  }
-
-  /// The name after decoding and conversion.
-  func name(_ name: IndexEntry) -> String {
-    let number = name.info >> NameFlags.convertedShift
-    return number == 0 ? text.text(of: name.string) : camelNames[Int(number) - 1]
+    guard let found else { return nil }
+    entries[Int(first)].next = self[found &+ 1].next
+    return found &+ 1
   }
 
   /// The names of an object, each once, in the order of the text and as they are asked for.
   func names(of object: UInt32) -> [String] {
-    let entry = self[object]
     var names: [String] = []
-    names.reserveCapacity(entry.count)
-    var index = object + 1
-    if entry.count > 0, self[index].info & NameFlags.inTable != 0, let table = tables[object] {
-      return table.sorted { $0.value < $1.value }.map(\.key.text)
-    }
-    while index < entry.next {
-      names.append(name(self[index]))
+    names.reserveCapacity(self[object].count)
+    var index: UInt32 = object + 1
+    while index < self[object].next {
+      if !self[index].isDuplicate { names.append(name(self[index])) }
       index = self[index + 1].next
     }
     return names
   }
 
-  // MARK: Tables
-
-  /// Whether an earlier object without duplicates has the same names in the same order, as is usual in an
-  /// array.
-  func hasKnownNames(_ object: UInt32) -> Bool {
-    let known = knownObjects[self[object].count & 15]
-    guard known != .max, self[known].count == self[object].count else { return false }
-    var index = object + 1
-    var other = known + 1
-    let end = self[object].next
-    while index < end {
-      let name = self[index]
-      let knownName = self[other]
-      guard !name.isFlagged, text.areEqual(name, knownName) else { return false }
-      index = self[index &+ 1].next
-      other = self[other &+ 1].next
+  /// The entry of the first name of an object that equals `name`.
+  @inline(never)
+  private func find(_ name: RawSpan, in object: UInt32) -> UInt32? {
+    guard self[object].count > Self.smallCountMax else {
+      return search(name, in: object, before: self[object].next)
     }
-    return true
+    let whole: JSONSlice = JSONSlice(start: 0, end: name.byteCount)
+    let index: UInt32 = slots[slot(of: whole, in: name, table(of: object))]
+    return index == 0 ? nil : index
   }
 
-  /// Up to this many names are compared pairwise.
-  private static var fewNames: Int { 8 }
-
-  /// Whether an object may have duplicate names; only false is certain.
-  private func hasEqualNames(_ object: UInt32) -> Bool {
-    guard self[object].count <= Self.fewNames else { return hasEqualNamesAmongMany(object) }
-    let first = object + 1
-    let end = self[object].next
-    var index = first
+  /// The entry of the first name of an object that equals `name` and precedes the entry `end`.
+  @inline(never)
+  func search(_ name: RawSpan, in object: UInt32, before end: UInt32) -> UInt32? {
+    var index: UInt32 = object &+ 1
     while index < end {
-      let name = self[index]
-      // A name with escapes may equal one without.
-      if name.isFlagged { return true }
-      var earlier = first
-      while earlier < index {
-        let other = self[earlier]
-        if text.areEqual(other, name) { return true }
-        earlier = self[earlier &+ 1].next
-      }
+      if isNamed(index, name) { return index }
       index = self[index &+ 1].next
     }
-    return false
+    return nil
+  }
+
+  /// The table of a large object.
+  @inline(__always)
+  func table(of object: UInt32) -> MemberTable {
+    let secondName: UInt32 = self[object &+ 2].next
+    return MemberTable(offset: Int(self[secondName].next), memberCount: self[object].count)
+  }
+
+  /// The slot of a table that holds a name, or the empty one where it belongs.
+  @inline(__always)
+  func slot(of name: JSONSlice, in bytes: RawSpan, _ table: MemberTable) -> Int {
+    var slot: Int = table.firstSlot(of: name, in: bytes)
+    while case let index = slots[table.offset &+ slot], index != 0, !isNamed(index, name, in: bytes)
+    {
+      slot = (slot &+ 1) & (table.slotCount &- 1)
+    }
+    return table.offset &+ slot
   }
 
   @inline(never)
-  private func hasEqualNamesAmongMany(_ object: UInt32) -> Bool {
-    let hash = NameHash.shared
-    var comparison = NameComparison()
-    var index = object + 1
-    let end = self[object].next
-    while index < end {
-      let name = self[index]
-      if name.isFlagged || comparison.insert(text.hash(of: name, by: hash)) { return true }
-      index = self[index &+ 1].next
-    }
-    return false
+  private func isNamed(_ index: UInt32, _ other: JSONSlice, in bytes: RawSpan) -> Bool {
+    isNamed(index, bytes.extracting(other))
   }
 
-  /// Makes the table of an object, keyed by the converted names.
-  func makeTable(_ object: UInt32, converted: (IndexEntry) -> String) {
-    var table: [ExactName: UInt32] = [:]
-    table.reserveCapacity(self[object].count)
-    var index = object + 1
-    while index < self[object].next {
-      let name = ExactName(converted(self[index]))
-      if table[name] == nil { table[name] = index + 1 }
-      index = self[index + 1].next
-    }
-    tables[object] = table
-    entries[Int(object) + 1].info |= NameFlags.inTable
+  /// Whether the name at `index` equals `other`.
+  @inline(__always)
+  private func isNamed(_ index: UInt32, _ other: RawSpan) -> Bool {
+    withName(self[index]) { bytes, name in bytes.matches(other, in: name) }
   }
 }

@@ -18,7 +18,7 @@ extension DecodingSession {
   func string(at index: UInt32) throws(Misfit) -> String {
     let entry = self[index]
     guard entry.kind == .string else { throw misfit(entry) }
-    return text.text(of: entry.string)
+    return text.string(of: entry)
   }
 
   /// An integer, even if it is written with a fraction or an exponent, as in `1.0` and `1e3`.

@@ -13,25 +13,29 @@ final class DecodingSession {
   // SAFETY: accesses do not overlap, for the reasons that `EncodingSession` gives.
 
   /// The values and names of the text.
-  @safe @exclusivity(unchecked) var entries: [IndexEntry]
-  @safe @exclusivity(unchecked) var path = CodingPathStack()
-  /// Members by name, for the objects that are not searched linearly.
-  @safe @exclusivity(unchecked) var tables: [UInt32: [ExactName: UInt32]] = [:]
-  /// Objects that are known to have no duplicate names, indexed by their member count modulo 16.
-  @safe @exclusivity(unchecked) var knownObjects = InlineArray<16, UInt32>(repeating: .max)
-  /// The numbers of converted names, by the original name.
-  @safe @exclusivity(unchecked) var nameNumbers: [ExactName: UInt32] = [:]
-  /// The same numbers by the converted name.
-  @safe @exclusivity(unchecked) var camelNumbers: [ExactName: UInt32] = [:]
-  /// The converted names, by their numbers from 1.
-  @safe @exclusivity(unchecked) var camelNames: [String] = []
+  @safe @exclusivity(unchecked) var entries: UniqueBuffer<IndexEntry>
+  @safe @exclusivity(unchecked) var path: CodingPathStack = CodingPathStack()
+  /// The hash tables of the large objects, back to back; a slot holds the entry of a name, or 0 if it is empty.
+  @safe @exclusivity(unchecked) var slots: UniqueBuffer<UInt32> = UniqueBuffer()
+  /// The names that have escapes or that the key strategy has changed.
+  @safe @exclusivity(unchecked) var rewrittenNames: RewrittenNames = RewrittenNames()
 
-  init(_ text: TextBytes, _ index: consuming TextIndex, _ options: FastJSONDecoder.Options) {
+  init(
+    _ text: TextBytes, _ entries: consuming UniqueBuffer<IndexEntry>,
+    _ options: FastJSONDecoder.Options
+  ) {
     self.text = text
     self.options = options
-    entries = index.take()
-    absence = UInt32(truncatingIfNeeded: entries.count &- 1)
+    absence = UInt32(truncatingIfNeeded: entries.count)
+    let end: Int = text.bytes.count
+    entries.append(
+      IndexEntry(
+        start: end, end: end, next: entries.count + 1, info: UInt32(JSONKind.null.rawValue)))
+    self.entries = entries
   }
+
+  /// The decoder of the outermost value.
+  var root: ValueDecoder { ValueDecoder(session: self, node: .none, index: 0, depth: 0) }
 
   @inline(__always)
   subscript(index: UInt32) -> IndexEntry { entries[Int(index)] }
@@ -58,69 +62,58 @@ final class DecodingSession {
     try plain(type, at: decoder.index) { try general(type, decoder) }
   }
 
-  /// Reads common scalars and collections of them directly.
+  /// Reads the types that `CustomTypes.plainTypes` lists directly.
   ///
   /// Other types go to `general`, and so do values that do not fit, since it makes the error.
   ///
-  /// An array's own initializer would call a witness for each element. The result is not optional, since
-  /// generic code would have to look up the optional's type.
+  /// The result is not optional, since generic code would have to look up the optional's type.
   @inline(__always)
   private func plain<Value>(
     _ type: Value.Type, at index: UInt32, else general: () throws -> Value
   ) rethrows -> Value {
-    guard options.customTypes.isEmpty else { return try general() }
-    if Value.self == String.self, let value = try? string(at: index) {
+    guard !options.customTypes.includesPlainType else { return try general() }
+    let kind: JSONKind = self[index].kind
+    if kind == .array {
+      if Value.self == [Int].self, let value = integers(at: index) {
+        return identity(value, as: Value.self)
+      }
+      if Value.self == [String].self, let value = strings(at: index) {
+        return identity(value, as: Value.self)
+      }
+      if Value.self == [Double].self, let value = doubles(at: index) {
+        return identity(value, as: Value.self)
+      }
+      if Value.self == [RawJSON].self, let value = rawValues(at: index) {
+        return identity(value, as: Value.self)
+      }
+    } else if kind == .object {
+      if Value.self == [String: Int].self, let value = integersByName(at: index) {
+        return identity(value, as: Value.self)
+      }
+    } else if Value.self == String.self, let value = try? string(at: index) {
       return identity(value, as: Value.self)
-    }
-    if Value.self == Int.self, let value = try? integer(Int.self, at: index) {
-      return identity(value, as: Value.self)
-    }
-    if Value.self == [Int].self, let value = integers(at: index) {
-      return identity(value, as: Value.self)
-    }
-    if Value.self == [String].self, let value = strings(at: index) {
-      return identity(value, as: Value.self)
-    }
-    if Value.self == [Double].self, let value = doubles(at: index) {
-      return identity(value, as: Value.self)
-    }
-    if Value.self == [String: Int].self, let value = integersByName(at: index) {
+    } else if Value.self == Int.self, let value = try? integer(Int.self, at: index) {
       return identity(value, as: Value.self)
     }
     if Value.self == RawJSON.self { return identity(raw(at: index), as: Value.self) }
-    if Value.self == [RawJSON].self, let value = rawValues(at: index) {
-      return identity(value, as: Value.self)
-    }
     return try general()
   }
 
   private func general<Value: Decodable>(
     _ type: Value.Type, _ decoder: ValueDecoder
   ) throws -> Value {
-    if !options.customTypes.isEmpty, let custom = options.customTypes[ObjectIdentifier(type)] {
-      return try decode(type, custom, decoder)
+    if let custom = options.customTypes.function(for: type) {
+      return try CustomDecoding<Value>.from(custom).decode(decoder)
     }
-    if !options.keyDecodingStrategy.isDefault, type is any StringKeyedDictionary.Type {
-      keepNames(of: decoder.index)
+    let kind: JSONKind = self[decoder.index].kind
+    if kind == .array, let array = type as? any DecodableArray.Type {
+      return try array.decode(as: type, by: decoder)
+    }
+    if kind == .object, !options.keyDecodingStrategy.isDefault,
+      let dictionary = type as? any DecodableDictionary.Type
+    {
+      return try dictionary.decode(as: type, by: decoder)
     }
     return try Value(from: decoder)
   }
-
-  /// Decodes a value with the custom function for its type.
-  ///
-  /// Not inlined, so that other callers do not look up the optional's type.
-  @inline(never)
-  private func decode<Value>(
-    _ type: Value.Type, _ custom: (any Decoder) throws -> Any, _ decoder: ValueDecoder
-  ) throws -> Value {
-    guard let value = try custom(decoder) as? Value else {
-      preconditionFailure("what decodes \(type) gives something else")
-    }
-    return value
-  }
 }
-
-/// A dictionary whose keys are data, and not names that a program chose: no strategy converts them.
-protocol StringKeyedDictionary {}
-
-extension Dictionary: StringKeyedDictionary where Key == String {}

@@ -26,13 +26,13 @@ import FastJSON
 /// - Encodings are not guessed: the text is UTF-8, without a byte-order mark.
 /// - There is not JSON5, and no top-level value is assumed to be an object.
 /// - `Date`, `Data`, `URL` and `Decimal` are decoded by their own `init(from:)`, since this module does not know
-///   Foundation. `decode(_:with:)` sets another way for any type.
+///   Foundation. Use `FastFoundationDecoder` of FastJSONFoundation for Foundation's forms, or `decode(_:with:)`.
 ///
 /// ## Errors
 ///
 /// The standard library's `DecodingError`, with the path of the value, whose description ends with the
-/// byte of the text, and whose underlying error is a `JSONError`. What a type's own `init(from:)`
-/// throws is passed on.
+/// byte of the text, and whose `location(in:)` gives the line and column. What a type's own
+/// `init(from:)` throws is passed on.
 public struct FastJSONDecoder: Sendable {
   /// How names of members are changed before they are compared with keys.
   public enum KeyDecodingStrategy: Sendable {
@@ -63,7 +63,7 @@ public struct FastJSONDecoder: Sendable {
     var keyDecodingStrategy = KeyDecodingStrategy.useDefaultKeys
     var nonConformingFloatDecodingStrategy = NonConformingFloatDecodingStrategy.throw
     var userInfo: [CodingUserInfoKey: any Sendable] = [:]
-    var customTypes: [ObjectIdentifier: @Sendable (any Decoder) throws -> Any] = [:]
+    var customTypes: CustomTypes = CustomTypes()
   }
 
   var options = Options()
@@ -95,12 +95,18 @@ public struct FastJSONDecoder: Sendable {
   ///       Date(timeIntervalSince1970: try decoder.singleValueContainer().decode(Double.self))
   ///     }
   ///
-  /// It holds for this type wherever it occurs, but not for its subclasses. Arrays of numbers and strings then take
-  /// longer, since they are decoded element by element.
+  /// It holds for this type wherever it occurs, but not for its subclasses.
   public mutating func decode<Value: Decodable>(
     _ type: Value.Type, with function: @escaping @Sendable (any Decoder) throws -> Value
   ) {
-    options.customTypes[ObjectIdentifier(type)] = function
+    setFunction(for: type, function)
+  }
+
+  /// Sets a function that decodes values of a type and receives the concrete decoder.
+  package mutating func setFunction<Value>(
+    for type: Value.Type, _ function: @escaping @Sendable (ValueDecoder) throws -> Value
+  ) {
+    options.customTypes.set(CustomDecoding(function), for: type)
   }
 
   /// The longest text that can be decoded: 512 MiB less one byte.
@@ -121,13 +127,7 @@ public struct FastJSONDecoder: Sendable {
   /// - Complexity: O(n) in the bytes; the index takes sixteen bytes for each value and each name.
   public func decode<Value: Decodable>(_ type: Value.Type, from text: [UInt8]) throws -> Value {
     let text = TextBytes(bytes: text)
-    guard text.bytes.count <= Self.maximumByteCount else {
-      throw DecodingError.dataCorrupted(
-        DecodingError.Context(
-          codingPath: [],
-          debugDescription: "\(text.bytes.count) bytes are more than \(Self.maximumByteCount)"))
-    }
-    if options.customTypes.isEmpty {
+    if !options.customTypes.includesPlainType, text.bytes.count <= Self.maximumByteCount {
       // These need no index. What does not fit is left to the session, which finds the error.
       if Value.self == String.self, let string = text.string {
         return identity(string, as: Value.self)
@@ -139,36 +139,46 @@ public struct FastJSONDecoder: Sendable {
         return identity(rows, as: Value.self)
       }
     }
-    return try decodeByIndex(type, text)
+    return try session(for: text).root.decode(type)
+  }
+
+  /// Validates a text and returns the decoder of its outermost value.
+  package func decoder(for text: [UInt8]) throws -> ValueDecoder {
+    try session(for: TextBytes(bytes: text)).root
   }
 
   // Not inlined: the options would be copied for it even if it is not called.
   @inline(never)
-  private func decodeByIndex<Value: Decodable>(
-    _ type: Value.Type, _ text: TextBytes
-  ) throws -> Value {
-    let index: TextIndex
+  private func session(for text: TextBytes) throws -> DecodingSession {
     do throws(JSONError) {
-      index = try TextIndex(of: text.span, depthMax: Self.maximumDepth)
+      return DecodingSession(
+        text, try TextIndex.entries(of: text.span, depthMax: Self.maximumDepth), options)
     } catch {
       throw DecodingError.dataCorrupted(
         DecodingError.Context(codingPath: [], debugDescription: "\(error)", underlyingError: error))
     }
-    let session = DecodingSession(text, index, options)
-    return try ValueDecoder(session: session, node: .none, index: TextIndex.root, depth: 0)
-      .decode(type)
+  }
+
+  /// Decodes a value from any collection of UTF-8 bytes, such as a slice of an array; they are copied once.
+  ///
+  /// - Throws: `DecodingError`, or what the type throws.
+  @inlinable
+  public func decode<Value: Decodable>(
+    _ type: Value.Type, from text: some Collection<UInt8>
+  ) throws -> Value {
+    try decode(type, from: Array(text))
   }
 
   /// Decodes a value from bytes that the caller owns; they are copied once.
   ///
-  /// - Throws: as above.
+  /// - Throws: `DecodingError`, or what the type throws.
   public func decode<Value: Decodable>(_ type: Value.Type, from text: RawSpan) throws -> Value {
     try decode(type, from: [UInt8](copying: text))
   }
 
   /// Decodes a value from bytes that the caller owns; they are copied once.
   ///
-  /// - Throws: as above.
+  /// - Throws: `DecodingError`, or what the type throws.
   public func decode<Value: Decodable>(_ type: Value.Type, from text: Span<UInt8>) throws -> Value {
     try text.withBytes { try decode(type, from: $0) }
   }
@@ -178,7 +188,7 @@ public struct FastJSONDecoder: Sendable {
   /// Bytes in errors are counted from the beginning of the slice.
   ///
   /// - Precondition: the slice lies within the text.
-  /// - Throws: as above.
+  /// - Throws: `DecodingError`, or what the type throws.
   public func decode<Value: Decodable>(
     _ type: Value.Type, from slice: JSONSlice, of text: RawSpan
   ) throws -> Value {
@@ -187,7 +197,7 @@ public struct FastJSONDecoder: Sendable {
 
   /// Decodes a value from a string.
   ///
-  /// - Throws: as above.
+  /// - Throws: `DecodingError`, or what the type throws.
   public func decode<Value: Decodable>(_ type: Value.Type, from text: String) throws -> Value {
     try decode(type, from: Array(text.utf8))
   }

@@ -25,14 +25,16 @@ extension DecodingSession {
         codingPath: path, debugDescription: "\(description) at byte \(cause.offset)",
         underlyingError: cause)
     }
+    let expected: JSONError = JSONError(Self.expected(type), at: start)
+    // A type that asks for a container has no name that would help the reader.
+    let isContainer: Bool = expected.kind == .expectedArray || expected.kind == .expectedObject
+    let mismatch: String =
+      isContainer
+      ? "\(expected.kind.explanation), found \(entry.kind.phrase)"
+      : "expected \(type), found \(entry.kind)"
     switch misfit {
-    case .null:
-      return .valueNotFound(
-        type, context("expected \(type), found null", JSONError(Self.expected(type), at: start)))
-    case .otherKind:
-      return .typeMismatch(
-        type,
-        context("expected \(type), found \(entry.kind)", JSONError(Self.expected(type), at: start)))
+    case .null: return .valueNotFound(type, context(mismatch, expected))
+    case .otherKind: return .typeMismatch(type, context(mismatch, expected))
     case .number(let cause):
       let digits = text.text(of: entry.slice)
       return .dataCorrupted(
@@ -62,6 +64,7 @@ extension DecodingSession {
       key,
       DecodingError.Context(
         codingPath: path,
-        debugDescription: "no member \"\(key.stringValue)\" in the object at byte \(start)"))
+        debugDescription: "no member \"\(key.stringValue)\" in the object at byte \(start)",
+        underlyingError: InvalidValue(offset: start)))
   }
 }

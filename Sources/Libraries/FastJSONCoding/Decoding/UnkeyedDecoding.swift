@@ -139,6 +139,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
       type,
       DecodingError.Context(
         codingPath: codingPath + [ElementKey(index: currentIndex)],
-        debugDescription: "expected \(type), but the array ends at byte \(last)"))
+        debugDescription: "expected \(type), but the array ends at byte \(last)",
+        underlyingError: InvalidValue(offset: last)))
   }
 }

@@ -10,7 +10,8 @@ extension EncodingSession {
     if try plain(value) { return }
     guard depth < FastJSONEncoder.maximumDepth else {
       throw EncodingError(
-        value, at: path.keys + [key], "nested deeper than \(FastJSONEncoder.maximumDepth)")
+        value, at: path.path(depth: UInt32(path.count), node: node) + [key],
+        "nested deeper than \(FastJSONEncoder.maximumDepth)")
     }
     let mark = path.mark
     path.push(node, key)
@@ -22,10 +23,8 @@ extension EncodingSession {
 
   /// Encodes a value of any type by an encoder.
   func encode<Value: Encodable>(_ value: Value, by encoder: ValueEncoder) throws {
-    if !options.customTypes.isEmpty,
-      let custom = options.customTypes[ObjectIdentifier(Value.self)]
-    {
-      try custom(value, encoder)
+    if let custom = options.customTypes.function(for: Value.self) {
+      try CustomEncoding<Value>.from(custom).encode(value, encoder)
     } else {
       try value.encode(to: encoder)
     }
@@ -38,12 +37,12 @@ extension EncodingSession {
 
   // MARK: Types that need no encoder
 
-  /// Writes common scalars and collections of them directly, and nothing for other types.
+  /// Writes the types that `CustomTypes.plainTypes` lists directly, and nothing for other types.
   ///
   /// - Returns: whether it was written.
   @inline(__always)
   func plain<Value>(_ value: Value) throws -> Bool {
-    guard options.customTypes.isEmpty else { return false }
+    guard !options.customTypes.includesPlainType else { return false }
     if Value.self == String.self {
       string(identity(value, as: String.self))
     } else if Value.self == Int.self {
@@ -89,34 +88,38 @@ extension EncodingSession {
   /// Writes a string.
   @inline(__always)
   func string(_ value: String) {
-    guard !options.outputFormatting.contains(.escapingSlashes) else {
-      return escapingSlashes { emitter.string(value) }
-    }
+    let start: Int = emitter.count
     emitter.string(value)
+    if options.outputFormatting.contains(.escapingSlashes) { escapeSlashes(from: start) }
   }
 
   /// Writes a name; `beginMember` compares it with others as well.
-  @inline(__always)
+  @inline(never)
   func name(_ name: String) {
-    guard !options.outputFormatting.contains(.escapingSlashes) else {
-      return escapingSlashes { emitter.name(name) }
-    }
+    let start: Int = emitter.count
     emitter.name(name)
+    if options.outputFormatting.contains(.escapingSlashes) { escapeSlashes(from: start) }
   }
 
-  /// Puts a backslash before each slash of what is written; no slash has one before.
+  /// Puts a backslash before each slash that has been written from `start` on.
   @inline(never)
-  private func escapingSlashes(_ write: () -> Void) {
-    let start = emitter.count
-    write()
-    let slash = UInt8(ascii: "/")
-    let written = [UInt8](copying: emitter.bytes.extracting(start..<emitter.count))
-    guard written.contains(slash) else { return }
-    emitter.truncate(to: start)
-    for byte in written {
-      if byte == slash { emitter.literal(UInt8(ascii: "\\")) }
-      emitter.literal(byte)
+  private func escapeSlashes(from start: Int) {
+    let slash: UInt8 = UInt8(ascii: "/")
+    let written: JSONSlice = JSONSlice(start: start, end: emitter.count)
+    guard let first = emitter.bytes.firstPosition(of: slash, in: written) else { return }
+    var rest: JSONEmitter = unescaped.take() ?? JSONEmitter(capacity: 256)
+    rest.removeAll()
+    rest.literal(emitter.bytes.extracting(first..<written.end))
+    emitter.truncate(to: first)
+    var position: Int = 0
+    while position < rest.count {
+      let afterSlash: JSONSlice = JSONSlice(start: position + 1, end: rest.count)
+      let next: Int = rest.bytes.firstPosition(of: slash, in: afterSlash) ?? rest.count
+      emitter.literal(UInt8(ascii: "\\"))
+      emitter.literal(rest.bytes.extracting(position..<next))
+      position = next
     }
+    unescaped = consume rest
   }
 
   /// Writes a finite number as Foundation does: by the shortest text that reads back equal, and
@@ -188,3 +191,8 @@ extension EncodingSession {
     if let replacement { string(replacement) } else { number(value) }
   }
 }
+
+/// A dictionary whose keys are data, and not names that a program chose: no strategy converts them.
+private protocol StringKeyedDictionary {}
+
+extension Dictionary: StringKeyedDictionary where Key == String {}

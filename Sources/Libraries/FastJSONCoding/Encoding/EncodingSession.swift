@@ -27,16 +27,17 @@ final class EncodingSession {
 
   /// Holds the text, or the patch during a late write.
   @safe @exclusivity(unchecked) var emitter = JSONEmitter(capacity: 1000)
-  @safe @exclusivity(unchecked) var path = CodingPathStack()
+  @safe @exclusivity(unchecked) var path: CodingPathStack = CodingPathStack()
   /// The values that are being encoded and their containers, the outermost first.
-  @safe @exclusivity(unchecked) var records: [EncodingRecord] = []
+  @safe @exclusivity(unchecked) var records: UniqueBuffer<EncodingRecord> = UniqueBuffer(
+    capacity: 8)
   /// The innermost record that has not ended.
   @safe @exclusivity(unchecked) var current = EncodingHandle(index: -1, serial: 0)
   @safe @exclusivity(unchecked) private var lastSerial: UInt32 = 0
   /// How many containers are open.
   @safe @exclusivity(unchecked) var depth = 0
   /// The hashes of the names in all open objects, the outermost object's first.
-  @safe @exclusivity(unchecked) var hashes: [UInt64] = []
+  @safe @exclusivity(unchecked) var hashes: UniqueBuffer<UInt64> = UniqueBuffer(capacity: 32)
   /// The names of large objects, by the index of their record.
   @safe @exclusivity(unchecked) private var manyNames: [Int32: NameComparison] = [:]
   @safe @exclusivity(unchecked) private var begunByHand: [BegunValue] = []
@@ -47,18 +48,18 @@ final class EncodingSession {
   @safe @exclusivity(unchecked) var patches: [EncodingPatch] = []
   /// The index of the patch that the emitter writes; -1 for the text.
   @safe @exclusivity(unchecked) var buffer = -1
-  /// Names in snake case, by the original name.
+  /// The bytes of a string while its slashes are being escaped.
+  @safe @exclusivity(unchecked) var unescaped: JSONEmitter?
+  /// The names in snake case that `SnakeCase.asciiSnake` does not convert, by the original name.
   @safe @exclusivity(unchecked) private var convertedNames: [String: String] = [:]
 
   init(_ options: FastJSONEncoder.Options) {
     self.options = options
-    // Enough for most messages.
-    records.reserveCapacity(8)
-    hashes.reserveCapacity(32)
   }
 
-  /// A name in snake case; the same few names come again and again.
+  /// Returns a name in snake case.
   func snakeCased(_ name: String) -> String {
+    if let snake = SnakeCase.asciiSnake(name) { return snake }
     if let known = convertedNames[name] { return known }
     let snake = SnakeCase.snake(name)
     convertedNames[name] = snake
@@ -159,20 +160,21 @@ final class EncodingSession {
   // MARK: Members and elements
 
   /// Writes a name into the current object.
-  @inline(__always)
   func beginMember(_ name: String) {
-    let index = Int(current.index)
-    name.withBytes { bytes in
-      let hash = hash(bytes, start: 0, count: bytes.byteCount)
-      if records[index].filter & Self.bit(of: hash) != 0 || records[index].count >= Self.fewNames {
-        compare(hash, index)
+    let index: Int = Int(current.index)
+    let isWritten: Bool = name.withBytes { bytes in
+      var special: UInt64 = 0
+      let hash: UInt64 = hash(bytes, start: 0, count: bytes.byteCount) { word in
+        special |= Word.specialInString(word) | Word.marks(of: UInt8(ascii: "/"), in: word)
       }
-      records[index].filter |= Self.bit(of: hash)
-      records[index].count &+= 1
+      let (filter, count): (UInt64, Int32) = (records[index].filter, records[index].count)
+      if filter & Self.bit(of: hash) != 0 || count >= Self.fewNames { compare(hash, index) }
+      (records[index].filter, records[index].count) = (filter | Self.bit(of: hash), count &+ 1)
       hashes.append(hash)
-      if !options.outputFormatting.contains(.escapingSlashes) { emitter.name(utf8: bytes) }
+      if special == 0 { emitter.name(unchecked: bytes) }
+      return special == 0
     }
-    if options.outputFormatting.contains(.escapingSlashes) { self.name(name) }
+    if !isWritten { self.name(name) }
   }
 
   /// How many names are compared one by one.
@@ -189,13 +191,15 @@ final class EncodingSession {
   /// Looks for a hash among those of the names before it.
   @inline(never)
   private func compare(_ hash: UInt64, _ index: Int) {
-    let earlier = hashes[Int(records[index].firstHash)...]
+    let earlier: Range<Int> = Int(records[index].firstHash)..<hashes.count
     if records[index].count < Self.fewNames {
-      if earlier.contains(hash) { mayHaveEqualNames = true }
+      if earlier.contains(where: { hashes[$0] == hash }) { mayHaveEqualNames = true }
       return
     }
     if records[index].count == Self.fewNames {
-      for hash in earlier { _ = manyNames[current.index, default: NameComparison()].insert(hash) }
+      for position in earlier {
+        _ = manyNames[current.index, default: NameComparison()].insert(hashes[position])
+      }
     }
     if manyNames[current.index, default: NameComparison()].insert(hash) {
       mayHaveEqualNames = true

@@ -19,7 +19,7 @@ import FastJSON
 /// - Encoding a value under a name and then asking for a nested container of that name replaces the
 ///   value; in Foundation the container goes on with it, or traps.
 /// - `Date`, `Data`, `URL` and `Decimal` are encoded by their own `encode(to:)`, since this module does not know
-///   Foundation. `encode(_:with:)` sets another way for any type.
+///   Foundation. Use `FastFoundationEncoder` of FastJSONFoundation for Foundation's forms, or `encode(_:with:)`.
 ///
 /// ## Errors
 ///
@@ -74,7 +74,7 @@ public struct FastJSONEncoder: Sendable {
     var keyEncodingStrategy = KeyEncodingStrategy.useDefaultKeys
     var nonConformingFloatEncodingStrategy = NonConformingFloatEncodingStrategy.throw
     var userInfo: [CodingUserInfoKey: any Sendable] = [:]
-    var customTypes: [ObjectIdentifier: @Sendable (Any, any Encoder) throws -> Void] = [:]
+    var customTypes: CustomTypes = CustomTypes()
   }
 
   private var options = Options()
@@ -113,17 +113,18 @@ public struct FastJSONEncoder: Sendable {
   ///       try container.encode(date.timeIntervalSince1970)
   ///     }
   ///
-  /// It holds for this type wherever it occurs, but not for its subclasses. Arrays of numbers and strings then take
-  /// longer, since they are encoded element by element.
+  /// It holds for this type wherever it occurs, but not for its subclasses.
   public mutating func encode<Value: Encodable & SendableMetatype>(
     _ type: Value.Type, with function: @escaping @Sendable (Value, any Encoder) throws -> Void
   ) {
-    options.customTypes[ObjectIdentifier(type)] = { value, encoder in
-      guard let value = value as? Value else {
-        preconditionFailure("what encodes \(Value.self) was given something else")
-      }
-      try function(value, encoder)
-    }
+    setFunction(for: type, function)
+  }
+
+  /// Sets a function that encodes values of a type and receives the concrete encoder.
+  package mutating func setFunction<Value>(
+    for type: Value.Type, _ function: @escaping @Sendable (Value, ValueEncoder) throws -> Void
+  ) {
+    options.customTypes.set(CustomEncoding(function), for: type)
   }
 
   /// How many containers may be open at once: what decoders take, Foundation's among them.
@@ -140,6 +141,15 @@ public struct FastJSONEncoder: Sendable {
     let session = try session(value)
     guard session.isDone else { return try laidOut(session, value) }
     return [UInt8](copying: session.emitter.bytes)
+  }
+
+  /// Encodes a value and returns what `copy` makes of the text.
+  package func encode<Value: Encodable, Output>(
+    _ value: Value, copy: (RawSpan) -> Output
+  ) throws -> Output {
+    let session: EncodingSession = try session(value)
+    guard session.isDone else { return try laidOut(session, value).withBytes(copy) }
+    return copy(session.emitter.bytes)
   }
 
   /// Encodes a value after what an emitter holds: as the next element of an array, as the value of

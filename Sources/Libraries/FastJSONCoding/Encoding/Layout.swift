@@ -7,7 +7,7 @@ import FastJSON
 
 struct Layout: ~Copyable {
   private let text: TextBytes
-  private let entries: [IndexEntry]
+  private let entries: UniqueBuffer<IndexEntry>
   private let isPretty: Bool
   private let sortsNames: Bool
   private var emitter: JSONEmitter
@@ -19,17 +19,18 @@ struct Layout: ~Copyable {
     _ text: [UInt8], _ formatting: FastJSONEncoder.OutputFormatting
   ) throws(JSONError) -> [UInt8] {
     let text = TextBytes(bytes: text)
-    let index = try TextIndex(of: text.span, depthMax: JSONScanner.maximumDepth)
-    var layout = Layout(text, index, formatting)
-    layout.value(TextIndex.root, depth: 0)
+    var layout: Layout = Layout(
+      text, try TextIndex.entries(of: text.span, depthMax: JSONScanner.maximumDepth), formatting)
+    layout.value(0, depth: 0)
     return [UInt8](copying: layout.emitter.bytes)
   }
 
   private init(
-    _ text: TextBytes, _ index: consuming TextIndex, _ formatting: FastJSONEncoder.OutputFormatting
+    _ text: TextBytes, _ entries: consuming UniqueBuffer<IndexEntry>,
+    _ formatting: FastJSONEncoder.OutputFormatting
   ) {
     self.text = text
-    entries = index.take()
+    self.entries = entries
     isPretty = formatting.contains(.prettyPrinted)
     sortsNames = formatting.contains(.sortedKeys)
     emitter = JSONEmitter(capacity: text.bytes.count)

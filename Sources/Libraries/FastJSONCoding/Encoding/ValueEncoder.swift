@@ -4,29 +4,29 @@ import FastJSON
 ///
 /// It fits the three words that an existential has room for, so handing it to a type allocates
 /// nothing.
-struct ValueEncoder: Encoder {
+package struct ValueEncoder: Encoder {
   let session: EncodingSession
   /// The keys beside the stack that lead here.
   let node: PathNode
   let handle: EncodingHandle
 
-  var codingPath: [any CodingKey] {
+  package var codingPath: [any CodingKey] {
     session.path.path(depth: session.record(of: handle).pathDepth, node: node)
   }
-  var userInfo: [CodingUserInfoKey: Any] { session.options.userInfo }
+  package var userInfo: [CodingUserInfoKey: Any] { session.options.userInfo }
 
-  func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedEncodingContainer<Key> {
+  package func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedEncodingContainer<Key> {
     begin(.object)
     return KeyedEncodingContainer(
       KeyedEncoding<Key>(session: session, node: node, handle: handle))
   }
 
-  func unkeyedContainer() -> any UnkeyedEncodingContainer {
+  package func unkeyedContainer() -> any UnkeyedEncodingContainer {
     begin(.array)
     return UnkeyedEncoding(session: session, node: node, handle: handle)
   }
 
-  func singleValueContainer() -> any SingleValueEncodingContainer { self }
+  package func singleValueContainer() -> any SingleValueEncodingContainer { self }
 
   /// Makes the value a container, if it is not one of this kind already.
   private func begin(_ kind: EncodingRecord.Kind) {
@@ -42,7 +42,7 @@ struct ValueEncoder: Encoder {
 }
 
 extension ValueEncoder: SingleValueEncodingContainer {
-  func encode<Value: Encodable>(_ value: Value) throws {
+  package func encode<Value: Encodable>(_ value: Value) throws {
     if session.current == handle, session.record(of: handle).kind == .nothing,
       try session.plain(value)
     {
@@ -53,29 +53,32 @@ extension ValueEncoder: SingleValueEncodingContainer {
     try session.encode(value, by: self)
   }
 
-  func encodeNil() throws { single { session.emitter.null() } }
-  func encode(_ value: Bool) throws { single { session.emitter.boolean(value) } }
-  func encode(_ value: String) throws { single { session.string(value) } }
-  func encode(_ value: Double) throws {
+  package func encodeNil() throws { single { session.emitter.null() } }
+  package func encode(_ value: Bool) throws { single { session.emitter.boolean(value) } }
+  package func encode(_ value: String) throws { single { session.string(value) } }
+  package func encode(_ value: Double) throws {
     let replacement = try session.replacement(value) { codingPath }
     single { session.number(value, or: replacement) }
   }
-  func encode(_ value: Float) throws {
+  package func encode(_ value: Float) throws {
     let replacement = try session.replacement(value) { codingPath }
     single { session.number(value, or: replacement) }
   }
-  func encode(_ value: Int) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: Int8) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: Int16) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: Int32) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: Int64) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: Int128) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: UInt) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: UInt8) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: UInt16) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: UInt32) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: UInt64) throws { single { session.emitter.integer(value) } }
-  func encode(_ value: UInt128) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: Int) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: Int8) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: Int16) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: Int32) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: Int64) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: Int128) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: UInt) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: UInt8) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: UInt16) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: UInt32) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: UInt64) throws { single { session.emitter.integer(value) } }
+  package func encode(_ value: UInt128) throws { single { session.emitter.integer(value) } }
+
+  /// Writes a text that the caller knows to be a JSON number.
+  package func encode(numberText: String) { numberText.withBytes { encode(raw: $0) } }
 
   /// Writes bytes that are a value.
   func encode(raw bytes: RawSpan) {

@@ -4,6 +4,8 @@
 // height. Nested containers and coders for a superclass do not follow that order: a type may use them at
 // any time until it returns. Their keys are kept beside the stack, in linked nodes.
 
+import FastJSON
+
 /// Keys beside the stack, which lead from where the stack ends to a container that was made by hand.
 ///
 /// An index, not a reference: the standard library copies a container at each call, and would retain and
@@ -16,10 +18,10 @@ struct PathNode {
 }
 
 /// The keys on the way to the current value.
-struct CodingPathStack {
-  private(set) var keys: [any CodingKey] = []
+struct CodingPathStack: ~Copyable {
+  private var keys: UniqueBuffer<any CodingKey> = UniqueBuffer()
   /// Keys beside the stack, each with the node before it.
-  private var nodes: [(parent: PathNode, key: any CodingKey)] = []
+  private var nodes: UniqueBuffer<(parent: PathNode, key: any CodingKey)> = UniqueBuffer()
 
   /// A height of the stack.
   struct Mark {
@@ -34,7 +36,7 @@ struct CodingPathStack {
 
   /// The path of something that was made when the stack had `depth` keys.
   func path(depth: UInt32, node: PathNode) -> [any CodingKey] {
-    Array(keys.prefix(Int(depth))) + self.keys(of: node)
+    (0..<min(Int(depth), keys.count)).map { keys[$0] } + self.keys(of: node)
   }
 
   /// A node for a key after those of another.
@@ -46,8 +48,13 @@ struct CodingPathStack {
   /// Pushes a key, and before it those beside the stack that lead to its container.
   @inline(__always)
   mutating func push(_ node: PathNode, _ key: some CodingKey) {
-    if node.index != 0 { keys += self.keys(of: node) }
+    if node.index != 0 { push(node) }
     keys.append(key)
+  }
+
+  @inline(never)
+  private mutating func push(_ node: PathNode) {
+    for key in keys(of: node) { keys.append(key) }
   }
 
   /// Goes back to where the stack was; nodes that were added since are forgotten.

@@ -17,16 +17,31 @@ struct NameHash {
     seed: .random(in: 0 ... .max), factor: .random(in: 0 ... .max) | 1)
 
   /// Hashes a name, eight bytes at a time; each step is one multiplication to 128 bits.
+  ///
+  /// - Parameter inspect: receives each word. The last two may overlap, and a short name is padded with spaces.
   @inline(__always)
-  func callAsFunction(_ bytes: RawSpan, start: Int, count: Int) -> UInt64 {
-    var hash = seed ^ UInt64(truncatingIfNeeded: count)
-    var index = 0
-    repeat {
-      let word = bytes.word(at: start &+ index, count: Swift.min(8, count &- index))
-      let product = (hash ^ word).multipliedFullWidth(by: factor)
+  func callAsFunction(
+    _ bytes: RawSpan, start: Int, count: Int, inspect: (UInt64) -> Void = { _ in }
+  ) -> UInt64 {
+    var hash: UInt64 = seed &* UInt64(truncatingIfNeeded: count &+ 1)
+    @inline(__always)
+    func add(_ word: UInt64) {
+      inspect(word)
+      let product: (high: UInt64, low: UInt64) = (hash ^ word).multipliedFullWidth(by: factor)
       hash = product.high ^ product.low
-      index &+= 8
-    } while index < count
+    }
+    guard count >= 8 else {
+      let padding: UInt64 = 0x2020_2020_2020_2020 &<< UInt64(truncatingIfNeeded: count &* 8)
+      add(bytes.word(at: start, count: count) | padding)
+      return hash
+    }
+    let last: Int = start &+ count &- 8
+    var position: Int = start
+    while position < last {
+      add(bytes.word(at: position, count: 8))
+      position &+= 8
+    }
+    add(bytes.word(at: last, count: 8))
     return hash
   }
 }

@@ -1,8 +1,69 @@
 // Names in snake case and in camel case, by Foundation's rules, which differ in the two directions:
 // `myURLProperty` is written `my_url_property`, and that is read as `myUrlProperty`.
 
+import FastJSON
+
 /// The conversion of names between `snake_case` and `camelCase`.
 enum SnakeCase {
+  /// The fast path of `camel`, for lower-case ASCII letters and digits with underscores between them.
+  ///
+  /// - Returns: false for any other name; a part of it may have been appended then.
+  @inline(__always)
+  static func appendCamel(_ name: RawSpan, to output: inout UniqueBuffer<UInt8>) -> Bool {
+    // What is subtracted from the next letter, and from a letter after a digit, to capitalize it.
+    var shift: UInt8 = 0
+    var shiftAfterDigit: UInt8 = 0
+    for position in 0..<name.byteCount {
+      let byte: UInt8 = name.byte(at: position)
+      if byte.isLowerCaseLetter {
+        output.append(byte &- shift)
+        shift = 0
+      } else if byte == UInt8(ascii: "_"), position > 0, position < name.byteCount &- 1 {
+        (shift, shiftAfterDigit) = (0x20, 0x20)
+      } else if byte.isDigit {
+        output.append(byte)
+        shift = shiftAfterDigit
+      } else {
+        return false
+      }
+    }
+    return true
+  }
+
+  /// The fast path of `snake`, for ASCII names that begin in lower case and in which a lower-case letter follows each
+  /// capital.
+  ///
+  /// - Returns: nil for any other name.
+  static func asciiSnake(_ name: String) -> String? {
+    name.withBytes { bytes in
+      var capitalCount: Int = 0
+      for position in 0..<bytes.byteCount {
+        let byte: UInt8 = bytes.byte(at: position)
+        if byte.isLowerCaseLetter || byte.isDigit || byte == UInt8(ascii: "_") { continue }
+        guard byte.isUpperCaseLetter, position > 0, position < bytes.byteCount &- 1,
+          bytes.byte(at: position &+ 1).isLowerCaseLetter
+        else { return nil }
+        capitalCount &+= 1
+      }
+      guard capitalCount > 0 else { return name }
+      // SAFETY: each capital adds one byte, so exactly the reserved bytes are written.
+      return unsafe String(unsafeUninitializedCapacity: bytes.byteCount + capitalCount) { output in
+        var count: Int = 0
+        for position in 0..<bytes.byteCount {
+          var byte: UInt8 = bytes.byte(at: position)
+          if byte.isUpperCaseLetter {
+            unsafe output[count] = UInt8(ascii: "_")
+            count &+= 1
+            byte |= 0x20
+          }
+          unsafe output[count] = byte
+          count &+= 1
+        }
+        return count
+      }
+    }
+  }
+
   /// `oneTwoThree` as `one_two_three`.
   ///
   /// A word begins where an upper-case letter follows, and where the last of several upper-case
@@ -73,6 +134,12 @@ enum SnakeCase {
     }
     return result
   }
+}
+
+extension UInt8 {
+  fileprivate var isLowerCaseLetter: Bool { self &- UInt8(ascii: "a") < 26 }
+  fileprivate var isUpperCaseLetter: Bool { self &- UInt8(ascii: "A") < 26 }
+  fileprivate var isDigit: Bool { self &- UInt8(ascii: "0") < 10 }
 }
 
 extension Unicode.Scalar {

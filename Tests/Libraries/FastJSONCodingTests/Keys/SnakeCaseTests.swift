@@ -25,6 +25,38 @@ import Testing
     }
   }
 
+  /// The fast paths take only some ASCII names.
+  @Test func allShortASCIINamesAreConvertedAlike() throws {
+    let coders = Coders.snakeCase
+    var names = [""]
+    for _ in 0..<5 {
+      names = names.flatMap { name in "aZ_7".map { name + String($0) } }
+      for name in names {
+        let text = Array(#"{"\#(name)":1}"#.utf8)
+        let theirs = try coders.decoder.decode(One.self, from: Data(text))
+        #expect(try coders.ourDecoder.decode(One.self, from: text).name == theirs.name)
+        let value = One(name: name)
+        #expect(try coders.ourEncoder.encode(value).text == coders.encoder.encode(value).text)
+      }
+    }
+  }
+
+  /// Converting the names for a struct must not change those that a dictionary sees, nor the reverse.
+  @Test func anObjectCanBeReadAsAStructAndAsADictionary() {
+    struct Both: Decodable, Equatable {
+      let before: [String: Double]
+      let pair: Pair
+      let after: [String: Double]
+
+      init(from decoder: any Decoder) throws {
+        before = try decoder.singleValueContainer().decode([String: Double].self)
+        pair = try Pair(from: decoder)
+        after = try decoder.singleValueContainer().decode([String: Double].self)
+      }
+    }
+    Coders.snakeCase.expectAgreement(Both.self, on: #"{"one_two":1,"a\u005fb":2,"one_two":3}"#)
+  }
+
   /// Whether a letter after it is a first one.
   @Test func everyCharacterBetweenLettersCountsAlike() throws {
     let coders = Coders.snakeCase
@@ -48,8 +80,7 @@ import Testing
     #expect(try Coders.snakeCase.ourDecoder.decode(Pair.self, from: text).oneTwo == 1)
   }
 
-  /// An object takes over what is known of the names of one before it, if they are the same; a
-  /// dictionary's names are not converted, whichever comes first.
+  /// A dictionary's names are not converted, whichever comes first.
   @Test func objectsOfAnArrayAreConvertedEachByItself() throws {
     let coders = Coders.snakeCase
     let same = #"{"one_two":1,"x_y":2}"#

@@ -4,7 +4,7 @@ import FastJSON
 
 /// The bytes of a text that is being decoded.
 @safe
-struct TextBytes {
+struct TextBytes: Sendable {
   let bytes: [UInt8]
 
   /// The bytes, for as long as the text is borrowed.
@@ -97,11 +97,37 @@ extension RawSpan {
       let last = before < 64 ? unsafe word(unchecked: byteCount &- 8) &>> before : 0
       return count == 0 ? 0 : (last &<< unused) &>> unused
     }
-    var result: UInt64 = 0
-    for index in 0..<count {
-      result |= UInt64(byte(at: position &+ index)) &<< UInt64(truncatingIfNeeded: index &* 8)
+    return extracting(position..<position &+ count).shortWord
+  }
+
+  /// The last eight bytes of a slice, or all of a shorter one followed by zeros.
+  @inline(__always)
+  func lastWord(of slice: JSONSlice) -> UInt64 {
+    let count: Int = Swift.min(8, slice.count)
+    guard _fastPath(count > 0 && slice.end >= 8 && slice.end <= byteCount) else {
+      return word(at: slice.end &- count, count: count)
     }
-    return result
+    // SAFETY: 0 ≤ end - 8 and end ≤ byteCount. The bytes before the slice are shifted out.
+    return unsafe word(unchecked: slice.end &- 8) &>> UInt64(truncatingIfNeeded: 64 &- count &* 8)
+  }
+
+  /// The position of the first occurrence of a byte that is not 0 in a slice.
+  @inline(__always)
+  func firstPosition(of byte: UInt8, in slice: JSONSlice) -> Int? {
+    var position: Int = slice.start
+    while position < slice.end {
+      let word: UInt64 = word(at: position, count: Swift.min(8, slice.end &- position))
+      let mask: UInt64 = Word.marks(of: byte, in: word)
+      if mask != 0 { return position &+ mask.trailingZeroBitCount &>> 3 }
+      position &+= 8
+    }
+    return nil
+  }
+
+  /// Whether a slice holds the bytes of `other`.
+  @inline(__always)
+  func matches(_ other: RawSpan, in slice: JSONSlice) -> Bool {
+    slice.count == other.byteCount && matches(other, at: slice.start)
   }
 
   /// Whether the bytes of `other` stand at `position`.
@@ -112,7 +138,7 @@ extension RawSpan {
     let count = other.byteCount
     precondition(position >= 0 && position <= byteCount &- count, "no bytes of the text")
     guard count >= 8 else {
-      return word(at: position, count: count) == other.word(at: 0, count: count)
+      return lastWord(of: JSONSlice(start: position, end: position &+ count)) == other.shortWord
     }
     // SAFETY: 0 ≤ index ≤ count - 8 in each step, and by the precondition position + count is in the
     // span. The last step may overlap the one before.
@@ -124,29 +150,5 @@ extension RawSpan {
       index &+= 8
     }
     return unsafe word(unchecked: position &+ count &- 8) == other.word(unchecked: count &- 8)
-  }
-
-  /// Whether `count` bytes from one position on are those from another on.
-  ///
-  /// - Precondition: they are in the span.
-  @inline(__always)
-  func areEqual(_ first: Int, _ second: Int, count: Int) -> Bool {
-    precondition(
-      first >= 0 && second >= 0 && count >= 0 && Swift.max(first, second) <= byteCount &- count,
-      "no bytes of the text")
-    guard count >= 8 else {
-      return word(at: first, count: count) == word(at: second, count: count)
-    }
-    // SAFETY: 0 ≤ index ≤ count - 8 in each step, and by the precondition first + count and
-    // second + count are in the span. The last step may overlap the one before.
-    var index = 0
-    while index < count &- 8 {
-      guard unsafe word(unchecked: first &+ index) == word(unchecked: second &+ index) else {
-        return false
-      }
-      index &+= 8
-    }
-    let last = count &- 8
-    return unsafe word(unchecked: first &+ last) == word(unchecked: second &+ last)
   }
 }

@@ -15,24 +15,19 @@ extension TextBytes {
   /// A copy of the bytes of a slice.
   func copy(of slice: JSONSlice) -> [UInt8] { [UInt8](copying: span.extracting(slice)) }
 
-  /// Whether the bytes from `start` to `end` are those of `other`.
+  /// The string value of an entry, without its escapes.
   @inline(__always)
-  func matches(_ other: RawSpan, from start: UInt32, to end: UInt32) -> Bool {
-    Int(end &- start) == other.byteCount && span.matches(other, at: Int(start))
+  func string(of entry: IndexEntry) -> String {
+    guard !entry.isFlagged else { return text(of: entry.string) }
+    // SAFETY: the scanner has validated the contents of each string as UTF-8, and has set `isPlainASCII`.
+    return unsafe String(
+      uncheckedUTF8: span.extracting(entry.string.slice), isASCII: entry.isPlainASCII)
   }
 
-  /// Whether two names without escapes are the same.
-  @inline(__always)
-  func areEqual(_ first: IndexEntry, _ second: IndexEntry) -> Bool {
-    let count = Int(first.end &- first.start)
-    return count == Int(second.end &- second.start)
-      && span.areEqual(Int(first.start), Int(second.start), count: count)
-  }
-
-  /// The hash of a name without escapes.
-  @inline(__always)
-  func hash(of name: IndexEntry, by hash: NameHash) -> UInt64 {
-    hash(span, start: Int(name.start), count: Int(name.end &- name.start))
+  /// Whether a string or a name of the text has the same UTF-8 as `other` once its escapes are decoded.
+  func matches(_ string: JSONString, _ other: String) -> Bool {
+    guard !string.hasEscapes else { return ExactName(text(of: string)) == ExactName(other) }
+    return other.withBytes { span.matches($0, in: string.slice) }
   }
 
   /// The integer in a slice that is a number.
