@@ -61,11 +61,14 @@ let core: [Target] = [
 // The other libraries that users import.
 let libraries: [Target] = [
   module("Sources/Libraries/FastJSONCoding", uses: ["FastJSON"]),
+  module("Sources/Libraries/FastJSONFoundation", uses: ["FastJSON", "FastJSONCoding"]),
   module(
     "Sources/Libraries/Maelstrom",
     uses: ["FastJSON", "FastJSONCoding", "LinePipeline", "NodeServices", "Platform"]),
 
-  tests("Tests/Libraries/FastJSONCodingTests", use: ["FastJSONCoding", "FastJSON", "TestSupport"]),
+  tests(
+    "Tests/Libraries/FastJSONCodingTests",
+    use: ["FastJSONCoding", "FastJSONFoundation", "FastJSON", "TestSupport"]),
   tests(
     "Tests/Libraries/MaelstromTests",
     use: ["Maelstrom", "FastJSON", "LinePipeline", "Platform", "TestSupport"]),
@@ -140,13 +143,15 @@ let examples: [Target] = [
 
 let package = Package(
   name: "maelstrom-kafka",
-  platforms: [.macOS(.v26)],
+  // `Span` and `InlineArray` need version 26. Only the three JSON libraries are meant for systems other than macOS.
+  platforms: [.macOS(.v26), .iOS(.v26), .tvOS(.v26), .visionOS(.v26)],
   products: [
     .executable(name: "maelstrom-kafka", targets: ["Node"]),
     .executable(name: "stress", targets: ["Stress"]),
     .executable(name: "maelstrom-challenges", targets: ["Challenges"]),
     .library(name: "FastJSON", targets: ["FastJSON"]),
     .library(name: "FastJSONCoding", targets: ["FastJSONCoding"]),
+    .library(name: "FastJSONFoundation", targets: ["FastJSONFoundation"]),
     .library(name: "LogStore", targets: ["LogStore"]),
     .library(name: "Maelstrom", targets: ["Maelstrom"]),
   ],

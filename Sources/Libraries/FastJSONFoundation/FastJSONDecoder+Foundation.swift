@@ -1,0 +1,84 @@
+import FastJSON
+import FastJSONCoding
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
+extension FastJSONDecoder {
+  /// Creates a decoder with the options of Foundation's, and with its forms of `Date`, `Data`, `URL` and `Decimal`.
+  init(_ options: JSONDecoder) {
+    self.init()
+    userInfo = options.userInfo
+    switch options.keyDecodingStrategy {
+    case .useDefaultKeys: break
+    case .convertFromSnakeCase: keyDecodingStrategy = .convertFromSnakeCase
+    case .custom(let convert): keyDecodingStrategy = .custom(convert)
+    @unknown default: break
+    }
+    if case .convertFromString(let positive, let negative, let nan) =
+      options.nonConformingFloatDecodingStrategy
+    {
+      nonConformingFloatDecodingStrategy = .convertFromString(
+        positiveInfinity: positive, negativeInfinity: negative, nan: nan)
+    }
+    decodeNonNull(Date.self, with: Self.function(for: options.dateDecodingStrategy))
+    decodeNonNull(Data.self, with: Self.function(for: options.dataDecodingStrategy))
+    decodeNonNull(URL.self) { decoder in try decoder.parse("a URL") { URL(string: $0) } }
+    decodeNonNull(Decimal.self) { decoder in
+      guard let decimal = Decimal(string: try decoder.numberText(for: Decimal.self)) else {
+        throw decoder.invalidValue("the number is out of range for Decimal")
+      }
+      return decimal
+    }
+  }
+
+  private typealias Function<Value> = @Sendable (ValueDecoder) throws -> Value
+
+  /// Sets the function for a type, which is not called for null.
+  private mutating func decodeNonNull<Value>(
+    _ type: Value.Type, with function: @escaping Function<Value>
+  ) {
+    setFunction(for: type) { decoder in
+      guard !decoder.decodeNil() else { throw decoder.mismatch(expecting: type) }
+      return try function(decoder)
+    }
+  }
+
+  private static func function(for strategy: JSONDecoder.DateDecodingStrategy) -> Function<Date> {
+    switch strategy {
+    case .deferredToDate: return { try Date(from: $0) }
+    case .secondsSince1970: return { Date(timeIntervalSince1970: try $0.decode(Double.self)) }
+    case .millisecondsSince1970:
+      return { Date(timeIntervalSince1970: try $0.decode(Double.self) / 1000) }
+    case .iso8601: return { try $0.parse("an ISO 8601 date", ISO8601.date) }
+    #if canImport(Darwin)
+      case .formatted(let formatter):
+        return { try $0.parse("a date in the formatter's format", formatter.date(from:)) }
+    #endif
+    case .custom(let decode): return { try decode($0) }
+    @unknown default: return { throw $0.invalidValue("the date strategy is not supported") }
+    }
+  }
+
+  private static func function(for strategy: JSONDecoder.DataDecodingStrategy) -> Function<Data> {
+    switch strategy {
+    case .deferredToData: return { try Data(from: $0) }
+    case .base64: return { decoder in try decoder.parse("Base64") { Data(base64Encoded: $0) } }
+    case .custom(let decode): return { try decode($0) }
+    @unknown default: return { throw $0.invalidValue("the data strategy is not supported") }
+    }
+  }
+}
+
+extension ValueDecoder {
+  /// Decodes a value that is written as a string.
+  fileprivate func parse<Value>(_ expected: String, _ parse: (String) -> Value?) throws -> Value {
+    guard let value = parse(try decode(String.self)) else {
+      throw invalidValue("expected \(expected) in the string")
+    }
+    return value
+  }
+}

@@ -1,0 +1,75 @@
+import FastJSONCoding
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
+extension FastJSONEncoder {
+  /// Creates an encoder with the options of Foundation's, and with its forms of `Date`, `Data`, `URL` and `Decimal`.
+  init(_ options: JSONEncoder) {
+    self.init()
+    userInfo = options.userInfo
+    let formatting: JSONEncoder.OutputFormatting = options.outputFormatting
+    if formatting.contains(.prettyPrinted) { outputFormatting.insert(.prettyPrinted) }
+    if formatting.contains(.sortedKeys) { outputFormatting.insert(.sortedKeys) }
+    if !formatting.contains(.withoutEscapingSlashes) { outputFormatting.insert(.escapingSlashes) }
+    switch options.keyEncodingStrategy {
+    case .useDefaultKeys: break
+    case .convertToSnakeCase: keyEncodingStrategy = .convertToSnakeCase
+    case .custom(let convert): keyEncodingStrategy = .custom(convert)
+    @unknown default: break
+    }
+    if case .convertToString(let positive, let negative, let nan) =
+      options.nonConformingFloatEncodingStrategy
+    {
+      nonConformingFloatEncodingStrategy = .convertToString(
+        positiveInfinity: positive, negativeInfinity: negative, nan: nan)
+    }
+    setFunction(for: Date.self, Self.function(for: options.dateEncodingStrategy))
+    setFunction(for: Data.self, Self.function(for: options.dataEncodingStrategy))
+    setFunction(for: URL.self) { try $1.encode($0.absoluteString) }
+    setFunction(for: Decimal.self) { decimal, encoder in
+      guard !decimal.isNaN else { throw encoder.invalid(decimal, "JSON has no form for NaN") }
+      encoder.encode(numberText: decimal.description)
+    }
+  }
+
+  private typealias Function<Value> = @Sendable (Value, ValueEncoder) throws -> Void
+
+  private static func function(for strategy: JSONEncoder.DateEncodingStrategy) -> Function<Date> {
+    switch strategy {
+    case .deferredToDate: return { try $0.encode(to: $1) }
+    case .secondsSince1970: return { try $1.encode(finite: $0.timeIntervalSince1970) }
+    case .millisecondsSince1970: return { try $1.encode(finite: 1000 * $0.timeIntervalSince1970) }
+    case .iso8601: return { try $1.encode(ISO8601.text(of: $0)) }
+    #if canImport(Darwin)
+      case .formatted(let formatter): return { try $1.encode(formatter.string(from: $0)) }
+    #endif
+    case .custom(let encode): return { try encode($0, $1) }
+    @unknown default: return { throw $1.invalid($0, "the date strategy is not supported") }
+    }
+  }
+
+  private static func function(for strategy: JSONEncoder.DataEncodingStrategy) -> Function<Data> {
+    switch strategy {
+    case .deferredToData: return { try $0.encode(to: $1) }
+    case .base64: return { try $1.encode($0.base64EncodedString()) }
+    case .custom(let encode): return { try encode($0, $1) }
+    @unknown default: return { throw $1.invalid($0, "the data strategy is not supported") }
+    }
+  }
+}
+
+extension ValueEncoder {
+  /// Encodes a timestamp, to which the strategy for infinity and not-a-number does not apply.
+  fileprivate func encode(finite value: Double) throws {
+    guard value.isFinite else { throw invalid(value, "JSON has no form for \(value)") }
+    try encode(value)
+  }
+
+  fileprivate func invalid(_ value: Any, _ message: String) -> EncodingError {
+    .invalidValue(value, EncodingError.Context(codingPath: codingPath, debugDescription: message))
+  }
+}

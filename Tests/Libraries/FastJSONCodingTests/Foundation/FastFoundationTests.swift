@@ -1,0 +1,208 @@
+import FastJSONFoundation
+import Foundation
+import TestSupport
+import Testing
+
+/// The drop-in coders against Foundation's, with the same options set on both.
+@Suite struct FastFoundationTests {
+  private struct Order: Codable, Equatable {
+    var id: UUID
+    var placedAt: Date
+    var pageURL: URL?
+    var tokens: [Data]
+    var totalsByKey: [String: Decimal]
+    var note: String
+    var weights: [Double]
+
+    init(_ random: inout SeededGenerator) throws {
+      func number(_ range: ClosedRange<Int>) -> Int { .random(in: range, using: &random) }
+      id = try #require(
+        UUID(
+          uuidString: String(format: "E621E1F8-C36C-495A-93FC-0C24%08X", number(0...1 << 30))))
+      placedAt = Date(timeIntervalSince1970: Double(number(-1 << 34...1 << 44)) / 64)
+      pageURL =
+        number(0...3) == 0 ? nil : URL(string: "https://example.org/\(number(0...99))?q=é/x")
+      tokens = (0..<number(0...3)).map { _ in
+        Data((0..<number(0...20)).map { _ in UInt8(number(0...255)) })
+      }
+      let total = try #require(
+        Decimal(
+          string: "\(number(-1 << 62...1 << 62) >> number(0...62))e\(number(-30...30))"))
+      totalsByKey = ["net_total/a": total, "grossTotal": total * 1.19]
+      note = (0..<number(0...30)).map { _ in ["/", "a", "\\", "\"", "é", "\n", "//"][number(0...6)]
+      }.joined()
+      weights = [Double(number(-999...999)) / 8, number(0...5) == 0 ? .infinity : 1]
+    }
+  }
+
+  /// Sets options that depend only on the seed.
+  private static func configure(_ decoder: JSONDecoder, _ encoder: JSONEncoder, seed: UInt64) {
+    var random = SeededGenerator(seed: seed)
+    let formatter = DateFormatter()
+    (formatter.dateFormat, formatter.timeZone) = ("yyyy/MM/dd HH:mm", .gmt)
+    (decoder.dateDecodingStrategy, encoder.dateEncodingStrategy) = random.pick([
+      (.deferredToDate, .deferredToDate), (.secondsSince1970, .secondsSince1970),
+      (.millisecondsSince1970, .millisecondsSince1970), (.iso8601, .iso8601),
+      (.formatted(formatter), .formatted(formatter)),
+      (
+        .custom { Date(timeIntervalSince1970: try [Double](from: $0)[0]) },
+        .custom { try [$0.timeIntervalSince1970].encode(to: $1) }
+      ),
+    ])
+    (decoder.dataDecodingStrategy, encoder.dataEncodingStrategy) = random.pick([
+      (.base64, .base64), (.deferredToData, .deferredToData),
+      (.custom { Data(count: try Int(from: $0)) }, .custom { try $0.count.encode(to: $1) }),
+    ])
+    (decoder.keyDecodingStrategy, encoder.keyEncodingStrategy) = random.pick([
+      (.useDefaultKeys, .useDefaultKeys), (.convertFromSnakeCase, .convertToSnakeCase),
+      (
+        .custom { Name(String($0[$0.count - 1].stringValue.dropFirst(2))) },
+        .custom { Name("\($0.count)/" + $0[$0.count - 1].stringValue) }
+      ),
+    ])
+    if random.oneIn(2) {
+      decoder.nonConformingFloatDecodingStrategy = .convertFromString(
+        positiveInfinity: "+", negativeInfinity: "-", nan: "?")
+      encoder.nonConformingFloatEncodingStrategy = .convertToString(
+        positiveInfinity: "+", negativeInfinity: "-", nan: "?")
+    }
+    encoder.outputFormatting = .sortedKeys
+    if random.oneIn(2) { encoder.outputFormatting.insert(.prettyPrinted) }
+    if random.oneIn(2) { encoder.outputFormatting.insert(.withoutEscapingSlashes) }
+  }
+
+  @Test func randomModelsAreCodedAlikeWithRandomOptions() throws {
+    var random = SeededGenerator()
+    for _ in 0..<Effort.rounds(150) {
+      let (decoder, encoder) = (FastFoundationDecoder(), FastFoundationEncoder())
+      let (theirDecoder, theirEncoder) = (JSONDecoder(), JSONEncoder())
+      let seed = random.next()
+      Self.configure(decoder, encoder, seed: seed)
+      Self.configure(theirDecoder, theirEncoder, seed: seed)
+      let orders = try [Order(&random), Order(&random)]
+      let theirs = try? theirEncoder.encode(orders)
+      #expect((try? encoder.encode(orders))?.text == theirs?.text)
+      guard let theirs else { continue }
+      let expected = try theirDecoder.decode([Order].self, from: theirs)
+      #expect(try decoder.decode([Order].self, from: theirs) == expected)
+      #expect(try OwnedJSON(theirs).decode([Order].self, by: decoder.base) == expected)
+      encoder.outputFormatting.remove(.sortedKeys)
+      #expect(try theirDecoder.decode([Order].self, from: encoder.encode(orders)) == expected)
+    }
+  }
+
+  private func expectAgreement<Value: Decodable & Equatable>(
+    _ type: Value.Type, _ texts: [Data], configure: (JSONDecoder) -> Void = { _ in }
+  ) {
+    for text in texts {
+      let outcomes =
+        [FastFoundationDecoder(), JSONDecoder()].map { decoder in
+          configure(decoder)
+          let outcome = Outcome { try decoder.decode(type, from: text) }
+          // Foundation's errors about numbers and dates lack the path, or its last key.
+          if case .error("dataCorrupted", _) = outcome {
+            return .error(kind: "dataCorrupted", path: [])
+          }
+          return outcome
+        } as [Outcome<Value>]
+      #expect(outcomes[0] == outcomes[1], "\(text.text)")
+    }
+  }
+
+  @Test func invalidValuesAreRefusedAlike() {
+    let values = [
+      "null", "true", "[]", "1e200", "1e-200", "-0", "1.50",
+      "123456789012345678901234567890123456789012",
+      #""""#, #""1""#, #""AQID""#, #""AQI""#, #""A\/8=""#, #""a b""#, #""http://[""#,
+    ]
+    let texts = values.map { Data("[\($0)]".utf8) }
+    expectAgreement([Decimal].self, texts)
+    expectAgreement([URL?].self, texts)
+    expectAgreement([Data].self, texts)
+    expectAgreement([UUID].self, texts)
+    expectAgreement([Date].self, texts)
+  }
+
+  @Test func datesAreThoseOfFoundation() throws {
+    var random = SeededGenerator()
+    // Each day of a leap year and of the year after it, in each kind of century.
+    let starts: [Double] = [0, 946_684_800, 4_102_444_800, 253_402_300_800 - 400 * 86_400]
+    var seconds = starts.flatMap { start in (-1..<430).map { start + Double($0) * 86_400 } }
+    seconds += (0..<Effort.rounds(500)).map { _ in .random(in: -1e10...3e11, using: &random) }
+    seconds += [1.9985, 1.9994, 1.9996, 86_399.999_999]
+    let dates = seconds.map(Date.init(timeIntervalSince1970:))
+    let encoder = FastFoundationEncoder()
+    encoder.dateEncodingStrategy = .iso8601
+    let texts = try JSONDecoder().decode([String].self, from: encoder.encode(dates))
+    #expect(texts == dates.map { $0.formatted(.iso8601) })
+    let unusual = [
+      "2023-02-29T00:00:00Z", "2024-04-31T00:00:00Z", "2024-13-01T00:00:00Z",
+      "2024-00-00T00:00:00Z",
+      "2024-01-01T24:00:00Z", "2024-01-01T23:59:60Z", "2024-01-01T00:00:00.25Z",
+      "1500-01-01T00:00:00Z",
+      "2024-01-01T00:00:00+01:00", "2024-01-01 00:00:00Z", "2024-01-01T00:00:0:Z", "2024-01-01",
+    ]
+    expectAgreement(Date.self, (texts + unusual).map { Data("\"\($0)\"".utf8) }) {
+      $0.dateDecodingStrategy = .iso8601
+    }
+  }
+
+  @Test func otherEncodingsAreRead() throws {
+    let text = #"["é😀", "日"]"#
+    for encoding: String.Encoding in [
+      .utf8, .utf16BigEndian, .utf16LittleEndian, .utf32BigEndian, .utf32LittleEndian,
+    ] {
+      for mark in ["", "\u{FEFF}"] {
+        let data = try #require((mark + text).data(using: encoding))
+        #expect(try FastFoundationDecoder().decode([String].self, from: data) == ["é😀", "日"])
+        #expect(throws: DecodingError.self) {
+          try FastFoundationDecoder().decode([String].self, from: data.dropLast())
+        }
+      }
+    }
+    let loneSurrogate = Data([0x22, 0, 0, 0xD8, 0x22, 0])
+    expectAgreement(String.self, [loneSurrogate, Data(), Data([0xFF, 0xFE])])
+  }
+
+  @Test func whatOnlyFoundationReadsIsPassedOn() {
+    let texts = [#"{"a":[1, ] ,}"#, #"{"a":[,]}"#, "{a:[0x10]} // c", #""a":[1]"#].map {
+      Data($0.utf8)
+    }
+    expectAgreement([String: [Int]].self, texts)
+    expectAgreement([String: [Int]].self, texts) { $0.allowsJSON5 = true }
+    expectAgreement([String: [Int]].self, texts) { $0.assumesTopLevelDictionary = true }
+  }
+
+  private struct Scaled: CodableWithConfiguration, Equatable {
+    let value: Int
+
+    init(from decoder: any Decoder, configuration factor: Int) throws {
+      value = try Int(from: decoder) * factor + (decoder.userInfo.values.first as? Int ?? 0)
+    }
+
+    func encode(to encoder: any Encoder, configuration factor: Int) throws {
+      try (value * factor + (encoder.userInfo.values.first as? Int ?? 0)).encode(to: encoder)
+    }
+  }
+
+  @Test func configurationsAndOptionsThatChangeBetweenCallsApply() throws {
+    let (decoder, encoder) = (FastFoundationDecoder(), FastFoundationEncoder())
+    let six = try decoder.decode(Scaled.self, from: Data("2".utf8), configuration: 3)
+    #expect(try encoder.encode(six, configuration: 2).text == "12")
+    let offset = try #require(CodingUserInfoKey(rawValue: "offset"))
+    decoder.userInfo[offset] = 100
+    encoder.userInfo[offset] = 1
+    #expect(try decoder.decode(Scaled.self, from: Data("2".utf8), configuration: 3).value == 106)
+    #expect(try encoder.encode(six, configuration: 2).text == "13")
+  }
+
+  @Test func theDocumentedDifferencesHold() throws {
+    let decoder = FastFoundationDecoder()
+    #expect(try decoder.decode(String.self, from: Data(#""\ud800""#.utf8)) == "\u{FFFD}")
+    #expect(try decoder.decode(Double.self, from: Data("1e-400".utf8)) == 0)
+    #expect(throws: DecodingError.self) {
+      try decoder.decode(Nothing.self, from: Data("[01]".utf8))
+    }
+    #expect(throws: EncodingError.self) { try FastFoundationEncoder().encode([Decimal.nan]) }
+  }
+}
