@@ -4,10 +4,13 @@ import PackageDescription
 // A package that uses the libraries as anybody's does. Its programs are the examples of docs/.
 let programs = [
   "Broadcast": ["FastJSONCoding", "Maelstrom"],
+  "ByteBufferRecipe": ["FastJSONCoding"],
   "Counter": ["Maelstrom"],
-  "FoundationTypes": ["FastJSONCoding"],
+  "FoundationTypes": ["FastJSONFoundation"],
   "KeepLogs": ["LogStore"],
+  "OwnDocument": ["FastJSON", "FastJSONCoding"],
   "ReadDocument": ["FastJSON"],
+  "ReadLines": ["FastJSONCoding"],
   "ScanInput": ["FastJSON"],
   "SimulateCluster": ["FastJSONCoding", "Maelstrom"],
   "TypedMessages": ["FastJSONCoding"],
