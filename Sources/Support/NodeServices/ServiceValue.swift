@@ -7,13 +7,19 @@ package struct ServiceValue: Hashable, Sendable {
   package let text: [UInt8]
   /// The one spelling of all texts that mean the same.
   private let spelling: [UInt8]
+  /// The FNV-1a hash of the spelling.
+  ///
+  /// With it, a table of a million keys grows and probes without a cache miss for the bytes of each key.
+  private let digest: UInt64
 
   /// The value of a member that a request omits.
   static let null = ServiceValue(text: Array("null".utf8), spelling: Array("null".utf8))
 
   private init(text: [UInt8], spelling: [UInt8]) {
     self.text = text
-    self.spelling = spelling
+    // Most texts are canonical already, and then share their storage.
+    self.spelling = spelling == text ? text : spelling
+    digest = spelling.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
   }
 
   /// The value that a text says; `nil` when it is no JSON.
@@ -24,11 +30,11 @@ package struct ServiceValue: Hashable, Sendable {
   }
 
   package static func == (left: ServiceValue, right: ServiceValue) -> Bool {
-    left.spelling == right.spelling
+    left.digest == right.digest && left.spelling == right.spelling
   }
 
   package func hash(into hasher: inout Hasher) {
-    hasher.combine(spelling)
+    hasher.combine(digest)
   }
 
   /// The value as Clojure's `pr-str` writes it, in which Maelstrom's errors show values: `nil` for
