@@ -74,6 +74,11 @@ package enum Watchdog {
 
   static func nodeStarted(group: pid_t) { send("start \(group)") }
   static func nodeEnded(group: pid_t) { send("end \(group)") }
+  /// Has a child of the bench that is no node killed too, with all that it starts.
+  package static func track(_ child: pid_t) {
+    if let process: ProcessStatus = ProcessStatus(of: child) { track(process.identity) }
+  }
+
   static func track(_ process: ProcessStatus.Identity) {
     send("process \(process.id) \(process.startTime)")
   }

@@ -123,7 +123,7 @@ extension Bench {
   /// The latest fault of a node that may have kept its answer from being read.
   private func latestFault(of node: Int) -> ProtocolFault? {
     faultsOfInitialization.last { fault in
-      fault.node == nodes[node].name && fault.kind != .earlyMessage
+      fault.node == nodes[node].name && fault.kind != .earlyMessage && !fault.kind.isAdvisory
     }
   }
 
@@ -165,6 +165,9 @@ extension Bench {
     endNodes()
     // Nothing is read after the line that ended the run, so that what stands there is not unfinished.
     var words: String = answer == nil ? unfinishedLineInWords(node) : ""
+    if let flood: ProtocolFault = faultsOfInitialization.first(where: { $0.kind == .flood }) {
+      words += "; there was a flood of messages: \(flood.detail)"
+    }
     let lines: [String] = nodes[node].log.lastWords
     if !lines.isEmpty { words += "; it said:\n" + lines.joined(separator: "\n") }
     return BenchFailure("\(nodes[node].name) \(manner)\(words)")

@@ -1,5 +1,4 @@
 import Libc
-import Checking
 import Cluster
 import Platform
 
@@ -14,8 +13,6 @@ extension Bench {
   private var flushByteCount: Int { min(40 * options.clientCount, 16 << 10) }
   /// How long a node that closed its stdin or stdout has to end.
   private static let endingNanoseconds: UInt64 = 1_000_000_000
-  /// The interval over which each node's messages are counted to detect a flood.
-  private static let trafficIntervalNanoseconds: UInt64 = 500_000_000
   /// How long a line may stay unfinished before its missing newline is reported.
   private static let silenceNanoseconds: UInt64 = 1_000_000_000
 
@@ -194,41 +191,10 @@ extension Bench {
     lookAfterRestarts()
   }
 
-  /// Ends an interval of counting messages, and reports each node's first flood.
-  mutating func detectFloods(at now: Instant) {
-    let hasClientTimedOut: Bool = latestTimeoutAt.map { $0 >= trafficIntervalStart } ?? false
-    for node in 0..<nodes.count where !load.traffic[node].isFloodReported {
-      // The last interval of a run may be too short to measure a rate.
-      if now.since(trafficIntervalStart) >= Self.trafficIntervalNanoseconds {
-        load.traffic[node].endInterval(seconds: now.seconds(since: trafficIntervalStart))
-      }
-      guard let flood = load.traffic[node].flood(hasClientTimedOut: hasClientTimedOut) else {
-        continue
-      }
-      load.traffic[node].isFloodReported = true
-      report(flood, of: node)
-    }
-    trafficIntervalStart = now
-  }
-
-  private mutating func report(_ flood: NodeTraffic.Flood, of node: Int) {
-    let line: [UInt8] = load.replySpool.line(at: load.traffic[node].latestPosition) ?? []
-    let destination: [UInt8] = ObjectMember.value("dest", of: line.bytes) ?? []
-    let unreadByteCount: Int = load.outboxes[node].pendingCount
-    var detail: String =
-      "\(nodes[node].name) sent \(Quantity.grouped(flood.messageCount)) messages in "
-      + "\(Quantity.fixed(flood.seconds, digits: 1)) s, the latest to "
-      + "\(String(decoding: destination.dropFirst().dropLast(), as: UTF8.self)), and answered "
-      + Quantity.counted(flood.replyCount, "request")
-    if unreadByteCount > Descriptor.widestPipeByteCount {
-      detail += "; it has not read \(Quantity.size(unreadByteCount)) of its input"
-    }
-    if let fault = load.note(.flood, of: node, detail, unfinished: line.bytes) { tell(fault) }
-  }
-
   /// When all that a node had said was last handled, by the clock of `Patience`.
   func drainedAt(_ node: Int) -> Instant {
-    isHeard(node) ? nodes[node].drain.time : patience.now
+    // A node that floods its own pipe is itself the reason why its replies wait there.
+    isHeard(node) && !load.traffic[node].isFlooding ? nodes[node].drain.time : patience.now
   }
 
   /// Reads what the nodes have said on stderr, and looks whether they live and listen.
@@ -277,7 +243,7 @@ extension Bench {
   }
 
   /// Reports a fault at once; a fault during `init` is kept until it is known whether the run starts.
-  private mutating func tell(_ fault: ProtocolFault) {
+  mutating func tell(_ fault: ProtocolFault) {
     guard areNodesInitialized else { return faultsOfInitialization.append(fault) }
     progress.report(fault)
   }

@@ -106,7 +106,7 @@ package struct Bench: ~Copyable {
     rest()
     if !isOver { readEverything() }
     isCutShort = isInterruptedAgain || expiredPhase != nil
-    detectFloods(at: setTime())
+    detectFloods(at: setTime(), isEndOfRun: true)
     load.giveUpAll()
     lookAfterNodes()
     endNodes()

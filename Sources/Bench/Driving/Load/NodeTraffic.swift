@@ -12,7 +12,7 @@ struct NodeTraffic {
   /// A node floods if it sends this many messages a second, and `messagesPerReplyMin` for each reply.
   private static let messageRateMin: Double = 200
   private static let messagesPerReplyMin: Int = 100
-  /// A flood of this rate is reported even if no client times out.
+  /// A flood of this rate is also reported if it continues while no client is waiting.
   private static let severeMessageRate: Double = 10_000
   /// A shorter flood may be a node that catches up after a partition.
   private static let floodSecondsMin: Double = 3
@@ -33,11 +33,15 @@ struct NodeTraffic {
     latestPosition = position
   }
 
-  /// Ends an interval of about a second.
-  mutating func endInterval(seconds: Double) {
-    if Double(messageCount) >= Self.messageRateMin * seconds,
-      messageCount >= Self.messagesPerReplyMin * replyCount
-    {
+  /// Whether the node has been flooding for a while.
+  var isFlooding: Bool { flood.seconds >= Self.floodSecondsMin }
+
+  /// Ends an interval of counting.
+  ///
+  /// - Parameter isBacklogged: whether the node wrote faster than the bench read, so that its rate is unknown.
+  mutating func endInterval(seconds: Double, isBacklogged: Bool = false) {
+    let isFast: Bool = isBacklogged || Double(messageCount) >= Self.messageRateMin * seconds
+    if isFast, messageCount > 0, messageCount >= Self.messagesPerReplyMin * replyCount {
       flood.messageCount += messageCount
       flood.replyCount += replyCount
       flood.seconds += seconds
@@ -47,9 +51,10 @@ struct NodeTraffic {
     (messageCount, replyCount) = (0, 0)
   }
 
-  /// The current flood, if it is severe or coincides with a timeout.
-  func flood(hasClientTimedOut: Bool) -> Flood? {
+  /// The current flood, unless the messages may be useful work for clients that get their replies in time.
+  func flood(hasClientTimedOut: Bool, isClientWaiting: Bool) -> Flood? {
     let isSevere: Bool = Double(flood.messageCount) >= Self.severeMessageRate * flood.seconds
-    return flood.seconds >= Self.floodSecondsMin && (isSevere || hasClientTimedOut) ? flood : nil
+    let isUseless: Bool = hasClientTimedOut || isSevere && !isClientWaiting
+    return isFlooding && isUseless ? flood : nil
   }
 }

@@ -1,3 +1,4 @@
+import Cluster
 import CommandOptions
 import Driving
 import Foundation
@@ -36,6 +37,7 @@ struct AllWorkloads {
   /// - Throws: `BenchFailure` if a node is missing.
   func run() throws(BenchFailure) -> Int32 {
     for options in runs { _ = try options.programPath() }
+    try StressCommand.startWatchdog()
     var statuses: Set<Int32> = []
     print(Row.heading)
     for workload in WorkloadName.allCases {
@@ -65,6 +67,7 @@ struct AllWorkloads {
     } catch {
       return Row(workload.rawValue, status: StressCommand.Status.unknown, problem: "\(error)")
     }
+    Watchdog.track(process.processIdentifier)
     let complaints = (try? errors.fileHandleForReading.readToEnd()) ?? Data()
     process.waitUntilExit()
     let status = process.terminationStatus

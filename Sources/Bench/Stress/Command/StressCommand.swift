@@ -93,15 +93,22 @@ enum StressCommand {
     try checkFiles(options)
     let seed = options.seed ?? UInt64.random(in: 0...0xFFFF_FFFF)
     Interrupt.listen()
+    try startWatchdog()
+    let workload = options.makeWorkload(seed: seed)
+    let run = GuardedRun(try Bench(options, workload, program: program, seed: seed))
+    try run.run()
+    return conclude(run.bench.result, run.bench.record, writesFilesOnSuccess: writesFilesOnSuccess)
+  }
+
+  /// Makes sure that the processes which are started from now on end with the bench.
+  static func startWatchdog() throws(BenchFailure) {
+    // A process that ends while the bench writes to it must not end the bench.
+    signal(SIGPIPE, SIG_IGN)
     do {
       try Watchdog.start()
     } catch {
       throw BenchFailure("no process can be started: \(ProgramFault.text(of: error, "stress"))")
     }
-    let workload = options.makeWorkload(seed: seed)
-    let run = GuardedRun(try Bench(options, workload, program: program, seed: seed))
-    try run.run()
-    return conclude(run.bench.result, run.bench.record, writesFilesOnSuccess: writesFilesOnSuccess)
   }
 
   /// Checks before the run that its output files can be written; their contents do not change.

@@ -115,9 +115,10 @@ struct RunJudgement: Sendable {
     }
     if faults.contain(.mutesNode) {
       verdict = .invalid
+      let kinds: [String] = faults.kinds.filter { $0.consequence == .mutesNode }.map(\.name)
       reasons.append(
-        "\(faults.names(causing: .mutesNode)) did something after which Maelstrom and it do not "
-          + "hear each other any more.")
+        "Maelstrom would lose contact with \(faults.names(causing: .mutesNode)): "
+          + "\(kinds.joined(separator: ", ")).")
     }
     if faults.contain(.failsTest) {
       verdict = .invalid

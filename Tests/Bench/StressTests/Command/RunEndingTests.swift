@@ -53,7 +53,7 @@ import Testing
     let result = try stress(
       "-w echo --count 1 --concurrency 1",
       script:
-        "\(Self.start)\nread line; while :; do yes '\(request)' | head -n 100; sleep 0.02; done")
+        "\(Self.start)\nread line; yes '\(request)'")
     #expect(result.status == 1 && result.output.contains("There was a flood of messages: n0 sent"))
     #expect(result.errors.contains("the latest to lin-kv, and answered 0 requests"))
   }

@@ -23,6 +23,8 @@ import Testing
       traffic.replyCount += replyCount
       traffic.endInterval(seconds: 1)
     }
-    #expect((traffic.flood(hasClientTimedOut: hasTimedOut) != nil) == isFlood)
+    let whileIdle = traffic.flood(hasClientTimedOut: hasTimedOut, isClientWaiting: false)
+    let whileBusy = traffic.flood(hasClientTimedOut: hasTimedOut, isClientWaiting: true)
+    #expect((whileIdle != nil) == isFlood && (whileBusy != nil) == (isFlood && hasTimedOut))
   }
 }

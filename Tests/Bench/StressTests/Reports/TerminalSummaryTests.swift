@@ -89,7 +89,7 @@ import Testing
       "4 of 5 clients read 30 keys",
       "node 38 % and bench 75 % of a core during the load", "1,010 operations in 0.25 s", "99.80 %",
       "  invalid ",
-      "lost-write (12)", "n0 did something",
+      "lost-write (12)", "contact with n0",
     ] {
       #expect(text.contains(part), "\(part)")
     }
