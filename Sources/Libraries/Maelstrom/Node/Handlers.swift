@@ -18,53 +18,56 @@ enum Action {
 
 /// The handlers of a node, by the type of the messages.
 ///
-/// There are few types, and one tends to repeat. So they are in an array, and the last hit is tried
-/// first.
+/// There are few types, so they are in an array that is searched linearly.
 final class Handlers {
   typealias Entry = (type: String, handler: Handler)
 
-  private var entries: [Entry] = []
-  /// The bytes of each type, and the first eight as a word, which is enough to compare most types.
-  private var types: [(word: UInt64, text: [UInt8])] = []
-  private var last = 0
+  fileprivate struct Table {
+    var entries: [Entry] = []
+    /// The first eight bytes of each type, which are enough to compare most types.
+    var words: [UInt64] = []
+  }
+
+  private var table: Table = Table()
 
   /// Adds a handler.
   ///
   /// - Precondition: there is none for the type.
   func add(_ type: String, _ handler: Handler) {
     precondition(
-      !entries.contains { $0.type == type }, "there are two handlers for \"\(type)\"")
+      !table.entries.contains { $0.type == type }, "there are two handlers for \"\(type)\"")
     var word: UInt64 = 0
     for byte in type.utf8.prefix(8).reversed() { word = word << 8 | UInt64(byte) }
-    entries.append((type, handler))
-    types.append((word, Array(type.utf8)))
+    table.entries.append((type, handler))
+    table.words.append(word)
   }
 
   func removeAll() {
-    entries = []
-    types = []
+    table = Table()
   }
 
   /// The handler for a type that stands in a text, and the type; nil if there is none.
   ///
   /// - Parameter word: the first eight bytes of the type, zeros beyond its end.
   func find(_ type: JSONString, _ word: UInt64, in text: RawSpan) -> Entry? {
+    table.find(type, word, in: text)
+  }
+}
+
+extension Handlers.Table {
+  fileprivate func find(_ type: JSONString, _ word: UInt64, in text: RawSpan) -> Handlers.Entry? {
     guard !type.hasEscapes else {
-      let type = JSONScanner(text).text(of: type)
+      let type: String = JSONScanner(text).text(of: type)
       return entries.first { $0.type == type }
     }
-    let types = types
-    func isThis(_ index: Int) -> Bool {
-      guard types[index].word == word else { return false }
-      // No byte of a type is zero, so that the word says where a short one ends.
-      guard type.slice.count >= 8 else { return true }
-      let known = types[index].text
-      return known.bytes.isEqual(to: text.extracting(type.slice))
-    }
-    if last < types.count, isThis(last) { return entries[last] }
-    for index in types.indices where isThis(index) {
-      last = index
-      return entries[index]
+    for index in words.indices where words[index] == word {
+      // No byte of a type is zero, so the word also gives the length of a short one.
+      if type.slice.count < 8 { return entries[index] }
+      let entry: Handlers.Entry = entries[index]
+      // SAFETY: `bytes` is unsafe for types with padding; UInt8 has none.
+      if unsafe entry.type.utf8Span.span.bytes.isEqual(to: text.extracting(type.slice)) {
+        return entry
+      }
     }
     return nil
   }

@@ -9,7 +9,7 @@ extension Node {
   /// - Throws: `EncodingError`; then nothing has been written.
   func write(_ body: Body, to destination: String, messageID: Int?) throws {
     if maySpeak {
-      try output.line(body, from: opening, to: destination, messageID: messageID)
+      try output.lines.line(body, from: opening, to: destination, messageID: messageID)
     } else {
       try held.line(body, from: opening, to: destination, messageID: messageID)
     }
@@ -19,7 +19,7 @@ extension Node {
   func beginToSpeak() {
     guard !maySpeak else { return }
     maySpeak = true
-    output.literal(held.bytes)
+    output.lines.literal(held.bytes)
     held.removeAll(keepingCapacity: 0)
   }
 
@@ -27,7 +27,7 @@ extension Node {
   func answer(_ body: Body, to message: Message) {
     guard isAwaited(message) else { return }
     do {
-      try output.line(body, from: opening, to: message)
+      try output.lines.line(body, from: opening, to: message)
     } catch {
       answer(RPCError(.crash, "the reply cannot be encoded: \(error)"), to: message)
     }

@@ -49,17 +49,12 @@ public actor Node {
   var initialActions: [Action] = []
   var timers = NodeTimers()
   var calls = CallTable()
-  /// Whole lines that wait to be written.
-  var output = JSONEmitter(capacity: 4096)
-  /// How much was written; what has come into `output` since the last turn is not counted yet.
-  var written = WrittenOutput()
+  var output: NodeOutput = NodeOutput()
   /// Lines to nodes and services that are held back until `maySpeak`.
   var held = JSONEmitter(capacity: 64)
   var maySpeak = false
   /// The start of each line, up to the value of `dest`; empty before `init`.
   var opening: [UInt8] = []
-  /// Lines for standard error.
-  var notes: [String] = []
   /// When the current batch was read.
   var now = Instant(nanoseconds: 0)
 
@@ -173,11 +168,11 @@ public actor Node {
   ///
   /// Ask this before you repeat a message or send one that can wait. It would only delay the replies after it.
   public func isOutputWaiting() -> Bool {
-    written.byteCount - unreadByteCount() < written.oldByteCount(at: clock())
+    output.written.byteCount - unreadByteCount() < output.written.oldByteCount(at: clock())
   }
 
   /// Writes a line to standard error, which Maelstrom keeps as the node's log.
   public func note(_ line: String) {
-    notes.append(line)
+    output.notes.append(line)
   }
 }

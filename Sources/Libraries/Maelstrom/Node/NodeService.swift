@@ -1,55 +1,59 @@
-import LinePipeline
 import FastJSON
+import LinePipeline
 import Platform
 
-/// A node as the pipeline sees it.
+/// Connects a `Node` to the pipeline.
 struct NodeService: Service, ~Copyable {
   typealias Parser = MessageParser
 
+  /// State that only the pipeline's calls use; outside the actor it needs no exclusivity checks at run time.
+  struct State {
+    var sourceNames: SourceNames = SourceNames()
+    /// The array that held the body of the previous message; reused unless a handler has kept that message.
+    var body: [UInt8] = []
+    /// When the node's next timer is due, as of the last call.
+    var timerDeadline: Instant?
+  }
+
   let node: Node
-  /// Not in the node, since the runtime checks each access to an actor's variables.
-  private var sourceNames = SourceNames()
-  /// When the next timer was due when the node was served last.
-  private var timerDeadline: Instant?
+  private var state: State = State()
 
   init(node: Node) {
     self.node = node
-    timerDeadline = node.run { $0.timers.nextDeadline }
+    state.timerDeadline = node.assumeIsolated { $0.timers.nextDeadline }
   }
 
   /// Handlers run on one thread.
   var isShareable: Bool { false }
 
   /// At once if jobs wait.
-  var nextDeadline: Instant? { node.executor.hasJobs ? 0 : timerDeadline }
+  var nextDeadline: Instant? { node.executor.hasJobs ? 0 : state.timerDeadline }
 
   mutating func execute(
     _ batch: borrowing NodeBatch, from index: Int, of lines: RawSpan, into outbox: inout Outbox
   ) -> Int {
-    node.run { node in
-      defer { timerDeadline = node.timers.nextDeadline }
-      return node.serve(batch, from: index, of: lines, &sourceNames, into: &outbox)
+    typealias Isolated = (
+      isolated Node, borrowing NodeBatch, Int, RawSpan, inout State, inout Outbox
+    ) -> Int
+    typealias Plain = (Node, borrowing NodeBatch, Int, RawSpan, inout State, inout Outbox) -> Int
+    let execute: Isolated = { node, batch, index, lines, state, outbox in
+      node.execute(batch, from: index, of: lines, &state, into: &outbox)
     }
+    // This is `assumeIsolated` without its allocations, which cost as much as answering a short message.
+    node.executor.checkIsolated()
+    // SAFETY: this is the node's thread, and isolation does not change how a synchronous function is called.
+    // `assumeIsolated` relies on the same cast.
+    return unsafe unsafeBitCast(execute, to: Plain.self)(node, batch, index, lines, &state, &outbox)
   }
 
   mutating func fireTimers(at now: Instant, into outbox: inout Outbox) {
-    node.run { node in
-      node.fireTimers(at: now, into: &outbox)
-      timerDeadline = node.timers.nextDeadline
+    typealias Isolated = (isolated Node, Instant, inout State, inout Outbox) -> Void
+    typealias Plain = (Node, Instant, inout State, inout Outbox) -> Void
+    let fireTimers: Isolated = { node, now, state, outbox in
+      node.fireTimers(at: now, &state, into: &outbox)
     }
-  }
-}
-
-extension Node {
-  /// Runs `body` as code of the node.
-  ///
-  /// It does the same as `assumeIsolated`, whose check takes longer than serving a short message.
-  fileprivate nonisolated func run<Result>(_ body: (isolated Node) -> Result) -> Result {
-    executor.checkIsolated()
-    // SAFETY: this is the node's thread, so the body may use the node as any function may that is isolated to it;
-    // the two kinds of functions are called alike. `assumeIsolated` relies on the same.
-    return withoutActuallyEscaping(body) { body in
-      unsafe unsafeBitCast(body, to: ((Node) -> Result).self)(self)
-    }
+    node.executor.checkIsolated()
+    // SAFETY: as in `execute`.
+    unsafe unsafeBitCast(fireTimers, to: Plain.self)(node, now, &state, &outbox)
   }
 }

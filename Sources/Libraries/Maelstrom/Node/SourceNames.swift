@@ -7,12 +7,14 @@ struct SourceNames {
 
   /// The name that stands in a text.
   mutating func name(_ string: JSONString, in text: RawSpan) -> String {
-    let scanner = JSONScanner(text)
-    guard string.slice.count <= 8, !string.hasEscapes else { return scanner.text(of: string) }
-    // No byte of a name is zero, so the word says where it ends, too.
-    let word = scanner.leadingWord(of: string.slice)
-    let place = Int(truncatingIfNeeded: (word &* 0x9E37_79B9_7F4A_7C15) >> 58)
-    if names[place].word != word { names[place] = (word, scanner.text(of: string)) }
-    return names[place].name
+    guard string.slice.count <= 8, !string.hasEscapes, string.slice.start + 8 <= text.byteCount
+    else { return JSONScanner(text).text(of: string) }
+    // No byte of a name is zero, so the word also gives its length.
+    // SAFETY: eight bytes follow the start of the slice, which a parser has found in this text.
+    let word: UInt64 =
+      unsafe text.word(unchecked: string.slice.start) & ~(.max << (8 * string.slice.count))
+    let slot: Int = Int(truncatingIfNeeded: (word &* 0x9E37_79B9_7F4A_7C15) >> 58)
+    if names[slot].word != word { names[slot] = (word, JSONScanner(text).text(of: string)) }
+    return names[slot].name
   }
 }

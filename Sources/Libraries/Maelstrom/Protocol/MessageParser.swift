@@ -2,7 +2,7 @@ import LinePipeline
 import FastJSON
 import Platform
 
-/// Where the parts of a message stand in the text that it was decoded from.
+/// Where the parts of a message stand in the text that it was parsed from.
 struct MessageParts {
   var source: JSONString
   var destination: JSONString?
@@ -17,7 +17,7 @@ struct MessageParts {
   var members: BodyMembers?
 }
 
-/// Messages that wait to be served.
+/// Messages that wait to be executed.
 struct NodeBatch: MessageBatch, ~Copyable {
   var messages: [MessageParts] = []
 
@@ -28,7 +28,7 @@ struct NodeBatch: MessageBatch, ~Copyable {
   }
 }
 
-/// Decodes lines into messages: any object with a sender and a body, its members in any order.
+/// Parses lines into messages: any object with a sender and a body, its members in any order.
 struct MessageParser: LineParser, ~Copyable {
   let lineByteCountMax: Int
 
@@ -42,9 +42,11 @@ struct MessageParser: LineParser, ~Copyable {
       let line = lines.extracting(position..<end)
       if line.byteCount > lineByteCountMax {
         drop(.tooLong(limit: lineByteCountMax), line)
+      } else if let parts = MessageParts(matching: lines.extracting(0..<end), from: position) {
+        batch.messages.append(parts)
       } else {
         do {
-          batch.messages.append(try Self.decode(lines.extracting(0..<end), from: position))
+          batch.messages.append(try Self.parseAnyForm(lines.extracting(0..<end), from: position))
         } catch {
           drop(error, line)
         }
@@ -55,10 +57,10 @@ struct MessageParser: LineParser, ~Copyable {
   }
 
   /// Reads the line that begins at a position and ends with the text.
-  private static func decode(
+  @inline(never)
+  private static func parseAnyForm(
     _ text: RawSpan, from start: Int
   ) throws(LineProblem) -> MessageParts {
-    if let parts = MessageParts(guessing: text, from: start) { return parts }
     do {
       guard let parts = try parts(of: text, from: start) else { throw LineProblem.noSource }
       return parts
@@ -76,7 +78,7 @@ struct MessageParser: LineParser, ~Copyable {
     _ error: JSONError, in text: RawSpan, from start: Int
   ) -> LineProblem {
     guard error.kind == .expectedObject else {
-      return .invalidJSON(JSONError(error.kind, at: error.offset - start))
+      return invalid(error, start)
     }
     var scanner = JSONScanner(text, from: start)
     do {
@@ -84,8 +86,15 @@ struct MessageParser: LineParser, ~Copyable {
       try scanner.end()
       return .notAnObject
     } catch {
-      return .invalidJSON(JSONError(error.kind, at: error.offset - start))
+      return invalid(error, start)
     }
+  }
+
+  /// Makes the position of an error relative to the start of its line.
+  private static func invalid(_ error: JSONError, _ start: Int) -> LineProblem {
+    var inLine: JSONError = error
+    inLine.offset -= start
+    return .invalidJSON(inLine)
   }
 
   /// The parts of a message; nil if it names no sender.

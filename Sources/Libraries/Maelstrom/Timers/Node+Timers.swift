@@ -73,7 +73,7 @@ extension Node {
     waiter.resume(.failure(CancellationError()))
   }
 
-  func serve(_ timer: (number: Int, event: NodeTimers.Event, due: Instant)) {
+  func fire(_ timer: (number: Int, event: NodeTimers.Event, due: Instant)) {
     switch timer.event {
     case .speak: beginToSpeak()
     case .once(let action): perform(action)

@@ -162,6 +162,21 @@ import Testing
     #expect(transcript.initialize().count == 1)
   }
 
+  /// The node reuses the memory of a body, unless a handler has kept the message.
+  @Test func aKeptMessageIsNotOverwrittenByLaterOnes() throws {
+    let transcript = try Transcript { node in
+      var kept: [Message] = []
+      node.on("keep") { message in
+        kept.append(message)
+        return .nothing
+      }
+      node.on("read") { _ in .reply("read_ok", ["values": kept.map { $0["value"] }]) }
+    }
+    for value in ["1", "22", "3"] { _ = transcript.send(#"{"type":"keep","value":\#(value)}"#) }
+    let output = transcript.send(#"{"type":"read","value":0,"msg_id":1}"#)
+    #expect(output == reply(#""type":"read_ok","values":[1,22,3],"in_reply_to":1"#))
+  }
+
   @Test func othersAreSpokenToAfterTheFirstMessage() throws {
     func transcript(_ options: NodeOptions = NodeOptions()) throws -> Transcript {
       try Transcript(options, isInitialized: false) { node in

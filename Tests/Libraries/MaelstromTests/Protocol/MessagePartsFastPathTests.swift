@@ -4,8 +4,8 @@ import Testing
 
 @testable import Maelstrom
 
-/// What is guessed of a line is what a scanner reads in it, and of what is no message nothing is guessed.
-@Suite struct MessagePartsGuessTests {
+/// The fast path finds the same parts as a scanner, and accepts only valid messages.
+@Suite struct MessagePartsFastPathTests {
   private static let lines = [
     #"{"id":8,"src":"c3","dest":"n0","body":{"key":0,"type":"read","msg_id":3}}"#,
     #"{"id":8,"src":"c3","dest":"n0","body":{"echo":"Please echo 68","type":"echo","msg_id":4}}"#,
@@ -20,8 +20,8 @@ import Testing
     (try? MessageParser.parts(of: line.bytes, from: 0)) ?? nil
   }
 
-  private func guess(_ line: [UInt8]) -> MessageParts? {
-    MessageParts(guessing: line.bytes, from: 0)
+  private func match(_ line: [UInt8]) -> MessageParts? {
+    MessageParts(matching: line.bytes, from: 0)
   }
 
   private func text(_ parts: MessageParts?) -> String {
@@ -34,24 +34,24 @@ import Testing
   @Test(arguments: lines)
   func changesOfOneByteAreReadAsByAScanner(_ line: String) {
     let bytes = Array(line.utf8)
-    #expect(guess(bytes) != nil)
+    #expect(match(bytes) != nil)
     for position in bytes.indices {
       for byte in Array(#""\{}[]:, 019.-etx"#.utf8) + [0, 31, 127, 200] {
         var changed = bytes
         changed[position] = byte
-        guard let guessed = guess(changed) else { continue }
+        guard let matched = match(changed) else { continue }
         #expect(
-          text(guessed) == text(scanned(changed)),
+          text(matched) == text(scanned(changed)),
           "\(String(decoding: changed, as: UTF8.self))")
       }
-      #expect(guess(Array(bytes[..<position])) == nil)
+      #expect(match(Array(bytes[..<position])) == nil)
     }
   }
 
   @Test(arguments: lines)
   func membersAreFoundWhereASearchFindsThem(_ line: String) throws {
     let bytes = Array(line.utf8)
-    let parts = try #require(guess(bytes))
+    let parts = try #require(match(bytes))
     let body = bytes.bytes.extracting(parts.body).copy
     func message(_ members: BodyMembers?) -> Message {
       Message(

@@ -4,52 +4,46 @@ import FastJSONCoding
 import Platform
 
 extension Node {
-  /// Serves messages of a batch from the one at `index` on.
+  /// Executes messages of a batch from the one at `index` on.
   ///
-  /// - Returns: the index of the first that was not served.
-  func serve(
+  /// - Returns: the index of the first that was not executed.
+  func execute(
     _ batch: borrowing NodeBatch, from index: Int, of lines: RawSpan,
-    _ sourceNames: inout SourceNames, into outbox: inout Outbox
+    _ state: inout NodeService.State, into outbox: inout Outbox
   ) -> Int {
     now = clock()
-    let start = outbox.lines.count
-    swap(&output, &outbox.lines)
-    var index = index
+    let room: Int = Outbox.byteCountMax - outbox.lines.count
+    var index: Int = index
     repeat {
-      serve(batch.messages[index], of: lines, &sourceNames, &outbox)
+      dispatch(batch.messages[index], of: lines, &state, &outbox)
       if executor.hasJobs { executor.runJobs() }
       index += 1
-    } while index < batch.count && output.count < Outbox.byteCountMax
-    handOver(&outbox, from: start)
+    } while index < batch.count && output.lines.count < room
+    finishTurn(&state, into: &outbox)
     return index
   }
 
-  /// Serves the timers that are due, and jobs that have come from other threads.
-  func fireTimers(at time: Instant, into outbox: inout Outbox) {
+  /// Fires the timers that are due, and runs the jobs that have come from other threads.
+  func fireTimers(at time: Instant, _ state: inout NodeService.State, into outbox: inout Outbox) {
     now = time
-    let start = outbox.lines.count
-    swap(&output, &outbox.lines)
     executor.runJobs()
     while let timer = timers.takeDue(at: time) {
-      serve(timer)
+      fire(timer)
       if executor.hasJobs { executor.runJobs() }
     }
-    handOver(&outbox, from: start)
+    finishTurn(&state, into: &outbox)
   }
 
-  /// Moves the output and the notes to the outbox, which had `start` bytes before.
-  private func handOver(_ outbox: inout Outbox, from start: Int) {
-    written.add(output.count - start, at: now)
-    swap(&output, &outbox.lines)
-    guard !notes.isEmpty else { return }
-    outbox.notes += notes
-    notes.removeAll()
+  private func finishTurn(_ state: inout NodeService.State, into outbox: inout Outbox) {
+    output.move(into: &outbox, at: now)
+    state.timerDeadline = timers.nextDeadline
   }
 
   // MARK: One message
 
-  private func serve(
-    _ parts: MessageParts, of lines: RawSpan, _ sourceNames: inout SourceNames,
+  /// Passes a message to its handler or to the call that it answers, or refuses it.
+  private func dispatch(
+    _ parts: MessageParts, of lines: RawSpan, _ state: inout NodeService.State,
     _ outbox: inout Outbox
   ) {
     // No closures here: each call of one would check the actor's isolation.
@@ -60,8 +54,8 @@ extension Node {
       if let entry { type = entry.type } else { type = JSONScanner(lines).text(of: name) }
     }
     let message = Message(
-      source: sourceNames.name(parts.source, in: lines), type: type,
-      body: lines.extracting(parts.body).copy, members: parts.members,
+      source: state.sourceNames.name(parts.source, in: lines), type: type,
+      body: state.body.reused(for: lines.extracting(parts.body)), members: parts.members,
       messageID: parts.messageID, time: now)
     guard message.type != "init" else {
       initialize(message, &outbox, at: parts.source.slice.start)
@@ -82,7 +76,7 @@ extension Node {
     if let number = parts.inReplyTo {
       take(message, to: number)
     } else if let entry {
-      serve(message, by: entry.handler)
+      handle(message, by: entry.handler)
     } else if message.type == "error" || message.messageID == nil {
       // Two nodes that answered each other's errors would never end.
       let reason = "nothing handles its type \"\(message.type)\""
@@ -94,7 +88,7 @@ extension Node {
     }
   }
 
-  private func serve(_ message: Message, by handler: Handler) {
+  private func handle(_ message: Message, by handler: Handler) {
     switch handler {
     case .immediate(let handler):
       do {
@@ -176,18 +170,29 @@ extension Node {
   func perform(_ action: Action, then next: (() -> Void)? = nil) {
     switch action {
     case .immediate(let action):
-      do { try action() } catch { tell(error) }
+      do { try action() } catch { report(error) }
       next?()
     case .suspending(let action):
       Task.immediate(executorPreference: executor) {
-        do { try await action() } catch { self.tell(error) }
+        do { try await action() } catch { self.report(error) }
         next?()
       }
     }
   }
 
-  private func tell(_ error: any Error) {
+  private func report(_ error: any Error) {
     guard !(error is CancellationError) else { return }
     note("what was to be done now has failed: \(error)")
+  }
+}
+
+extension [UInt8] {
+  /// Returns a copy of `bytes`, in this array's memory if they are few and nothing else refers to it.
+  fileprivate mutating func reused(for bytes: RawSpan) -> [UInt8] {
+    // The limit bounds the spare capacity of a message that a handler keeps.
+    guard bytes.byteCount <= 128 else { return bytes.copy }
+    // SAFETY: the buffer is used only within the closure, while the span keeps the bytes alive.
+    unsafe bytes.withUnsafeBytes { buffer in unsafe replaceSubrange(indices, with: buffer) }
+    return self
   }
 }

@@ -4,48 +4,49 @@ import FastJSON
 //
 //     {"id":8,"src":"c3","dest":"n0","body":{"key":0,"type":"read","msg_id":3}}
 //
-// The guess compares whole words instead of reading name by name, and notes the positions of the body's
+// The fast path compares whole words instead of reading name by name, and notes the positions of the body's
 // members. If anything differs (an escape, a fraction, a value of another kind), a scanner reads the
 // line.
 
 extension MessageParts {
   /// Reads the line from `start` to the end of the text; nil if it does not have this form.
-  init?(guessing text: RawSpan, from start: Int) {
+  @inline(__always)
+  init?(matching text: RawSpan, from start: Int) {
     // Values of the body stand within two objects.
-    var guess = JSONGuess(text, from: start, depth: 2)
-    guard guess.advance(over: "{\"id\":"), guess.plainInteger() != nil,
-      guess.advance(over: ",\"src\":\""),
-      let source = guess.plainString(before: "\",\"dest\":\""),
-      let destination = guess.plainString(before: "\",\"body\":{\"")
+    var matcher = JSONGuess(text, from: start, depth: 2)
+    guard matcher.advance(over: "{\"id\":"), matcher.plainInteger() != nil,
+      matcher.advance(over: ",\"src\":\""),
+      let source = matcher.plainString(before: "\",\"dest\":\""),
+      let destination = matcher.plainString(before: "\",\"body\":{\"")
     else { return nil }
-    let bodyStart = guess.position - 2
+    let bodyStart = matcher.position - 2
     self.init(
       source: JSONString(slice: source, hasEscapes: false),
       destination: JSONString(slice: destination, hasEscapes: false),
       body: JSONSlice(start: bodyStart, end: bodyStart))
     var members = BodyMembers()
     repeat {
-      guard let (name, word) = guess.plainStringAndWord(before: "\":") else { return nil }
-      let valueStart = guess.position
+      guard let (name, word) = matcher.plainStringAndWord(before: "\":") else { return nil }
+      let valueStart = matcher.position
       if word == Self.type {
-        guard guess.advance(over: "\""), let type = guess.plainStringAndWord() else { return nil }
+        guard matcher.advance(over: "\""), let type = matcher.plainStringAndWord() else {
+          return nil
+        }
         self.type = JSONString(slice: type.slice, hasEscapes: false)
         typeWord = type.word
       } else if word == Self.messageID {
-        guard guess.plainInteger() != nil else { return nil }
-        messageID = JSONSlice(start: valueStart - bodyStart, end: guess.position - bodyStart)
-      } else if word == Self.inReply,
-        JSONScanner(text).matches(JSONString(slice: name, hasEscapes: false), "in_reply_to")
-      {
-        guard let number = guess.plainInteger() else { return nil }
+        guard matcher.plainInteger() != nil else { return nil }
+        messageID = JSONSlice(start: valueStart - bodyStart, end: matcher.position - bodyStart)
+      } else if word == Self.inReply, JSONGuess(text, from: name.start).isNext("in_reply_to\"") {
+        guard let number = matcher.plainInteger() else { return nil }
         inReplyTo = Int(number)
       } else {
-        guard guess.advanceOverAnyValue() else { return nil }
-        members.append(name, JSONSlice(start: valueStart, end: guess.position), from: bodyStart)
+        guard matcher.advanceOverAnyValue() else { return nil }
+        members.append(name, JSONSlice(start: valueStart, end: matcher.position), from: bodyStart)
       }
-    } while guess.advance(over: ",\"")
-    body.end = guess.position + 1
-    guard guess.advance(over: "}}"), guess.position == text.byteCount else { return nil }
+    } while matcher.advance(over: ",\"")
+    body.end = matcher.position + 1
+    guard matcher.advance(over: "}}"), matcher.position == text.byteCount else { return nil }
     if members.isComplete { self.members = members }
   }
 

@@ -1,0 +1,29 @@
+import FastJSON
+import LinePipeline
+import Platform
+
+/// What a node has emitted since its last turn.
+///
+/// It is one value, because the runtime checks each access to a variable of an actor.
+struct NodeOutput: ~Copyable {
+  /// Complete lines that wait to be written.
+  var lines: JSONEmitter = JSONEmitter(capacity: 4096)
+  /// Lines for standard error.
+  var notes: [String] = []
+  /// How much was written in earlier turns.
+  private(set) var written: WrittenOutput = WrittenOutput()
+
+  /// Moves the lines and the notes to the outbox.
+  mutating func move(into outbox: inout Outbox, at now: Instant) {
+    written.add(lines.count, at: now)
+    if outbox.lines.count == 0 {
+      swap(&lines, &outbox.lines)
+    } else {
+      outbox.lines.literal(lines.bytes)
+      lines.removeAll(keepingCapacity: 4 * Outbox.byteCountMax)
+    }
+    guard !notes.isEmpty else { return }
+    outbox.notes += notes
+    notes.removeAll()
+  }
+}
