@@ -6,13 +6,13 @@ import Platform
 
 /// A seeded hash of keys.
 @usableFromInline
-struct KeyHash: Sendable {
+package struct KeyHash: Sendable {
   @usableFromInline let first: UInt64
   @usableFromInline let second: UInt64
   @usableFromInline let third: UInt64
 
   /// Derives the secrets from `seed`.
-  init(seed: UInt64) {
+  package init(seed: UInt64) {
     var random = SplitMix64(seed: seed)
     first = random.next()
     second = random.next() | 1
@@ -22,7 +22,7 @@ struct KeyHash: Sendable {
   /// The hash of a key of up to 8 bytes, packed.
   @inlinable
   @inline(__always)
-  func hash(word: UInt64, byteCount: Int) -> UInt64 {
+  package func hash(word: UInt64, byteCount: Int) -> UInt64 {
     let mixed = Self.fold(word ^ first, second ^ UInt64(truncatingIfNeeded: byteCount) &<< 1)
     return Self.fold(mixed, third)
   }
@@ -31,7 +31,7 @@ struct KeyHash: Sendable {
   ///
   /// - Complexity: O(n), one multiplication for 8 bytes.
   @usableFromInline
-  func hash(_ key: RawSpan) -> UInt64 {
+  package func hash(_ key: RawSpan) -> UInt64 {
     guard key.byteCount > 8 else { return hash(word: key.packedWord, byteCount: key.byteCount) }
     var mixed = first
     var position = 0

@@ -130,7 +130,7 @@ extension LogTable {
   /// Returns the log of a key, or nil if there is none.
   @inline(__always)
   fileprivate borrowing func logIndex(of key: Key, _ context: RequestContext) -> LogIndex? {
-    key.byteCount <= 8
+    key.isPlainWord
       ? logIndex(ofWord: key.word, byteCount: key.byteCount)
       : logIndex(of: context.bytes(of: key))
   }

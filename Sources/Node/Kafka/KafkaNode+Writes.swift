@@ -142,7 +142,7 @@ extension LogTable {
   /// Returns the log of a key, and creates it if there is none.
   @inline(__always)
   fileprivate mutating func logIndex(creating key: Key, _ context: RequestContext) -> LogIndex {
-    key.byteCount <= 8
+    key.isPlainWord
       ? logIndex(creatingWord: key.word, byteCount: key.byteCount)
       : logIndex(creating: context.bytes(of: key))
   }

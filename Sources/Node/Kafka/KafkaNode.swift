@@ -100,8 +100,8 @@ struct KafkaNode: ~Copyable {
     guard case .inMemory = storage else {
       return dispatch(batch, from: index, of: text, into: &outbox)
     }
-    // With a constant argument the compiler removes the journal and the cluster from this copy of the loop.
     let end: Int = batch.count
+    // With a constant argument the compiler removes the journal and the cluster from this copy of the loop.
     return batch.withContext(text) { context in
       executeRuns(from: index, to: end, context, .inMemory, into: &outbox)
     }

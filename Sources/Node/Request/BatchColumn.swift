@@ -1,7 +1,6 @@
 /// A column of plain values that is filled, read and emptied over and over.
 ///
-/// An array asks at each append whether it is the only owner of its memory; a column is, because it
-/// cannot be copied. That and a comparison of the count is the difference.
+/// Unlike an array it cannot be copied, so an append does not check whether its memory is shared.
 ///
 /// Invariant: `0 ≤ count ≤ capacity`, and the first `count` values at `base` are initialised.
 @safe
@@ -19,7 +18,7 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
   }
 
   deinit {
-    // SAFETY: this is the only owner, and its life ends here. Plain values need no end.
+    // SAFETY: this is the only owner, and its life ends here. Plain values need no deinitialisation.
     unsafe base.deallocate()
   }
 
@@ -32,6 +31,12 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
       precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such value")
       // SAFETY: the precondition, in one unsigned comparison; the value is initialised.
       return unsafe base[index]
+    }
+    @inline(__always)
+    set {
+      precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such value")
+      // SAFETY: the precondition, in one unsigned comparison.
+      unsafe base[index] = newValue
     }
   }
 

@@ -14,13 +14,12 @@ import LinePipeline
 /// Three things make it fast:
 ///
 /// - It matches the line feed as part of the last literal, so the end of the line is never searched for.
-/// - It expects numbers and the node's name to be as long as in the previous line (`ExpectedLength`).
+/// - It expects the IDs and the node's name to be as long as in the previous line (`ExpectedLength`).
 /// - It reads through windows of constant size. Once a position has a known bound (`isBefore`), the compiler
 ///   removes most bounds checks.
 struct CanonicalRequestParser {
   private var idLength = ExpectedLength()
   private var destinationLength = ExpectedLength()
-  private var payloadLength = ExpectedLength()
   private var messageIDLength = ExpectedLength()
 
   /// Reads the request that begins at `start` and its line feed.
@@ -52,11 +51,12 @@ struct CanonicalRequestParser {
       else { return nil }
       let payloadStart = start &+ matcher.position
       let payload: JSONSlice
-      // Digits that something else follows begin a number with a fraction or an exponent.
-      if let digits = matcher.plainDigits(&payloadLength), matcher.isBefore(208),
+      // The length of a payload is not predicted: Maelstrom's alternate between one digit and two.
+      if matcher.plainInteger() != nil, case let payloadEnd = start &+ matcher.position,
+        matcher.isBefore(208),
         matcher.advance(over: Self.sendEnding)
       {
-        payload = digits.moved(by: start)
+        payload = JSONSlice(start: payloadStart, end: payloadEnd)
       } else {
         guard let value = PayloadParser.parse(text, from: payloadStart),
           let window = text.window(at: value.end)

@@ -5,8 +5,10 @@
 /// table. A collision, or a stamp that has wrapped around, only causes an exact check.
 @safe
 struct KeyFilter: ~Copyable {
-  /// With 4,096 slots, fewer than one in ten requests of 27 keys has a collision.
+  /// 4,096 slots: a poll of a few dozen keys seldom has a collision.
   private static var slotBitCount: Int { 12 }
+  /// The factor of the multiplicative hash: 2⁶⁴ divided by the golden ratio.
+  private static var hashFactor: UInt64 { 0x9E37_79B9_7F4A_7C15 }
 
   private let stamps: UnsafeMutablePointer<UInt16>
   private var stamp: UInt16 = 1
@@ -35,15 +37,9 @@ struct KeyFilter: ~Copyable {
   @inline(__always)
   mutating func add(_ key: Key) {
     let slot: Int = Int(
-      truncatingIfNeeded: (key.word &* Key.hashFactor) >> (64 - Self.slotBitCount))
+      truncatingIfNeeded: (key.word &* Self.hashFactor) >> (64 - Self.slotBitCount))
     // SAFETY: the shift leaves `slotBitCount` bits, so the slot is in the table.
     if unsafe _slowPath(stamps[slot] == stamp) { mayHoldDuplicates = true }
     unsafe stamps[slot] = stamp
   }
-}
-
-extension Key {
-  /// The factor of a multiplicative hash: 2⁶⁴ divided by the golden ratio.
-  @inline(__always)
-  static var hashFactor: UInt64 { 0x9E37_79B9_7F4A_7C15 }
 }

@@ -100,6 +100,9 @@ struct Key {
 
   var byteCount: Int { Int(countAndFlag & ~Self.decodedFlag) }
 
+  /// Whether the key has no escapes and at most eight bytes, in one comparison; `word` then holds all of it.
+  var isPlainWord: Bool { countAndFlag <= 8 }
+
   var slice: JSONSlice { JSONSlice(start: Int(start), end: Int(start) &+ byteCount) }
 
   /// Whether the key had escapes, so that `slice` refers to the batch's decoded keys instead of the text.

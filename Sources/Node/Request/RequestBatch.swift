@@ -1,5 +1,6 @@
 import FastJSON
 import LinePipeline
+import LogStore
 import Platform
 
 /// Parsed requests that wait to be executed, and the keys that they name.
@@ -20,13 +21,16 @@ struct RequestBatch: MessageBatch, ~Copyable {
   var entries = BatchColumn<KeyAndOffset>(capacity: initialCapacity)
   /// Detects duplicates among the keys of the request that is being parsed.
   var keyFilter = KeyFilter()
+  /// The hash table of `removeDuplicateKeys`, which is empty between its calls, and the hash.
+  var keySlots: BatchColumn<UInt32> = BatchColumn(capacity: initialCapacity)
+  let keyHash: KeyHash = KeyHash(seed: .random(in: .min ... .max))
   /// The bytes of keys that held escapes.
   var decodedKeys: [UInt8] = [] { didSet { hasMore = true } }
   /// Messages of peers that are decoded already, with the indices of their requests.
   var replicateMessages: [(request: Int, message: ReplicateMessage)] = [] {
     didSet { hasMore = true }
   }
-  /// Whether there may be decoded keys or mail, which is rare.
+  /// Whether there may be decoded keys or messages of peers, which is rare.
   private var hasMore = false
   /// How many bytes of lines the requests were parsed from.
   var byteCount = 0
@@ -44,7 +48,7 @@ struct RequestBatch: MessageBatch, ~Copyable {
       ? unsafe decodedKeys.span.bytes.extracting(key.slice) : text.extracting(key.slice)
   }
 
-  /// Forgets the requests and keeps the memory.
+  /// Removes all requests and retains a bounded capacity.
   @inline(__always)
   mutating func removeAll() {
     byteCount = 0

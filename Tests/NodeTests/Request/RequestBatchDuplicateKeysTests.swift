@@ -3,7 +3,7 @@ import Testing
 
 /// A key that is named twice counts the last time, and is answered once.
 ///
-/// Method: requests with as many keys as the filter treats in different ways, compared with what a
+/// Method: requests with few and with many keys, compared with what a
 /// dictionary makes of them.
 @Suite struct RequestBatchDuplicateKeysTests {
   @Test(arguments: [
@@ -49,9 +49,9 @@ import Testing
     ])
   }
 
-  /// Counts on both sides of the limits of the filter, with and without a repetition, with keys that
+  /// Counts on both sides of the sizes of the hash table, with and without a repetition, with keys that
   /// differ in their first bytes, in their last ones, or in their length.
-  @Test(arguments: [1, 2, 3, 11, 12, 13, 14, 63, 64, 65, 511, 512, 513, 514, 1_500, 2_048, 2_049])
+  @Test(arguments: [1, 2, 3, 4, 5, 13, 63, 64, 65, 255, 256, 257, 1_500, 2_049])
   func manyKeysAreKeptAsADictionaryKeepsThem(_ count: Int) {
     var random = SeededGenerator("manyKeysAreKeptAsADictionaryKeepsThem \(count)")
     let forms: [(Int) -> String] = [
