@@ -1,48 +1,71 @@
 import LogStore
 import XCTest
 
-/// Finding the first record: by subtraction where offsets have no holes, by search where they have.
+/// The cost of a poll against the length of its log.
+///
+/// A poll finds its segment by binary search. Within the segment it subtracts if the offsets are consecutive,
+/// and searches if they have gaps.
 final class SearchBenchmarks: LogStoreBenchmark {
+  /// The baseline: one array of offsets for a binary search, and the records in wire form in another.
+  private struct FlatLog {
+    var offsets: [Int64] = []
+    var starts: [Int] = [0]
+    var bytes: [UInt8] = []
+
+    mutating func append(at offset: Int64) {
+      offsets.append(offset)
+      bytes += "[\(offset),1]".utf8
+      starts.append(bytes.count)
+    }
+
+    /// Returns the length plus the last digit of the first record at or after an offset.
+    func poll(from offset: Int64) -> Int {
+      var low = 0
+      var high = offsets.count
+      while low < high {
+        let middle = (low + high) / 2
+        if offsets[middle] < offset { low = middle + 1 } else { high = middle }
+      }
+      return starts[low + 1] - starts[low] + Int(bytes[starts[low + 1] - 4])
+    }
+  }
+
+  /// Polls one record from random offsets, and reads a byte of it.
   func testByLengthOfTheLog() {
     let payload: [UInt8] = [0x31]
-    for count in Self.sizes(10, 100, 1_000, 10_000, 100_000, 1_000_000) {
-      for step in [1, 2] {
+    for count in Self.sizes(1_000, 10_000, 100_000, 1_000_000, 10_000_000) {
+      for stepMax in [1, 5] {
         let (boxed, logs) = LogTable.withLogs([[0x6B]])
-        var offsets: [Int64] = []
-        for index in 0..<count {
-          let offset = Int64(index * step)
-          let isAdded = boxed.table.append(payload.span.bytes, to: logs[0], at: Offset(offset))
-          XCTAssertTrue(isAdded)
-          offsets.append(offset)
+        var flat = FlatLog()
+        var steps = Walk(stepMax)
+        var last: Int64 = -1
+        for _ in 0..<count {
+          last += Int64(1 + steps.next())
+          XCTAssertTrue(boxed.table.append(payload.span.bytes, to: logs[0], at: Offset(last)))
+          flat.append(at: last)
         }
         compare(
-          "search  records \(count), \(step == 1 ? "dense" : "every other offset")",
+          "search  records \(count), \(stepMax == 1 ? "consecutive" : "random gaps")",
           Self.operationCount,
           ours: {
-            var walk = Walk(count * step)
+            var walk = Walk(Int(last) + 1)
             var sum = 0
             for _ in 0..<Self.operationCount {
-              // One byte: the first record and no other.
-              let offset = Offset(Int64(walk.next()))
-              sum &+=
-                boxed.table.forEachRange(of: logs[0], from: offset, byteLimit: 1) { _ in }
-                .byteCount
+              // A limit of one byte returns exactly one record.
+              _ = boxed.table.forEachRange(
+                of: logs[0], from: Offset(Int64(walk.next())), byteLimit: 1
+              ) {
+                sum &+=
+                  $0.byteCount
+                  + Int($0.unsafeLoad(fromByteOffset: $0.byteCount - 4, as: UInt8.self))
+              }
             }
             return sum
           },
           naive: {
-            var walk = Walk(count * step)
+            var walk = Walk(Int(last) + 1)
             var sum = 0
-            for _ in 0..<Self.operationCount {
-              let offset = Int64(walk.next())
-              var low = 0
-              var high = offsets.count
-              while low < high {
-                let middle = (low + high) / 2
-                if offsets[middle] < offset { low = middle + 1 } else { high = middle }
-              }
-              if low < offsets.count { sum &+= "[\(offsets[low]),1]".utf8.count }
-            }
+            for _ in 0..<Self.operationCount { sum &+= flat.poll(from: Int64(walk.next())) }
             return sum
           })
       }

@@ -24,12 +24,16 @@ extension Contestant where Self: ~Copyable {
 
 /// The node of this package: the parts that the pipeline puts together, without the descriptors.
 struct ServedNode: Contestant, ~Copyable {
-  private var node = KafkaNode(logs: Logs(), pollByteCountMax: Options().pollByteCountMax)
+  private var node: KafkaNode
   private var parser = RequestParser(lineByteCountMax: .max)
   private var batch = RequestBatch()
   private var outbox = Outbox()
 
-  init() {}
+  init() { self.init(logs: Logs()) }
+
+  init(logs: Logs) {
+    node = KafkaNode(logs: logs, pollByteCountMax: Options().pollByteCountMax)
+  }
 
   mutating func serve(_ text: [UInt8], _ handOut: (RawSpan) throws -> Void) throws {
     let bytes = text.span.bytes
