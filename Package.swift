@@ -164,7 +164,8 @@ if Context.environment["BENCH"] != nil {
     .testTarget(
       name: "Benchmarks",
       dependencies: [
-        "FastJSON", "FastJSONCoding", "LinePipeline", "LogStore", "Maelstrom", "Node",
+        "FastJSON", "FastJSONCoding", "FastJSONFoundation", "LinePipeline", "LogStore", "Maelstrom",
+        "Node",
       ],
       path: "Benchmarks", swiftSettings: testing))
 }

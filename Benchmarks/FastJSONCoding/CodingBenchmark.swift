@@ -14,8 +14,10 @@ class CodingBenchmark: FastJSONBenchmark {
   ///
   /// - Parameter itemCount: how many items the job has; times are given for one of them.
   /// - Parameter byteCount: how many bytes are read or written.
+  /// - Parameter isRecorded: whether XCTest measures the job, which it can do once in a test.
   func alternate(
-    _ job: String, itemCount: Int, byteCount: Int, _ ours: Contender, _ theirs: Contender
+    _ job: String, itemCount: Int, byteCount: Int, isRecorded: Bool = true, _ ours: Contender,
+    _ theirs: Contender
   ) throws {
     var times: (ours: [Double], theirs: [Double]) = ([], [])
     var checksum = 0
@@ -37,6 +39,7 @@ class CodingBenchmark: FastJSONBenchmark {
       "ratio \(Self.format(medians.1 / medians.0))",
       "in \(ratios.count) rounds \(Self.format(ratios[0])) to \(Self.format(ratios[ratios.count - 1]))",
       "checksum \(checksum)", separator: "  ")
+    guard isRecorded else { return }
     measure {
       XCTAssertEqual(try? ours.work(), checksum)
     }

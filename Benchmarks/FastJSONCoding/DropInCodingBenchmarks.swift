@@ -1,0 +1,101 @@
+import FastJSONFoundation
+import Foundation
+import XCTest
+
+/// The drop-in coders beside Foundation's, both with `Data` and with the same options.
+///
+///     scripts/bench DropIn
+final class DropInCodingBenchmarks: CodingBenchmark {
+  private struct Order: Codable {
+    let id: UUID
+    let placed: Date
+    let page: URL
+    let token: Data
+    let total: Decimal
+    let tags: [String]
+  }
+
+  /// Two members of a status.
+  private struct Headline: Codable {
+    let id: Int
+    let lang: String
+  }
+
+  private struct Request: Codable {
+    let src: String
+    let dest: String
+    let body: Body
+
+    struct Body: Codable {
+      let type: String
+      let msgId: Int
+    }
+  }
+
+  private static let requests = BenchmarkText.maelstromLines(itemCount).map { Data($0) }
+  private static let statuses = [Data(BenchmarkText.statuses(byteCount: documentByteCount))]
+
+  func testRequests() throws { try compare("requests", KafkaRequest.self, Self.requests) }
+
+  func testRequestsInSnakeCase() throws {
+    try compare("requests, snake case", Request.self, Self.requests) { decoder, encoder in
+      decoder.keyDecodingStrategy = .convertFromSnakeCase
+      encoder.keyEncodingStrategy = .convertToSnakeCase
+    }
+  }
+
+  func testStatuses() throws { try compare("statuses", [Status].self, Self.statuses) }
+
+  func testTwoMembersOfEachStatus() throws {
+    try compare("statuses, two members", [Headline].self, Self.statuses)
+  }
+
+  func testStatusesSortedAndIndented() throws {
+    try compare("statuses, sorted and indented", [Status].self, Self.statuses) { _, encoder in
+      encoder.outputFormatting = [.sortedKeys, .prettyPrinted]
+    }
+  }
+
+  func testFoundationTypes() throws {
+    let orders = (1_000..<2_000).map { number in
+      """
+      {"id":"E621E1F8-C36C-495A-93FC-0C247A3E\(number)","placed":"2026-03-\(10 + number % 19)T12:34:56Z",\
+      "page":"https://example.org/orders/\(number)","token":"AAECAwQFBgcICQoLDA0ODw==",\
+      "total":\(number).25,"tags":["new","gift"]}
+      """
+    }
+    let text = Data("[\(orders.joined(separator: ","))]".utf8)
+    try compare("Foundation's types", [Order].self, [text]) { decoder, encoder in
+      decoder.dateDecodingStrategy = .iso8601
+      encoder.dateEncodingStrategy = .iso8601
+    }
+  }
+
+  /// Encodes the values of the texts, and decodes the texts.
+  private func compare<Value: Codable>(
+    _ name: String, _ type: Value.Type, _ texts: [Data],
+    configure: (JSONDecoder, JSONEncoder) -> Void = { _, _ in }
+  ) throws {
+    let (decoder, encoder) = (FastFoundationDecoder(), FastFoundationEncoder())
+    let (theirDecoder, theirEncoder) = (JSONDecoder(), JSONEncoder())
+    configure(decoder, encoder)
+    configure(theirDecoder, theirEncoder)
+    let values = try texts.map { try decoder.decode(type, from: $0) }
+    let byteCount = try values.reduce(0) { try $0 + encoder.encode($1).count }
+    let theirValues = try texts.map { try theirDecoder.decode(type, from: $0) }
+    XCTAssertEqual(try encoder.encode(values).count, try encoder.encode(theirValues).count)
+
+    func decoding(_ name: String, _ decoder: JSONDecoder) -> Contender {
+      Contender(name) { try texts.map { try decoder.decode(type, from: $0) }.count }
+    }
+    func encoding(_ name: String, _ encoder: JSONEncoder) -> Contender {
+      Contender(name) { try values.reduce(0) { try $0 + encoder.encode($1).count } }
+    }
+    try alternate(
+      "decode  \(name)", itemCount: texts.count, byteCount: texts.joined().count,
+      decoding("FastFoundationDecoder", decoder), decoding("JSONDecoder", theirDecoder))
+    try alternate(
+      "encode  \(name)", itemCount: texts.count, byteCount: byteCount, isRecorded: false,
+      encoding("FastFoundationEncoder", encoder), encoding("JSONEncoder", theirEncoder))
+  }
+}
