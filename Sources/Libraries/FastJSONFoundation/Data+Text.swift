@@ -18,8 +18,8 @@ extension Data {
   ///
   /// - Throws: `DecodingError.dataCorrupted` if the bytes are not valid in the encoding that they begin with.
   func transcodedToUTF8() throws -> [UInt8] {
-    // SAFETY: the pointer is used only within the closure, while the data keeps the bytes alive.
-    let bytes: [UInt8] = unsafe withUnsafeBytes { unsafe Array($0) }
+    // SAFETY: the pointer is used only within the closure, while the span keeps the bytes alive.
+    let bytes: [UInt8] = unsafe self.bytes.withUnsafeBytes { unsafe Array($0) }
     // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
     guard let (encoding, markByteCount) = TextEncoding.detect(in: unsafe bytes.span.bytes) else {
       return bytes

@@ -1,16 +1,20 @@
 // Finding a member by its name.
 //
-// A type asks for its members in the order of their declaration, and most texts have that order. So the member after
-// the one found last is tried first, which usually takes one comparison. Otherwise a small object is searched linearly,
-// and a large one in its hash table.
+// If a name occurs twice, the first counts, as in Foundation. A linear search from the start has that result without a
+// check for duplicates. It serves small objects, and the first few look-ups in a large one, which are all that a partial
+// model makes.
 //
-// The index leaves the `next` of a name unused. That of an object's first name holds the name to try first, and that of
-// a large object's second name holds the offset of its table in `slots`.
+// After those, a large object gets a hash table, and building it marks the duplicates. A type asks for its members in
+// the order of their declaration, and most texts have that order. So the member after the one found last is tried before
+// the table, which usually takes one comparison.
+//
+// The index leaves the `next` of a name unused. That of an object's first name counts the linear searches, and then
+// holds the name to try first. That of the second name holds the offset of the table in `slots`.
 
 import FastJSON
 
 /// The place and the hash function of an object's table, which uses linear probing and is at most half full.
-struct MemberTable {
+private struct MemberTable {
   let offset: Int
   /// The base-two logarithm of `slotCount`.
   private let bitCount: Int
@@ -42,71 +46,97 @@ struct MemberTable {
 }
 
 extension DecodingSession {
-  /// The number of members up to which an object has no table.
-  static var smallCountMax: Int { 8 }
+  /// The number of members up to which an object is always searched linearly.
+  private static var smallCountMax: Int { 8 }
+  /// How often a larger object is searched linearly.
+  private static var searchCountMax: UInt32 { 4 }
 
   /// The index of the value of a member, or nil if the object has no such member.
   ///
   /// - Precondition: the object has been opened.
-  /// - Complexity: O(1), expected.
+  /// - Complexity: O(1), expected, after a few passes over a large object.
+  @inline(__always)
   func member(_ name: String, of object: UInt32) -> UInt32? {
-    let first: UInt32 = object &+ 1
-    let end: UInt32 = self[object].next
-    guard first < end else { return nil }
-    let expected: UInt32 = self[first].next
-    let found: UInt32? = name.withBytes { bytes in
-      expected < end && !self[expected].isDuplicate && isNamed(expected, bytes)
-        ? expected : find(bytes, in: object)
-    }
-    guard let found else { return nil }
-    entries[Int(first)].next = self[found &+ 1].next
-    return found &+ 1
+    name.withBytes { member($0, of: object) }
   }
 
-  /// The names of an object, each once, in the order of the text and as they are asked for.
-  func names(of object: UInt32) -> [String] {
-    var names: [String] = []
-    names.reserveCapacity(self[object].count)
-    var index: UInt32 = object + 1
-    while index < self[object].next {
-      if !self[index].isDuplicate { names.append(name(self[index])) }
-      index = self[index + 1].next
-    }
-    return names
-  }
-
-  /// The entry of the first name of an object that equals `name`.
-  @inline(never)
-  private func find(_ name: RawSpan, in object: UInt32) -> UInt32? {
-    guard self[object].count > Self.smallCountMax else {
-      return search(name, in: object, before: self[object].next)
-    }
-    let whole: JSONSlice = JSONSlice(start: 0, end: name.byteCount)
-    let index: UInt32 = slots[slot(of: whole, in: name, table(of: object))]
-    return index == 0 ? nil : index
-  }
-
-  /// The entry of the first name of an object that equals `name` and precedes the entry `end`.
-  @inline(never)
-  func search(_ name: RawSpan, in object: UInt32, before end: UInt32) -> UInt32? {
+  private func member(_ name: RawSpan, of object: UInt32) -> UInt32? {
+    let container: IndexEntry = self[object]
     var index: UInt32 = object &+ 1
-    while index < end {
-      if isNamed(index, name) { return index }
+    if container.count > Self.smallCountMax {
+      if self[index].hasTable || self[index].next == Self.searchCountMax {
+        return memberInTable(name, of: object)
+      }
+      entries[Int(index)].next &+= 1
+    }
+    while index < container.next {
+      if isNamed(index, name) { return index &+ 1 }
       index = self[index &+ 1].next
     }
     return nil
   }
 
-  /// The table of a large object.
+  /// The names of an object, each once, in the order of the text and as they are asked for.
+  func names(of object: UInt32) -> [String] {
+    var index: UInt32 = object + 1
+    if self[object].count > 1, !self[index].hasTable { makeTable(object) }
+    var names: [String] = []
+    names.reserveCapacity(self[object].count)
+    while index < self[object].next {
+      if !self[index].isDuplicate { names.append(name(decodedName(at: index))) }
+      index = self[index + 1].next
+    }
+    return names
+  }
+
+  // MARK: Tables
+
+  @inline(never)
+  private func memberInTable(_ name: RawSpan, of object: UInt32) -> UInt32? {
+    let first: UInt32 = object &+ 1
+    if !self[first].hasTable { makeTable(object) }
+    var index: UInt32 = self[first].next
+    if index >= self[object].next || self[index].isDuplicate || !isNamed(index, name) {
+      index = slots[slot(of: JSONSlice(start: 0, end: name.byteCount), in: name, table(of: object))]
+      guard index != 0 else { return nil }
+    }
+    entries[Int(first)].next = self[index &+ 1].next
+    return index &+ 1
+  }
+
+  /// Builds the table of an object with at least two members.
+  @inline(never)
+  private func makeTable(_ object: UInt32) {
+    let first: UInt32 = object &+ 1
+    entries[Int(first)].info |= IndexEntry.hasTableFlag
+    entries[Int(first)].next = first
+    // The offset fits, since a table has fewer than four slots for each name.
+    entries[Int(self[first &+ 1].next)].next = UInt32(truncatingIfNeeded: slots.count)
+    let table: MemberTable = table(of: object)
+    slots.append(repeating: 0, count: table.slotCount)
+    let end: UInt32 = self[object].next
+    var index: UInt32 = first
+    while index < end {
+      // The names in the table are decoded already, so comparing with them rewrites nothing.
+      let slot: Int = withName(decodedName(at: index)) { self.slot(of: $1, in: $0, table) }
+      if slots[slot] == 0 {
+        slots[slot] = index
+      } else {
+        entries[Int(index)].info |= IndexEntry.isDuplicateFlag
+      }
+      index = self[index &+ 1].next
+    }
+  }
+
   @inline(__always)
-  func table(of object: UInt32) -> MemberTable {
+  private func table(of object: UInt32) -> MemberTable {
     let secondName: UInt32 = self[object &+ 2].next
     return MemberTable(offset: Int(self[secondName].next), memberCount: self[object].count)
   }
 
   /// The slot of a table that holds a name, or the empty one where it belongs.
   @inline(__always)
-  func slot(of name: JSONSlice, in bytes: RawSpan, _ table: MemberTable) -> Int {
+  private func slot(of name: JSONSlice, in bytes: RawSpan, _ table: MemberTable) -> Int {
     var slot: Int = table.firstSlot(of: name, in: bytes)
     while case let index = slots[table.offset &+ slot], index != 0, !isNamed(index, name, in: bytes)
     {
@@ -123,6 +153,14 @@ extension DecodingSession {
   /// Whether the name at `index` equals `other`.
   @inline(__always)
   private func isNamed(_ index: UInt32, _ other: RawSpan) -> Bool {
-    withName(self[index]) { bytes, name in bytes.matches(other, in: name) }
+    let name: IndexEntry = self[index]
+    guard _fastPath(name.isVerbatim) else { return isRewrittenName(at: index, equalTo: other) }
+    return Int(name.end &- name.start) == other.byteCount
+      && text.bytes.withBytes { $0.matches(other, at: Int(name.start)) }
+  }
+
+  @inline(never)
+  private func isRewrittenName(at index: UInt32, equalTo other: RawSpan) -> Bool {
+    withName(decodedName(at: index)) { bytes, name in bytes.matches(other, in: name) }
   }
 }

@@ -6,7 +6,10 @@ import FastJSON
 /// of its object comes next, and because containers may outlive the call that made them.
 final class DecodingSession {
   let text: TextBytes
-  let options: FastJSONDecoder.Options
+  private let decoder: FastJSONDecoder
+  /// The options that each value needs, copied out of `options`.
+  private let customTypes: CustomTypes
+  let convertsNames: Bool
   /// The entry of a null for members that are not there.
   let absence: UInt32
 
@@ -22,10 +25,12 @@ final class DecodingSession {
 
   init(
     _ text: TextBytes, _ entries: consuming UniqueBuffer<IndexEntry>,
-    _ options: FastJSONDecoder.Options
+    _ decoder: FastJSONDecoder
   ) {
     self.text = text
-    self.options = options
+    self.decoder = decoder
+    customTypes = decoder.storage?.options.customTypes ?? CustomTypes()
+    convertsNames = decoder.storage?.convertsNames ?? false
     absence = UInt32(truncatingIfNeeded: entries.count)
     let end: Int = text.bytes.count
     entries.append(
@@ -33,6 +38,8 @@ final class DecodingSession {
         start: end, end: end, next: entries.count + 1, info: UInt32(JSONKind.null.rawValue)))
     self.entries = entries
   }
+
+  var options: FastJSONDecoder.Options { decoder.options }
 
   /// The decoder of the outermost value.
   var root: ValueDecoder { ValueDecoder(session: self, node: .none, index: 0, depth: 0) }
@@ -71,7 +78,7 @@ final class DecodingSession {
   private func plain<Value>(
     _ type: Value.Type, at index: UInt32, else general: () throws -> Value
   ) rethrows -> Value {
-    guard !options.customTypes.includesPlainType else { return try general() }
+    guard !customTypes.includesPlainType else { return try general() }
     let kind: JSONKind = self[index].kind
     if kind == .array {
       if Value.self == [Int].self, let value = integers(at: index) {
@@ -102,14 +109,14 @@ final class DecodingSession {
   private func general<Value: Decodable>(
     _ type: Value.Type, _ decoder: ValueDecoder
   ) throws -> Value {
-    if let custom = options.customTypes.function(for: type) {
+    if let custom = customTypes.function(for: type) {
       return try CustomDecoding<Value>.from(custom).decode(decoder)
     }
     let kind: JSONKind = self[decoder.index].kind
     if kind == .array, let array = type as? any DecodableArray.Type {
       return try array.decode(as: type, by: decoder)
     }
-    if kind == .object, !options.keyDecodingStrategy.isDefault,
+    if kind == .object, convertsNames,
       let dictionary = type as? any DecodableDictionary.Type
     {
       return try dictionary.decode(as: type, by: decoder)

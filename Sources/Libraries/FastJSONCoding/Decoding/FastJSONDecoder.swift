@@ -5,9 +5,8 @@ import FastJSON
 ///     let decoder = FastJSONDecoder()
 ///     let message = try decoder.decode(Message.self, from: line)
 ///
-/// It is used like Foundation's `JSONDecoder`, gives the same values, and takes a fraction of the time. It reads
-/// the text once, checks every byte against RFC 8259, and notes where each value begins and ends. Then it reads
-/// only what the type asks for.
+/// It validates the text against RFC 8259 and indexes it in one pass, and then converts only the values that the
+/// type asks for. To replace Foundation's `JSONDecoder` in existing code, use `FastFoundationDecoder`.
 ///
 /// A decoder is a value: it may be copied, sent to another thread, and used by several at once.
 ///
@@ -66,7 +65,24 @@ public struct FastJSONDecoder: Sendable {
     var customTypes: CustomTypes = CustomTypes()
   }
 
-  var options = Options()
+  /// Options behind one reference, so that each call retains one object instead of copying them all.
+  final class Storage: Sendable {
+    let options: Options
+    let convertsNames: Bool
+
+    init(_ options: Options) {
+      self.options = options
+      convertsNames = !options.keyDecodingStrategy.isDefault
+    }
+  }
+
+  /// Nil for the default options, so that creating a decoder allocates nothing.
+  private(set) var storage: Storage?
+
+  var options: Options {
+    get { storage?.options ?? Options() }
+    set { storage = Storage(newValue) }
+  }
 
   /// A decoder with the usual strategies.
   public init() {}
@@ -127,7 +143,9 @@ public struct FastJSONDecoder: Sendable {
   /// - Complexity: O(n) in the bytes; the index takes sixteen bytes for each value and each name.
   public func decode<Value: Decodable>(_ type: Value.Type, from text: [UInt8]) throws -> Value {
     let text = TextBytes(bytes: text)
-    if !options.customTypes.includesPlainType, text.bytes.count <= Self.maximumByteCount {
+    if storage?.options.customTypes.includesPlainType != true,
+      text.bytes.count <= Self.maximumByteCount
+    {
       // These need no index. What does not fit is left to the session, which finds the error.
       if Value.self == String.self, let string = text.string {
         return identity(string, as: Value.self)
@@ -147,12 +165,10 @@ public struct FastJSONDecoder: Sendable {
     try session(for: TextBytes(bytes: text)).root
   }
 
-  // Not inlined: the options would be copied for it even if it is not called.
-  @inline(never)
   private func session(for text: TextBytes) throws -> DecodingSession {
     do throws(JSONError) {
       return DecodingSession(
-        text, try TextIndex.entries(of: text.span, depthMax: Self.maximumDepth), options)
+        text, try TextIndex.entries(of: text.span, depthMax: Self.maximumDepth), self)
     } catch {
       throw DecodingError.dataCorrupted(
         DecodingError.Context(codingPath: [], debugDescription: "\(error)", underlyingError: error))

@@ -140,7 +140,7 @@ public struct OwnedJSON: Sendable {
   public func decode<Value: Decodable>(
     _ type: Value.Type, by decoder: FastJSONDecoder = FastJSONDecoder()
   ) throws -> Value {
-    try DecodingSession(document.text, document.entries.copy(ofValueAt: index), decoder.options)
+    try DecodingSession(document.text, document.entries.copy(ofValueAt: index), decoder)
       .root.decode(type)
   }
 

@@ -164,6 +164,13 @@ import Testing
     expectAgreement(String.self, [loneSurrogate, Data(), Data([0xFF, 0xFE])])
   }
 
+  /// `Data` stores up to 14 bytes inline, and a slice keeps the indices of its base.
+  @Test(arguments: [1, 20]) func aSliceOfDataIsRead(count: Int) throws {
+    let numbers = Array(0..<count)
+    let data = Data("xx\(numbers)y".utf8).dropFirst(2).dropLast()
+    #expect(try FastFoundationDecoder().decode([Int].self, from: data) == numbers)
+  }
+
   @Test func whatOnlyFoundationReadsIsPassedOn() {
     let texts = [#"{"a":[1, ] ,}"#, #"{"a":[,]}"#, "{a:[0x10]} // c", #""a":[1]"#].map {
       Data($0.utf8)

@@ -41,6 +41,13 @@ import Testing
     }
   }
 
+  /// Arrays and dictionaries are filled directly; an optional or a set of them must not be mistaken for one.
+  @Test func wrappedCollectionsAreDecodedAlike() {
+    Coders.snakeCase.expectAgreement([[Pair]?].self, on: #"[[{"one_two":1}],null,[]]"#, "[[1]]")
+    Coders.snakeCase.expectAgreement([[String: Pair]?].self, on: #"[{"a_b":{"one_two":1}},null]"#)
+    Coders.snakeCase.expectAgreement(Set<[Bool]>.self, on: "[[true],[]]")
+  }
+
   /// Converting the names for a struct must not change those that a dictionary sees, nor the reverse.
   @Test func anObjectCanBeReadAsAStructAndAsADictionary() {
     struct Both: Decodable, Equatable {
