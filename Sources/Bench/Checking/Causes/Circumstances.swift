@@ -9,31 +9,29 @@ package struct Circumstances: OptionSet, Sendable {
   package static let severalNodes: Circumstances = .init(rawValue: 1 << 0)
   /// Operations of several clients ran at the same time.
   package static let overlap: Circumstances = .init(rawValue: 1 << 1)
-  /// Some operations got no reply, or an indefinite error.
-  package static let openOutcomes: Circumstances = .init(rawValue: 1 << 2)
   /// Some operations were refused with a definite error.
-  package static let refusals: Circumstances = .init(rawValue: 1 << 3)
+  package static let refusals: Circumstances = .init(rawValue: 1 << 2)
 
   // Only the network shows these; see `RunConditions`.
 
   /// Some messages of nodes did not arrive.
-  package static let lostMessages: Circumstances = .init(rawValue: 1 << 4)
+  package static let lostMessages: Circumstances = .init(rawValue: 1 << 3)
   /// Nodes sent messages to each other.
-  package static let nodeMessages: Circumstances = .init(rawValue: 1 << 5)
+  package static let nodeMessages: Circumstances = .init(rawValue: 1 << 4)
   /// Nodes sent requests to a key-value service.
-  package static let services: Circumstances = .init(rawValue: 1 << 6)
+  package static let services: Circumstances = .init(rawValue: 1 << 5)
   /// Nodes sent requests to `seq-kv`.
-  package static let sequentialStore: Circumstances = .init(rawValue: 1 << 7)
+  package static let sequentialStore: Circumstances = .init(rawValue: 1 << 6)
   /// Nodes sent requests to `lww-kv`.
-  package static let lastWriteWinsStore: Circumstances = .init(rawValue: 1 << 8)
+  package static let lastWriteWinsStore: Circumstances = .init(rawValue: 1 << 7)
   /// The bench killed a node.
-  package static let restarts: Circumstances = .init(rawValue: 1 << 9)
+  package static let restarts: Circumstances = .init(rawValue: 1 << 8)
   /// There were several nodes, and none sent a message to another node or to a service.
-  package static let silence: Circumstances = .init(rawValue: 1 << 10)
+  package static let silence: Circumstances = .init(rawValue: 1 << 9)
 
   /// What is assumed of a run whose history and network are unknown.
   package static let all: Circumstances = [
-    .severalNodes, .overlap, .openOutcomes, .refusals, .lostMessages, .nodeMessages,
+    .severalNodes, .overlap, .refusals, .lostMessages, .nodeMessages,
   ]
 }
 
@@ -53,11 +51,7 @@ extension Operations {
       }
       if operation.invoked < latestEnd { found.insert(.overlap) }
       latestEnd = Swift.max(latestEnd, operation.completed)
-      switch operation.outcome {
-      case .ok: break
-      case .fail: found.insert(.refusals)
-      case .info: found.insert(.openOutcomes)
-      }
+      if operation.outcome == .fail { found.insert(.refusals) }
     }
     return found
   }

@@ -100,8 +100,8 @@ package struct Judgement: Sendable {
 
   /// Names the one exception to the rule that invalid outweighs unknown.
   private static let lostFindings: String =
-    "The node is wrong. The verdict is unknown, not invalid, only because Maelstrom's checker fails "
-    + "before it reports the broken rules."
+    "The node is wrong, but Maelstrom's checker fails before it reports the broken rules, so they "
+    + "count as unknown, not as invalid."
 
   /// The anomaly with this name or, if it only follows from another, the one that has the evidence.
   package func anomaly(explaining name: String) -> Anomaly? {

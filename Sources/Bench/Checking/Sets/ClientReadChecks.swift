@@ -121,7 +121,7 @@ struct ClientReadChecks: SetDescribing {
     // A list that is created with its final length, and then appended to, is half zeros.
     let list: [[UInt8]] = list(of: oddity)
     let zeroCount: Int = list.prefix { $0 == [UInt8(ascii: "0")] }.count
-    let isPadded: Bool = list.count > 2 && zeroCount * 2 >= list.count && zeroCount < list.count
+    let isPadded: Bool = list.count % 2 == 0 && (0...1).contains(zeroCount - list.count / 2)
     return Finding(
       summary: "A read by \(client(oddity.operation)) on \(node(oddity.operation)) lists a value "
         + "more than once.",

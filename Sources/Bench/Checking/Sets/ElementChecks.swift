@@ -14,7 +14,7 @@ struct ElementChecks: SetDescribing {
   }
 
   mutating func run(into findings: inout SetFindings) {
-    figures.attemptCount = Int(history.createdCount)
+    figures.attemptCount = history.addCount
     var stale: [(latency: Int64, element: SetElement)] = []
     for element in 0..<history.createdCount {
       switch fate(of: element) {
@@ -29,6 +29,8 @@ struct ElementChecks: SetDescribing {
       case .neverRead: figures.neverReadCount += 1
       }
     }
+    let skippedCount: Int = max(Int(history.createdCount) - history.addCount, 0)
+    figures.neverReadCount -= min(figures.neverReadCount, skippedCount)
     figures.stableLatencies.sort()
     figures.lostLatencies.sort()
     figures.staleCount = stale.count
@@ -112,7 +114,7 @@ struct ElementChecks: SetDescribing {
   private func describeNothingStable() -> Finding {
     let count: Int = history.operations.count { $0.kind == .add && $0.outcome == .ok }
     let sent: String =
-      history.createdCount == 1 ? "1 value was" : "\(history.createdCount) values were"
+      history.addCount == 1 ? "1 value was" : "\(history.addCount) values were"
     return Finding(
       summary: "\(sent) sent and \(count) acknowledged, and none is confirmed by the last read.",
       evidence: [],

@@ -69,7 +69,7 @@ package enum SetAnomaly: String, AnomalyKind {
       [
         Cause(
           "the list is created with a length and then appended to, so it begins with zeros",
-          when: [.placeholder], isConclusive: true),
+          when: [.placeholder]),
         Cause("values are kept in a list, without a check whether they are in it already"),
       ]
     }

@@ -24,6 +24,8 @@ package struct SetHistory: ExplainedHistory {
   package private(set) var oddities = Chunks<Oddity>()
   /// How many elements have been made.
   package private(set) var createdCount: UInt32 = 0
+  /// How many adds have ended; fewer than `createdCount` if a replay skips element numbers.
+  package private(set) var addCount: Int = 0
   /// Whether an element has ever vanished from a node's lists.
   private(set) var hasLosses = false
 
@@ -53,6 +55,7 @@ package struct SetHistory: ExplainedHistory {
   // MARK: Operations, in the order in which they complete or are given up
 
   package mutating func appendAdd(_ ended: EndedOperation, element: SetElement) {
+    addCount += 1
     operations.append(ended, .add, SetDetail(first: element, changeCount: 0, createdCount: 0))
   }
 

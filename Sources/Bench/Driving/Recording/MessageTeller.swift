@@ -2,19 +2,16 @@ import Checking
 import Cluster
 import Platform
 
-// Which node knew of a value, and since when. An explanation has the lines that clients exchanged with
-// nodes: a value is sent to n1, and n2 answers as if there were none. What is between the two are messages,
-// and here those are found that had a part in it:
+// An explanation starts with the lines between clients and nodes: a value is sent to n1, and n2 answers
+// without it. This file adds the messages between the nodes that decided the outcome:
 //
-// 1. At first only the node knows of the value that was asked to take it.
-// 2. All messages are gone through in the order in which they were sent. One that names the value, from a
-//    node or service that knows of it to one that does not yet, is news: from its arrival on the receiver
-//    knows, too.
-// 3. Told are, for each other node in the explanation and for each service, the messages by which the value
-//    came to it, step by step, and the first that would have brought it and was lost. If a node had heard
-//    nothing of it, and something else to it was lost to a cut, that is told: nothing could have come.
-//    Where an explanation has one node, the others are all that there are.
-// 4. For a value that was stored twice, the message that brought it a second time is shown too.
+// 1. At first, only the node that received the request has the value.
+// 2. The messages are read in the order in which they were sent. A node or service has the value from the
+//    arrival of the first message that carries it, unless a service refused that message.
+// 3. For each service and each other node of the explanation, the messages that brought the value to it are
+//    shown, and so is the first one that was lost. If the value never arrived and any message was lost to
+//    a partition, that message is shown. An explanation with one node considers all other nodes.
+// 4. For a value that was stored twice, the two messages that stored it are shown instead.
 //
 // `Subject` decides whether a message carries a value. A node that packs its values is not understood;
 // the messages are shown for people to read, and no verdict rests on them.
@@ -26,6 +23,8 @@ package struct MessageTeller {
   private static let toldCountMax = 8
   /// How many messages are shown after a request that was not answered.
   private static let unansweredCountMax = 8
+  /// How many messages after a send are searched for its second write, which may follow a timeout.
+  private static let retryDistanceMax: Int = 20_000
   /// How many messages after a request to a service are searched for its reply.
   private static let replyDistanceMax: Int = 1_000
   /// How many of the other messages are shown, at the beginning and at the end of the time in question.
@@ -171,7 +170,7 @@ package struct MessageTeller {
   /// stores it under another key, or is the same request again.
   private func bothWrites(of subject: Subject, in time: ClosedRange<Instant>) -> (Int, Int)? {
     var firsts: [Int: (place: Int, count: Int, key: [UInt8]?, content: [[UInt8]])] = [:]
-    for place in (firstPlace(since: time.lowerBound)..<log.count).prefix(Self.readCountMax) {
+    for place in (firstPlace(since: time.lowerBound)..<log.count).prefix(Self.retryDistanceMax) {
       let entry: DeliveryLog.Entry = log[place]
       guard entry.sentAt <= time.upperBound else { break }
       guard entry.fate == .arrived, source(of: entry) < endpoints.nodeCount,

@@ -174,6 +174,6 @@ struct KafkaCauseTests {
   @Test func anUnknownVerdictDespiteBrokenRulesNamesMaelstromsException() {
     let judgement = Log(sending: 2).poll(1, [("k", [(1, 2)]), ("l", [])]).judge()
     #expect(judgement.verdict == .unknown)
-    #expect(judgement.reasons.last?.hasPrefix("The node is wrong. The verdict is unknown") == true)
+    #expect(judgement.reasons.last?.hasPrefix("The node is wrong, but Maelstrom's checker") == true)
   }
 }

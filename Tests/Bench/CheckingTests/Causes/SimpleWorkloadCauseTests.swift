@@ -145,7 +145,7 @@ struct SimpleWorkloadCauseTests {
         CauseCase("invented", first([0, 1, 77]), [], "msg_id"),
         CauseCase("invented", first([0, 1, nil]), [], "wraps"),
         CauseCase("invented", first([0, 1, 2, 3, 4]), [], "earlier run"),
-        CauseCase("duplicated", first([0, 0, 0, 1]), [], "begins with zeros"),
+        CauseCase("duplicated", first([0, 0, 0, 1]), [], "begins with zeros", "without a check"),
         CauseCase("duplicated", first([0, 1, 1]), [], "without a check"),
       ], cover: SetAnomaly.self)
     #expect(remote.followOns == ["not-converged": "lost"])

@@ -120,6 +120,9 @@ struct TransactionCauseTests {
       CauseCase(
         "internal", run(.lists, .after, one, two, ordered + reversed), [], "old values", "reorders"),
       CauseCase(
+        "internal", run(.lists, .overlapping, two, one + [.write(1, 3), .readList(1, [1, 2, 3])]),
+        [], "in between"),
+      CauseCase(
         "future-read", run(.lists, .after, [.readList(1, [1])] + one), [], "before its reads"),
       CauseCase(
         "G0", writers(.overlapping, crossed, first, second), [], "without a lock", "only some"),

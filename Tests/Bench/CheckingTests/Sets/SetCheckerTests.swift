@@ -87,6 +87,13 @@ struct SetCheckerTests {
     #expect(run.judge().figure("lost-latencies") == nil)
   }
 
+  @Test func elementNumbersThatAReplaySkipsAreNotCounted() {
+    let run = SetRun()
+    for _ in 0..<5 { _ = run.history.makeElement() }
+    let judgement = run.add(0).read(0, [5]).judge()
+    #expect(judgement.figure("attempt-count") == "1" && judgement.figure("never-read-count") == "0")
+  }
+
   // MARK: Explanations
 
   @Test func aLossIsToldFromTheAddToTheReadThatMissed() throws {

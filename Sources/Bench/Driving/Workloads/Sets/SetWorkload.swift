@@ -102,11 +102,11 @@ struct SetWorkload: ~Copyable, Workload {
   /// Elements in the replies of all last reads together, beyond which fewer clients read.
   private static let listedCountMax = 100_000_000
 
-  var finalSubjectCount: Int { Int(history.createdCount) }
+  var finalSubjectCount: Int { history.addCount }
 
   /// All clients, or as many as do not take too long; at least one of each node, as the first are.
   mutating func beginFinalPhase(clientCount: Int) -> Int {
-    min(max(Self.listedCountMax / max(finalSubjectCount, 1), nodeCount), clientCount)
+    min(max(Self.listedCountMax / max(Int(history.createdCount), 1), nodeCount), clientCount)
   }
 
   mutating func nextFinal(
