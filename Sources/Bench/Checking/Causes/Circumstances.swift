@@ -18,7 +18,7 @@ package struct Circumstances: OptionSet, Sendable {
   package static let lostMessages: Circumstances = .init(rawValue: 1 << 3)
   /// Nodes sent messages to each other.
   package static let nodeMessages: Circumstances = .init(rawValue: 1 << 4)
-  /// Nodes sent requests to a key-value service.
+  /// Nodes wrote to a key-value service.
   package static let services: Circumstances = .init(rawValue: 1 << 5)
   /// Nodes sent requests to `seq-kv`.
   package static let sequentialStore: Circumstances = .init(rawValue: 1 << 6)

@@ -17,6 +17,7 @@ extension MessageTeller {
   ) {
     var conditions: RunConditions = networkConditions(hasLosses: hasLosses)
     if hasLosses { conditions.circumstances.insert(.lostMessages) }
+    if hasServiceWrites { conditions.circumstances.insert(.services) }
     if isSilent { conditions.circumstances.insert(.silence) }
     for fault in faults {
       let period: ClosedRange<Int64> =
@@ -32,6 +33,17 @@ extension MessageTeller {
     tell(in: &judgement.anomalies)
   }
 
+  /// Whether a write or a compare-and-set is among the first requests to services.
+  private var hasServiceWrites: Bool {
+    log.lazy.filter { destination(of: $0) >= endpoints.nodeCount }.prefix(Self.readCountMax)
+      .contains { entry in
+        guard let line: [UInt8] = text(of: entry),
+          let type: Range<Int> = JSONStep.find([.member("body"), .member("type")], in: line)
+        else { return false }
+        return [#""write""#, #""cas""#].contains { line[type].elementsEqual($0.utf8) }
+      }
+  }
+
   private func networkConditions(hasLosses: Bool) -> RunConditions {
     var conditions: RunConditions = RunConditions()
     var connectedSince: Int64?
@@ -39,10 +51,8 @@ extension MessageTeller {
       switch endpoints.endpoint(destination(of: entry)) {
       case .node where source(of: entry) < endpoints.nodeCount:
         conditions.circumstances.insert(.nodeMessages)
-      case .service(.linearizable): conditions.circumstances.insert(.services)
-      case .service(.sequential): conditions.circumstances.formUnion([.services, .sequentialStore])
-      case .service(.lastWriteWins):
-        conditions.circumstances.formUnion([.services, .lastWriteWinsStore])
+      case .service(.sequential): conditions.circumstances.insert(.sequentialStore)
+      case .service(.lastWriteWins): conditions.circumstances.insert(.lastWriteWinsStore)
       default: break
       }
       let sent: Int64 = Int64(clamping: entry.sentAt.nanoseconds)

@@ -19,7 +19,7 @@ import Platform
 /// Finds the messages between nodes that had a part in what an explanation tells.
 package struct MessageTeller {
   /// How many messages are read for one value at most, and how many of an explanation are told.
-  private static let readCountMax = 4_000
+  static let readCountMax = 4_000
   private static let toldCountMax = 8
   /// How many messages are shown after a request that was not answered.
   private static let unansweredCountMax = 8
@@ -215,7 +215,7 @@ package struct MessageTeller {
     lowerBound(in: log.indices) { log[$0].sentAt < time }
   }
 
-  private func text(of entry: DeliveryLog.Entry) -> [UInt8]? {
+  func text(of entry: DeliveryLog.Entry) -> [UInt8]? {
     let isAnswer = source(of: entry) >= endpoints.nodeCount
     return (isAnswer ? requests : replies).line(at: Int64(entry.tag))
   }

@@ -131,6 +131,21 @@ private struct SaidLines: RecordedLines {
     #expect(judgement.beyond.isEmpty == (fate != .arrived))
   }
 
+  @Test(arguments: ["read", "cas"])
+  func causesAboutAServiceNeedAWriteToIt(type: String) {
+    let endpoints = EndpointNumbers(nodeCount: 1)
+    var log = DeliveryLog()
+    log.append(
+      .arrived, link: endpoints.number(of: .linearizable), tag: 0, sentAt: at(1), endedAt: at(1))
+    let said = SaidLines(lines: [#"{"body":{"type":"\#(type)"}}"#])
+    var judgement = Judgement(
+      anomalies: [Anomaly(kind: KafkaAnomaly.duplicate, count: 1, explanations: [])], counts: [],
+      names: [])
+    MessageTeller(log, between: endpoints, requests: said, replies: said)
+      .review(&judgement, faults: [], hasLosses: false, isSilent: false)
+    #expect(judgement.anomalies[0].circumstances.contains(.services) == (type == "cas"))
+  }
+
   private static let losses: [(DeliveryLog.Fate, String, String?)] = [
     (.lostToCut, news, "never arrives: the link was cut at 0.003000 s"),
     (.lostByChance, news, "never arrives: it was lost by chance"),
