@@ -245,7 +245,8 @@ extension Bench {
   /// Reports a fault at once; a fault during `init` is kept until it is known whether the run starts.
   mutating func tell(_ fault: ProtocolFault) {
     guard areNodesInitialized else { return faultsOfInitialization.append(fault) }
-    progress.report(fault)
+    // A correct node may answer late once it has been cut off or paused.
+    if fault.kind != .lateReply || injectedFaults.isEmpty { progress.report(fault) }
   }
 
   /// Nothing more comes on a node's stdout: it has ended, as a rule.

@@ -2,9 +2,16 @@ import Checking
 import Driving
 
 extension RunJudgement {
-  /// The failures shown on a terminal: ordinary ones only if some kind of operation never succeeded.
+  /// The failures shown on a terminal.
+  ///
+  /// Ordinary errors are shown only if some kind of operation never succeeded. Timeouts are ordinary too in a
+  /// successful run with injected faults, because a node may prefer consistency to availability.
   var toldFailures: [FailureReport] {
-    check.hasFailedKind ? failures : failures.filter { !$0.isOrdinary }
+    guard !check.hasFailedKind else { return failures }
+    let areTimeoutsOrdinary: Bool = isSuccess && remark == nil && !result.injectedFaults.isEmpty
+    return failures.filter { failure in
+      !failure.isOrdinary && !(areTimeoutsOrdinary && failure.name == FailureReport.noReply)
+    }
   }
 
   /// All failures in a line: `error 13 (crash) 20 times, no reply 4 times`; `nil` if there are none.

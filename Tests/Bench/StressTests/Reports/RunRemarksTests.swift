@@ -65,6 +65,22 @@ import Testing
     #expect(overload.map { String($0.prefix(start?.count ?? .max)) } == start)
   }
 
+  @Test(arguments: [(true, Verdict.valid, 0), (true, .invalid, 1), (false, .valid, 1)])
+  func timeoutsAreShownUnlessFaultsExplainThemInAValidRun(
+    hasFaults: Bool, verdict: Verdict, shownCount: Int
+  ) {
+    var judgement = run {
+      $0.check.verdict = verdict
+      $0.injectedFaults = hasFaults ? [InjectedFault(.pause([0]), start: 0)] : []
+    }
+    judgement.failures = [
+      FailureReport(
+        code: nil, name: FailureReport.noReply, text: nil, count: 1,
+        explanation: Explanation(summary: "", lines: []))
+    ]
+    #expect(judgement.toldFailures.count == shownCount)
+  }
+
   @Test func aMemoryLimitDoesNotHoldForANodeOutOfReach() throws {
     let assertion = try Assertion(parsing: "memory<1GB")
     let judgement = run {
