@@ -16,7 +16,8 @@ package struct ProcessTable: Sendable {
   ///
   /// Share a table between nodes.
   package init() {
-    for id in ProcessStatus.ids(in: "/proc") {
+    // Kernel threads, often most of the list, have no process group.
+    for id in ProcessStatus.ids(in: "/proc") where getpgid(id) > 0 {
       guard let process: ProcessStatus = ProcessStatus(of: id) else { continue }
       processes[id] = process
       dependents[process.parent, default: []].append(id)

@@ -15,8 +15,6 @@ import Platform
 /// 3. A reply is late only when all that its node had written by then has been handled (`Drain`).
 struct Patience: Sendable {
   private static let shortNanoseconds: UInt64 = 1_000_000
-  /// The most that one turn without a reply counts for; the bench may have been stopped during it.
-  private static let turnNanosecondsMax: UInt64 = 100_000_000
   /// A turn or an oversleep that lasts longer than this means that the bench was stopped.
   private static let stopNanoseconds: UInt64 = 2_000_000_000
 
@@ -36,8 +34,8 @@ struct Patience: Sendable {
   ) {
     let oversleep = slept > asked ? slept - asked : 0
     elapsed = elapsed + min(busy + slept, asked + Self.stopNanoseconds)
-    now =
-      now + (hadReplies && busy > Self.shortNanoseconds ? 0 : min(busy, Self.turnNanosecondsMax))
+    let isLeftOut: Bool = busy > (hadReplies ? Self.shortNanoseconds : Self.stopNanoseconds)
+    now = now + (isLeftOut ? 0 : busy)
     now = now + (oversleep > Self.shortNanoseconds ? asked : slept)
   }
 }
