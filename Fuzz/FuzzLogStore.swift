@@ -4,6 +4,6 @@
 enum FuzzLogStore: FuzzTarget {
   static func check(_ text: RawSpan) -> String? {
     let bytes = text.withUnsafeBytes { Array($0) }
-    return TableProgram.complaint(about: bytes, operationCountMax: 100)
+    return TableProgram.firstMismatch(in: bytes, operationCountMax: 100)
   }
 }

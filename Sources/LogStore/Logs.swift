@@ -1,16 +1,17 @@
-/// All logs by their keys, for any number of threads.
+/// A thread-safe collection of append-only logs, identified by their keys.
 ///
 /// One lock protects the whole table. Any number of threads may read at once, or one may write. The methods for
 /// single operations only search, allocate and copy under the lock. `read` and `write` hold it for as long as
 /// their closure runs; do not call the same `Logs` from that closure.
 public final class Logs: Sendable {
   @usableFromInline let lock = ReaderWriterLock()
-  // SAFETY: the lock orders all access to the table, so neither the compiler nor the run time need to.
+  // SAFETY: the lock orders all access to the table, so no dynamic exclusivity check is needed.
   @usableFromInline @exclusivity(unchecked) nonisolated(unsafe) var table: LogTable
 
-  /// Makes an empty collection of logs.
+  /// Creates an empty collection of logs.
   ///
-  /// - Parameter seed: for the hash of keys. Keep it secret, or others can choose keys that collide.
+  /// - Parameter seed: the seed of the key hash. Keep it secret, or an attacker can choose
+  ///   colliding keys.
   public init(seed: UInt64 = .random(in: .min ... .max)) {
     // SAFETY: the table is not shared yet.
     unsafe table = LogTable(seed: seed)
@@ -22,7 +23,7 @@ public final class Logs: Sendable {
     _read {
       lock.lockShared()
       defer { lock.unlockShared() }
-      // SAFETY: the lock is held in its shared way, so all other accesses are reads too.
+      // SAFETY: the lock is held in shared mode, so all concurrent accesses are reads.
       yield unsafe table
     }
     _modify {
@@ -33,7 +34,7 @@ public final class Logs: Sendable {
     }
   }
 
-  /// Runs `body` while no other thread reads or writes.
+  /// Runs `body` with exclusive access to the table.
   ///
   /// Call it once for a batch of requests.
   @inlinable
@@ -43,7 +44,7 @@ public final class Logs: Sendable {
     try body(&lockedTable)
   }
 
-  /// Runs `body` while no thread writes.
+  /// Runs `body` with shared, read-only access to the table.
   @inlinable
   public func read<Result: ~Copyable, Failure: Error>(
     _ body: (borrowing LogTable) throws(Failure) -> Result
@@ -52,7 +53,7 @@ public final class Logs: Sendable {
   }
 }
 
-// MARK: One operation, one section
+// MARK: Single operations
 
 extension Logs {
   /// Adds a record to the log of `key`, and creates the log if there is none.
@@ -67,7 +68,8 @@ extension Logs {
 
   /// Appends the records of a key from `offset` on to `output`, each as `[offset,payload]`, separated by commas.
   ///
-  /// They take up to `byteLimit` bytes, but there are at least `least` records, whatever their size.
+  /// The records total at most `byteLimit` bytes, except that the first `least` are always
+  /// included.
   ///
   /// - Returns: the number of records and bytes; `nil` if the key has no log.
   @inlinable
@@ -85,7 +87,9 @@ extension Logs {
     }
   }
 
-  /// Sets the committed offset of a key, unless it is further already, and creates the log if there is none.
+  /// Raises the committed offset of a key to `offset`, and creates the log if there is none.
+  ///
+  /// A committed offset never decreases.
   @inlinable
   public func commit(_ offset: Offset, of key: RawSpan) {
     write { table in
@@ -93,7 +97,7 @@ extension Logs {
     }
   }
 
-  /// The highest offset committed for a key; `nil` if none was.
+  /// Returns the highest offset committed for a key, or `nil` if there is none.
   @inlinable
   public func committedOffset(of key: RawSpan) -> Offset? {
     read { table in

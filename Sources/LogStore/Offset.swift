@@ -1,12 +1,12 @@
-/// The place of a record in its log: what clients see, send and commit.
+/// The identifier of a record within its log, which clients poll from and commit.
 ///
-/// Offsets of a log increase from record to record. They need not start at 0, and they may leave
-/// holes: the difference of two offsets is not a count of records.
+/// The offsets of a log increase from record to record. They need not start at 0 and may have gaps,
+/// so the difference of two offsets is not a count of records.
 public struct Offset: Comparable, Hashable, Sendable {
-  /// The offset as it stands on the wire.
+  /// The offset as an integer, as it appears on the wire.
   public var rawValue: Int64
 
-  /// Makes an offset of any integer, negative ones included: a poll may ask from anywhere.
+  /// Creates an offset from any integer; a poll may start at a negative offset.
   @inlinable
   public init(_ rawValue: Int64) {
     self.rawValue = rawValue
@@ -31,7 +31,7 @@ public struct Offset: Comparable, Hashable, Sendable {
 }
 
 extension Offset: ExpressibleByIntegerLiteral {
-  /// Makes an offset of a literal.
+  /// Creates an offset from an integer literal.
   @inlinable
   public init(integerLiteral value: Int64) {
     self.init(value)
@@ -39,6 +39,6 @@ extension Offset: ExpressibleByIntegerLiteral {
 }
 
 extension Offset: CustomStringConvertible {
-  /// The decimal digits, as on the wire.
+  /// The offset in decimal digits.
   public var description: String { rawValue.description }
 }

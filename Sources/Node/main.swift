@@ -46,7 +46,7 @@ func inspect(_ directory: String) -> Int32 {
   do throws(JournalError) {
     let report = try DataDirectoryReport(of: directory)
     print(report.text)
-    return report.isSound ? EXIT_SUCCESS : EXIT_FAILURE
+    return report.isIntact ? EXIT_SUCCESS : EXIT_FAILURE
   } catch {
     StandardError.write("maelstrom-kafka: \(error)")
     return EXIT_FAILURE

@@ -4,17 +4,17 @@ import Testing
 
 @testable import LogStore
 
-/// Many threads share the logs: no offset is lost or given twice, and no poll sees a hole.
+/// Many threads share the logs: no offset is lost or assigned twice, and no poll sees a gap.
 @Suite struct LogsTests {
   static let keys = (0..<5).map { Array("k\($0)".utf8) }
 
   @Test(arguments: [(1, 1), (2, 2), (4, 2)])
-  func offsetsAreGivenOnceAndPollsSeeNoHoles(appenders: Int, pollers: Int) {
+  func offsetsAreAssignedOnceAndPollsSeeNoGaps(appenders: Int, pollers: Int) {
     let logs = Logs(seed: 1)
     let perAppender = 3_000
-    let given = Mutex<[[Int64]]>(Array(repeating: [], count: Self.keys.count))
+    let assigned = Mutex<[[Int64]]>(Array(repeating: [], count: Self.keys.count))
     let isAppending = Atomic<Int>(appenders)
-    let holes = Atomic<Int>(0)
+    let gaps = Atomic<Int>(0)
     ReaderWriterLockTests.onThreads(appenders + pollers) { thread in
       if thread < appenders {
         var offsets: [[Int64]] = Array(repeating: [], count: Self.keys.count)
@@ -25,7 +25,7 @@ import Testing
           let offset = logs.append(payload.span.bytes, to: key.span.bytes)
           offsets[keyIndex].append(offset.rawValue)
         }
-        given.withLock { all in
+        assigned.withLock { all in
           for (index, some) in offsets.enumerated() { all[index] += some }
         }
         isAppending.subtract(1, ordering: .sequentiallyConsistent)
@@ -33,7 +33,7 @@ import Testing
         var next: [Int64] = Array(repeating: 0, count: Self.keys.count)
         var isLast = false
         while !isLast {
-          // One more round when all has been appended, so that each poller sees everything.
+          // Poll once more after the last append, so that each poller sees everything.
           isLast = isAppending.load(ordering: .sequentiallyConsistent) == 0
           for (index, key) in Self.keys.enumerated() {
             var bytes: [UInt8] = []
@@ -43,18 +43,18 @@ import Testing
             guard let totals = polled else { continue }
             for record in bytes.split(separator: 0x5B) {
               let digits = String(decoding: record.prefix { $0 != 0x2C }, as: UTF8.self)
-              if digits != String(next[index]) { holes.add(1, ordering: .relaxed) }
+              if digits != String(next[index]) { gaps.add(1, ordering: .relaxed) }
               next[index] += 1
             }
-            if totals.byteCount != bytes.count { holes.add(1, ordering: .relaxed) }
+            if totals.byteCount != bytes.count { gaps.add(1, ordering: .relaxed) }
           }
         }
         let seen = next.reduce(0, +)
-        if seen != Int64(appenders * perAppender) { holes.add(1, ordering: .relaxed) }
+        if seen != Int64(appenders * perAppender) { gaps.add(1, ordering: .relaxed) }
       }
     }
-    #expect(holes.load(ordering: .relaxed) == 0)
-    for offsets in given.withLock({ $0 }) {
+    #expect(gaps.load(ordering: .relaxed) == 0)
+    for offsets in assigned.withLock({ $0 }) {
       #expect(offsets.sorted() == Array(0..<Int64(offsets.count)))
     }
     #expect(logs.statistics.recordCount == appenders * perAppender)
@@ -74,7 +74,7 @@ import Testing
     #expect(logs.committedOffset(of: key.span.bytes) == 996)
   }
 
-  /// The first record always, and no other that goes beyond what is left.
+  /// The first record is always returned; later ones only if they fit into the remaining limit.
   @Test(arguments: [
     (0, "[0,111]"), (7, "[0,111]"), (13, "[0,111]"), (14, "[0,111][0,333]"),
     (15, "[0,111],[1,222]"),
@@ -97,7 +97,7 @@ import Testing
     #expect(String(decoding: output, as: UTF8.self) == expected)
   }
 
-  @Test func aKeyThatWasNeverNamedHasNoLog() {
+  @Test func pollingAnUnknownKeyCreatesNoLog() {
     let logs = Logs(seed: 1)
     let key: [UInt8] = Array("k".utf8)
     var output: [UInt8] = [0x5B]
@@ -106,7 +106,7 @@ import Testing
     #expect(logs.statistics.logCount == 0)
   }
 
-  @Test func anErrorThrownInsideGivesTheLockBack() {
+  @Test func aThrownErrorReleasesTheLock() {
     struct Refusal: Error {}
     let logs = Logs(seed: 1)
     #expect(throws: Refusal.self) { try logs.write { _ throws(Refusal) in throw Refusal() } }

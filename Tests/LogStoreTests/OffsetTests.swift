@@ -12,9 +12,4 @@ import Testing
     #expect(Offset(lower) != Offset(higher))
     #expect(Offset(lower).description == String(lower))
   }
-
-  @Test func behindTheLastOffsetThereIsRoomForAsManyRecordsAsBeforeIt() {
-    #expect(Offset.last.rawValue == Int64.max / 2)
-    #expect(Offset.first == 0)
-  }
 }

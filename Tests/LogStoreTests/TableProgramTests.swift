@@ -4,7 +4,7 @@ import Testing
 
 @testable import LogStore
 
-/// Programs of operations at random answer as the naive twin does.
+/// Random programs of operations give the same results as the naive twin.
 ///
 /// Method: see `TableProgram`. A program that fails is printed; it becomes a seed of the fuzz target,
 /// and all seeds are run here.
@@ -14,8 +14,8 @@ import Testing
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(count) {
       let program = (0..<6 * operationCount).map { _ in UInt8.random(in: 0...255, using: &random) }
-      let complaint = TableProgram.complaint(about: program, operationCountMax: operationCount)
-      #expect(complaint == nil, "\(program)")
+      let mismatch = TableProgram.firstMismatch(in: program, operationCountMax: operationCount)
+      #expect(mismatch == nil, "\(program)")
     }
   }
 
@@ -26,8 +26,8 @@ import Testing
     #expect(seeds.count >= 9)
     for seed in seeds {
       let program = Array(try Data(contentsOf: seed))
-      let complaint = TableProgram.complaint(about: program, operationCountMax: 100)
-      #expect(complaint == nil, "\(seed.lastPathComponent)")
+      let mismatch = TableProgram.firstMismatch(in: program, operationCountMax: 100)
+      #expect(mismatch == nil, "\(seed.lastPathComponent)")
     }
   }
 }

@@ -1,19 +1,20 @@
-// CRC-32C (Castagnoli; RFC 3720 § 12.1 and appendix B.4): reflected, with all bits set at the start and
-// inverted at the end. It detects every burst of up to 32 bits, and misses random damage once in 2³².
+// CRC-32C (Castagnoli; RFC 3720 § 12.1 and appendix B.4): reflected, with all bits set at the start
+// and inverted at the end. It detects every error burst of up to 32 bits, and misses random
+// corruption once in 2³².
 //
 // Slicing by 16: a CRC is linear, so the effect of each of sixteen bytes is looked up in the table for
 // its position, and the effects are combined by XOR. The sixteen loads do not wait for each other; only
 // four of them depend on the previous remainder.
 
-/// The checksum of frames and files of a journal.
+/// The checksum of a journal's file headers and frames.
 enum CRC32C {
   /// The polynomial 0x1EDC6F41 with its bits in reverse.
   static var polynomial: UInt32 { 0x82F6_3B78 }
 
-  /// The bytes of a slice, and so the number of tables.
+  /// The number of bytes in a slice, which is also the number of tables.
   private static var sliceCount: Int { 16 }
 
-  /// At `256 k + b`: the effect of byte b if k bytes follow it in its slice.
+  /// Element `256 k + b` is the effect of byte b when k bytes follow it in its slice.
   private static let tables: [UInt32] = {
     var tables = [UInt32](repeating: 0, count: 256 * sliceCount)
     for byte in 0..<256 {
@@ -32,7 +33,7 @@ enum CRC32C {
 
   /// The checksum of `bytes`.
   ///
-  /// - Complexity: O(n); some 3 bytes a nanosecond.
+  /// - Complexity: O(n).
   static func checksum(_ bytes: RawSpan) -> UInt32 {
     let tables = tables.span
     var remainder = UInt32.max
@@ -52,7 +53,7 @@ enum CRC32C {
       position &+= sliceCount
     }
     while position < byteCount {
-      // SAFETY: `position < byteCount`; a byte is below 256, and the first table has so many places.
+      // SAFETY: `position < byteCount`; a byte is below 256, and the first table has 256 elements.
       let byte = unsafe bytes.unsafeLoad(fromUncheckedByteOffset: position, as: UInt8.self)
       let index = Int((remainder ^ UInt32(byte)) & 0xFF)
       remainder = unsafe remainder &>> 8 ^ tables[unchecked: index]
@@ -63,7 +64,7 @@ enum CRC32C {
 
   /// The effect of eight bytes that are followed by `following` bytes of their slice, 0 or 8.
   ///
-  /// SAFETY: the caller hands in the tables, all of them, and 0 or 8.
+  /// SAFETY: the caller must pass the complete tables, and 0 or 8 for `following`.
   @inline(__always)
   @unsafe
   private static func slice(

@@ -2,19 +2,19 @@ import Platform
 
 /// Reads the entries of a frame.
 struct EntryReader {
-  /// How many entries were read.
+  /// The number of entries read so far.
   private(set) var counts = JournalCounts()
 
-  /// What is wrong with an entry, and where it begins among the bytes.
+  /// What is wrong with an entry, and its position in the frame's entries.
   struct Failure: Error, Equatable {
     let position: Int
     let reason: String
   }
 
-  /// Hands each entry to `visitor`, in order, and counts it.
+  /// Passes each entry to `visitor`, in order, and counts it.
   ///
-  /// - Throws: at the first entry that does not fit the bytes, is of a kind that is not known, or is
-  ///   refused by the visitor.
+  /// - Throws: at the first entry that is truncated, has an unknown kind, or is rejected by the
+  ///   visitor.
   mutating func read<Visitor: JournalVisitor & ~Copyable>(
     _ entries: RawSpan, into visitor: inout Visitor
   ) throws(Failure) {
@@ -28,12 +28,12 @@ struct EntryReader {
       let end = start + Int(entries.load32(at: position))
       let kind = JournalEntryKind(unchecked: entries.byte(at: position + 4))
       let body = entries.extracting(start..<end)
-      guard let isTaken = take(kind, body, into: &visitor) else {
+      guard let isAccepted = take(kind, body, into: &visitor) else {
         throw Failure(
           position: position,
           reason: "malformed entry of kind \(kind.rawValue)")
       }
-      guard isTaken else {
+      guard isAccepted else {
         throw Failure(
           position: position,
           reason: "an entry of kind \(kind.rawValue) contradicts earlier entries")
@@ -42,7 +42,7 @@ struct EntryReader {
     }
   }
 
-  /// - Returns: whether the visitor took the entry; nil if it is malformed.
+  /// Returns whether the visitor accepted the entry, or nil if the entry is malformed.
   @inline(__always)
   private mutating func take<Visitor: JournalVisitor & ~Copyable>(
     _ kind: JournalEntryKind, _ body: RawSpan, into visitor: inout Visitor
@@ -73,7 +73,7 @@ struct EntryReader {
     }
   }
 
-  /// Hands over records of one key.
+  /// Passes each record of a `records` entry to `visitor`.
   private mutating func takeRecords<Visitor: JournalVisitor & ~Copyable>(
     _ body: RawSpan, into visitor: inout Visitor
   ) -> Bool? {
@@ -102,11 +102,11 @@ struct EntryReader {
 
 /// The number of entries of each kind.
 public struct JournalCounts: Equatable, Sendable {
-  /// Records.
+  /// The number of records.
   public var recordCount = 0
-  /// Committed offsets.
+  /// The number of committed offsets.
   public var commitCount = 0
-  /// Entries of the caller's own kinds.
+  /// The number of application-defined entries.
   public var otherCount = 0
 
   static func += (left: inout JournalCounts, right: JournalCounts) {

@@ -2,7 +2,7 @@ import Libc
 
 /// The system calls that a journal needs.
 ///
-/// `SystemFiles` makes them. Tests use a simulated disk, which can fail and lose power.
+/// `SystemFiles` implements them. Tests use a simulated disk, which can fail and lose power.
 protocol FileLayer: Sendable {
   /// Creates a directory, unless it exists.
   func makeDirectory(_ path: String) throws(FileFailure)
@@ -15,10 +15,10 @@ protocol FileLayer: Sendable {
 
   func open(_ path: String, _ access: FileAccess) throws(FileFailure) -> OpenFile
 
-  /// Closes a file, and gives its lock back.
+  /// Closes a file, which releases its lock.
   func close(_ file: OpenFile)
 
-  /// Takes the lock of a file, without waiting, until it is closed.
+  /// Locks a file until it is closed, without blocking.
   ///
   /// - Returns: false if another process holds it.
   func lock(_ file: OpenFile) throws(FileFailure) -> Bool
@@ -28,15 +28,16 @@ protocol FileLayer: Sendable {
   /// Whether the path of an open file still leads to that file, and the file has this size.
   func isAtItsPath(_ file: OpenFile, byteCount: Int) throws(FileFailure) -> Bool
 
-  /// Reads `count` bytes into `buffer` from `index` on; fewer only at the end of the file.
+  /// Reads `count` bytes into `buffer`, starting at `index`; reads fewer only at the end of the
+  /// file.
   ///
-  /// - Precondition: `buffer` has `count` bytes from `index` on.
+  /// - Precondition: `buffer` has at least `index + count` bytes.
   /// - Returns: how many bytes were read.
   func read(
     _ file: OpenFile, at position: Int, count: Int, into buffer: inout [UInt8], from index: Int
   ) throws(FileFailure) -> Int
 
-  /// Writes at `position`, with one call.
+  /// Writes at `position` with one system call.
   ///
   /// - Returns: how many bytes were written, which may be fewer.
   func write(_ bytes: RawSpan, to file: OpenFile, at position: Int) throws(FileFailure) -> Int
@@ -45,8 +46,8 @@ protocol FileLayer: Sendable {
 
   /// Makes the content of a file and its size durable.
   ///
-  /// Do not repeat it after a failure: the system may drop the bytes that it could not write, and let
-  /// the next call succeed. An interruption by a signal is no failure.
+  /// Do not retry after a failure: the kernel may drop the bytes that it could not write, and let
+  /// the next call succeed. An interruption by a signal is not a failure.
   func sync(_ file: OpenFile) throws(FileFailure)
 
   /// Renames a file atomically, and replaces any file of the new name.
@@ -56,13 +57,13 @@ protocol FileLayer: Sendable {
 }
 
 extension FileLayer {
-  /// Writes all of `bytes`: with one call, unless the system takes less.
+  /// Writes all of `bytes`, and continues after a short write.
   func writeAll(_ bytes: RawSpan, to file: OpenFile, at position: Int) throws(FileFailure) {
     var written = 0
     while written < bytes.byteCount {
       let rest = bytes.extracting(written..<bytes.byteCount)
       let count = try write(rest, to: file, at: position + written)
-      // A call that writes nothing and does not fail would do so for ever.
+      // A call that neither writes nor fails would make this loop endless.
       guard count > 0 else { throw FileFailure("write to", file.path, code: ENOSPC) }
       written += count
     }
@@ -72,11 +73,11 @@ extension FileLayer {
 /// How a file is opened.
 enum FileAccess: Sendable {
   case reading
-  /// Reading and writing, as in the cases below.
+  /// Opens an existing file for reading and writing.
   case writing
-  /// Creates the file if it is missing.
+  /// Opens for reading and writing, and creates the file if it is missing.
   case writingOrCreating
-  /// Creates the file, or empties it.
+  /// Opens for reading and writing, and creates or truncates the file.
   case creating
 }
 
@@ -88,11 +89,11 @@ struct OpenFile: Equatable, Sendable {
 
 /// A system call that failed.
 public struct FileFailure: Error, Equatable, Sendable {
-  /// What was to be done, as in "cannot … PATH": `open`, `write to`, `make durable`.
+  /// The operation that failed, as in "cannot … PATH": `open`, `write to`, `make durable`.
   public let action: String
-  /// The file or directory.
+  /// The path of the file or directory.
   public let path: String
-  /// The system's error number.
+  /// The value of `errno`.
   public let code: Int32
 
   init(_ action: String, _ path: String, code: Int32) {

@@ -1,43 +1,44 @@
-// Reads a file frame by frame, through a window that holds at least the frame at hand:
+// The reader loads a file through a window that holds at least the current frame:
 //
 //     file     │ header │ frame │ frame │ frame …
 //     window                    └─ loaded ─┘
 //
-// A frame is good if its header is valid, its number is the next, and its entries are complete and
-// match their checksum. The reader stops at a bad frame; `rest` then examines the bytes after it.
+// A frame is good if its header is valid, its number is the next in sequence, and its entries are
+// complete and match their checksum. The reader stops at a bad frame; `scanRemainder` then examines
+// the bytes after it.
 
 import Libc
 import Platform
 
-/// A walk over the frames of one file.
+/// Iterates over the frames of one file.
 struct FrameReader {
   /// Size of the file in bytes.
   let byteCount: Int
   let header: JournalFileHeader
-  /// Where the next frame begins.
+  /// The position of the next frame.
   private(set) var position: Int
-  /// The number that it must have.
+  /// The number that the next frame must have.
   private(set) var nextNumber: UInt64
 
   private let files: any FileLayer
   private let file: OpenFile
   private var window: [UInt8]
-  /// Where in the file the window begins, and how many bytes of it have been loaded.
+  /// The position of the window in the file, and the number of bytes loaded into it.
   private var windowStart = 0
   private var loadedByteCount: Int
-  /// Where the entries of the last frame are, in the file.
+  /// The position of the current frame's entries in the file.
   private var entryRange = 0..<0
 
-  /// How much is read at once.
+  /// The number of bytes that one read requests.
   private static var windowByteCount: Int { 1 << 20 }
 
-  /// Begins a walk: reads the file's header.
+  /// Reads the file's header and positions the reader at the first frame.
   init(_ files: any FileLayer, _ file: OpenFile) throws(JournalError) {
     self.files = files
     self.file = file
-    byteCount = try asking(files.byteCount(of: file))
+    byteCount = try systemCall(files.byteCount(of: file))
     var window = [UInt8](repeating: 0, count: min(byteCount, Self.windowByteCount))
-    loadedByteCount = try asking(
+    loadedByteCount = try systemCall(
       files.read(file, at: 0, count: window.count, into: &window, from: 0))
     header = try JournalFileHeader(window.bytes.extracting(0..<loadedByteCount), of: file.path)
     self.window = window
@@ -45,12 +46,12 @@ struct FrameReader {
     nextNumber = header.firstFrameNumber
   }
 
-  /// What there is at `position`.
+  /// The result of reading at `position`.
   enum Step {
-    /// A frame, which has been stepped over.
+    /// A good frame; the reader has advanced past it.
     case frame(FrameHeader)
     case end
-    /// Something that is no frame, or not the next one, or not whole.
+    /// The bytes are not a frame, or the frame is out of sequence or corrupt.
     case bad(reason: String)
   }
 
@@ -58,16 +59,16 @@ struct FrameReader {
     guard position < byteCount else { return .end }
     let start = position
     guard try load(start, FrameHeader.byteCount) else {
-      return .bad(reason: "the header of frame \(nextNumber) is cut short")
+      return .bad(reason: "the header of frame \(nextNumber) is truncated")
     }
     guard let frame = frameHeader(at: start) else {
-      return .bad(reason: "where frame \(nextNumber) should begin there is no header")
+      return .bad(reason: "frame \(nextNumber) has no valid header")
     }
     guard frame.number == nextNumber else {
-      return .bad(reason: "there is frame \(frame.number) in the place of frame \(nextNumber)")
+      return .bad(reason: "expected frame \(nextNumber) but found frame \(frame.number)")
     }
-    guard try isWhole(frame, at: start) else {
-      return .bad(reason: "the entries of frame \(nextNumber) are not what was written")
+    guard try isIntact(frame, at: start) else {
+      return .bad(reason: "the entries of frame \(nextNumber) are truncated or corrupt")
     }
     let entries = start + FrameHeader.byteCount
     entryRange = entries..<entries + Int(frame.entryByteCount)
@@ -76,7 +77,7 @@ struct FrameReader {
     return .frame(frame)
   }
 
-  /// The entries of the frame that `next` has given last.
+  /// The entries of the frame that `next` returned last.
   var entries: RawSpan {
     @_lifetime(borrow self)
     get {
@@ -85,31 +86,31 @@ struct FrameReader {
     }
   }
 
-  /// Where these entries begin in the file.
+  /// The position of `entries` in the file.
   var entriesPosition: Int { entryRange.lowerBound }
 
   /// The frames that were found after a bad one.
-  struct Rest {
-    /// Whether one of them says that the bad frame was durable.
-    var isVouching = false
-    var wholeFrameCount = 0
+  struct Remainder {
+    /// Whether one of them records that the bad frame was durable.
+    var provesDurability = false
+    var intactFrameCount = 0
   }
 
-  /// Searches the rest of the file for frames; this ends the walk.
+  /// Searches the rest of the file for frames; do not call `next` afterwards.
   ///
   /// The bad frame's length cannot be trusted, so a frame may begin at any byte. It is recognised by
   /// the file's marker and the checksum of its header.
-  mutating func rest() throws(JournalError) -> Rest {
-    var rest = Rest()
+  mutating func scanRemainder() throws(JournalError) -> Remainder {
+    var rest = Remainder()
     var start = position + 1
     while try load(start, FrameHeader.byteCount) {
       guard let frame = frameHeader(at: start), frame.number > nextNumber else {
         start += 1
         continue
       }
-      if frame.durableNumber >= nextNumber { rest.isVouching = true }
-      if try isWhole(frame, at: start) {
-        rest.wholeFrameCount += 1
+      if frame.durableNumber >= nextNumber { rest.provesDurability = true }
+      if try isIntact(frame, at: start) {
+        rest.intactFrameCount += 1
         start += FrameHeader.byteCount + Int(frame.entryByteCount)
       } else {
         start += 1
@@ -118,15 +119,15 @@ struct FrameReader {
     return rest
   }
 
-  /// The header at `start`, if there is one; its bytes have been loaded.
+  /// Returns the valid header at `start`, if there is one; its bytes must have been loaded.
   private func frameHeader(at start: Int) -> FrameHeader? {
     let index = start - windowStart
     return FrameHeader(
       window.bytes.extracting(index..<index + FrameHeader.byteCount), marker: header.marker)
   }
 
-  /// Whether the entries of the frame at `start` are there and are right.
-  private mutating func isWhole(_ frame: FrameHeader, at start: Int) throws(JournalError) -> Bool {
+  /// Returns whether the entries of the frame at `start` are complete and match their checksum.
+  private mutating func isIntact(_ frame: FrameHeader, at start: Int) throws(JournalError) -> Bool {
     let entryByteCount = Int(frame.entryByteCount)
     guard try load(start, FrameHeader.byteCount + entryByteCount) else { return false }
     let index = start - windowStart + FrameHeader.byteCount
@@ -134,21 +135,22 @@ struct FrameReader {
     return CRC32C.checksum(entries) == frame.entryChecksum
   }
 
-  /// Loads `count` bytes of the file from `start` on into the window.
+  /// Loads `count` bytes of the file, starting at `start`, into the window.
   ///
-  /// - Returns: false if the file ends before.
+  /// - Returns: false if the file is too short.
   private mutating func load(_ start: Int, _ count: Int) throws(JournalError) -> Bool {
     guard count <= byteCount - start else { return false }
     let loadedEnd = windowStart + loadedByteCount
     if start >= windowStart, count <= loadedEnd - start { return true }
 
-    let kept = start >= windowStart && start < loadedEnd ? loadedEnd - start : 0
-    if kept > 0 {
+    let retained = start >= windowStart && start < loadedEnd ? loadedEnd - start : 0
+    if retained > 0 {
       let index = start - windowStart
-      window.replaceSubrange(0..<kept, with: window[index..<index + kept])
+      window.replaceSubrange(0..<retained, with: window[index..<index + retained])
     }
     if count > window.count {
-      // An allocation that fails cannot be caught. The rest of the memory is left to the entries' visitor.
+      // A failed allocation cannot be caught, so check first. The visitor needs the rest of the
+      // memory.
       guard count <= MemoryLimit.byteCount / 4 else {
         throw .system(FileFailure("read a frame of \(count) bytes from", file.path, code: ENOMEM))
       }
@@ -156,10 +158,11 @@ struct FrameReader {
       window.append(contentsOf: repeatElement(0, count: count - window.count))
     }
     windowStart = start
-    let wanted = min(window.count, byteCount - start) - kept
-    loadedByteCount = try asking(
-      kept + files.read(file, at: start + kept, count: wanted, into: &window, from: kept))
-    // The file may have become shorter meanwhile.
+    let wanted = min(window.count, byteCount - start) - retained
+    loadedByteCount = try systemCall(
+      retained
+        + files.read(file, at: start + retained, count: wanted, into: &window, from: retained))
+    // The file may have been truncated in the meantime.
     return count <= loadedByteCount
   }
 }

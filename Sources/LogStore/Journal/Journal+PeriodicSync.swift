@@ -4,8 +4,8 @@ import Platform
 extension Journal {
   /// Starts a thread that makes the journal durable after each interval.
   ///
-  /// The thread does not keep the journal alive. It ends when the journal is gone, closed, or has failed;
-  /// the next write reports the failure.
+  /// The thread does not retain the journal. It exits when the journal is deallocated or closed, or
+  /// has failed; the next write reports the failure.
   func startSyncing(every interval: Duration) throws(FileFailure) {
     // The thread inherits this mask, so signals go to other threads and do not interrupt its sleep.
     let before = SignalMask.change(SIG_BLOCK, nil)

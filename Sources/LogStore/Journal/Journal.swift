@@ -1,51 +1,52 @@
 // A journal is an append-only sequence of frames, spread over files:
 //
-//     DIR/n0/0000000001.journal   │ frame 1 │ frame 2 │ … │ frame 812 │      whole, never touched again
-//     DIR/n0/0000000002.journal   │ frame 813 │ … │ frame 1090 │             the last one: appended to
+//     DIR/n0/0000000001.journal   │ frame 1 │ frame 2 │ … │ frame 812 │      complete, never written again
+//     DIR/n0/0000000002.journal   │ frame 813 │ … │ frame 1090 │             the active file
 //     DIR/n0/newest-0000000002                                               empty; names the last file
 //     DIR/n0/lock                                                            held while it is open
 //
 // Durability rests on six rules:
 //
-// 1. A frame is one write. It is not acknowledged before a sync that began after it has succeeded
-//    (`SyncPolicy.always`).
-// 2. A frame says which frame was the last durable one when it was written. So recovery can tell what
-//    a power cut may have torn from what it cannot have (`JournalScan`).
-// 3. A file gets its name only when its header and all earlier files are durable. Its first frame is
-//    acknowledged only when the name is durable too.
-// 4. Recovery rewrites and syncs the frames that may be in the page cache alone, and syncs the names.
-// 5. A failed sync is never repeated. The system may have dropped the bytes and let the next call
-//    succeed. So writing ends, and the process has to restart; rule 4 then covers those bytes.
+// 1. A frame is written with one call. It is acknowledged only after a sync that began after the
+//    write has succeeded (`SyncPolicy.always`).
+// 2. Each frame records the last frame that was durable when it was written. Recovery can therefore
+//    tell a torn write from corruption (`JournalScan`).
+// 3. A file gets its final name only when its header and all earlier files are durable. Its first
+//    frame is acknowledged only when the name is durable too.
+// 4. Recovery rewrites and syncs the frames that may exist only in the page cache, and syncs the
+//    directory.
+// 5. A failed sync is never retried, because the kernel may have dropped the bytes and let the next
+//    call succeed. Writing stops and the process must restart; rule 4 then covers those bytes.
 // 6. A frame is written only if the last file is still at its path and has the expected size. Writes to
 //    a file that was removed or replaced would succeed, but no restart would find them.
 //
 // We assume that a sector of 512 bytes is written atomically, and that a successful sync makes all
 // earlier writes durable.
 //
-// There are two locks. `appending` guards the state and serialises writes. `syncing` is held during a
-// sync, and is taken first if both are needed. So writes go on during a sync, and threads that arrive
-// meanwhile share the next one.
+// There are two locks. `writeState` guards the write position and serialises writes. `syncing` is held during
+// a sync, and is acquired first if both are needed. Writes therefore continue during a sync, and
+// threads that arrive in the meantime share the next sync (group commit).
 
 import Platform
 import Synchronization
 
-/// Stores records and commits on disk, and replays them after a restart.
+/// A write-ahead log that persists records and commits, and replays them after a restart.
 ///
-/// Any number of threads may use it, but only one process. It stays open until `close`, or until its
-/// last reference is gone; a running sync holds a reference too.
+/// Any number of threads may use it, but only one process. It stays open until `close` is called or
+/// its last reference is released; a running sync also holds a reference.
 ///
 /// The journal finds its files by their paths. If it was opened with a relative path, do not change the
 /// working directory before it is closed.
 public final class Journal: Sendable {
   /// When frames are made durable.
   public enum SyncPolicy: Equatable, Sendable {
-    /// Before `append` returns: what was acknowledged survives a power cut.
+    /// Syncs before `append` returns, so acknowledged batches survive a power failure.
     case always
-    /// After each interval, by a thread of the journal. Acknowledged batches survive the end of the
-    /// process; a power cut loses at most the last interval.
+    /// Syncs periodically on a background thread. Acknowledged batches survive a crash of the
+    /// process; a power failure loses at most the last interval.
     case every(Duration)
-    /// When a file is full, and at `close`. Acknowledged batches survive the end of the process; how
-    /// many survive a power cut is up to the system.
+    /// Syncs only when a file is full and at `close`. Acknowledged batches survive a crash of the
+    /// process; the operating system decides how many survive a power failure.
     case never
   }
 
@@ -53,7 +54,7 @@ public final class Journal: Sendable {
   public struct Options: Equatable, Sendable {
     /// When frames are made durable.
     public var syncPolicy = SyncPolicy.always
-    /// The size at which a file is full; the last frame may exceed it.
+    /// The size at which the journal starts a new file; a file's last frame may exceed it.
     public var fileByteCountMax = 64 << 20
 
     /// Creates options with these settings.
@@ -65,34 +66,35 @@ public final class Journal: Sendable {
 
   /// What was found when the journal was opened.
   public let recovery: JournalRecovery
-  /// The settings that it was opened with.
+  /// The settings with which the journal was opened.
   public let options: Options
 
   let files: any FileLayer
   let directory: JournalDirectory
   let owner: [UInt8]
   private let lockFile: OpenFile
-  let appending: Mutex<Appending>
+  let writeState: Mutex<WriteState>
   private let syncing = Mutex(())
 
-  /// The state that `appending` guards.
-  struct Appending {
+  /// The state that `writeState` guards.
+  struct WriteState {
     /// The last file.
     var file: OpenFile
     var fileNumber: UInt64
     var marker: UInt64
-    /// Where the next frame goes.
+    /// The position of the next frame.
     var position: Int
     /// The last frame that was written, and the last one that is known to be durable.
     var lastNumber: UInt64
     var durableNumber: UInt64
-    /// Whether the last frame is a mark, or there is none at all: then there is nothing to vouch for.
-    var endsWithMark: Bool
-    /// Why nothing can be written any more.
+    /// Whether the last frame is a checkpoint or the journal is empty, so that no checkpoint is
+    /// needed.
+    var endsWithCheckpoint: Bool
+    /// The failure that has stopped all writing.
     var failure: FileFailure?
     var isOpen = true
 
-    /// Ends all writing, and returns the error for the batch at hand.
+    /// Stops all writing, and returns the error for the current batch.
     mutating func fail(_ failure: FileFailure) -> JournalError {
       self.failure = failure
       return .notWritten(failure)
@@ -101,14 +103,14 @@ public final class Journal: Sendable {
 
   init(
     _ files: any FileLayer, _ directory: JournalDirectory, owner: [UInt8], _ options: Options,
-    lockFile: OpenFile, _ appending: Appending, _ recovery: JournalRecovery
+    lockFile: OpenFile, _ writeState: WriteState, _ recovery: JournalRecovery
   ) {
     self.files = files
     self.directory = directory
     self.owner = owner
     self.options = options
     self.lockFile = lockFile
-    self.appending = Mutex(appending)
+    self.writeState = Mutex(writeState)
     self.recovery = recovery
   }
 
@@ -116,10 +118,10 @@ public final class Journal: Sendable {
 
   /// Closes the files.
   ///
-  /// This takes `syncing`, because a sync uses the last file's descriptor without holding `appending`.
+  /// This takes `syncing`, because a sync uses the last file's descriptor without holding `writeState`.
   private func release() {
     syncing.withLock { _ in
-      appending.withLock { state in
+      writeState.withLock { state in
         guard state.isOpen else { return }
         state.isOpen = false
         files.close(state.file)
@@ -132,10 +134,10 @@ public final class Journal: Sendable {
 // MARK: Writing
 
 extension Journal {
-  /// Adds a batch and empties it; under `SyncPolicy.always` returns when it is durable.
+  /// Writes a batch and empties it; under `SyncPolicy.always`, also waits until it is durable.
   ///
-  /// - Throws: `noRoom` or `notWritten` if the batch is not in the journal; it is then unchanged.
-  ///   `notDurable` if that is unknown. Retry only after `noRoom`.
+  /// - Throws: `noRoom` or `notWritten` if the batch is not in the journal, in which case the batch
+  ///   is unchanged; `notDurable` if the outcome is unknown. Retry only after `noRoom`.
   /// - Complexity: O(n) in the bytes of the batch: a checksum and one write. Concurrent calls share a
   ///   sync.
   public func append(_ batch: inout JournalBatch) throws(JournalError) {
@@ -143,82 +145,83 @@ extension Journal {
     if options.syncPolicy == .always { try makeDurable(through: number) }
   }
 
-  /// Writes a batch, empties it, and leaves it to others to make it durable.
+  /// Writes a batch and empties it, without waiting until it is durable.
   ///
-  /// - Returns: the number to call `makeDurable(through:)` with. An empty batch is not written.
-  /// - Throws: `noRoom`, `notWritten` or `closed`, with the batch as it was.
+  /// - Returns: the frame number to pass to `makeDurable(through:)`. An empty batch is not written.
+  /// - Throws: `noRoom`, `notWritten` or `closed`; the batch is then unchanged.
   public func write(_ batch: inout JournalBatch) throws(JournalError) -> UInt64 {
-    let number = try appending.withLock { (state) throws(JournalError) -> UInt64? in
+    let number = try writeState.withLock { (state) throws(JournalError) -> UInt64? in
       if batch.isEmpty { return state.lastNumber }
       guard state.position < options.fileByteCountMax else { return nil }
       return try write(&batch, to: &state)
     }
     if let number { return number }
-    // A file is begun with both locks held. Another thread may have done so by now.
+    // Starting a file requires both locks. Another thread may have started one in the meantime.
     return try syncing.withLock { (_) throws(JournalError) in
-      try appending.withLock { (state) throws(JournalError) in
+      try writeState.withLock { (state) throws(JournalError) in
         if state.position >= options.fileByteCountMax { try beginFile(&state) }
         return try write(&batch, to: &state)
       }
     }
   }
 
-  /// Makes all frames durable up to a number that `write` has returned.
+  /// Syncs all frames up to a number that `write` has returned.
   ///
-  /// - Throws: `notDurable`, from the first failure on.
+  /// - Throws: `notDurable` if this sync or an earlier operation has failed; `closed`.
   public func makeDurable(through number: UInt64) throws(JournalError) {
     try syncing.withLock { (_) throws(JournalError) in
-      let wanted = try appending.withLock { (state) throws(JournalError) in
+      let wanted = try writeState.withLock { (state) throws(JournalError) in
         guard state.durableNumber < number else { return Optional<(OpenFile, UInt64)>.none }
         try requireUsable(state)
         return (state.file, state.lastNumber)
       }
       guard let (file, lastNumber) = wanted else { return }
-      // No other thread can begin a new file and close this one meanwhile: that takes `syncing`.
+      // No other thread can close this file in the meantime, because that requires `syncing`.
       do throws(FileFailure) {
         try files.sync(file)
       } catch {
-        appending.withLock { $0.failure = error }
+        writeState.withLock { $0.failure = error }
         throw .notDurable(error)
       }
-      appending.withLock { $0.durableNumber = max($0.durableNumber, lastNumber) }
+      writeState.withLock { $0.durableNumber = max($0.durableNumber, lastNumber) }
     }
   }
 
-  /// Makes all that has been written durable.
+  /// Syncs all frames that have been written.
   ///
-  /// - Throws: `notDurable`, from the first failure on; `closed`.
+  /// - Throws: `notDurable` if this sync or an earlier operation has failed; `closed`.
   public func makeDurable() throws(JournalError) {
-    let number = try appending.withLock { (state) throws(JournalError) in
+    let number = try writeState.withLock { (state) throws(JournalError) in
       try requireUsable(state)
       return state.lastNumber
     }
     try makeDurable(through: number)
   }
 
-  /// Makes everything durable, says so in a last frame, and releases the journal's lock.
+  /// Syncs all frames, writes a final checkpoint, and releases the journal's lock.
   ///
   /// - Throws: the failure of a write or a sync, or `notDurable` if a file of the journal was removed or
   ///   replaced. The journal is closed nevertheless.
   public func close() throws(JournalError) {
     defer { release() }
     try makeDurable()
-    try appending.withLock { (state) throws(JournalError) in
+    try writeState.withLock { (state) throws(JournalError) in
       try requireUsable(state)
       do throws(FileFailure) { try checkAllFiles(state) } catch { throw .notDurable(error) }
     }
-    try vouchIfThereIsRoom()
+    try writeCheckpoint()
   }
 
-  /// Writes and syncs a mark, which says that all frames before it are durable.
+  /// Writes and syncs a checkpoint: an empty frame which records that all earlier frames are
+  /// durable.
   ///
-  /// A full disk is no error: the frames are durable without the mark.
-  func vouchIfThereIsRoom() throws(JournalError) {
+  /// A full disk is not an error, because the frames are durable without the checkpoint.
+  func writeCheckpoint() throws(JournalError) {
     do throws(JournalError) {
-      let number = try appending.withLock { (state) throws(JournalError) -> UInt64 in
-        guard !state.endsWithMark else { return state.durableNumber }
-        var mark = JournalBatch()
-        return try write(&mark, to: &state)
+      let number = try writeState.withLock { (state) throws(JournalError) -> UInt64 in
+        guard !state.endsWithCheckpoint else { return state.durableNumber }
+        var checkpoint = JournalBatch()
+        return try write(&checkpoint, to: &state)
       }
       try makeDurable(through: number)
     } catch {
@@ -226,14 +229,14 @@ extension Journal {
     }
   }
 
-  private func requireUsable(_ state: Appending) throws(JournalError) {
+  private func requireUsable(_ state: WriteState) throws(JournalError) {
     guard state.isOpen else { throw .closed }
     if let failure = state.failure { throw .notDurable(failure) }
   }
 
-  /// Writes a batch, or a mark if it is empty, as the next frame of the last file.
+  /// Writes a batch as the next frame of the last file; an empty batch becomes a checkpoint.
   private func write(
-    _ batch: inout JournalBatch, to state: inout Appending
+    _ batch: inout JournalBatch, to state: inout WriteState
   ) throws(JournalError) -> UInt64 {
     guard state.isOpen else { throw .closed }
     if let failure = state.failure { throw .notWritten(failure) }
@@ -245,21 +248,21 @@ extension Journal {
       try files.writeAll(
         batch.block.bytes(from: 0, to: byteCount), to: state.file, at: state.position)
     } catch {
-      throw takeBack(error, &state)
+      throw rollBack(error, &state)
     }
     state.position += byteCount
     state.lastNumber = number
-    state.endsWithMark = batch.isEmpty
+    state.endsWithCheckpoint = batch.isEmpty
     batch.removeAll()
     return number
   }
 
-  /// Cuts off the bytes of a failed write, so that the next frame follows the last whole one.
+  /// Truncates the bytes of a failed write, so that the next frame follows the last intact one.
   ///
-  /// If writing goes on, the cut is synced first. Otherwise a power cut could combine the partial frame
-  /// with the size that a later frame gave the file. If the frame only lacked zeros, it would then be
-  /// whole.
-  private func takeBack(_ failure: FileFailure, _ state: inout Appending) -> JournalError {
+  /// If writing can continue, the truncation is synced first. Otherwise a power failure could
+  /// combine the partial frame with the file size that a later frame produced. A frame that lacked
+  /// only zeros would then appear intact.
+  private func rollBack(_ failure: FileFailure, _ state: inout WriteState) -> JournalError {
     do throws(FileFailure) {
       try files.truncate(state.file, to: state.position)
       if failure.isOutOfSpace {
@@ -275,24 +278,24 @@ extension Journal {
 
 extension Journal {
   /// Throws if another program has removed, replaced or resized the last file.
-  private func checkLastFile(_ state: Appending) throws(FileFailure) {
+  private func checkLastFile(_ state: WriteState) throws(FileFailure) {
     guard try files.isAtItsPath(state.file, byteCount: state.position) else {
       throw FileFailure(changed: state.file.path)
     }
   }
 
   /// Throws if the last file was changed by another program, or if an earlier file is missing.
-  private func checkAllFiles(_ state: Appending) throws(FileFailure) {
+  private func checkAllFiles(_ state: WriteState) throws(FileFailure) {
     try checkLastFile(state)
     if let missing = JournalNames(try files.names(in: directory.path)).missingNumber {
       throw FileFailure(changed: directory.filePath(missing))
     }
   }
 
-  /// Makes the last file durable as a whole, and begins another.
+  /// Syncs the last file and starts a new one.
   ///
-  /// - Throws: `noRoom`, with all as it was, or `notWritten`.
-  private func beginFile(_ state: inout Appending) throws(JournalError) {
+  /// - Throws: `noRoom`, which leaves the journal unchanged, or `notWritten`.
+  private func beginFile(_ state: inout WriteState) throws(JournalError) {
     guard state.isOpen else { throw .closed }
     if let failure = state.failure { throw .notWritten(failure) }
     do throws(FileFailure) {
@@ -305,19 +308,19 @@ extension Journal {
     let header = JournalFileHeader(
       fileNumber: state.fileNumber + 1, firstFrameNumber: state.lastNumber + 1,
       marker: .random(in: .min ... .max), owner: owner)
-    let unnamed: OpenFile
+    let temporary: OpenFile
     do throws(FileFailure) {
-      unnamed = try Self.makeUnnamedFile(files, directory, header)
+      temporary = try Self.makeTemporaryFile(files, directory, header)
     } catch {
       throw error.isOutOfSpace ? .noRoom(error) : state.fail(error)
     }
     do throws(FileFailure) {
-      let file = try Self.nameFile(unnamed, files, directory, header)
+      let file = try Self.publishFile(temporary, files, directory, header)
       files.close(state.file)
       state.file = file
       try Self.recordNewestFile(header.fileNumber, files, directory)
     } catch {
-      // The new file may have its name, so nothing may be written to the old one any more.
+      // The new file may already have its final name, so the old one must not be written again.
       throw state.fail(error)
     }
     state.fileNumber = header.fileNumber
@@ -325,8 +328,8 @@ extension Journal {
     state.position = header.byteCount
   }
 
-  /// Makes a file with a header and no frames, durable but for its name.
-  static func makeUnnamedFile(
+  /// Creates and syncs a file that has a header, no frames and a temporary name.
+  static func makeTemporaryFile(
     _ files: any FileLayer, _ directory: JournalDirectory, _ header: JournalFileHeader
   ) throws(FileFailure) -> OpenFile {
     let file = try files.open(directory.unfinishedPath(header.fileNumber), .creating)
@@ -341,8 +344,8 @@ extension Journal {
     return file
   }
 
-  /// Gives a new file its name, durably; closes the file if that fails.
-  static func nameFile(
+  /// Gives a new file its final name and syncs the directory; closes the file on failure.
+  static func publishFile(
     _ file: OpenFile, _ files: any FileLayer, _ directory: JournalDirectory,
     _ header: JournalFileHeader
   ) throws(FileFailure) -> OpenFile {
@@ -359,8 +362,9 @@ extension Journal {
 
   /// Records the number of the last file in the name of an empty file, so that its loss is detected.
   ///
-  /// The record is made after the file's own name is durable, so it never names a file that a power cut
-  /// can remove. A full disk is not an error: the journal is complete without the record.
+  /// This happens after the file's own name is durable, so the number never names a file that a
+  /// power failure can remove. A full disk is not an error, because the journal is complete without
+  /// the marker.
   static func recordNewestFile(
     _ number: UInt64, _ files: any FileLayer, _ directory: JournalDirectory
   ) throws(FileFailure) {

@@ -1,28 +1,30 @@
-/// Entries that are written to a journal at once, as one frame.
+/// Entries that are written to a journal atomically, as one frame.
 ///
-/// Entries are copied in after the room for the frame's header, so the journal writes the frame with
-/// one call and no further copy. The next batch reuses the memory.
+/// The buffer reserves space for the frame header before the entries, so the journal writes the
+/// frame with one call and no further copy. The next batch reuses the memory.
 public struct JournalBatch: ~Copyable {
-  /// Room for the header, then the entries.
+  /// Space for the frame header, followed by the entries.
   var block = Block(capacity: 0)
-  /// Bytes of the entries.
+  /// The size of the entries in bytes.
   public private(set) var byteCount = 0
-  /// Number of entries.
+  /// The number of entries.
   public private(set) var entryCount = 0
   /// The position of the last entry in the block, if `beginRecords` added it.
   private var openRecords: Int?
 
-  /// The most that a batch may hold, in bytes of entries: a length has to fit in four bytes, and a
-  /// batch is in memory as a whole, here and when it is read again.
+  /// The maximum size of a batch's entries in bytes.
+  ///
+  /// The length must fit in four bytes, and the entire batch is held in memory for writing and for
+  /// replay.
   public static var byteCountMax: Int { 1 << 31 }
 
-  /// Makes an empty batch, which allocates nothing.
+  /// Creates an empty batch without allocating.
   public init() {}
 
-  /// Whether there is nothing to write.
+  /// Whether the batch has no entries.
   public var isEmpty: Bool { entryCount == 0 }
 
-  /// Adds a record.
+  /// Adds a record with its key and offset.
   ///
   /// - Precondition: the batch stays within `byteCountMax` bytes.
   /// - Complexity: O(n) in the bytes of key and payload; amortised, since the memory may grow.
@@ -36,28 +38,7 @@ public struct JournalBatch: ~Copyable {
     block.copy(payload, to: body + JournalEntryKind.recordPrefixByteCount + key.byteCount)
   }
 
-  /// Adds a record whose key has up to 8 bytes, given as a word: the first byte lowest, zero above the
-  /// last.
-  ///
-  /// - Precondition: as for the other `addRecord`.
-  /// - Complexity: as there.
-  public mutating func addRecord(
-    _ payload: RawSpan, toWord word: UInt64, byteCount keyByteCount: Int, at offset: Offset
-  ) {
-    precondition(keyByteCount >= 0 && keyByteCount <= 8, "a word has up to 8 bytes")
-    let body = openEntry(
-      .record,
-      byteCount: JournalEntryKind.recordPrefixByteCount + keyByteCount + payload.byteCount)
-    block.store(offset.rawValue, at: body)
-    block.store(UInt32(keyByteCount), at: body + 8)
-    // All eight bytes are stored; those that are not the key's are written over, or lie after the
-    // entry, where `openEntry` has made room.
-    block.store(word, at: body + JournalEntryKind.recordPrefixByteCount)
-    block.copy(payload, to: body + JournalEntryKind.recordPrefixByteCount + keyByteCount)
-  }
-
-  /// Begins an entry for records of one key, which is kept once for all of them; they are added by
-  /// `addRecord(_:at:)`.
+  /// Begins an entry that stores a key once for several records, which `addRecord(_:at:)` adds.
   ///
   /// - Precondition: the batch stays within `byteCountMax` bytes.
   public mutating func beginRecords(of key: RawSpan) {
@@ -68,13 +49,13 @@ public struct JournalBatch: ~Copyable {
     openRecords = body - JournalEntryKind.headerByteCount
   }
 
-  /// Adds a record of the key that `beginRecords` was given.
+  /// Adds a record for the key that was passed to `beginRecords(of:)`.
   ///
-  /// - Precondition: no other entry was added since, and the batch stays within
+  /// - Precondition: no other entry was added since that call, and the batch stays within
   ///   `byteCountMax` bytes.
   /// - Complexity: O(n) in the bytes of the payload; amortised, since the memory may grow.
   public mutating func addRecord(_ payload: RawSpan, at offset: Offset) {
-    guard let openRecords else { preconditionFailure("the last entry is none for records") }
+    guard let openRecords else { preconditionFailure("beginRecords must be called first") }
     let start = FrameHeader.byteCount + byteCount
     let end = start + JournalEntryKind.payloadPrefixByteCount + payload.byteCount
     makeRoom(through: end)
@@ -86,7 +67,7 @@ public struct JournalBatch: ~Copyable {
     byteCount = end - FrameHeader.byteCount
   }
 
-  /// Adds a committed offset.
+  /// Adds the committed offset of a key.
   ///
   /// - Precondition: the batch stays within `byteCountMax` bytes.
   public mutating func addCommit(_ offset: Offset, of key: RawSpan) {
@@ -96,27 +77,27 @@ public struct JournalBatch: ~Copyable {
     block.copy(key, to: body + JournalEntryKind.commitPrefixByteCount)
   }
 
-  /// Adds bytes of a kind of the caller's own.
+  /// Adds an application-defined entry.
   ///
   /// - Precondition: the batch stays within `byteCountMax` bytes.
   public mutating func add(_ kind: JournalEntryKind, _ bytes: RawSpan) {
     precondition(
-      kind.rawValue >= JournalEntryKind.firstOwn, "records and commits have their own way")
+      kind.rawValue >= JournalEntryKind.firstOwn, "the entry kind is reserved for the journal")
     let body = openEntry(kind, byteCount: bytes.byteCount)
     block.copy(bytes, to: body)
   }
 
-  /// Forgets the entries, and keeps the memory if it is no larger than `keptByteCountMax`.
-  public mutating func removeAll(keepingCapacity keptByteCountMax: Int = 1 << 20) {
+  /// Removes all entries, and retains the buffer if it has at most `retainedByteCountMax` bytes.
+  public mutating func removeAll(keepingCapacity retainedByteCountMax: Int = 1 << 20) {
     byteCount = 0
     entryCount = 0
     openRecords = nil
-    if block.byteCount > keptByteCountMax { block = Block(capacity: 0) }
+    if block.byteCount > retainedByteCountMax { block = Block(capacity: 0) }
   }
 
-  /// Writes the header of an entry and makes room for its body, and for a word more.
+  /// Writes the header of an entry, and reserves space for its body and one word of padding.
   ///
-  /// - Returns: where the body begins in the block.
+  /// - Returns: the position of the body in the block.
   mutating func openEntry(_ kind: JournalEntryKind, byteCount bodyByteCount: Int) -> Int {
     let start = FrameHeader.byteCount + byteCount
     let body = start + JournalEntryKind.headerByteCount
@@ -130,9 +111,9 @@ public struct JournalBatch: ~Copyable {
     return body
   }
 
-  /// Makes the block reach to `end`, and a word further.
+  /// Grows the block to at least `end` plus one word of padding.
   private mutating func makeRoom(through end: Int) {
-    precondition(end - FrameHeader.byteCount <= Self.byteCountMax, "more than a batch may hold")
+    precondition(end - FrameHeader.byteCount <= Self.byteCountMax, "the batch is too large")
     if end + 8 > block.byteCount { grow(to: end + 8) }
   }
 
@@ -146,9 +127,9 @@ public struct JournalBatch: ~Copyable {
     block = larger
   }
 
-  /// Completes the frame: puts a header in front of the entries.
+  /// Completes the frame by writing its header before the entries.
   ///
-  /// - Returns: how many bytes the frame has, from the beginning of `block`.
+  /// - Returns: the size of the frame, which starts at the beginning of `block`.
   mutating func seal(number: UInt64, durableNumber: UInt64, marker: UInt64) -> Int {
     if block.byteCount == 0 { grow(to: FrameHeader.byteCount) }
     let end = FrameHeader.byteCount + byteCount

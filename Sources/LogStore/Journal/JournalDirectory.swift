@@ -1,6 +1,6 @@
 /// The names of a journal's files: `DIR/OWNER/0000000001.journal` and so on.
 struct JournalDirectory: Equatable, Sendable {
-  /// The directory in which each owner has one of its own.
+  /// The directory that contains one subdirectory for each owner.
   let parent: String
   /// The directory of this journal.
   let path: String
@@ -9,7 +9,7 @@ struct JournalDirectory: Equatable, Sendable {
     self.init(in: parent, named: Self.name(of: owner))
   }
 
-  /// A directory that is there, of any owner.
+  /// Refers to an existing directory by name, regardless of its owner.
   init(in parent: String, named name: String) {
     self.parent = parent
     path = parent + "/" + name
@@ -54,10 +54,10 @@ struct JournalDirectory: Equatable, Sendable {
 
   /// A unique directory name for an owner.
   ///
-  /// Lower-case letters, digits, `-` and `_` are kept; any other byte becomes `%` and two hexadecimal
-  /// digits. So no name has a slash or is `.` or `..`, and names stay distinct if the file system
-  /// ignores case. The empty name is `%`. A long name is cut and ends with a hash; if two collide, the
-  /// owner in the file header tells them apart.
+  /// Lower-case letters, digits, `-` and `_` are unchanged; any other byte becomes `%` and two
+  /// hexadecimal digits. Thus no name contains a slash or is `.` or `..`, and names stay distinct
+  /// if the file system ignores case. The empty name is `%`. A long name is truncated and ends with
+  /// a hash; if two hashes collide, the owner in the file header distinguishes them.
   static func name(of owner: [UInt8]) -> String {
     guard !owner.isEmpty else { return "%" }
     let plain = "abcdefghijklmnopqrstuvwxyz0123456789-_".utf8
@@ -70,7 +70,7 @@ struct JournalDirectory: Equatable, Sendable {
     return "\(name.prefix(nameByteCountMax - 18))%-\(digits(fingerprint(owner), 16))"
   }
 
-  /// File systems take names of 255 bytes.
+  /// Stays below the usual file system limit of 255 bytes.
   private static let nameByteCountMax = 200
 
   /// At least `count` digits, with leading zeros.
@@ -79,7 +79,7 @@ struct JournalDirectory: Equatable, Sendable {
     return String(repeating: "0", count: max(0, count - digits.count)) + digits
   }
 
-  /// FNV-1a of 64 bits.
+  /// Returns the 64-bit FNV-1a hash.
   private static func fingerprint(_ bytes: [UInt8]) -> UInt64 {
     bytes.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3 }
   }

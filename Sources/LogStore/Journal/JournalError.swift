@@ -2,22 +2,22 @@
 public enum JournalError: Error, Equatable, Sendable {
   /// A system call failed while the journal was opened or read.
   case system(FileFailure)
-  /// Another process holds the journal, by the lock on this file.
+  /// Another process has the journal open and holds the lock on this file.
   case isHeld(lock: String)
-  /// The file is damaged from this byte on.
+  /// The file is corrupt at this position.
   case damaged(file: String, position: Int, reason: String)
-  /// The file is of a version of the format that is not known here.
+  /// The file has an unsupported format version.
   case unknownVersion(file: String, version: UInt32)
   /// The owner's name is longer than 65,536 bytes.
   case ownerTooLong
-  /// There was no room for this batch: it is not in the journal and will not be. Later ones may be.
+  /// The disk was full. This batch is not in the journal, but a later write may succeed.
   case noRoom(FileFailure)
   /// Writing failed, and nothing more can be written. This batch is not in the journal.
   case notWritten(FileFailure)
-  /// The system could not say that everything is durable, and nothing more can be written. It is
-  /// not known whether the batches since the last success are in the journal.
+  /// A sync failed, and nothing more can be written. It is unknown whether the batches since the
+  /// last successful sync are in the journal.
   case notDurable(FileFailure)
-  /// It has been closed.
+  /// The journal has been closed.
   case closed
 
   /// Whether the batch is certainly not in the journal, now and after a restart.
@@ -26,17 +26,15 @@ public enum JournalError: Error, Equatable, Sendable {
   }
 }
 
-/// Makes a system call while a journal is opened or read.
-///
-/// - Throws: `system` where that fails.
-func asking<Result>(
+/// Makes a system call, and wraps its failure in `JournalError.system`.
+func systemCall<Result>(
   _ call: @autoclosure () throws(FileFailure) -> Result
 ) throws(JournalError) -> Result {
   do { return try call() } catch { throw .system(error) }
 }
 
 extension JournalError: CustomStringConvertible {
-  /// A sentence for the person who runs the program.
+  /// A description of the error for the operator.
   public var description: String {
     switch self {
     case .system(let failure), .noRoom(let failure), .notWritten(let failure):
@@ -45,11 +43,11 @@ extension JournalError: CustomStringConvertible {
     case .damaged(let file, let position, let reason):
       "\(file) is damaged at byte \(position): \(reason)"
     case .unknownVersion(let file, let version):
-      "\(file) has version \(version) of the format; this program knows version "
+      "\(file) has format version \(version); this program supports version "
         + "\(JournalFileHeader.version)"
     case .ownerTooLong:
-      "a name of more than \(JournalFileHeader.ownerByteCountMax) bytes cannot have a journal"
-    case .notDurable(let failure): "\(failure.description); what was written last may be lost"
+      "the owner's name is longer than \(JournalFileHeader.ownerByteCountMax) bytes"
+    case .notDurable(let failure): "\(failure.description); the latest writes may be lost"
     case .closed: "the journal has been closed"
     }
   }

@@ -1,43 +1,43 @@
 // The layout of a journal file (docs/formats.md). Integers are little-endian, and nothing is aligned.
 //
 //     file       header │ frame │ frame │ …
-//     frame      header │ entry │ entry │ …      what was written with one call, checked as one
-//     entry      length │ kind │ bytes           a record, a commit, or what the caller says
+//     frame      header │ entry │ entry │ …      the unit of writing and of checksums
+//     entry      length │ kind │ bytes           a record, a commit, or application data
 
 import Platform
 
-/// The beginning of a file.
+/// The header of a journal file.
 ///
 ///      0   8   "LogStore"
 ///      8   4   version of the format, 1
-///     12   4   bytes of the whole header
+///     12   4   size of the header
 ///     16   8   number of the file, from 1
 ///     24   8   number of its first frame
 ///     32   8   marker
 ///     40   …   the owner's name
-///      …   4   CRC-32C of all that
+///      …   4   CRC-32C of all preceding bytes
 struct JournalFileHeader {
   var fileNumber: UInt64
-  /// The number that its first frame has, once there is one.
+  /// The number of the file's first frame, which may not have been written yet.
   var firstFrameNumber: UInt64
-  /// The first word of every frame: random, so that no client can put it into a payload.
+  /// The first word of every frame. It is random, so a client cannot forge it in a payload.
   var marker: UInt64
   var owner: [UInt8]
 
   static let magic: [UInt8] = Array("LogStore".utf8)
   /// The version that is written, and the only one that is read.
   static let version: UInt32 = 1
-  /// Bytes before the owner's name, and after it.
+  /// The number of bytes before and after the owner's name.
   static let leadingByteCount = 40
   static let checksumByteCount = 4
-  /// More frames than can ever be written, and far from an overflow.
+  /// A bound that no journal reaches and that is far from overflow.
   static let frameNumberMax: UInt64 = 1 << 62
-  /// The longest name of an owner.
+  /// The maximum size of an owner's name.
   static let ownerByteCountMax = 1 << 16
 
   var byteCount: Int { Self.leadingByteCount + owner.count + Self.checksumByteCount }
 
-  /// The header as it stands in the file.
+  /// The encoded header.
   var bytes: [UInt8] {
     var block = Block(capacity: byteCount)
     block.copy(Self.magic.bytes, to: 0)
@@ -59,19 +59,19 @@ extension JournalFileHeader {
     func damaged(_ reason: String) -> JournalError {
       .damaged(file: path, position: 0, reason: reason)
     }
-    guard bytes.byteCount >= Self.leadingByteCount else { throw damaged("its header is cut short") }
+    guard bytes.byteCount >= Self.leadingByteCount else { throw damaged("its header is truncated") }
     guard bytes.extracting(0..<8).isEqual(to: Self.magic.bytes) else {
       throw damaged("it does not begin with \"LogStore\"")
     }
-    // Nothing else is known about another version, not even where its checksum is.
+    // The rest of another version's header cannot be interpreted, not even its checksum.
     let version = bytes.load32(at: 8)
     guard version == Self.version else { throw .unknownVersion(file: path, version: version) }
     let byteCount = Int(bytes.load32(at: 12))
     let end = byteCount - Self.checksumByteCount
     guard (0...Self.ownerByteCountMax).contains(end - Self.leadingByteCount) else {
-      throw damaged("its header cannot be so long")
+      throw damaged("its header has an invalid length")
     }
-    guard byteCount <= bytes.byteCount else { throw damaged("its header is cut short") }
+    guard byteCount <= bytes.byteCount else { throw damaged("its header is truncated") }
     guard CRC32C.checksum(bytes.extracting(0..<end)) == bytes.load32(at: end) else {
       throw damaged("the checksum of its header is wrong")
     }
@@ -80,30 +80,30 @@ extension JournalFileHeader {
     marker = bytes.load64(at: 32)
     owner = bytes.extracting(Self.leadingByteCount..<end).copy
     guard fileNumber > 0, firstFrameNumber > 0, firstFrameNumber <= Self.frameNumberMax else {
-      throw damaged("its header has a number that is never given")
+      throw damaged("its header has an invalid file or frame number")
     }
   }
 }
 
-/// The beginning of a frame.
+/// The header of a frame.
 ///
 ///      0   8   marker of the file
-///      8   8   number of the frame: one more than of the frame before
+///      8   8   number of the frame: one more than that of the previous frame
 ///     16   8   number of the last frame that was durable when this one was written
-///     24   4   bytes of the entries
-///     28   1   kind: 1 entries, 2 none
+///     24   4   size of the entries
+///     28   1   kind: 1 entries, 2 checkpoint
 ///     29   3   zero
 ///     32   4   CRC-32C of the entries
-///     36   4   CRC-32C of the 36 bytes before
+///     36   4   CRC-32C of the preceding 36 bytes
 struct FrameHeader {
   var number: UInt64
   var durableNumber: UInt64
   var entryByteCount: UInt32
   var entryChecksum: UInt32
 
-  /// A mark has no entries; its header vouches for the frames before it.
-  var isMark: Bool { entryByteCount == 0 }
-  private var kind: UInt32 { isMark ? 2 : 1 }
+  /// A checkpoint has no entries; it only records which earlier frames are durable.
+  var isCheckpoint: Bool { entryByteCount == 0 }
+  private var kind: UInt32 { isCheckpoint ? 2 : 1 }
 
   static var byteCount: Int { 40 }
   private static var checkedByteCount: Int { 36 }
@@ -121,9 +121,9 @@ struct FrameHeader {
 }
 
 extension FrameHeader {
-  /// Reads a header; nil if the bytes are not a valid one.
+  /// Decodes a header, or returns nil if it is invalid.
   ///
-  /// - Precondition: there are `byteCount` bytes.
+  /// - Precondition: `bytes` has at least `byteCount` bytes.
   init?(_ bytes: RawSpan, marker: UInt64) {
     guard bytes.load64(at: 0) == marker else { return nil }
     let checked = bytes.extracting(0..<Self.checkedByteCount)
@@ -136,27 +136,31 @@ extension FrameHeader {
   }
 }
 
-/// The kind of an entry of a journal.
+/// The kind of a journal entry.
 public struct JournalEntryKind: Hashable, Sendable {
-  /// The byte that stands for it.
+  /// The byte that encodes the kind in the file.
   public let rawValue: UInt8
 
-  /// A record: its offset (8 bytes), the bytes of its key (4), the key, and the payload to the end.
+  /// A record: the offset (8 bytes), the key's length (4), the key and the payload.
   static let record = JournalEntryKind(unchecked: 1)
-  /// A committed offset: the offset (8 bytes) and the key to the end.
+  /// A committed offset: the offset (8 bytes) and the key.
   static let commit = JournalEntryKind(unchecked: 2)
-  /// Records of one key: the bytes of the key (4), the key, and for each record its offset (8), the bytes
-  /// of its payload (4), and the payload.
+  /// Several records of one key: the key's length (4 bytes) and the key; then, for each record, the
+  /// offset (8), the payload's length (4) and the payload.
   static let records = JournalEntryKind(unchecked: 3)
 
-  /// The lowest byte that a caller may use for kinds of its own; those below are the journal's.
+  /// The lowest raw value of an application-defined kind; lower values are reserved.
+  ///
+  /// `ReplicationEntry` uses the values 17 to 20, so avoid those in a journal that also holds such
+  /// entries.
   public static let firstOwn: UInt8 = 16
 
-  /// A kind of the caller's own, whose bytes the journal keeps and does not read.
+  /// Creates an application-defined kind, whose entries the journal stores without interpreting
+  /// them.
   ///
   /// - Precondition: `rawValue` is at least `firstOwn`.
   public init(_ rawValue: UInt8) {
-    precondition(rawValue >= Self.firstOwn, "the kinds below are the journal's own")
+    precondition(rawValue >= Self.firstOwn, "the entry kind is reserved for the journal")
     self.rawValue = rawValue
   }
 
@@ -164,12 +168,12 @@ public struct JournalEntryKind: Hashable, Sendable {
     self.rawValue = rawValue
   }
 
-  /// Bytes of an entry before its body: the length of the body (4) and the kind (1).
+  /// The size of an entry's header: the body's length (4) and the kind (1).
   static var headerByteCount: Int { 5 }
-  /// Bytes of a record's body before the key, and of a commit's.
+  /// The number of bytes before the key in a `record` body and in a `commit` body.
   static var recordPrefixByteCount: Int { 12 }
   static var commitPrefixByteCount: Int { 8 }
-  /// Bytes before the key of records, and before the payload of each.
+  /// The number of bytes before the key and before each payload in a `records` body.
   static var recordsPrefixByteCount: Int { 4 }
   static var payloadPrefixByteCount: Int { 12 }
 }

@@ -2,34 +2,34 @@
 public struct JournalInspection: Equatable, Sendable {
   /// The directory of the journal.
   public let path: String
-  /// Whose journal it is; nil if no file can tell.
+  /// The owner of the journal, or nil if no file has a readable header.
   public internal(set) var owner: [UInt8]?
-  /// The files, in order.
+  /// A report on each file, in order.
   public internal(set) var files: [JournalFileReport] = []
   /// The lowest number whose file is missing; nil if none is.
   public internal(set) var missingFileNumber: UInt64?
   /// The error that describes the missing file.
   var missingFileError: JournalError?
 
-  /// Size of all files in bytes.
+  /// The total size of all files in bytes.
   public var byteCount: Int { files.reduce(0) { $0 + $1.byteCount } }
 
-  /// Number of whole frames in all files.
+  /// The number of intact frames in all files.
   public var frameCount: Int { files.reduce(0) { $0 + $1.frameCount } }
 
-  /// The entries of those frames.
+  /// The number of entries in the intact frames.
   public var counts: JournalCounts {
     files.reduce(into: JournalCounts()) { $0 += $1.counts }
   }
 
-  /// Why opening the journal would be refused; nil if it would not.
+  /// The error that opening the journal would throw, or nil if it can be opened.
   public var refusal: JournalError? {
     if let missingFileError { return missingFileError }
     for case .refused(let error) in files.lazy.map(\.state) { return error }
     return nil
   }
 
-  /// What opening the journal would cut off; nil if nothing.
+  /// The torn tail that opening the journal would truncate, or nil if there is none.
   public var cut: JournalCut? {
     guard refusal == nil, case .torn(let cut) = files.last?.state else { return nil }
     return cut
@@ -37,10 +37,11 @@ public struct JournalInspection: Equatable, Sendable {
 }
 
 extension Journal {
-  /// Reads the journal of `owner` in `DIR/OWNER`, from the first file to the last, damaged ones too,
-  /// and writes nothing.
+  /// Reads all files of the journal of `owner` in `DIR/OWNER`, including damaged ones, without
+  /// changing them.
   ///
-  /// While a process has the journal open a frame may be seen half written, as torn.
+  /// If another process has the journal open, a frame that is being written may be reported as
+  /// torn.
   ///
   /// - Parameter visitor: receives the entries of each file, up to its first bad frame.
   /// - Throws: `system` if there is no such directory.
@@ -57,22 +58,22 @@ extension Journal {
   public static func inspect(
     in parent: String, owner: String
   ) throws(JournalError) -> JournalInspection {
-    var visitor = IdleVisitor()
+    var visitor = IgnoringVisitor()
     return try inspect(in: parent, owner: owner, handingTo: &visitor)
   }
 
-  /// Inspects the journal in a directory; if `owner` is nil, the files tell it.
+  /// Inspects the journal in a directory; if `owner` is nil, it is read from the file headers.
   static func inspect<Visitor: JournalVisitor & ~Copyable>(
     _ directory: JournalDirectory, owner: [UInt8]?, by files: any FileLayer,
     handingTo visitor: inout Visitor
   ) throws(JournalError) -> JournalInspection {
     var inspection = JournalInspection(path: directory.path, owner: owner)
-    let names = JournalNames(try asking(files.names(in: directory.path)))
+    let names = JournalNames(try systemCall(files.names(in: directory.path)))
     inspection.missingFileNumber = names.missingNumber
     inspection.missingFileError = names.missingFileError(in: directory)
     var firstFrameNumber: UInt64? = 1
     for number in names.numbers {
-      let file = try asking(files.open(directory.filePath(number), .reading))
+      let file = try systemCall(files.open(directory.filePath(number), .reading))
       defer { files.close(file) }
       let scan = JournalScan(
         file, number: number, firstFrameNumber: firstFrameNumber, owner: inspection.owner,
@@ -90,20 +91,21 @@ extension Journal {
 // MARK: Without knowing the owner
 
 extension Journal {
-  /// The names of the directories in `parent` that hold a journal, in order, for `inspect(in:named:)`.
+  /// Returns the sorted names of the subdirectories of `parent` that hold a journal.
   ///
   /// - Throws: `system` if there is no such directory, or it cannot be read.
   public static func directoryNames(in parent: String) throws(JournalError) -> [String] {
     let files = SystemFiles()
-    return try asking(files.names(in: parent)).sorted().filter { name in
-      // What cannot be read as a directory is no journal.
+    return try systemCall(files.names(in: parent)).sorted().filter { name in
+      // An entry that cannot be read as a directory is not a journal.
       let names = (try? files.names(in: JournalDirectory(in: parent, named: name).path)) ?? []
       let journal: JournalNames = JournalNames(names)
       return names.contains("lock") || !journal.numbers.isEmpty || !journal.recordedNumbers.isEmpty
     }
   }
 
-  /// Whose journal is in `DIR/NAME`, by the header of its first file; nil if that cannot be read.
+  /// Returns the owner of the journal in `DIR/NAME`, or nil if its first file header cannot be
+  /// read.
   public static func owner(in parent: String, named name: String) -> [UInt8]? {
     let files = SystemFiles()
     let directory = JournalDirectory(in: parent, named: name)
@@ -115,7 +117,7 @@ extension Journal {
     return (try? FrameReader(files, file))?.header.owner
   }
 
-  /// Reads the journal in `DIR/NAME` as `inspect(in:owner:handingTo:)` does, whoever owns it.
+  /// Reads all files of the journal in `DIR/NAME`, regardless of its owner, without changing them.
   ///
   /// - Throws: `system` if there is no such directory.
   /// - Complexity: O(n) in the bytes of all files.
@@ -128,8 +130,8 @@ extension Journal {
   }
 }
 
-/// Takes everything, and does nothing with it.
-private struct IdleVisitor: JournalVisitor {
+/// Accepts and ignores all entries.
+private struct IgnoringVisitor: JournalVisitor {
   func takeRecord(_ payload: RawSpan, of key: RawSpan, at offset: Offset) -> Bool { true }
   func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool { true }
   func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool { true }

@@ -3,15 +3,15 @@ import Platform
 
 /// What was found when a journal was opened.
 public struct JournalRecovery: Equatable, Sendable {
-  /// Number of files.
+  /// The number of files.
   public internal(set) var fileCount = 0
-  /// Number of whole frames, marks included.
+  /// The number of intact frames, including checkpoints.
   public internal(set) var frameCount = 0
-  /// Their entries, all of which the visitor has taken.
+  /// The number of entries that were replayed into the visitor.
   public internal(set) var counts = JournalCounts()
-  /// Size of all files in bytes, without what was cut off.
+  /// The total size of all files in bytes, after truncation.
   public internal(set) var byteCount = 0
-  /// What was cut off the end; nil if nothing was.
+  /// The torn tail that was truncated, or nil if there was none.
   public internal(set) var cut: JournalCut?
 }
 
@@ -21,10 +21,10 @@ extension Journal {
   /// On return all replayed entries are durable. If it throws, discard them.
   ///
   /// - Parameters:
-  ///   - parent: the directory that holds the directory of each owner; it has to exist.
+  ///   - parent: the directory that holds the directory of each owner; it must exist.
   ///   - owner: any name, such as a node's id.
-  /// - Throws: `isHeld`, `damaged`, `unknownVersion`, `ownerTooLong`, `system`; `notWritten` or
-  ///   `notDurable` where the first write failed.
+  /// - Throws: `isHeld`, `damaged`, `unknownVersion`, `ownerTooLong` or `system`; `notWritten` or
+  ///   `notDurable` if the first write fails.
   /// - Complexity: O(n) in the bytes of all files.
   public static func open<Visitor: JournalVisitor & ~Copyable>(
     in parent: String, owner: String, options: Options = Options(),
@@ -35,7 +35,8 @@ extension Journal {
       replayingInto: &visitor)
   }
 
-  /// The same, by any layer of files.
+  /// Opens or creates a journal through the given file layer, and replays its entries into
+  /// `visitor`.
   static func open<Visitor: JournalVisitor & ~Copyable>(
     in parent: String, owner: [UInt8], options: Options, by files: any FileLayer,
     replayingInto visitor: inout Visitor
@@ -44,32 +45,32 @@ extension Journal {
     let directory = JournalDirectory(in: parent, of: owner)
     let lockFile = try lock(directory, files)
     var recovery = JournalRecovery()
-    let appending: Appending
+    let writeState: WriteState
     do throws(JournalError) {
-      appending = try recover(directory, owner, files, &recovery, into: &visitor)
+      writeState = try recover(directory, owner, files, &recovery, into: &visitor)
     } catch {
       files.close(lockFile)
       throw error
     }
     let journal = Journal(
-      files, directory, owner: owner, options, lockFile: lockFile, appending, recovery)
-    try asking(recordNewestFile(appending.fileNumber, files, directory))
-    try journal.vouchIfThereIsRoom()
+      files, directory, owner: owner, options, lockFile: lockFile, writeState, recovery)
+    try systemCall(recordNewestFile(writeState.fileNumber, files, directory))
+    try journal.writeCheckpoint()
     if case .every(let interval) = options.syncPolicy {
-      try asking(journal.startSyncing(every: interval))
+      try systemCall(journal.startSyncing(every: interval))
     }
     return journal
   }
 
-  /// Makes the directory and takes its lock.
+  /// Creates the directory and acquires its lock.
   private static func lock(
     _ directory: JournalDirectory, _ files: any FileLayer
   ) throws(JournalError) -> OpenFile {
-    try asking(files.makeDirectory(directory.path))
-    try asking(files.syncDirectory(directory.parent))
-    let file = try asking(files.open(directory.lockPath, .writingOrCreating))
+    try systemCall(files.makeDirectory(directory.path))
+    try systemCall(files.syncDirectory(directory.parent))
+    let file = try systemCall(files.open(directory.lockPath, .writingOrCreating))
     do throws(JournalError) {
-      guard try asking(files.lock(file)) else { throw .isHeld(lock: directory.lockPath) }
+      guard try systemCall(files.lock(file)) else { throw .isHeld(lock: directory.lockPath) }
       return file
     } catch {
       files.close(file)
@@ -77,16 +78,16 @@ extension Journal {
     }
   }
 
-  /// Reads all files, and leaves the last one such that frames can be appended.
+  /// Replays all files, and prepares the last one for appending.
   private static func recover<Visitor: JournalVisitor & ~Copyable>(
     _ directory: JournalDirectory, _ owner: [UInt8], _ files: any FileLayer,
     _ recovery: inout JournalRecovery, into visitor: inout Visitor
-  ) throws(JournalError) -> Appending {
-    let names = JournalNames(try asking(files.names(in: directory.path)))
+  ) throws(JournalError) -> WriteState {
+    let names = JournalNames(try systemCall(files.names(in: directory.path)))
     if let error = names.missingFileError(in: directory) { throw error }
     var nextFrameNumber: UInt64 = 1
     for number in names.numbers.dropLast() {
-      let file = try asking(files.open(directory.filePath(number), .reading))
+      let file = try systemCall(files.open(directory.filePath(number), .reading))
       defer { files.close(file) }
       let scan = JournalScan(
         file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, isLast: false,
@@ -95,12 +96,12 @@ extension Journal {
       nextFrameNumber = scan.report.nextFrameNumber
     }
     for name in names.unfinished {
-      try asking(files.remove(directory.path + "/" + name))
+      try systemCall(files.remove(directory.path + "/" + name))
     }
     guard let number = names.numbers.last else {
       return try makeFirstFile(directory, owner, files, &recovery)
     }
-    let file = try asking(files.open(directory.filePath(number), .writing))
+    let file = try systemCall(files.open(directory.filePath(number), .writing))
     do throws(JournalError) {
       let scan = JournalScan(
         file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, isLast: true,
@@ -108,9 +109,10 @@ extension Journal {
       try recovery.add(scan)
       try makeDurable(scan, file, directory, files)
       let lastNumber = scan.report.nextFrameNumber - 1
-      return Appending(
+      return WriteState(
         file: file, fileNumber: number, marker: scan.header?.marker ?? 0, position: scan.end,
-        lastNumber: lastNumber, durableNumber: lastNumber, endsWithMark: scan.endsWithMark)
+        lastNumber: lastNumber, durableNumber: lastNumber,
+        endsWithCheckpoint: scan.endsWithCheckpoint)
     } catch {
       files.close(file)
       throw error
@@ -120,30 +122,30 @@ extension Journal {
   private static func makeFirstFile(
     _ directory: JournalDirectory, _ owner: [UInt8], _ files: any FileLayer,
     _ recovery: inout JournalRecovery
-  ) throws(JournalError) -> Appending {
+  ) throws(JournalError) -> WriteState {
     let header = JournalFileHeader(
       fileNumber: 1, firstFrameNumber: 1, marker: .random(in: .min ... .max), owner: owner)
-    let unnamed = try asking(makeUnnamedFile(files, directory, header))
-    let file = try asking(nameFile(unnamed, files, directory, header))
+    let temporary = try systemCall(makeTemporaryFile(files, directory, header))
+    let file = try systemCall(publishFile(temporary, files, directory, header))
     recovery.fileCount = 1
     recovery.byteCount = header.byteCount
-    return Appending(
+    return WriteState(
       file: file, fileNumber: 1, marker: header.marker, position: header.byteCount,
-      lastNumber: 0, durableNumber: 0, endsWithMark: true)
+      lastNumber: 0, durableNumber: 0, endsWithCheckpoint: true)
   }
 
-  /// Cuts off a torn end, and makes durable all frames that may be in the page cache alone.
+  /// Truncates a torn tail, and syncs all frames that may exist only in the page cache.
   private static func makeDurable(
     _ scan: JournalScan, _ file: OpenFile, _ directory: JournalDirectory,
     _ files: any FileLayer
   ) throws(JournalError) {
-    if scan.report.byteCount > scan.end { try asking(files.truncate(file, to: scan.end)) }
-    try asking(rewrite(scan.durableEnd..<scan.end, of: file, files))
-    try asking(files.sync(file))
-    try asking(files.syncDirectory(directory.path))
+    if scan.report.byteCount > scan.end { try systemCall(files.truncate(file, to: scan.end)) }
+    try systemCall(rewrite(scan.durableEnd..<scan.end, of: file, files))
+    try systemCall(files.sync(file))
+    try systemCall(files.syncDirectory(directory.path))
   }
 
-  /// Writes a part of a file over itself.
+  /// Rewrites a range of a file with its current contents.
   ///
   /// After a failed sync the system may treat pages as clean that never reached the disk. A sync skips
   /// them unless they are written again.
@@ -163,9 +165,9 @@ extension Journal {
 }
 
 extension JournalRecovery {
-  /// Adds what was read of a file.
+  /// Adds the totals of one file.
   ///
-  /// - Throws: why the file is refused.
+  /// - Throws: the file's error, if it is damaged.
   mutating func add(_ scan: JournalScan) throws(JournalError) {
     switch scan.report.state {
     case .refused(let error): throw error

@@ -1,76 +1,77 @@
-// A bad frame is either torn, and cut off, or damaged, and the journal is refused.
+// A bad frame is either torn or damaged. A torn tail is truncated; a damaged journal is refused.
 //
-// A power cut leaves any mixture of the bytes that were not synced: each sector and the size may be old
-// or new. So a whole frame after a bad one proves nothing by itself; neither may have been
-// acknowledged. But each frame names the last frame that was durable when it was written. If frame n is
-// bad:
+// A power failure leaves an arbitrary mixture of the unsynced bytes: each sector, and the file
+// size, may be old or new. An intact frame after a bad one therefore proves nothing by itself,
+// since neither may have been acknowledged. However, each frame records the last frame that was
+// durable when it was written. Suppose that frame n is bad:
 //
-// 1. In a file that is not the last it is damage. A file is made durable as a whole before the next
-//    one gets its name.
-// 2. A frame anywhere after it says that n was durable: damage. That frame was written after a sync
-//    that covered n had succeeded, and no power cut undoes that.
-// 3. No frame says so: torn. Either n was never durable, or nothing was written after its sync. No
-//    journal can tell these apart. With a sync for each batch only the last batch is in doubt, and only
-//    until the next write; `close` and `open` write a mark for that purpose.
+// 1. If n is not in the last file, it is damaged: a file is synced completely before the next one
+//    gets its name.
+// 2. If any later frame records that n was durable, n is damaged: that frame was written after a
+//    sync that covered n had succeeded, and a power failure cannot undo a sync.
+// 3. Otherwise n is treated as torn. Either it was never durable, or nothing was written after its
+//    sync; no journal can distinguish these cases. With one sync per batch only the last batch is
+//    in doubt, and only until the next write. `close` and `open` write a checkpoint for that
+//    reason.
 //
-// A frame's header has its own checksum, so it vouches even if its entries are torn. The marker keeps a
-// payload from being taken for a header.
+// A frame header has its own checksum, so it counts as evidence even if its entries are torn. The
+// random marker prevents a payload from being mistaken for a header.
 
-/// What was cut off the end of a journal.
+/// The torn tail of a journal, which recovery truncates.
 public struct JournalCut: Equatable, Sendable {
-  /// The file.
+  /// The path of the file.
   public var file: String
-  /// Where it ends from now on.
+  /// The size of the file after truncation.
   public var position: Int
-  /// The number of bytes that were cut off.
+  /// The number of bytes that are truncated.
   public var byteCount: Int
-  /// The whole frames among them, none of which was known to be durable.
+  /// The number of intact frames in the truncated bytes; none of them was known to be durable.
   public var wholeFrameCount: Int
-  /// What was wrong.
+  /// A description of what was wrong with the first bad frame.
   public var reason: String
 }
 
 /// A report on one file of a journal.
 public struct JournalFileReport: Equatable, Sendable {
-  /// The file.
+  /// The path of the file.
   public let path: String
-  /// Its number, from 1.
+  /// The number of the file, starting at 1.
   public let number: UInt64
-  /// Its size in bytes.
+  /// The size of the file in bytes.
   public internal(set) var byteCount = 0
-  /// Number of whole frames in order from the beginning.
+  /// The number of intact frames before the first bad one.
   public internal(set) var frameCount = 0
-  /// The number that the next frame has, counted through all files.
+  /// The number of the next frame; frames are numbered consecutively across all files.
   public internal(set) var nextFrameNumber: UInt64 = 0
-  /// The entries of those frames.
+  /// The number of entries in the intact frames.
   public internal(set) var counts = JournalCounts()
-  /// Whether that is all there is.
+  /// Whether the file is intact, torn or damaged.
   public internal(set) var state = State.whole
 
-  /// Whether a file is as it was written.
+  /// The condition of a journal file.
   public enum State: Equatable, Sendable {
-    /// There is nothing but whole frames.
+    /// The file contains only intact frames.
     case whole
-    /// The last frame was not written to its end: opening the journal would cut it off.
+    /// The last write was incomplete; opening the journal would truncate it.
     case torn(JournalCut)
-    /// Opening the journal would be refused.
+    /// The file is damaged or unreadable; opening the journal would throw this error.
     case refused(JournalError)
   }
 }
 
-/// The reading of one file, for recovery and for inspection.
+/// The result of scanning one file, for recovery or inspection.
 struct JournalScan {
   var report: JournalFileReport
-  /// What the file begins with, if it can be read.
+  /// The file's header, if it is valid.
   var header: JournalFileHeader?
-  /// Where the last whole frame ends.
+  /// The end of the last intact frame.
   var end = 0
-  /// Whether the last whole frame is a mark, or there is none.
-  var endsWithMark = true
-  /// Before this position all is known to have been durable.
+  /// Whether the last intact frame is a checkpoint, or the file has no frames.
+  var endsWithCheckpoint = true
+  /// All bytes before this position are known to have been durable.
   var durableEnd = 0
 
-  /// Reads the whole frames of a file, and hands their entries to `visitor`.
+  /// Reads the intact frames of a file, and passes their entries to `visitor`.
   ///
   /// The file is refused if its header has another `number`, `firstFrameNumber` or `owner`; nil accepts any.
   init<Visitor: JournalVisitor & ~Copyable>(
@@ -98,13 +99,13 @@ struct JournalScan {
         "it belongs to \"\(String(decoding: header.owner, as: UTF8.self))\"")
     }
     guard header.fileNumber == report.number else {
-      throw damaged(at: 16, "it says that it is file \(header.fileNumber)")
+      throw damaged(at: 16, "its header has the file number \(header.fileNumber)")
     }
     let first = firstFrameNumber ?? header.firstFrameNumber
     guard header.firstFrameNumber == first else {
       throw damaged(
         at: 24,
-        "it begins with frame \(header.firstFrameNumber) in the place of frame \(first)")
+        "it begins with frame \(header.firstFrameNumber) instead of frame \(first)")
     }
   }
 
@@ -114,7 +115,7 @@ struct JournalScan {
     end = reader.position
     durableEnd = end
     report.nextFrameNumber = reader.nextNumber
-    // The frame whose end becomes `durableEnd` as soon as another says that it was durable.
+    // The frame whose end becomes `durableEnd` once a later frame records that it was durable.
     var candidate = (number: reader.nextNumber - 1, end: end)
     var entries = EntryReader()
     while true {
@@ -123,7 +124,7 @@ struct JournalScan {
         do throws(EntryReader.Failure) {
           try entries.read(reader.entries, into: &visitor)
         } catch {
-          // Its checksum is right, so it was written like this.
+          // The checksum matches, so this is not a torn write.
           throw damaged(at: reader.entriesPosition + error.position, error.reason)
         }
         if frame.durableNumber >= candidate.number {
@@ -131,7 +132,7 @@ struct JournalScan {
           candidate = (frame.number, reader.position)
         }
         end = reader.position
-        endsWithMark = frame.isMark
+        endsWithCheckpoint = frame.isCheckpoint
         report.frameCount += 1
         report.nextFrameNumber = reader.nextNumber
         report.counts = entries.counts
@@ -139,14 +140,14 @@ struct JournalScan {
         return
       case .bad(let reason):
         guard isLast else { throw damaged(at: end, reason) }
-        let rest = try reader.rest()
-        guard !rest.isVouching else {
-          throw damaged(at: end, "\(reason), and it was durable, as a frame behind it says")
+        let rest = try reader.scanRemainder()
+        guard !rest.provesDurability else {
+          throw damaged(at: end, "\(reason), although a later frame shows that it was durable")
         }
         report.state = .torn(
           JournalCut(
             file: report.path, position: end, byteCount: report.byteCount - end,
-            wholeFrameCount: rest.wholeFrameCount, reason: reason))
+            wholeFrameCount: rest.intactFrameCount, reason: reason))
         return
       }
     }

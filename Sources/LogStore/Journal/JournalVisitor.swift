@@ -3,19 +3,19 @@
 /// The bytes are valid during the call only. A method returns false if its entry contradicts earlier
 /// ones; the journal is then refused as damaged at that entry.
 public protocol JournalVisitor: ~Copyable {
-  /// A record that was appended to the log of `key`, at this offset.
+  /// Receives a record that was appended to the log of `key` at `offset`.
   mutating func takeRecord(_ payload: RawSpan, of key: RawSpan, at offset: Offset) -> Bool
 
-  /// An offset that was committed.
+  /// Receives an offset that was committed for `key`.
   mutating func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool
 
-  /// Bytes of a kind of the caller's own.
+  /// Receives an application-defined entry.
   mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool
 }
 
-/// A table takes records and commits, and no other kinds.
+/// A table accepts records and commits, and rejects all other entries.
 extension LogTable: JournalVisitor {
-  /// Appends a record at its offset; false if the log has reached that offset already.
+  /// Appends a record at its offset, or returns false if the log has already reached that offset.
   public mutating func takeRecord(
     _ payload: RawSpan, of key: RawSpan, at offset: Offset
   ) -> Bool {
@@ -25,12 +25,12 @@ extension LogTable: JournalVisitor {
     return true
   }
 
-  /// Commits an offset; always true.
+  /// Commits an offset and returns true.
   public mutating func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool {
     commit(offset, of: logIndex(creating: key))
     return true
   }
 
-  /// Refuses what it does not know.
+  /// Rejects an application-defined entry by returning false.
   public mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool { false }
 }

@@ -1,31 +1,31 @@
-// All of the journal's system calls stand here.
+// This file contains all of the journal's system calls.
 //
-// SAFETY, for all paths: Swift hands a string to C as bytes that end with a zero and live through the
-// call, and none of these calls keeps them.
+// SAFETY, for all paths: Swift passes a string to C as a null-terminated buffer that is valid
+// during the call, and none of these calls retains the pointer.
 
 import Libc
 import Platform
 
-/// Makes a system call again for as long as signals interrupt it.
-private func uninterrupted(_ call: () -> Int32) -> Int32 {
+/// Retries a system call for as long as it fails with `EINTR`.
+private func retryingOnInterrupt(_ call: () -> Int32) -> Int32 {
   while true {
     let result = call()
     if result >= 0 || errno != EINTR { return result }
   }
 }
 
-/// The files of this machine.
+/// The real file system.
 struct SystemFiles: FileLayer {
   func makeDirectory(_ path: String) throws(FileFailure) {
     // SAFETY: the path lives through the call; see the head of this file.
     if unsafe mkdir(path, 0o777) == 0 { return }
     let code = errno
     if code == ENOENT || code == ENOTDIR {
-      // It is not this directory that is missing, but the one that it would lie in.
+      // The error concerns the parent directory, so report that one.
       let parent = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
       throw FileFailure("use as a directory", parent, code: code)
     }
-    guard code == EEXIST else { throw FileFailure("make the directory", path, code: code) }
+    guard code == EEXIST else { throw FileFailure("create the directory", path, code: code) }
     // Check that it is a directory; later calls would give a less clear error.
     let file = try open(path, flags: O_RDONLY | O_DIRECTORY, "use as a directory")
     close(file)
@@ -42,8 +42,8 @@ struct SystemFiles: FileLayer {
   func syncDirectory(_ path: String) throws(FileFailure) {
     let directory = try open(path, flags: O_RDONLY | O_DIRECTORY, "open the directory")
     defer { close(directory) }
-    guard uninterrupted({ fsync(directory.descriptor) }) == 0 else {
-      throw FileFailure("make durable the directory", path, code: errno)
+    guard retryingOnInterrupt({ fsync(directory.descriptor) }) == 0 else {
+      throw FileFailure("sync the directory", path, code: errno)
     }
   }
 
@@ -61,7 +61,7 @@ struct SystemFiles: FileLayer {
   private func open(
     _ path: String, flags: Int32, _ action: String
   ) throws(FileFailure) -> OpenFile {
-    let descriptor = uninterrupted { Paths.openFile(path, flags | O_CLOEXEC, mode: 0o666) }
+    let descriptor = retryingOnInterrupt { Paths.openFile(path, flags | O_CLOEXEC, mode: 0o666) }
     guard descriptor >= 0 else { throw FileFailure(action, path, code: errno) }
     return OpenFile(descriptor: descriptor, path: path)
   }
@@ -70,11 +70,11 @@ struct SystemFiles: FileLayer {
     _ = Libc.close(file.descriptor)
   }
 
-  // A process that this one is starting shares its locks until it runs its own program. So a lock that was
-  // given back a moment ago may still be held, and is tried for a tenth of a second.
+  // A child process shares its parent's locks between fork and exec, so a lock that was just
+  // released may still be held. Retry for a tenth of a second.
   func lock(_ file: OpenFile) throws(FileFailure) -> Bool {
     for _ in 0..<20 {
-      if uninterrupted({ flock(file.descriptor, LOCK_EX | LOCK_NB) }) == 0 { return true }
+      if retryingOnInterrupt({ flock(file.descriptor, LOCK_EX | LOCK_NB) }) == 0 { return true }
       guard errno == EWOULDBLOCK else { throw FileFailure("lock", file.path, code: errno) }
       usleep(5_000)
     }
@@ -98,7 +98,7 @@ struct SystemFiles: FileLayer {
     var status = stat()
     // SAFETY: `status` lives through the call.
     guard unsafe fstat(file.descriptor, &status) == 0 else {
-      throw FileFailure("ask for the size of", file.path, code: errno)
+      throw FileFailure("get the size of", file.path, code: errno)
     }
     return status
   }
@@ -126,13 +126,13 @@ struct SystemFiles: FileLayer {
   }
 
   func truncate(_ file: OpenFile, to byteCount: Int) throws(FileFailure) {
-    guard uninterrupted({ ftruncate(file.descriptor, off_t(byteCount)) }) == 0 else {
-      throw FileFailure("shorten", file.path, code: errno)
+    guard retryingOnInterrupt({ ftruncate(file.descriptor, off_t(byteCount)) }) == 0 else {
+      throw FileFailure("truncate", file.path, code: errno)
     }
   }
 
   func sync(_ file: OpenFile) throws(FileFailure) {
-    let result = uninterrupted { System.syncFile(file.descriptor) }
+    let result = retryingOnInterrupt { System.syncFile(file.descriptor) }
     guard result == 0 else { throw FileFailure("make durable", file.path, code: errno) }
   }
 
@@ -148,7 +148,7 @@ struct SystemFiles: FileLayer {
 }
 
 extension FileFailure: CustomStringConvertible {
-  /// A sentence such as `cannot open data/n0/lock: Permission denied`.
+  /// A message such as `cannot open data/n0/lock: Permission denied`.
   public var description: String { "cannot \(action) \(path): \(reason)" }
 
   /// The description of the error number.
@@ -158,6 +158,6 @@ extension FileFailure: CustomStringConvertible {
       : SystemError.text(of: code)
   }
 
-  /// Whether the disk was full, or a quota or the limit of a file's size was reached.
+  /// Whether the disk was full, or a quota or the file size limit was reached.
   var isOutOfSpace: Bool { code == ENOSPC || code == EDQUOT || code == EFBIG }
 }

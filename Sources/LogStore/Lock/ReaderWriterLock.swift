@@ -5,15 +5,16 @@
 // Without contention, locking and unlocking take one atomic operation each: a writer changes 0 to
 // `writer`, and a reader adds itself if neither `writer` nor `queued` is set.
 //
-// A thread that finds the lock taken tries again for a moment, then goes to the queue: under the mutex
-// it sets `queued`, which closes the fast path for all, and sleeps. From then on only two things change
-// the state: holders leave, and the last of them, seeing `queued`, hands the lock over under the
-// mutex. No thread waits for ever: after a writer come all readers that wait, after readers one writer.
+// A thread that finds the lock held spins briefly and then joins the queue: under the mutex it sets
+// `queued`, which disables the fast path for all threads, and sleeps. From then on the state
+// changes in only two ways: holders release the lock, and the last of them, seeing `queued`, hands
+// it over under the mutex. No thread starves: a writer is followed by all waiting readers, and
+// readers are followed by one writer.
 //
-// Why no wake-up is lost: `queued` is set, and a holder leaves, by atomic operations on one word. If
-// the leaving comes second it sees `queued` and hands over, which has to wait for the mutex until
-// the sleeper sleeps. If it comes first, the thread that sets `queued` sees that the lock is free, and
-// takes it.
+// No wake-up is lost, because setting `queued` and releasing the lock are atomic operations on the
+// same word. If the release comes second, it sees `queued`, and its hand-over waits for the mutex
+// until the waiter is asleep. If the release comes first, the thread that sets `queued` sees that
+// the lock is free and acquires it.
 
 import Libc
 import Synchronization
@@ -23,7 +24,8 @@ import Synchronization
 @safe
 struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   @usableFromInline let state = Atomic<UInt32>(0)
-  /// Guards `queue`; a pointer like the two below, since pthread's types have to stay in place.
+  /// Guards `queue`. It is a pointer, like the condition variables, because pthread objects must
+  /// not move.
   private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
   /// Signalled when `readerTurn` has changed.
   private let readersMayGo = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
@@ -35,16 +37,16 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   @inlinable static var queued: UInt32 { 2 }
   @inlinable static var reader: UInt32 { 4 }
 
-  /// A thread spins before it sleeps, since a critical section is shorter than a sleep and a wake-up;
-  /// after the hasty attempts it yields before each further one.
+  /// A thread spins before it sleeps, since a critical section is shorter than a sleep and a
+  /// wake-up. After `spinCount` attempts it yields before each further one.
   private static var attemptCount: Int { 100 }
-  private static var hastyAttemptCount: Int { 80 }
+  private static var spinCount: Int { 80 }
 
   /// The sleeping threads; guarded by `mutex`.
   private struct Queue {
     var waitingReaderCount: UInt32 = 0
     var waitingWriterCount: UInt32 = 0
-    /// Number of times that the waiting readers were let in.
+    /// The number of times that the waiting readers were admitted.
     var readerTurn = 0
     /// Writers that have been given the lock and have not woken yet: 0 or 1.
     var writerGrantCount = 0
@@ -59,7 +61,8 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   }
 
   deinit {
-    // SAFETY: no thread holds the lock or waits for it, or it would still be referred to.
+    // SAFETY: no thread holds the lock or waits for it, because such a thread would have a
+    // reference.
     unsafe queue.deallocate()
     unsafe pthread_cond_destroy(writerMayGo)
     unsafe writerMayGo.deallocate()
@@ -71,7 +74,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
 
   // MARK: The fast path
 
-  /// Waits until no other thread holds the lock, and takes it.
+  /// Acquires the lock exclusively, waiting until no other thread holds it.
   @inlinable
   @inline(__always)
   func lock() {
@@ -80,7 +83,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
     if !isTaken { lockSlowly() }
   }
 
-  /// Gives back what `lock` took.
+  /// Releases the exclusive lock.
   @inlinable
   @inline(__always)
   func unlock() {
@@ -89,7 +92,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
     if !isFree { unlockSlowly() }
   }
 
-  /// Waits until no writer holds the lock, and takes it beside other readers.
+  /// Acquires the lock in shared mode, waiting until no writer holds it.
   @inlinable
   @inline(__always)
   func lockShared() {
@@ -105,11 +108,11 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
     }
   }
 
-  /// Gives back what `lockShared` took.
+  /// Releases the shared lock.
   @inlinable
   @inline(__always)
   func unlockShared() {
-    // Acquiring, too: the thread that hands the lock over hands on what all other readers have done.
+    // This also acquires, so that a hand-over publishes the accesses of all other readers.
     let old = state.wrappingSubtract(Self.reader, ordering: .acquiringAndReleasing).oldValue
     if old == Self.reader | Self.queued { handOver(isAfterWriter: false) }
   }
@@ -119,13 +122,13 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   @usableFromInline
   func lockSlowly() {
     for attempt in 0..<Self.attemptCount {
-      if attempt >= Self.hastyAttemptCount { sched_yield() }
+      if attempt >= Self.spinCount { sched_yield() }
       guard state.load(ordering: .relaxed) == 0 else { continue }
       if state.compareExchange(expected: 0, desired: Self.writer, ordering: .acquiring).exchanged {
         return
       }
     }
-    // SAFETY: `queue` lives as long as the lock; what it holds is used between the two calls only.
+    // SAFETY: `queue` lives as long as the lock, and is accessed only while the mutex is held.
     unsafe pthread_mutex_lock(mutex)
     if state.bitwiseOr(Self.queued, ordering: .acquiringAndReleasing).oldValue == 0 {
       // It was free, and with `queued` set no other thread can have changed it since.
@@ -150,7 +153,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   @usableFromInline
   func lockSharedSlowly() {
     for attempt in 0..<Self.attemptCount {
-      if attempt >= Self.hastyAttemptCount { sched_yield() }
+      if attempt >= Self.spinCount { sched_yield() }
       let old = state.load(ordering: .relaxed)
       guard old & (Self.writer | Self.queued) == 0 else { continue }
       let new = old &+ Self.reader
@@ -162,7 +165,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
     unsafe pthread_mutex_lock(mutex)
     let old = state.bitwiseOr(Self.queued, ordering: .acquiringAndReleasing).oldValue
     if old & (Self.writer | Self.queued) == 0 {
-      // Free, or readers only, and none waits: one more reader, and the queue is empty again. A
+      // The lock is free or shared and no thread waits, so add a reader and clear `queued`. A
       // reader that left in between and saw `queued` will find nothing to hand over.
       state.wrappingAdd(Self.reader &- Self.queued, ordering: .acquiringAndReleasing)
     } else {
@@ -175,12 +178,13 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
     unsafe pthread_mutex_unlock(mutex)
   }
 
-  /// Gives the lock to those who wait, if it is free: called by the last holder when it has left.
+  /// Hands the lock to waiting threads if it is free; the last holder calls this after releasing
+  /// it.
   @usableFromInline
   func handOver(isAfterWriter: Bool) {
     // SAFETY: as in `lockSlowly`.
     unsafe pthread_mutex_lock(mutex)
-    // Taken again in between: then that holder will hand it over.
+    // If another thread has acquired the lock in the meantime, that thread will hand it over.
     if state.load(ordering: .acquiring) == Self.queued {
       let readers = unsafe queue.pointee.waitingReaderCount
       let writers = unsafe queue.pointee.waitingWriterCount

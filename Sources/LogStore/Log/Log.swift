@@ -1,14 +1,14 @@
-// A log is its last segment, which is open, and the sealed ones before it:
+// A log consists of one open segment and the sealed segments before it:
 //
 //     sealed ─▶ segment 0, segment 1, …        (none for a short log: the pointer is nil)
 //     open      the segment that appends go to
 //
-// A sealed segment never changes and never moves. What grows with the log is the array of sealed
-// segments, 32 bytes for each 64 KiB.
+// A sealed segment never changes and never moves. Only the array of sealed segments is reallocated
+// as the log grows, at 32 bytes per 64 KiB of records.
 
 /// One log: its records, its committed offset, and its key.
 ///
-/// A cache line wide: an append touches this line, the record's and the slot's, no other.
+/// It fills one cache line, so an append touches only this line, the record's and the slot's.
 @usableFromInline
 struct Log: ~Copyable {
   /// The segment that appends go to.
@@ -18,14 +18,14 @@ struct Log: ~Copyable {
   @usableFromInline let keyByteCount: UInt32
   /// The older segments, in order.
   @usableFromInline var sealed = OwnedArray<Segment>()
-  /// Up to 8 bytes of key, packed, or the place of a longer key in the arena.
+  /// A packed key of up to 8 bytes, or the location of a longer key in the arena.
   @usableFromInline let keyWord: UInt64
   /// The end of the log, cached because finding it in the segment takes longer.
   ///
-  /// If the open segment is dense, these are the digits of `endOffset`, or zero if there are more than
-  /// eight or they have not been made. If it is sparse, this is `endOffset` itself.
+  /// If the open segment is dense, this holds the digits of `endOffset`, or zero if there are more
+  /// than eight. If it is sparse, this is `endOffset` itself.
   @usableFromInline var endWord: UInt64 = 0x30
-  /// The committed offset, if `isCommitted`; until then below all that can be committed.
+  /// The committed offset if `isCommitted`; otherwise the lowest possible value.
   @usableFromInline var committed = Offset(.min)
 
   init(keyWord: UInt64, keyByteCount: Int) {
@@ -34,32 +34,32 @@ struct Log: ~Copyable {
     self.keyWord = keyWord
   }
 
-  /// The offset that the next append is given.
+  /// The offset of the next appended record.
   @inlinable
   var endOffset: Offset {
     open.isDense ? open.endOffset : Offset(Int64(bitPattern: endWord))
   }
 
-  /// Adds a record with the next offset in the usual case: the open segment is dense and has room,
-  /// and the offset has up to eight digits.
+  /// The fast path of an append: the open segment is dense and has room, and the offset has at most
+  /// eight digits.
   ///
-  /// - Returns: the bytes of the record, and the offset; `nil`, with nothing changed, if the case is
-  ///   another.
+  /// - Returns: the size and the offset of the record, or `nil`, with nothing changed, if the fast
+  ///   path does not apply.
   @inlinable
   @inline(__always)
   mutating func appendNext(_ payload: RawSpan) -> (byteCount: Int, appended: Appended)? {
     guard endWord != 0 else { return nil }
-    // In a sparse segment these are no digits, but `appendNext` refuses it then.
+    // In a sparse segment `endWord` does not hold digits, but `appendNext` then returns nil.
     let digits = OffsetDigits(word: endWord)
     let offset = endOffset
     guard let byteCount = open.appendNext(payload, digits: digits) else { return nil }
-    if let next = digits.countedOn { endWord = next.word } else { noteEnd() }
+    if let next = digits.incremented { endWord = next.word } else { updateEndWord() }
     return (byteCount, Appended(offset: offset, digits: digits))
   }
 
-  /// Makes `endWord` from what is in the open segment.
+  /// Recomputes `endWord` from the open segment.
   @usableFromInline
-  mutating func noteEnd() {
+  mutating func updateEndWord() {
     endWord =
       open.isDense
       ? OffsetDigits(of: open.endOffset)?.word ?? 0 : UInt64(bitPattern: open.endOffset.rawValue)
@@ -73,10 +73,10 @@ struct Log: ~Copyable {
     isCommitted = true
   }
 
-  /// Adds any record; grows the segment, begins a new one, or makes it sparse as needed.
+  /// Appends any record; grows the segment, starts a new one, or makes it sparse as needed.
   ///
   /// - Precondition: `offset` is at or after `endOffset`.
-  /// - Returns: the record's bytes, and how many bytes more are allocated than before.
+  /// - Returns: the size of the record, and the number of newly allocated bytes.
   mutating func append(
     _ payload: RawSpan, at offset: Offset
   ) -> (recordByteCount: Int, allocatedByteCount: Int) {
@@ -89,10 +89,10 @@ struct Log: ~Copyable {
     return (byteCount, allocated)
   }
 
-  /// Adds a record in the form in which it is sent, `[5,"a"]`.
+  /// Appends a record that is already in wire form, `[5,"a"]`.
   ///
   /// - Precondition: `offset` is the record's, and at or after `endOffset`.
-  /// - Returns: how many bytes more are allocated than before.
+  /// - Returns: the number of newly allocated bytes.
   mutating func append(form: RawSpan, at offset: Offset) -> Int {
     let byteCount = form.byteCount + 1
     return makingRoom(for: byteCount, touching: byteCount, at: offset) {
@@ -100,23 +100,23 @@ struct Log: ~Copyable {
     }
   }
 
-  /// Adds consecutive records of a segment in one piece, if the open one can have all of them.
+  /// Appends consecutive records of a segment with one copy, if they all fit into the open segment.
   ///
-  /// - Precondition: there is a record at least, and the first one lies at or after `endOffset`.
-  /// - Returns: their bytes, and how many bytes more are allocated than before; `nil`, with nothing
-  ///   changed, if they have to be added one by one.
+  /// - Precondition: `records` is not empty, and its first record lies at or after `endOffset`.
+  /// - Returns: their size and the number of newly allocated bytes, or `nil`, with nothing changed,
+  ///   if they must be appended one by one.
   mutating func append(
     _ records: Range<Int>, of segment: borrowing Segment
   ) -> (recordByteCount: Int, allocatedByteCount: Int)? {
     let before = open.block.footprint
     guard let byteCount = open.append(records, of: segment) else { return nil }
-    noteEnd()
+    updateEndWord()
     return (byteCount, open.block.footprint - before)
   }
 
-  /// Finds room for a record in the open segment or a new one, and runs `store` with that one.
+  /// Makes room for a record in the open segment or a new one, and calls `store` with that segment.
   ///
-  /// - Returns: how many bytes more are allocated than before.
+  /// - Returns: the number of newly allocated bytes.
   @inline(__always)
   private mutating func makingRoom(
     for byteCount: Int, touching touchedByteCount: Int, at offset: Offset,
@@ -135,16 +135,17 @@ struct Log: ~Copyable {
         let isFull = open.block.byteCount == Segment.largestByteCount
         seal(nextCapacity: isFull ? Segment.largestByteCount : 0, at: offset)
         let hasRoom = open.makeRoom(for: touchedByteCount, at: offset)
-        precondition(hasRoom, "an empty segment takes any record that may share one")
+        precondition(hasRoom, "a small record always fits into an empty segment")
       }
       store(&open)
     }
 
-    noteEnd()
+    updateEndWord()
     return allocatedByteCount(sealedFrom: sealedCount) - before
   }
 
-  /// Bytes allocated for the open segment, the sealed ones from the one at `first` on, and their array.
+  /// Returns the bytes allocated for the open segment, the sealed ones from index `first` on, and
+  /// their array.
   private func allocatedByteCount(sealedFrom first: Int) -> Int {
     var byteCount = open.block.footprint + sealed.byteCount
     for index in first..<sealed.count {
@@ -153,10 +154,10 @@ struct Log: ~Copyable {
     return byteCount
   }
 
-  /// Puts a segment after all others, without copying its records.
+  /// Appends an entire segment without copying its records.
   ///
   /// - Precondition: it is not empty, and begins at or after `endOffset`.
-  /// - Returns: how many bytes more are allocated than before.
+  /// - Returns: the number of newly allocated bytes.
   mutating func adopt(_ segment: consuming Segment) -> Int {
     let sealedCount = sealed.count
     let before = open.block.footprint + sealed.byteCount
@@ -164,11 +165,11 @@ struct Log: ~Copyable {
     if open.recordCount > 0 { seal(nextCapacity: 0, at: end) }
     sealed.append(segment)
     open = Segment(base: end)
-    noteEnd()
+    updateEndWord()
     return allocatedByteCount(sealedFrom: sealedCount) - before
   }
 
-  /// Puts the open segment after the sealed ones, and opens an empty one in its place.
+  /// Seals the open segment and opens an empty one.
   private mutating func seal(nextCapacity: Int, at offset: Offset) {
     var next = Segment(base: offset, capacity: nextCapacity)
     swap(&open, &next)

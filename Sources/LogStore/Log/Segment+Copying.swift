@@ -1,9 +1,9 @@
 extension Segment {
-  /// Adds consecutive records of another segment after all others: their bytes in one piece, and a
-  /// slot for each.
+  /// Appends consecutive records of another segment: their bytes with one copy, and a slot for
+  /// each.
   ///
-  /// - Precondition: there is a record at least, and the first one belongs at or after `endOffset`.
-  /// - Returns: their bytes; `nil`, with nothing changed, if they do not all fit.
+  /// - Precondition: `records` is not empty, and its first record lies at or after `endOffset`.
+  /// - Returns: their size, or `nil`, with nothing changed, if they do not all fit.
   mutating func append(_ records: Range<Int>, of other: borrowing Segment) -> Int? {
     let first = other.offset(of: records.lowerBound)
     let last = other.offset(of: records.upperBound - 1)
@@ -23,11 +23,11 @@ extension Segment {
     }
     self.base = base
     if needed > block.byteCount || slotByteCount != Int(self.slotByteCount) {
-      // Records that are moved come a few at a time, and there will be more.
-      let wished = needed < 512 ? 2 * needed : needed
+      // Records arrive a few at a time, so leave space for more.
+      let desired = needed < 512 ? 2 * needed : needed
       let capacity =
         needed <= block.byteCount
-        ? block.byteCount : Segment.capacity(growingFrom: block.byteCount, for: wished)
+        ? block.byteCount : Segment.capacity(growingFrom: block.byteCount, for: desired)
       rearrange(toCapacity: capacity, slotByteCount: slotByteCount)
     }
 

@@ -1,5 +1,5 @@
 extension Segment {
-  /// Size of the first allocation: with the C library's 8 bytes, one cache line.
+  /// The size of the first allocation; with malloc's 8 bytes of overhead it is one cache line.
   static var smallestByteCount: Int { 56 }
 
   /// The next size that holds `needed` bytes: 1.5 times the current one, rounded so that with malloc's
@@ -7,15 +7,15 @@ extension Segment {
   ///
   /// 56, 88, 152, 248, …: 16 small records, which is what Maelstrom writes to a key, take 149 bytes.
   static func capacity(growingFrom current: Int, for needed: Int) -> Int {
-    let wished = max(needed, current + current / 2, smallestByteCount)
-    return min(((wished + 8 + 31) & ~31) - 8, largestByteCount)
+    let desired = max(needed, current + current / 2, smallestByteCount)
+    return min(((desired + 8 + 31) & ~31) - 8, largestByteCount)
   }
 
-  /// Makes room for a record of `byteCount` bytes at `offset`, if the segment can have it.
+  /// Makes room for a record at `offset`, or returns false if the record cannot go into this
+  /// segment.
   ///
-  /// Changes to the sparse layout if `offset` is not the next one. Afterwards the record may be
-  /// appended, unless the answer is false: then nothing has changed. `touchedByteCount` counts the
-  /// bytes from the record's start on that storing it touches.
+  /// The segment changes to the sparse layout if `offset` is not the next one. `touchedByteCount`
+  /// is the number of bytes that storing the record writes, which may include padding.
   mutating func makeRoom(for touchedByteCount: Int, at offset: Offset) -> Bool {
     if count == 0 { base = offset }
     let isNext = isDense && offset == endOffset
@@ -54,14 +54,14 @@ extension Segment {
 
   /// Changes to the sparse layout in place.
   ///
-  /// A sparse slot takes the place of two dense ones, so the last record's is written first: then each
-  /// dense slot has been read before something else takes its place.
+  /// A sparse slot overlaps two dense ones. The slots are rewritten from last to first, so that
+  /// each dense slot is read before it is overwritten.
   private mutating func makeSparse() {
     for index in (0..<recordCount).reversed() {
       let end = block.load16(at: block.byteCount - slotDistance(index))
       let slot = block.byteCount - Segment.sparseSlotByteCount * (index + 1)
       block.store(end, at: slot)
-      // Record i has had offset base + i.
+      // In the dense layout, record i has offset base + i.
       block.store(UInt16(index), at: slot + 2)
     }
     slotByteCount = UInt8(Segment.sparseSlotByteCount)

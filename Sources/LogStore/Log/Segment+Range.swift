@@ -3,11 +3,11 @@ import Platform
 /// Consecutive records of a segment.
 @usableFromInline
 struct SegmentRange {
-  /// Where the first one begins in the block.
+  /// The position of the first record in the block.
   @usableFromInline var start: Int
-  /// Where the last one ends, its comma included.
+  /// The position after the last record, including its comma.
   @usableFromInline var end: Int
-  /// How many there are; the positions mean nothing if there are none.
+  /// The number of records; the positions are meaningless if it is 0.
   @usableFromInline var recordCount: Int
 
   @inlinable
@@ -22,8 +22,10 @@ struct SegmentRange {
 }
 
 extension Segment {
-  /// The records from index `first` on that take up to `byteLimit` bytes without the last comma,
-  /// but at least `least` of them where there are so many.
+  /// Returns the records from index `first` on that fit into `byteLimit` bytes without the last
+  /// comma.
+  ///
+  /// The first `least` records are included regardless of their size.
   ///
   /// - Complexity: O(1) if all fit, else O(log n).
   @inlinable
@@ -33,20 +35,20 @@ extension Segment {
     let start = start(of: first)
     let end = Int(recordByteCount)
     guard end &- 1 &- start <= byteLimit else {
-      return cutRange(from: first, byteLimit: byteLimit, atLeast: least)
+      return limitedRange(from: first, byteLimit: byteLimit, atLeast: least)
     }
     return SegmentRange(start: start, end: end, recordCount: recordCount &- first)
   }
 
-  /// The same if not all records fit.
+  /// The slow path of `range`: finds the last record that fits by binary search.
   @usableFromInline
-  func cutRange(from first: Int, byteLimit: Int, atLeast least: Int) -> SegmentRange {
+  func limitedRange(from first: Int, byteLimit: Int, atLeast least: Int) -> SegmentRange {
     let start = start(of: first)
     let fitting = Platform.lowerBound(in: first..<recordCount) { index in
       end(of: index) - 1 - start <= byteLimit
     }
-    let behind = max(fitting, first + min(least, recordCount - first))
-    guard behind > first else { return .empty }
-    return SegmentRange(start: start, end: end(of: behind - 1), recordCount: behind - first)
+    let upperBound = max(fitting, first + min(least, recordCount - first))
+    guard upperBound > first else { return .empty }
+    return SegmentRange(start: start, end: end(of: upperBound - 1), recordCount: upperBound - first)
   }
 }

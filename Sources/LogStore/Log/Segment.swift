@@ -3,36 +3,36 @@ import Platform
 // A segment holds consecutive records of one log in one allocation, as a slotted page:
 //
 //     0                     recordByteCount            capacity - count × slot        capacity
-//     │[0,17],[1,"x"],[2,null],│          room           │ slot 2 │ slot 1 │ slot 0 │
+//     │[0,17],[1,"x"],[2,null],│          free           │ slot 2 │ slot 1 │ slot 0 │
 //
-// Records grow from the front in the form in which they are sent, slots from the back; when they
-// meet, the segment moves to a larger allocation, until that would be more than 64 KiB. Then it is
-// sealed, and a new segment begins. So positions fit two bytes, a short log is one small allocation,
-// and a long one never copies more than 64 KiB at once.
+// Records grow from the front in wire form, and slots grow from the back. When they meet, the
+// segment moves to a larger allocation of at most 64 KiB; after that it is sealed and a new segment
+// begins. Positions therefore fit into two bytes, a short log is one small allocation, and a long
+// log never copies more than 64 KiB at once.
 //
-// Slot i tells where record i ends. There are two layouts:
+// Slot i holds the end position of record i. There are two layouts:
 //
 //     dense    2 bytes: end.               Record i has offset base + i: found by subtraction.
 //     sparse   4 bytes: end, delta.        Record i has offset base + delta: found by search.
 //
-// A segment is dense until an offset is left out. Holes come from nodes that each give out every n-th
-// offset, so they are nearly always spread evenly, and an interpolation search mostly hits at once. A
-// hole of 64 Ki offsets begins a new segment. A record of more than `largestSharedByteCount` that does
-// not fit gets a segment of its own; its slot is not read, since the last record ends at
-// `recordByteCount`.
+// A segment is dense until an offset is skipped. Gaps come from nodes that each assign every n-th
+// offset, so they are nearly always evenly spaced, and an interpolation search usually hits at
+// once. A gap of 64 Ki offsets starts a new segment. A record larger than `largestSharedByteCount`
+// that does not fit gets a segment of its own; its slot is never read, since the last record ends
+// at `recordByteCount`.
 
 /// Consecutive records of a log in one allocation.
 @usableFromInline
 struct Segment: ~Copyable {
   /// Records from the front, slots from the back.
   @usableFromInline var block: Block
-  /// Bytes of all records, in the form in which they are sent.
+  /// The size of all records in wire form.
   @usableFromInline var recordByteCount: UInt32
-  /// Offset of the first record; in an empty segment, of the one to come.
+  /// The offset of the first record, or of the next record if the segment is empty.
   @usableFromInline var base: Offset
   /// Number of records.
   @usableFromInline var count: UInt16
-  /// Bytes of a slot: 2 if dense, 4 if sparse.
+  /// The size of a slot: 2 if dense, 4 if sparse.
   @usableFromInline var slotByteCount: UInt8
 
   /// Size limit of a segment with more than one record, so that an end fits two bytes.
@@ -46,7 +46,7 @@ struct Segment: ~Copyable {
 
   static var sparseSlotByteCount: Int { 4 }
 
-  /// Makes an empty dense segment whose first record will have offset `base`.
+  /// Creates an empty dense segment whose first record will have offset `base`.
   init(base: Offset, capacity: Int = 0) {
     block = Block(capacity: capacity)
     recordByteCount = 0
@@ -69,14 +69,14 @@ struct Segment: ~Copyable {
     Int(slotByteCount) &* (index &+ 1)
   }
 
-  /// Where record `index` begins: where the one before ends.
+  /// Returns the position of record `index`, which is the end of the previous record.
   @inlinable
   @inline(__always)
   func start(of index: Int) -> Int {
     index == 0 ? 0 : Int(block.load16(at: block.byteCount &- slotDistance(index &- 1)))
   }
 
-  /// Where record `index` ends, its comma included.
+  /// Returns the position after record `index`, including its comma.
   @inlinable
   @inline(__always)
   func end(of index: Int) -> Int {
@@ -121,8 +121,9 @@ struct Segment: ~Copyable {
   func sparseLowerBound(of delta: Int64) -> Int {
     let last = self.delta(of: recordCount - 1)
     guard delta <= last else { return recordCount }
-    // Interpolate, gallop from there until the record is enclosed, then bisect. If the guess is right,
-    // nothing is left to bisect. No overflow: both factors are below 2¹⁶.
+    // Interpolate, gallop from there until the record is enclosed, then use binary search. If the
+    // estimate is exact, there is nothing left to search. Both factors are below 2¹⁶, so nothing
+    // overflows.
     var low = Int(delta * Int64(recordCount - 1) / last)
     var high = low
     var step = 1
@@ -144,10 +145,11 @@ struct Segment: ~Copyable {
 
   // MARK: Writing
 
-  /// Adds a record with the next offset, whose digits these are, if the segment is dense and has
-  /// room: the usual case, and the fast one.
+  /// The fast path of an append: adds a record at the next offset, given its digits, if the segment
+  /// is dense and has room.
   ///
-  /// - Returns: the bytes of the record; `nil`, with nothing changed, if the case is another.
+  /// - Returns: the size of the record, or `nil`, with nothing changed, if the fast path does not
+  ///   apply.
   @inlinable
   @inline(__always)
   mutating func appendNext(_ payload: RawSpan, digits: OffsetDigits) -> Int? {
@@ -164,7 +166,7 @@ struct Segment: ~Copyable {
     return byteCount
   }
 
-  /// Adds a record at `offset`, for which `makeRoom` has found room.
+  /// Appends a record at `offset`, after `makeRoom` has succeeded.
   mutating func append(_ opening: RecordForm.Opening, _ payload: RawSpan, at offset: Offset) {
     var position = Int(recordByteCount)
     for index in 0..<opening.storedByteCount / 8 {
@@ -177,7 +179,7 @@ struct Segment: ~Copyable {
     endRecord(at: position + RecordForm.closingByteCount, offset)
   }
 
-  /// Adds the record at `offset` as it is sent, `[5,"a"]`, for which `makeRoom` has found room.
+  /// Appends a record that is already in wire form, `[5,"a"]`, after `makeRoom` has succeeded.
   mutating func append(form: RawSpan, at offset: Offset) {
     let position = Int(recordByteCount)
     block.copy(form, to: position)
@@ -185,7 +187,7 @@ struct Segment: ~Copyable {
     endRecord(at: position + form.byteCount + 1, offset)
   }
 
-  /// Writes the slot of a record whose bytes stand there.
+  /// Writes the slot of the record whose bytes were just stored.
   private mutating func endRecord(at position: Int, _ offset: Offset) {
     let slot = block.byteCount - slotDistance(recordCount)
     // A record that has the segment to itself may end after 64 KiB: its slot is not read.

@@ -1,51 +1,50 @@
-// Everything that LogStore keeps as bytes lies in blocks. A block owns its allocation and frees it;
-// it cannot be copied, so nothing frees it twice and nothing outlives it. Every access states its
-// range and is checked against the size, in release builds too: the worst that a wrong caller gets
-// is a stop.
+// LogStore stores all of its bytes in blocks. A block owns its allocation and is noncopyable, so
+// the memory is freed exactly once. Every access is bounds-checked, also in release builds, so a
+// wrong call traps instead of corrupting memory.
 //
-// Liberties taken for speed, and why each is allowed:
-// 1. After the check the access itself is unchecked. The check is all that is needed: the memory
-//    from `start` to `start + capacity` belongs to the block as long as the block lives.
-// 2. Memory is not initialised. The bytes are plain; a caller that reads a range has written it before,
-//    and a reader of unwritten bytes would see noise, never a bad pointer.
-// 3. A short copy writes no more than it was asked to, and reads no more than the span holds: the
-//    last load overlaps the one before instead of running over the end.
+// Optimisations, and why each is safe:
+// 1. After the bounds check the access itself is unchecked. The memory from `start` to `start +
+//    capacity` belongs to the block for the block's entire lifetime.
+// 2. Memory is not initialised. Callers read only ranges that they have written, and the bytes
+//    never hold pointers.
+// 3. A short copy stays within both its source and its target: the last load overlaps the previous
+//    one instead of running past the end.
 
 import Libc
 import Platform
 
-/// A run of raw bytes on the heap with one owner and checked access.
+/// A uniquely owned heap buffer with bounds-checked access.
 @usableFromInline
 @safe
 struct Block: ~Copyable {
-  /// First byte of the allocation; `nil` exactly if `capacity` is 0.
+  /// The first byte of the allocation; `nil` if and only if `capacity` is 0.
   @usableFromInline let start: UnsafeMutableRawPointer?
   /// Size in bytes.
   @usableFromInline let capacity: UInt32
 
-  /// Allocates `capacity` bytes, not initialised; none if that is 0.
+  /// Allocates `capacity` uninitialised bytes, or nothing if `capacity` is 0.
   ///
-  /// - Precondition: there is as much memory.
+  /// - Precondition: the allocation succeeds.
   init(capacity: Int) {
     self.capacity = UInt32(capacity)
-    // SAFETY: what malloc gives is `capacity` bytes that are this block's alone until `deinit`.
+    // SAFETY: malloc returns `capacity` bytes that only this block owns until `deinit`.
     unsafe start = capacity == 0 ? nil : malloc(capacity)
     precondition(unsafe capacity == 0 || start != nil, "out of memory")
   }
 
-  /// Allocates `capacity` bytes, all zero; the system need not touch those of a large block.
+  /// Allocates `capacity` zeroed bytes; the kernel maps the pages of a large block lazily.
   ///
-  /// - Precondition: there is as much memory.
+  /// - Precondition: the allocation succeeds.
   init(zeroed capacity: Int) {
     self.capacity = UInt32(capacity)
-    // SAFETY: what calloc gives is `capacity` bytes that are this block's alone until `deinit`.
+    // SAFETY: calloc returns `capacity` bytes that only this block owns until `deinit`.
     unsafe start = capacity == 0 ? nil : calloc(1, capacity)
     precondition(unsafe capacity == 0 || start != nil, "out of memory")
   }
 
   @inlinable
   deinit {
-    // SAFETY: this is the only owner, its life ends here, and `start` came from malloc or calloc.
+    // SAFETY: this is the only owner, and `start` came from malloc or calloc.
     unsafe free(start)
   }
 
@@ -55,14 +54,14 @@ struct Block: ~Copyable {
   /// The memory that the allocation uses: malloc adds 8 bytes and rounds up to 16.
   var footprint: Int { capacity == 0 ? 0 : max(32, (byteCount + 8 + 15) & ~15) }
 
-  /// The address of a range that has been checked to lie in the block.
+  /// Checks that a range lies within the block, and returns its address.
   ///
   /// - Precondition: `position` and `byteCount` are not negative, their sum is at most the
   ///   block's size.
   @inlinable
   @inline(__always)
   func address(_ position: Int, byteCount: Int) -> UnsafeMutableRawPointer {
-    // One comparison each, unsigned: a negative number is a very large one.
+    // The comparisons are unsigned, so they also reject negative numbers.
     precondition(UInt(bitPattern: byteCount) <= UInt(capacity), "longer than the block")
     precondition(
       UInt(bitPattern: position) <= UInt(capacity) &- UInt(bitPattern: byteCount),
@@ -72,7 +71,7 @@ struct Block: ~Copyable {
     return unsafe start.unsafelyUnwrapped + position
   }
 
-  /// The 8 bytes from `position`, the first one lowest.
+  /// Loads a little-endian 64-bit integer from `position`.
   @inlinable
   @inline(__always)
   func load64(at position: Int) -> UInt64 {
@@ -81,7 +80,7 @@ struct Block: ~Copyable {
       littleEndian: unsafe address(position, byteCount: 8).loadUnaligned(as: UInt64.self))
   }
 
-  /// The 2 bytes from `position`, the first one lowest.
+  /// Loads a little-endian 16-bit integer from `position`.
   @inlinable
   @inline(__always)
   func load16(at position: Int) -> UInt16 {
@@ -90,7 +89,7 @@ struct Block: ~Copyable {
       littleEndian: unsafe address(position, byteCount: 2).loadUnaligned(as: UInt16.self))
   }
 
-  /// Writes an integer at `position`, its lowest byte first.
+  /// Stores a little-endian integer at `position`.
   @inlinable
   @inline(__always)
   mutating func store<Word: FixedWidthInteger & BitwiseCopyable>(_ word: Word, at position: Int) {
@@ -112,7 +111,7 @@ struct Block: ~Copyable {
 
   /// Copies all of `source` to `target`.
   ///
-  /// SAFETY: the caller has found as much room there.
+  /// SAFETY: the caller guarantees that `target` has space for `source.byteCount` bytes.
   @inlinable
   @inline(__always)
   @unsafe
@@ -140,10 +139,10 @@ struct Block: ~Copyable {
     }
   }
 
-  /// Copies the first and the last `Word` of `source`, which together are all of it.
+  /// Copies the first and the last `Word` of `source`, which together cover it.
   ///
-  /// SAFETY: the caller has shown that `source` has `byteCount` bytes, that `target` has room for
-  /// them, and that they are no fewer than a `Word` has.
+  /// SAFETY: the caller guarantees that `source` has `byteCount` bytes, that `target` has space for
+  /// them, and that `byteCount` is at least the size of a `Word`.
   @inlinable
   @inline(__always)
   @unsafe
@@ -157,13 +156,13 @@ struct Block: ~Copyable {
     unsafe target.storeBytes(of: last, toByteOffset: tail, as: Word.self)
   }
 
-  /// Writes a record and the slot that says where it ends, if there is room for both.
+  /// Writes a record and the slot that holds its end position, if both fit.
   ///
   /// The record is `[digits,payload],`. The slot lies `slotDistance` bytes before the end of the
-  /// block. All is checked at once, since this is what most appends come down to.
+  /// block. This is the fast path of an append, so one bounds check covers all stores.
   ///
   /// - Precondition: `digitCount` is in `1...8`; `slotDistance` is at least 2.
-  /// - Returns: where the record ends; `nil`, with nothing written, if there is no room.
+  /// - Returns: the end position of the record, or `nil`, with nothing written, if it does not fit.
   @inlinable
   @inline(__always)
   mutating func storeRecord(
@@ -175,13 +174,11 @@ struct Block: ~Copyable {
     let end = payloadEnd &+ RecordForm.closingByteCount
     let slot = Int(capacity) &- slotDistance
     guard max(end, Int(position) &+ 16) <= slot else { return nil }
-    // SAFETY: all sums are far from overflow: a position is below 2³², a span is in memory. Five
-    // places are written, and each lies in the block:
-    // 1. two words from `position` on, of which `digitCount + 1` bytes stay, 2. the comma, 3. the
-    // payload, 4. the closing: all end at or before `position + 16` or `end`, which are at most
-    // `slot`, by the guard, and `slot` is below `capacity`;
-    // 5. the slot begins after them, at 16 or more, and ends at or before `capacity`, since
-    // `slotDistance` is at least 2. So `capacity` is not 0, and `start` is not nil.
+    // SAFETY: no sum overflows, because a position is below 2³² and a span fits in memory. The two
+    // words at `position`, the comma, the payload and the closing bytes all end at or before
+    // `position + 16` or `end`. By the guard these are at most `slot`, which is below `capacity`.
+    // The slot itself ends at or before `capacity`, because `slotDistance` is at least 2. Since
+    // `slot` is at least 16, `capacity` is not 0 and `start` is not nil.
     let start = unsafe start.unsafelyUnwrapped
     let record = unsafe start + Int(position)
     let low = digits &<< 8 | RecordForm.openingBracket
@@ -209,7 +206,7 @@ struct Block: ~Copyable {
 }
 
 extension [UInt8] {
-  /// Adds the bytes of a span at the end.
+  /// Appends the bytes of a span.
   @inlinable
   package mutating func append(copying bytes: RawSpan) {
     // SAFETY: the pointer does not leave the closure.
@@ -218,14 +215,14 @@ extension [UInt8] {
 }
 
 extension RawSpan {
-  /// The bytes as one word, the first byte lowest, zero above the last.
+  /// The bytes packed into a little-endian, zero-padded word.
   ///
   /// - Precondition: `byteCount` is at most 8.
   @inlinable
   var packedWord: UInt64 {
     let byteCount = byteCount
     precondition(byteCount <= 8, "more than a word")
-    // SAFETY: each load ends at or before `byteCount`, by the comparison that leads to it.
+    // SAFETY: the preceding comparison ensures that each load ends at or before `byteCount`.
     if byteCount >= 4 {
       let first = unsafe unsafeLoadUnaligned(fromUncheckedByteOffset: 0, as: UInt32.self)
       let last = unsafe unsafeLoadUnaligned(
@@ -242,20 +239,20 @@ extension RawSpan {
     return word
   }
 
-  /// The 8 bytes from `position` as a word, the first byte lowest.
+  /// Loads a little-endian 64-bit integer from `position`.
   @inlinable
   func load64(at position: Int) -> UInt64 {
     precondition(position >= 0 && position <= byteCount &- 8, "outside of the span")
-    // SAFETY: the line above.
+    // SAFETY: the precondition has checked the range.
     return UInt64(
       littleEndian: unsafe unsafeLoadUnaligned(
         fromUncheckedByteOffset: position, as: UInt64.self))
   }
 
-  /// The 4 bytes from `position` as a word, the first byte lowest.
+  /// Loads a little-endian 32-bit integer from `position`.
   func load32(at position: Int) -> UInt32 {
     precondition(position >= 0 && position <= byteCount &- 4, "outside of the span")
-    // SAFETY: the line above.
+    // SAFETY: the precondition has checked the range.
     return UInt32(
       littleEndian: unsafe unsafeLoadUnaligned(
         fromUncheckedByteOffset: position, as: UInt32.self))

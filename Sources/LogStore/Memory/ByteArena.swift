@@ -1,8 +1,8 @@
-/// Byte strings that are never freed: keys of more than 8 bytes.
+/// Append-only storage for keys of more than 8 bytes.
 ///
-/// They are appended to chunks of 64 KiB that never move; a long one gets a chunk of its own, to which
-/// nothing is added. A place is the chunk's number in the upper half of a word and the position
-/// in the lower; the length is the caller's to keep.
+/// Keys are appended to 64 KiB chunks that never move; a long key gets a chunk of its own. A
+/// location has the chunk's index in its upper 32 bits and the position in its lower 32 bits. The
+/// caller stores the length.
 struct ByteArena: ~Copyable {
   private(set) var chunks = OwnedArray<Block>()
   /// The shared chunk that is being filled; `nil` until there is one.
@@ -12,14 +12,14 @@ struct ByteArena: ~Copyable {
 
   static var chunkByteCount: Int { (1 << 16) - 8 }
 
-  /// Longer ones get a chunk of their own, so that at most a quarter of a chunk is lost.
+  /// Longer strings get their own chunk, so that at most a quarter of a shared chunk is wasted.
   static var largestSharedByteCount: Int { 1 << 14 }
 
-  /// The `byteCount` bytes at a place that `append` has given.
+  /// Returns the `byteCount` bytes at a location that `append` has returned.
   @_lifetime(borrow self)
-  func bytes(at place: UInt64, byteCount: Int) -> RawSpan {
-    let position = Int(place & 0xFFFF_FFFF)
-    return chunks[Int(place >> 32)].bytes(from: position, to: position + byteCount)
+  func bytes(at location: UInt64, byteCount: Int) -> RawSpan {
+    let position = Int(location & 0xFFFF_FFFF)
+    return chunks[Int(location >> 32)].bytes(from: position, to: position + byteCount)
   }
 
   /// Bytes allocated for the strings and the list of chunks.
@@ -35,7 +35,7 @@ struct ByteArena: ~Copyable {
 
   private var freeByteCount: Int { open.map { Self.chunkByteCount - $0.usedByteCount } ?? 0 }
 
-  /// Copies `bytes` in, and tells where they are from now on.
+  /// Copies `bytes` into the arena and returns their location.
   mutating func append(_ bytes: RawSpan) -> UInt64 {
     let byteCount = bytes.byteCount
     guard byteCount <= Self.largestSharedByteCount else {

@@ -1,18 +1,18 @@
-// An array for elements that cannot be copied (the standard library's takes none), one pointer
-// wide, so that a log which has no older segments pays 8 bytes for the possibility.
+// The standard library's `Array` cannot hold noncopyable elements. This array can, and it is one
+// pointer wide, so a log without sealed segments pays only 8 bytes for it.
 //
-//     storage ─▶ count │ capacity │ … │ element 0 │ element 1 │ … room
+//     storage ─▶ count │ capacity │ … │ element 0 │ element 1 │ … unused
 //                └──── header, `headerByteCount` ─┘
 //
-// Why it is safe: only `append` adds elements, nothing removes one but `deinit`; so elements below
-// `count` are initialised and those from `count` to `capacity` are raw memory, always. The array is
-// not copyable, so the storage has one owner; an element is only lent, never moved out.
+// Invariant: elements below `count` are initialised, and the memory from `count` to `capacity` is
+// not. Only `append` adds elements and only `deinit` removes them. The array is noncopyable, so the
+// storage has one owner, and elements are borrowed but never moved out.
 
-/// A growing array of elements with one owner.
+/// A uniquely owned, append-only array of noncopyable elements.
 @usableFromInline
 @safe
 struct OwnedArray<Element: ~Copyable>: ~Copyable {
-  /// The header and the elements; `nil` while there is no room for any.
+  /// The header and the elements; `nil` while the capacity is 0.
   @usableFromInline var storage: UnsafeMutableRawPointer?
 
   @usableFromInline
@@ -21,20 +21,22 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
     @usableFromInline var capacity: Int
   }
 
-  /// Bytes before the first element: a cache line where elements are a cache line each, so that
-  /// none lies in two; else just the header.
+  /// The number of bytes before the first element.
+  ///
+  /// If an element is one cache line wide, the header is padded so that no element straddles two
+  /// lines.
   @inlinable
   static var headerByteCount: Int { MemoryLayout<Element>.stride == 64 ? 64 : 16 }
 
-  /// Makes an empty array with room for `capacity` elements.
+  /// Creates an empty array with the given capacity.
   init(capacity: Int = 0) {
-    // SAFETY: what is allocated is this array's alone until `deinit`.
+    // SAFETY: only this array owns the allocation until `deinit`.
     unsafe storage = capacity == 0 ? nil : Self.allocate(capacity: capacity)
   }
 
   @inlinable
   deinit {
-    // SAFETY: `count` elements are initialised; this is the only owner, and its life ends here.
+    // SAFETY: `count` elements are initialised, and this is the only owner.
     guard let storage = unsafe storage else { return }
     unsafe elements(of: storage).deinitialize(count: count)
     unsafe storage.deallocate()
@@ -47,7 +49,7 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
     return unsafe storage.load(as: Header.self).count
   }
 
-  /// Number of elements for which there is room.
+  /// The number of elements that fit without reallocating.
   @inlinable
   var capacity: Int {
     // SAFETY: as in `count`.
@@ -66,7 +68,7 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
       ? 0 : Self.headerByteCount + max(4, 2 * (count + added)) * MemoryLayout<Element>.stride
   }
 
-  /// The element at `index`, in place.
+  /// Accesses the element at `index` without copying it.
   ///
   /// - Precondition: `index` is in `0..<count`.
   @inlinable
@@ -74,18 +76,18 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
     @inline(__always)
     unsafeAddress {
       precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such element")
-      // SAFETY: the line above.
+      // SAFETY: the precondition has checked the index.
       return unsafe UnsafePointer(address(unchecked: index))
     }
     @inline(__always)
     unsafeMutableAddress {
       precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such element")
-      // SAFETY: the line above.
+      // SAFETY: the precondition has checked the index.
       return unsafe address(unchecked: index)
     }
   }
 
-  /// SAFETY: the caller has shown that `index` is in `0..<count`.
+  /// SAFETY: the caller guarantees that `index` is in `0..<count`.
   @inlinable
   @inline(__always)
   @unsafe
@@ -94,8 +96,8 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
     unsafe elements(of: storage.unsafelyUnwrapped) + index
   }
 
-  /// SAFETY: the caller has shown that `storage` came from `allocate`: after the header is memory for
-  /// elements, aligned for them, and nothing else is ever put there.
+  /// SAFETY: the caller guarantees that `storage` came from `allocate`, so the memory after the
+  /// header is aligned for elements and holds nothing else.
   @inlinable
   @inline(__always)
   @unsafe
@@ -105,12 +107,12 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
 
   /// Adds an element at the end.
   ///
-  /// - Complexity: amortised O(1); a full array moves to one of twice the size.
+  /// - Complexity: amortised O(1); a full array doubles its capacity.
   mutating func append(_ element: consuming Element) {
     let count = count
     if count == capacity {
-      // SAFETY: the two are different allocations, the larger has room for `count` elements, and the
-      // smaller, whose elements have left it, is freed and forgotten.
+      // SAFETY: the allocations are distinct, the larger one has space for `count` elements, and
+      // the smaller one is freed only after its elements have been moved.
       let larger = unsafe Self.allocate(capacity: max(4, 2 * count))
       if let storage = unsafe storage {
         unsafe elements(of: larger).moveInitialize(from: elements(of: storage), count: count)
@@ -118,16 +120,17 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
       }
       unsafe storage = larger
     }
-    // SAFETY: `count < capacity`, by the growth above, and the place at `count` is raw memory.
+    // SAFETY: `count < capacity` after the growth above, and the memory at `count` is
+    // uninitialised.
     let storage = unsafe storage.unsafelyUnwrapped
     unsafe (elements(of: storage) + count).initialize(to: element)
     let header = unsafe Header(count: count + 1, capacity: storage.load(as: Header.self).capacity)
     unsafe storage.storeBytes(of: header, as: Header.self)
   }
 
-  /// Storage with room for `capacity` elements and a header that says 0.
+  /// Allocates storage for `capacity` elements, with a count of 0.
   ///
-  /// SAFETY: the caller frees it once, when the elements have left it.
+  /// SAFETY: the caller must free it exactly once, after moving or destroying the elements.
   @unsafe
   private static func allocate(capacity: Int) -> UnsafeMutableRawPointer {
     let storage = UnsafeMutableRawPointer.allocate(

@@ -1,19 +1,19 @@
-/// A growing collection whose elements, once appended, never move.
+/// An append-only collection whose elements never move.
 ///
-/// Elements lie in pages of 1,024 that are allocated once; only the directory of the pages' addresses
-/// is copied when it is full, 8 bytes for 1,024 elements:
+/// Elements are stored in pages of 1,024 that are allocated once. Only the directory of page
+/// addresses is copied when it is full, at 8 bytes per page:
 ///
 ///     directory ─▶ page 0 ─▶ element 0 … element 1023
 ///                  page 1 ─▶ element 1024 …
 ///
-/// So an append never pauses, however many elements there are.
+/// An append therefore causes no long pause, however many elements there are.
 @usableFromInline
 struct Pages<Element: ~Copyable>: ~Copyable {
   @usableFromInline var count = 0
   /// All pages but the last are full.
   @usableFromInline var directory = OwnedArray<OwnedArray<Element>>()
 
-  /// Elements a page, as a power of two.
+  /// The base-2 logarithm of the number of elements per page.
   @inlinable
   static var pageShift: Int { 10 }
 
@@ -23,7 +23,7 @@ struct Pages<Element: ~Copyable>: ~Copyable {
   @usableFromInline
   init() {}
 
-  /// The element at `index`, in place.
+  /// Accesses the element at `index` without copying it.
   ///
   /// - Precondition: `index` is in `0..<count`.
   @inlinable
@@ -40,21 +40,21 @@ struct Pages<Element: ~Copyable>: ~Copyable {
     }
   }
 
-  /// SAFETY: the caller uses the address no longer than it borrows the pages.
+  /// SAFETY: the caller must not use the address after its borrow of the pages ends.
   @inlinable
   @inline(__always)
   @unsafe
   func address(_ index: Int) -> UnsafeMutablePointer<Element> {
     precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such element")
-    // SAFETY: this one comparison admits the access. Elements fill the pages in order, none is ever
-    // removed, and `count` is their sum; so an index below it has its page and its place there.
+    // SAFETY: elements fill the pages in order, none is ever removed, and `count` is their total.
+    // Every index below `count` therefore refers to an initialised element of an existing page.
     let page = unsafe directory.address(unchecked: index &>> Self.pageShift)
     return unsafe page.pointee.address(unchecked: index & (Self.pageCount &- 1))
   }
 
   /// Adds an element at index `count`.
   ///
-  /// - Complexity: O(1) but for the directory, which moves 8 bytes for 1,024 elements as it doubles.
+  /// - Complexity: amortised O(1); only the directory is ever copied.
   mutating func append(_ element: consuming Element) {
     if count & (Self.pageCount - 1) == 0 {
       directory.append(OwnedArray(capacity: Self.pageCount))

@@ -1,18 +1,20 @@
-/// How far the reading of own records came.
+/// The result of reading one node's records.
+///
+/// This type exists for `maelstrom-kafka` and is not part of the documented API.
 public struct OwnRecords: Equatable, Sendable {
-  /// All own records from where the reading began up to here were handed out.
+  /// All of the node's records from the start of the read up to this offset were read.
   public var end: Offset
-  /// The number of records handed out.
+  /// The number of records read.
   public var recordCount: Int
-  /// Bytes handed out, all commas counted.
+  /// The number of bytes read, including all commas.
   public var byteCount: Int
 }
 
 extension ReplicatedLogs {
-  /// Hands out this node's own records of a log from `offset` on, range by range, each with a comma
-  /// at its end: `[5,"a"],[7,"b"],`.
+  /// Passes this node's records of a log, starting at `offset`, to `body` in contiguous ranges.
   ///
-  /// They take up to `byteLimit` bytes, but the first one is handed out whatever its size.
+  /// Each range ends with a comma: `[5,"a"],[7,"b"],`. The ranges total at most `byteLimit` bytes,
+  /// except that the first record is always included.
   ///
   /// - Complexity: O(n) in the records of all nodes from `offset` on.
   public func forEachOwnRange(
@@ -22,7 +24,8 @@ extension ReplicatedLogs {
     forEachRange(of: log, writtenBy: own.node, from: offset, byteLimit: byteLimit, of: table, body)
   }
 
-  /// Hands out the records of any one node, as `forEachOwnRange` does for this node.
+  /// Passes the records that `node` wrote, starting at `offset`, to `body` in contiguous ranges, up
+  /// to `byteLimit` bytes.
   package func forEachRange(
     of log: LogIndex, writtenBy node: Int, from offset: Offset, byteLimit: Int,
     of table: borrowing LogTable, _ body: (RawSpan) -> Void
@@ -30,17 +33,17 @@ extension ReplicatedLogs {
     guard log.index < states.count else {
       return OwnRecords(end: max(offset, floor(of: node, in: log)), recordCount: 0, byteCount: 0)
     }
-    var reading = OwnReading(byteLimit: byteLimit)
-    if offset < states[log.index].visibleEnd {
+    var reading = ReadProgress(byteLimit: byteLimit)
+    if offset < states[log.index].highWatermark {
       let share: NodeShare = NodeShare(of: node, among: own.nodeCount)
-      table.forEachRange(of: log, from: offset, givenBy: share, reading: &reading, body)
+      table.forEachRange(of: log, from: offset, writtenBy: share, reading: &reading, body)
     }
-    let place = place(log, node)
-    if !reading.isCut {
-      standings[place].waiting.forEachRange(from: offset, reading: &reading, body)
+    let index = progressIndex(log, node)
+    if !reading.isTruncated {
+      progress[index].waiting.forEachRange(from: offset, reading: &reading, body)
     }
     return OwnRecords(
-      end: reading.isCut ? reading.end : standings[place].floor,
+      end: reading.isTruncated ? reading.end : progress[index].floor,
       recordCount: reading.recordCount, byteCount: reading.byteCount)
   }
 }

@@ -1,11 +1,12 @@
-// A restart replays the journal in order, which rebuilds the state; there are no snapshots. The node's
-// own floors are not stored: each lies just above all records that the node has given or heard of.
+// A restart rebuilds the state by replaying the journal in order; there are no snapshots. The
+// node's own floors are not stored: each lies just above all records that the node has written or
+// received.
 
 extension ReplicatedLogs {
   /// The number of known logs; they are numbered from 0.
   public var logCount: Int { states.count }
 
-  /// Takes a record that was kept; its offset tells which node gave it.
+  /// Restores a persisted record; its offset identifies the node that wrote it.
   ///
   /// - Returns: whether it is consistent with the earlier entries.
   public mutating func restore(
@@ -14,22 +15,22 @@ extension ReplicatedLogs {
     guard offset >= .first, offset <= .last else { return false }
     prepare(log)
     let node = Int(offset.rawValue % Int64(own.nodeCount))
-    let place = place(log, node)
-    guard offset >= standings[place].floor else { return false }
-    changeQueue(at: place) { $0.append(payload, at: offset, using: &$1) }
+    let index = progressIndex(log, node)
+    guard offset >= progress[index].floor else { return false }
+    changeQueue(at: index) { $0.append(payload, at: offset, using: &$1) }
     if node == own.node {
-      standings[place].floor = own.next(above: offset)
+      progress[index].floor = own.next(above: offset)
     } else {
-      standings[place].floor = Offset(offset.rawValue + 1)
+      progress[index].floor = Offset(offset.rawValue + 1)
       raiseOwnFloor(above: offset, in: log)
     }
-    raiseVisibleEnd(of: log, of: &table)
+    raiseHighWatermark(of: log, of: &table)
     return true
   }
 
-  /// Takes how far another node's part of a log was known, and a commit that it had told of.
+  /// Restores the persisted floor and committed offset that a peer reported for a log.
   ///
-  /// - Returns: whether it is consistent with the earlier entries.
+  /// - Returns: whether they are consistent with the earlier entries.
   public mutating func restore(
     floor: Offset, commit: Offset?, of node: Int, in log: LogIndex, of table: inout LogTable
   ) -> Bool {
@@ -46,7 +47,7 @@ extension ReplicatedLogs {
       floor.rawValue <= Offset.last.rawValue + Int64(own.nodeCount)
     else { return false }
     prepare(log)
-    guard floor >= standings[place(log, node)].floor else { return false }
+    guard floor >= progress[progressIndex(log, node)].floor else { return false }
     raise(floor: floor, commit: commit, of: node, in: log, of: &table)
     return true
   }

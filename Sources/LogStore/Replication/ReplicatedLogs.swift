@@ -1,51 +1,53 @@
-// Several nodes share each log without asking each other. What makes that possible:
+// All nodes append to each log without coordination, by three rules:
 //
-// 1. A node gives out every n-th offset, always above every offset of the key that it has given or
-//    heard of. The lowest that it may still give is its floor, which only grows.
-// 2. A node that has all of a peer's records up to the peer's floor will never get another one below
-//    it.
-// 3. Below the lowest of all floors that a node knows, its own included, no node can add anything, and
-//    everything has arrived. That is the visible end: what lies below it is in the log,
-//    what lies above it waits.
+// 1. A node assigns every n-th offset, always above every offset of the log that it has assigned or
+//    received. The lowest offset that it may still assign is its floor, which only rises.
+// 2. A node that has all of a peer's records up to the peer's floor will never receive another
+//    record of that peer below the floor.
+// 3. The lowest of all floors that a node knows, including its own, is the high watermark. Below it
+//    no node can add a record and all records have arrived. Records below the high watermark are in
+//    the log; records at or above it wait.
 //
-// So every node's log is always a prefix of one final order, and a poll needs no knowledge of
-// replication. Each node's records wait in a queue of their own, and are merged when the visible end
-// rises.
+// Every node's log is therefore always a prefix of one final order, and a poll needs no knowledge
+// of replication. Each node's records wait in a separate queue, and the queues are merged into the
+// log when the high watermark rises.
 
 /// The replication state of a table: the floors of all nodes, and the waiting records.
 ///
-/// Used together with one `LogTable`, to which nothing else adds records. Every method is given the
-/// table; logs are known by their index there.
+/// It is used with one `LogTable`, to which nothing else may add records. Logs are identified by
+/// their index in that table.
+///
+/// This type exists for `maelstrom-kafka` and is not part of the documented API.
 public struct ReplicatedLogs: ~Copyable {
-  /// The offsets that are this node's to give.
+  /// The offsets that this node assigns.
   public let own: NodeShare
-  /// What is known of node j about log i, at i × n + j.
-  var standings = Pages<Standing>()
-  /// What is known about each log.
+  /// The progress of node j in log i is at index i × n + j.
+  var progress = Pages<NodeProgress>()
+  /// The state of each log.
   var states = Pages<LogState>()
   var spares = SpareSegments()
-  /// Bytes of the records that wait, as they will be in the log.
+  /// The size of the waiting records in wire form.
   public internal(set) var waitingByteCount = 0
-  /// Bytes allocated for the records that wait.
+  /// Bytes allocated for the waiting records.
   package private(set) var waitingFootprint: Int = 0
   /// How many queues, one for each log and node, have waiting records.
   package private(set) var waitingQueueCount: Int = 0
 
-  struct Standing: ~Copyable {
-    /// The node will never again give an offset below, and its records below have arrived here.
+  struct NodeProgress: ~Copyable {
+    /// The node will never again assign a lower offset, and all of its lower records have arrived.
     var floor: Offset
     var waiting = WaitingRecords()
   }
 
   struct LogState {
-    var visibleEnd = Offset.first
-    /// The highest offset that a client has committed here, if it was news.
+    var highWatermark = Offset.first
+    /// The highest offset that a client has committed at this node and that was not already known.
     var ownCommit: Offset?
-    /// The highest committed offset heard of that is not below the visible end.
+    /// The highest received commit that is not yet below the high watermark.
     var heldCommit: Offset?
   }
 
-  /// Makes the state of one node of several, before anything was sent or heard.
+  /// Creates the initial replication state of the node that assigns the offsets in `own`.
   public init(own: NodeShare) {
     self.own = own
   }
@@ -55,12 +57,12 @@ public struct ReplicatedLogs: ~Copyable {
     while states.count <= log.index {
       states.append(LogState())
       for node in 0..<own.nodeCount {
-        standings.append(Standing(floor: node == own.node ? own.first : .first))
+        progress.append(NodeProgress(floor: node == own.node ? own.first : .first))
       }
     }
   }
 
-  func place(_ log: LogIndex, _ node: Int) -> Int {
+  func progressIndex(_ log: LogIndex, _ node: Int) -> Int {
     log.index * own.nodeCount + node
   }
 
@@ -71,60 +73,63 @@ public struct ReplicatedLogs: ~Copyable {
   mutating func changeQueue(
     at index: Int, _ change: (inout WaitingRecords, inout SpareSegments) -> Int
   ) {
-    let before: Int = standings[index].waiting.footprint
-    waitingByteCount += change(&standings[index].waiting, &spares)
-    let after: Int = standings[index].waiting.footprint
+    let before: Int = progress[index].waiting.footprint
+    waitingByteCount += change(&progress[index].waiting, &spares)
+    let after: Int = progress[index].waiting.footprint
     waitingFootprint += after - before
     waitingQueueCount += after.signum() - before.signum()
   }
 }
 
-// MARK: What is known
+// MARK: Queries
 
 extension ReplicatedLogs {
-  /// Below this offset a node will never again add a record, and all of its records are here.
+  /// Returns the offset below which a node will never add another record and all of its records
+  /// have arrived.
   ///
   /// - Complexity: O(1).
   public func floor(of node: Int, in log: LogIndex) -> Offset {
     guard log.index < states.count else { return node == own.node ? own.first : .first }
-    return standings[place(log, node)].floor
+    return progress[progressIndex(log, node)].floor
   }
 
-  /// The lowest offset that this node may still give.
+  /// Returns the lowest offset that this node may still assign in a log.
   public func ownFloor(in log: LogIndex) -> Offset { floor(of: own.node, in: log) }
 
-  /// Below this offset the log is complete and final.
-  public func visibleEnd(of log: LogIndex) -> Offset {
-    log.index < states.count ? states[log.index].visibleEnd : .first
+  /// Returns the offset below which the log is complete, final and visible to polls.
+  public func highWatermark(of log: LogIndex) -> Offset {
+    log.index < states.count ? states[log.index].highWatermark : .first
   }
 
-  /// How far a node's floor lies below the end of the waiting records; 0 if no record waits for it.
+  /// Returns how far a node's floor lies below the end of the waiting records, or 0 if no record
+  /// waits for it.
   ///
   /// - Complexity: O(nodes).
   public func lag(behind node: Int, in log: LogIndex) -> Int64 {
     guard log.index < states.count else { return 0 }
     var end = Offset.first.rawValue
-    for speaker in 0..<own.nodeCount {
-      guard let last = standings[place(log, speaker)].waiting.lastOffset else { continue }
+    for author in 0..<own.nodeCount {
+      guard let last = progress[progressIndex(log, author)].waiting.lastOffset else { continue }
       end = max(end, last.rawValue + 1)
     }
     return max(0, end - floor(of: node, in: log).rawValue)
   }
 
-  /// The highest offset that a client committed at this node, if it had not been committed before.
+  /// Returns the highest offset that a client committed at this node and that was not already
+  /// known.
   public func ownCommit(of log: LogIndex) -> Offset? {
     log.index < states.count ? states[log.index].ownCommit : nil
   }
 }
 
 extension ReplicatedLogs {
-  /// Bytes allocated for all of this, the table's own not counted.
+  /// The number of bytes allocated for the replication state, excluding the table.
   ///
   /// - Complexity: O(1).
   public var allocatedByteCount: Int { stateFootprint + spares.footprint + waitingFootprint }
 
   /// Bytes allocated for the floors and commits of all logs.
-  package var stateFootprint: Int { standings.footprint + states.footprint }
+  package var stateFootprint: Int { progress.footprint + states.footprint }
 
   /// Returns the highest commit of a log that this node knows, whether or not it is listed yet.
   package func highestCommit(of log: LogIndex, of table: borrowing LogTable) -> Offset? {
@@ -136,31 +141,30 @@ extension ReplicatedLogs {
   }
 }
 
-// MARK: What clients do
+// MARK: Client requests
 
 extension ReplicatedLogs {
-  /// Takes a record of a client, which can be polled when every node has promised not to add another
-  /// before it.
+  /// Appends a client's record, which becomes visible to polls when the high watermark passes it.
   ///
   /// - Precondition: the payload is shorter than 4 GiB.
-  /// - Returns: the offset that it was given; nil if the node has none left.
-  /// - Complexity: as for `LogTable.append`.
+  /// - Returns: the assigned offset, or nil if the node has run out of offsets.
+  /// - Complexity: O(n) in the bytes of the payload and of the records that become visible.
   public mutating func send(
     _ payload: RawSpan, to log: LogIndex, of table: inout LogTable
   ) -> Appended? {
     prepare(log)
-    let place = place(log, own.node)
-    let offset = standings[place].floor
+    let index = progressIndex(log, own.node)
+    let offset = progress[index].floor
     guard offset <= .last else { return nil }
-    changeQueue(at: place) { $0.append(payload, at: offset, using: &$1) }
-    standings[place].floor = Offset(offset.rawValue + Int64(own.nodeCount))
-    raiseVisibleEnd(of: log, of: &table)
+    changeQueue(at: index) { $0.append(payload, at: offset, using: &$1) }
+    progress[index].floor = Offset(offset.rawValue + Int64(own.nodeCount))
+    raiseHighWatermark(of: log, of: &table)
     return Appended(offset: offset, digits: OffsetDigits(of: offset))
   }
 
-  /// Commits an offset for a client; it is listed at once.
+  /// Commits an offset for a client; the commit is visible immediately.
   ///
-  /// - Returns: whether that is news: it is further than all commits made here or heard of.
+  /// - Returns: whether the offset is higher than all commits that this node has made or received.
   public mutating func commit(
     _ offset: Offset, of log: LogIndex, of table: inout LogTable
   ) -> Bool {
@@ -174,13 +178,15 @@ extension ReplicatedLogs {
   }
 }
 
-// MARK: What other nodes say
+// MARK: Peer messages
 
 extension ReplicatedLogs {
-  /// Whether a node can have sent this segment: the offsets rise, belong to the node, and lie in
-  /// `from..<floor`, and the floor is not too high.
-  public func canBeSaid(
-    _ segment: HeardSegment, with records: ArraySlice<HeardRecord>, by node: Int
+  /// Returns whether a segment is valid for `node`.
+  ///
+  /// The offsets must increase, belong to the node and lie in `from..<floor`, and the floor must be
+  /// within the range of offsets.
+  public func isValid(
+    _ segment: ReceivedSegment, with records: ArraySlice<ReceivedRecord>, by node: Int
   ) -> Bool {
     let share = NodeShare(of: node, among: own.nodeCount)
     guard segment.from >= .first, segment.from <= segment.floor,
@@ -197,31 +203,21 @@ extension ReplicatedLogs {
     return true
   }
 
-  /// Takes a segment of another node, unless there is a gap before it; skips known records.
+  /// Applies a segment of any node, including this one, and skips the records that are already
+  /// known.
   ///
-  /// - Precondition: `canBeSaid(_:with:by:)`; records are parts of `text`, in the form in which they
-  ///   are stored.
-  public mutating func hear(
-    _ segment: HeardSegment, with records: ArraySlice<HeardRecord>, in text: RawSpan, by node: Int,
-    of log: LogIndex, of table: inout LogTable
-  ) -> Hearing {
-    precondition(node != own.node, "a node is not told its own records")
-    return apply(segment, with: records, in: text, by: node, of: log, of: &table) ? .taken : .gap
-  }
-
-  /// Applies a segment of any node, this one included, and skips the records that are known.
-  ///
-  /// - Precondition: as for `hear(_:with:in:by:of:of:)`.
+  /// - Precondition: `isValid(_:with:by:)` is true, and `records` refer to wire forms in `text`.
   /// - Returns: false, with nothing applied, if records before the segment are missing.
-  package mutating func apply(
-    _ segment: HeardSegment, with records: ArraySlice<HeardRecord>, in text: RawSpan, by node: Int,
+  public mutating func apply(
+    _ segment: ReceivedSegment, with records: ArraySlice<ReceivedRecord>, in text: RawSpan,
+    by node: Int,
     of log: LogIndex, of table: inout LogTable
   ) -> Bool {
     prepare(log)
-    let place = place(log, node)
-    let known = standings[place].floor
+    let index = progressIndex(log, node)
+    let known = progress[index].floor
     guard segment.from <= known else { return false }
-    changeQueue(at: place) { queue, spares in
+    changeQueue(at: index) { queue, spares in
       var byteCount: Int = 0
       for record in records where record.offset >= known {
         let form: RawSpan = text.extracting(record.start..<record.end)
@@ -239,40 +235,42 @@ extension ReplicatedLogs {
     floor: Offset, commit: Offset?, of node: Int, in log: LogIndex, of table: inout LogTable
   ) {
     if node != own.node {
-      standings[place(log, node)].floor = max(standings[place(log, node)].floor, floor)
+      progress[progressIndex(log, node)].floor = max(
+        progress[progressIndex(log, node)].floor, floor)
     } else {
       raiseOwnFloor(above: Offset(floor.rawValue - 1), in: log)
       // A returned commit may not have reached all other nodes, so this node passes it on.
       if let commit { states[log.index].ownCommit = max(commit, ownCommit(of: log) ?? commit) }
     }
-    raiseVisibleEnd(of: log, of: &table)
-    if let commit { hear(commit: commit, of: log, of: &table) }
+    raiseHighWatermark(of: log, of: &table)
+    if let commit { receive(commit: commit, of: log, of: &table) }
   }
 
-  mutating func hear(commit: Offset, of log: LogIndex, of table: inout LogTable) {
-    if commit < states[log.index].visibleEnd {
+  mutating func receive(commit: Offset, of log: LogIndex, of table: inout LogTable) {
+    if commit < states[log.index].highWatermark {
       table.commit(commit, of: log)
     } else {
       states[log.index].heldCommit = max(commit, states[log.index].heldCommit ?? commit)
     }
   }
 
-  /// Promises not to give an offset at or below one that another node has given.
+  /// Raises this node's floor, so that it never assigns an offset at or below `offset`.
   mutating func raiseOwnFloor(above offset: Offset, in log: LogIndex) {
-    let place = place(log, own.node)
-    if standings[place].floor <= offset { standings[place].floor = own.next(above: offset) }
+    let index = progressIndex(log, own.node)
+    if progress[index].floor <= offset { progress[index].floor = own.next(above: offset) }
   }
 }
 
-// MARK: The visible end
+// MARK: The high watermark
 
 extension ReplicatedLogs {
-  /// Makes everything visible that can be: what lies below the lowest floor.
-  mutating func raiseVisibleEnd(of log: LogIndex, of table: inout LogTable) {
-    var end = standings[place(log, own.node)].floor
-    for node in 0..<own.nodeCount { end = min(end, standings[place(log, node)].floor) }
-    guard end > states[log.index].visibleEnd else { return }
-    states[log.index].visibleEnd = end
+  /// Raises the high watermark to the lowest floor, and makes the records and commits below it
+  /// visible.
+  mutating func raiseHighWatermark(of log: LogIndex, of table: inout LogTable) {
+    var end = progress[progressIndex(log, own.node)].floor
+    for node in 0..<own.nodeCount { end = min(end, progress[progressIndex(log, node)].floor) }
+    guard end > states[log.index].highWatermark else { return }
+    states[log.index].highWatermark = end
     merge(log, below: end, into: &table)
     if let held = states[log.index].heldCommit, held < end {
       table.commit(held, of: log)
@@ -280,7 +278,7 @@ extension ReplicatedLogs {
     }
   }
 
-  /// Moves the records below `limit` that wait into the log, in order.
+  /// Moves the waiting records below `limit` into the log, in offset order.
   ///
   /// - Complexity: O(nodes) for each run of records of one node.
   private mutating func merge(
@@ -291,7 +289,8 @@ extension ReplicatedLogs {
       var first: (node: Int, offset: Offset)?
       var end = limit
       for node in 0..<own.nodeCount {
-        guard let offset = standings[place(log, node)].waiting.firstOffset, offset < limit else {
+        guard let offset = progress[progressIndex(log, node)].waiting.firstOffset, offset < limit
+        else {
           continue
         }
         if let earlier = first, earlier.offset < offset {
@@ -302,7 +301,7 @@ extension ReplicatedLogs {
         }
       }
       guard let first else { return }
-      changeQueue(at: place(log, first.node)) {
+      changeQueue(at: progressIndex(log, first.node)) {
         -$0.move(below: end, to: log, of: &table, using: &$1)
       }
     }

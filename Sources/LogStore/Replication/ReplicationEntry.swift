@@ -1,37 +1,41 @@
-// The journal entries of a replicated node other than records and commits. Records of all nodes are
-// stored alike, since an offset tells its node. All integers are little-endian:
+// This is the layout of a replicated node's journal entries other than records and commits. The
+// records of all nodes are stored alike, since an offset identifies its node. All integers are
+// little-endian:
 //
-//      0   4   a node's place among all; the highest bit says whether there is a committed offset
-//      4   8   a floor, or the number of a life
+//      0   4   a node's index; the highest bit is set if there is a committed offset
+//      4   8   a floor, or an incarnation number
 //     12   8   a committed offset, or 0
 //     20   …   the key, if there is one
 
 import Platform
 
-/// A journal entry about the exchange with other nodes, from which a restarted node resumes.
+/// A journal entry that records replication progress, from which a restarted node resumes.
+///
+/// This type exists for `maelstrom-kafka` and is not part of the documented API.
 public struct ReplicationEntry: Equatable, Sendable {
-  /// What an entry says.
+  /// The kind of a replication entry; the raw value is its `JournalEntryKind`.
   public enum Subject: UInt8, CaseIterable, Sendable {
-    /// A life of this node begins, with this number for others to know it by.
+    /// This node has started; the entry's value is its incarnation number.
     case life = 17
-    /// A node's records of a log up to this floor are all kept, and a commit that it told of.
+    /// All of a node's records below this floor have been received and persisted, along with its
+    /// commit.
     case heard = 18
-    /// Another node has told the number of its present life.
+    /// A peer has reported its current incarnation number.
     case met = 19
-    /// Another node has this node's records of a log up to this floor, and a commit.
+    /// A peer has acknowledged this node's records below this floor, and a commit.
     case acknowledged = 20
   }
 
-  /// What it says.
+  /// The kind of the entry.
   public var subject: Subject
-  /// The place of the node that it is about.
+  /// The index of the node that the entry is about.
   public var node: Int
-  /// A floor, or the number of a life.
+  /// A floor or an incarnation number, depending on `subject`.
   public var value: Int64
-  /// A committed offset.
+  /// The committed offset, if the entry has one.
   public var commit: Offset?
 
-  /// An entry that says this.
+  /// Creates a replication entry from its fields.
   public init(_ subject: Subject, node: Int, value: Int64, commit: Offset? = nil) {
     self.subject = subject
     self.node = node
@@ -39,29 +43,36 @@ public struct ReplicationEntry: Equatable, Sendable {
     self.commit = commit
   }
 
-  /// Bytes before the key.
+  /// The number of bytes before the key.
   static var prefixByteCount: Int { 20 }
   fileprivate static var hasCommit: UInt32 { 1 << 31 }
 
-  /// Reads an entry of a journal; nil if it is none of these.
+  /// Decodes a journal entry, or returns nil if it is not a replication entry.
   public init?(_ kind: JournalEntryKind, _ bytes: RawSpan) {
     guard let subject = Subject(rawValue: kind.rawValue), bytes.byteCount >= Self.prefixByteCount
     else { return nil }
-    let place = bytes.load32(at: 0)
+    let nodeField = bytes.load32(at: 0)
     let commit = Offset(Int64(bitPattern: bytes.load64(at: 12)))
     self.init(
-      subject, node: Int(place & ~Self.hasCommit),
+      subject, node: Int(nodeField & ~Self.hasCommit),
       value: Int64(bitPattern: bytes.load64(at: 4)),
-      commit: place & Self.hasCommit == 0 ? nil : commit)
+      commit: nodeField & Self.hasCommit == 0 ? nil : commit)
   }
 
-  /// The key in the bytes of an entry.
+  /// Returns the key of an encoded replication entry.
   ///
-  /// - Precondition: the bytes are an entry's.
+  /// - Precondition: `bytes` is the body of a valid replication entry.
   @_lifetime(copy bytes)
   public static func key(in bytes: RawSpan) -> RawSpan {
     bytes.extracting(prefixByteCount..<bytes.byteCount)
   }
+}
+
+// The cases of a public enum cannot be renamed compatibly, so the node uses these aliases.
+extension ReplicationEntry.Subject {
+  package static var ownIncarnation: Self { .life }
+  package static var received: Self { .heard }
+  package static var peerIncarnation: Self { .met }
 }
 
 extension JournalBatch {

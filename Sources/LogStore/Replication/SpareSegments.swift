@@ -1,21 +1,21 @@
-/// Segments that have been emptied, for other records to wait in.
+/// A free list of emptied segments, which the queues of waiting records reuse.
 ///
-/// Under load, the records of a few logs wait for a millisecond again and again. A reused segment has
-/// grown already, so they are not copied.
+/// Under load, the queues of a few logs fill and drain every millisecond. A reused segment has
+/// already grown, so its records are not copied by reallocation.
 struct SpareSegments: ~Copyable {
   private var segments = OwnedArray<Segment>()
-  /// How many of `segments` are there to be taken, from the front; the others are empty.
+  /// The first `count` elements of `segments` are available; the others have no allocation.
   private(set) var count = 0
   private var blockFootprint: Int = 0
 
-  /// That is 256 KiB at most.
+  /// Limits the free list to 256 KiB.
   static var countMax: Int { 64 }
   private static var largestByteCount: Int { 4096 }
 
   /// Bytes allocated.
   var footprint: Int { segments.byteCount + blockFootprint }
 
-  /// An empty segment: a spare one if there is any, else a new one.
+  /// Returns an empty segment, reusing a spare one if possible.
   mutating func take(at base: Offset) -> Segment {
     var segment = Segment(base: base)
     if count > 0 {
@@ -26,13 +26,13 @@ struct SpareSegments: ~Copyable {
       segment.count = 0
       segment.base = base
     }
-    // A node's own records never have neighbouring offsets.
+    // One node's records never have consecutive offsets.
     segment.slotByteCount = UInt8(Segment.sparseSlotByteCount)
     return segment
   }
 
-  /// Takes a segment whose records are not needed any more, and leaves an empty one.
-  mutating func give(_ segment: inout Segment) {
+  /// Recycles a segment whose records are no longer needed, and replaces it with an empty one.
+  mutating func recycle(_ segment: inout Segment) {
     var used = Segment(base: 0)
     swap(&used, &segment)
     guard used.block.byteCount > 0, used.block.byteCount <= Self.largestByteCount,

@@ -1,20 +1,20 @@
 import Platform
 
-// Segments as those of a log, taken from the front:
+// The queue consists of the same segments as a log, and is drained from the front:
 //
-//     segments ─▶ taken, taken, …, segment `head`, …, the one that is added to
+//     segments ─▶ empty, empty, …, segment `head`, …, the segment that is appended to
 //                                  └─ from record `first` on
 //
-// A segment whose records all leave at once goes into the log as it is; that is why these are
-// segments. So a long partition's records are moved by moving one pointer for each 64 KiB.
+// A segment whose records all become visible at once moves into the log without copying. After a
+// long partition, the backlog therefore costs one pointer move per 64 KiB.
 
-/// Records of one node that cannot be polled yet, in the order of their offsets.
+/// One node's records that are not yet below the high watermark, in offset order.
 struct WaitingRecords: ~Copyable {
-  /// Those before `head` are empty.
+  /// The segments before `head` are empty.
   private var segments = OwnedArray<Segment>()
   /// The segment with the first record.
   private var head: UInt32 = 0
-  /// The index of the first record in it.
+  /// The index of the first record in that segment.
   private var first: UInt32 = 0
   /// Bytes allocated for the blocks of all segments.
   private var blockFootprint: Int = 0
@@ -32,12 +32,10 @@ struct WaitingRecords: ~Copyable {
     return segments[last].offset(of: segments[last].recordCount - 1)
   }
 
-  /// Bytes allocated; 0 exactly if no record waits.
+  /// Bytes allocated; 0 if and only if the queue is empty.
   var footprint: Int { segments.byteCount + blockFootprint }
 
-  /// Adds a record after all others.
-  ///
-  /// - Returns: its bytes.
+  /// Appends a record, and returns its size in wire form.
   mutating func append(
     _ payload: RawSpan, at offset: Offset, using spares: inout SpareSegments
   ) -> Int {
@@ -48,9 +46,7 @@ struct WaitingRecords: ~Copyable {
     return byteCount
   }
 
-  /// Adds a record after all others, in the form in which it is sent: `[5,"a"]`.
-  ///
-  /// - Returns: its bytes.
+  /// Appends a record that is already in wire form, `[5,"a"]`, and returns its size with the comma.
   mutating func append(
     form: RawSpan, at offset: Offset, using spares: inout SpareSegments
   ) -> Int {
@@ -59,7 +55,7 @@ struct WaitingRecords: ~Copyable {
     return form.byteCount + 1
   }
 
-  /// Makes room in the last segment, or after it in a new one.
+  /// Makes room for a record in the last segment, or appends a new segment.
   private mutating func makeRoom(
     for byteCount: Int, at offset: Offset, using spares: inout SpareSegments
   ) {
@@ -81,7 +77,7 @@ struct WaitingRecords: ~Copyable {
     }
     guard isShared else { return }
     let hasRoom = segments[last + 1].makeRoom(for: byteCount, at: offset)
-    precondition(hasRoom, "an empty segment takes any record that may share one")
+    precondition(hasRoom, "a small record always fits into an empty segment")
   }
 
   private func footprintOfBlocks(from start: Int) -> Int {
@@ -92,9 +88,9 @@ struct WaitingRecords: ~Copyable {
 
   /// Moves all records below `limit` to the end of a log.
   ///
-  /// - Returns: their bytes.
-  /// - Complexity: O(1) for a segment that leaves whole and is at least half full, else O(n) in the
-  ///   bytes.
+  /// - Returns: the size of the moved records.
+  /// - Complexity: O(1) for a segment that moves entirely and is at least half full; otherwise O(n)
+  ///   in the bytes.
   mutating func move(
     below limit: Offset, to log: LogIndex, of table: inout LogTable,
     using spares: inout SpareSegments
@@ -103,13 +99,13 @@ struct WaitingRecords: ~Copyable {
     while let offset = firstOffset, offset < limit {
       let index = Int(head)
       let recordCount = segments[index].recordCount
-      let isWhole = first == 0 && segments[index].endOffset <= limit
-      if isWhole, Int(segments[index].recordByteCount) >= Segment.largestByteCount / 2 {
-        var whole = Segment(base: 0)
-        swap(&whole, &segments[index])
-        blockFootprint -= whole.block.footprint
-        movedByteCount += Int(whole.recordByteCount)
-        table.adopt(whole, into: log)
+      let isEntire = first == 0 && segments[index].endOffset <= limit
+      if isEntire, Int(segments[index].recordByteCount) >= Segment.largestByteCount / 2 {
+        var segment = Segment(base: 0)
+        swap(&segment, &segments[index])
+        blockFootprint -= segment.block.footprint
+        movedByteCount += Int(segment.recordByteCount)
+        table.adopt(segment, into: log)
         first = UInt32(recordCount)
       } else {
         let end = segments[index].lowerBound(of: limit)
@@ -132,17 +128,17 @@ struct WaitingRecords: ~Copyable {
     return movedByteCount
   }
 
-  /// Gives up the first segment, whose records have all left.
+  /// Recycles the first segment, all of whose records have been moved.
   private mutating func dropHead(to spares: inout SpareSegments) {
     blockFootprint -= segments[Int(head)].block.footprint
-    spares.give(&segments[Int(head)])
+    spares.recycle(&segments[Int(head)])
     head += 1
     first = 0
     if Int(head) == segments.count {
       segments = OwnedArray()
       head = 0
     } else if head >= 16, Int(head) * 2 >= segments.count {
-      // As many have left as are moved now, so this costs O(1) for each of them.
+      // At least as many segments were dropped as are moved here, so the amortised cost is O(1).
       var rest = OwnedArray<Segment>(capacity: segments.count - Int(head))
       for index in Int(head)..<segments.count {
         var segment = Segment(base: 0)
@@ -154,26 +150,26 @@ struct WaitingRecords: ~Copyable {
     }
   }
 
-  /// Hands out the records from `offset` on, range by range, each with its comma at its end, as far
-  /// as there is room.
+  /// Passes the records from `offset` on to `body` until the byte limit is reached; each range ends
+  /// with a comma.
   func forEachRange(
-    from offset: Offset, reading: inout OwnReading, _ body: (RawSpan) -> Void
+    from offset: Offset, reading: inout ReadProgress, _ body: (RawSpan) -> Void
   ) {
     // The last segment that begins at or before `offset`, or the first one.
     let live = Int(head)..<segments.count
-    let behind = lowerBound(in: live) { segments[$0].base <= offset }
-    var index = max(behind - 1, live.lowerBound)
-    while index < segments.count, !reading.isCut {
+    let upperBound = lowerBound(in: live) { segments[$0].base <= offset }
+    var index = max(upperBound - 1, live.lowerBound)
+    while index < segments.count, !reading.isTruncated {
       let start = max(
         index == Int(head) ? Int(first) : 0, segments[index].lowerBound(of: offset))
       let range = segments[index].range(
         from: start, byteLimit: reading.byteLimit - reading.byteCount,
         atLeast: reading.recordCount == 0 ? 1 : 0)
-      reading.isCut = start + range.recordCount < segments[index].recordCount
+      reading.isTruncated = start + range.recordCount < segments[index].recordCount
       if range.recordCount > 0 {
         body(segments[index].block.bytes(from: range.start, to: range.end))
         let last = segments[index].offset(of: start + range.recordCount - 1)
-        reading.take(
+        reading.advance(
           byteCount: range.end - range.start, recordCount: range.recordCount, through: last)
       }
       index += 1
@@ -182,7 +178,7 @@ struct WaitingRecords: ~Copyable {
 }
 
 extension Segment {
-  /// The record at `index` as it is sent, without the comma after it.
+  /// Returns the wire form of the record at `index`, without the trailing comma.
   @_lifetime(borrow self)
   func form(of index: Int) -> RawSpan {
     block.bytes(from: start(of: index), to: end(of: index) - 1)

@@ -1,51 +1,52 @@
 import Platform
 
-// A cache in front of the index: it holds the logs whose keys were written last. Each key has one place
-// in it.
+// A direct-mapped cache in front of the hash index holds the most recently written keys.
 //
-//     place = key × constant, top bits         │ key, as a word │ bytes of key + 1 │ log │
+//     slot = high bits of key × constant       │ packed key │ key length + 1 │ log │
 //
 // The number of probes in the index differs from key to key, and the mispredicted branch costs more
 // than the rest of a lookup. The cache makes one comparison, which almost always succeeds, since few
 // keys are busy at a time.
 //
-// Two keys with the same place take turns in it, and are found by the index otherwise. Keys
-// that are chosen to collide do no harm: the index has a hash with a secret seed.
+// Two keys with the same slot evict each other, and a miss falls back to the index. Deliberate
+// collisions do no harm, because the index uses a hash with a secret seed.
 
-/// Finds the log of a key of up to 8 bytes that was written lately.
+/// Finds the log of a recently written key of up to 8 bytes.
 @usableFromInline
 struct KeyCache: ~Copyable {
-  @usableFromInline var block = Block(zeroed: KeyCache.entryByteCount << KeyCache.placeBits)
+  @usableFromInline var block = Block(zeroed: KeyCache.entryByteCount << KeyCache.slotBits)
 
-  /// Places, as a power of two: 64 KiB in all, of which only what is in use is ever touched.
+  /// The base-2 logarithm of the number of slots; only the used pages of the 64 KiB are ever
+  /// touched.
   @inlinable
-  static var placeBits: UInt64 { 12 }
+  static var slotBits: UInt64 { 12 }
 
   @inlinable
   static var entryByteCount: Int { 16 }
 
   init() {}
 
-  /// The log of a key, given as a word: the first byte lowest, zero above the last.
+  /// Returns the log of a key that is packed into a little-endian, zero-padded word.
   ///
   /// - Complexity: O(1).
   @inlinable
   @inline(__always)
   func find(word: UInt64, byteCount: Int) -> LogIndex? {
-    // SAFETY: a position is one of 2^`placeBits` times `entryByteCount`, and so large is the block.
+    // SAFETY: a position is a slot index below 2^`slotBits` times `entryByteCount`, which lies
+    // within the block.
     let entry = unsafe block.start.unsafelyUnwrapped + Self.position(of: word)
     let key = unsafe UInt64(littleEndian: entry.load(as: UInt64.self))
     let value = unsafe UInt64(littleEndian: entry.load(fromByteOffset: 8, as: UInt64.self))
-    // A free place is all zero, and holds no key: one is added to the count of bytes.
+    // An empty slot is all zero and matches no key, because the stored length is one too high.
     guard key == word, value &>> 32 == UInt64(truncatingIfNeeded: byteCount &+ 1) else {
       return nil
     }
     return LogIndex(Int(truncatingIfNeeded: value & 0xFFFF_FFFF))
   }
 
-  /// Puts the log of a key at its place.
+  /// Stores the log of a key in its slot.
   @inlinable
-  mutating func remember(_ index: LogIndex, word: UInt64, byteCount: Int) {
+  mutating func insert(_ index: LogIndex, word: UInt64, byteCount: Int) {
     let position = Self.position(of: word)
     block.store(word, at: position)
     block.store(
@@ -55,10 +56,11 @@ struct KeyCache: ~Copyable {
   /// Bytes allocated.
   var footprint: Int { block.footprint }
 
-  /// The constant is 2⁶⁴ divided by the golden ratio, which spreads numbers that follow each other.
+  /// Fibonacci hashing: the constant is 2⁶⁴ divided by the golden ratio, which spreads consecutive
+  /// numbers.
   @inlinable
   @inline(__always)
   static func position(of word: UInt64) -> Int {
-    Int(truncatingIfNeeded: (word &* 0x9E37_79B9_7F4A_7C15) &>> (64 &- placeBits)) &* entryByteCount
+    Int(truncatingIfNeeded: (word &* 0x9E37_79B9_7F4A_7C15) &>> (64 &- slotBits)) &* entryByteCount
   }
 }

@@ -15,7 +15,7 @@ extension LogTable {
   /// Recomputes `keyFootprint` after a log was added.
   mutating func updateKeyFootprint() {
     keyFootprint =
-      recent.footprint + logs.footprint + arena.footprint
+      cache.footprint + logs.footprint + arena.footprint
       + KeyIndex.peakFootprint(forLogCount: logs.count)
   }
 
@@ -43,26 +43,26 @@ extension LogTable {
       && logs.count &+ byteCount <= Self.logCountMax
   }
 
-  /// Finds the log of a key of up to 8 bytes, given as a word, or creates it if the limit allows that.
+  /// Finds the log of a packed key of up to 8 bytes, or creates it if the limit allows that.
   ///
-  /// - Precondition: `byteCount` is in `0...8`, and `word` is zero above as many bytes.
+  /// - Precondition: `byteCount` is in `0...8`, and the remaining bytes of `word` are zero.
   @inlinable
   @inline(__always)
   package mutating func logIndexWithinLimit(creatingWord word: UInt64, byteCount: Int) -> LogIndex?
   {
     precondition(UInt(bitPattern: byteCount) <= 8, "a word has up to 8 bytes")
-    return recent.find(word: word, byteCount: byteCount)
-      ?? rememberedWithinLimit(word: word, byteCount: byteCount)
+    return cache.find(word: word, byteCount: byteCount)
+      ?? findAndCacheWithinLimit(word: word, byteCount: byteCount)
   }
 
   @usableFromInline
   @inline(never)
-  mutating func rememberedWithinLimit(word: UInt64, byteCount: Int) -> LogIndex? {
+  mutating func findAndCacheWithinLimit(word: UInt64, byteCount: Int) -> LogIndex? {
     guard
       hasAmpleRoom(forKeysIn: 8) || hasRoom(forLogCount: 1, longKeyByteCount: 0)
         || indexed(word: word, byteCount: byteCount) != nil
     else { return nil }
-    return remembered(word: word, byteCount: byteCount)
+    return findAndCache(word: word, byteCount: byteCount)
   }
 
   /// Finds the log of a key of more than 8 bytes, or creates it if the limit allows that.

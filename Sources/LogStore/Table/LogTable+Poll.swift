@@ -1,14 +1,13 @@
 import Platform
 
-// A poll is a search for the first record and a copy of what follows. The records of a segment lie
-// side by side in the form in which they are sent, so a poll that begins and ends in one segment is
-// one range of bytes; a longer one is a range for each segment.
+// A poll searches for the first record and copies what follows. A segment stores its records
+// contiguously in wire form, so a poll yields one range of bytes for each segment that it touches.
 
-/// How much a poll gave.
+/// The amount of data that a poll returned.
 public struct PollTotals: Equatable, Sendable {
-  /// Number of records.
+  /// The number of records.
   public var recordCount: Int
-  /// Bytes handed out: all records in the form in which they are sent, without the last comma.
+  /// The size of the records in wire form, without the last comma.
   public var byteCount: Int
 
   /// Creates totals, which are zero by default.
@@ -20,49 +19,27 @@ public struct PollTotals: Equatable, Sendable {
 }
 
 extension LogTable {
-  /// The records from `offset` on, if they all lie in the open segment and fit into `byteLimit` bytes.
-  ///
-  /// - Returns: the range, without its last comma; `nil` if `forEachRange` is needed, or there are
-  ///   no records.
-  /// - Complexity: O(1), or O(log n) where offsets have holes.
-  @inlinable
-  @inline(__always)
-  @_lifetime(borrow self)
-  public func onlyRange(
-    of log: LogIndex, from offset: Offset, byteLimit: Int
-  ) -> RawSpan? {
-    guard offset >= logs[log.index].open.base || logs[log.index].sealed.count == 0 else {
-      return nil
-    }
-    let first = logs[log.index].open.lowerBound(of: offset)
-    guard first < logs[log.index].open.recordCount else { return nil }
-    let start = logs[log.index].open.start(of: first)
-    let end = Int(logs[log.index].open.recordByteCount) &- 1
-    guard end &- start <= byteLimit else { return nil }
-    return logs[log.index].open.block.bytes(from: start, to: end)
-  }
-
-  /// Hands out the records of a log from `offset` on, in order, as they are sent:
+  /// Passes the records of a log from `offset` on to `body`, in order and in wire form:
   /// `[5,"a"],[6,"b"]`.
   ///
-  /// `body` is called once for each segment touched, which is once for a log of less than 64 KiB, and
-  /// not at all if nothing is given. All ranges together are the records with a comma between each
-  /// two; there is none at the end. An offset below the first record's reads from the start.
+  /// `body` is called once for each segment of up to 64 KiB that has matching records.
+  /// Concatenated, the ranges form a comma-separated list without a trailing comma. An offset below
+  /// that of the first record reads from the start.
   ///
-  /// The records take up to `byteLimit` bytes, with the commas between them, but the first `least` are
-  /// handed out whatever their size. So with `least` 1 a reader always makes progress. To limit a reply
-  /// about several logs as a whole, pass 1 until it has a record, and 0 from then on.
+  /// The records and their commas total at most `byteLimit` bytes, except that the first `least`
+  /// records are always included. With `least` 1 a reader therefore always makes progress. To limit
+  /// a reply that covers several logs, pass 1 until it has a record, and 0 from then on.
   ///
-  /// - Returns: how many records and bytes were handed out.
-  /// - Complexity: O(log n) to find the start, and less where offsets have no holes; then O(1) for
-  ///   each segment, and O(log n) in the last one if `byteLimit` ends the poll.
+  /// - Returns: the number of records and bytes that were passed to `body`.
+  /// - Complexity: O(log n) to find the start; then O(1) for each segment, and O(log n) in the last
+  ///   one if `byteLimit` ends the poll.
   @inlinable
   @inline(__always)
   public func forEachRange(
     of log: LogIndex, from offset: Offset, byteLimit: Int, atLeast least: Int = 1,
     _ body: (RawSpan) -> Void
   ) -> PollTotals {
-    // The usual poll reads what is new, and that is in the open segment.
+    // Fast path: most polls read recent records, which are in the open segment.
     guard offset >= logs[log.index].open.base || logs[log.index].sealed.count == 0 else {
       return forEachRangeFromSealed(
         of: log, from: offset, byteLimit: byteLimit, atLeast: least, body)
@@ -75,21 +52,6 @@ extension LogTable {
     return PollTotals(recordCount: range.recordCount, byteCount: end &- range.start)
   }
 
-  /// Whether bytes that a poll of this log has just handed out will neither move nor change.
-  ///
-  /// That holds in sealed segments and in an open one of full size, for as long as the table lives.
-  public func isPinned(_ bytes: RawSpan, of log: LogIndex) -> Bool {
-    let byteCount = logs[log.index].open.block.byteCount
-    return byteCount >= Segment.largestByteCount
-      || logs[log.index].open.block.bytes(from: 0, to: byteCount).byteOffsets(of: bytes) == nil
-  }
-
-  /// Whether bytes that a poll of this log has just handed out will neither move nor change; the former name
-  /// of `isPinned(_:of:)`.
-  public func isSettled(_ bytes: RawSpan, of log: LogIndex) -> Bool {
-    isPinned(bytes, of: log)
-  }
-
   /// `forEachRange` for a poll that begins in a sealed segment.
   @usableFromInline
   func forEachRangeFromSealed(
@@ -98,13 +60,13 @@ extension LogTable {
   ) -> PollTotals {
     // The last segment that begins at or before `offset`; the first one if none does.
     let sealedCount = logs[log.index].sealed.count
-    let behind = lowerBound(in: 0..<sealedCount) { logs[log.index].sealed[$0].base <= offset }
-    var index = max(behind - 1, 0)
+    let upperBound = lowerBound(in: 0..<sealedCount) { logs[log.index].sealed[$0].base <= offset }
+    var index = max(upperBound - 1, 0)
     var first = logs[log.index].sealed[index].lowerBound(of: offset)
 
     var totals = PollTotals()
-    // A range is handed out when it is known whether another follows: the last one goes without its
-    // last comma.
+    // Each range is held back until it is known whether another follows, because the last range
+    // omits its trailing comma.
     var pending: (index: Int, range: SegmentRange)?
     while index <= sealedCount {
       let step = range(
@@ -112,7 +74,7 @@ extension LogTable {
         atLeast: max(least, totals.recordCount) - totals.recordCount)
       if step.range.recordCount > 0 {
         if let pending {
-          handOut(log, segment: pending.index, pending.range.start, pending.range.end, body)
+          emit(log, segment: pending.index, pending.range.start, pending.range.end, body)
         }
         pending = (index, step.range)
         totals.recordCount += step.range.recordCount
@@ -123,13 +85,14 @@ extension LogTable {
       first = 0
     }
     if let pending {
-      handOut(log, segment: pending.index, pending.range.start, pending.range.end - 1, body)
+      emit(log, segment: pending.index, pending.range.start, pending.range.end - 1, body)
       totals.byteCount -= 1
     }
     return totals
   }
 
-  /// The range of one segment, the open one after the sealed ones, and whether it is not cut short.
+  /// Returns the range of one segment and whether it reaches the segment's end; the open segment
+  /// has the last index.
   private func range(
     of log: LogIndex, segment index: Int, from first: Int, byteLimit: Int, atLeast least: Int
   ) -> (range: SegmentRange, isToEnd: Bool) {
@@ -142,7 +105,7 @@ extension LogTable {
     return (range, first + range.recordCount == logs[log.index].sealed[index].recordCount)
   }
 
-  private func handOut(
+  private func emit(
     _ log: LogIndex, segment index: Int, _ start: Int, _ end: Int, _ body: (RawSpan) -> Void
   ) {
     if index < logs[log.index].sealed.count {

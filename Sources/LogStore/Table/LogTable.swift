@@ -1,20 +1,20 @@
 import Platform
 
-/// All logs by their keys, without a lock.
+/// A collection of append-only logs, identified by their keys, without a lock.
 ///
-/// A record is opaque bytes, and so is a key; neither is read. `Logs` puts a lock around a table;
-/// a thread that has the table to itself needs none.
+/// Records and keys are opaque bytes. `Logs` wraps a table in a lock; a table that only one thread
+/// uses needs none.
 public struct LogTable: ~Copyable {
-  /// From a key that was written lately to its log.
-  @usableFromInline var recent = KeyCache()
-  /// From the hash of a key to its log.
+  /// Maps recently written keys to their logs.
+  @usableFromInline var cache = KeyCache()
+  /// Maps the hash of a key to its log.
   @usableFromInline var index = KeyIndex()
-  /// All logs, in the order in which their keys came.
+  /// All logs, in order of creation.
   @usableFromInline var logs = Pages<Log>()
   /// Keys of more than 8 bytes.
   var arena = ByteArena()
   @usableFromInline let hash: KeyHash
-  /// Number of records in all logs, and their bytes as they are sent.
+  /// The number of records in all logs, and their size in wire form.
   @usableFromInline var recordCount = 0
   @usableFromInline var recordByteCount = 0
   /// Bytes allocated for segments.
@@ -25,9 +25,10 @@ public struct LogTable: ~Copyable {
   @usableFromInline package var byteCountMax: Int = .max
   private let anchor = Anchor()
 
-  /// Makes a table without logs.
+  /// Creates a table without logs.
   ///
-  /// - Parameter seed: for the hash of keys. Keep it secret, or others can choose keys that collide.
+  /// - Parameter seed: the seed of the key hash. Keep it secret, or an attacker can choose
+  ///   colliding keys.
   public init(seed: UInt64 = .random(in: .min ... .max)) {
     hash = KeyHash(seed: seed)
     updateKeyFootprint()
@@ -37,19 +38,6 @@ public struct LogTable: ~Copyable {
 // MARK: Keys
 
 extension LogTable {
-  /// Finds the log of a key of up to 8 bytes, given as a word: the first byte lowest, zero above the
-  /// last.
-  ///
-  /// - Precondition: `byteCount` is in `0...8`.
-  /// - Complexity: expected O(1).
-  @inlinable
-  @inline(__always)
-  public func logIndex(ofWord word: UInt64, byteCount: Int) -> LogIndex? {
-    precondition(UInt(bitPattern: byteCount) <= 8, "a word has up to 8 bytes")
-    return recent.find(word: word, byteCount: byteCount)
-      ?? indexed(word: word, byteCount: byteCount)
-  }
-
   /// Finds a key that is not in the cache.
   @usableFromInline
   @inline(never)
@@ -59,14 +47,14 @@ extension LogTable {
 
   func indexed(_ hash: UInt64, word: UInt64, byteCount: Int) -> LogIndex? {
     index.entries.find(hash) { isKey(of: $0, word, byteCount) }
-      ?? (index.isMoving ? index.outgrown.find(hash) { isKey(of: $0, word, byteCount) } : nil)
+      ?? (index.isMigrating ? index.previous.find(hash) { isKey(of: $0, word, byteCount) } : nil)
   }
 
   private func isKey(of log: LogIndex, _ word: UInt64, _ byteCount: Int) -> Bool {
     logs[log.index].keyWord == word && Int(logs[log.index].keyByteCount) == byteCount
   }
 
-  /// Finds the log of a key.
+  /// Returns the log of a key, or nil if the key has none.
   ///
   /// - Complexity: expected O(1), and O(n) in the bytes of a key of more than 8.
   @inlinable
@@ -81,7 +69,7 @@ extension LogTable {
   func logIndex(ofLong key: RawSpan) -> LogIndex? {
     let hash = hash.hash(key)
     return index.entries.find(hash) { isKey(of: $0, key) }
-      ?? (index.isMoving ? index.outgrown.find(hash) { isKey(of: $0, key) } : nil)
+      ?? (index.isMigrating ? index.previous.find(hash) { isKey(of: $0, key) } : nil)
   }
 
   private func isKey(of log: LogIndex, _ key: RawSpan) -> Bool {
@@ -89,31 +77,19 @@ extension LogTable {
       && arena.bytes(at: logs[log.index].keyWord, byteCount: key.byteCount).isEqual(to: key)
   }
 
-  /// Finds the log of a key of up to 8 bytes, given as a word, or makes one.
-  ///
-  /// - Precondition: `byteCount` is in `0...8`, and `word` is zero above as many bytes.
-  /// - Complexity: expected O(1).
-  @inlinable
-  @inline(__always)
-  public mutating func logIndex(creatingWord word: UInt64, byteCount: Int) -> LogIndex {
-    precondition(UInt(bitPattern: byteCount) <= 8, "a word has up to 8 bytes")
-    return recent.find(word: word, byteCount: byteCount)
-      ?? remembered(word: word, byteCount: byteCount)
-  }
-
   /// Finds or creates the log of a key that is not in the cache, and caches it.
   @usableFromInline
   @inline(never)
-  mutating func remembered(word: UInt64, byteCount: Int) -> LogIndex {
+  mutating func findAndCache(word: UInt64, byteCount: Int) -> LogIndex {
     let log =
       indexed(word: word, byteCount: byteCount) ?? makeLog(word: word, byteCount: byteCount)
-    recent.remember(log, word: word, byteCount: byteCount)
+    cache.insert(log, word: word, byteCount: byteCount)
     return log
   }
 
-  /// Finds the log of a key, or makes one.
+  /// Finds or creates the log of a key.
   ///
-  /// - Precondition: the key is shorter than 4 GiB, and there are less than 200 million logs.
+  /// - Precondition: the key is shorter than 4 GiB, and there are fewer than 200 million logs.
   /// - Complexity: expected O(1), and O(n) in the bytes of a key of more than 8.
   @inlinable
   public mutating func logIndex(creating key: RawSpan) -> LogIndex {
@@ -130,7 +106,7 @@ extension LogTable {
 
   private mutating func makeLog(word: UInt64, byteCount: Int) -> LogIndex {
     precondition(
-      byteCount == 8 || word >> UInt64(8 * byteCount) == 0, "a word is zero above its bytes")
+      byteCount == 8 || word >> UInt64(8 * byteCount) == 0, "the word must be zero-padded")
     return add(
       Log(keyWord: word, keyByteCount: byteCount),
       hash: hash.hash(word: word, byteCount: byteCount))
@@ -144,14 +120,14 @@ extension LogTable {
     return logIndex
   }
 
-  /// Adds the key of a log to `bytes`.
+  /// Appends the key of a log to `bytes`.
   ///
-  /// - Complexity: O(n) in its bytes.
+  /// - Complexity: O(n) in the bytes of the key.
   public func appendKey(of log: LogIndex, to bytes: inout [UInt8]) {
     let byteCount = Int(logs[log.index].keyByteCount)
     let word = logs[log.index].keyWord
     if byteCount <= 8 {
-      for place in 0..<byteCount { bytes.append(UInt8(truncatingIfNeeded: word >> (8 * place))) }
+      for index in 0..<byteCount { bytes.append(UInt8(truncatingIfNeeded: word >> (8 * index))) }
     } else {
       bytes.append(copying: arena.bytes(at: word, byteCount: byteCount))
     }
@@ -164,9 +140,9 @@ extension LogTable {
   /// Adds a record at the end of a log.
   ///
   /// - Precondition: the payload is shorter than 4 GiB by 32 bytes or more.
-  /// - Returns: the offset that it was given, `endOffset(of:)` until now.
-  /// - Complexity: O(n) in the bytes of the payload; now and then the last segment moves to a larger
-  ///   place, of at most 64 KiB.
+  /// - Returns: the assigned offset, which is the previous value of `endOffset(of:)`.
+  /// - Complexity: O(n) in the bytes of the payload; occasionally the open segment of at most 64
+  ///   KiB is reallocated.
   @inlinable
   @inline(__always)
   public mutating func append(_ payload: RawSpan, to log: LogIndex) -> Appended {
@@ -185,12 +161,13 @@ extension LogTable {
     return Appended(offset: offset, digits: OffsetDigits(of: offset))
   }
 
-  /// Adds a record at an offset of the caller's choice, leaving a hole if that is not the next.
+  /// Adds a record at the given offset, which leaves a gap if it is not the next one.
   ///
   /// - Precondition: the payload is shorter than 4 GiB by 32 bytes or more.
-  /// - Returns: whether the record was added; it is not if there is a record at or after `offset`,
-  ///   or `offset` is negative or beyond `Offset.last`.
-  /// - Complexity: as for `append(_:to:)`; the first hole in a segment copies it once.
+  /// - Returns: false if there already is a record at or after `offset`, or if `offset` is negative
+  ///   or above `Offset.last`.
+  /// - Complexity: O(n) in the bytes of the payload; the first gap in a segment rewrites its slots
+  ///   once.
   public mutating func append(
     _ payload: RawSpan, to log: LogIndex, at offset: Offset
   ) -> Bool {
@@ -207,20 +184,22 @@ extension LogTable {
     segmentFootprint += added.allocatedByteCount
   }
 
-  /// Adds a record in the form in which it is sent, `[5,"a"]`.
+  /// Appends a record that is already in wire form, `[5,"a"]`.
   ///
   /// - Precondition: `offset` is the record's, and at or after the end of the log.
   mutating func append(form: RawSpan, to log: LogIndex, at offset: Offset) {
-    precondition(offset >= endOffset(of: log), "a record behind the last one only")
+    precondition(offset >= endOffset(of: log), "offsets must increase")
     segmentFootprint += logs[log.index].append(form: form, at: offset)
     recordCount += 1
     recordByteCount += form.byteCount + 1
   }
 
-  /// Adds consecutive records of a segment in one piece, if the log's last one can have all of them.
+  /// Appends consecutive records of a segment with one copy, if they all fit into the log's open
+  /// segment.
   ///
-  /// - Precondition: there is a record at least, and the first one lies at or after the end of the log.
-  /// - Returns: their bytes; `nil`, with nothing changed, if they have to be added one by one.
+  /// - Precondition: `records` is not empty, and its first record lies at or after the end of the
+  ///   log.
+  /// - Returns: their size, or `nil`, with nothing changed, if they must be appended one by one.
   mutating func append(
     _ records: Range<Int>, of segment: borrowing Segment, to log: LogIndex
   ) -> Int? {
@@ -231,21 +210,22 @@ extension LogTable {
     return added.recordByteCount
   }
 
-  /// Puts a segment after all records of a log, without copying it.
+  /// Appends an entire segment to a log without copying its records.
   mutating func adopt(_ segment: consuming Segment, into log: LogIndex) {
     recordCount += segment.recordCount
     recordByteCount += Int(segment.recordByteCount)
     segmentFootprint += logs[log.index].adopt(segment)
   }
 
-  /// The offset that the next append is given: one more than the last record's, 0 if there is none.
+  /// Returns the offset of the next appended record: one more than that of the last record, or 0
+  /// for an empty log.
   @inlinable
   @inline(__always)
   public func endOffset(of log: LogIndex) -> Offset {
     logs[log.index].endOffset
   }
 
-  /// Number of records in a log.
+  /// Returns the number of records in a log.
   ///
   /// - Complexity: O(segments).
   public func recordCount(of log: LogIndex) -> Int {
@@ -256,14 +236,14 @@ extension LogTable {
 // MARK: Committed offsets
 
 extension LogTable {
-  /// Sets the committed offset of a log, unless it is further already.
+  /// Raises the committed offset of a log to `offset`; a committed offset never decreases.
   @inlinable
   @inline(__always)
   public mutating func commit(_ offset: Offset, of log: LogIndex) {
     logs[log.index].commit(offset)
   }
 
-  /// The highest offset that was committed; `nil` if none was.
+  /// Returns the highest offset committed for a log, or `nil` if there is none.
   @inlinable
   @inline(__always)
   public func committedOffset(of log: LogIndex) -> Offset? {

@@ -1,23 +1,23 @@
-/// How much a table holds.
+/// The size of a table's contents.
 public struct Statistics: Equatable, Sendable {
-  /// Number of logs, those included that have only a committed offset.
+  /// The number of logs, including those that have only a committed offset.
   public var logCount: Int
-  /// Number of records in all logs.
+  /// The number of records in all logs.
   public var recordCount: Int
-  /// Bytes of all records as they are sent, commas included.
+  /// The size of all records in wire form, including commas.
   public var recordByteCount: Int
   /// Bytes allocated for all structures, including malloc's overhead.
   public var allocatedByteCount: Int
 }
 
 extension LogTable {
-  /// How much the table holds.
+  /// The size of the table's contents.
   ///
   /// - Complexity: O(1).
   public var statistics: Statistics {
     Statistics(
       logCount: logs.count, recordCount: recordCount, recordByteCount: recordByteCount,
-      allocatedByteCount: segmentFootprint + recent.footprint + index.footprint
+      allocatedByteCount: segmentFootprint + cache.footprint + index.footprint
         + logs.footprint + arena.footprint)
   }
 }

@@ -1,12 +1,12 @@
 import Platform
 
-/// Divides the memory that the process may use, and so gives the defaults of the size limits.
+/// Divides the memory that the process may use, to derive the defaults of the size limits.
 ///
 ///     │ program │ buffers for lines and replies │ logs │ the allocator's unused gaps │
 struct MemoryBudget {
   static let ofProcess: MemoryBudget = MemoryBudget(byteCount: MemoryLimit.byteCount)
 
-  /// The memory for everything but the program: its code, stacks, and buffers of constant size.
+  /// The memory that remains after the program's code, stacks and fixed-size buffers.
   private let usableByteCount: Int
 
   init(byteCount: Int) {

@@ -2,7 +2,7 @@ import CommandOptions
 import LogStore
 
 extension Options {
-  /// Every option, described once: the parser and the help are made from this table.
+  /// The definition of every option, from which the parser and the help are generated.
   static let table = OptionTable(
     rows, defaults: Options(), helpText: helpText, check: checkTogether)
 
@@ -10,22 +10,22 @@ extension Options {
     .value(
       "--max-poll-bytes", "N", .options,
       [
-        "most bytes of records in one reply to a poll, all keys",
-        "together; only its first record may be longer",
+        "maximum bytes of records in one poll reply, over all keys;",
+        "only the first record may exceed it",
         "(default 16777216; less if memory is scarce)",
       ],
       .integer(1...Int.max, of: "bytes"), \.pollByteCountMax),
     .value(
       "--max-line-bytes", "N", .options,
       [
-        "longest line that is read, in bytes; a longer one is dropped",
+        "maximum length of an input line; longer lines are dropped",
         "(default 67108864; less if memory is scarce)",
       ],
       .integer(64...lineByteCountLimit, of: "bytes"), \.lineByteCountMax),
     .value(
       "--max-log-bytes", "N", .options,
       [
-        "most memory for records, keys, commits and indexes; beyond",
+        "maximum memory for records, keys, commits and indexes; above",
         "it sends are refused (default: derived from the memory",
         "that the process may use; --stats shows it)",
       ],
@@ -40,70 +40,71 @@ extension Options {
     .value(
       "--max-waiting-bytes", "N", .options,
       [
-        "with several nodes: refuse sends while so many bytes of",
+        "with several nodes: refuse sends while this many bytes of",
         "records wait for the others (default 1073741824)",
       ],
       .integer(1...Int.max, of: "bytes"), \.waitingByteCountMax),
     .value(
       "--data-dir", "DIR", .options,
       [
-        "keep the logs on disk, in DIR/ID for the node that is named",
-        "ID, and go on with what is there; DIR has to exist",
+        "persist the logs in DIR/ID, where ID is the node's name, and",
+        "recover them from there at startup; DIR must exist",
       ],
       .path, \.dataDirectory),
     .value(
       "--sync", "WHEN", .options,
       [
-        "when that is made durable: always, before replies leave, so",
-        "that a power cut takes nothing (the default); never, by the",
-        "node; or each so many seconds; a kill takes nothing in any case",
+        "when to sync the journal: always (before each reply, so a power",
+        "failure loses nothing; the default), never, or an interval in",
+        "seconds; killing the process loses nothing in any mode",
       ],
       .syncPolicy, \.syncPolicy),
     .value(
       "--inspect", "DIR", .options,
-      ["say what is in there and whether it is whole, and exit"],
+      ["report the contents and state of the journals in DIR, and exit"],
       .path, \.inspectedDirectory),
     .value(
       "--stats", "SECONDS", .options,
-      ["print a line of statistics on stderr so often"],
+      ["print a line of statistics on stderr at this interval"],
       .integer(1...86_400, of: "seconds"), \.statisticsInterval),
     .value(
       "--reply-deadline", "S", .options,
       [
-        "drop replies that their reader has not taken after S seconds;",
+        "drop replies that have not been read after S seconds;",
         "Maelstrom stops listening to a node that answers a client",
-        "after it has given up, which it does after 5 (default: never)",
+        "after the client's timeout of 5 seconds (default: never)",
       ],
       .number(0.001...86_400, of: "seconds"), \.replyDeadline),
     .value(
       "--threads", "N", .options,
       [
-        "how many threads may serve while input waits, 1 or 2",
-        "(default 2; 1 where there is only one processor)",
+        "maximum number of threads that serve requests, 1 or 2",
+        "(default 2, or 1 on a single processor)",
       ],
       .integer(1...2), \.threadCountMax),
     .flag("--quiet", .options, ["print only errors on stderr"], \.isQuiet),
   ]
 
-  /// The longest line that may be asked for: 1 GiB.
+  /// The maximum of `--max-line-bytes`: 1 GiB.
   private static let lineByteCountLimit = 1 << 30
 
-  /// The limit with a journal: a block of lines becomes one batch of the journal, up to 1.5 times its size.
-  private static let keptLineByteCountLimit = 1 << 28
+  /// The maximum with a journal, where one read of lines becomes one batch of up to 1.5 times its
+  /// size.
+  private static let journaledLineByteCountLimit = 1 << 28
 
-  /// Throws if options do not go together.
+  /// Throws if the options conflict.
   private static func checkTogether(
     _ options: Options, _ given: Set<String>
   ) throws(UsageError) {
     if options.inspectedDirectory != nil, given.count > 1 {
-      throw UsageError(message: "--inspect goes with no other option")
+      throw UsageError(message: "--inspect cannot be combined with other options")
     }
     if options.syncPolicy != nil, options.dataDirectory == nil {
-      throw UsageError(message: "--sync is of use only with --data-dir")
+      throw UsageError(message: "--sync requires --data-dir")
     }
-    if options.dataDirectory != nil, options.lineByteCountMax > keptLineByteCountLimit {
+    if options.dataDirectory != nil, options.lineByteCountMax > journaledLineByteCountLimit {
       throw UsageError(
-        message: "with --data-dir lines may have up to \(keptLineByteCountLimit) bytes")
+        message: "with --data-dir, --max-line-bytes must be at most \(journaledLineByteCountLimit)")
     }
   }
 
@@ -121,11 +122,11 @@ extension Options {
     conclusion: """
       A value follows its option as the next word or after an equals sign.
 
-      SIGTERM and SIGINT end the input; a SIGINT that was ignored at the start stays so.
+      SIGTERM and SIGINT end the input; a SIGINT that was ignored at the start stays ignored.
 
-      Exit status: 0 at the end of input or when nobody reads the replies any more, 1 if
-      reading, writing or storing fails or, after a signal, the reader takes nothing for 0.7
-      seconds, 64 for an invalid command line.
+      Exit status: 0 at the end of input or when the reader closes stdout; 1 if
+      reading, writing or storing fails, or if stdout stays blocked for 0.7 seconds after a
+      signal; 64 for an invalid command line.
       """)
 }
 
@@ -134,7 +135,7 @@ extension OptionSection {
 }
 
 extension OptionForm<Journal.SyncPolicy> {
-  /// When a journal is made durable.
+  /// The value of `--sync`.
   fileprivate static var syncPolicy: OptionForm {
     OptionForm(
       expectation: "always, never or a number of seconds from 0.001 to 86400",

@@ -1,35 +1,37 @@
 import LogStore
 import LinePipeline
 
-/// What the command line asks for, with the default of each option.
+/// The command-line options, with their defaults.
 struct Options: Equatable, Sendable {
-  /// How many bytes of records a reply to a poll may hold, if its first record is not longer.
+  /// The maximum size of the records in a poll reply; the first record may exceed it.
   var pollByteCountMax: Int = MemoryBudget.ofProcess.pollByteCountMax
-  /// How long a line may be, in bytes, without its line feed.
+  /// The maximum length of a line in bytes, excluding its line feed.
   var lineByteCountMax: Int = MemoryBudget.ofProcess.lineByteCountMax
-  /// How much memory the logs may use, in bytes; nil: what the `MemoryBudget` leaves for them.
+  /// The maximum memory for the logs in bytes; nil selects the share that `MemoryBudget` assigns.
   var logByteCountMax: Int?
   /// Milliseconds between two messages to another node while there are updates for it.
   var replicationInterval = 45
   /// How many bytes of records may wait for other nodes before sends are refused.
   var waitingByteCountMax = 1 << 30
-  /// The directory in which each node keeps its logs in a directory of its own; nil: in memory alone.
+  /// The directory that holds each node's journal directory; if nil, the logs are only in memory.
   var dataDirectory: String?
   /// When the journal is synced.
   var syncPolicy: Journal.SyncPolicy?
   /// The directory to report on, instead of serving.
   var inspectedDirectory: String?
-  /// Seconds between two lines of statistics on stderr; nil: none.
+  /// The interval of the statistics on stderr in seconds; nil disables them.
   var statisticsInterval: Int?
-  /// Seconds after which a reply that its reader has not taken is dropped; nil: never.
+  /// The number of seconds after which an unread reply is dropped; nil disables the deadline.
   var replyDeadline: Double?
-  /// How many threads may serve when much input waits: 1 or 2.
+  /// The maximum number of threads that serve requests: 1 or 2.
   var threadCountMax = 2
   /// Whether to print only errors on stderr.
   var isQuiet = false
 
-  /// How many bytes are read at once if each block is synced: a sync takes as long for one request as
-  /// for thousands, and a user's pipes may hold so much (pipe(7)).
+  /// The read size if every batch is synced.
+  ///
+  /// A sync takes as long for one request as for thousands, and this is the most that a pipe can
+  /// hold by default (pipe(7)).
   private static let syncedByteCount = 1 << 20
 
   /// Returns empty logs with the memory limit that these options imply.
@@ -52,12 +54,12 @@ struct Options: Equatable, Sendable {
     return pipeline
   }
 
-  /// How the logs are to be kept on disk; nil: not at all.
+  /// The journal's options, or nil if the logs are not persisted.
   var journal: JournalOptions? {
     dataDirectory.map { JournalOptions(directory: $0, syncPolicy: syncPolicy ?? .always) }
   }
 
-  /// The part that matters if `init` names other nodes.
+  /// The options that apply if `init` names other nodes.
   var cluster: ClusterOptions {
     var cluster = ClusterOptions()
     cluster.replication.lineByteCountMax = lineByteCountMax

@@ -6,7 +6,7 @@ struct DataDirectoryReport {
   /// The report, without a final line feed.
   let text: String
   /// Whether every journal can be opened.
-  let isSound: Bool
+  let isIntact: Bool
 
   /// Reads all journals in `directory`, and changes nothing.
   ///
@@ -14,22 +14,22 @@ struct DataDirectoryReport {
   init(of directory: String) throws(JournalError) {
     let names = try Journal.directoryNames(in: directory)
     var lines: [String] = []
-    var isSound = true
+    var isIntact = true
     for name in names {
       var visitor = MembersVisitor()
       let journal = try Journal.inspect(in: directory, named: name, handingTo: &visitor)
       if !lines.isEmpty { lines.append("") }
       lines += Self.lines(about: journal, visitor.members)
-      if journal.refusal != nil { isSound = false }
+      if journal.refusal != nil { isIntact = false }
       if let remark = NodeDirectory.wrongName(name, ownedBy: journal.owner) {
         lines.append("  " + remark)
-        isSound = false
+        isIntact = false
       }
     }
     let remark = names.isEmpty ? NodeDirectory.mistakenForDataDirectory(directory) : nil
     if names.isEmpty { lines = [remark ?? "there is no journal in \(directory)"] }
     text = lines.map { PrintableText.of($0) }.joined(separator: "\n")
-    self.isSound = isSound && remark == nil
+    self.isIntact = isIntact && remark == nil
   }
 
   private static func lines(about journal: JournalInspection, _ members: NodeMembers?) -> [String] {
@@ -80,10 +80,10 @@ struct DataDirectoryReport {
   }
 
   private static func verdict(on journal: JournalInspection) -> String {
-    if let refusal = journal.refusal { return "damaged, a node refuses it: \(refusal)" }
+    if let refusal = journal.refusal { return "damaged; a node will refuse to open it: \(refusal)" }
     guard let cut = journal.cut else { return "whole" }
-    return "torn at its end, a node cuts off the last \(cut.byteCount) bytes, from byte "
-      + "\(cut.position) of \(cut.file) on: \(cut.reason)"
+    return "torn at its end; a node will truncate the last \(cut.byteCount) bytes, from byte "
+      + "\(cut.position) of \(cut.file): \(cut.reason)"
   }
 }
 

@@ -1,6 +1,6 @@
 import LogStore
 
-/// Where the node keeps its journal, and when it syncs it.
+/// Where the node stores its journal, and when it syncs it.
 struct JournalOptions: Equatable, Sendable {
   /// The data directory, which has a subdirectory for each node.
   var directory: String

@@ -13,8 +13,8 @@ extension KafkaNode {
   /// Opens the journal and replays it into the logs; a new journal gets the names of the nodes.
   ///
   /// - Parameters:
-  ///   - name: the node's own.
-  ///   - members: all nodes, this one too, in the order of `init`.
+  ///   - name: the name of this node.
+  ///   - members: all nodes, including this one, in the order of `init`.
   ///   - notes: receives a summary of the recovery.
   mutating func openJournal(
     _ options: JournalOptions, of name: [UInt8], among members: NodeMembers, notes: inout [String]
@@ -60,7 +60,7 @@ extension KafkaNode {
     } catch {
       throw refusal(error)
     }
-    notes.append(journal.recovery.note(of: owner, in: options.directory))
+    notes.append(journal.recovery.summary(of: owner, in: options.directory))
     if let renamed { notes.append(renamed) }
     self.journal = journal
   }
@@ -85,7 +85,7 @@ extension KafkaNode {
     if isAlone { swap(&entries, &batch) } else { replica?.journal.exchangeEntries(with: &batch) }
   }
 
-  // MARK: The end
+  // MARK: Closing
 
   /// Syncs the journal, whatever the policy, and closes it.
   mutating func closeJournal() -> ServiceFailure? {
@@ -116,16 +116,16 @@ extension KafkaNode {
 }
 
 extension JournalRecovery {
-  /// A sentence for the operator.
-  fileprivate func note(of owner: String, in directory: String) -> String {
-    var note =
-      "\(owner) goes on with \(counts.recordCount) records and "
-      + "\(counts.commitCount) commits in \(directory) (\(byteCount) bytes in \(fileCount) files)"
+  /// Returns a summary of the recovery for the operator.
+  fileprivate func summary(of owner: String, in directory: String) -> String {
+    var summary =
+      "\(owner) recovered \(counts.recordCount) records and "
+      + "\(counts.commitCount) commits from \(directory) (\(byteCount) bytes in \(fileCount) files)"
     if let cut {
-      note +=
-        "; the last \(cut.byteCount) bytes of \(cut.file), from byte \(cut.position) on, were not "
-        + "written to their end and have been cut off: \(cut.reason)"
+      summary +=
+        "; truncated an incomplete write of \(cut.byteCount) bytes at byte \(cut.position) of "
+        + "\(cut.file): \(cut.reason)"
     }
-    return note
+    return summary
   }
 }

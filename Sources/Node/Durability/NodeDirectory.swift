@@ -2,7 +2,7 @@ import LogStore
 
 /// Advice for users who have mixed up the directories of journals; each function returns nil if all is well.
 enum NodeDirectory {
-  /// Names the data directory, if the user gave the directory of one node inside it.
+  /// Suggests the data directory, if the user gave the directory of one node inside it.
   static func mistakenForDataDirectory(_ directory: String) -> String? {
     var path = directory[...]
     while path.count > 1, path.hasSuffix("/") { path.removeLast() }
@@ -16,10 +16,10 @@ enum NodeDirectory {
       (try? Journal.directoryNames(in: directory))?.isEmpty == true
     else { return nil }
     let owner = Journal.owner(in: parent, named: name).map { String(decoding: $0, as: UTF8.self) }
-    return "\(path) is itself the journal of \(owner ?? name); name \(parent)"
+    return "\(path) is itself the journal of \(owner ?? name); use \(parent) instead"
   }
 
-  /// Says where a node's journal is, if its directory has another name.
+  /// Returns the location of a node's journal, if its directory has been renamed.
   static func renamedJournal(of owner: [UInt8], in directory: String) -> String? {
     let ownName = String(decoding: owner, as: UTF8.self)
     guard let names = try? Journal.directoryNames(in: directory), !names.contains(ownName) else {
@@ -30,16 +30,16 @@ enum NodeDirectory {
       && Journal.owner(in: directory, named: name) == owner
     {
       return
-        "\(directory)/\(name) is a journal of \(ownName) too; to go on with it, end this node and "
-        + "put it in the place of \(directory)/\(ownName)"
+        "\(directory)/\(name) is also a journal of \(ownName); to use it, stop this node and "
+        + "move it to \(directory)/\(ownName)"
     }
     return nil
   }
 
-  /// Asks to rename a journal's directory, if its owner would not find it.
+  /// Suggests renaming a journal's directory, if its owner would not find it.
   static func wrongName(_ name: String, ownedBy owner: [UInt8]?) -> String? {
     guard let owner = owner.map({ String(decoding: $0, as: UTF8.self) }), owner != name,
-      // Other characters are written in another way in the directory's name.
+      // Other characters are escaped in the directory's name.
       owner.utf8.allSatisfy({ 0x61...0x7A ~= $0 || 0x30...0x39 ~= $0 || $0 == 0x2D || $0 == 0x5F })
     else { return nil }
     return "the directory is called \(name), and \(owner) will look for it as \(owner): rename it"

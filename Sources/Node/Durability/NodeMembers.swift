@@ -1,10 +1,11 @@
 import FastJSON
 import LogStore
 
-/// The nodes of a cluster, in the order of `init`; that order assigns the offsets, so a journal is useless in
-/// any other cluster.
+/// The nodes of a cluster, in the order of `init`.
 ///
-/// In the journal each name is its length, in four bytes, little-endian, and its bytes.
+/// That order determines the offsets of each node, so a journal is invalid in any other cluster.
+///
+/// The journal encodes each name as a four-byte little-endian length followed by its bytes.
 struct NodeMembers: Equatable {
   let names: [[UInt8]]
 

@@ -5,7 +5,7 @@ import Platform
 struct NodeRecovery: JournalVisitor, ~Copyable {
   /// The logs; swapped in before the journal is read, and out after it.
   var table: LogTable = LogTable(seed: 0)
-  /// The state of replication; nil if the node is alone.
+  /// The replication state; nil on a single node.
   var replica: Replica?
   /// The nodes that `init` names.
   private let members: NodeMembers
@@ -50,7 +50,7 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
     }
     guard !hasMembers, let found = NodeMembers(bytes.copy) else { return false }
     guard found == members else {
-      problem = "it is of a node of \(found), and \"init\" names \(members)"
+      problem = "it was written in the cluster \(found), but \"init\" names \(members)"
       return false
     }
     hasMembers = true
@@ -66,7 +66,7 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
 
   private mutating func requireMembers() -> Bool {
     if hasMembers { return true }
-    problem = "it was not written by this program: it does not begin with the names of nodes"
+    problem = "it was not written by this program: it does not begin with the list of nodes"
     return false
   }
 
@@ -86,7 +86,7 @@ extension JournalEntryKind {
   /// The boot ID of the machine while the node does not sync each batch.
   ///
   /// A node in a cluster must not forget what it has sent to its peers. A kill loses nothing that was written,
-  /// but a shutdown or a power cut may lose unsynced data. So a node that finds another boot ID refuses to
+  /// but a shutdown or a power failure may lose unsynced data. So a node that finds another boot ID refuses to
   /// start. The last such entry counts; an empty one means that everything is durable.
   static var unsyncedBoot: JournalEntryKind { JournalEntryKind(21) }
 }

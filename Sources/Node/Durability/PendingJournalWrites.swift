@@ -16,7 +16,7 @@ final class PendingJournalWrites: PendingWrites {
     do throws(JournalError) {
       try journal.append(&batch)
     } catch {
-      throw ServiceFailure("what was sent cannot be kept: \(error)")
+      throw ServiceFailure("cannot persist the latest requests: \(error)")
     }
   }
 }

@@ -42,7 +42,8 @@ extension Replica {
         "\(peers[index].displayName) has restarted without its data; returning its records")
     }
     peers[index].adopt(message.incarnation, logCount: logs.logCount)
-    journal.add(ReplicationEntry(.met, node: peers[index].node, value: message.incarnation))
+    journal.add(
+      ReplicationEntry(.peerIncarnation, node: peers[index].node, value: message.incarnation))
     if membership == .conflicted {
       peers[index].begin(.halted(conflict: local.incarnation), logCount: 0)
     }

@@ -12,7 +12,7 @@ extension Replica {
   ) throws(ReplicateError) {
     let author: Int = author(of: message, from: index)
     for part in message.parts
-    where !logs.canBeSaid(part.segment, with: message.records[part.records], by: author) {
+    where !logs.isValid(part.segment, with: message.records[part.records], by: author) {
       throw .invalidOffsets
     }
     isStarted = true
@@ -95,10 +95,10 @@ extension Replica {
   ) -> Bool {
     let author: Int = author(of: message, from: index)
     let key: RawSpan = message.key(of: part, in: body)
-    let records: ArraySlice<HeardRecord> = message.records[part.records]
+    let records: ArraySlice<ReceivedRecord> = message.records[part.records]
     let existing: LogIndex? = table.logIndex(of: key)
     let known: Offset = existing.map { logs.floor(of: author, in: $0) } ?? .first
-    let unknown: ArraySlice<HeardRecord> = records.drop { $0.offset < known }
+    let unknown: ArraySlice<ReceivedRecord> = records.drop { $0.offset < known }
     // A floor needs no memory, and may let waiting records move into their log.
     if existing == nil || !unknown.isEmpty {
       let byteCount: Int = (unknown.last?.end ?? 0) - (unknown.first?.start ?? 0) + key.byteCount

@@ -48,7 +48,7 @@ struct ReplicaJournal: ~Copyable {
 
   /// Adds the new records of a received update, and the floor and commit of their author.
   mutating func addUpdate(
-    _ records: ArraySlice<HeardRecord>, in body: RawSpan, floor: Offset, commit: Offset?,
+    _ records: ArraySlice<ReceivedRecord>, in body: RawSpan, floor: Offset, commit: Offset?,
     by author: Int, of key: RawSpan
   ) {
     guard isEnabled else { return }
@@ -58,7 +58,7 @@ struct ReplicaJournal: ~Copyable {
       for record in records { entries.addRecord(record.payload(in: body), at: record.offset) }
     }
     entries.add(
-      ReplicationEntry(.heard, node: author, value: floor.rawValue, commit: commit), of: key)
+      ReplicationEntry(.received, node: author, value: floor.rawValue, commit: commit), of: key)
   }
 
   mutating func addAcknowledgement(
@@ -105,13 +105,13 @@ extension Replica {
     }
     guard entry.node == logs.own.node else { return false }
     switch entry.subject {
-    case .life:
+    case .ownIncarnation:
       guard startCount == 0 || local.incarnation == entry.value else { return false }
       local.incarnation = entry.value
       startCount += 1
       return true
-    case .heard: return replayFloor(entry, of: key, of: &table)
-    case .met, .acknowledged: return false
+    case .received: return replayFloor(entry, of: key, of: &table)
+    default: return false
     }
   }
 
@@ -119,15 +119,15 @@ extension Replica {
     _ entry: ReplicationEntry, of key: RawSpan, aboutPeer index: Int, of table: inout LogTable
   ) -> Bool {
     switch entry.subject {
-    case .life: return false
-    case .met:
+    case .ownIncarnation: return false
+    case .peerIncarnation:
       if peers[index].incarnation != entry.value { peers[index].adopt(entry.value, logCount: 0) }
       return true
-    case .heard, .acknowledged:
+    default:
       // Updates are exchanged only after the peer's records have been returned.
       if peers[index].mode == .returning { peers[index].begin(.replicating, logCount: 0) }
     }
-    if entry.subject == .heard {
+    if entry.subject == .received {
       if membership == .joining { membership = .member }
       return replayFloor(entry, of: key, of: &table)
     }
@@ -153,7 +153,7 @@ extension Replica {
   mutating func finishReplay(addingTo batch: inout JournalBatch) {
     precondition(startCount < 1 << 30, "the message numbers are exhausted")
     journal.isEnabled = true
-    batch.add(ReplicationEntry(.life, node: logs.own.node, value: local.incarnation))
+    batch.add(ReplicationEntry(.ownIncarnation, node: logs.own.node, value: local.incarnation))
     for index in peers.indices {
       // Logs without an update are skipped when the next message is built.
       peers[index].progress.markAllDirty(logCount: logs.logCount)

@@ -23,13 +23,13 @@ struct ReplicateMessage {
   /// The numbers of the receiver's messages that the sender has applied.
   var acknowledgements: [Int64] = []
   var parts: [Part] = []
-  var records: [HeardRecord] = []
+  var records: [ReceivedRecord] = []
   /// The keys that contained escapes, without them.
   private(set) var decodedKeys: [UInt8] = []
 
   /// The update of one log.
   struct Part {
-    var segment: HeardSegment = HeardSegment(from: .first, floor: .first, commit: nil)
+    var segment: ReceivedSegment = ReceivedSegment(from: .first, floor: .first, commit: nil)
     /// The indices of this log's records in the message's `records`.
     var records: Range<Int> = 0..<0
     fileprivate var key: JSONSlice = JSONSlice(start: 0, end: 0)
@@ -41,7 +41,7 @@ struct ReplicateMessage {
     fileprivate init() {}
 
     /// Creates a part whose key has no escapes.
-    init(key: JSONSlice, _ segment: HeardSegment, records: Range<Int>) {
+    init(key: JSONSlice, _ segment: ReceivedSegment, records: Range<Int>) {
       self.key = key
       self.segment = segment
       self.records = records
@@ -171,9 +171,9 @@ extension ReplicateMessage {
       isExact = false
     }
     let end = scanner.position
-    records.append(HeardRecord(offset: Offset(offset), start: start, end: end))
+    records.append(ReceivedRecord(offset: Offset(offset), start: start, end: end))
     return isExact && offset >= 0 && end == bracket + 1
-      && comma - digits == HeardRecord.digitCount(of: offset)
+      && comma - digits == ReceivedRecord.digitCount(of: offset)
   }
 }
 
@@ -201,7 +201,7 @@ extension ReplicateMessage {
   }
 }
 
-extension HeardRecord {
+extension ReceivedRecord {
   /// The payload of a record that has the form in which it is stored: `"a"` of `[5,"a"]`.
   @_lifetime(copy text)
   func payload(in text: RawSpan) -> RawSpan {

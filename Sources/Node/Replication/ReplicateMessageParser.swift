@@ -112,7 +112,8 @@ extension ReplicateMessage {
     parts.append(
       Part(
         key: JSONSlice(start: key.start - body, end: key.end - body),
-        HeardSegment(from: Offset(from), floor: Offset(floor), commit: commit.map { Offset($0) }),
+        ReceivedSegment(
+          from: Offset(from), floor: Offset(floor), commit: commit.map { Offset($0) }),
         records: first..<records.count))
     return true
   }
@@ -135,7 +136,7 @@ extension JSONGuess {
 
   /// Reads a record, `[5,"a"]`; nil if there is none, or not in this form.
   @inline(__always)
-  fileprivate mutating func record(body: Int) -> HeardRecord? {
+  fileprivate mutating func record(body: Int) -> ReceivedRecord? {
     let start = position
     guard advance(over: "["), let offset = plainInteger(), advance(over: ",") else { return nil }
     let payload = position
@@ -145,6 +146,6 @@ extension JSONGuess {
       guard let slice = value(), slice.start == payload else { return nil }
     }
     guard advance(over: "]") else { return nil }
-    return HeardRecord(offset: Offset(offset), start: start - body, end: position - body)
+    return ReceivedRecord(offset: Offset(offset), start: start - body, end: position - body)
   }
 }

@@ -10,14 +10,14 @@ extension ReplicatedLogs {
   ///
   /// - Complexity: O(1) without an overlap; otherwise O(n) in the overlapping records of all nodes.
   func contradicts(
-    _ segment: HeardSegment, with records: ArraySlice<HeardRecord>, in body: RawSpan,
+    _ segment: ReceivedSegment, with records: ArraySlice<ReceivedRecord>, in body: RawSpan,
     by author: Int,
     of log: LogIndex, of table: borrowing LogTable
   ) -> Bool {
     let end: Offset = min(floor(of: author, in: log), segment.floor)
     var from: Offset = segment.from
     guard from < end else { return false }
-    var claimed: ArraySlice<HeardRecord> = records.prefix { $0.offset < end }
+    var claimed: ArraySlice<ReceivedRecord> = records.prefix { $0.offset < end }
     var agrees: Bool = true
     while agrees, from < end {
       let byteLimit: Int = (claimed.last?.end ?? 0) - (claimed.first?.start ?? 0)
@@ -34,7 +34,7 @@ extension ReplicatedLogs {
   /// - Parameter stored: records, each followed by a comma.
   /// - Returns: false if a stored record differs from the next claimed one.
   private static func consume(
-    _ stored: RawSpan, below end: Offset, from claimed: inout ArraySlice<HeardRecord>,
+    _ stored: RawSpan, below end: Offset, from claimed: inout ArraySlice<ReceivedRecord>,
     in body: RawSpan
   ) -> Bool {
     var position: Int = 0
@@ -46,7 +46,7 @@ extension ReplicatedLogs {
         return false
       }
       guard Offset(offset) < end else { return true }
-      guard let other: HeardRecord = claimed.popFirst(),
+      guard let other: ReceivedRecord = claimed.popFirst(),
         isSameValue(stored.extracting(slice), body.extracting(other.start..<other.end))
       else { return false }
       position = slice.end + 1

@@ -4,7 +4,7 @@ import Testing
 
 @testable import LogStore
 
-/// The checksum is CRC-32C: the known values, and a twin that goes bit by bit.
+/// The checksum matches the published CRC-32C values and a bitwise reference implementation.
 @Suite struct CRC32CTests {
   /// RFC 3720, appendix B.4, and the usual check of nine digits.
   @Test(

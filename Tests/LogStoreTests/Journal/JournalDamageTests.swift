@@ -3,9 +3,9 @@ import Testing
 
 @testable import LogStore
 
-/// What is not as it was written is told, and never served.
+/// Corruption is reported, and corrupt data is never replayed.
 ///
-/// Method: a small journal of several files on a simulated disk, changed in every way at every byte.
+/// Method: a small journal of several files on a simulated disk, changed in every contents at every byte.
 @Suite struct JournalDamageTests {
   /// A closed journal of three files.
   private let disk: SimulatedDisk
@@ -39,22 +39,22 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func aBitFlippedAtAnyByteIsTold(isClosed: Bool) throws {
+  func aBitFlippedAtAnyByteIsDetected(isClosed: Bool) throws {
     let disk = isClosed ? disk : diskBeforeClosing
     #expect(files.count == 3)
     var cutCount = 0
     for (path, index) in files {
-      for position in disk.files[index].shown.indices {
+      for position in disk.files[index].cached.indices {
         for bit in Effort.isExhaustive ? Array(0..<8) : [position % 8] {
           var damaged = disk
-          damaged.files[index].shown[position] ^= 1 << UInt8(bit)
+          damaged.files[index].cached[position] ^= 1 << UInt8(bit)
           let outcome = damaged.recover()
-          // Whatever was handed over stood before the damage, unchanged.
+          // Every replayed entry precedes the damage and is unchanged.
           #expect(entries.starts(with: outcome.entries))
           switch outcome.error {
           case .damaged(let file, _, _), .unknownVersion(let file, _): #expect(file == path)
           case nil:
-            // Nothing after it vouches for the last frame, which nobody can tell from a torn one.
+            // No later frame proves that the last one was durable, so it is treated as torn.
             cutCount += 1
             #expect(outcome.cut?.file == path)
             #expect(outcome.cut?.wholeFrameCount == 0)
@@ -64,34 +64,34 @@ import Testing
         }
       }
     }
-    // The last frame: after `close` a mark, else the last batch.
+    // The last frame is the checkpoint of `close`, or else the last batch.
     let last = FrameHeader.byteCount + (isClosed ? 0 : 5 + 12 + 1 + 20 + 5 + 8 + 1)
     #expect(cutCount == (Effort.isExhaustive ? 8 : 1) * last)
   }
 
-  @Test func aFileThatIsCutShortAnywhereIsTold() throws {
+  @Test func aFileTruncatedAtAnyByteIsDetected() throws {
     for (number, file) in files.enumerated() {
-      for byteCount in 0..<disk.files[file.index].shown.count {
+      for byteCount in 0..<disk.files[file.index].cached.count {
         var damaged = disk
-        damaged.files[file.index].shown.removeLast(
-          damaged.files[file.index].shown.count - byteCount)
+        damaged.files[file.index].cached.removeLast(
+          damaged.files[file.index].cached.count - byteCount)
         let outcome = damaged.recover()
         #expect(entries.starts(with: outcome.entries))
         if number < files.count - 1 {
           #expect(outcome.error != nil)
         } else if outcome.error == nil {
-          // Cut after a whole frame, it is as if no more had been written.
+          // Truncation at a frame boundary looks as if nothing more had been written.
           #expect(byteCount >= 45)
         }
       }
     }
   }
 
-  @Test func everyByteAddedAtTheEndIsToldOrCutOff() throws {
+  @Test func bytesAppendedToAFileAreDetectedOrTruncated() throws {
     for (number, file) in files.enumerated() {
       for count in [1, 39, 40, 41, 5_000] {
         var damaged = disk
-        damaged.files[file.index].shown += [UInt8](repeating: 0, count: count)
+        damaged.files[file.index].cached += [UInt8](repeating: 0, count: count)
         let outcome = damaged.recover()
         if number == files.count - 1 {
           #expect(outcome.cut?.byteCount == count)
@@ -103,29 +103,29 @@ import Testing
     }
   }
 
-  @Test func aFileThatIsMissingIsTold() throws {
+  @Test func aMissingFileIsReported() throws {
     for (path, _) in files.dropLast() {
       var damaged = disk
-      damaged.shownNames[path] = nil
+      damaged.cachedNames[path] = nil
       #expect(
         damaged.recover().error
           == .damaged(file: path, position: 0, reason: "the file is missing"))
     }
   }
 
-  @Test func filesThatHaveChangedPlacesAreTold() throws {
+  @Test func swappedFilesAreDetected() throws {
     var damaged = disk
-    damaged.shownNames[files[0].path] = .file(files[1].index)
-    damaged.shownNames[files[1].path] = .file(files[0].index)
+    damaged.cachedNames[files[0].path] = .file(files[1].index)
+    damaged.cachedNames[files[1].path] = .file(files[0].index)
     let error = damaged.recover().error
-    #expect("\(try #require(error))".contains("it says that it is file 2"))
+    #expect("\(try #require(error))".contains("its header has the file number 2"))
   }
 
-  @Test func aJournalOfSomebodyElseIsRefused() throws {
+  @Test func aJournalOfAnotherOwnerIsRefused() throws {
     var moved = disk
-    moved.shownNames = [:]
-    for (path, entry) in disk.shownNames {
-      moved.shownNames[path.replacing("data/n", with: "data/m")] = entry
+    moved.cachedNames = [:]
+    for (path, entry) in disk.cachedNames {
+      moved.cachedNames[path.replacing("data/n", with: "data/m")] = entry
     }
     let error = moved.recover(owner: [0x6D]).error
     #expect("\(try #require(error))".hasSuffix("it belongs to \"n\""))
@@ -134,14 +134,14 @@ import Testing
   @Test func anUnknownVersionIsRefused() throws {
     let file = files[0]
     var newer = disk
-    newer.files[file.index].shown[8] = 2
+    newer.files[file.index].cached[8] = 2
     #expect(newer.recover().error == .unknownVersion(file: file.path, version: 2))
     #expect(
       newer.recover().error?.description
-        == "data/n/0000000001.journal has version 2 of the format; this program knows version 1")
+        == "data/n/0000000001.journal has format version 2; this program supports version 1")
   }
 
-  @Test func anEntryThatCannotFollowIsRefusedWithItsPlace() throws {
+  @Test func anEntryThatTheVisitorRejectsEndsRecovery() throws {
     for refused in entries.indices {
       let found = disk.recover(refusedIndex: refused)
       #expect(found.entries == Array(entries[..<refused]))
@@ -149,23 +149,23 @@ import Testing
     }
   }
 
-  @Test func whatWasNotKnownDurableIsCutWithAllThatStandsBehind() throws {
+  @Test func aBadFrameNotKnownToBeDurableIsTruncatedWithAllLaterFrames() throws {
     let files = SimulatedFiles()
     let journal = try Journal.open(files, Journal.Options(syncPolicy: .never))
     for number in 0..<6 {
       try journal.append([.commit(key: [], offset: Int64(number))])
-      // Frames 1 and 2 are durable, and frame 3 says so.
+      // Frames 1 and 2 are durable, and frame 3 records that.
       if number == 1 { try journal.makeDurable() }
     }
     let file = try #require(files.disk.journalFiles.first)
     let frame = FrameHeader.byteCount + 5 + 8
     for number in 0..<6 {
       var damaged = files.disk
-      damaged.files[file.index].shown[45 + number * frame + 50] ^= 1
+      damaged.files[file.index].cached[45 + number * frame + 50] ^= 1
       let outcome = damaged.recover()
       if number < 2 {
         let error = "\(try #require(outcome.error))"
-        #expect(error.hasSuffix("and it was durable, as a frame behind it says"))
+        #expect(error.hasSuffix("although a later frame shows that it was durable"))
       } else {
         #expect(outcome.entries.count == number)
         #expect(outcome.cut?.wholeFrameCount == 5 - number)
@@ -176,11 +176,11 @@ import Testing
 
   // MARK: Inspection
 
-  @Test func anInspectionSaysWhatOpeningWouldDoAndChangesNothing() throws {
+  @Test func anInspectionPredictsRecoveryAndChangesNothing() throws {
     for (_, index) in files {
-      for position in disk.files[index].shown.indices {
+      for position in disk.files[index].cached.indices {
         var damaged = disk
-        damaged.files[index].shown[position] ^= 4
+        damaged.files[index].cached[position] ^= 4
         let (inspection, _) = try inspect(damaged)
         let outcome = damaged.recover()
         #expect(inspection.refusal == outcome.error)
@@ -192,19 +192,19 @@ import Testing
 
   @Test func anInspectionRefusesAFileWithTheHighestNumber() throws {
     var damaged = disk
-    damaged.shownNames["data/n/" + JournalDirectory.fileName(.max)] = .file(files[0].index)
+    damaged.cachedNames["data/n/" + JournalDirectory.fileName(.max)] = .file(files[0].index)
     let (inspection, _) = try inspect(damaged)
     #expect(inspection.missingFileNumber == 4)
   }
 
-  @Test func anInspectionCountsWhatThereIs() throws {
+  @Test func anInspectionCountsFilesFramesAndRecords() throws {
     let (inspection, found) = try inspect(disk)
     #expect(found == entries)
     #expect(inspection.refusal == nil)
     #expect(inspection.cut == nil)
     #expect(inspection.files.map(\.number) == [1, 2, 3])
     #expect(inspection.counts.recordCount == 7)
-    // Seven batches and the mark of `close`.
+    // Seven batches and the checkpoint of `close`.
     #expect(inspection.frameCount == 8)
     #expect(inspection.files.last?.nextFrameNumber == 9)
   }
@@ -212,7 +212,7 @@ import Testing
 
 extension SimulatedDisk {
   fileprivate var journalFiles: [(path: String, index: Int)] {
-    shownNames.compactMap { path, entry in
+    cachedNames.compactMap { path, entry in
       if case .file(let index) = entry, path.hasSuffix(".journal") { (path, index) } else { nil }
     }.sorted { $0.path < $1.path }
   }

@@ -2,7 +2,7 @@ import Testing
 
 @testable import LogStore
 
-/// Every owner has a directory of its own, with a name that is safe anywhere.
+/// Every owner has its own directory, whose name is valid on any file system.
 @Suite struct JournalDirectoryTests {
   @Test(arguments: [
     ("n0", "n0"), ("a-b_9", "a-b_9"), ("", "%"), (".", "%2e"), ("..", "%2e%2e"),
@@ -10,7 +10,7 @@ import Testing
     ("\u{0}", "%00"), ("é", "%c3%a9"), ("%2e", "%252e"),
     (String(repeating: "a", count: 201), String(repeating: "a", count: 182) + "%-9a253eda0ce95884"),
   ])
-  func anOwnersNameIsWrittenSafely(owner: String, name: String) {
+  func anOwnersNameIsEscaped(owner: String, name: String) {
     #expect(JournalDirectory.name(of: Array(owner.utf8)) == name)
   }
 
@@ -24,11 +24,11 @@ import Testing
         names.insert(name)
       }
     }
-    // "a" × 0 to 400 with three ends.
+    // "a" × 0 to 400, with three suffixes.
     #expect(names.count == 3 * 401)
   }
 
-  @Test func aFilesNumberIsReadFromItsNameAlone() {
+  @Test func aFilesNumberIsParsedFromItsName() {
     for number in [1, 9, 10_000_000_000, .max] as [UInt64] {
       #expect(JournalDirectory.fileNumber(JournalDirectory.fileName(number)) == number)
     }
@@ -37,7 +37,7 @@ import Testing
     }
   }
 
-  @Test func aFileThatIsMissingIsNamed() {
+  @Test func aMissingFileNumberIsFound() {
     let names = [3, 1, 4].map(JournalDirectory.fileName)
     #expect(JournalNames(names).missingNumber == 2)
     #expect(JournalNames([]).missingNumber == nil)

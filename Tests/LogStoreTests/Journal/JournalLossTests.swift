@@ -54,7 +54,7 @@ import Testing
     #expect(throws: JournalError.notDurable(failure)) { try journal.close() }
   }
 
-  @Test func anEarlierFileIsMissedWhenTheNextOneIsStarted() throws {
+  @Test func aMissingEarlierFileIsDetectedWhenTheNextOneIsStarted() throws {
     let journal = try open(appending: 2)
     try run("rm n0/0000000001.journal")
     let failure = FileFailure(changed: path + "/0000000001.journal")

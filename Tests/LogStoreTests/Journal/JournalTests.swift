@@ -5,7 +5,7 @@ import Testing
 
 @testable import LogStore
 
-/// A journal gives back what was put in, on the files of this machine and on simulated ones.
+/// A journal replays what was appended, on the real file system and on a simulated one.
 @Suite struct JournalTests {
   private let directory: TemporaryFolder
   private let files = SimulatedFiles()
@@ -13,7 +13,7 @@ import Testing
 
   init() throws { directory = try TemporaryFolder() }
 
-  /// Opens a journal on the files of this machine.
+  /// Opens a journal on the real file system.
   private func open(
     _ options: Journal.Options = Journal.Options(), in path: String? = nil, owner: String = "n0",
     expecting entries: [JournalEntry]? = nil
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: [Journal.SyncPolicy.always, .never, .every(.milliseconds(1))])
-  func whatWasAppendedIsThereAfterARestart(policy: Journal.SyncPolicy) throws {
+  func appendedEntriesSurviveARestart(policy: Journal.SyncPolicy) throws {
     var random = SeededGenerator("whatWasAppendedIsThereAfterARestart")
     var batches = RandomBatches()
     var sent: [JournalEntry] = []
@@ -42,8 +42,8 @@ import Testing
         try journal.append(entries)
         sent += entries
       }
-      // Without `close` it is as after a kill: the last reference goes, and the lock with it.
-      // The thread that syncs now and then may be the last to let go.
+      // Omitting `close` resembles a kill: releasing the last reference releases the lock. With a
+      // periodic sync, its thread may hold that reference for a while.
       if round % 2 == 0 || policy == .every(.milliseconds(1)) { try journal.close() }
     }
     let journal = try open(options, expecting: sent)
@@ -53,12 +53,12 @@ import Testing
     #expect(counts.recordCount + counts.commitCount + counts.otherCount == sent.count)
   }
 
-  @Test func thePeriodicSyncGoesOnAndDoesNotKeepTheJournalOpen() throws {
+  @Test func thePeriodicSyncRepeatsAndDoesNotRetainTheJournal() throws {
     do {
       let journal = try open(Journal.Options(syncPolicy: .every(.milliseconds(1))))
       for number: UInt64 in 1...2 {
         try journal.append([commit])
-        #expect(eventually { journal.appending.withLock { $0.durableNumber == number } })
+        #expect(eventually { journal.writeState.withLock { $0.durableNumber == number } })
       }
     }
     #expect(eventually { (try? open()) != nil })
@@ -88,7 +88,7 @@ import Testing
     #expect(logs.committedOffset(of: key.bytes) == 1)
   }
 
-  @Test func recordsOfOneKeyAreKeptWithTheirKeyOnce() throws {
+  @Test func recordsOfOneKeyStoreTheKeyOnce() throws {
     let journal = try open()
     let key = [UInt8](repeating: 0x6B, count: 10_000)
     let payload: [UInt8] = [0x31]
@@ -110,7 +110,7 @@ import Testing
     #expect(again.recovery.counts == JournalCounts(recordCount: 200, commitCount: 2, otherCount: 0))
   }
 
-  @Test func aJournalThatIsOpenIsHeld() throws {
+  @Test func anOpenJournalIsLocked() throws {
     let journal = try open()
     #expect(error { try open() } == .isHeld(lock: directory.path + "/n0/lock"))
     // Another owner has another directory.
@@ -167,7 +167,7 @@ import Testing
     _ = try open(expecting: entries + entries)
   }
 
-  @Test func aMarkIsNotWrittenAgainAndAgain() throws {
+  @Test func reopeningDoesNotWriteAnotherCheckpoint() throws {
     let journal = try open()
     try journal.append([commit])
     try journal.close()
@@ -176,9 +176,9 @@ import Testing
     #expect(report.files.map(\.frameCount) == [2])
   }
 
-  // MARK: What cannot be opened
+  // MARK: Failures to open
 
-  @Test func aDirectoryThatIsMissingOrAFileIsNamed() throws {
+  @Test func aMissingOrInvalidDirectoryIsReported() throws {
     let path = directory.path
     try #require(FileManager.default.createFile(atPath: path + "/n0", contents: nil))
     for (parent, text) in [
@@ -191,22 +191,22 @@ import Testing
   }
 
   @Test(.enabled(if: geteuid() != 0, "root may write anywhere"))
-  func aDirectoryThatMayNotBeWrittenToIsNamed() throws {
+  func aReadOnlyDirectoryIsReported() throws {
     try FileManager.default.setAttributes([.posixPermissions: 0o555], ofItemAtPath: directory.path)
     let text = error { try open() }?.description
-    #expect(text == "cannot make the directory \(directory.path)/n0: Permission denied")
+    #expect(text == "cannot create the directory \(directory.path)/n0: Permission denied")
   }
 
   @Test(arguments: [
     SimulatedFiles.Call.makeDirectory, .syncDirectory, .open, .lock, .names, .write, .sync,
     .rename, .size, .read,
   ])
-  func everyCallThatFailsWhileOpeningIsToldAndLeavesNothingOpen(call: SimulatedFiles.Call) throws {
+  func aFailedCallWhileOpeningIsReportedAndLeavesNothingOpen(call: SimulatedFiles.Call) throws {
     var disk = SimulatedDisk()
     for isNew in [true, false] {
       let files = SimulatedFiles(disk)
       files.fault = (call, 0, 13)
-      // A new journal is not read, and an old one not begun.
+      // Opening a new journal reads nothing, and opening an existing one renames nothing.
       if isNew ? call != .size && call != .read : call != .rename {
         #expect(error { try Journal.open(files) }?.kind == "system 13")
       }
@@ -217,9 +217,9 @@ import Testing
     }
   }
 
-  // MARK: What cannot be written
+  // MARK: Failures to write
 
-  @Test func aFullDiskRefusesABatchAndTakesItWhenThereIsRoom() throws {
+  @Test func aFullDiskRefusesABatchUntilThereIsRoom() throws {
     let journal = try Journal.open(files)
     var batch = JournalBatch()
     batch.add(.record(key: [1], payload: [UInt8](repeating: 7, count: 300), offset: 0))
@@ -237,20 +237,20 @@ import Testing
     #expect(found.error == nil && found.entries.count == 1)
   }
 
-  /// What is missing of a batch may be zeros, and a power cut leaves zeros where a file was made
-  /// longer and its bytes were not written.
+  /// The missing bytes of a batch may be zeros, and a power failure leaves zeros where a file was
+  /// extended but not written.
   @Test(arguments: 1...11)
   func aRefusedBatchIsNotCompletedByAPowerCut(missingByteCount: Int) throws {
     let journal = try Journal.open(files, Journal.Options(syncPolicy: .never))
-    let kept = [JournalEntry.commit(key: [0x6B], offset: 1)]
-    try journal.append(kept)
+    let persisted = [JournalEntry.commit(key: [0x6B], offset: 1)]
+    try journal.append(persisted)
     try journal.makeDurable()
 
     // It ends in seven zeros of the offset and four of the length of its key.
     var refused = JournalBatch()
     refused.add(.record(key: [], payload: [], offset: 0x7F))
     let frameByteCount = FrameHeader.byteCount + refused.byteCount
-    let used = files.disk.files.reduce(0) { $0 + $1.shown.count }
+    let used = files.disk.files.reduce(0) { $0 + $1.cached.count }
     files.capacity = used + frameByteCount - missingByteCount
     let error = error { try journal.write(&refused) }
     #expect(error?.kind == "noRoom")
@@ -263,12 +263,12 @@ import Testing
     for disk in disks {
       let found = disk.recover()
       #expect(found.error == nil)
-      #expect(found.entries == kept || found.entries == kept + later)
+      #expect(found.entries == persisted || found.entries == persisted + later)
     }
     #expect(disks.count > 1)
   }
 
-  @Test func aSyncThatFailedIsNotTriedAgain() throws {
+  @Test func aFailedSyncIsNotRetried() throws {
     let journal = try Journal.open(files)
     files.fault = (.sync, 0, 5)
     let before = files.syncCount
@@ -284,7 +284,7 @@ import Testing
   }
 
   @Test(arguments: [SimulatedFiles.Call.write, .truncate])
-  func anErrorOfTheDiskEndsAllWriting(call: SimulatedFiles.Call) throws {
+  func anIOErrorStopsAllWriting(call: SimulatedFiles.Call) throws {
     let journal = try Journal.open(files)
     files.capacity = call == .truncate ? 0 : .max
     files.fault = (call, 0, 5)
@@ -295,7 +295,7 @@ import Testing
   }
 
   @Test(arguments: [SimulatedFiles.Call.open, .write, .sync, .rename, .syncDirectory], [5, 28])
-  func aFileThatCannotBeBegunLosesNothing(call: SimulatedFiles.Call, code: Int32) throws {
+  func aFailureToStartAFileLosesNothing(call: SimulatedFiles.Call, code: Int32) throws {
     let options = Journal.Options(fileByteCountMax: 100)
     let journal = try Journal.open(files, options)
     var sent: [JournalEntry] = []
@@ -330,7 +330,7 @@ import Testing
     #expect(found.entries == [commit])
   }
 
-  @Test func whatABatchCannotHoldStopsTheProcess() async {
+  @Test func anInvalidEntryTraps() async {
     await #expect(processExitsWith: .failure) { _ = JournalEntryKind(15) }
     await #expect(processExitsWith: .failure) {
       var batch = JournalBatch()

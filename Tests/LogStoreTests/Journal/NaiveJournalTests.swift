@@ -3,7 +3,7 @@ import Testing
 
 @testable import LogStore
 
-/// Recovery reads what the naive twin reads, and refuses and cuts where it does.
+/// Recovery agrees with the naive twin on what it replays, refuses and truncates.
 ///
 /// Method: forged files from random bytes; the fuzz target does the same with chosen ones.
 @Suite struct NaiveJournalTests {

@@ -9,7 +9,7 @@
   /// How often the next syncs are interrupted.
   private let interruptionCount = Atomic(0)
 
-  /// Stands in the place of the C library's function in the process of the tests.
+  /// Replaces the C library's function in the test process.
   @_cdecl("fdatasync")
   func interruptibleSync(_ descriptor: Int32) -> Int32 {
     guard interruptionCount.load(ordering: .relaxed) > 0 else { return fsync(descriptor) }

@@ -4,9 +4,9 @@ import Testing
 
 @testable import LogStore
 
-/// A writer excludes everybody, readers do not exclude each other, and nobody waits for ever.
+/// A writer excludes all other threads, readers do not exclude each other, and no thread starves.
 @Suite struct ReaderWriterLockTests {
-  /// A lock and what it protects: two counters that only a writer makes differ for a moment.
+  /// A lock and two counters, which differ only while a writer holds the lock.
   final class Protected: @unchecked Sendable {
     let lock = ReaderWriterLock()
     var first = 0
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test(arguments: [(1, 1), (1, 3), (3, 1), (4, 4), (0, 4), (4, 0)])
-  func readersNeverSeeWhatAWriterHasHalfDone(writers: Int, readers: Int) {
+  func readersNeverSeeAPartialWrite(writers: Int, readers: Int) {
     let protected = Protected()
     let rounds = 20_000
     Self.onThreads(writers + readers) { index in
@@ -39,7 +39,7 @@ import Testing
             protected.violations.add(1, ordering: .relaxed)
           }
           protected.first += 1
-          // Now and then long enough for the others to fall asleep.
+          // Occasionally hold the lock long enough for the other threads to sleep.
           if round % 4_000 == 0 { usleep(200) }
           protected.second += 1
           protected.lock.unlock()
@@ -59,23 +59,23 @@ import Testing
     #expect(protected.lock.state.load(ordering: .relaxed) == 0)
   }
 
-  @Test func readersHoldTheLockSideBySide() {
+  @Test func readersHoldTheLockConcurrently() {
     let protected = Protected()
     let inside = Atomic<Int>(0)
     Self.onThreads(3) { _ in
       protected.lock.lockShared()
       inside.add(1, ordering: .sequentiallyConsistent)
-      // Each waits, inside, until all are: exclusion would stop them here.
+      // Each reader waits for the others while holding the lock, so exclusion would deadlock.
       while inside.load(ordering: .sequentiallyConsistent) < 3 { usleep(50) }
       protected.lock.unlockShared()
     }
     #expect(protected.lock.state.load(ordering: .relaxed) == 0)
   }
 
-  @Test func aWriterGetsInThoughReadersNeverLeaveTheLockFree() {
+  @Test func overlappingReadersDoNotStarveAWriter() {
     let protected = Protected()
     let isWritten = Atomic<Bool>(false)
-    // Two readers, each of which leaves only after the other has come, but for a writer.
+    // The two readers overlap, so the lock is rarely free unless a writer is queued.
     Self.onThreads(3) { index in
       if index == 2 {
         usleep(2_000)
@@ -93,7 +93,7 @@ import Testing
     #expect(isWritten.load(ordering: .relaxed) == true)
   }
 
-  @Test func readersGetInBetweenWriters() {
+  @Test func writersDoNotStarveAReader() {
     let protected = Protected()
     let reads = Atomic<Int>(0)
     Self.onThreads(3) { index in

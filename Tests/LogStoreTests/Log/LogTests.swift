@@ -3,9 +3,9 @@ import Testing
 
 @testable import LogStore
 
-/// A log seals what is full and keeps count of what it allocates.
+/// A log seals full segments and accounts for its memory.
 @Suite struct LogTests {
-  /// What the log's structures take, counted by walking them.
+  /// Returns the memory of a log by walking its structures.
   static func footprint(_ log: borrowing Log) -> Int {
     var sum = log.open.block.footprint + log.sealed.byteCount
     for index in 0..<log.sealed.count { sum += log.sealed[index].block.footprint }
@@ -42,7 +42,7 @@ import Testing
     }
   }
 
-  @Test func aRecordOfMoreThanAQuarterSegmentStandsAlone() {
+  @Test func aRecordOfMoreThanAQuarterSegmentGetsItsOwn() {
     var log = Log(keyWord: 0, keyByteCount: 0)
     let small: [UInt8] = [0x31]
     let large = Array(repeating: UInt8(0x61), count: 70_000)

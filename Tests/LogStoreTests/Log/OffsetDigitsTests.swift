@@ -17,15 +17,15 @@ struct OffsetDigitsTests {
     #expect(OffsetDigits(of: Offset(number)) == nil)
   }
 
-  @Test func countingOnIsMakingTheNextOneAnew() throws {
+  @Test func incrementingAgreesWithFormattingTheNextOffset() throws {
     for number in (0..<20_000).map(Int64.init) + [99_999_998, 12_345_678] {
       let digits = try #require(OffsetDigits(of: Offset(number)))
       let next = OffsetDigits(of: Offset(number + 1))
-      #expect(digits.countedOn == (number % 10 == 9 ? nil : next))
+      #expect(digits.incremented == (number % 10 == 9 ? nil : next))
     }
   }
 
-  @Test func aLogCountsOnAcrossHolesAndEightDigits() {
+  @Test func aLogsDigitsAreCorrectAcrossGapsAndBeyondEightDigits() {
     var table = LogTable(seed: 1)
     let key: [UInt8] = [0x6B]
     let log = table.logIndex(creating: key.span.bytes)

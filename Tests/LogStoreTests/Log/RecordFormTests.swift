@@ -2,7 +2,7 @@ import Testing
 
 @testable import LogStore
 
-/// Digits are those of the standard library.
+/// The formatted digits equal those of the standard library.
 @Suite struct RecordFormTests {
   /// Powers of ten and of two and their neighbours, and some in between.
   static let offsets: [Int64] = {
@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test func everyNumberOfFourDigitsIsRight() {
-    // All lanes of `eightDigits` hold at most four digits, so these are all there is to it.
+    // Each lane of `eightDigits` holds at most four digits, so this covers all cases.
     for number in 0..<10_000 {
       let digits = String(number)
       let text = String(repeating: "0", count: 4 - digits.count) + digits

@@ -3,7 +3,7 @@ import Testing
 
 @testable import LogStore
 
-/// Records that are added in one piece stand there as if they had been added one by one.
+/// Appending records with one copy gives the same segment as appending them one by one.
 @Suite struct SegmentCopyingTests {
   /// Records from an offset on, with gaps where they are sparse.
   private static func records(
@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test(arguments: [false, true], [false, true])
-  func recordsAddedInOnePieceStandAsIfAddedOneByOne(isSparse: Bool, isOtherSparse: Bool) {
+  func aBulkAppendEqualsSingleAppends(isSparse: Bool, isOtherSparse: Bool) {
     var random = SeededGenerator("recordsAddedInOnePiece \(isSparse) \(isOtherSparse)")
     for _ in 0..<40 {
       let count = random.pick([0, 1, 2, 16, 100])
@@ -36,14 +36,14 @@ import Testing
       #expect(byteCount == added.reduce(0) { $0 + NaiveTable.form($1).count + 1 })
       expected += added
       segment.expect(expected)
-      // It can go on as any other.
+      // The segment accepts further appends.
       let last = Record((expected.last?.offset ?? 0) + 1, [0x39])
       #expect(segment.append(last) == true)
       segment.expect(expected + [last])
     }
   }
 
-  /// Records that fill a segment until so many bytes are free.
+  /// Returns records that fill a segment until `byteCount` bytes are free.
   private static func records(leaving byteCount: Int) -> [Record] {
     var records: [Record] = []
     var left = Segment.largestByteCount - byteCount
@@ -58,32 +58,32 @@ import Testing
     return records
   }
 
-  @Test func whatDoesNotFitIsLeftAsItWas() {
+  @Test func aBulkAppendThatDoesNotFitChangesNothing() {
     let payload: [UInt8] = [0x31]
-    for (room, isTaken) in [(40, true), (39, false)] {
+    for (room, isAccepted) in [(40, true), (39, false)] {
       let records = Self.records(leaving: room)
       var segment = Segment(records)
       let next = Int64(records.count)
       // Four records of `[66,1],` and slots of two bytes, the last one with a longer payload: 40 bytes.
       var others: [Record] = (0..<4).map { (next + $0, payload) }
       others[3].payload = [0x31, 0x31, 0x31, 0x31, 0x31]
-      #expect((segment.append(0..<4, of: Segment(others)) != nil) == isTaken)
-      segment.expect(isTaken ? records + others : records)
+      #expect((segment.append(0..<4, of: Segment(others)) != nil) == isAccepted)
+      segment.expect(isAccepted ? records + others : records)
     }
   }
 
   @Test func offsetsTooFarApartAreLeftToAnotherSegment() {
-    for (distance, isTaken) in [(Int64(UInt16.max), true), (Int64(UInt16.max) + 1, false)] {
+    for (distance, isAccepted) in [(Int64(UInt16.max), true), (Int64(UInt16.max) + 1, false)] {
       let records: [Record] = [(3, [0x31])]
       var segment = Segment(records)
       let others: [Record] = [(3 + distance - 1, [0x32]), (3 + distance, [0x33])]
-      #expect((segment.append(0..<2, of: Segment(others)) != nil) == isTaken)
-      segment.expect(isTaken ? records + others : records)
+      #expect((segment.append(0..<2, of: Segment(others)) != nil) == isAccepted)
+      segment.expect(isAccepted ? records + others : records)
     }
   }
 
-  /// Records of more than a quarter of a segment do not share one with others.
-  @Test func moreThanASegmentTakesOfOneRecordIsLeftToBeAddedOneByOne() {
+  /// A bulk append is limited to a quarter of a segment, like a single record.
+  @Test func aBulkAppendOfMoreThanAQuarterSegmentIsRefused() {
     var segment = Segment(base: 0)
     let others: [Record] = (0..<17).map { ($0, Array(repeating: 0x61, count: 1_000)) }
     let other = Segment(others)

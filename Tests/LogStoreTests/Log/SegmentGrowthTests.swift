@@ -2,9 +2,9 @@ import Testing
 
 @testable import LogStore
 
-/// Sizes grow by half, stay within the limit, and a refusal changes nothing.
+/// Capacities grow by half and stay within the limit, and a refused append changes nothing.
 @Suite struct SegmentGrowthTests {
-  @Test func sizesWithTheAllocatorsShareAreMultiplesOf32() {
+  @Test func capacitiesPlusMallocOverheadAreMultiplesOf32() {
     var sizes = [0]
     while let last = sizes.last, last < Segment.largestByteCount {
       sizes.append(Segment.capacity(growingFrom: last, for: last + 1))
@@ -56,10 +56,10 @@ import Testing
   }
 
   @Test func anOffsetMoreThan16BitsAboveTheBaseIsRefused() {
-    for (distance, isTaken) in [(Int64(UInt16.max), true), (Int64(UInt16.max) + 1, false)] {
+    for (distance, isAccepted) in [(Int64(UInt16.max), true), (Int64(UInt16.max) + 1, false)] {
       var segment = Segment([(100, [0x31])])
-      #expect(segment.append((100 + distance, [0x32])) == isTaken)
-      let last = isTaken ? [(offset: 100 + distance, payload: [UInt8(0x32)])] : []
+      #expect(segment.append((100 + distance, [0x32])) == isAccepted)
+      let last = isAccepted ? [(offset: 100 + distance, payload: [UInt8(0x32)])] : []
       segment.expect([(100, [0x31])] + last)
     }
   }

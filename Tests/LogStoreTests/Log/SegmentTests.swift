@@ -3,7 +3,7 @@ import Testing
 
 @testable import LogStore
 
-/// Each layout around its borders, beside a plain list of records.
+/// Both layouts agree with a plain list of records at their boundaries.
 @Suite struct SegmentTests {
   @Test func anEmptySegmentHasNoRecordsAndEndsAtItsBase() {
     let segment = Segment(base: 7)
@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test(arguments: 0...70)
-  func recordsOfEverySizeAreKeptThroughEveryGrowth(payloadByteCount: Int) {
+  func recordsOfEverySizeSurviveEveryGrowth(payloadByteCount: Int) {
     let records: [Record] = (0..<30).map {
       ($0, Array(repeating: UInt8(0x30 + $0), count: payloadByteCount))
     }
@@ -23,10 +23,10 @@ import Testing
   }
 
   @Test(arguments: 0...12)
-  func aHoleAnywhereMakesTheSegmentSparseAndLosesNothing(holeAfter: Int) {
+  func aGapAnywhereMakesTheSegmentSparseAndLosesNothing(gapAfter: Int) {
     for width in [1, 2, 250] as [Int64] {
       let records = (0..<16).map { (index: Int64) -> Record in
-        (index > holeAfter ? index + width : index, Array(String(index * 1_111).utf8))
+        (index > gapAfter ? index + width : index, Array(String(index * 1_111).utf8))
       }
       Segment(records).expect(records, isDense: false)
     }
@@ -39,14 +39,15 @@ import Testing
     }
   }
 
-  @Test func everyOtherOffsetMayBeLeftOut() {
+  @Test func everyOtherOffsetMayBeSkipped() {
     let records = (0..<120).map { record(at: $0 * 2 + 10, size: $0 % 17) }
     Segment(records).expect(records, isDense: false)
   }
 
-  /// The search begins with a guess that is right for evenly spread holes; here they are not.
+  /// The search starts with an interpolation that is exact for evenly spaced gaps; these gaps are
+  /// uneven.
   @Test(arguments: 0..<20)
-  func anyRecordIsFoundWhereHolesAreUneven(round: Int) {
+  func anyRecordIsFoundWhenGapsAreUneven(round: Int) {
     var random = SeededGenerator("anyRecordIsFoundWhereHolesAreUneven \(round)")
     let widths: [Int64] = [[1, 1, 1, 200], [1, 1, 1, 1, 9_000], [2], [1, 3], [1, 40, 1]][round % 5]
     var segment = Segment(base: 0)

@@ -2,7 +2,7 @@ import Testing
 
 @testable import LogStore
 
-/// Every length and position around word borders, and a guard of known bytes on both sides.
+/// Covers every length and position around word boundaries, with guard bytes on both sides.
 @Suite struct BlockTests {
   static let guardByte: UInt8 = 0xEE
 
@@ -74,7 +74,7 @@ import Testing
     }
   }
 
-  @Test func accessOutsideOfTheBlockStopsTheProcess() async {
+  @Test func accessOutsideTheBlockTraps() async {
     await #expect(processExitsWith: .failure) { _ = Block(capacity: 8).load64(at: 1) }
     await #expect(processExitsWith: .failure) { _ = Block(capacity: 8).load16(at: -1) }
     await #expect(processExitsWith: .failure) {
@@ -101,7 +101,7 @@ import Testing
   }
 }
 
-/// What the module reads from spans.
+/// Covers the loads that LogStore adds to `RawSpan`.
 @Suite struct RawSpanTests {
   @Test func aPackedWordHoldsTheBytesLowestFirst() {
     let bytes: [UInt8] = [1, 2, 3, 4, 5, 6, 7, 8]
@@ -111,7 +111,7 @@ import Testing
     }
   }
 
-  @Test func readingPastASpanStopsTheProcess() async {
+  @Test func readingPastASpanTraps() async {
     await #expect(processExitsWith: .failure) {
       let bytes: [UInt8] = Array(repeating: 0, count: 9)
       _ = bytes.span.bytes.packedWord

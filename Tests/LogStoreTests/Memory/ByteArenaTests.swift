@@ -4,20 +4,20 @@ import Testing
 
 @testable import LogStore
 
-/// What was put in stays where it is.
+/// Appended strings stay at their locations.
 @Suite struct ByteArenaTests {
   /// Sizes that share a chunk, the largest that do, and those that get one of their own.
   static let sizes = [0, 1, 9, 70, 16_383, 16_384, 16_385, 65_527, 65_528, 65_529, 200_000]
 
   static func expectAllFoundAgain(_ sizes: [Int]) {
     var arena = ByteArena()
-    var places: [(place: UInt64, bytes: [UInt8])] = []
+    var locations: [(location: UInt64, bytes: [UInt8])] = []
     for (number, size) in sizes.enumerated() {
       let bytes = Array(repeating: UInt8(truncatingIfNeeded: number), count: size)
-      places.append((arena.append(bytes.span.bytes), bytes))
+      locations.append((arena.append(bytes.span.bytes), bytes))
     }
-    for (place, bytes) in places {
-      let isFound = arena.bytes(at: place, byteCount: bytes.count).isEqual(to: bytes.bytes)
+    for (location, bytes) in locations {
+      let isFound = arena.bytes(at: location, byteCount: bytes.count).isEqual(to: bytes.bytes)
       #expect(isFound, "\(bytes.count) bytes, in the order \(sizes)")
     }
   }
@@ -26,8 +26,7 @@ import Testing
     Self.expectAllFoundAgain(Array(0...70) + Self.sizes + Array(0...70) + Self.sizes)
   }
 
-  /// Two orders of three sizes may differ in what is the first chunk, and in whether it is
-  /// shared.
+  /// The order determines which chunk comes first, and whether it is shared.
   @Test func stringsAreFoundAgainInWhateverOrderTheirSizesCome() {
     let sizes = [0, 9, 16_384, 16_385, 65_528, 65_529]
     for first in sizes {

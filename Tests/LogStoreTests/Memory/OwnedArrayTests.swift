@@ -2,32 +2,32 @@ import Testing
 
 @testable import LogStore
 
-/// An array owns its elements: each is kept through every growth and ended exactly once.
+/// An array owns its elements: each survives every growth and is destroyed exactly once.
 @Suite struct OwnedArrayTests {
   final class Counter {
-    var ended = 0
+    var destroyedCount = 0
   }
 
   struct Element: ~Copyable {
     let value: Int
     let counter: Counter
-    deinit { counter.ended += 1 }
+    deinit { counter.destroyedCount += 1 }
   }
 
   @Test(arguments: [0, 1, 4, 5, 100])
-  func elementsSurviveGrowthAndEndOnce(count: Int) {
+  func elementsSurviveGrowthAndAreDestroyedOnce(count: Int) {
     let counter = Counter()
     do {
       var array = OwnedArray<Element>()
       for value in 0..<count { array.append(Element(value: value, counter: counter)) }
       #expect(array.count == count)
       for index in 0..<count { #expect(array[index].value == index) }
-      #expect(counter.ended == 0)
+      #expect(counter.destroyedCount == 0)
     }
-    #expect(counter.ended == count)
+    #expect(counter.destroyedCount == count)
   }
 
-  @Test func reservedRoomIsNotOutgrownBeforeItIsFull() {
+  @Test func anArrayDoesNotReallocateWithinItsCapacity() {
     var array = OwnedArray<Int>(capacity: 10)
     let byteCount = array.byteCount
     for value in 0..<10 { array.append(value) }
@@ -36,7 +36,7 @@ import Testing
     #expect(array.capacity == 20)
   }
 
-  @Test func anIndexBehindTheLastStopsTheProcess() async {
+  @Test func anIndexOutOfRangeTraps() async {
     await #expect(processExitsWith: .failure) {
       var array = OwnedArray<Int>()
       array.append(1)

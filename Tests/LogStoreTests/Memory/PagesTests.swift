@@ -2,7 +2,7 @@ import Testing
 
 @testable import LogStore
 
-/// Elements are found by index and stay where they are.
+/// Elements are found by index and never move.
 @Suite struct PagesTests {
   @Test func elementsKeepTheirAddressWhileOthersAreAdded() {
     var pages = Pages<Int>()
@@ -24,7 +24,7 @@ import Testing
     }
   }
 
-  @Test func anIndexBehindTheLastStopsTheProcess() async {
+  @Test func anIndexOutOfRangeTraps() async {
     await #expect(processExitsWith: .failure) {
       var pages = Pages<Int>()
       pages.append(1)

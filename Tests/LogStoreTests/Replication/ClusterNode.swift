@@ -9,7 +9,7 @@ struct ClusterNode: ~Copyable {
   /// The only log.
   let log = LogIndex(0)
   /// The journal entries from which the node can be restored.
-  private var kept = JournalBatch()
+  private var journal = JournalBatch()
 
   init(_ node: Int, of nodeCount: Int) {
     logs = ReplicatedLogs(own: NodeShare(of: node, among: nodeCount))
@@ -18,52 +18,54 @@ struct ClusterNode: ~Copyable {
 
   mutating func send(_ payload: [UInt8]) -> Int64? {
     let offset = logs.send(payload.span.bytes, to: log, of: &table)?.offset.rawValue
-    if let offset { kept.add(.record(key: key, payload: payload, offset: offset)) }
+    if let offset { journal.add(.record(key: key, payload: payload, offset: offset)) }
     return offset
   }
 
   mutating func commit(_ offset: Int64) -> Bool {
-    kept.add(.commit(key: key, offset: offset))
+    journal.add(.commit(key: key, offset: offset))
     return logs.commit(Offset(offset), of: log, of: &table)
   }
 
-  /// What this node would say about a log.
-  func said(from offset: Int64, byteLimit: Int = .max) -> Said {
+  /// Returns the segment that this node would send to a peer.
+  func segment(from offset: Int64, byteLimit: Int = .max) -> SentSegment {
     var text: [UInt8] = []
     let own = logs.forEachOwnRange(
       of: log, from: Offset(offset), byteLimit: byteLimit, of: table
     ) { range in
       text += range.array
     }
-    return Said(text: text, from: offset, end: own.end.rawValue)
+    return SentSegment(text: text, from: offset, end: own.end.rawValue)
   }
 
-  mutating func hear(_ said: Said, commit: Int64?, of speaker: Int) -> Hearing? {
-    let segment = HeardSegment(
-      from: Offset(said.from), floor: Offset(said.end), commit: commit.map { Offset($0) })
-    let records = said.records
-    guard logs.canBeSaid(segment, with: records[...], by: speaker) else { return nil }
-    let known = logs.floor(of: speaker, in: log)
-    let hearing = logs.hear(
-      segment, with: records[...], in: said.text.span.bytes, by: speaker, of: log, of: &table)
-    guard hearing == .taken else { return hearing }
+  /// Returns whether the segment was applied, or nil if it is invalid.
+  mutating func receive(_ sent: SentSegment, commit: Int64?, of sender: Int) -> Bool? {
+    let segment = ReceivedSegment(
+      from: Offset(sent.from), floor: Offset(sent.end), commit: commit.map { Offset($0) })
+    let records = sent.records
+    guard logs.isValid(segment, with: records[...], by: sender) else { return nil }
+    let known = logs.floor(of: sender, in: log)
+    let isApplied = logs.apply(
+      segment, with: records[...], in: sent.text.span.bytes, by: sender, of: log, of: &table)
+    guard isApplied else { return false }
     for record in records where record.offset >= known {
       let digitCount = String(record.offset.rawValue).count
-      let payload = Array(said.text[(record.start + 2 + digitCount)..<record.end - 1])
-      kept.add(.record(key: key, payload: payload, offset: record.offset.rawValue))
+      let payload = Array(sent.text[(record.start + 2 + digitCount)..<record.end - 1])
+      journal.add(.record(key: key, payload: payload, offset: record.offset.rawValue))
     }
-    let floor = logs.floor(of: speaker, in: log).rawValue
-    let entry = ReplicationEntry(.heard, node: speaker, value: floor, commit: segment.commit)
-    kept.add(entry, of: key.span.bytes)
-    return hearing
+    let floor = logs.floor(of: sender, in: log).rawValue
+    let entry = ReplicationEntry(.received, node: sender, value: floor, commit: segment.commit)
+    journal.add(entry, of: key.span.bytes)
+    return true
   }
 
-  /// The same node after a restart: all that it has kept, written to a journal and read again.
+  /// Returns this node after a restart, by replaying its journal entries.
   func restored() throws -> ClusterNode {
     var recovery = Recovery(node: ClusterNode(logs.own.node, of: logs.own.nodeCount))
     var reader = EntryReader()
     let start = FrameHeader.byteCount
-    try reader.read(kept.block.bytes(from: start, to: start + kept.byteCount), into: &recovery)
+    try reader.read(
+      journal.block.bytes(from: start, to: start + journal.byteCount), into: &recovery)
     return recovery.node
   }
 
@@ -90,7 +92,7 @@ struct ClusterNode: ~Copyable {
     }
 
     mutating func take(_ kind: JournalEntryKind, _ bytes: RawSpan) -> Bool {
-      guard let entry = ReplicationEntry(kind, bytes), entry.subject == .heard else {
+      guard let entry = ReplicationEntry(kind, bytes), entry.subject == .received else {
         return false
       }
       let log = node.table.logIndex(creating: ReplicationEntry.key(in: bytes))
@@ -101,20 +103,20 @@ struct ClusterNode: ~Copyable {
   }
 }
 
-/// Records as a node says them, each with its comma, from an offset up to another.
-struct Said {
+/// A node's records in wire form, each with its comma, that cover the offsets `from..<end`.
+struct SentSegment {
   var text: [UInt8]
   var from: Int64
   var end: Int64
 
-  /// Where each record stands; payloads in these tests hold no "]".
-  var records: [HeardRecord] {
-    var records: [HeardRecord] = []
+  /// The position of each record; the payloads of these tests contain no "]".
+  var records: [ReceivedRecord] {
+    var records: [ReceivedRecord] = []
     var start = 0
     for end in text.indices where text[end] == UInt8(ascii: "]") {
       let digits = text[(start + 1)...].prefix { $0 != 0x2C }
       let offset = Int64(String(decoding: digits, as: UTF8.self)) ?? -1
-      records.append(HeardRecord(offset: Offset(offset), start: start, end: end + 1))
+      records.append(ReceivedRecord(offset: Offset(offset), start: start, end: end + 1))
       start = end + 2
     }
     return records

@@ -1,17 +1,17 @@
 @testable import LogStore
 
-/// The twin of several `ReplicatedLogs` and one key: every record in one list, floors in arrays, and
-/// what can be polled by definition.
+/// A reference model of several `ReplicatedLogs` with one key, which computes the visible records
+/// from their definition.
 struct NaiveCluster {
   let nodeCount: Int
-  /// Every record that was ever given an offset, by the node that gave it.
+  /// All records, grouped by the node that wrote them.
   var records: [[Record]]
   /// `floors[i][j]`: what node i knows of node j.
   var floors: [[Int64]]
-  /// The highest offset that a node has given or heard of.
+  /// The highest offset that each node has assigned or received.
   var highest: [Int64]
   var committed: [Int64?]
-  /// A commit that was heard of and not reached yet, at each node.
+  /// Each node's highest received commit that is not yet below its high watermark.
   var held: [Int64?]
 
   init(nodeCount: Int) {
@@ -36,37 +36,37 @@ struct NaiveCluster {
     let offset = next(node)
     records[node].append((offset, payload))
     highest[node] = offset
-    settle(node)
+    updateFloorAndCommit(node)
     return offset
   }
 
-  mutating func hear(from: Int64, floor: Int64, commit: Int64?, of speaker: Int, at node: Int) {
-    guard from <= floors[node][speaker] else { return }
-    floors[node][speaker] = max(floors[node][speaker], floor)
-    let said = records[speaker].filter { $0.offset >= from && $0.offset < floor }
-    highest[node] = max(highest[node], said.last?.offset ?? -1)
-    settle(node)
+  mutating func receive(from: Int64, floor: Int64, commit: Int64?, of sender: Int, at node: Int) {
+    guard from <= floors[node][sender] else { return }
+    floors[node][sender] = max(floors[node][sender], floor)
+    let sent = records[sender].filter { $0.offset >= from && $0.offset < floor }
+    highest[node] = max(highest[node], sent.last?.offset ?? -1)
+    updateFloorAndCommit(node)
     guard let commit else { return }
-    if commit < visibleEnd(node) {
+    if commit < highWatermark(node) {
       committed[node] = max(committed[node] ?? commit, commit)
     } else {
       held[node] = max(commit, held[node] ?? commit)
     }
   }
 
-  mutating func settle(_ node: Int) {
+  mutating func updateFloorAndCommit(_ node: Int) {
     floors[node][node] = next(node)
-    if let commit = held[node], commit < visibleEnd(node) {
+    if let commit = held[node], commit < highWatermark(node) {
       committed[node] = max(committed[node] ?? commit, commit)
       held[node] = nil
     }
   }
 
-  func visibleEnd(_ node: Int) -> Int64 { floors[node].min() ?? 0 }
+  func highWatermark(_ node: Int) -> Int64 { floors[node].min() ?? 0 }
 
   /// All records of all nodes below the lowest floor.
   func visible(_ node: Int) -> [Record] {
-    records.joined().filter { $0.offset < visibleEnd(node) }.sorted { $0.offset < $1.offset }
+    records.joined().filter { $0.offset < highWatermark(node) }.sorted { $0.offset < $1.offset }
   }
 
   static func form(_ records: some Sequence<Record>) -> [UInt8] {

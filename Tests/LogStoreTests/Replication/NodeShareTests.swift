@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test func aNodeBeyondTheLastIsRefused() async {
+  @Test func aNodeIndexOutOfRangeTraps() async {
     await #expect(processExitsWith: .failure) { _ = NodeShare(of: 2, among: 2) }
   }
 }

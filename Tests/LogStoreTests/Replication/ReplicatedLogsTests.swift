@@ -3,22 +3,22 @@ import Testing
 
 @testable import LogStore
 
-/// Several nodes that share a log are at any time what the definition says: each node's log holds all
-/// records of all nodes below the lowest floor that it knows, and no others.
+/// At all times, each node's log holds exactly the records of all nodes that lie below its high
+/// watermark.
 ///
-/// Method: random sends, commits and segments, which are said in any order, again, cut short, or with
-/// gaps; compared after each step with a twin that keeps all records in one list.
+/// Method: random sends, commits and segments, which may be reordered, repeated, truncated or have
+/// gaps. The nodes are compared with a reference model after each step.
 @Suite struct ReplicatedLogsTests {
   @Test(arguments: [2, 3, 5, 7], 0..<Effort.rounds(2))
-  func everyNodeShowsWhatLiesBelowTheLowestFloor(nodeCount: Int, round: Int) throws {
+  func everyNodeShowsTheRecordsBelowItsHighWatermark(nodeCount: Int, round: Int) throws {
     var random = SeededGenerator("everyNodeShowsWhatLiesBelowTheLowestFloor \(nodeCount) \(round)")
     var nodes = OwnedArray<ClusterNode>(capacity: nodeCount)
     for node in 0..<nodeCount { nodes.append(ClusterNode(node, of: nodeCount)) }
     var twin = NaiveCluster(nodeCount: nodeCount)
     let log = nodes[0].log
-    /// Some runs have records of all sizes, most small ones.
+    // The first round has records of all sizes; the others have only small ones.
     let sizes = round == 0 ? [3, 3, 900, 20_000] : [1, 2, 3]
-    // One node has more to do than the others, so that runs of one node's records arise.
+    // One node is busier than the others, which produces runs of its records.
     let busy = Int.random(in: 0..<nodeCount, using: &random)
 
     for step in 0..<250 {
@@ -32,31 +32,32 @@ import Testing
       case 4:
         let commit = Int64.random(in: -1...twin.next(node) + 3, using: &random)
         let known = [twin.committed[node], twin.held[node]].compactMap(\.self).max()
-        let isNews = nodes[node].commit(commit)
-        #expect(isNews == (known.map { commit > $0 } ?? true))
+        let isNew = nodes[node].commit(commit)
+        #expect(isNew == (known.map { commit > $0 } ?? true))
         twin.committed[node] = max(twin.committed[node] ?? commit, commit)
-        if isNews { #expect(nodes[node].logs.ownCommit(of: log)?.rawValue == commit) }
+        if isNew { #expect(nodes[node].logs.ownCommit(of: log)?.rawValue == commit) }
       default:
-        let listener = (node + Int.random(in: 1..<nodeCount, using: &random)) % nodeCount
-        let known = twin.floors[listener][node]
+        let receiver = (node + Int.random(in: 1..<nodeCount, using: &random)) % nodeCount
+        let known = twin.floors[receiver][node]
         let from = max(0, known + Int64.random(in: -20...3, using: &random))
         guard from <= twin.floors[node][node] else { continue }
         let byteLimit =
           Bool.random(using: &random) ? Int.max : Int.random(in: 0..<200, using: &random)
-        let said = nodes[node].said(from: from, byteLimit: byteLimit)
+        let sent = nodes[node].segment(from: from, byteLimit: byteLimit)
         let expected = twin.records[node].filter { $0.offset >= from }
-        let given = expected.prefix(said.records.count)
-        #expect(said.text == NaiveCluster.form(given) + (given.isEmpty ? [] : [0x2C]))
-        #expect(given.count <= 1 || said.text.count - 1 <= byteLimit)
-        let isCut = given.count < expected.count
-        #expect(said.end == (isCut ? (given.last?.offset ?? -1) + 1 : twin.floors[node][node]))
+        let given = expected.prefix(sent.records.count)
+        #expect(sent.text == NaiveCluster.form(given) + (given.isEmpty ? [] : [0x2C]))
+        #expect(given.count <= 1 || sent.text.count - 1 <= byteLimit)
+        let isTruncated = given.count < expected.count
+        #expect(
+          sent.end == (isTruncated ? (given.last?.offset ?? -1) + 1 : twin.floors[node][node]))
         let commit = nodes[node].logs.ownCommit(of: log)?.rawValue
-        let hearing = nodes[listener].hear(said, commit: commit, of: node)
-        #expect(hearing == (from <= known ? .taken : .gap))
-        twin.hear(from: from, floor: said.end, commit: commit, of: node, at: listener)
+        let isApplied = nodes[receiver].receive(sent, commit: commit, of: node)
+        #expect(isApplied == (from <= known))
+        twin.receive(from: from, floor: sent.end, commit: commit, of: node, at: receiver)
       }
       for node in 0..<nodeCount {
-        #expect(nodes[node].logs.visibleEnd(of: log).rawValue == twin.visibleEnd(node))
+        #expect(nodes[node].logs.highWatermark(of: log).rawValue == twin.highWatermark(node))
         #expect(nodes[node].logs.ownFloor(in: log).rawValue == twin.floors[node][node])
         #expect(nodes[node].table.committedOffset(of: log)?.rawValue == twin.committed[node])
         if step % 50 == 0 {
@@ -69,14 +70,14 @@ import Testing
     }
   }
 
-  /// What waits are the records that a node knows of and does not show.
+  /// Expects that the waiting records are exactly those that the node has but does not show.
   private func expectWaitingBytes(_ node: borrowing ClusterNode, _ twin: NaiveCluster, _ index: Int)
   {
     var sum = 0
-    for speaker in 0..<twin.nodeCount {
-      for record in twin.records[speaker]
-      where record.offset < twin.floors[index][speaker]
-        && record.offset >= twin.visibleEnd(index)
+    for sender in 0..<twin.nodeCount {
+      for record in twin.records[sender]
+      where record.offset < twin.floors[index][sender]
+        && record.offset >= twin.highWatermark(index)
       {
         sum += NaiveTable.form(record).count + 1
       }
@@ -84,22 +85,22 @@ import Testing
     #expect(node.logs.waitingByteCount == sum)
   }
 
-  /// A node that was restored from what it has kept is what it was.
+  /// Expects that a node restored from its journal equals the original.
   private func expectSame(
     _ restored: borrowing ClusterNode, _ node: borrowing ClusterNode, _ log: LogIndex
   ) {
-    for place in 0..<node.logs.own.nodeCount {
-      #expect(restored.logs.floor(of: place, in: log) == node.logs.floor(of: place, in: log))
+    for index in 0..<node.logs.own.nodeCount {
+      #expect(restored.logs.floor(of: index, in: log) == node.logs.floor(of: index, in: log))
     }
-    #expect(restored.logs.visibleEnd(of: log) == node.logs.visibleEnd(of: log))
+    #expect(restored.logs.highWatermark(of: log) == node.logs.highWatermark(of: log))
     #expect(restored.logs.ownCommit(of: log) == node.logs.ownCommit(of: log))
     #expect(restored.logs.waitingByteCount == node.logs.waitingByteCount)
     #expect(restored.table.committedOffset(of: log) == node.table.committedOffset(of: log))
     #expect(restored.table.poll(log, from: 0).bytes == node.table.poll(log, from: 0).bytes)
-    #expect(restored.said(from: 0).text == node.said(from: 0).text)
+    #expect(restored.segment(from: 0).text == node.segment(from: 0).text)
   }
 
-  @Test func whatCannotFollowIsNotRestored() {
+  @Test func inconsistentEntriesAreNotRestored() {
     var node = ClusterNode(1, of: 3)
     func expect(_ isRestored: Bool, _ expected: Bool) { #expect(isRestored == expected) }
     expect(node.restore(at: -1), false)
@@ -139,39 +140,39 @@ import Testing
     #expect(ReplicationEntry(JournalEntryKind(99), zeros.span.bytes) == nil)
   }
 
-  @Test func manyRecordsOfACutOffNodeTakeLittleMoreThanTheirBytesAndAreNotCopied() {
+  @Test func theBacklogOfAPartitionedNodeIsCompactAndIsNotCopied() {
     var node = ClusterNode(0, of: 2)
     for _ in 0..<200_000 { _ = node.send(Array("12345678".utf8)) }
     let waiting = node.logs.waitingByteCount
     #expect(node.table.statistics.recordCount == 0)
     #expect(node.logs.allocatedByteCount < waiting + waiting / 3)
-    #expect(node.hear(Said(text: [], from: 0, end: 400_001), commit: nil, of: 1) == .taken)
+    #expect(node.receive(SentSegment(text: [], from: 0, end: 400_001), commit: nil, of: 1) == true)
     #expect(node.logs.waitingByteCount == 0)
     #expect(node.table.statistics.recordCount == 200_000)
     #expect(node.table.statistics.recordByteCount == waiting)
     #expect(node.table.statistics.allocatedByteCount < waiting + waiting / 3 + 200_000)
   }
 
-  @Test func whatNoNodeCanSayIsRecognised() {
+  @Test func invalidSegmentsAreRejected() {
     let logs = ReplicatedLogs(own: NodeShare(of: 0, among: 3))
-    let cases: [(from: Int64, floor: Int64, offsets: [Int64], isPossible: Bool)] = [
+    let cases: [(from: Int64, floor: Int64, offsets: [Int64], isValid: Bool)] = [
       (0, 8, [1, 4, 7], true), (0, 0, [], true), (4, 5, [4], true), (0, 7, [1, 4, 7], false),
       (2, 8, [1, 4], false), (0, 8, [4, 1], false), (0, 8, [1, 1], false), (0, 8, [2], false),
       (-3, 8, [], false), (5, 4, [], false), (0, .max, [], false),
       (0, Offset.last.rawValue + 3, [], true),
     ]
-    for (from, floor, offsets, isPossible) in cases {
-      let segment = HeardSegment(from: Offset(from), floor: Offset(floor), commit: nil)
-      let records = offsets.map { HeardRecord(offset: Offset($0), start: 0, end: 1) }
-      #expect(logs.canBeSaid(segment, with: records[...], by: 1) == isPossible, "\(segment)")
+    for (from, floor, offsets, isValid) in cases {
+      let segment = ReceivedSegment(from: Offset(from), floor: Offset(floor), commit: nil)
+      let records = offsets.map { ReceivedRecord(offset: Offset($0), start: 0, end: 1) }
+      #expect(logs.isValid(segment, with: records[...], by: 1) == isValid, "\(segment)")
     }
   }
 
-  @Test func aNodeWithoutOffsetsLeftGivesNone() {
+  @Test func aNodeThatHasRunOutOfOffsetsRefusesSends() {
     var node = ClusterNode(0, of: 2)
     let last = Offset.last.rawValue
-    let said = Said(text: Array("[\(last),1]".utf8), from: 0, end: last + 1)
-    #expect(node.hear(said, commit: nil, of: 1) == .taken)
+    let sent = SentSegment(text: Array("[\(last),1]".utf8), from: 0, end: last + 1)
+    #expect(node.receive(sent, commit: nil, of: 1) == true)
     #expect(node.send([0x31]) == nil)
   }
 }

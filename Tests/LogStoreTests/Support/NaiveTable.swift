@@ -2,7 +2,7 @@ import LogStore
 
 /// The twin that `LogTable` is compared with: a dictionary of arrays.
 ///
-/// The fuzz target uses it too, so this file knows only what is public.
+/// The fuzz target uses it too, so this file uses only public API.
 struct NaiveTable {
   struct NaiveLog {
     var records: [(offset: Int64, payload: [UInt8])] = []
@@ -12,7 +12,7 @@ struct NaiveTable {
   }
 
   var logs: [[UInt8]: NaiveLog] = [:]
-  /// Number of all records that were appended, and their bytes as they are sent, commas included.
+  /// The number of appended records, and their size in wire form including commas.
   private(set) var recordCount = 0
   private(set) var recordByteCount = 0
 
@@ -20,12 +20,12 @@ struct NaiveTable {
     Array("[\(record.offset),".utf8) + record.payload + Array("]".utf8)
   }
 
-  /// The bytes of a record's form.
+  /// Returns the size of a record in wire form.
   static func byteCount(_ record: (offset: Int64, payload: [UInt8])) -> Int {
     "[\(record.offset),]".utf8.count + record.payload.count
   }
 
-  /// Adds a record at the end, and tells its offset.
+  /// Appends a record and returns its offset.
   mutating func append(_ payload: [UInt8], to key: [UInt8]) -> Int64 {
     let offset = logs[key]?.endOffset ?? 0
     add((offset, payload), to: key)
@@ -50,7 +50,7 @@ struct NaiveTable {
     logs[key, default: NaiveLog()].committed = max(committed, offset)
   }
 
-  /// What a poll hands out, rendered record by record.
+  /// Returns the result of a poll, rendered record by record.
   func poll(
     _ key: [UInt8], from offset: Int64, byteLimit: Int, atLeast least: Int = 1
   ) -> (bytes: [UInt8], records: Int) {
@@ -84,20 +84,20 @@ extension LogTable {
     return (bytes, totals, ranges)
   }
 
-  /// Where the first range of a poll without a limit begins, and whether it is settled there.
+  /// Returns the address of the first range of an unlimited poll, and whether that range is pinned.
   func firstRangeAddress(
     of log: LogIndex, from offset: Int64
-  ) -> (start: UnsafeRawPointer?, isSettled: Bool) {
-    var first: (start: UnsafeRawPointer?, isSettled: Bool) = (nil, false)
+  ) -> (start: UnsafeRawPointer?, isPinned: Bool) {
+    var first: (start: UnsafeRawPointer?, isPinned: Bool) = (nil, false)
     _ = forEachRange(of: log, from: Offset(offset), byteLimit: .max) { range in
       if first.start == nil {
-        first = (range.withUnsafeBytes { $0.baseAddress }, isSettled(range, of: log))
+        first = (range.withUnsafeBytes { $0.baseAddress }, isPinned(range, of: log))
       }
     }
     return first
   }
 
-  /// A copy of what `onlyRange` gives.
+  /// Returns a copy of the result of `onlyRange`.
   func onlyRangeBytes(_ log: LogIndex, from offset: Int64, byteLimit: Int) -> [UInt8]? {
     guard let range = onlyRange(of: log, from: Offset(offset), byteLimit: byteLimit) else {
       return nil

@@ -1,21 +1,21 @@
 import LogStore
 
-/// A program of operations, run on a `LogTable` and on the naive twin, and held against it.
+/// Runs a program of operations on a `LogTable` and on the naive twin, and compares the results.
 ///
-/// Any bytes are a program. A byte says which operation, the ones after it are its operands, and a
-/// program ends where its bytes do. Sizes of keys and payloads, offsets and limits are drawn from
-/// around all bounds that the table has, in whatever order the bytes say. After each operation its
-/// answer is compared, and all that can be asked of the key; at the end, everything.
+/// Any byte string is a program: one byte selects an operation, and the following bytes are its
+/// operands. Key sizes, payload sizes, offsets and limits are drawn from around the table's
+/// boundaries. After each operation its result and the state of its key are compared; at the end,
+/// the entire table is.
 ///
-/// The fuzz target and the tests run the same programs, so this file knows only what is public.
+/// The fuzz target and the tests run the same programs, so this file uses only public API.
 struct TableProgram: ~Copyable {
   private var operands: ArraySlice<UInt8>
   private var table: LogTable
   private var naive = NaiveTable()
   /// All keys with a log, in the order in which they came, and their logs.
   private var keys: [Key] = []
-  /// Where polls have found bytes that they were told will stay there.
-  private var settled: [(log: LogIndex, offset: Int64, address: UnsafeRawPointer)] = []
+  /// The addresses of polled bytes that the table reported as pinned.
+  private var pinned: [(log: LogIndex, offset: Int64, address: UnsafeRawPointer)] = []
   /// Bytes of all payloads so far.
   private var storedByteCount = 0
   /// Number of payloads and keys that were made, which makes their bytes differ.
@@ -24,7 +24,7 @@ struct TableProgram: ~Copyable {
   private struct Key {
     var bytes: [UInt8]
     var log: LogIndex
-    /// What the twin calls it, since its dictionary would be slow with long keys.
+    /// A short alias for the twin, whose dictionary would be slow with long keys.
     var name: [UInt8]
   }
 
@@ -36,23 +36,23 @@ struct TableProgram: ~Copyable {
     table = LogTable(seed: 1)
   }
 
-  /// Runs the program that `bytes` are, or the first operations of it.
+  /// Runs up to `operationCountMax` operations of a program.
   ///
-  /// - Returns: what the table answered and should not have; `nil` if all is well.
-  static func complaint(about bytes: [UInt8], operationCountMax: Int) -> String? {
+  /// - Returns: a description of the first mismatch, or `nil` if there is none.
+  static func firstMismatch(in bytes: [UInt8], operationCountMax: Int) -> String? {
     var program = TableProgram(bytes)
     var operationCount = 0
     while operationCount < operationCountMax, !program.operands.isEmpty {
-      if let complaint = program.step() { return "operation \(operationCount): \(complaint)" }
+      if let text = program.step() { return "operation \(operationCount): \(text)" }
       operationCount += 1
     }
     for index in program.keys.indices {
-      if let complaint = program.complaintAboutAll(of: index) { return "at the end: \(complaint)" }
+      if let text = program.mismatchInAll(of: index) { return "at the end: \(text)" }
     }
-    for place in program.settled
-    where program.table.firstRangeAddress(of: place.log, from: place.offset).start != place.address
+    for range in program.pinned
+    where program.table.firstRangeAddress(of: range.log, from: range.offset).start != range.address
     {
-      return "at the end: the records of a log from \(place.offset) on have moved"
+      return "at the end: the records of a log from \(range.offset) on have moved"
     }
     return nil
   }
@@ -69,7 +69,7 @@ struct TableProgram: ~Copyable {
     case 8: return commit()
     case 9: return lookUp()
     case 10: return makeKeys(count: Int(byte() % 64) + 1, byteCount: byte() % 2 == 0 ? 8 : 12)
-    default: return complaintAboutStatistics()
+    default: return mismatchInStatistics()
     }
   }
 
@@ -86,7 +86,7 @@ struct TableProgram: ~Copyable {
       let digits = expected < 100_000_000 ? String(expected) : nil
       guard appended.digits.map(\.text) == digits else { return "wrong digits of \(expected)" }
     }
-    return complaintAbout(index)
+    return mismatch(at: index)
   }
 
   private mutating func appendAtAnOffset() -> String? {
@@ -104,7 +104,7 @@ struct TableProgram: ~Copyable {
     let isExpected = naive.append(payload, to: key, at: offset)
     let isAdded = table.append(payload.span.bytes, to: keys[index].log, at: Offset(offset))
     guard isAdded == isExpected else { return "append at \(offset): \(isAdded)" }
-    return complaintAbout(index)
+    return mismatch(at: index)
   }
 
   private mutating func poll() -> String? {
@@ -122,8 +122,8 @@ struct TableProgram: ~Copyable {
       return "poll from \(offset), limit \(byteLimit), at least \(least) gave \(polled.totals)"
     }
     let first = table.firstRangeAddress(of: keys[index].log, from: offset)
-    if first.isSettled, let start = first.start {
-      settled.append((keys[index].log, offset, start))
+    if first.isPinned, let start = first.start {
+      pinned.append((keys[index].log, offset, start))
     }
     guard
       let range = table.onlyRangeBytes(keys[index].log, from: offset, byteLimit: byteLimit)
@@ -132,7 +132,7 @@ struct TableProgram: ~Copyable {
     return range == rest && rest.count <= byteLimit ? nil : "the only range is not the rest"
   }
 
-  /// Several keys into one output, as a reply to a poll does it.
+  /// Polls several keys into one output, as a poll reply does.
   private mutating func pollSeveral() -> String? {
     guard let first = someKey() else { return nil }
     let byteLimit = max(byteLimit(keys[first].name, from: 0), 0)
@@ -171,21 +171,21 @@ struct TableProgram: ~Copyable {
     let offset = offset(in: key)
     naive.commit(offset, of: key)
     table.commit(Offset(offset), of: keys[index].log)
-    return complaintAbout(index)
+    return mismatch(at: index)
   }
 
-  /// Asks for a key that may have no log, and makes none.
+  /// Looks up a key that may have no log, without creating one.
   private mutating func lookUp() -> String? {
     let key = key()
     let expected = keys.first { $0.bytes == key }?.log
     guard table.logIndex(of: key.span.bytes) == expected else { return "another log of a key" }
-    guard key.count <= 8 else { return complaintAboutStatistics() }
+    guard key.count <= 8 else { return mismatchInStatistics() }
     let word = key.reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
     return table.logIndex(ofWord: word, byteCount: key.count) == expected
-      ? complaintAboutStatistics() : "another log of a word"
+      ? mismatchInStatistics() : "another log of a word"
   }
 
-  /// Many keys at once, so that the index outgrows its places.
+  /// Creates many keys at once, so that the index resizes.
   private mutating func makeKeys(count: Int, byteCount: Int) -> String? {
     for _ in 0..<count {
       madeCount += 1
@@ -194,7 +194,7 @@ struct TableProgram: ~Copyable {
       let index = creating(key)
       naive.commit(Int64(madeCount), of: keys[index].name)
       table.commit(Offset(Int64(madeCount)), of: keys[index].log)
-      if let complaint = complaintAbout(index) { return complaint }
+      if let text = mismatch(at: index) { return text }
     }
     return nil
   }
@@ -204,8 +204,8 @@ struct TableProgram: ~Copyable {
   /// The next byte; zero after the last.
   private mutating func byte() -> UInt8 { operands.popFirst() ?? 0 }
 
-  /// A size of a key or a payload: around what is short, a word, a record or a string that shares its
-  /// place, a segment, a chunk, a page.
+  /// Returns a key or payload size near one of the boundaries: a word, a shared record or string, a
+  /// segment, a chunk or a page.
   private mutating func size() -> Int {
     let bounds = [
       0, 1, 4, 8, 9, 16, 24, 40, 64, 300, 1 << 14, (1 << 16) - 8, 1 << 16, 100_000,
@@ -224,7 +224,7 @@ struct TableProgram: ~Copyable {
       byteCount, UInt8(truncatingIfNeeded: madeCount), variant: UInt8(madeCount & 3))
   }
 
-  /// A key: one that has a log, or any.
+  /// Returns an existing key or an arbitrary one.
   private mutating func key() -> [UInt8] {
     let choice = byte()
     if choice % 2 == 1, !keys.isEmpty { return keys[Int(choice / 2) % keys.count].bytes }
@@ -254,7 +254,7 @@ struct TableProgram: ~Copyable {
     return records[(choice / 4 * 16 + Int(byte())) % records.count].offset + Int64(choice % 4) - 1
   }
 
-  /// A limit around what some records take, or any.
+  /// Returns a limit near the size of some records, or an arbitrary one.
   private mutating func byteLimit(_ key: [UInt8], from offset: Int64) -> Int {
     let choice = Int(byte())
     let anything = [0, .max, .min, -1, 1, 9, 1 << 14, 1 << 16, 1 << 20]
@@ -262,13 +262,13 @@ struct TableProgram: ~Copyable {
     let records = naive.logs[key]?.records ?? []
     let first = records.firstIndex { $0.offset >= offset } ?? records.count
     let some = records[first...].prefix(Int(byte()) + 1)
-    // So many with the commas between them, a byte less, or a byte more.
+    // The size of these records with their commas, or one byte less or more.
     return some.reduce(0) { $0 + NaiveTable.byteCount($1) + 1 } - 1 + choice % 4 - 1
   }
 
   // MARK: Comparing
 
-  /// The place among `keys` of one that has a log from now on.
+  /// Returns the index of a key in `keys`, and creates its log if necessary.
   private mutating func creating(_ key: [UInt8]) -> Int {
     let log = table.logIndex(creating: key.span.bytes)
     if let index = keys.firstIndex(where: { $0.bytes == key }) { return index }
@@ -279,7 +279,7 @@ struct TableProgram: ~Copyable {
     return index
   }
 
-  private func complaintAbout(_ index: Int) -> String? {
+  private func mismatch(at index: Int) -> String? {
     let key = keys[index]
     let log = key.log
     let twin = naive.logs[key.name] ?? NaiveTable.NaiveLog()
@@ -298,15 +298,15 @@ struct TableProgram: ~Copyable {
     return nil
   }
 
-  private func complaintAboutAll(of index: Int) -> String? {
-    if let complaint = complaintAbout(index) ?? complaintAboutStatistics() { return complaint }
+  private func mismatchInAll(of index: Int) -> String? {
+    if let text = mismatch(at: index) ?? mismatchInStatistics() { return text }
     let key = keys[index]
     let isSame =
       table.poll(key.log, from: 0).bytes == naive.poll(key.name, from: 0, byteLimit: .max).bytes
     return isSame ? nil : "key \(index) of \(key.bytes.count) bytes has other records"
   }
 
-  private func complaintAboutStatistics() -> String? {
+  private func mismatchInStatistics() -> String? {
     let statistics = table.statistics
     let keyByteCount = keys.reduce(0) { $0 + ($1.bytes.count > 8 ? $1.bytes.count : 0) }
     let isRight =

@@ -13,7 +13,7 @@ import Testing
     }
   }
 
-  @Test func everyByteAndTheLengthCount() {
+  @Test func everyByteAndTheLengthAffectTheHash() {
     let hash = KeyHash(seed: 2)
     for byteCount in 0...40 {
       let key = Array(repeating: UInt8(0), count: byteCount)
@@ -39,14 +39,14 @@ import Testing
 
   @Test(arguments: [1, 10, 256, 65_536])
   func keysInSequenceSpreadOverTheIndex(stride: UInt64) {
-    // Of 4,096 keys in 4,096 places, random ones would fill 63 %.
+    // 4,096 random keys would fill 63 % of 4,096 slots.
     for seed in 0..<10 as Range<UInt64> {
       let hash = KeyHash(seed: seed)
-      var places: Set<UInt64> = []
+      var slots: Set<UInt64> = []
       for index in 0..<4_096 as Range<UInt64> {
-        places.insert(hash.hash(word: index &* stride, byteCount: 8) >> 52)
+        slots.insert(hash.hash(word: index &* stride, byteCount: 8) >> 52)
       }
-      #expect(places.count > 2_300)
+      #expect(slots.count > 2_300)
     }
   }
 }

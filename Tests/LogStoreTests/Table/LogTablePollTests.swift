@@ -3,7 +3,7 @@ import Testing
 
 @testable import LogStore
 
-/// Every boundary of a poll, beside the naive twin.
+/// Compares polls with the naive twin at every boundary.
 @Suite final class LogTablePollTests {
   private var table = LogTable(seed: 1)
   private var naive = NaiveTable()
@@ -50,7 +50,7 @@ import Testing
     }
   }
 
-  /// Logs that begin anywhere, with holes of all kinds.
+  /// Logs that begin at various offsets and have various gaps.
   static let offsetLists: [[Int64]] = [
     [0], [0, 1], [5], [5, 6, 7], [0, 2], [3, 9, 10, 11, 40],
     [1 << 40, (1 << 40) + (1 << 33)],
@@ -82,7 +82,7 @@ import Testing
     }
   }
 
-  @Test func everyLimitAroundASegmentsEndIsKept() {
+  @Test func everyLimitAroundASegmentsEndIsRespected() {
     append((0..<250).map { record(at: $0, size: 300) })
     let border = table.logs[log.index].sealed[0].recordCount
     let from = Int64(border - 3)
@@ -91,7 +91,7 @@ import Testing
     }
   }
 
-  @Test func recordsTooLargeToShareASegmentStandBetweenSmallOnes() {
+  @Test func largeRecordsArePolledInOrderBetweenSmallOnes() {
     let sizes = [1, 70_000, 0, 16_384, 16_370, 100_000, 65_536, 3, 200_000]
     let records = sizes.enumerated().map { record(at: $0, size: $1) }
     append(records)
@@ -105,10 +105,10 @@ import Testing
   @Test(arguments: [0...70, 16_300...16_400, 65_480...65_560])
   func payloadsOfEverySizeComeBackByteForByte(sizes: ClosedRange<Int>) {
     for size in sizes {
-      // Every hundredth byte tells its place, and so does the last.
+      // Every hundredth byte, including the last, encodes its position.
       var payload = [UInt8](repeating: 0x61, count: size)
-      for place in stride(from: size - 1, through: 0, by: -100) {
-        payload[place] = UInt8(truncatingIfNeeded: place)
+      for position in stride(from: size - 1, through: 0, by: -100) {
+        payload[position] = UInt8(truncatingIfNeeded: position)
       }
       let offset = table.append(payload.span.bytes, to: log).offset
       let polled = table.poll(log, from: offset.rawValue)
@@ -118,28 +118,28 @@ import Testing
     }
   }
 
-  /// A log moves as it grows, until it is as large as a segment may be; what it has sealed never moves.
-  @Test func recordsAreSettledOnceTheirSegmentNoLongerGrows() {
+  /// The open segment moves until it reaches its maximum size; sealed segments never move.
+  @Test func recordsArePinnedOnceTheirSegmentNoLongerGrows() {
     let payload = [UInt8](repeating: 0x61, count: 1_000)
     var start: UnsafeRawPointer?
-    var settledCount = 0
+    var pinnedCount = 0
     for count in 1...200 as ClosedRange<Int64> {
       _ = table.append(payload.span.bytes, to: log)
       let first = table.firstRangeAddress(of: log, from: 0)
       let capacity = table.logs[log.index].open.block.byteCount
       let isSealed = table.logs[log.index].sealed.count > 0
-      #expect(first.isSettled == (isSealed || capacity == Segment.largestByteCount), "\(count)")
-      if settledCount > 0 { #expect(first.start == start) }
-      if first.isSettled { settledCount += 1 }
+      #expect(first.isPinned == (isSealed || capacity == Segment.largestByteCount), "\(count)")
+      if pinnedCount > 0 { #expect(first.start == start) }
+      if first.isPinned { pinnedCount += 1 }
       start = first.start
     }
-    #expect(settledCount > 130 && settledCount < 200)
+    #expect(pinnedCount > 130 && pinnedCount < 200)
   }
 
-  /// A first hole changes how the records are found, not where they are.
-  @Test func aHoleMovesNoSettledRecord() {
+  /// The first gap changes the layout of the slots, but not the addresses of the records.
+  @Test func aGapMovesNoPinnedRecord() {
     let payload = [UInt8](repeating: 0x61, count: 1_000)
-    while !table.firstRangeAddress(of: log, from: 0).isSettled {
+    while !table.firstRangeAddress(of: log, from: 0).isPinned {
       _ = table.append(payload.span.bytes, to: log)
     }
     let start = table.firstRangeAddress(of: log, from: 0).start

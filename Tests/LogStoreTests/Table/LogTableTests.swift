@@ -2,9 +2,9 @@ import Testing
 
 @testable import LogStore
 
-/// Keys are told apart, and offsets kept in order; `TableProgramTests` does it all at random.
+/// Keys are distinguished and offsets increase; `TableProgramTests` covers this with random input.
 @Suite struct LogTableTests {
-  @Test func keysOfAllLengthsAreToldApart() {
+  @Test func keysOfAllLengthsAreDistinguished() {
     var table = LogTable(seed: 1)
     var keys: [[UInt8]] = []
     for byteCount in 0...40 {
@@ -39,7 +39,7 @@ import Testing
     #expect(table.statistics.logCount == 9)
   }
 
-  @Test func aThousandKeysWithTheSameHashAreToldApart() {
+  @Test func aThousandKeysWithTheSameHashAreDistinguished() {
     var table = LogTable(seed: 1)
     let hash: UInt64 = 0xABCD_EF01_2345_6789
     for number in 0..<1_000 as Range<UInt64> {
@@ -52,7 +52,7 @@ import Testing
     #expect(table.indexed(hash, word: 1_000, byteCount: 8) == nil)
   }
 
-  @Test func anOffsetOfTheCallersChoiceHasToBeBehindAllOthers() {
+  @Test func anExplicitOffsetMustExceedAllEarlierOnes() {
     var table = LogTable(seed: 1)
     let key: [UInt8] = [0x6B]
     let payload: [UInt8] = [0x31]
@@ -75,7 +75,7 @@ import Testing
     #expect(table.append(payload.span.bytes, to: log, at: Offset(next.rawValue + 1)) == false)
   }
 
-  @Test func aWordThatIsNotZeroAboveItsBytesStopsTheProcess() async {
+  @Test func aWordThatIsNotZeroPaddedTraps() async {
     await #expect(processExitsWith: .failure) {
       var table = LogTable(seed: 1)
       _ = table.logIndex(creatingWord: 0x0100, byteCount: 1)
@@ -86,8 +86,8 @@ import Testing
     }
   }
 
-  /// A byte count of −1 would look like a free place of the cache.
-  @Test func aWordOfLessThanNoBytesStopsTheProcess() async {
+  /// A byte count of −1 would match an empty slot of the cache.
+  @Test func aByteCountOutOfRangeTraps() async {
     await #expect(processExitsWith: .failure) {
       var table = LogTable(seed: 1)
       _ = table.logIndex(creatingWord: 0, byteCount: -1)
@@ -103,7 +103,7 @@ import Testing
     }
   }
 
-  @Test func aLogIndexOfAnotherTableStopsTheProcess() async {
+  @Test func aLogIndexOfAnotherTableTraps() async {
     await #expect(processExitsWith: .failure) {
       var table = LogTable(seed: 1)
       let log = table.logIndex(creatingWord: 1, byteCount: 1)

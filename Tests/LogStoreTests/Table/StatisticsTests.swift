@@ -3,9 +3,9 @@ import Testing
 
 @testable import LogStore
 
-/// The statistics are what walking all structures would count.
+/// The statistics equal the totals from walking all structures.
 @Suite struct StatisticsTests {
-  /// The cache of recent keys is there from the start.
+  /// The key cache is allocated from the start.
   @Test func anEmptyTableHoldsNothing() {
     let statistics = LogTable(seed: 1).statistics
     #expect(statistics.logCount == 0)
@@ -30,7 +30,7 @@ import Testing
     for index in 0..<table.logs.count { segments += LogTests.footprint(table.logs[index]) }
     #expect(
       table.statistics.allocatedByteCount
-        == segments + table.recent.footprint + table.index.footprint + table.logs.footprint
+        == segments + table.cache.footprint + table.index.footprint + table.logs.footprint
         + table.arena.footprint)
     #expect(table.statistics.recordCount == 2_000)
   }

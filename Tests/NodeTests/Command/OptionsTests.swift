@@ -4,7 +4,7 @@ import Testing
 
 @testable import Node
 
-/// The command line: what is served with, what is printed, and what is wrong.
+/// The command line: valid options, the help, and usage errors.
 @Suite(.waiting) struct OptionsTests {
   @Test(arguments: [
     ([], Options()),
@@ -34,11 +34,11 @@ import Testing
       Options(pollByteCountMax: 7, lineByteCountMax: 99, statisticsInterval: 5, isQuiet: true)
     ),
   ])
-  func optionsAreServedWith(_ arguments: [String], _ options: Options) throws {
+  func validOptionsAreParsed(_ arguments: [String], _ options: Options) throws {
     #expect(try Options.table.parse(arguments) == .run(options))
   }
 
-  @Test func defaultsDrainAnyRealRun() {
+  @Test func theDefaultsAreTheDocumentedOnes() {
     let expected = Options(
       pollByteCountMax: 16 << 20, lineByteCountMax: 64 << 20, statisticsInterval: nil,
       replyDeadline: nil, threadCountMax: 2, isQuiet: false)
@@ -83,7 +83,7 @@ import Testing
     #expect(withValue.sorted() == Self.wrong.map(\.name).sorted())
   }
 
-  /// What the parser has for both programs is tested in CommandOptionsTests.
+  /// CommandOptionsTests covers the parts of the parser that all programs share.
   @Test(arguments: [
     (["--nonsense"], "unknown option --nonsense; --help lists them all"),
     (["--"], "unknown option --; --help lists them all"),
@@ -91,22 +91,22 @@ import Testing
       ["requests.json"], "no argument \"requests.json\" is expected; --help lists the options"
     ),
     (["--stats", "5", "--stats", "6"], "--stats is given twice"),
-    (["--sync", "always"], "--sync is of use only with --data-dir"),
+    (["--sync", "always"], "--sync requires --data-dir"),
     (
       ["--data-dir=a", "--max-line-bytes=268435457"],
-      "with --data-dir lines may have up to 268435456 bytes"
+      "with --data-dir, --max-line-bytes must be at most 268435456"
     ),
-    (["--inspect", "a", "--quiet"], "--inspect goes with no other option"),
+    (["--inspect", "a", "--quiet"], "--inspect cannot be combined with other options"),
     (
       ["--stats", "--quiet"],
       "--stats needs a value, and --quiet is none; --stats=--quiet would make it one"
     ),
   ])
-  func aCommandLineThatMakesNoSenseIsNamed(_ arguments: [String], _ problem: String) {
+  func anInvalidCommandLineIsReported(_ arguments: [String], _ problem: String) {
     #expect(throws: UsageError(message: problem)) { try Options.table.parse(arguments) }
   }
 
-  @Test func helpTellsOfEveryOptionAndDefault() {
+  @Test func helpListsEveryOptionAndDefault() {
     let help = Options.table.help
     for option in Options.table.options {
       #expect(help.contains("\n  \(option.name)"), "\(option.name)")
@@ -139,7 +139,7 @@ import Testing
     #expect(try node.end() == "")
   }
 
-  @Test func byDefaultOnlyTheStartIsTold() throws {
+  @Test func byDefaultOnlyTheStartupLineIsPrinted() throws {
     let lines = try NodeProcess().initialized().end().split(separator: "\n")
     #expect(lines.count == 1)
     #expect(lines.first?.hasPrefix("maelstrom-kafka: ") == true)

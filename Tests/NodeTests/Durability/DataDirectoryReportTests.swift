@@ -5,7 +5,7 @@ import Testing
 
 @testable import Node
 
-/// What `--inspect` says of journals that are whole, torn, damaged, or not there.
+/// The output of `--inspect` for intact, torn, damaged and missing journals.
 @Suite(.waiting) struct DataDirectoryReportTests {
   private let directory: TemporaryFolder
   private var file: URL { URL(fileURLWithPath: directory.path + "/n0/0000000001.journal") }
@@ -18,10 +18,10 @@ import Testing
     try node.crash()
   }
 
-  @Test func aWholeJournalIsToldOf() throws {
+  @Test func anIntactJournalIsReported() throws {
     let before = try Data(contentsOf: file)
     let report = try DataDirectoryReport(of: directory.path)
-    #expect(report.isSound)
+    #expect(report.isIntact)
     #expect(
       report.text == """
         \(directory.path)/n0: journal of n0
@@ -32,28 +32,30 @@ import Testing
     #expect(try Data(contentsOf: file) == before)
   }
 
-  @Test func aTornJournalIsToldOfAndCanBeOpened() throws {
+  @Test func aTornJournalIsReportedAndCountsAsUsable() throws {
     let bytes = try Data(contentsOf: file)
     try bytes.dropLast(3).write(to: file)
     let report = try DataDirectoryReport(of: directory.path)
-    #expect(report.isSound)
+    #expect(report.isIntact)
     #expect(report.text.contains("0        1  torn\n"))
     #expect(
-      report.text.contains("torn at its end, a node cuts off the last 51 bytes, from byte 215 of "))
+      report.text.contains(
+        "torn at its end; a node will truncate the last 51 bytes, from byte 215 of "))
     #expect(try Data(contentsOf: file).count == bytes.count - 3)
   }
 
-  @Test func aDamagedJournalIsToldOfAndSpoilsTheReport() throws {
+  @Test func aDamagedJournalIsReportedAsUnusable() throws {
     var bytes = try Data(contentsOf: file)
     bytes[100] ^= 1
     try bytes.write(to: file)
     let report = try DataDirectoryReport(of: directory.path)
-    #expect(!report.isSound)
+    #expect(!report.isIntact)
     #expect(report.text.contains("  damaged\n"))
-    #expect(report.text.contains("damaged, a node refuses it: \(file.path) is damaged at"))
+    #expect(
+      report.text.contains("damaged; a node will refuse to open it: \(file.path) is damaged at"))
   }
 
-  @Test func allJournalsOfADirectoryAreToldOf() throws {
+  @Test func allJournalsOfADirectoryAreReported() throws {
     for name in ["N1", "N2"] {
       try NodeProcess(["--data-dir", directory.path]).initialized(name).end()
     }
@@ -63,7 +65,7 @@ import Testing
     #expect(text.contains("/%4e1: journal of N1\n  file "))
   }
 
-  @Test func whereThereIsNoJournalThatIsSaid() throws {
+  @Test func aDirectoryWithoutJournalsIsReported() throws {
     let directory = try TemporaryFolder()
     let report = try DataDirectoryReport(of: directory.path)
     #expect(report.text == "there is no journal in \(directory.path)")
@@ -75,25 +77,26 @@ import Testing
   @Test func theDirectoryOfOneNodeIsRecognised() throws {
     for path in [directory.path + "/n0", directory.path + "/n0/"] {
       let report = try DataDirectoryReport(of: path)
-      #expect(!report.isSound)
+      #expect(!report.isIntact)
       #expect(
-        report.text == "\(directory.path)/n0 is itself the journal of n0; name \(directory.path)")
-      let said = try NodeProcess(["--data-dir", path]).failureAtInit()
-      #expect(said.contains("is itself the journal of n0; name"))
+        report.text
+          == "\(directory.path)/n0 is itself the journal of n0; use \(directory.path) instead")
+      let errors = try NodeProcess(["--data-dir", path]).failureAtInit()
+      #expect(errors.contains("is itself the journal of n0; use"))
     }
     #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path) == ["n0"])
   }
 
-  @Test func aDirectoryThatWasRenamedIsNamed() throws {
+  @Test func aRenamedDirectoryIsReported() throws {
     try FileManager.default.moveItem(
       atPath: directory.path + "/n0", toPath: directory.path + "/n5")
     let report = try DataDirectoryReport(of: directory.path)
-    #expect(!report.isSound)
+    #expect(!report.isIntact)
     #expect(report.text.hasSuffix("called n5, and n0 will look for it as n0: rename it"))
     let inner = try DataDirectoryReport(of: directory.path + "/n5")
-    #expect(inner.text.hasSuffix("/n5 is itself the journal of n0; name \(directory.path)"))
+    #expect(inner.text.hasSuffix("/n5 is itself the journal of n0; use \(directory.path) instead"))
     let node = try NodeProcess(["--data-dir", directory.path]).initialized()
-    #expect(try node.end().contains("\(directory.path)/n5 is a journal of n0 too"))
+    #expect(try node.end().contains("\(directory.path)/n5 is also a journal of n0"))
   }
 
   @Test func theProgramPrintsTheReport() throws {

@@ -2,10 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A node with `--data-dir`: what it has answered is there after its end, however that came, and what
-/// it cannot keep it does not answer.
+/// With `--data-dir`, everything that a node has acknowledged survives a restart, and it
+/// acknowledges nothing that it cannot persist.
 ///
-/// Method: the real binary, ended and started again, beside a node in this process that was not.
+/// Method: the real binary is stopped and restarted, and compared with an in-process node that
+/// keeps running.
 @Suite(.waiting) struct DurabilityTests {
   private let directory: TemporaryFolder
   private var file: URL { URL(fileURLWithPath: directory.path + "/n0/0000000001.journal") }
@@ -16,9 +17,9 @@ import Testing
     try NodeProcess(["--data-dir", directory.path] + arguments).initialized()
   }
 
-  /// Two threads, blocks of every size, kept with every policy.
+  /// Covers both thread counts, reads of various sizes, and every sync policy.
   @Test(arguments: ["always", "never", "0.01"], [1, 2])
-  func whatWasAnsweredIsThereAfterAKill(sync: String, threadCount: Int) throws {
+  func acknowledgedRequestsSurviveAKill(sync: String, threadCount: Int) throws {
     let arguments = ["--sync", sync, "--threads", "\(threadCount)"]
     var traffic = Traffic(SeededGenerator(), wildPercentage: 5)
     var twin = NodeInProcess.initialized()
@@ -38,24 +39,25 @@ import Testing
     try node.end()
   }
 
-  @Test func whatIsFoundIsToldAndAnEndIsMarked() throws {
+  @Test func recoveryIsReportedAndACleanShutdownLeavesNoTornTail() throws {
     for count in 0..<3 {
       let node = try start()
       try node.expect([.send("\"x\"", at: count)])
-      let told = try node.end()
-      #expect(told.contains("n0 goes on with \(count) records and 0 commits in \(directory.path)"))
-      #expect(!told.contains("cut off"))
+      let errors = try node.end()
+      #expect(errors.contains("n0 recovered \(count) records and 0 commits from \(directory.path)"))
+      #expect(!errors.contains("truncated"))
     }
   }
 
-  @Test func aTornEndIsCutOffAndTold() throws {
+  @Test func aTornTailIsTruncatedAndReported() throws {
     var node = try start()
     try node.expect([.send("1", at: 0)])
     try node.crash()
     try (Data(contentsOf: file) + Data("half a frame".utf8)).write(to: file)
     node = try start()
     try node.expect([.poll(records: "[0,1]")])
-    #expect(try node.end().contains("; the last 12 bytes of \(file.path), from byte "))
+    let errors = try node.end()
+    #expect(errors.contains("incomplete write of 12 bytes") && errors.contains(file.path))
   }
 
   @Test(arguments: [[], ["n1"]])
@@ -110,13 +112,13 @@ import Testing
     }
   }
 
-  // MARK: What cannot be opened
+  // MARK: Failures to open
 
   private func problem(_ path: String, peers: [String] = []) throws -> String {
     try NodeProcess(["--data-dir", path]).failureAtInit(peers: peers)
   }
 
-  @Test func aMissingDirectoryIsNamed() throws {
+  @Test func aMissingDirectoryIsReported() throws {
     let path = directory.path + "/missing"
     #expect(
       try problem(path).contains(
@@ -135,52 +137,54 @@ import Testing
     try node.exchange(
       #"{"src":"c","dest":"n","body":{"type":"init","node_id":"\u001b\n","node_ids":["\u001b\n"]}}"#
         .utf8)
-    #expect(try node.expectExit(0).contains(#"\u001b\n goes on with 0 records"#))
+    #expect(try node.expectExit(0).contains(#"\u001b\n recovered 0 records"#))
     #expect(
       try NodeProcess(["--inspect", directory.path]).readLines()[0].hasSuffix(#"of \u001b\n"#))
   }
 
-  @Test func aFileInPlaceOfTheDirectoryIsNamed() throws {
+  @Test func aFileInsteadOfTheDirectoryIsReported() throws {
     let path = directory.path + "/file"
     try Data().write(to: URL(fileURLWithPath: path))
     #expect(try problem(path).contains("cannot use as a directory \(path): Not a directory"))
   }
 
   @Test(.enabled(if: geteuid() != 0, "root may write anywhere"))
-  func aDirectoryThatMayNotBeWrittenToIsNamed() throws {
+  func aReadOnlyDirectoryIsReported() throws {
     chmod(directory.path, 0o500)
     defer { chmod(directory.path, 0o700) }
     let path = directory.path
     #expect(
-      try problem(path).contains("cannot make the directory \(path)/n0: Permission denied"))
+      try problem(path).contains("cannot create the directory \(path)/n0: Permission denied"))
   }
 
-  @Test func aDirectoryThatIsHeldByAnotherProcessIsNamed() throws {
+  @Test func aDirectoryThatAnotherProcessHasLockedIsReported() throws {
     let node = try start()
     #expect(
       try problem(directory.path).contains("another process holds \(directory.path)/n0/lock"))
-    // The first one goes on, and another node has a directory of its own.
+    // The first process is unaffected, and another node has its own directory.
     try node.expect([.send("1", at: 0)])
     try NodeProcess(["--data-dir", directory.path]).initialized("n1").end()
   }
 
   @Test func theJournalOfOtherNodesIsRefused() throws {
     try start().end()
-    let said = try problem(directory.path, peers: ["n1"])
-    #expect(said.contains(#"cannot be used: it is of a node of n0, and "init" names n0, n1"#))
+    let errors = try problem(directory.path, peers: ["n1"])
+    #expect(
+      errors.contains(#"cannot be used: it was written in the cluster n0, but "init" names n0, n1"#)
+    )
   }
 
-  /// A bit of each byte turned over: nothing of that is ever served.
-  @Test func damageIsRefusedOrCutAndNeverServed() throws {
+  /// Flips one bit in every fifth byte; the corrupt data must never be served.
+  @Test func corruptDataIsRefusedOrTruncatedAndNeverServed() throws {
     var node = try start()
     for offset in 0..<3 { try node.expect([.send("\"value \(offset)\"", at: offset)]) }
     try node.crash()
-    let sound = try Data(contentsOf: file)
+    let intact = try Data(contentsOf: file)
     let poll = Turn.poll(records: #"[0,"value 0"],[1,"value 1"]"#)
     var refusedCount = 0
     var random = SeededGenerator()
-    for position in sound.indices where position % 5 == 0 {
-      var bytes = sound
+    for position in intact.indices where position % 5 == 0 {
+      var bytes = intact
       bytes[position] ^= UInt8(1) << UInt8.random(in: 0..<8, using: &random)
       try bytes.write(to: file)
       node = try NodeProcess(["--data-dir", directory.path])
@@ -189,18 +193,18 @@ import Testing
         refusedCount += 1
         #expect(try node.expectExit(1).contains("0000000001.journal"))
       } else {
-        // Only the last frame has nobody to vouch for it.
+        // Only the last frame has no later frame to prove that it was durable.
         expectSame(replies, [initReply, poll.replyLine()])
-        #expect(try node.end().contains("have been cut off"))
+        #expect(try node.end().contains("truncated an incomplete write"))
       }
     }
-    #expect(refusedCount > sound.count / 10)
+    #expect(refusedCount > intact.count / 10)
   }
 
-  // MARK: What cannot be kept
+  // MARK: Failures to persist
 
   /// Sends records until the node fails; returns how many it acknowledged, and its stderr.
-  private func fill(_ node: NodeProcess) throws -> (answered: Int, said: String) {
+  private func fill(_ node: NodeProcess) throws -> (answered: Int, errors: String) {
     var count = 0
     while count < 10_000 {
       let sends = (count..<count + 7).map { Turn.send(letters(500), at: $0) }
@@ -215,12 +219,13 @@ import Testing
   }
 
   @Test(arguments: ["always", "never"])
-  func aLimitOfTheSizeOfFilesEndsTheNodeBeforeItAnswers(sync: String) throws {
+  func aFileSizeLimitEndsTheNodeBeforeItAnswers(sync: String) throws {
     let node = try NodeProcess(
       ["--data-dir", directory.path, "--sync", sync], limit: "-f 50")
-    let (answeredCount, said) = try fill(node.initialized())
-    #expect(said.contains("what was sent cannot be kept: cannot write to \(directory.path)/n0/"))
-    #expect(said.contains("File too large"))
+    let (answeredCount, errors) = try fill(node.initialized())
+    #expect(
+      errors.contains("cannot persist the latest requests: cannot write to \(directory.path)/n0/"))
+    #expect(errors.contains("File too large"))
     try start().expect([.send("1", at: answeredCount)])
   }
 
@@ -235,13 +240,13 @@ import Testing
       return mount.terminationStatus == 0
     }
     guard geteuid() == 0, (try? mount("-t", "tmpfs", "-o", "size=64k", "tmpfs")) == true else {
-      print("aFullDiskEndsTheNodeBeforeItAnswers: left out, nothing may be mounted here")
+      print("aFullDiskEndsTheNodeBeforeItAnswers: skipped, because mounting is not permitted")
       return
     }
     defer { umount2(directory.path, Int32(MNT_DETACH)) }
     let node = try start()
-    let (answeredCount, said) = try fill(node)
-    #expect(said.contains("No space left on device"))
+    let (answeredCount, errors) = try fill(node)
+    #expect(errors.contains("No space left on device"))
     _ = try mount("-o", "remount,size=1m")
     try start().expect([.send("1", at: answeredCount)])
   }

@@ -2,17 +2,17 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A node that is killed at random moments under load, and started again on what it has left: nothing
-/// that was acknowledged is lost, no offset is given twice, nothing is found that was not sent.
+/// A node is killed at random moments under load and restarted. No acknowledged request is lost, no
+/// offset is assigned twice, and nothing appears that was not sent.
 ///
-/// Method: the real binary, which gets batches of sends and commits of every size and is killed while
-/// it is at them; what it had answered until then is what it has to know. `KILLS=1000` kills so often.
+/// Method: the real binary receives batches of sends and commits of various sizes, and is killed
+/// while it serves them. `KILLS=1000` sets the number of kills.
 @Suite(.waiting) struct KillTests {
   /// What a client knows of one key.
   private struct KnownLog {
-    /// Values that are known to be there, by offset: they were acknowledged, or polled.
+    /// The values that were acknowledged or polled, by offset.
     var values: [Int: Int] = [:]
-    /// A committed offset that is known to be there, and the highest that was asked for.
+    /// The highest acknowledged commit, and the highest requested one.
     var committed = -1
     var commitWanted = -1
   }
@@ -23,8 +23,8 @@ import Testing
 
   private static let keys = (0..<5).map { "k\($0)" } + ["a key of more than eight bytes"]
 
-  /// A request, and what it means if it is answered.
-  private enum Asked {
+  /// A request and its effect.
+  private enum Request {
     case send(key: Int, value: Int)
     case commit(key: Int, offset: Int)
   }
@@ -43,18 +43,18 @@ import Testing
       let node = try start(["--sync", sync, "--threads", random.pick(["1", "2"])])
       try check(&known, sentValues, on: node)
 
-      var asked: [Asked] = []
+      var requests: [Request] = []
       var text = ""
       for number in 0..<random.pick([1, 20, 500, 4_000]) {
         let key = Int.random(in: 0..<Self.keys.count, using: &random)
         if random.oneIn(6) {
           let offset = Int.random(in: 0...(known[key].values.count + 1), using: &random)
           known[key].commitWanted = max(known[key].commitWanted, offset)
-          asked.append(.commit(key: key, offset: offset))
+          requests.append(.commit(key: key, offset: offset))
           text += Turn.commit("{\"\(Self.keys[key])\":\(offset)}").requestLine(number)
         } else {
           sentValues.append(key)
-          asked.append(.send(key: key, value: sentValues.count - 1))
+          requests.append(.send(key: key, value: sentValues.count - 1))
           text += Turn.send("\(sentValues.count - 1)", to: Self.keys[key], at: 0).requestLine(
             number)
         }
@@ -71,9 +71,9 @@ import Testing
       let replies = try node.readLines()
       try node.expectExit(128 + SIGKILL)
       while !killer.isFinished { usleep(100) }
-      for (reply, asked) in zip(replies, asked) { try take(reply, to: asked, &known) }
+      for (reply, request) in zip(replies, requests) { try record(reply, to: request, &known) }
       answeredCount += replies.count
-      try #require(replies.count <= asked.count, "round \(round)")
+      try #require(replies.count <= requests.count, "round \(round)")
     }
     let node = try start([])
     try check(&known, sentValues, on: node)
@@ -82,13 +82,13 @@ import Testing
     print("\(Self.killCount) kills, \(answeredCount) answers, \(recordCount) records")
   }
 
-  /// Notes what an answer says.
-  private func take(_ reply: String, to asked: Asked, _ known: inout [KnownLog]) throws {
-    switch asked {
+  /// Records what a reply acknowledges.
+  private func record(_ reply: String, to request: Request, _ known: inout [KnownLog]) throws {
+    switch request {
     case .send(let key, let value):
       let digits = try #require(reply.firstMatch(of: /"type":"send_ok","offset":([0-9]+)/))
       let offset = try #require(Int(digits.1))
-      #expect(known[key].values[offset] == nil, "offset \(offset) was given twice")
+      #expect(known[key].values[offset] == nil, "offset \(offset) was assigned twice")
       known[key].values[offset] = value
     case .commit(let key, let offset):
       #expect(reply.contains(#""type":"commit_offsets_ok""#))
@@ -96,8 +96,7 @@ import Testing
     }
   }
 
-  /// Polls and lists everything, and holds it against what is known; what is found is known from then
-  /// on.
+  /// Polls and lists all keys, compares the results with what is known, and adds them to it.
   private func check(
     _ known: inout [KnownLog], _ sentValues: [Int], on node: NodeProcess
   ) throws {
@@ -109,17 +108,17 @@ import Testing
       let records = try #require(ask(node, .poll(key: name, records: "")).msgs)[name] ?? []
       let found = records.map { (offset: $0[0], value: $0[1]) }
       var seen: Set<Int> = []
-      for (place, record) in found.enumerated() {
-        #expect(record.offset == place)
+      for (index, record) in found.enumerated() {
+        #expect(record.offset == index)
         #expect(sentValues.indices.contains(record.value) && sentValues[record.value] == key)
         #expect(seen.insert(record.value).inserted, "value \(record.value) is there twice")
         if let value = known[key].values[record.offset] { #expect(value == record.value) }
         known[key].values[record.offset] = record.value
       }
-      // Offsets have no holes, so each one that is known is among those found.
+      // Offsets have no gaps, so equal counts mean that every known record was found.
       try #require(
         known[key].values.count == found.count,
-        "of \(known[key].values.count) records of \(name) \(found.count) were found")
+        "found \(found.count) of \(known[key].values.count) records of \(name)")
     }
   }
 

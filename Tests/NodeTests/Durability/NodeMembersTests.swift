@@ -2,7 +2,7 @@ import Testing
 
 @testable import Node
 
-/// The names of the nodes of a journal, as bytes and back.
+/// The encoding of the node names in a journal.
 @Suite struct NodeMembersTests {
   @Test func namesAreReadAsTheyWereWritten() {
     let lists: [[[UInt8]]] = [
@@ -12,11 +12,11 @@ import Testing
     for names in lists { #expect(NodeMembers(NodeMembers(names).bytes)?.names == names) }
   }
 
-  @Test func namesThatAreCutShortAreNone() {
+  @Test func truncatedNamesAreRejected() {
     let bytes = NodeMembers([Array("n0".utf8), Array("node".utf8)]).bytes
-    let whole = [0, 6, 14]
+    let boundaries = [0, 6, 14]
     for count in 0...bytes.count {
-      #expect((NodeMembers(Array(bytes.prefix(count))) != nil) == whole.contains(count))
+      #expect((NodeMembers(Array(bytes.prefix(count))) != nil) == boundaries.contains(count))
     }
   }
 }

@@ -4,12 +4,12 @@ import Testing
 
 /// Journals of earlier releases open completely.
 ///
-/// Each folder of `Tests/Fixtures/Journals` is a `--data-dir` with the files of n0, and beside them polls of all
-/// keys and a list of all commits, with what that release answered. 2c4cd55 has written `restarted-peer`, in
-/// which n1 changes its incarnation, and 8194428 the others.
+/// Each folder of `Tests/Fixtures/Journals` is a `--data-dir` with the files of n0. It also holds
+/// requests that poll all keys and list all commits, and that release's replies. 2c4cd55 wrote
+/// `restarted-peer`, in which n1 changes its incarnation, and 8194428 wrote the others.
 @Suite(.waiting) struct OlderJournalTests {
   @Test(arguments: ["alone", "cluster", "restarted-peer"])
-  func everyRecordAndCommitIsThere(folder: String) throws {
+  func everyRecordAndCommitIsRecovered(folder: String) throws {
     let written = URL(filePath: #filePath).deletingLastPathComponent()
       .appending(path: "../../Fixtures/Journals/\(folder)").standardizedFileURL
     let directory = try TemporaryFolder()

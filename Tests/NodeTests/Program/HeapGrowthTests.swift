@@ -2,14 +2,14 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What a node's heap grows by is offered to the system as large pages.
+/// The node advises the kernel to use huge pages for its growing heap.
 ///
-/// Method: the real binary, and the system's account of its memory. `hg` among the flags of a stretch says
-/// that large pages are wished for there (proc(5), `VmFlags` of smaps).
+/// Method: the real binary and its memory map. The flag `hg` marks a region for which huge pages
+/// were requested (proc(5), `VmFlags` of smaps).
 @Suite(.waiting) struct HeapGrowthTests {
-  /// How many KiB of a process's heap are marked so.
+  /// Returns the size in KiB of the heap regions that have that flag.
   private static func markedSize(of process: pid_t) throws -> Int {
-    // The system tells it a page at a time, which is all that a file without a size is taken to hold.
+    // The file reports no size, so it must be read to its end.
     let file = try #require(FileHandle(forReadingAtPath: "/proc/\(process)/smaps"))
     let map = String(decoding: try #require(try file.readToEnd()), as: UTF8.self)
     var (isHeap, size, marked) = (false, 0, 0)
@@ -23,9 +23,9 @@ import Testing
   }
 
   @Test(.enabled(if: FileManager.default.fileExists(atPath: "/sys/kernel/mm/transparent_hugepage")))
-  func growthIsOfferedAsLargePages() throws {
+  func heapGrowthRequestsHugePages() throws {
     let node = try NodeProcess().initialized()
-    // Each too small for the C library to ask the system for its memory alone.
+    // Each record is below malloc's threshold for a separate mapping.
     for offset in 0..<500 { try node.expect([.send(letters(100_000), at: offset)]) }
     let marked = try Self.markedSize(of: node.id)
     #expect(marked > 40_000)

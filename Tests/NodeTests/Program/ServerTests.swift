@@ -2,19 +2,19 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The whole node through its pipes: framing, limits, stalls, ends.
+/// Tests the entire node through its pipes: framing, limits, stalled readers and shutdown.
 ///
-/// Method: the real binary, one process for each case; what it must say is known beforehand, or is
-/// what a node in this process says.
+/// Method: the real binary, with one process for each case. The expected output is either fixed or
+/// that of an in-process node.
 @Suite(.waiting) struct ServerTests {
   private let poll = Turn.emptyPoll
 
-  /// The whole node: what waits while the reader stalls is dropped, what comes later is answered.
-  @Test func nodeDropsLateRepliesAndGoesOn() throws {
+  /// Replies that expire while the reader stalls are dropped, and later requests are answered.
+  @Test func nodeDropsLateRepliesAndContinues() throws {
     let node = try NodeProcess(["--reply-deadline", "1"]).initialized()
     try node.expect([.send(letters(30_000), at: 0)])
-    // One short write, which a pipe passes on as a whole. The node would not read later polls before its
-    // reader had taken the line that is under way.
+    // This is one short write, which a pipe delivers atomically. The node would not read later
+    // polls until its reader had consumed the current reply.
     let polls = Array(repeating: Turn.poll(records: "[0,\(letters(30_000))]"), count: 20)
     try node.feed(polls.requests)
     #expect(node.isReadable(within: NodeProcess.patience))
@@ -23,8 +23,8 @@ import Testing
     #expect(replies.popLast() == poll.replyLine())
     #expect((1..<20).contains(replies.count))
     expectSame(replies, Array(polls.replies.prefix(replies.count)))
-    let told = try node.end().matches(of: /replies that were not taken in time: (\d+)/)
-    #expect(told.compactMap { Int($0.1) }.reduce(0, +) == 20 - replies.count)
+    let errors = try node.end().matches(of: /replies that were not taken in time: (\d+)/)
+    #expect(errors.compactMap { Int($0.1) }.reduce(0, +) == 20 - replies.count)
   }
 
   // MARK: Ends of input and output
@@ -38,14 +38,14 @@ import Testing
     #expect(try node.end() == "")
   }
 
-  /// Ends that cannot be read or written are named, whichever they are, and the status tells.
+  /// An unusable standard stream is named in the error message, and the exit status is 1.
   @Test(arguments: [
     (NodeProcess.End.closed, NodeProcess.End.pipe, "reading from standard input failed"),
     (.file("/"), .pipe, "reading from standard input failed: Is a directory"),
     (.pipe, .closed, "writing to standard output failed"),
     (.pipe, .file("/dev/full"), "writing to standard output failed: No space left on device"),
   ])
-  func endsThatCannotBeUsedAreNamed(
+  func unusableStreamsAreReported(
     _ input: NodeProcess.End, _ output: NodeProcess.End, _ problem: String
   ) throws {
     let node = try NodeProcess(input: input, output: output)
@@ -59,7 +59,7 @@ import Testing
     try node.end()
   }
 
-  /// Nobody reads stderr: the node goes on, and says later how much it has not said.
+  /// If stderr is full, the node continues and later reports how many messages it dropped.
   @Test func fullStandardErrorStopsNothing() throws {
     let node = try NodeProcess().initialized()
     node.fillErrors()
@@ -93,7 +93,7 @@ import Testing
   @Test func closedOutputEndsTheNodeQuietly() throws {
     let node = try NodeProcess().initialized()
     node.closeOutput()
-    // Lines enough that the node must notice, however it gathers its replies.
+    // Send enough lines that the node must write, however it batches its replies.
     try? node.write([Turn].sends(at: 0..<1_000).requests)
     #expect(try !node.expectExit(0).contains("failed"))
   }
@@ -127,9 +127,9 @@ import Testing
     let node = try NodeProcess().initialized()
     let spaced = Turn.poll(#"{ "k" : 0 }"#, gives: "{}")
     let text = Array("\(poll.requestLine(2))not JSON\r\n\(spaced.requestLine(3))".utf8)
-    for place in 1..<text.count {
-      try node.feed(Array(text[..<place]).text)
-      try node.expect(Array(text[place...]).text, [poll, spaced].replies)
+    for index in 1..<text.count {
+      try node.feed(Array(text[..<index]).text)
+      try node.expect(Array(text[index...]).text, [poll, spaced].replies)
     }
   }
 
@@ -163,7 +163,7 @@ import Testing
   }
 
   @Test(arguments: ["\n", ""])
-  func lineOverTheLimitIsSkippedWithoutBeingKept(_ lineEnd: String) throws {
+  func lineOverTheLimitIsSkippedWithoutBeingBuffered(_ lineEnd: String) throws {
     let node = try NodeProcess(["--max-line-bytes", "100000"]).initialized()
     let before = try node.peakMemory()
     for _ in 0..<24 { try node.feed(String(repeating: "x", count: 1 << 20)) }
@@ -171,8 +171,8 @@ import Testing
     if !lineEnd.isEmpty { try node.expect(lineEnd + poll.requestLine(), [poll.replyLine()]) }
     node.closeInput()
     #expect(try node.readLines() == [])
-    let said = try node.expectExit(0)
-    #expect(said.matches(of: /dropped a line of more than 100000 bytes/).count == 1)
+    let errors = try node.expectExit(0)
+    #expect(errors.matches(of: /dropped a line of more than 100000 bytes/).count == 1)
   }
 
   @Test func limitOfALineIsExact() throws {
@@ -190,13 +190,13 @@ import Testing
   // MARK: Hostile lines
 
   @Test(arguments: ["[", "{\"a\":", "{\"src\":[", "\"", "\\", "\u{0}"])
-  func oneLineOfTheSameOverAndOverIsDropped(_ piece: String) throws {
+  func aLongLineOfOneRepeatedTokenIsDropped(_ piece: String) throws {
     let node = try NodeProcess().initialized()
     try node.expect(
       String(repeating: piece, count: 100_000) + "\n" + poll.requestLine(), [poll.replyLine()])
   }
 
-  @Test func floodOfBadLinesIsToldInAFewAndSlowsNothing() throws {
+  @Test func aFloodOfBadLinesIsRateLimitedOnStderr() throws {
     let node = try NodeProcess().initialized()
     let start = Date.now
     let bad = String(
@@ -206,16 +206,16 @@ import Testing
     for _ in 0..<100 {
       try node.expect(bad + poll.requestLine(), [poll.replyLine()])
     }
-    let said = try node.end()
-    let lines = said.split(separator: "\n")
-    // In each second that began ten lines, and one that tells how many were left out.
+    let errors = try node.end()
+    let lines = errors.split(separator: "\n")
+    // Each second allows ten lines, and one that counts the suppressed ones.
     let secondCount = Int(Date.now.timeIntervalSince(start)) + 2
     #expect(lines.count <= 1 + 11 * secondCount)
     #expect(lines.allSatisfy { $0.utf8.count < 300 })
-    #expect(!said.contains("\u{1B}"))
-    let told = lines.count { $0.contains("dropped a line") }
-    let leftOut = said.matches(of: /(\d+) more problems/).compactMap { Int($0.1) }.reduce(0, +)
-    #expect(told + leftOut == 20_000)
+    #expect(!errors.contains("\u{1B}"))
+    let printed = lines.count { $0.contains("dropped a line") }
+    let suppressed = errors.matches(of: /(\d+) more problems/).compactMap { Int($0.1) }.reduce(0, +)
+    #expect(printed + suppressed == 20_000)
   }
 
   // MARK: A reader that stalls
@@ -236,7 +236,8 @@ import Testing
     usleep(200_000)
     #expect(try node.processorTime() - time <= 0.05)
 
-    // What it took is answered when the reader comes back; the last line may have been cut off.
+    // The lines that the node accepted are answered when the reader resumes; the last may be
+    // incomplete.
     let count = written / line.utf8.count
     #expect(count > 20)
     expectSame(try node.exchange("".utf8), Array(repeating: poll.replyLine(), count: count))

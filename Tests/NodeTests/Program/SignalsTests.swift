@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// SIGTERM and SIGINT end the input: what was read is answered, and the node is gone within a second.
+/// SIGTERM and SIGINT end the input: the node answers what it has read and exits within a second.
 @Suite(.waiting) struct SignalsTests {
   @Test(arguments: [SIGTERM, SIGINT])
   func idleNodeEndsAtOnce(_ signal: Int32) throws {
@@ -46,11 +46,11 @@ import Testing
   func nodeWhoseReaderStallsEndsWithinASecond(
     _ output: NodeProcess.End, _ arguments: [String]
   ) throws {
-    // It cannot write the replies that it owes, and its status says so.
+    // The node cannot write its pending replies, so it exits with status 1.
     try expectQuickExit(1) { try stalled(NodeProcess(arguments, output: output)) }
   }
 
-  /// A reader that takes something now and then gets everything, however long that is after the signal.
+  /// A slow reader receives all replies, however long that takes after the signal.
   @Test(arguments: [NodeProcess.End.pipe, .nonblockingPipe], [false, true])
   func nodeWithASlowReaderAnswersAllThatItHasRead(
     _ output: NodeProcess.End, isAsOnMacOS: Bool
@@ -64,10 +64,11 @@ import Testing
     try node.expectExit(0)
   }
 
-  /// A reader that takes a little now and then gets everything, whoever writes.
+  /// A reader that consumes a few bytes at a time receives all replies, whichever worker writes
+  /// them.
   ///
-  /// For one block it takes longer than the grace is long, and for one page of a pipe too. A socket of
-  /// this machine does not tell its writer of less than a whole write.
+  /// It needs longer than the grace period for one write, and even for one page of a pipe. A local
+  /// socket reports progress to its writer only for complete writes.
   @Test(arguments: [
     (NodeProcess.End.pipe, ["--threads", "1"], 4_000, false), (.pipe, [], 4_000, true),
     (.pipe, ["--reply-deadline", "60"], 4_000, false), (.pipe, [], 100, false),
@@ -81,7 +82,7 @@ import Testing
     let record = letters(isBusy ? 300 : 10_000)
     try node.expect([.send(record, at: 0)])
     let polls = Array(repeating: Turn.poll(records: "[0,\(record)]"), count: isBusy ? 1_000 : 60)
-    // So many that two workers have their part in it, or else so few that the node has read all.
+    // Either enough polls to involve both workers, or few enough that the node has read them all.
     if isBusy {
       _ = try node.write(Array(polls.requests.utf8), until: .now + 0.3)
     } else {
@@ -96,7 +97,7 @@ import Testing
     expectSame(replies, isBusy ? Array(polls.replies.prefix(max(replies.count, 1))) : polls.replies)
   }
 
-  /// A reader that stalls after it has taken something is given up as well.
+  /// The node also gives up on a reader that stalls after making some progress.
   @Test func readerThatStallsLaterIsGivenUp() throws {
     let node = try stalled(NodeProcess())
     node.send(SIGTERM)
@@ -104,11 +105,11 @@ import Testing
     #expect(try node.expectExit(1).contains("the reader of the replies has stalled"))
   }
 
-  /// A signal that comes at any time, here as soon as the node is there or has read half a line, ends it.
+  /// A signal ends the node at any time, including right after startup and in the middle of a line.
   @Test func signalBeforeInitOrWithinALineEndsTheNode() throws {
     for text in ["", #"{"src":"c1","#, initLine()] {
       let node = try NodeProcess()
-      // It has begun when it has said so.
+      // The startup line shows that the node is running.
       #expect(eventually { !node.readErrors().isEmpty })
       try node.feed(text)
       node.send(SIGTERM)
@@ -119,7 +120,7 @@ import Testing
   }
 
   /// A journal that is opened after the signal must not be read as requests.
-  @Test func noFileGetsTheNumberOfTheEndedInput() throws {
+  @Test func noFileReusesTheDescriptorOfStandardInput() throws {
     let node = try stalled(NodeProcess())
     node.send(SIGTERM)
     let input = "/proc/\(node.id)/fd/0"
@@ -129,7 +130,7 @@ import Testing
       })
   }
 
-  /// The input has ended already, and the reader has stalled: the signal ends that too.
+  /// A signal also ends a node whose input has already ended and whose reader has stalled.
   @Test func signalAfterTheEndOfInputEndsANodeWhoseReaderStalls() throws {
     try expectQuickExit(1) {
       let node = try stalled(NodeProcess())
@@ -138,7 +139,7 @@ import Testing
     }
   }
 
-  // MARK: What is inherited
+  // MARK: Inherited signal settings
 
   @Test(arguments: [SIGTERM, SIGINT])
   func signalsThatWereBlockedEndTheNode(_ signal: Int32) throws {
@@ -187,7 +188,7 @@ import Testing
     try node.expectExit(0)
   }
 
-  /// Blocks a node in a reply that nobody reads: it is larger than the MiB that a pipe can hold.
+  /// Blocks a node on an unread reply that is larger than the 1 MiB that a pipe can hold.
   private func stalled(_ node: NodeProcess) throws -> NodeProcess {
     let turns = [Turn].sendAndPoll(letters(3 << 19))
     try node.initialized().expect([turns[0]])

@@ -5,12 +5,11 @@ import Testing
 @testable import LinePipeline
 @testable import Platform
 
-/// Two workers: the same replies as by one, in the same order, however the input comes; and the same
-/// ends.
+/// Two workers produce the same replies in the same order as one, and shut down in the same way.
 ///
-/// Method: the real binary. So much is written at once that the second worker is started, and then
-/// more in every size, so that the two change places again and again. On a machine with one
-/// processor there is only one worker, and the tests hold of it.
+/// Method: the real binary. A large write starts the second worker, and further writes of various
+/// sizes make the workers alternate. A machine with one processor has only one worker, and the
+/// tests hold there too.
 @Suite(.waiting) struct WorkerTests {
   @Test(arguments: [0, 5, 60])
   func muchInputAtOnceIsAnsweredAsInProcess(wildPercentage: Int) throws {
@@ -22,8 +21,7 @@ import Testing
     try node.expectExit(0)
   }
 
-  /// Between blocks there is now more and now less to do, so that it is now the one worker and now the
-  /// other that reads on.
+  /// The varying batch sizes make the workers take turns at reading.
   @Test func blocksOfEverySizeAreAnsweredInTheirOrder() throws {
     var random = SeededGenerator()
     let node = try NodeProcess(["--quiet"]).initialized()
@@ -37,8 +35,7 @@ import Testing
     try node.end()
   }
 
-  /// The same with everything that may come between the stages: statistics, deadlines that are kept,
-  /// descriptors that do not block.
+  /// Replies stay in order with statistics, reply deadlines and nonblocking descriptors.
   @Test(arguments: [
     (["--quiet", "--stats", "1"], NodeProcess.End.pipe),
     (["--quiet", "--reply-deadline", "60"], .pipe), (["--quiet"], .nonblockingPipe),
@@ -59,7 +56,7 @@ import Testing
     try node.expectExit(0)
   }
 
-  /// Lines longer than a block, and lines that are too long, among so many that two workers are busy.
+  /// Mixes long lines and overlong lines into enough traffic to keep two workers busy.
   @Test func linesLongerThanABlockAreServedOrDroppedAmongMany() throws {
     let node = try NodeProcess(["--quiet", "--max-line-bytes", "400000"]).initialized()
     let rounds: [[Turn]] = (0..<8).map {
@@ -70,7 +67,7 @@ import Testing
     try node.end()
   }
 
-  /// Whichever of the two waits for input, a signal ends the node and everything is answered.
+  /// Whichever worker is waiting for input, a signal ends the node after all requests are answered.
   @Test(arguments: [SIGTERM, SIGINT])
   func signalEndsTheNodeWhicheverWorkerReads(_ signal: Int32) throws {
     for blockCount in 1...6 {
@@ -82,13 +79,13 @@ import Testing
     }
   }
 
-  @Test func oneThreadIsEnoughWhereNoMoreAreWanted() throws {
+  @Test func theThreadsOptionLimitsTheWorkers() throws {
     let node = try NodeProcess(["--quiet", "--threads", "1"]).initialized()
     try node.expect(.sends(at: 0..<5_000))
     #expect(try node.threadCount() == 1)
   }
 
-  /// One request at a time is no matter for two.
+  /// Small batches do not need a second worker.
   @Test func littleInputStartsNoSecondWorker() throws {
     let node = try NodeProcess(["--quiet"]).initialized()
     for _ in 0..<50 { try node.expect(.emptyPolls(200)) }
@@ -105,25 +102,25 @@ import Testing
     }
   }
 
-  /// The byte in what is told of a line counts from its start, wherever the line lies in what was read.
+  /// The position in an error message is relative to its line, not to the read buffer.
   @Test(arguments: [0, 1, 400, 1_000, 2_000])
   func byteOfAProblemCountsFromTheStartOfItsLine(_ lineCountBefore: Int) throws {
     let before = [Turn].emptyPolls(lineCountBefore).requests
     let long = String(repeating: " ", count: 200_000)
     let node = try NodeProcess().initialized()
     try node.exchange(#"\#(before){"src": }\#n\#(before)\#(long){"src": ]\#n"#.utf8)
-    let told = try node.expectExit(0)
-    #expect(told.contains(#"(expected a value at byte 8): {"src": }"#))
-    #expect(told.contains("(expected a value at byte 200008)"))
+    let errors = try node.expectExit(0)
+    #expect(errors.contains(#"(expected a value at byte 8): {"src": }"#))
+    #expect(errors.contains("(expected a value at byte 200008)"))
   }
 
-  /// Before `init` the node has no name to answer under but the one that the request gives it.
+  /// Before `init`, the node knows its name only from the `dest` field of a request.
   @Test(arguments: [
     #"{"src":"c1","body":{"type":"send","key":"k","msg":1,"msg_id":1}}"#,
     #"{"src":"c1","dest":"","body":{"type":"send","key":"k","msg":1,"msg_id":1}}"#,
     #"{"src":"c1","dest":5,"body":{}}"#,
   ])
-  func requestBeforeInitThatNamesNoNodeIsTold(_ line: String) throws {
+  func requestBeforeInitThatNamesNoNodeIsReported(_ line: String) throws {
     let node = try NodeProcess()
     let next = Turn.emptyPoll.requestLine()
     let replies = try node.exchange(Array("\(next)\(line)\n\(next)".utf8))
@@ -134,10 +131,10 @@ import Testing
       ))
   }
 
-  /// Each line is answered once or told once: replies, problems that were told, and problems that were
-  /// counted, are together as many as the lines.
+  /// Each line is answered or reported exactly once: the replies, the printed problems and the
+  /// suppressed problems add up to the number of lines.
   @Test(arguments: [["--threads", "1"], [], ["--max-line-bytes", "150"]])
-  func everyLineIsAnsweredOrTold(_ arguments: [String]) throws {
+  func everyLineIsAnsweredOrReported(_ arguments: [String]) throws {
     var traffic = Traffic(SeededGenerator())
     var lines: [[UInt8]] = []
     for number in 0..<2_000 {
@@ -152,35 +149,38 @@ import Testing
         line = Array(#"{"id":1,"src":"c1","dest":"","body":{"keys":[],"type":"#.utf8)
         line += Array(#""list_committed_offsets","msg_id":1}}"#.utf8)
       case 6, 7:
-        if let place = line.indices.randomElement(using: &traffic.random) {
-          line[place] = traffic.random.pick(Harm.bytes)
+        if let index = line.indices.randomElement(using: &traffic.random) {
+          line[index] = traffic.random.pick(Harm.bytes)
         }
       default: break
       }
-      // Half of them come before `init`; but what the traffic itself has of it is left out.
+      // Half of the lines come before `init`, so the traffic's own `init` requests are removed
+      // there.
       if number == 1_000 { line = Array(initLine().utf8) }
       if number < 1_000, line.text.contains("node_id") { line = [] }
       lines.append(line.filter { $0 != LineFeed.byte })
     }
     let node = try NodeProcess(arguments)
     let replies = try node.exchange(Array(lines.joined(separator: [LineFeed.byte])) + [0x0A])
-    let told = try node.expectExit(0).split(separator: "\n").dropFirst()
-    let leftOut = told.compactMap { $0.firstMatch(of: /(\d+) more problems/).flatMap { Int($0.1) } }
-    let dropped = told.count { $0.contains("dropped a") }
-    #expect(dropped + leftOut.count == told.count)
-    // An `init` of the traffic that is written with escapes may have made the node one of several,
-    // which speaks to the others by itself.
+    let errors = try node.expectExit(0).split(separator: "\n").dropFirst()
+    let suppressed = errors.compactMap {
+      $0.firstMatch(of: /(\d+) more problems/).flatMap { Int($0.1) }
+    }
+    let dropped = errors.count { $0.contains("dropped a") }
+    #expect(dropped + suppressed.count == errors.count)
+    // An escaped `init` in the traffic may have put the node into a cluster, where it sends
+    // replication messages on its own.
     let answers = replies.count { !$0.contains(#""type":"replicate""#) }
-    #expect(answers + dropped + leftOut.reduce(0, +) == lines.count)
+    #expect(answers + dropped + suppressed.reduce(0, +) == lines.count)
     #expect(dropped > 0)
   }
 
-  /// What is told on stderr is told of every line, by whichever worker.
-  @Test func badLinesAmongManyAreTold() throws {
+  /// Every bad line is reported on stderr, whichever worker reads it.
+  @Test func badLinesAmongManyAreReported() throws {
     let node = try NodeProcess().initialized()
     try node.exchange(
       (0..<5).map { [Turn].emptyPolls(1_000).requests + "bad \($0)\n" }.joined().utf8)
-    let told = try node.end()
-    for number in 0..<5 { #expect(told.contains("bad \(number)")) }
+    let errors = try node.end()
+    for number in 0..<5 { #expect(errors.contains("bad \(number)")) }
   }
 }

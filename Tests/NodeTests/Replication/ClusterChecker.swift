@@ -13,13 +13,13 @@ struct SeenRecord: Equatable, Decodable {
   }
 }
 
-/// What clients of a cluster have seen, and whether that can be.
+/// Records what the clients of a cluster observe, and checks it.
 ///
-/// The definition: there is one final order for each key. Every answer to a poll is a piece of it that
-/// begins at the first record from the offset asked for on, and has no holes. Every record that was
-/// acknowledged is in it at its offset, once; and nothing else is but what was sent.
+/// Each key has one final order. Every poll reply is a contiguous part of it that begins with the
+/// first record at or after the requested offset. The order contains every acknowledged record
+/// exactly once, at its offset, and nothing that was not sent.
 struct ClusterChecker {
-  enum Question {
+  enum Request {
     case send(key: String, value: Int, client: Int)
     case poll(key: String, from: Int64, client: Int?)
     case commit(key: String, offset: Int64)
@@ -44,9 +44,9 @@ struct ClusterChecker {
   private var polls: [Poll] = []
   /// The last offset that a client was given for a key at a node.
   private var lastSent: [String: Int64] = [:]
-  /// Where a client reads on.
+  /// The offset at which each client polls next.
   private var positions: [String: Int64] = [:]
-  /// What clients asked a node to commit, and what it has answered.
+  /// The offsets that clients asked each node to commit, and those that it acknowledged.
   private var askedToCommit: [String: Set<Int64>] = [:]
   private var committedAt: [String: Set<Int64>] = [:]
   private var highestCommit: [String: Int64] = [:]
@@ -59,11 +59,11 @@ struct ClusterChecker {
   private(set) var lastAcknowledged: (key: String, offset: Int64)?
   /// The highest offset of each key that was acknowledged.
   private(set) var ends: [String: Int64] = [:]
-  /// Records that were acknowledged, all keys.
+  /// The number of acknowledged records over all keys.
   var acknowledgedCount: Int { acknowledged.values.reduce(0) { $0 + $1.count } }
 
-  /// Offsets given out for each record.
-  var offsetsARecord: Double {
+  /// The number of offsets used per record.
+  var offsetsPerRecord: Double {
     let ends = acknowledged.values.reduce(0) { $0 + ($1.keys.max() ?? 0) + 1 }
     return Double(ends) / Double(max(acknowledgedCount, 1))
   }
@@ -76,14 +76,14 @@ struct ClusterChecker {
     failures.append(problem)
   }
 
-  // MARK: Questions
+  // MARK: Requests
 
   mutating func nextValue() -> Int {
     valueCount += 1
     return valueCount
   }
 
-  /// Where a client reads on, or anywhere.
+  /// Returns the offset at which a client polls next, or a random one.
   mutating func nextOffset(
     _ client: Int, _ key: String, isAnywhere: Bool, _ random: inout SeededGenerator
   ) -> Int64 {
@@ -95,9 +95,9 @@ struct ClusterChecker {
     positions["\(client) \(key)"].map { $0 - 1 }
   }
 
-  /// Notes what a node is about to be asked.
-  mutating func note(_ question: Question, of node: Int) {
-    switch question {
+  /// Records a request before it is sent to a node.
+  mutating func record(_ request: Request, of node: Int) {
+    switch request {
     case .send(let key, let value, _): keys[value] = key
     case .commit(let key, let offset):
       askedToCommit["\(node) \(key)", default: []].insert(offset)
@@ -105,10 +105,10 @@ struct ClusterChecker {
     }
   }
 
-  /// Notes a definite error: a refused record must never appear.
-  mutating func noteRefusal(of question: Question) {
+  /// Records a definite error: a refused record must never appear.
+  mutating func recordRefusal(of request: Request) {
     (lastPoll, lastListed) = ([], nil)
-    if case .send(_, let value, _) = question { keys[value] = nil }
+    if case .send(_, let value, _) = request { keys[value] = nil }
   }
 
   /// Forgets what a wiped node has shown, and what it has acknowledged unless another node has shown it.
@@ -127,16 +127,16 @@ struct ClusterChecker {
     }
   }
 
-  // MARK: Answers
+  // MARK: Replies
 
-  mutating func hear(_ reply: Message, to question: Question, from node: Int) throws {
+  mutating func record(_ reply: Message, to request: Request, from node: Int) throws {
     func records(_ key: String) throws -> [SeenRecord] {
       try reply.value("msgs", as: [String: [SeenRecord]].self)[key] ?? []
     }
     func listedOffset(_ key: String) throws -> Int64? {
       try reply.value("offsets", as: [String: Int64].self)[key]
     }
-    switch question {
+    switch request {
     case .send(let key, let value, let client):
       let offset: Int64 = try reply.value("offset")
       if let other = acknowledged[key]?[offset] {
@@ -145,7 +145,7 @@ struct ClusterChecker {
       acknowledged[key, default: [:]][offset] = value
       lastAcknowledged = (key, offset)
       ends[key] = max(ends[key] ?? offset, offset)
-      // A client's sends to one node are given rising offsets.
+      // A client's sends to one node get increasing offsets.
       let writer = "\(client) \(node) \(key)"
       if let last = lastSent[writer], last >= offset {
         fail("a client was given \(offset) of \(key) after \(last)")
@@ -163,15 +163,15 @@ struct ClusterChecker {
       highestCommit[key] = max(highestCommit[key] ?? offset, offset)
     case .list(let key):
       lastListed = try listedOffset(key)
-      let place = "\(node) \(key)"
-      if let before = listed[place], lastListed.map({ $0 < before }) ?? true {
+      let nodeAndKey = "\(node) \(key)"
+      if let before = listed[nodeAndKey], lastListed.map({ $0 < before }) ?? true {
         fail("node \(node) listed \(before) of \(key), then \(String(describing: lastListed))")
       }
-      let own = committedAt[place]?.max()
+      let own = committedAt[nodeAndKey]?.max()
       if let own, lastListed.map({ $0 < own }) ?? true {
         fail("node \(node) does not list \(own) of \(key), which was committed there")
       }
-      listed[place] = lastListed
+      listed[nodeAndKey] = lastListed
     case .final(let key, let from):
       lastPoll = try records(key)
       let earlier = from == 0 ? [] : finals[key]?.popLast() ?? []
@@ -180,19 +180,19 @@ struct ClusterChecker {
     }
   }
 
-  /// What the last list gave, if it was not committed at that node but at another one.
+  /// Returns the offset that the last list request gave, if it was committed at another node.
   func listedElsewhere(_ key: String, at node: Int) -> Int64? {
     lastListed.flatMap { askedToCommit["\(node) \(key)"]?.contains($0) ?? false ? nil : $0 }
   }
 
-  /// The last poll, from an offset that was listed, gave the record at that offset.
+  /// Checks that the last poll, from a listed offset, returned the record at that offset.
   mutating func expectListedIsThere(_ listed: Int64, _ key: String, at node: Int) {
     if lastPoll.first?.offset != listed {
       fail("node \(node) lists \(listed) of \(key), which it does not have")
     }
   }
 
-  // MARK: The end
+  // MARK: Final checks
 
   mutating func finish() {
     for (key, logs) in finals {
@@ -210,13 +210,15 @@ struct ClusterChecker {
       for poll in polls where poll.key == key {
         let expected = log.drop { $0.offset < poll.from }.prefix(poll.records.count)
         if Array(expected) != poll.records {
-          fail("a poll of \(key) from \(poll.from) at node \(poll.node) is no piece of the log")
+          fail(
+            "a poll of \(key) from \(poll.from) at node \(poll.node) is not a contiguous part of the log"
+          )
         }
       }
     }
     for key in Set(acknowledged.keys).subtracting(finals.keys) { fail("\(key) is gone") }
     for (key, lists) in finalLists {
-      // What was asked for and not answered may have been committed.
+      // A commit that was requested but not acknowledged may have taken effect.
       let asked = (0..<nodeCount).flatMap { askedToCommit["\($0) \(key)"] ?? [] }
       var possible = asked.filter { $0 >= highestCommit[key] ?? .min }.map { Optional($0) }
       if highestCommit[key] == nil { possible.append(nil) }

@@ -5,18 +5,19 @@ import Testing
 
 @testable import Node
 
-/// How many messages a cluster needs, and how long a record takes to be seen everywhere.
+/// Measures how many messages a cluster needs, and how long a record takes to become visible
+/// everywhere.
 ///
-/// In virtual time, so the figures are the same on every machine. With `FIGURES=1` all of them are
-/// printed, for perf-notes.md; else one of each kind is held to its limit.
+/// Time is virtual, so the figures are the same on every machine. `FIGURES=1` prints all of them
+/// for perf-notes.md; otherwise one of each kind is checked against its limit.
 @Suite struct ClusterFiguresTests {
   struct Figures {
-    var messagesAnOperation = 0.0
+    var messagesPerOperation = 0.0
     /// Milliseconds until a record could be polled at every node.
     var median = 0.0
     var late = 0.0
-    /// Offsets given out for each record.
-    var offsetsARecord = 0.0
+    /// The number of offsets used per record.
+    var offsetsPerRecord = 0.0
   }
 
   static func measure(
@@ -49,9 +50,9 @@ import Testing
     try simulation.run()
     #expect(simulation.checker.failures.isEmpty)
     var figures = Figures()
-    figures.messagesAnOperation =
+    figures.messagesPerOperation =
       Double(simulation.network.serverMessageCount) / Double(simulation.requestCount)
-    figures.offsetsARecord = simulation.checker.offsetsARecord
+    figures.offsetsPerRecord = simulation.checker.offsetsPerRecord
     times.sort()
     if !times.isEmpty {
       figures.median = times[times.count / 2]
@@ -61,13 +62,13 @@ import Testing
   }
 
   @Test(arguments: [2, 3, 5])
-  func aTenthOfAMessageAnOperationIsEnough(nodeCount: Int) throws {
+  func aTenthOfAMessagePerOperationIsEnough(nodeCount: Int) throws {
     // The first and last messages of a run weigh more in a larger cluster, so it runs longer.
     let seconds = Effort.rounds(nodeCount < 5 ? 2 : 8)
     let figures = try Self.measure(nodeCount: nodeCount, rate: 1_000, seconds: seconds)
-    #expect(figures.messagesAnOperation <= 0.1)
+    #expect(figures.messagesPerOperation <= 0.1)
     // Offsets stay as dense as the traffic allows.
-    #expect(figures.offsetsARecord <= 2)
+    #expect(figures.offsetsPerRecord <= 2)
     if nodeCount == 2 { #expect(figures.late <= 100) }
   }
 
@@ -79,7 +80,7 @@ import Testing
         String(
           format:
             "%.3f messages an operation, seen after %.0f ms, p99 %.0f ms, %.2f offsets a record",
-          figures.messagesAnOperation, figures.median, figures.late, figures.offsetsARecord))
+          figures.messagesPerOperation, figures.median, figures.late, figures.offsetsPerRecord))
     }
     for nodeCount in [2, 3, 5] {
       for rate in [10, 100, 500, 1_000, 5_000] {

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Node
 
-/// Every acknowledged record becomes visible under any limits, or a node says why it cannot.
+/// Every acknowledged record becomes visible under any limits, or a node reports why it cannot.
 @Suite struct ClusterLimitsTests {
   private func records(_ count: Int) -> String {
     (0..<count).map { "[\(2 * $0),\($0)]" }.joined(separator: ",")
@@ -11,7 +11,7 @@ import Testing
   @Test func manySmallRecordsAreSplitIntoLinesThatThePeerReads() {
     let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 2_000 }
     for value in 0..<500 { _ = cluster.ask(0, #""type":"send","key":"k","msg":\#(value)"#) }
-    cluster.passOn()
+    cluster.deliver()
     cluster.expect(1, .poll(records: records(500)))
   }
 
@@ -19,8 +19,8 @@ import Testing
     let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 100_000 }
     cluster.expect(0, .send(letters(2_000), to: "a", at: 0))
     cluster.expect(0, .send(letters(99_000), to: "b", at: 0))
-    cluster.passOn { _ in nil }
-    cluster.passOn()
+    cluster.deliver { _ in nil }
+    cluster.deliver()
     cluster.expect(1, .poll(key: "a", records: "[0,\(letters(2_000))]"))
     cluster.expect(1, .poll(key: "b", records: "[0,\(letters(99_000))]"))
   }
@@ -41,11 +41,11 @@ import Testing
 
   @Test func aPeerWithALowerLimitBlocksOnlyTheKeyThatExceedsIt() {
     let cluster = ManualCluster(nodeCount: 2)
-    cluster.passOn()
+    cluster.deliver()
     cluster.expect(0, .send(letters(3_000), to: "long", at: 0))
     for value in 0..<500 { _ = cluster.ask(0, #""type":"send","key":"k","msg":\#(value)"#) }
     cluster.restart(1) { $0.replication.lineByteCountMax = 2_000 }
-    cluster.passOn(milliseconds: 4_000)
+    cluster.deliver(milliseconds: 4_000)
     cluster.expect(1, .poll(records: records(500)))
     #expect(
       cluster.states[0].errors == [
@@ -55,7 +55,7 @@ import Testing
     let text = #"\"msg\" is too long or too deep to be passed on to other nodes"#
     cluster.expect(0, .refused(Turn.send(letters(3_000), at: 0).request, text))
     cluster.restart(1)
-    cluster.passOn()
+    cluster.deliver()
     cluster.expect(1, .poll(key: "long", records: "[0,\(letters(3_000))]"))
   }
 
@@ -71,7 +71,7 @@ import Testing
           .contains("--max-log-bytes")
       } ?? 0
     }
-    cluster.passOn(milliseconds: 4_000)
+    cluster.deliver(milliseconds: 4_000)
     cluster.restart(1, logByteCountMax: limit)
     for (node, count) in counts.enumerated() {
       #expect(count > 10)
@@ -80,15 +80,15 @@ import Testing
     #expect(cluster.states.flatMap(\.errors).isEmpty && cluster.states[1].problem == nil)
   }
 
-  @Test func aPeerWithoutRoomSaysSoAndGetsTheRecordsAfterARestart() {
+  @Test func aPeerWithoutRoomReportsItAndGetsTheRecordsAfterARestart() {
     let cluster = ManualCluster(nodeCount: 2)
     cluster.restart(1, logByteCountMax: 600_000)
     cluster.expect(0, .send(letters(200_000), at: 0))
-    cluster.passOn()
+    cluster.deliver()
     cluster.expect(0, .poll(records: ""))
     #expect(cluster.states[1].errors.map { $0.hasSuffix("a higher --max-log-bytes") } == [true])
     cluster.restart(1)
-    cluster.passOn()
+    cluster.deliver()
     cluster.expect(0, .poll(records: "[0,\(letters(200_000))]"))
   }
 }

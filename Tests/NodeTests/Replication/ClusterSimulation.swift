@@ -12,14 +12,14 @@ final class ClusterSimulation {
     var nodeCount = 2
     var keyCount = 2
     var latency = Latency.constant(.zero)
-    /// Which share of the messages between nodes is lost, and which comes twice.
+    /// The fractions of the messages between nodes that are lost and duplicated.
     var lossRate = 0.0
     var duplicationRate = 0.0
-    /// The mean time between two changes of the cuts; nil: there are none.
-    var cutInterval: Duration?
-    /// For how long a node stands still, now and then; nil: never.
+    /// The mean time between two changes of the partitions; nil disables partitions.
+    var partitionInterval: Duration?
+    /// The duration of a node's occasional pauses; nil disables pauses.
     var pause: Duration?
-    /// Whether nodes have a journal, crash now and then, and restart from it.
+    /// Whether nodes have a journal, crash occasionally, and restart from it.
     var hasCrashes = false
     /// Whether a crash of node 0 may also wipe its journal.
     var hasWipes = false
@@ -32,16 +32,16 @@ final class ClusterSimulation {
     var pollByteCountMax = 16 << 20
     /// How long clients are busy.
     var duration = Duration.seconds(5)
-    /// Requests a second.
+    /// Requests per second.
     var rate = 50
-    /// Of hundred requests, how many go to node 0 whatever their client's node is.
+    /// The percentage of requests that go to node 0 regardless of their client.
     var skew = 0
     /// Bytes of padding of a record, at most.
     var paddingMax = 0
     /// Bytes of padding of every key.
     var keyPadding = 0
 
-    /// The plan that a seed stands for.
+    /// Draws a random plan.
     static func random(_ random: inout SeededGenerator) -> Plan {
       var plan = Plan()
       plan.nodeCount = random.pick([2, 2, 3, 3, 5])
@@ -53,7 +53,7 @@ final class ClusterSimulation {
       ])
       plan.lossRate = random.pick([0, 0, 0.05, 0.1, 0.3])
       plan.duplicationRate = random.pick([0, 0, 0.1, 0.3])
-      plan.cutInterval = random.pick([nil, .milliseconds(200), .seconds(1), .seconds(3)])
+      plan.partitionInterval = random.pick([nil, .milliseconds(200), .seconds(1), .seconds(3)])
       plan.pause = random.pick([nil, nil, .milliseconds(50), .seconds(1), .seconds(4)])
       plan.hasCrashes = random.oneIn(3)
       plan.duration = .seconds(random.pick([2, 5, 12]))
@@ -68,8 +68,8 @@ final class ClusterSimulation {
 
     /// Draws every size limit independently, so small that updates are split, dropped and refused.
     private mutating func drawLimits(_ random: inout SeededGenerator) {
-      func draw(_ range: ClosedRange<Int>, or usual: Int) -> Int {
-        random.oneIn(3) ? usual : Int.random(in: range, using: &random)
+      func draw(_ range: ClosedRange<Int>, or normal: Int) -> Int {
+        random.oneIn(3) ? normal : Int.random(in: range, using: &random)
       }
       options.lineByteCountMax = draw(640...3_000, or: options.lineByteCountMax)
       options.messageByteCountMax = draw(300...2_000, or: options.messageByteCountMax)
@@ -105,7 +105,7 @@ final class ClusterSimulation {
   private(set) var requestCount = 0
   /// How long after the last fault every record that was acknowledged could be polled everywhere.
   private(set) var convergenceTime: Duration?
-  /// Called before each event, where something is measured.
+  /// Called before each event, for measurements.
   var watch: (ClusterSimulation) -> Void = { _ in }
 
   init(_ plan: Plan, seed: UInt64) throws {
@@ -131,9 +131,9 @@ final class ClusterSimulation {
     network.duplicationRate = plan.duplicationRate
   }
 
-  /// Lets clients be busy for a while, ends all faults, and lets the nodes talk until all is said.
+  /// Runs the clients for a while, ends all faults, and waits until the nodes are quiescent.
   func run() throws {
-    strike()
+    startFaults()
     let mean = 1_000_000 / plan.rate
     while network.time < plan.duration, checker.failures.isEmpty {
       try request()
@@ -147,7 +147,7 @@ final class ClusterSimulation {
     guard pass(silenceLimit, until: { self.network.isAtRest }) else {
       return checker.fail("the cluster is not silent \(silenceLimit) after the last fault")
     }
-    if hasConflict { try checkConflict() } else { try settle() }
+    if hasConflict { try checkConflict() } else { try checkFinalState() }
     for (node, state) in states.enumerated() {
       if let problem = state.problem { checker.fail(problem) }
       // A node cannot know of a lower limit before the first message of that peer.
@@ -160,7 +160,7 @@ final class ClusterSimulation {
 
   var hasConflict: Bool { states.contains { $0.membership == .conflicted } }
 
-  /// Lets time pass, until something holds.
+  /// Advances time until a condition holds.
   @discardableResult
   private func pass(_ duration: Duration, until isDone: () -> Bool = { false }) -> Bool {
     network.run(atMost: duration) {
@@ -169,10 +169,10 @@ final class ClusterSimulation {
     }
   }
 
-  /// After how long nothing may be left to say.
+  /// The time within which the cluster must become quiescent.
   ///
-  /// Where messages are so small that each carries one record, and overtake each other, about one is applied
-  /// each second. After a wipe all records are sent three times.
+  /// If messages are so small that each carries one record and they are reordered, about one is
+  /// applied per second. After a wipe all records are sent three times.
   private var silenceLimit: Duration { .seconds(120 + 3 * requestCount) }
 
   /// Whether a node's polls show the record at an offset.
@@ -187,31 +187,31 @@ final class ClusterSimulation {
 
   // MARK: Faults
 
-  private func strike() {
-    if let interval = plan.cutInterval {
-      strike(after: .zero) {
-        self.cut()
+  private func startFaults() {
+    if let interval = plan.partitionInterval {
+      inject(after: .zero) {
+        self.partition()
         return interval * Double.random(in: 0...2, using: &self.random)
       }
     }
     if let pause = plan.pause {
-      strike(after: .milliseconds(500)) {
+      inject(after: .milliseconds(500)) {
         self.pause(for: pause)
         return (.seconds(1) + pause * 4) * Double.random(in: 0...1, using: &self.random)
       }
     }
     if plan.hasCrashes {
-      strike(after: .milliseconds(100)) {
+      inject(after: .milliseconds(100)) {
         self.crash()
         return .milliseconds(Int.random(in: 0...2_000, using: &self.random))
       }
     }
   }
 
-  /// Has a fault strike again and again: it returns when it does next.
-  private func strike(after delay: Duration, _ fault: @escaping () -> Duration) {
+  /// Injects a fault repeatedly; the closure returns the delay until the next injection.
+  private func inject(after delay: Duration, _ fault: @escaping () -> Duration) {
     network.after(delay) {
-      if !self.isHealed { self.strike(after: fault(), fault) }
+      if !self.isHealed { self.inject(after: fault(), fault) }
     }
   }
 
@@ -223,7 +223,7 @@ final class ClusterSimulation {
     for state in states { state.crash = nil }
   }
 
-  private func cut() {
+  private func partition() {
     let names = network.names.shuffled(using: &random)
     network.heal()
     switch Int.random(in: 0..<8, using: &random) {
@@ -232,15 +232,15 @@ final class ClusterSimulation {
       network.partition(Array(names[..<(names.count / 2)]), Array(names[(names.count / 2)...]))
     case 2: network.cut(from: names[0], to: names[1])
     case 3:
-      // Each node hears only the one before it.
-      for (place, sender) in names.enumerated() {
+      // Each node receives only from its predecessor.
+      for (index, sender) in names.enumerated() {
         for distance in 2..<max(names.count, 2) {
-          network.cut(from: sender, to: names[(place + distance) % names.count])
+          network.cut(from: sender, to: names[(index + distance) % names.count])
         }
       }
     case 4:
-      for (place, name) in names.enumerated() {
-        for other in names[..<place] { network.cut(between: name, and: other) }
+      for (index, name) in names.enumerated() {
+        for other in names[..<index] { network.cut(between: name, and: other) }
       }
     default: break
     }
@@ -271,12 +271,12 @@ final class ClusterSimulation {
     if Bool.random(using: &random) {
       crash(node)
     } else {
-      // As soon as it has done something more, and before anything of it leaves.
+      // Crash after the node's next step, before that step's output is sent.
       states[node].crash = { self.crash(node) }
     }
   }
 
-  /// Ends a node, which keeps what was durable and perhaps some of what was not.
+  /// Kills a node, which retains its durable frames and possibly some others.
   private func crash(_ node: Int) {
     states[node].crash = nil
     states[node].loseSome(&random)
@@ -305,7 +305,7 @@ final class ClusterSimulation {
     requestCount += 1
     let key = keys[Int.random(in: 0..<plan.keyCount, using: &random)]
     let client = Int.random(in: 0..<2 * plan.nodeCount, using: &random)
-    // Clients of even number stay; the others go from node to node.
+    // Even-numbered clients stay with one node; the others choose a random node each time.
     var node = client / 2
     if client % 2 == 1 { node = Int.random(in: 0..<plan.nodeCount, using: &random) }
     if Int.random(in: 0..<100, using: &random) < plan.skew { node = 0 }
@@ -332,7 +332,7 @@ final class ClusterSimulation {
         Body("commit_offsets", ["offsets": [key: offset]]))
     default:
       try ask(node, .list(key: key), Body("list_committed_offsets", ["keys": [key]]))
-      // What is listed can be polled there, unless a wipe has taken it.
+      // A listed offset can be polled at that node, unless a wipe has removed the record.
       if serves(node), states[0].wipeCount == 0, let listed = checker.listedElsewhere(key, at: node)
       {
         try poll(node, key, from: listed, client: nil)
@@ -347,20 +347,21 @@ final class ClusterSimulation {
       Body("poll", ["offsets": [key: offset]]))
   }
 
-  /// Asks a node, which answers at once, whatever the network does, unless it crashes.
-  private func ask(_ node: Int, _ question: ClusterChecker.Question, _ body: Body) throws {
-    checker.note(question, of: node)
+  /// Sends a request to a node, which must reply at once regardless of the network, unless it
+  /// crashes.
+  private func ask(_ node: Int, _ request: ClusterChecker.Request, _ body: Body) throws {
+    checker.record(request, of: node)
     let number = try client.send(body, to: "n\(node)")
     network.run(for: .zero)
     do {
       if let answer = try client.takeAnswer(to: number) {
-        try checker.hear(answer, to: question, from: node)
+        try checker.record(answer, to: request, from: node)
       } else if network.isRunning("n\(node)") {
-        checker.fail("node \(node) does not answer \(question)")
+        checker.fail("node \(node) does not answer \(request)")
       }
     } catch let error as RPCError {
-      if isExpected(error, from: node) { return checker.noteRefusal(of: question) }
-      checker.fail("node \(node) answers \(question) with \(error)")
+      if isExpected(error, from: node) { return checker.recordRefusal(of: request) }
+      checker.fail("node \(node) answers \(request) with \(error)")
     }
   }
 
@@ -394,8 +395,8 @@ final class ClusterSimulation {
     if (try? client.takeAnswer(to: number)) != nil { checker.fail("the wiped node still serves") }
   }
 
-  /// Asks every node for everything when all is said.
-  private func settle() throws {
+  /// Reads all logs and commits from every node once the cluster is quiescent.
+  private func checkFinalState() throws {
     let before = network.serverMessageCount
     for node in 0..<plan.nodeCount {
       for key in keys {
@@ -407,7 +408,9 @@ final class ClusterSimulation {
         try ask(node, .finalList(key: key), Body("list_committed_offsets", ["keys": [key]]))
       }
     }
-    if network.serverMessageCount != before { checker.fail("polls and lists made nodes talk") }
+    if network.serverMessageCount != before {
+      checker.fail("polls and lists caused messages between nodes")
+    }
     if client.hasHeardStray { checker.fail("a node answers what was not asked") }
     for error in states.flatMap(\.errors) { checker.fail(error) }
     checker.finish()

@@ -4,11 +4,11 @@ import Testing
 
 @testable import Node
 
-/// Whole clusters under every fault of a network hold what is promised.
+/// Clusters uphold their guarantees under every network fault.
 ///
-/// Method: each seed stands for a plan (nodes, keys, faults, limits, load) and for everything that
-/// happens. `SEED=… swift test --filter ClusterSimulationTests` repeats one run; `SIMULATIONS=…` sets
-/// how many there are.
+/// Method: each seed determines a plan (nodes, keys, faults, limits, load) and everything that
+/// happens. `SEED=… swift test --filter ClusterSimulationTests` repeats one run; `SIMULATIONS=…`
+/// sets the number of runs.
 @Suite struct ClusterSimulationTests {
   static func number(_ name: String) -> UInt64? {
     ProcessInfo.processInfo.environment[name].flatMap { UInt64($0) }
@@ -32,16 +32,17 @@ import Testing
     }
   }
 
-  /// A node that was cut off has kilobytes of one key to send, in short messages that overtake each other.
+  /// A partitioned node has kilobytes of one key to send, in short messages that are reordered.
   ///
-  /// The other one holds only half a kilobyte of early messages, so most are dropped and sent again.
+  /// Its peer buffers only half a kilobyte of early messages, so most are dropped and
+  /// retransmitted.
   @Test(arguments: 0..<5 as Range<UInt64>)
   func manyShortMessagesThatOvertakeEachOtherArriveInTime(seed: UInt64) throws {
     let options = ReplicationOptions(
       messageByteCountMax: 600, probeByteCountMax: 150, windowByteCountMax: 3_000,
       heldByteCountMax: 500)
     let plan = ClusterSimulation.Plan(
-      keyCount: 1, latency: .exponential(mean: .milliseconds(400)), cutInterval: .seconds(3),
+      keyCount: 1, latency: .exponential(mean: .milliseconds(400)), partitionInterval: .seconds(3),
       options: options, duration: .seconds(12), rate: 60, skew: 100, paddingMax: 60)
     let simulation = try ClusterSimulation(plan, seed: seed)
     try simulation.run()

@@ -32,7 +32,7 @@ final class NodeState {
   private var frames: [[UInt8]] = []
   /// This many frames survive a crash, because output has depended on them.
   private var durableCount = 0
-  /// Ends the node as soon as it has executed something more; nil: it goes on.
+  /// If set, kills the node after its next step.
   var crash: (() -> Void)?
   /// Why the journal could not be replayed.
   private(set) var problem: String?
@@ -81,7 +81,7 @@ final class NodeState {
     wipeCount += 1
   }
 
-  /// Returns a function that puts the journal back as it is now.
+  /// Returns a function that restores the journal to its current state.
   func backUp() -> () -> Void {
     { [frames] in (self.frames, self.durableCount) = (frames, frames.count) }
   }

@@ -5,13 +5,13 @@ import Testing
 
 @testable import Node
 
-/// A few nodes whose messages a test passes on by hand.
+/// A few nodes whose messages the test delivers explicitly.
 final class ManualCluster {
   let clock = SimulatedClock()
   private(set) var nodes: [SimulatedNode] = []
   let states: [NodeState]
-  /// Messages of nodes to nodes that were not passed on yet.
-  var mail: [(to: Int, line: String)] = []
+  /// The messages between nodes that have not been delivered yet.
+  var inFlight: [(to: Int, line: String)] = []
   private var options = ClusterOptions()
 
   /// Nodes n0, n1 and so on, whose incarnations are numbered from 100 on.
@@ -24,7 +24,7 @@ final class ManualCluster {
     for index in states.indices { restart(index, logByteCountMax: logByteCountMax) }
   }
 
-  /// Starts a node from its journal; each wipe of that adds 100 to its incarnation.
+  /// Starts a node from its journal; each wipe adds 100 to the node's incarnation.
   func restart(
     _ index: Int, logByteCountMax: Int = .max,
     _ configure: (inout ClusterOptions) -> Void = { _ in }
@@ -40,7 +40,7 @@ final class ManualCluster {
 
   /// Sends the members of a body to a node as a client, and returns the replies.
   func ask(_ node: Int, _ body: String) -> [String] {
-    give(#"{"src":"c1","dest":"n\#(node)","body":{\#(body),"msg_id":2}}"#, to: node)
+    receive(#"{"src":"c1","dest":"n\#(node)","body":{\#(body),"msg_id":2}}"#, to: node)
   }
 
   func expect(_ node: Int, _ turn: Turn, at location: SourceLocation = #_sourceLocation) {
@@ -48,16 +48,16 @@ final class ManualCluster {
     expectSame(ask(node, turn.request), [reply], at: location)
   }
 
-  /// Gives a node a line; its messages to nodes are kept, all others returned.
-  func give(_ line: String, to node: Int) -> [String] {
-    sort(nodes[node].serve(Array((line + "\n").utf8)))
+  /// Passes a line to a node, queues its messages to other nodes, and returns the remaining output.
+  func receive(_ line: String, to node: Int) -> [String] {
+    route(nodes[node].serve(Array((line + "\n").utf8)))
   }
 
-  private func sort(_ output: [UInt8]) -> [String] {
+  private func route(_ output: [UInt8]) -> [String] {
     var others: [String] = []
     for line in output.lines {
-      if let receiver = line.firstMatch(of: /"dest":"n(\d)"/), let place = Int(receiver.1) {
-        mail.append((place, line))
+      if let receiver = line.firstMatch(of: /"dest":"n(\d)"/), let index = Int(receiver.1) {
+        inFlight.append((index, line))
       } else {
         others.append(line)
       }
@@ -68,23 +68,23 @@ final class ManualCluster {
   /// Lets time pass.
   func wait(milliseconds: Int64) {
     clock.move(to: clock.now.advanced(byNanoseconds: milliseconds * 1_000_000))
-    for node in nodes { _ = sort(node.serve([])) }
+    for node in nodes { _ = route(node.serve([])) }
   }
 
-  /// Passes messages on for a while, those that arise too, and gives them in order.
+  /// Delivers messages for a while, including new ones, and returns them in order.
   ///
   /// - Parameter network: returns a line as it arrives, or nil if it is lost.
   @discardableResult
-  func passOn(
+  func deliver(
     milliseconds: Int64 = 2_000, through network: (String) -> String? = { $0 }
   ) -> [String] {
     var passed: [String] = []
     for _ in 0..<milliseconds / 10 {
-      let due = mail
-      mail = []
+      let due = inFlight
+      inFlight = []
       for (receiver, line) in due {
         passed.append(line)
-        if let line = network(line) { _ = give(line, to: receiver) }
+        if let line = network(line) { _ = receive(line, to: receiver) }
       }
       wait(milliseconds: 10)
     }

@@ -4,14 +4,14 @@ import Testing
 
 @testable import Node
 
-/// Messages of other nodes: the lines of docs/formats.md, and what is told and dropped.
+/// Peer messages match docs/formats.md, and invalid ones are reported and dropped.
 @Suite struct PeerMessageTests {
   private let cluster = ManualCluster(nodeCount: 2)
 
-  /// The lines are those of the page.
-  @Test func theExchangeOfThePageIsWhatNodesSay() {
+  /// The expected lines are those of docs/formats.md.
+  @Test func nodesExchangeTheDocumentedMessages() {
     _ = cluster.ask(0, #""type":"send","key":"k1","msg":"hello""#)
-    let first = cluster.passOn(milliseconds: 1_500)
+    let first = cluster.deliver(milliseconds: 1_500)
     #expect(
       first == [
         #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"batch":1,"logs":[{"key":"k1","from":0,"records":[[0,"hello"]],"floor":2}]}}"#,
@@ -19,13 +19,13 @@ import Testing
         #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"acks":[1]}}"#,
       ])
     _ = cluster.ask(1, #""type":"commit_offsets","offsets":{"k1":0}"#)
-    let second = cluster.passOn(milliseconds: 1_500)
+    let second = cluster.deliver(milliseconds: 1_500)
     #expect(
       second == [
         #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"batch":2,"logs":[{"key":"k1","from":1,"records":[],"floor":1,"commit":0}]}}"#,
         #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"acks":[2]}}"#,
       ])
-    #expect(cluster.passOn(milliseconds: 60_000).isEmpty)
+    #expect(cluster.deliver(milliseconds: 60_000).isEmpty)
   }
 
   private static func body(_ fields: String) -> String { #""type":"replicate",\#(fields)"# }
@@ -44,7 +44,7 @@ import Testing
     (log(#""key":"k","floor":"1""#), "its body is malformed: expected a number"),
     (log(#""key":"k","floor":1.5"#), "its body is malformed: expected an integer"),
     (body(#""session":9,"acks":{}"#), "its body is malformed: expected an array"),
-    // n0 says what it cannot say: another's offset, falling ones, one beyond the floor, …
+    // Offsets that are invalid for n0: another node's, decreasing ones, one beyond the floor, …
     (log(#""key":"k","floor":4,"records":[[1,5]]"#), "invalid offsets for this sender"),
     (log(#""key":"k","floor":4,"records":[[2,5],[0,5]]"#), "invalid offsets for this sender"),
     (log(#""key":"k","floor":4,"records":[[4,5]]"#), "invalid offsets for this sender"),
@@ -52,7 +52,7 @@ import Testing
     (log(#""key":"k","from":5,"floor":4"#), "invalid offsets for this sender"),
     (log(#""key":"k","from":-2,"floor":4"#), "invalid offsets for this sender"),
     (log(#""key":"k","floor":9223372036854775807"#), "invalid offsets for this sender"),
-    // Records must have the form in which they are stored.
+    // Records must be in wire form.
     (log(#""key":"k","floor":4,"records":[[-0,5]]"#), "a record is not of the form"),
     (log(#""key":"k","floor":4,"records":[[0,5,6]]"#), "a record is not of the form"),
     (log(#""key":"k","floor":4,"records":[[0]]"#), "a record is not of the form"),
@@ -60,28 +60,28 @@ import Testing
     (log(#""key":"k","floor":4,"records":[5]"#), "its body is malformed"),
     (#""type":"error","code":12"#, "it is refused with error 10"),
   ])
-  func aWrongMessageIsToldAndDroppedAndHurtsNothing(_ body: String, _ reason: String) {
-    #expect(cluster.give(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)
-    #expect(cluster.mail.isEmpty)
+  func anInvalidMessageIsReportedAndDroppedWithoutEffect(_ body: String, _ reason: String) {
+    #expect(cluster.receive(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)
+    #expect(cluster.inFlight.isEmpty)
     let notes = cluster.nodes[1].host.notes
     #expect(notes.count == 1)
     #expect(notes[0].hasPrefix("dropped a message of another node: \(reason)"))
-    // What the node says truly is taken as if nothing had been.
+    // Valid messages of that node are still accepted.
     _ = cluster.ask(0, #""type":"send","key":"k","msg":1"#)
-    cluster.passOn()
+    cluster.deliver()
     cluster.expect(1, .poll(records: "[0,1]"))
   }
 
   @Test(arguments: ["n2", "n1", "c1", "n\\u0031"])
-  func aStrangerIsToldAndDropped(source: String) {
+  func aMessageFromAnUnknownSenderIsReportedAndDropped(source: String) {
     let body = Self.log(#""key":"k","floor":4,"records":[[0,5]]"#)
-    #expect(cluster.give(#"{"src":"\#(source)","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)
+    #expect(cluster.receive(#"{"src":"\#(source)","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)
     #expect(
       cluster.nodes[1].host.notes.first?.hasPrefix(
         "dropped a message of another node: its sender is not in \"node_ids\"") == true)
   }
 
-  @Test func aNodeThatIsAloneKnowsNoSuchRequest() {
+  @Test func aSingleNodeRejectsReplicationMessages() {
     let request = Self.log(#""key":"k","floor":4"#)
     expectConversation([.refused(request, code: 10, #"unknown request type \"replicate\""#)])
   }
@@ -91,33 +91,34 @@ import Testing
       {"body": { "logs" : [ {"floor":2 , "x":[{}], "records":[ [0,"a ]" ] ], "k\u0065y":"k" , "from":0}],
       "batch":1,"session":9,"type":"replic\u0061te"},"dest":"n1","src":"n\u0030"}
       """#.split(separator: "\n").joined().replacing(#""a ]" ]"#, with: #""a ]"]"#)
-    _ = cluster.give(line, to: 1)
+    _ = cluster.receive(line, to: 1)
     #expect(cluster.nodes[1].host.notes.isEmpty)
     cluster.expect(1, .poll(records: #"[0,"a ]"]"#))
   }
 
-  /// A network may write messages anew, as Python's json.dumps does: with spaces.
+  /// A network may re-encode messages with spaces, as Python's json.dumps does.
   @Test(arguments: [
     #"[0, "a \\\" b"]"#, #"[0,"a \\\" b" ]"#, #"[ 0,"a \\\" b"]"#, #"[0 ,"a \\\" b"]"#,
   ])
   func recordsMayComeWithSpace(record: String) {
     let body = Self.log(#""key":"k","floor":4,"records":[\#(record)]"#)
-    _ = cluster.give(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1)
+    _ = cluster.receive(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1)
     #expect(cluster.nodes[1].host.notes.isEmpty)
     cluster.expect(1, .poll(records: #"[0,"a \\\" b"]"#))
   }
 
-  /// A byte of a message is replaced: the node takes it or tells it, goes on, and writes valid lines.
-  @Test func anyHarmToAMessageIsBorne() throws {
+  /// One byte of a message is replaced. The node accepts or reports it, continues, and writes valid
+  /// lines.
+  @Test func aNodeSurvivesCorruptionOfAnyByteOfAMessage() throws {
     var random = SeededGenerator()
     let line = Array(
       #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":9,"to":101,"acks":[1,2],"batch":3,"logs":[{"key":"k","from":0,"records":[[0,{"a":[1,2]}],[2,"é"]],"floor":4,"commit":2}]}}"#
         .utf8)
-    for place in line.indices {
+    for index in line.indices {
       let cluster = ManualCluster(nodeCount: 2)
-      var harmed = line
-      harmed[place] = random.pick(Array("0123456789-,:[]{}\"\\ xnk".utf8) + [0, 0x80, 0xFF])
-      _ = cluster.give(harmed.text, to: 1)
+      var corrupted = line
+      corrupted[index] = random.pick(Array("0123456789-,:[]{}\"\\ xnk".utf8) + [0, 0x80, 0xFF])
+      _ = cluster.receive(corrupted.text, to: 1)
       let reply = cluster.nodes[1].serve(Array(Turn.send("1", at: 1).requestLine().utf8))
       for line in reply.split(separator: 0x0A).map(Array.init) {
         var scanner = JSONScanner(line.span.bytes)
@@ -128,7 +129,7 @@ import Testing
     }
   }
 
-  // MARK: What cannot be passed on
+  // MARK: Records that cannot be replicated
 
   @Test func aRecordThatOtherNodesCouldNotReadIsRefused() {
     let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 4_000 }
@@ -139,19 +140,19 @@ import Testing
     let long = letters(3_400)
     cluster.expect(0, .send(long, at: 0))
     cluster.expect(0, .send(nestedArrays(1_018), at: 2))
-    cluster.passOn()
+    cluster.deliver()
     cluster.expect(1, .poll(records: "[0,\(long)],[2,\(nestedArrays(1_018))]"))
   }
 
   @Test func sendsAreRefusedWhileTooMuchWaitsAndOnlyThen() {
     let cluster = ManualCluster(nodeCount: 2) { $0.replication.waitingByteCountMax = 20 }
-    // Of six bytes each.
+    // Each record takes six bytes.
     for offset in [0, 2, 4, 6] { cluster.expect(0, .send("1", at: offset)) }
     let send = Turn.send("1", at: 8)
     let text = "too many records wait for other nodes, which do not answer"
     cluster.expect(0, .refused(send.request, code: 11, text))
     cluster.expect(0, .poll(records: ""))
-    cluster.passOn()
+    cluster.deliver()
     cluster.expect(0, send)
   }
 }

@@ -6,7 +6,7 @@ import Testing
 @testable import Node
 
 @Suite struct ReplicaReportTests {
-  @Test func theLagOfEachPeerIsToldWithTheKeyThatIsFurthestBehind() throws {
+  @Test func theLagOfEachPeerIsReportedWithTheKeyThatIsFurthestBehind() throws {
     var table = LogTable(seed: 1)
     var replica = Replica(
       names: ["n0", "n1", "n2"].map { Array($0.utf8) }, own: 0, incarnation: 7,
@@ -22,13 +22,13 @@ import Testing
     #expect(waiting.contains(#" n1=answers lag_logs=2 lag_offsets=7 lag_key="a \n" lacks_logs=2 "#))
     #expect(waiting.contains(#" n2=answers lag_logs=2 lag_offsets=7 lag_key="a \n" lacks_logs=2 "#))
 
-    // n1 promises, n2 does not.
+    // n1 raises its floor; n2 does not.
     let text = Array(
       #"{"session":1,"batch":1,"logs":[{"key":"a \n","from":0,"records":[],"floor":10}]}"#.utf8)
     replica.membership = .member
     try replica.receive(ReplicateMessage(body: text.bytes), in: text.bytes, from: 0, of: &table)
-    let heard = replica.report(of: table)
-    #expect(heard.contains(#" n1=answers lag_logs=1 lag_offsets=1 lag_key="k" "#))
-    #expect(heard.contains(#" n2=answers lag_logs=2 lag_offsets=7 lag_key="a \n" "#))
+    let received = replica.report(of: table)
+    #expect(received.contains(#" n1=answers lag_logs=1 lag_offsets=1 lag_key="k" "#))
+    #expect(received.contains(#" n2=answers lag_logs=2 lag_offsets=7 lag_key="a \n" "#))
   }
 }

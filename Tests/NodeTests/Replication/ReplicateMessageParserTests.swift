@@ -28,7 +28,7 @@ import Testing
     #expect(matched == ParsedMessage.read(Array(line.utf8)))
   }
 
-  @Test func allThatNodesSayToEachOtherIsMatched() {
+  @Test func allMessagesBetweenNodesAreMatched() {
     let cluster = ManualCluster(nodeCount: 3)
     var random = SeededGenerator()
     var lines: [String] = []
@@ -38,8 +38,8 @@ import Testing
       let payload = random.pick(["7", "-1", #""\u00e9""#, #"[{"a": 1}]"#])
       _ = cluster.ask(node, #""type":"send","key":"\#(key)","msg":\#(payload)"#)
       _ = cluster.ask(node, #""type":"commit_offsets","offsets":{"\#(key)":\#(step)}"#)
-      if random.oneIn(3) { cluster.mail.removeAll() }
-      lines += cluster.passOn(milliseconds: 100)
+      if random.oneIn(3) { cluster.inFlight.removeAll() }
+      lines += cluster.deliver(milliseconds: 100)
     }
     #expect(lines.count > 30)
     for line in lines {
@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test(arguments: lines)
-  func aFaultAnywhereIsReadAlikeOrNotMatched(_ line: String) {
+  func aCorruptedLineIsParsedAlikeOrNotMatched(_ line: String) {
     var random = SeededGenerator()
     var matchCount = 0
     for line in Harm.inOneByte(Array(line.utf8), sampling: 2, &random) {
@@ -56,7 +56,7 @@ import Testing
       matchCount += 1
       #expect(matched == .read(Array(line.prefix { $0 != LineFeed.byte })), "\(line.text)")
     }
-    // Other digits and other names are no faults.
+    // Changed digits and names leave the line valid.
     #expect(matchCount > 10)
   }
 
@@ -77,11 +77,12 @@ private struct ParsedMessage: Equatable {
   var isPrompt: Bool
   var acknowledgements: [Int64]
   var keys: [[UInt8]] = []
-  var segments: [HeardSegment] = []
+  var segments: [ReceivedSegment] = []
   var recordRanges: [Range<Int>] = []
-  var records: [HeardRecord] = []
+  var records: [ReceivedRecord] = []
 
-  /// What the fast path makes of a text that ends with a line feed; nil if it accepts nothing.
+  /// Returns the fast path's result for a text that ends with a line feed, or nil if it does not
+  /// match.
   static func matched(_ text: [UInt8], lineByteCountMax: Int = .max) -> ParsedMessage? {
     var batch = RequestBatch()
     let end = ReplicateMessageParser.parse(
@@ -98,7 +99,7 @@ private struct ParsedMessage: Equatable {
     }
   }
 
-  /// What the general parser makes of a line; nil if it is no message of a node, or a wrong one.
+  /// Returns the general parser's result, or nil if the line is not a valid peer message.
   static func read(_ line: [UInt8]) -> ParsedMessage? {
     var batch = RequestBatch()
     guard (try? GeneralRequestParser.parse(line.span.bytes, from: 0, into: &batch)) != nil,

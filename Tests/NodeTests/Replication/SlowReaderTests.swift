@@ -3,10 +3,11 @@ import Testing
 
 @testable import Node
 
-/// A node of a cluster whose output is read slowly, as by a busy Maelstrom, answers in time all the same, and
-/// does not say the same thing again and again.
+/// A cluster node whose output is read slowly, as by a busy Maelstrom, still replies in time and
+/// does not send redundant messages.
 @Suite struct SlowReaderTests {
-  /// Has a client ask the first node, whose output is read slowly, and another one four times a second each.
+  /// Sends four requests per second each to the first node, whose output is read slowly, and to
+  /// another node.
   static func run(
     nodes: Int, linesPerSecond: Int?
   ) throws -> (wait: Duration, openCount: Int, messageCount: Int) {
@@ -29,13 +30,13 @@ import Testing
     return (client.longestWait, client.openCount, network.serverMessageCount)
   }
 
-  /// Maelstrom's clients wait for five seconds, and then its network listens no more to the node.
+  /// Maelstrom's clients time out after five seconds, after which its network ignores the node.
   @Test(arguments: [2, 3, 5, 10])
-  func clientsAreAnsweredInTimeAndNothingIsSaidMoreOften(nodes: Int) throws {
-    let usual = try Self.run(nodes: nodes, linesPerSecond: nil)
+  func clientsAreAnsweredInTimeWithoutExtraMessages(nodes: Int) throws {
+    let normal = try Self.run(nodes: nodes, linesPerSecond: nil)
     let slow = try Self.run(nodes: nodes, linesPerSecond: 12)
     #expect(slow.openCount == 0)
     #expect(slow.wait < .seconds(4))
-    #expect(slow.messageCount <= usual.messageCount)
+    #expect(slow.messageCount <= normal.messageCount)
   }
 }

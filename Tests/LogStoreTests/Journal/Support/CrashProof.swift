@@ -2,11 +2,12 @@ import TestSupport
 
 @testable import LogStore
 
-/// Runs a journal on a simulated disk, stops it after each call, and looks at what is left.
+/// Runs a journal on a simulated disk, crashes it after each call, and checks what recovery finds.
 ///
-/// At each moment the process may be killed, which loses nothing, or the power may be cut, which leaves
-/// any mixture of old and new sectors. Then a second process opens the journal, goes on, and suffers the
-/// same. Recovery must always find a prefix of the batches that were sent, with all that were promised.
+/// At each moment the process may be killed, which loses nothing, or the power may fail, which
+/// leaves any mixture of old and new sectors. A second process then opens the journal, appends to
+/// it, and crashes in the same versions. Recovery must always find a prefix of the sent batches that
+/// includes all acknowledged ones.
 struct CrashProof {
   struct Scenario {
     var name: String
@@ -17,8 +18,8 @@ struct CrashProof {
     var pieceByteCount = Int.max
   }
 
-  /// The first thing that was found wrong; the proof stops there.
-  private(set) var complaint: String?
+  /// The first violation; the check stops there.
+  private(set) var violation: String?
   /// How many states were recovered from.
   private(set) var stateCount = 0
 
@@ -34,23 +35,23 @@ struct CrashProof {
     self.mutation = mutation
     self.random = random
     var sent: [[JournalEntry]] = []
-    let first = live(on: SimulatedDisk(), sent: &sent, .init(), promised: 0, isFirst: true)
-    for moment in first.moments where complaint == nil {
+    let first = run(on: SimulatedDisk(), sent: &sent, .init(), promised: 0, isFirst: true)
+    for moment in first.moments where violation == nil {
       check(moment.disk, sent, moment.progress, isKilled: true)
       let cuts = moment.disk.powerCuts(limit: Effort.rounds(16), &self.random)
       for cut in cuts { check(cut, sent, moment.progress, isKilled: false) }
       // Second processes take most of the time.
       guard Effort.isExhaustive || mutation != nil || self.random.oneIn(3) else { continue }
-      liveAgain(on: moment.disk, after: sent, moment.progress, isKilled: true)
-      liveAgain(on: self.random.pick(cuts), after: sent, moment.progress, isKilled: false)
+      runAgain(on: moment.disk, after: sent, moment.progress, isKilled: true)
+      runAgain(on: self.random.pick(cuts), after: sent, moment.progress, isKilled: false)
     }
   }
 
-  private mutating func complain(_ text: String) { complaint = complaint ?? text }
+  private mutating func report(_ text: String) { violation = violation ?? text }
 
-  /// Opens the journal on a disk, where it has to find `promised` batches at least, and appends more,
+  /// Opens the journal, which must contain at least `promised` batches, and appends more while
   /// recording every moment.
-  private mutating func live(
+  private mutating func run(
     on disk: SimulatedDisk, sent: inout [[JournalEntry]], _ before: SimulatedFiles.Progress,
     promised: Int, isFirst: Bool
   ) -> SimulatedFiles {
@@ -61,14 +62,14 @@ struct CrashProof {
     var found = JournalCollector()
     let options = Journal.Options(syncPolicy: scenario.policy, fileByteCountMax: 1_500)
     guard let journal = try? found.open(files, options) else {
-      complain("the journal cannot be opened")
+      report("the journal cannot be opened")
       return files
     }
     guard let count = Self.count(of: found.entries, in: sent), count >= promised else {
-      complain("a second process finds other entries than were sent")
+      report("a second process finds other entries than were sent")
       return files
     }
-    // What was handed over when the journal was opened may be polled from now on.
+    // The replayed entries may be polled from now on, so they must never be lost.
     sent.removeLast(sent.count - count)
     files.progress = .init(sentCount: count, acknowledgedCount: count, durableCount: count)
     if isFirst {
@@ -81,7 +82,7 @@ struct CrashProof {
         let written = files.progress.acknowledgedCount
         if (try? journal.makeDurable()) != nil { files.progress.durableCount = written }
       }
-      // Somebody has made room.
+      // Disk space has been freed.
       if index == batchCount / 2 { files.capacity = .max }
     }
     if isFirst, (try? journal.close()) != nil {
@@ -101,8 +102,8 @@ struct CrashProof {
       files.progress.acknowledgedCount = sent.count
       if scenario.policy == .always { files.progress.durableCount = sent.count }
     } catch {
-      // Of what is certainly not there nothing may be found from now on. If nobody knows, either may be
-      // true, and nothing more is written.
+      // After a definite failure the batch must never be recovered. After an indefinite one it may
+      // or may not be, and nothing more is written.
       if error.isDefinite {
         sent.removeLast()
         files.progress.sentCount = sent.count
@@ -110,22 +111,23 @@ struct CrashProof {
     }
   }
 
-  /// A second process on what the first one has left, which is looked at like the first.
-  private mutating func liveAgain(
+  /// Runs a second process on the disk that the first one left, and checks it in the same contents.
+  private mutating func runAgain(
     on disk: SimulatedDisk, after sent: [[JournalEntry]],
     _ progress: SimulatedFiles.Progress, isKilled: Bool
   ) {
     var sent = Array(sent.prefix(progress.sentCount))
     let promised = isKilled ? progress.acknowledgedCount : progress.durableCount
-    let second = live(on: disk, sent: &sent, progress, promised: promised, isFirst: false)
-    for moment in second.moments where complaint == nil {
-      // Recovery is new in this process, so it gets more power cuts than appending.
+    let second = run(on: disk, sent: &sent, progress, promised: promised, isFirst: false)
+    for moment in second.moments where violation == nil {
+      // Only this process exercises recovery, so that phase gets more power failures than
+      // appending.
       let cuts = moment.disk.powerCuts(limit: moment.progress == progress ? 48 : 4, &random)
       for cut in cuts { check(cut, sent, moment.progress, isKilled: false) }
     }
   }
 
-  /// Recovers from what is left, and compares.
+  /// Recovers from a crashed disk and checks the result.
   private mutating func check(
     _ disk: SimulatedDisk, _ sent: [[JournalEntry]], _ progress: SimulatedFiles.Progress,
     isKilled: Bool
@@ -134,23 +136,24 @@ struct CrashProof {
     let event = isKilled ? "a kill" : "a power cut"
     let found = disk.recover()
     if let error = found.error {
-      complain("after \(event) the journal is refused: \(error)")
+      report("after \(event) the journal is refused: \(error)")
       return
     }
     guard let count = Self.count(of: found.entries, in: sent) else {
-      complain("after \(event) something was found that was not sent in this order")
+      report("after \(event) something was found that was not sent in this order")
       return
     }
     let promised = isKilled ? progress.acknowledgedCount : progress.durableCount
     if count < promised {
-      complain("after \(event) \(count) of \(promised) batches were found")
+      report("after \(event) \(count) of \(promised) batches were found")
     }
     if count > progress.sentCount {
-      complain("after \(event) a batch was found that had not been sent, or was refused")
+      report("after \(event) a batch was found that had not been sent, or was refused")
     }
   }
 
-  /// How many of the batches these entries are, if they are the first so many.
+  /// Returns the number of batches that these entries make up, or nil if they are not a prefix of
+  /// `sent`.
   private static func count(of entries: [JournalEntry], in sent: [[JournalEntry]]) -> Int? {
     var rest = entries[...]
     for (index, batch) in sent.enumerated() {

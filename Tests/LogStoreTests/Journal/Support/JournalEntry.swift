@@ -9,7 +9,7 @@ enum JournalEntry: Hashable {
   case other(kind: UInt8, bytes: [UInt8])
 }
 
-/// Keeps what a journal hands over.
+/// Collects the entries that a journal replays.
 struct JournalCollector: JournalVisitor {
   var entries: [JournalEntry] = []
   /// The index of the first entry that is refused; nil: none is.
@@ -33,7 +33,7 @@ struct JournalCollector: JournalVisitor {
     take(.other(kind: kind.rawValue, bytes: bytes.copy))
   }
 
-  /// Opens the journal of a node on a simulated disk, which hands over what it holds.
+  /// Opens a journal on a simulated disk and collects its entries.
   mutating func open(
     _ files: SimulatedFiles, _ options: Journal.Options = Journal.Options(),
     owner: [UInt8] = [0x6E]
@@ -76,7 +76,7 @@ extension Journal {
 }
 
 extension JournalBatch {
-  /// Adds an entry in the way that its kind has.
+  /// Adds an entry, using each of the methods for its kind in some cases.
   mutating func add(_ entry: JournalEntry) {
     switch entry {
     case .record(let key, let payload, let offset):

@@ -2,11 +2,11 @@ import Platform
 
 @testable import LogStore
 
-/// Files that are nearly those of a journal, made from any bytes.
+/// Generates almost valid journal files from arbitrary bytes.
 enum JournalForgery {
   static let owner: [UInt8] = Array("n0".utf8)
 
-  /// A file: the first byte says in what way the others make it.
+  /// Returns a file; the first byte selects how the others are interpreted.
   static func file(_ program: [UInt8]) -> [UInt8] {
     guard let first = program.first else { return [] }
     let rest = Array(program.dropFirst())
@@ -23,8 +23,8 @@ enum JournalForgery {
     fileNumber: 1, firstFrameNumber: 1, marker: marker, owner: owner
   ).bytes
 
-  /// Frames with right checksums and any entries: a byte for the size, one for what is odd about the
-  /// numbers, then the entries.
+  /// Returns frames with correct checksums and arbitrary entries. Each takes one byte for its size,
+  /// one for anomalies in its numbers, and then the entries.
   private static func frames(_ program: [UInt8]) -> [UInt8] {
     var file = header
     var rest = program[...]
@@ -46,7 +46,8 @@ enum JournalForgery {
     return file
   }
 
-  /// A sound file of six frames with some bytes changed: two bytes for the place, one for the change.
+  /// Returns a valid file of six frames with some bytes changed. Each change takes two bytes for
+  /// the position and one for the mask.
   private static func flipped(_ program: [UInt8]) -> [UInt8] {
     var file = header
     for number in 1...6 as ClosedRange<UInt64> {
@@ -58,8 +59,8 @@ enum JournalForgery {
       file.append(copying: batch.block.bytes(from: 0, to: end))
     }
     for start in stride(from: 0, to: program.count - 2, by: 3) {
-      let place = Int(program[start]) | Int(program[start + 1]) << 8
-      file[place % file.count] ^= program[start + 2]
+      let position = Int(program[start]) | Int(program[start + 1]) << 8
+      file[position % file.count] ^= program[start + 2]
     }
     if program.count % 3 == 1 { file.removeLast(min(file.count, Int(program[program.count - 1]))) }
     return file

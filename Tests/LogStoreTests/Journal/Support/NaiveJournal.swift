@@ -1,7 +1,7 @@
 @testable import LogStore
 
-/// Reads the last file of a journal by the tables of `docs/formats.md`, byte by byte, and shares
-/// nothing with the journal's own reading.
+/// A reference reader for the last file of a journal. It follows the tables of `docs/formats.md`
+/// byte by byte and shares no code with the journal.
 struct NaiveJournal: Equatable {
   var entries: [JournalEntry] = []
   var end = End.whole
@@ -23,8 +23,8 @@ struct NaiveJournal: Equatable {
     var position = headerByteCount
     var next: UInt64 = 1
     while position < bytes.count {
-      guard let frame = frame(at: position, marker), frame.number == next, frame.isWhole else {
-        judge(position, next, marker)
+      guard let frame = frame(at: position, marker), frame.number == next, frame.isIntact else {
+        classify(position, next, marker)
         return
       }
       guard readEntries(from: position + 40, to: frame.end) else { return }
@@ -74,7 +74,7 @@ struct NaiveJournal: Equatable {
 
   private func frame(
     at position: Int, _ marker: UInt64
-  ) -> (number: UInt64, durable: UInt64, end: Int, isWhole: Bool)? {
+  ) -> (number: UInt64, durable: UInt64, end: Int, isIntact: Bool)? {
     guard position + 40 <= bytes.count, number(at: position, 8) == marker else { return nil }
     guard number(at: position + 36, 4) == Self.checksum(bytes[position..<position + 36]) else {
       return nil
@@ -85,32 +85,32 @@ struct NaiveJournal: Equatable {
     let kind = number(at: position + 28, 4)
     guard durable < frame, kind == 1 && count > 0 || kind == 2 && count == 0 else { return nil }
     let end = position + 40 + count
-    let isWhole =
+    let isIntact =
       end <= bytes.count
       && Self.checksum(bytes[position + 40..<end]) == number(at: position + 32, 4)
-    return (frame, durable, end, isWhole)
+    return (frame, durable, end, isIntact)
   }
 
-  private mutating func judge(_ position: Int, _ next: UInt64, _ marker: UInt64) {
+  private mutating func classify(_ position: Int, _ next: UInt64, _ marker: UInt64) {
     var wholeFrameCount = 0
-    var behind = position + 1
-    var isVouchedFor = false
-    while behind < bytes.count {
-      guard let frame = frame(at: behind, marker), frame.number > next else {
-        behind += 1
+    var later = position + 1
+    var wasDurable = false
+    while later < bytes.count {
+      guard let frame = frame(at: later, marker), frame.number > next else {
+        later += 1
         continue
       }
-      if frame.durable >= next { isVouchedFor = true }
-      wholeFrameCount += frame.isWhole ? 1 : 0
-      behind = frame.isWhole ? frame.end : behind + 1
+      if frame.durable >= next { wasDurable = true }
+      wholeFrameCount += frame.isIntact ? 1 : 0
+      later = frame.isIntact ? frame.end : later + 1
     }
     end =
-      isVouchedFor
+      wasDurable
       ? .refused(position: position)
       : .cut(position: position, wholeFrameCount: wholeFrameCount)
   }
 
-  /// - Returns: false if an entry is none; then `end` says where.
+  /// Returns false if an entry is malformed; `end` then holds its position.
   private mutating func readEntries(from start: Int, to frameEnd: Int) -> Bool {
     var position = start
     while position < frameEnd {
@@ -160,15 +160,15 @@ struct NaiveJournal: Equatable {
 }
 
 extension NaiveJournal {
-  /// What is different between this reading and recovery of the same file by the journal itself; nil
-  /// if nothing is.
+  /// Describes how real recovery of the same file differs from this result, or returns nil if it
+  /// agrees.
   func difference(owner: [UInt8]) -> String? {
     let directory = JournalDirectory(in: "data", of: owner)
     var disk = SimulatedDisk()
-    disk.files = [.init(durable: bytes, shown: bytes)]
+    disk.files = [.init(durable: bytes, cached: bytes)]
     disk.durableNames[directory.path] = .directory
     disk.durableNames[directory.filePath(1)] = .file(0)
-    disk.shownNames = disk.durableNames
+    disk.cachedNames = disk.durableNames
     let found = disk.recover(owner: owner)
     guard found.entries == entries else { return "other entries are recovered" }
     let foundEnd: End
@@ -182,7 +182,7 @@ extension NaiveJournal {
     }
     guard foundEnd == end else { return "the journal says \(foundEnd), the twin \(end)" }
     guard found.error == nil else { return nil }
-    // Recovery has left a whole journal with the same entries.
+    // Recovery must leave an intact journal with the same entries.
     let again = found.disk.recover(owner: owner)
     if let error = again.error { return "what was recovered is refused: \(error)" }
     guard again.cut == nil else { return "what was cut off is cut off again" }

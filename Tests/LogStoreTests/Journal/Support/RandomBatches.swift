@@ -4,7 +4,7 @@ import TestSupport
 struct RandomBatches {
   private var nextOffset: Int64 = 0
 
-  /// One to a few entries: some bytes in all, or some sectors.
+  /// Returns one to four entries, which total either a few bytes or several sectors.
   mutating func next(_ random: inout SeededGenerator) -> [JournalEntry] {
     let isLarge = Int.random(in: 0..<4, using: &random) == 0
     return (0..<Int.random(in: 1...4, using: &random)).map { _ in

@@ -1,14 +1,14 @@
 import TestSupport
 
 extension SimulatedDisk {
-  /// What a sector may be after a power cut.
+  /// The possible contents of a sector after a power failure.
   private struct SectorChoice {
     var file: Int
     var sector: Int
-    var ways: [[UInt8]]
+    var versions: [[UInt8]]
   }
 
-  /// Every choice that a power cut makes now: how many ways there are for each.
+  /// Every independent outcome of a power failure at this moment, with its alternatives.
   private var choices: (names: Int, sizes: [Int], sectors: [SectorChoice]) {
     var sizes: [Int] = []
     var sectors: [SectorChoice] = []
@@ -18,17 +18,17 @@ extension SimulatedDisk {
       let versions = [file.durable] + file.pending
       let end = versions.map(\.count).max() ?? 0
       for sector in 0..<(end + Self.sectorByteCount - 1) / Self.sectorByteCount {
-        var ways: [[UInt8]] = []
+        var outcomes: [[UInt8]] = []
         for version in versions {
-          let way = Self.sector(sector, of: version)
-          if !ways.contains(way) { ways.append(way) }
+          let contents = Self.sector(sector, of: version)
+          if !outcomes.contains(contents) { outcomes.append(contents) }
         }
         if sector * Self.sectorByteCount >= file.durable.count {
-          // The disk has never had anything there that it promised to keep.
-          ways.append([UInt8](repeating: 0xA5, count: Self.sectorByteCount))
+          // This sector was never durable, so it may hold garbage.
+          outcomes.append([UInt8](repeating: 0xA5, count: Self.sectorByteCount))
         }
-        if ways.count > 1 {
-          sectors.append(SectorChoice(file: index, sector: sector, ways: ways))
+        if outcomes.count > 1 {
+          sectors.append(SectorChoice(file: index, sector: sector, versions: outcomes))
         }
       }
     }
@@ -39,7 +39,8 @@ extension SimulatedDisk {
   func powerCuts(limit: Int, _ random: inout SeededGenerator) -> [SimulatedDisk] {
     let choices = choices
     let radixes =
-      [Int](repeating: 2, count: choices.names) + choices.sizes + choices.sectors.map(\.ways.count)
+      [Int](repeating: 2, count: choices.names) + choices.sizes
+      + choices.sectors.map(\.versions.count)
     var total = 1
     for radix in radixes where total <= limit { total *= radix }
     if total <= limit {
@@ -54,7 +55,8 @@ extension SimulatedDisk {
     }
     return (0..<limit).map { round in
       let digits = radixes.map { radix in
-        // First nothing is left, then all; then in turn nearly nothing, anything, and nearly all.
+        // The first round persists nothing and the second everything; later rounds alternate
+        // between almost nothing, anything, and almost everything.
         let isRandom = round >= 2 && (round % 3 == 0 || random.oneIn(8))
         if isRandom { return Int.random(in: 0..<radix, using: &random) }
         return round % 3 == 1 ? radix - 1 : 0
@@ -72,26 +74,26 @@ extension SimulatedDisk {
       Self.apply(change, to: &disk.durableNames)
     }
     disk.pendingNames = []
-    // What lies in a directory without a name is gone.
+    // The contents of a directory are lost if its own name is.
     let names = disk.durableNames
     disk.durableNames = names.filter { path, _ in
       !path.contains("/") || names[Self.parent(of: path)] == .directory
     }
-    disk.shownNames = disk.durableNames
+    disk.cachedNames = disk.durableNames
     let sizes = files.map { ([$0.durable] + $0.pending)[digits.removeFirst()].count }
     for (index, file) in files.enumerated() {
       let end = ([file.durable] + file.pending).map(\.count).max() ?? 0
       disk.files[index].durable += [UInt8](repeating: 0, count: end - file.durable.count)
     }
     for choice in sectors {
-      let way = choice.ways[digits.removeFirst()]
+      let contents = choice.versions[digits.removeFirst()]
       let start = choice.sector * Self.sectorByteCount
       let end = min(start + Self.sectorByteCount, disk.files[choice.file].durable.count)
-      disk.files[choice.file].durable.replaceSubrange(start..<end, with: way[..<(end - start)])
+      disk.files[choice.file].durable.replaceSubrange(start..<end, with: contents[..<(end - start)])
     }
     for index in disk.files.indices {
       let content = Array(disk.files[index].durable.prefix(sizes[index]))
-      disk.files[index] = File(durable: content, shown: content)
+      disk.files[index] = File(durable: content, cached: content)
     }
     return disk
   }

@@ -1,22 +1,22 @@
-/// A disk with a memory in front of it: what was written, and what of it is there after a power cut.
+/// A disk with a page cache, which distinguishes written data from durable data.
 ///
-/// Each file has its durable content and, for each change since then, the whole content after it.
-/// A power cut leaves of each sector what it was at any of these moments, each sector for itself,
-/// and of the size likewise. Names have their own pending changes, each of which may be there or not.
+/// Each file has its durable content and a snapshot after each later change. After a power failure,
+/// each sector and the size independently come from any of these versions. Each pending change of a
+/// name may or may not survive.
 struct SimulatedDisk {
   static let sectorByteCount = 512
 
   struct File {
-    /// What the disk has.
+    /// The content on the disk.
     var durable: [UInt8]
     /// The content after each change since.
     var pending: [[UInt8]] = []
-    /// What the system shows.
-    var shown: [UInt8]
-    /// Sectors that a failed sync has left in memory alone, and that no sync will write.
+    /// The content that reads return.
+    var cached: [UInt8]
+    /// Sectors that a failed sync left only in the page cache, and that no later sync will write.
     var forgotten: Set<Int> = []
 
-    /// What would be durable if all of `content` were made so.
+    /// Returns what a successful sync of `content` would leave on the disk.
     func persistent(_ content: [UInt8]) -> [UInt8] {
       var content = content
       for sector in forgotten {
@@ -35,7 +35,7 @@ struct SimulatedDisk {
     case file(Int)
   }
 
-  /// A change of names, which is there as a whole or not at all.
+  /// An atomic change of a directory entry.
   struct NameChange {
     var directory: String
     var removed: String?
@@ -44,16 +44,16 @@ struct SimulatedDisk {
 
   var files: [File] = []
   var durableNames = ["data": Entry.directory]
-  var shownNames = ["data": Entry.directory]
+  var cachedNames = ["data": Entry.directory]
   var pendingNames: [NameChange] = []
 
-  // MARK: What the system does
+  // MARK: Operations
 
-  /// Changes the bytes of `range`, or the size, so that `content` is shown.
+  /// Changes the bytes of `range`, or the size, so that reads return `content`.
   mutating func change(_ file: Int, in range: Range<Int>, to content: [UInt8]) {
     files[file].forgotten.subtract(
       range.lowerBound / Self.sectorByteCount...range.upperBound / Self.sectorByteCount)
-    files[file].shown = content
+    files[file].cached = content
     files[file].pending.append(files[file].persistent(content))
   }
 
@@ -62,18 +62,18 @@ struct SimulatedDisk {
     files[file].pending = []
   }
 
-  /// A sync that fails: the system forgets what it should have written, and shows it none the less.
+  /// Simulates a failed sync: the dirty pages are marked clean, but reads still return them.
   mutating func failToSync(_ file: Int) {
-    let shown = files[file].shown
-    for sector in 0..<(shown.count + Self.sectorByteCount - 1) / Self.sectorByteCount
-    where Self.sector(sector, of: shown) != Self.sector(sector, of: files[file].durable) {
+    let cached = files[file].cached
+    for sector in 0..<(cached.count + Self.sectorByteCount - 1) / Self.sectorByteCount
+    where Self.sector(sector, of: cached) != Self.sector(sector, of: files[file].durable) {
       files[file].forgotten.insert(sector)
     }
     files[file].pending = []
   }
 
   mutating func change(_ change: NameChange) {
-    Self.apply(change, to: &shownNames)
+    Self.apply(change, to: &cachedNames)
     pendingNames.append(change)
   }
 

@@ -3,22 +3,22 @@ import Platform
 
 @testable import LogStore
 
-/// Files on a simulated disk, for one process: records what the disk was after each call, fails on
-/// demand, and can be wrong in one of the ways in which a journal could be.
+/// One process's view of a simulated disk. It records the disk after each call, injects faults, and
+/// can imitate a bug of the journal.
 final class SimulatedFiles: FileLayer, @unchecked Sendable {
   private(set) var disk: SimulatedDisk
-  /// The disk after each call, and what had been promised by then.
+  /// The disk after each call, and what had been acknowledged by then.
   private(set) var moments: [Moment] = []
   var isRecording = false
-  /// What the driver has sent and been told so far.
+  /// The batches that the test has sent, and those that were acknowledged.
   var progress = Progress()
-  /// What is wrong with these files; nil: nothing.
+  /// The bug to imitate, if any.
   let mutation: Mutation?
-  /// The fault to come: what fails, and after how many such calls that succeed.
+  /// The next fault: the call that fails, and the number of such calls that succeed first.
   var fault: (call: Call, after: Int, code: Int32)?
   /// How many bytes all files together may have.
   var capacity = Int.max
-  /// Takes writes in pieces of so many bytes.
+  /// The maximum number of bytes that one write accepts.
   var pieceByteCount = Int.max
   private(set) var syncCount = 0
   /// Runs at the start of each sync of a file.
@@ -33,7 +33,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     case open, lock, size, read, write, truncate, sync
   }
 
-  /// How far a run has come, in batches.
+  /// The progress of a run, in batches.
   struct Progress: Equatable {
     /// What may be found after a crash.
     var sentCount = 0
@@ -48,7 +48,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     let progress: Progress
   }
 
-  /// Small wrong changes, each of which the proof has to notice.
+  /// Bugs that the crash test must detect.
   enum Mutation: CaseIterable {
     /// A frame is acknowledged without a sync; a full file is left without one.
     case noSyncOfFrames
@@ -58,25 +58,25 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     case noSyncOfDirectory
     /// The name of the journal's own directory is not made durable.
     case noSyncOfParent
-    /// A process does not make durable the names that the one before it left.
+    /// A process does not sync the names that its predecessor left.
     case noSyncOfDirectoryAtOpen
-    /// What is torn is not cut off.
-    case noCut
-    /// Recovery does not write again what may be in memory alone.
+    /// A torn tail is not truncated.
+    case noTruncation
+    /// Recovery does not rewrite frames that may exist only in the page cache.
     case noRewriting
     /// Recovery makes nothing durable.
     case noSyncAtOpen
-    /// A sync that failed is tried again.
-    case syncTriedAgain
+    /// A failed sync is retried.
+    case syncRetried
     /// A partial write is left where it is, and the next frame goes after it.
-    case noTakingBack
-    /// A frame says of the one before that it is durable, whether it is or not.
-    case vouchingTooEarly
-    /// A sync covers what is written later, not what was written before.
+    case noRollback
+    /// A frame claims that its predecessor is durable, whether it is or not.
+    case prematureDurability
+    /// A sync omits the latest write.
     case syncOfTheWriteBefore
     /// A file is written under its own name from the start.
     case noRenaming
-    /// A frame is handed over without its last byte.
+    /// A frame is written without its last byte.
     case lastByteLeftOut
   }
 
@@ -103,17 +103,17 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
 
   func makeDirectory(_ path: String) throws(FileFailure) {
     try failIfDue(.makeDirectory, path)
-    guard disk.shownNames[path] == nil else { return }
+    guard disk.cachedNames[path] == nil else { return }
     disk.change(.init(directory: SimulatedDisk.parent(of: path), added: (path, .directory)))
     record()
   }
 
   func names(in directory: String) throws(FileFailure) -> [String] {
     try failIfDue(.names, directory)
-    guard disk.shownNames[directory] == .directory else {
+    guard disk.cachedNames[directory] == .directory else {
       throw FileFailure("read the directory", directory, code: ENOENT)
     }
-    return disk.shownNames.keys.filter { SimulatedDisk.parent(of: $0) == directory }
+    return disk.cachedNames.keys.filter { SimulatedDisk.parent(of: $0) == directory }
       .map { String($0.dropFirst(directory.count + 1)) }
   }
 
@@ -133,7 +133,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
   func rename(_ path: String, to newPath: String) throws(FileFailure) {
     try failIfDue(.rename, path)
     if mutation == .noRenaming { return }
-    guard let entry = disk.shownNames[path] else {
+    guard let entry = disk.cachedNames[path] else {
       throw FileFailure("rename", path, code: ENOENT)
     }
     disk.change(
@@ -155,18 +155,18 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     var name = path
     if mutation == .noRenaming, path.hasSuffix(".new") { name = String(path.dropLast(4)) }
     let file: Int
-    switch (disk.shownNames[name], access) {
+    switch (disk.cachedNames[name], access) {
     case (.directory, _): throw FileFailure("open", path, code: EISDIR)
     case (.file(let found), _): file = found
     case (nil, .creating), (nil, .writingOrCreating):
-      disk.files.append(.init(durable: [], shown: []))
+      disk.files.append(.init(durable: [], cached: []))
       file = disk.files.count - 1
       disk.change(
         .init(directory: SimulatedDisk.parent(of: name), added: (name, .file(file))))
       record()
     case (nil, _): throw FileFailure("open", path, code: ENOENT)
     }
-    if access == .creating, !disk.files[file].shown.isEmpty {
+    if access == .creating, !disk.files[file].cached.isEmpty {
       disk.change(file, in: 0..<0, to: [])
       record()
     }
@@ -196,21 +196,22 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
 
   func byteCount(of file: OpenFile) throws(FileFailure) -> Int {
     try failIfDue(.size, file.path)
-    return disk.files[try index(file)].shown.count
+    return disk.files[try index(file)].cached.count
   }
 
   func isAtItsPath(_ file: OpenFile, byteCount: Int) throws(FileFailure) -> Bool {
-    // The mutations that leave a file with a wrong size are to be noticed by their consequences.
+    // Mutations that leave a file with a wrong size must be detected by their consequences, not
+    // here.
     let index = try index(file)
-    return disk.shownNames[file.path] == .file(index)
-      && (mutation != nil || disk.files[index].shown.count == byteCount)
+    return disk.cachedNames[file.path] == .file(index)
+      && (mutation != nil || disk.files[index].cached.count == byteCount)
   }
 
   func read(
     _ file: OpenFile, at position: Int, count: Int, into buffer: inout [UInt8], from index: Int
   ) throws(FileFailure) -> Int {
     try failIfDue(.read, file.path)
-    let content = disk.files[try self.index(file)].shown
+    let content = disk.files[try self.index(file)].cached
     let bytes = content.dropFirst(position).prefix(count)
     buffer.replaceSubrange(index..<index + bytes.count, with: bytes)
     return bytes.count
@@ -219,14 +220,14 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
   func write(_ bytes: RawSpan, to file: OpenFile, at position: Int) throws(FileFailure) -> Int {
     try failIfDue(.write, file.path)
     let index = try index(file)
-    var content = disk.files[index].shown
+    var content = disk.files[index].cached
     var new = bytes.copy
     var start = position
-    if mutation == .noTakingBack { start = max(start, content.count) }
+    if mutation == .noRollback { start = max(start, content.count) }
     if mutation == .noRewriting, start + new.count <= content.count { return new.count }
-    if mutation == .vouchingTooEarly { Self.vouchTooEarly(&new) }
+    if mutation == .prematureDurability { Self.claimDurabilityEarly(&new) }
     if mutation == .lastByteLeftOut, new.count > 300 { new.removeLast() }
-    let used = disk.files.reduce(0) { $0 + $1.shown.count }
+    let used = disk.files.reduce(0) { $0 + $1.cached.count }
     let growth = max(0, start + new.count - content.count)
     let taken = min(new.count, pieceByteCount, new.count - growth + max(0, capacity - used))
     guard taken > 0 else { throw FileFailure("write to", file.path, code: ENOSPC) }
@@ -243,10 +244,10 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
 
   func truncate(_ file: OpenFile, to byteCount: Int) throws(FileFailure) {
     try failIfDue(.truncate, file.path)
-    if mutation == .noCut || mutation == .noTakingBack { return }
+    if mutation == .noTruncation || mutation == .noRollback { return }
     let index = try index(file)
     disk.change(
-      index, in: byteCount..<byteCount, to: Array(disk.files[index].shown.prefix(byteCount)))
+      index, in: byteCount..<byteCount, to: Array(disk.files[index].cached.prefix(byteCount)))
     record()
   }
 
@@ -258,7 +259,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
       try failIfDue(.sync, file.path)
     } catch {
       disk.failToSync(index)
-      if mutation == .syncTriedAgain { return }
+      if mutation == .syncRetried { return }
       throw error
     }
     syncCount += 1
@@ -274,8 +275,8 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
     }
   }
 
-  /// Has the header of a frame say that the frame before it is durable.
-  private static func vouchTooEarly(_ bytes: inout [UInt8]) {
+  /// Rewrites a frame header to claim that the previous frame is durable.
+  private static func claimDurabilityEarly(_ bytes: inout [UInt8]) {
     guard bytes.count >= 40, !bytes.starts(with: JournalFileHeader.magic) else { return }
     let old = bytes
     let marker = old.bytes.load64(at: 0)
