@@ -3,47 +3,49 @@ import Maelstrom
 
 /// A challenge that this program has a node for.
 struct Challenge: Sendable {
-  /// What sets the handlers of a node.
+  /// A function that registers the handlers of a node.
   typealias Program = @Sendable (isolated Node) throws -> Void
 
-  /// The name of Maelstrom's workload, or one like it where there are two nodes for the same.
+  /// The name of Maelstrom's workload, with a suffix if the workload has a second implementation.
   let name: String
   /// Its number among Fly.io's Gossip Glomers; empty if it has none.
   let number: String
-  /// What its node does, in a few words.
+  /// A short description for the help.
   let summary: String
   var options: [Option<Options>] = []
   /// The node's program.
   let program: @Sendable (Options) -> Program
 
-  /// All of them.
+  /// All challenges, in the order of the help.
   static let all = [
-    Challenge(name: "echo", number: "1", summary: "answers what it is sent") { _ in Echo.program },
+    Challenge(name: "echo", number: "1", summary: "returns the value that it receives") { _ in
+      Echo.program
+    },
     Challenge(
-      name: "unique-ids", number: "2", summary: "gives numbers that no node has given before"
+      name: "unique-ids", number: "2", summary: "generates globally unique numbers"
     ) { _ in UniqueIDs.program },
-    .gathering("broadcast", "3a-3e", "tells all nodes what one was told", 150, Broadcast.program),
-    .gathering("g-set", "", "a set of all nodes, to which is added", 150, GrowOnlySet.program),
-    .gathering("g-counter", "4", "a sum of all nodes, to which is added", 300, Counter.program),
-    .gathering(
-      "pn-counter", "", "the same, to which less than 0 is added too", 300, Counter.program),
+    .batching("broadcast", "3a-3e", "delivers each message to all nodes", 150, Broadcast.program),
+    .batching("g-set", "", "a replicated grow-only set", 150, GrowOnlySet.program),
+    .batching("g-counter", "4", "a replicated grow-only counter", 300, Counter.program),
+    .batching(
+      "pn-counter", "", "a replicated counter that can also decrease", 300, Counter.program),
     Challenge(
-      name: "g-counter-kv", number: "4", summary: "the same, kept by the service seq-kv"
+      name: "g-counter-kv", number: "4", summary: "a counter that is stored in the seq-kv service"
     ) { _ in StoredCounter.program },
     Challenge(
-      name: "txn-rw-register", number: "6", summary: "transactions that every node answers at once"
+      name: "txn-rw-register", number: "6", summary: "totally available transactions"
     ) { _ in RegisterTransactions.program },
     Challenge(
       name: "txn-list-append", number: "",
-      summary: "transactions as if there were one copy of the lists, by Raft"
+      summary: "strictly serializable transactions, by Raft"
     ) { _ in { RaftServer<ListTransactions>.program($0) } },
     Challenge(
-      name: "lin-kv", number: "", summary: "registers as if there were one copy of them, by Raft"
+      name: "lin-kv", number: "", summary: "linearizable registers, by Raft"
     ) { _ in { RaftServer<Registers>.program($0) } },
   ]
 
-  /// A challenge whose nodes gather news for some milliseconds before they pass it on.
-  private static func gathering(
+  /// Returns a challenge whose nodes batch updates for a window of some milliseconds.
+  private static func batching(
     _ name: String, _ number: String, _ summary: String, _ window: Int,
     _ program: @escaping @Sendable (Duration) -> Program
   ) -> Challenge {

@@ -1,19 +1,19 @@
 import CommandOptions
 
-/// What a command line asks for: `maelstrom-challenges CHALLENGE [options]`.
+/// A parsed command line: `maelstrom-challenges CHALLENGE [options]`.
 enum Command {
   case run(Challenge, Options)
-  /// To print a text, and end.
-  case tell(String)
+  /// Prints a text and exits.
+  case print(String)
 
   /// Reads a command line, without the program's own name.
   ///
-  /// - Throws: `UsageError` for a challenge that there is none of, and for options that it does not have.
+  /// - Throws: `UsageError` for an unknown challenge or an invalid option.
   init(_ words: some Collection<String>) throws(UsageError) {
     switch words.first {
     case nil: throw UsageError(message: "which challenge? --help lists them")
-    case "--help", "-h": self = .tell(Self.help)
-    case "--version": self = .tell(Self.version)
+    case "--help", "-h": self = .print(Self.help)
+    case "--version": self = .print(Self.version)
     case let name?:
       guard let challenge = Challenge.all.first(where: { $0.name == name }) else {
         throw UsageError(message: "there is no challenge \"\(name)\"; --help lists them")
@@ -21,8 +21,8 @@ enum Command {
       let table = challenge.table
       switch try table.parse(words.dropFirst()) {
       case .run(let options): self = .run(challenge, options)
-      case .help: self = .tell(table.help)
-      case .version: self = .tell(Self.version)
+      case .help: self = .print(table.help)
+      case .version: self = .print(Self.version)
       }
     }
   }
@@ -41,12 +41,12 @@ enum Command {
     Challenges
     \(Challenge.all.map(\.line).joined(separator: "\n"))
 
-    maelstrom-challenges CHALLENGE --help lists the options of one.
+    maelstrom-challenges CHALLENGE --help lists the options of a challenge.
     """
 }
 
 extension Challenge {
-  /// Its line in the list of all.
+  /// The challenge's line in the help.
   fileprivate var line: String {
     func column(_ text: String, _ width: Int) -> String {
       text + String(repeating: " ", count: max(width - text.count, 1))
@@ -63,6 +63,6 @@ extension Challenge {
 
           usage: maelstrom-challenges \(name)\(options.isEmpty ? "" : " [options]")
           """,
-        conclusion: "It serves standard input until that ends."))
+        conclusion: "The node serves requests until standard input ends."))
   }
 }

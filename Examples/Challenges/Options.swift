@@ -1,19 +1,19 @@
 import CommandOptions
 
-/// The options of all challenges; `Challenge.all` says which challenge has which.
+/// The options of all challenges; `Challenge.all` defines which challenge accepts which.
 struct Options: Equatable, Sendable {
-  /// Milliseconds for which news is gathered before it is passed on; nil: as the challenge has it.
+  /// The batching window in milliseconds; nil selects the challenge's default.
   var window: Int?
 }
 
 extension Option<Options> {
-  /// How long news is gathered, if that may be chosen.
+  /// Returns the `--window` option with this default.
   static func window(default window: Int) -> Option {
     value(
       "--window", "MS", OptionSection("Options"),
       [
-        "milliseconds for which news is gathered before it is passed",
-        "on: longer ones take fewer messages (default \(window))",
+        "milliseconds for which updates are batched; a longer window",
+        "takes fewer messages (default \(window))",
       ],
       .integer(1...60_000, of: "milliseconds"), \.window)
   }

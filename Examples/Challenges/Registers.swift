@@ -1,10 +1,10 @@
 import FastJSONCoding
 import Maelstrom
 
-/// The lin-kv workload: registers that behave as if there were one copy of them.
+/// The `lin-kv` workload: linearizable registers.
 ///
-/// Keys and values are any JSON. What is said over the wire is what Maelstrom's own service `lin-kv`
-/// says, its errors too. How the nodes come to agree is Raft's affair: `RaftServer<Registers>`.
+/// Keys and values are any JSON. The messages and errors are those of Maelstrom's `lin-kv` service.
+/// `RaftServer<Registers>` replicates the registers.
 struct Registers: StateMachine {
   enum Request: Codable {
     case read(key: RawJSON)
@@ -14,7 +14,7 @@ struct Registers: StateMachine {
 
   static let requestTypes = ["read", "write", "cas"]
   // Maelstrom's clients of lin-kv wait for a second, and longer if messages take more than 100 ms.
-  static let patience = Duration.milliseconds(900)
+  static let leaderTimeout = Duration.milliseconds(900)
 
   private var registers: [JSONIdentity: RawJSON] = [:]
 

@@ -11,7 +11,7 @@ do {
     var nodeOptions = NodeOptions()
     nodeOptions.programName = challenge.name
     try Node.run(nodeOptions, challenge.program(options))
-  case .tell(let text): print(text)
+  case .print(let text): print(text)
   }
 } catch let error as UsageError {
   StandardError.write("maelstrom-challenges: \(error.message)")

@@ -1,7 +1,7 @@
 import FastJSONCoding
 import Maelstrom
 
-/// Challenge 3: what one node is told, all others know soon.
+/// Challenge 3: a message that one node receives soon reaches all others.
 enum Broadcast {
   /// The node's program.
   static func program(window: Duration) -> Challenge.Program {

@@ -1,112 +1,127 @@
 import FastJSONCoding
 import Maelstrom
 
-// One node is the hub: it hears what is new and tells all others, once a window.
+// One node is the hub. It collects new values and sends them to all other nodes once per window.
 //
-//     n3 ──17──▶ n0   n8 ──42──▶ n0        at once, or just before the hub speaks next
-//                n0 ──17, 42──▶ n1, n2, …   a window after it spoke last
+//     n3 ──17──▶ n0   n8 ──42──▶ n0        at once, or just before the hub's next round
+//                n0 ──17, 42──▶ n1, n2, …   one window after its previous round
 //
-// That takes few messages and little time, but each of them may be lost. So every message says how much
-// of each node's news its sender has, and a node that hears less than it told knows what is missing:
+// This takes few messages and little time, but any message may be lost. Each message therefore
+// carries a digest of how many values its sender has from each origin, from which the receiver sees
+// what is missing:
 //
-// 1. A node that hears that it lacks something, or is asked, answers at once; the other then tells the rest.
-// 2. A node that has told something, and half a second later has not heard that it arrived, tells it again.
-// 3. A node whose partner does not catch up for two seconds tells any other node all that may be missing,
-//    and which nodes lack it: and that one tells those.
+// 1. A node that learns that it lacks values, or that receives a request, replies at once. Its peer
+//    then sends the missing values.
+// 2. A node retransmits values that have not been acknowledged after half a second.
+// 3. If a partner does not catch up for two seconds, the node sends a random peer everything that
+//    may be missing, with a list of the lagging nodes. That peer forwards the values to them.
 //
-// By the last rule every value reaches every node as long as there is a path from each node to each
-// other, even over one-way links. A node that has v keeps telling others until the hub confirms v, so v
-// reaches the hub. The hub keeps telling the nodes that hear it which nodes lack v, and they pass it
-// on.
+// The last rule delivers every value to every node as long as there is a path from each node to
+// each other, even over one-way links. A node that has v keeps sending it until the hub
+// acknowledges it, so v reaches the hub. The hub keeps reporting which nodes lack v to the nodes
+// that it can reach, and they forward it.
 //
-// A busy Maelstrom reads a node's output slowly. While earlier messages wait there, the node sends no
-// news, which would only delay replies to clients. That time does not count towards a timeout.
+// A busy Maelstrom reads a node's output slowly. While earlier messages are unread, the node sends
+// no updates, which would only delay replies to clients. That time does not count towards a
+// timeout.
 
-/// What nodes tell each other.
-private struct News: Codable, Sendable {
-  /// How much the sender has.
-  let has: Digest
-  /// What the receiver lacks, as far as the sender knows.
-  let chapters: [Chapter]
-  /// Whether the sender wants to hear how much the receiver has, and what it lacks itself.
-  let asks: Bool
-  /// When it asks, in milliseconds by its own clock.
-  let askedAt: Int?
-  /// The `askedAt` of the receiver's oldest question that this answers.
-  let answers: Int?
-  /// In how many milliseconds the sender tells what is new next.
-  let pause: Int
-  /// Nodes that seem to be cut off from the sender, and how much they have.
-  let behind: [String: Digest]
+/// The message that nodes exchange.
+private struct Update: Codable, Sendable {
+  /// How many values of each origin the sender has.
+  let digest: Digest
+  /// The values that the receiver lacks, as far as the sender knows.
+  let ranges: [MessageRange]
+  /// Whether the sender requests the receiver's digest and the values that it lacks itself.
+  let wantsReply: Bool
+  /// The time of that request, in milliseconds on the sender's clock.
+  let requestTime: Int?
+  /// The `requestTime` of the receiver's oldest request that this message answers.
+  let inReplyToTime: Int?
+  /// The number of milliseconds until the sender's next round.
+  let roundDelay: Int
+  /// The nodes that the sender cannot seem to reach, with their digests.
+  let lagging: [String: Digest]
+
+  private enum CodingKeys: String, CodingKey {
+    case digest = "has"
+    case ranges = "chapters"
+    case wantsReply = "asks"
+    case requestTime = "askedAt"
+    case inReplyToTime = "answers"
+    case roundDelay = "pause"
+    case lagging = "behind"
+  }
 }
 
-/// What a node knows of another one.
+/// The state that a node tracks for one peer.
 private struct GossipPeer {
-  /// How much it has, by its own last word.
+  /// The digest that the peer reported last.
   var digest: Digest = [:]
-  /// How much it has if all that it was told arrives.
+  /// The peer's digest if all messages to it arrive.
   var assumed: Digest = [:]
-  /// When it was told something last.
-  var toldAt = Duration.zero
-  /// How much it should have by now, and since when this node has had that much.
+  /// The time of the last message to the peer.
+  var lastSent = Duration.zero
+  /// The digest that the peer should have by now, and since when this node has had those values.
   var due: Digest = [:]
   var dueSince = Duration.zero
-  /// Whether it waits for an answer, and to which question.
+  /// Whether the peer is waiting for a reply, and the time of its request.
   var isWaiting = false
-  var question: Int?
-  /// How long an answer of its takes; longer if its output is read slowly.
+  var requestTime: Int?
+  /// The peer's round-trip time, which is longer if its output is read slowly.
   var roundTrip = Gossip.roundTrip
 
-  /// Whether it lacks something that is not on its way there.
+  /// Returns whether the peer lacks values that are not already in flight.
   func lacks(_ digest: Digest) -> Bool { !assumed.covers(digest) }
 }
 
 /// Spreads the messages of a node's log to all others.
 final class Gossip {
-  private(set) var log = HeardMessages()
-  /// How long news is gathered at most before the hub tells it.
+  private(set) var log = MessageLog()
+  /// The maximum time for which the hub batches new values.
   private let window: Duration
-  /// The node's name, and a number that tells it from the one that it was before a restart.
+  /// The node's name, and a random number that distinguishes its incarnations.
   private var origin = ""
   private var hub = ""
   private var peers: [String: GossipPeer] = [:]
-  /// The nodes that this one tells what is new: the hub tells all others, and they tell the hub.
+  /// The nodes that receive this node's updates: all others for the hub, and the hub for all
+  /// others.
   private var partners: [String] = []
-  /// When the hub speaks next, as far as the node knows.
+  /// The expected time of the hub's next round.
   private var nextWindow = Duration.zero
-  private var isTelling = false
-  private var isWatching = false
-  /// When earlier messages were last seen to wait for being read.
-  private var heldUpAt = Duration.seconds(-10)
-  /// When the node has last asked any other.
-  private var askedAt = Duration.zero
-  private var hasHeard = false
+  private var isRoundScheduled = false
+  private var isLossCheckScheduled = false
+  /// The last time at which the output had unread messages.
+  private var lastBackpressure = Duration.seconds(-10)
+  /// The time of the last request to a random peer.
+  private var lastRandomRequest = Duration.zero
+  private var hasReceived = false
 
-  /// How long a message and its answer may be under way before they seem lost.
+  /// The default time after which an unanswered message is presumed lost.
   ///
-  /// Maelstrom's challenges have 100 ms each way. If it takes longer, that is measured.
+  /// Maelstrom's challenges have a latency of 100 ms each way. Longer round trips are measured.
   fileprivate static let roundTrip = Duration.milliseconds(250)
 
   /// The upper limit of a measured round trip.
   private static let longestRoundTrip = Duration.seconds(10)
 
-  /// How long before the hub speaks the others tell it what is new, if windows are longer than that.
+  /// How long before the hub's round the other nodes send their updates, if the window is longer
+  /// than that.
   ///
-  /// The way there, and the way that the hub's last message had, take 200 ms in Maelstrom's challenges; a busy
-  /// machine adds to it. What comes late waits for a whole window.
+  /// The hub's last message and the update together take 200 ms in Maelstrom's challenges, and more
+  /// on a busy machine. An update that arrives late waits for an entire window.
   private static let headStart = Duration.milliseconds(300)
 
-  /// How many nodes are told something at once if the output is read slowly.
-  private static let fewCount = 4
+  /// The maximum number of peers in one round while the output is read slowly.
+  private static let limitedPeerCount = 4
 
-  /// How long the others wait at least between two messages to the hub, so that under load many values
-  /// share one.
-  private static let breath = Duration.milliseconds(20)
+  /// The minimum interval between two messages to the hub, so that many values share a message
+  /// under load.
+  private static let sendIntervalMin = Duration.milliseconds(20)
 
   init(on node: isolated Node, window: Duration) {
     self.window = window
     node.onInit { self.begin(node) }
-    node.onNews("news") { self.hear($0, from: $1, node) }
+    node.onPeerMessage("news") { self.receive($0, from: $1, node) }
   }
 
   private func begin(_ node: isolated Node) {
@@ -114,134 +129,139 @@ final class Gossip {
     hub = node.names[0]
     partners = node.name == hub ? node.peers : [hub]
     for name in node.peers { peers[name] = GossipPeer() }
-    // A node that was started again has lost everything.
-    askAnybody(node)
+    // A restarted node has lost all values.
+    askRandomPeer(node)
   }
 
-  /// Adds a message of a client's.
+  /// Adds a client's message.
   ///
   /// - Throws: error 12 if it cannot be sent to other nodes.
   func add(_ message: RawJSON, _ node: isolated Node) throws(RPCError) {
-    try message.requireTellable()
+    try message.requireReplicable()
     log.add(message, of: origin)
-    passOn(node)
+    scheduleRound(node)
   }
 
-  // MARK: Telling
+  // MARK: Sending
 
-  /// Tells the partners what is new to them, when it is time.
-  private func passOn(after delay: Duration = .zero, _ node: isolated Node) {
-    guard !isTelling,
-      partners.contains(where: lacksNews) || peers.values.contains(where: \.isWaiting)
+  /// Schedules the next round of updates, if any peer needs one.
+  private func scheduleRound(after delay: Duration = .zero, _ node: isolated Node) {
+    guard !isRoundScheduled,
+      partners.contains(where: needsUpdate) || peers.values.contains(where: \.isWaiting)
     else { return }
-    isTelling = true
-    node.after(max(delay, pause(node))) {
-      self.isTelling = false
-      guard !self.isHeldUp(node) else { return self.passOn(after: Self.breath, node) }
+    isRoundScheduled = true
+    node.after(max(delay, roundDelay(node))) {
+      self.isRoundScheduled = false
+      guard !self.isBackpressured(node) else {
+        return self.scheduleRound(after: Self.sendIntervalMin, node)
+      }
       if node.name == self.hub { self.nextWindow = node.time + self.window }
-      self.tell(node) { self.partners.contains($0) && self.lacksNews($0) }
+      self.send(node) { self.partners.contains($0) && self.needsUpdate($0) }
     }
   }
 
-  private func lacksNews(_ name: String) -> Bool { peers[name]?.lacks(log.digest) ?? false }
+  private func needsUpdate(_ name: String) -> Bool { peers[name]?.lacks(log.digest) ?? false }
 
-  /// Whether earlier messages wait to be read.
-  private func isHeldUp(_ node: isolated Node) -> Bool {
+  /// Returns whether the output has unread messages.
+  private func isBackpressured(_ node: isolated Node) -> Bool {
     guard node.isOutputWaiting() else { return false }
-    heldUpAt = node.time
+    lastBackpressure = node.time
     return true
   }
 
-  /// Tells the nodes that wait for an answer, and those for which a condition holds.
+  /// Sends an update to each peer that is waiting for a reply or is selected by the predicate.
   ///
-  /// If the output is read slowly only a few are told at once, so that replies to clients wait behind few
-  /// lines.
-  private func tell(_ node: isolated Node, where isMeant: (String) -> Bool = { _ in false }) {
-    var names = node.names.filter { peers[$0]?.isWaiting == true || isMeant($0) }
-    let isLimited = names.count > Self.fewCount && node.time < heldUpAt + .seconds(1)
+  /// If the output is read slowly, only a few updates are sent at once, so that replies to clients
+  /// do not queue behind many lines.
+  private func send(_ node: isolated Node, where isSelected: (String) -> Bool = { _ in false }) {
+    var names = node.names.filter { peers[$0]?.isWaiting == true || isSelected($0) }
+    let isLimited =
+      names.count > Self.limitedPeerCount && node.time < lastBackpressure + .seconds(1)
     if isLimited {
-      names.sort { peers[$0]?.toldAt ?? .zero < peers[$1]?.toldAt ?? .zero }
-      names.removeSubrange(Self.fewCount...)
+      names.sort { peers[$0]?.lastSent ?? .zero < peers[$1]?.lastSent ?? .zero }
+      names.removeSubrange(Self.limitedPeerCount...)
     }
     for name in names {
       guard let peer = peers[name] else { continue }
-      tell(name, asks: peer.isWaiting && !log.digest.covers(peer.digest), node)
+      send(name, wantsReply: peer.isWaiting && !log.digest.covers(peer.digest), node)
     }
-    if isLimited { passOn(node) }
+    if isLimited { scheduleRound(node) }
   }
 
-  /// How long news is gathered from now on.
-  private func pause(_ node: isolated Node) -> Duration {
+  /// Returns the time until this node's next round.
+  private func roundDelay(_ node: isolated Node) -> Duration {
     let now = node.time
     guard node.name != hub else { return max(nextWindow - now, .zero) }
-    // What arrives just before the hub speaks has not waited there; long windows are worth that.
+    // With long windows, send just before the hub's round, so that the update does not wait there.
     guard window > Self.headStart else {
-      return max((peers[hub]?.toldAt ?? .zero) + Self.breath - now, .zero)
+      return max((peers[hub]?.lastSent ?? .zero) + Self.sendIntervalMin - now, .zero)
     }
     let slot = nextWindow - Self.headStart
     return [slot, slot + window].first { $0 >= now }.map { $0 - now } ?? .zero
   }
 
-  private func tell(
-    _ name: String, asks: Bool = false, behind: [String: Digest] = [:], _ node: isolated Node
+  private func send(
+    _ name: String, wantsReply: Bool = false, lagging: [String: Digest] = [:], _ node: isolated Node
   ) {
     guard var peer = peers[name] else { return }
-    let chapters = log.chapters(beyond: peer.assumed)
-    for chapter in chapters {
-      peer.assumed[chapter.origin] = chapter.start + chapter.messages.count
+    let ranges = log.ranges(beyond: peer.assumed)
+    for range in ranges {
+      peer.assumed[range.origin] = range.start + range.messages.count
     }
-    peer.toldAt = node.time
-    let question = peer.question
-    peer.question = nil
+    peer.lastSent = node.time
+    let requestTime = peer.requestTime
+    peer.requestTime = nil
     peer.isWaiting = false
     peers[name] = peer
-    watch(node)
-    let news = News(
-      has: log.digest, chapters: chapters, asks: asks,
-      askedAt: asks ? Int(node.time / .milliseconds(1)) : nil, answers: question,
-      pause: Int(max(nextWindow - node.time, .zero) / .milliseconds(1)), behind: behind)
-    node.send(Body("news", of: news), to: name)
+    scheduleLossCheck(node)
+    let update = Update(
+      digest: log.digest, ranges: ranges, wantsReply: wantsReply,
+      requestTime: wantsReply ? Int(node.time / .milliseconds(1)) : nil, inReplyToTime: requestTime,
+      roundDelay: Int(max(nextWindow - node.time, .zero) / .milliseconds(1)), lagging: lagging)
+    node.send(Body("news", of: update), to: name)
   }
 
-  // MARK: Hearing
+  // MARK: Receiving
 
-  private func hear(_ news: News, from name: String, _ node: isolated Node) {
+  private func receive(_ update: Update, from name: String, _ node: isolated Node) {
     guard var peer = peers[name] else { return }
-    hasHeard = true
-    if name == hub { nextWindow = node.time + min(.milliseconds(news.pause), window) }
-    for chapter in news.chapters { log.take(chapter) }
-    if let question = news.answers {
-      let time = node.time - .milliseconds(question)
+    hasReceived = true
+    if name == hub { nextWindow = node.time + min(.milliseconds(update.roundDelay), window) }
+    for range in update.ranges { log.merge(range) }
+    if let requestTime = update.inReplyToTime {
+      let time = node.time - .milliseconds(requestTime)
       peer.roundTrip = min(max(time, Self.roundTrip), Self.longestRoundTrip)
     }
-    // A node that asks has not got what it was told; one that has less than before was started again.
-    if news.asks || !news.has.covers(peer.digest) {
-      peer.assumed = news.has
+    // A peer that sends a request has missed updates, and one whose digest shrank was restarted.
+    if update.wantsReply || !update.digest.covers(peer.digest) {
+      peer.assumed = update.digest
     } else {
-      peer.assumed.merge(news.has, uniquingKeysWith: max)
+      peer.assumed.merge(update.digest, uniquingKeysWith: max)
     }
-    peer.digest = news.has
-    if news.asks, !peer.isWaiting { peer.question = news.askedAt }
-    peer.isWaiting = peer.isWaiting || news.asks || !log.digest.covers(news.has)
+    peer.digest = update.digest
+    if update.wantsReply, !peer.isWaiting { peer.requestTime = update.requestTime }
+    peer.isWaiting = peer.isWaiting || update.wantsReply || !log.digest.covers(update.digest)
     peers[name] = peer
-    for (other, digest) in news.behind where other != hub && !digest.covers(log.digest) {
+    for (other, digest) in update.lagging where other != hub && !digest.covers(log.digest) {
       peers[other]?.assumed = digest
       peers[other]?.isWaiting = true
     }
-    if !isHeldUp(node) { tell(node) }
-    passOn(node)
+    if !isBackpressured(node) { send(node) }
+    scheduleRound(node)
   }
 
-  // MARK: What got lost
+  // MARK: Retransmission
 
-  /// Looks for losses from now on, until everything has arrived.
-  private func watch(_ node: isolated Node) {
-    guard !isWatching else { return }
-    isWatching = true
+  /// Checks periodically for lost messages until all values have been acknowledged.
+  private func scheduleLossCheck(_ node: isolated Node) {
+    guard !isLossCheckScheduled else { return }
+    isLossCheckScheduled = true
     node.after(.milliseconds(50)) {
-      self.isWatching = false
-      self.lookForLosses(node)
-      if !self.hasHeard || !self.partners.allSatisfy(self.isUpToDate) { self.watch(node) }
+      self.isLossCheckScheduled = false
+      self.checkForLosses(node)
+      if !self.hasReceived || !self.partners.allSatisfy(self.isUpToDate) {
+        self.scheduleLossCheck(node)
+      }
     }
   }
 
@@ -249,11 +269,11 @@ final class Gossip {
     peers[name]?.digest.covers(log.digest) ?? true
   }
 
-  private func lookForLosses(_ node: isolated Node) {
-    guard !isHeldUp(node) else { return }
+  private func checkForLosses(_ node: isolated Node) {
+    guard !isBackpressured(node) else { return }
     let now = node.time
-    let isTimeToAsk = now > askedAt + .milliseconds(500)
-    var behind: [String: Digest] = [:]
+    let isRequestDue = now > lastRandomRequest + .milliseconds(500)
+    var lagging: [String: Digest] = [:]
     for name in partners {
       guard var peer = peers[name] else { continue }
       if peer.digest.covers(peer.due) {
@@ -261,29 +281,29 @@ final class Gossip {
         peer.dueSince = now
         peers[name] = peer
       }
-      let isBehind =
-        now > max(peer.dueSince, heldUpAt) + window + max(.seconds(2), peer.roundTrip * 2)
-      if isBehind { behind[name] = peer.digest }
+      let isLagging =
+        now > max(peer.dueSince, lastBackpressure) + window + max(.seconds(2), peer.roundTrip * 2)
+      if isLagging { lagging[name] = peer.digest }
       let isLost =
         !peer.digest.covers(peer.assumed)
-        && now > max(peer.toldAt, heldUpAt) + window + peer.roundTrip + .milliseconds(50)
-      if isLost || isBehind && isTimeToAsk {
+        && now > max(peer.lastSent, lastBackpressure) + window + peer.roundTrip + .milliseconds(50)
+      if isLost || isLagging && isRequestDue {
         peers[name]?.assumed = peer.digest
-        tell(name, asks: true, node)
+        send(name, wantsReply: true, node)
       }
     }
-    if isTimeToAsk, !behind.isEmpty || !hasHeard { askAnybody(behind: behind, node) }
+    if isRequestDue, !lagging.isEmpty || !hasReceived { askRandomPeer(lagging: lagging, node) }
   }
 
-  /// Asks some other node for what is missing here, and tells it what others may lack.
-  private func askAnybody(behind: [String: Digest] = [:], _ node: isolated Node) {
+  /// Requests missing values from a random peer, and reports the lagging nodes to it.
+  private func askRandomPeer(lagging: [String: Digest] = [:], _ node: isolated Node) {
     guard let name = node.peers.randomElement(using: &node.random) else { return }
-    askedAt = node.time
-    // What the hub has, the others have as well, or will hear of it.
-    let supposed = peers[hub]?.digest ?? [:]
+    lastRandomRequest = node.time
+    // Assume that the peer has, or will receive, everything that the hub has.
+    let hubDigest = peers[hub]?.digest ?? [:]
     if let digest = peers[name]?.digest {
-      peers[name]?.assumed = digest.merging(supposed, uniquingKeysWith: max)
+      peers[name]?.assumed = digest.merging(hubDigest, uniquingKeysWith: max)
     }
-    tell(name, asks: true, behind: behind, node)
+    send(name, wantsReply: true, lagging: lagging, node)
   }
 }

@@ -1,9 +1,9 @@
 import FastJSONCoding
 import Maelstrom
 
-/// The workload `g-set`: elements are added, and are soon in every node's set.
+/// The `g-set` workload: an element that is added at one node soon appears in every node's set.
 ///
-/// It is broadcast in other words.
+/// It is equivalent to broadcast, with other message names.
 enum GrowOnlySet {
   /// The node's program.
   static func program(window: Duration) -> Challenge.Program {

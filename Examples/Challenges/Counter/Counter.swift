@@ -1,17 +1,17 @@
 import Maelstrom
 
-// Each node has a part of its own, to which no other node adds, and the counter is the sum
-// of the parts. So parts can be passed on by any node, late, twice and in any order: of two states of a part
-// the one with more additions is the newer.
+// The counter is a CRDT. Each node adds only to its own part, and the value is the sum of all
+// parts. Any node can therefore forward parts late, twice or in any order: of two states of a part,
+// the one with more additions is newer.
 //
 //     n0 has   n0: 7   n1: 3            n1 has   n0: 5   n1: 4
-//     n0 ── merge  n0: 7, n1: 3 ──▶ n1  which now has both, and says so
+//     n0 ── merge  n0: 7, n1: 3 ──▶ n1  which now has both, and replies
 //     n0 ◀─ merged n0: 7, n1: 4 ─── n1
 //
-// Once a window, a node exchanges parts with a peer that may differ from it: the one whose last
-// exchange is oldest. So lost messages do no harm, and nodes that agree are silent.
+// Once per window, a node exchanges parts with the least recently contacted peer that may differ
+// from it. Lost messages therefore do no harm, and nodes that agree send nothing.
 
-/// Challenge 4, and the workload `pn-counter`: additions that every node knows of soon.
+/// Challenge 4 and the `pn-counter` workload: an eventually consistent counter.
 struct Counter {
   /// What one node has counted.
   struct Part: Codable, Equatable {
@@ -24,15 +24,15 @@ struct Counter {
     func isNewer(than other: Part) -> Bool { additionCount &- other.additionCount > 0 }
   }
 
-  /// What nodes tell each other.
-  private struct News: Decodable {
+  /// The message that nodes exchange.
+  private struct Update: Decodable {
     let parts: [String: Part]
   }
 
-  /// The parts, by the nodes that count them.
+  /// The parts, keyed by the node incarnation that owns them.
   private(set) var parts: [String: Part] = [:]
 
-  /// What all have counted together.
+  /// The sum of all parts.
   var value: Int { parts.values.reduce(0) { $0 &+ $1.sum } }
 
   /// Adds to the part of a node.
@@ -41,7 +41,7 @@ struct Counter {
     parts[name, default: Part()].sum &+= delta
   }
 
-  /// Takes the newer parts of two counters.
+  /// Merges other parts into this counter, retaining the newer state of each.
   mutating func merge(_ others: [String: Part]) {
     parts.merge(others) { $1.isNewer(than: $0) ? $1 : $0 }
   }
@@ -50,9 +50,9 @@ struct Counter {
   static func program(window: Duration) -> Challenge.Program {
     { node in
       var counter = Counter()
-      // What others have, as far as they have said; those that were told least lately stand first.
+      // The parts that each peer has reported, with the least recently contacted peer first.
       var others: [(name: String, parts: [String: Part]?)] = []
-      // A node that was started again counts anew, and has its old part back from the others.
+      // A restarted node starts a new part, and receives its old one from its peers.
       var part = ""
       node.onInit {
         part = "\(node.name)/\(Int.random(in: 0..<1_000_000, using: &node.random))"
@@ -64,27 +64,27 @@ struct Counter {
       }
       node.on("read") { _ in .reply("read_ok", ["value": counter.value]) }
 
-      func note(_ name: String, has parts: [String: Part]) {
-        guard let place = others.firstIndex(where: { $0.name == name }) else { return }
-        others[place].parts = parts
+      func record(_ name: String, has parts: [String: Part]) {
+        guard let index = others.firstIndex(where: { $0.name == name }) else { return }
+        others[index].parts = parts
       }
       node.every(window) {
         guard !node.isOutputWaiting(),
-          let place = others.firstIndex(where: { $0.parts != counter.parts })
+          let index = others.firstIndex(where: { $0.parts != counter.parts })
         else { return }
-        let other = others.remove(at: place)
+        let other = others.remove(at: index)
         others.append(other)
         node.send("merge", ["parts": counter.parts], to: other.name)
       }
-      node.onNews("merge", as: News.self) { news, sender in
-        counter.merge(news.parts)
-        // If this gets lost the other one asks again.
-        note(sender, has: counter.parts)
+      node.onPeerMessage("merge", as: Update.self) { update, sender in
+        counter.merge(update.parts)
+        // If the reply is lost, the peer sends its parts again.
+        record(sender, has: counter.parts)
         node.send("merged", ["parts": counter.parts], to: sender)
       }
-      node.onNews("merged", as: News.self) { news, sender in
-        counter.merge(news.parts)
-        note(sender, has: news.parts)
+      node.onPeerMessage("merged", as: Update.self) { update, sender in
+        counter.merge(update.parts)
+        record(sender, has: update.parts)
       }
     }
   }

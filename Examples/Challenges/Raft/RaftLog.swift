@@ -1,26 +1,32 @@
 import FastJSONCoding
 
-/// What a node asks to be written into the log.
+/// A request that a node asks the leader to append to the log.
 struct Proposal: Codable, Sendable {
-  /// The life of the node that asks; a node that was started anew has another one.
-  let life: Int
-  /// The proposals of a life are numbered, and each counts once, however often it is written.
+  /// The incarnation of the proposing node.
+  let incarnation: Int
+  /// The sequence number within that incarnation; a proposal is executed once, however often it is
+  /// appended.
   let number: Int
-  /// The lowest number that was still wanted when this one was made.
+  /// The lowest number that was still pending when this proposal was made.
   let oldest: Int
-  /// What is to be done; nil: nothing.
+  /// The request to execute, or nil for a no-op.
   let request: RawJSON?
+
+  private enum CodingKeys: String, CodingKey {
+    case incarnation = "life"
+    case number, oldest, request
+  }
 }
 
 /// One entry of the log.
 struct Entry: Codable, Sendable {
   /// The term in which it was written.
   let term: Int
-  /// What it says; nothing in the first entry of a leader.
+  /// The proposal, or nil in a leader's first entry.
   let proposal: Proposal?
 }
 
-/// A place in the log; the later of two is the one of the higher term.
+/// The term and index of an entry; positions are ordered by term first.
 struct Position: Comparable, Codable {
   var term = 0
   var index = 0
@@ -30,12 +36,12 @@ struct Position: Comparable, Codable {
   }
 }
 
-/// The entries of a node, counted from 1; the oldest may be gone.
+/// A node's log, whose indexes start at 1; the oldest entries may have been discarded.
 struct RaftLog {
   /// With one more request, a message still fits into the longest line that a node reads.
   private static let messageByteCountMax = 8 << 20
 
-  /// The last entry that is gone.
+  /// The position of the last discarded entry.
   private(set) var start = Position()
   private var entries: [Entry] = []
 
@@ -45,7 +51,7 @@ struct RaftLog {
 
   var count: Int { entries.count }
 
-  /// The term of an entry; nil if it is not there.
+  /// Returns the term of an entry, or nil if the log does not have it.
   func term(at index: Int) -> Int? {
     if index == start.index { return start.term }
     guard index > start.index, index <= last.index else { return nil }
@@ -54,14 +60,14 @@ struct RaftLog {
 
   /// The entries after `range.lowerBound`, through `range.upperBound`.
   ///
-  /// - Precondition: they are there.
+  /// - Precondition: the log has these entries.
   func entries(_ range: Range<Int>) -> [Entry] {
     Array(entries[range.lowerBound - start.index..<range.upperBound - start.index])
   }
 
   /// The entries after `index` that fit into one message; at least one, if there is any.
   ///
-  /// - Precondition: what is after `index` is there.
+  /// - Precondition: no entry after `index` has been discarded.
   func nextEntries(after index: Int) -> [Entry] {
     var byteCount = 0
     let rest = entries[(index - start.index)...]
@@ -74,36 +80,37 @@ struct RaftLog {
 
   mutating func append(_ entry: Entry) { entries.append(entry) }
 
-  /// Takes over entries of a leader, which follow `previous` in its log.
+  /// Merges a leader's entries, which follow `previous` in its log.
   ///
-  /// Matching entries stay, so that a late message takes nothing back. A conflicting entry and all
-  /// after it are removed, unless it is committed: no real leader contradicts that.
+  /// Matching entries stay, so that a delayed message removes nothing. A conflicting entry and all
+  /// later ones are removed, unless it is committed; a correct leader never contradicts a committed
+  /// entry.
   ///
   /// - Parameter committed: the last entry that is committed.
-  /// - Returns: whether the log has `previous`; otherwise nothing is taken over.
-  mutating func take(_ new: [Entry], after previous: Position, committed: Int) -> Bool {
+  /// - Returns: whether the entries were accepted; if not, the log is unchanged.
+  mutating func merge(_ new: [Entry], after previous: Position, committed: Int) -> Bool {
     // Discarded entries were committed, so they match.
-    let goneCount = max(0, start.index - previous.index)
-    guard goneCount > 0 || term(at: previous.index) == previous.term else { return false }
-    for (index, entry) in new.enumerated().dropFirst(goneCount) {
-      let place = previous.index + index - start.index
-      if place < entries.count, entries[place].term == entry.term { continue }
-      guard start.index + place >= committed else { return false }
-      entries.removeSubrange(min(place, entries.count)...)
+    let discardedCount = max(0, start.index - previous.index)
+    guard discardedCount > 0 || term(at: previous.index) == previous.term else { return false }
+    for (index, entry) in new.enumerated().dropFirst(discardedCount) {
+      let slot = previous.index + index - start.index
+      if slot < entries.count, entries[slot].term == entry.term { continue }
+      guard start.index + slot >= committed else { return false }
+      entries.removeSubrange(min(slot, entries.count)...)
       entries += new[index...]
       break
     }
     return true
   }
 
-  /// Gives up the oldest entries, up to one that is there.
+  /// Discards the entries up to `index`, if the log has that entry.
   mutating func removeEntries(upTo index: Int) {
     guard let term = term(at: index), index > start.index else { return }
     entries.removeFirst(index - start.index)
     start = Position(term: term, index: index)
   }
 
-  /// Gives up everything: the log goes on after a position.
+  /// Discards all entries, so that the log continues after `position`.
   mutating func restart(after position: Position) {
     entries = []
     start = position

@@ -1,64 +1,90 @@
 import FastJSONCoding
 
-// What nodes of Raft say to each other. A node that hears of a later term than its own enters that.
+// These are the messages between Raft nodes. A node that sees a later term than its own advances to
+// it.
 
-/// "Would you vote for me?", and then "Vote for me".
+/// A request for a pre-vote or a vote.
 struct VoteRequest: Codable {
-  /// The term that is to begin.
+  /// The term for which the sender is a candidate.
   let term: Int
-  /// Whether it is only asked what the answer would be.
-  let isTrial: Bool
+  /// Whether this is a pre-vote, which does not change the receiver's term or vote.
+  let isPreVote: Bool
   /// The end of the candidate's log.
   let last: Position
   let isMember: Bool
-  /// The life of the node that led the candidate's cluster first; nil: it knows of none.
+  /// The incarnation of the first leader of the candidate's cluster, if it knows one.
   let founder: Int?
-  /// The candidate's own life.
+  /// The candidate's incarnation.
   let sender: Int
-  /// The life of the receiver from which the candidate has heard; 0: from none.
-  let life: Int
+  /// The receiver's incarnation as the candidate knows it, or 0.
+  let incarnation: Int
+
+  private enum CodingKeys: String, CodingKey {
+    case term
+    case isPreVote = "isTrial"
+    case last, isMember, founder, sender
+    case incarnation = "life"
+  }
 }
 
-/// The answer to it.
+/// The reply to a `VoteRequest`.
 struct Vote: Codable {
   /// The sender's own term.
   let term: Int
-  /// The term that was asked about.
+  /// The term of the request.
   let candidacy: Int
-  let isTrial: Bool
+  let isPreVote: Bool
   let isGranted: Bool
-  let life: Int
+  let incarnation: Int
+
+  private enum CodingKeys: String, CodingKey {
+    case term, candidacy
+    case isPreVote = "isTrial"
+    case isGranted
+    case incarnation = "life"
+  }
 }
 
-/// What a leader says, new entries or not.
+/// The leader's AppendEntries message, which also serves as a heartbeat.
 struct Append: Codable {
   let term: Int
-  /// What stands before the entries in the leader's log.
+  /// The position of the entry that precedes `entries` in the leader's log.
   let previous: Position
   let entries: [Entry]
-  /// The last entry that is committed.
+  /// The leader's commit index.
   let committed: Int
-  /// Counts up when the leader wants to know whether it still is one.
+  /// The leader's latest round of leadership confirmation.
   let round: Int
-  /// Whether a majority has answered the leader of late.
-  let isFollowed: Bool
-  /// The life of the node that led the cluster first.
+  /// Whether a majority has replied to the leader recently.
+  let hasQuorum: Bool
+  /// The incarnation of the cluster's first leader.
   let founder: Int?
-  /// The state after all entries up to `previous`, if the leader has them no more.
+  /// A snapshot that includes all entries up to `previous`, if the leader has discarded them.
   let state: RawJSON?
+
+  private enum CodingKeys: String, CodingKey {
+    case term, previous, entries, committed, round
+    case hasQuorum = "isFollowed"
+    case founder, state
+  }
 }
 
-/// The answer to it.
+/// The reply to an `Append`.
 struct AppendReply: Codable {
   let term: Int
-  /// An entry up to which the sender's log is as the leader's.
+  /// The index up to which the sender's log matches the leader's.
   let matched: Int
   let round: Int
   let isMember: Bool
-  let life: Int
+  let incarnation: Int
+
+  private enum CodingKeys: String, CodingKey {
+    case term, matched, round, isMember
+    case incarnation = "life"
+  }
 }
 
-/// What a node asks the leader to write into the log.
+/// Proposals that a node forwards to the leader.
 struct Proposals: Codable {
   let proposals: [Proposal]
 }

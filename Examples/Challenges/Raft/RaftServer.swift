@@ -1,27 +1,27 @@
 import FastJSONCoding
 import Maelstrom
 
-// A client may ask any node. The node has the request written into the common log, and answers when it
-// executes that entry itself:
+// A client may send a request to any node. That node proposes it for the replicated log, and
+// replies when it executes the entry itself:
 //
 //     client ─▶ n1 ──propose─▶ n0, the leader ──append─▶ all ─ … committed ─▶ n1 executes ─▶ client
 //
-// 1. A request that the leader does not get is told again, and to the next leader. Each has a number and
-//    counts once, so nothing is done twice.
-// 2. A read is not written. The node asks the leader how far it must have executed the log, and answers
-//    from its own state.
+// 1. A proposal is retransmitted until it is executed, also to a new leader. Its sequence number
+//    ensures that it is executed only once.
+// 2. A read is not written to the log. The node asks the leader for a read index, and replies from
+//    its own state once it has executed the log up to that index.
 // 3. A client gets a definite error only if its request has not left this node. Otherwise the outcome
 //    is unknown, and the client gets no answer.
 
 /// One node's copy of a state machine, and the requests of its clients.
 struct RaftServer<Machine: StateMachine> {
-  /// The proposals of one life of a node that have been executed.
+  /// The executed proposals of one node incarnation, for deduplication.
   private struct Session: Codable {
     var oldest = 0
     var executed: Set<Int> = []
 
     /// Marks a proposal as executed; false if it was executed before or is no longer wanted.
-    mutating func take(_ proposal: Proposal) -> Bool {
+    mutating func markExecuted(_ proposal: Proposal) -> Bool {
       guard proposal.number >= oldest, executed.insert(proposal.number).inserted else {
         return false
       }
@@ -39,19 +39,19 @@ struct RaftServer<Machine: StateMachine> {
 
     var encoded: RawJSON {
       do { return try RawJSON(encoding: self) } catch {
-        preconditionFailure("a state can be encoded: \(error)")
+        preconditionFailure("the state must be encodable: \(error)")
       }
     }
   }
 
   /// A proposal of this node that has not been executed.
-  private struct Wish {
+  private struct PendingProposal {
     let proposal: Proposal
     let message: Message?
-    let made: Duration
-    /// Which leader has been told of it last, and when.
+    let created: Duration
+    /// The leader to which it was last sent, and when.
     var leader: String?
-    var told = Duration.zero
+    var lastSent = Duration.zero
   }
 
   /// A read of a client of this node.
@@ -59,176 +59,190 @@ struct RaftServer<Machine: StateMachine> {
     let number: Int
     let request: Machine.Request
     let message: Message
-    let made: Duration
-    /// How far the log must have been executed; nil: that is not known yet.
+    let created: Duration
+    /// The read index, or nil until the leader has supplied it.
     var index: Int?
 
     func isReady(_ executed: Int) -> Bool { index.map { $0 <= executed } ?? false }
   }
 
-  /// A node that has asked the leader how far to read.
-  struct Question: Codable {
-    let life: Int
+  /// A request for a read index, or the leader's reply, which fills in `index`.
+  struct ReadIndexRequest: Codable {
+    let incarnation: Int
     let number: Int
     var index = 0
+
+    private enum CodingKeys: String, CodingKey {
+      case incarnation = "life"
+      case number, index
+    }
   }
 
-  /// After this time no client waits any more.
-  private static var patienceMax: Duration { .milliseconds(4_500) }
-  /// After this time a leader is told again.
-  private static var retryPause: Duration { .milliseconds(500) }
+  /// The time after which no client is still waiting.
+  private static var clientTimeout: Duration { .milliseconds(4_500) }
+  /// The interval at which a message to the leader is retransmitted.
+  private static var retryInterval: Duration { .milliseconds(500) }
 
   var raft: Raft
   private var state = State()
   /// The last entry that was executed.
   private var executed = Position()
   private var lastNumber = 0
-  private var wishes: [Int: Wish] = [:]
-  /// Those of them that the leader is to be told of.
-  private var untold: [Int] = []
+  private var pendingProposals: [Int: PendingProposal] = [:]
+  /// The numbers of the pending proposals that must be sent to the leader.
+  private var unsent: [Int] = []
   private var reads: [Read] = []
-  private var asked: (number: Int, leader: String, time: Duration)?
-  private var questions: [(question: Question, asker: String, round: Int, term: Int)] = []
+  private var lastReadIndexRequest: (number: Int, leader: String, time: Duration)?
+  private var readIndexRequests:
+    [(request: ReadIndexRequest, requester: String, round: Int, term: Int)] = []
 
-  /// What clients are answered.
-  var answers: [(message: Message, result: Result<Body, RPCError>)] = []
+  /// The replies to send to clients.
+  var replies: [(message: Message, result: Result<Body, RPCError>)] = []
 
   init(_ raft: Raft) { self.raft = raft }
 
   // MARK: Clients
 
-  /// Takes a client's request.
+  /// Handles a client's request.
   mutating func receive(_ message: Message, at now: Duration) throws {
     let request = try Machine.request(message)
     if raft.term == 0, let first = raft.names.first, first != raft.name {
-      // The first leader may not have been spoken to, and then does not speak yet.
-      raft.say("ask", Question(life: raft.life, number: 0), to: first)
+      // The first node holds back its messages until it has received one, so send it one.
+      raft.send("ask", ReadIndexRequest(incarnation: raft.incarnation, number: 0), to: first)
     }
     if Machine.isRead(request) {
       lastNumber += 1
-      reads.append(Read(number: lastNumber, request: request, message: message, made: now))
+      reads.append(Read(number: lastNumber, request: request, message: message, created: now))
     } else {
       let content = try RawJSON(encoding: request)
-      try content.requireTellable()
-      wish(for: content, message, at: now)
+      try content.requireReplicable()
+      propose(content, message, at: now)
     }
   }
 
-  private mutating func wish(for request: RawJSON?, _ message: Message?, at now: Duration) {
+  private mutating func propose(_ request: RawJSON?, _ message: Message?, at now: Duration) {
     lastNumber += 1
     let proposal = Proposal(
-      life: raft.life, number: lastNumber, oldest: wishes.keys.min() ?? lastNumber,
+      incarnation: raft.incarnation, number: lastNumber,
+      oldest: pendingProposals.keys.min() ?? lastNumber,
       request: request)
-    wishes[lastNumber] = Wish(proposal: proposal, message: message, made: now)
-    untold.append(lastNumber)
+    pendingProposals[lastNumber] = PendingProposal(
+      proposal: proposal, message: message, created: now)
+    unsent.append(lastNumber)
   }
 
   // MARK: Other nodes
 
-  /// Takes proposals of another node.
+  /// Handles proposals that another node has forwarded.
   mutating func receive(_ proposals: [Proposal]) {
     guard raft.role == .leader else { return }
     // An entry that followers cannot decode would block all later ones.
-    for proposal in proposals where proposal.request?.canBeTold ?? true { raft.write(proposal) }
+    for proposal in proposals where proposal.request?.isReplicable ?? true { raft.write(proposal) }
   }
 
-  /// Takes what the leader says.
+  /// Handles a leader's append message.
   ///
-  /// - Throws: if its state cannot be decoded; nothing changes then.
+  /// - Throws: if its snapshot cannot be decoded; the state is then unchanged.
   mutating func receive(_ append: Append, from leader: String, at now: Duration) throws {
     let isBehind = append.previous.index > raft.committed
     let state = isBehind ? try append.state?.decode(State.self) : nil
     if raft.receive(append, from: leader, at: now), let state { install(state) }
   }
 
-  /// Takes a question, or its answer.
-  mutating func receive(_ question: Question, from name: String) {
-    if question.life == raft.life {
-      take(question)
+  /// Handles a request for a read index, or the reply to this node's own request.
+  mutating func receive(_ request: ReadIndexRequest, from name: String) {
+    if request.incarnation == raft.incarnation {
+      applyReadIndex(request)
     } else if raft.role == .leader {
-      ask(question, for: name)
+      confirmLeadership(request, for: name)
     }
   }
 
-  private mutating func ask(_ question: Question, for asker: String) {
-    var question = question
-    question.index = raft.readIndex
-    questions.append((question, asker, raft.beginRound(), raft.term))
+  private mutating func confirmLeadership(_ request: ReadIndexRequest, for requester: String) {
+    var request = request
+    request.index = raft.readIndex
+    readIndexRequests.append((request, requester, raft.beginRound(), raft.term))
   }
 
-  private mutating func take(_ answer: Question) {
-    for place in reads.indices where reads[place].number <= answer.number {
-      if reads[place].index == nil { reads[place].index = answer.index }
+  private mutating func applyReadIndex(_ answer: ReadIndexRequest) {
+    for index in reads.indices where reads[index].number <= answer.number {
+      if reads[index].index == nil { reads[index].index = answer.index }
     }
-    if let number = asked?.number, number <= answer.number { asked = nil }
+    if let number = lastReadIndexRequest?.number, number <= answer.number {
+      lastReadIndexRequest = nil
+    }
   }
 
-  // MARK: Turns
+  // MARK: Processing
 
-  /// Does what has become due.
+  /// Runs timers, sends pending messages and executes committed entries.
   ///
-  /// To be called after each message, or after several that came together.
-  mutating func settle(at now: Duration) {
+  /// Call it after each message or batch of messages.
+  mutating func process(at now: Duration) {
     raft.tick(at: now)
-    if let leader = raft.reachableLeader { tell(leader, at: now) }
-    answerQuestions()
+    if let leader = raft.reachableLeader { sendPending(leader, at: now) }
+    answerReadIndexRequests()
     execute()
-    giveUp(at: now)
+    expireRequests(at: now)
     let (executed, state) = (executed, state)
-    raft.speak { (executed, state.encoded) }
+    raft.sendAppends { (executed, state.encoded) }
     raft.removeEntries(executed: executed.index)
   }
 
-  /// Tells the leader, which may be this node, what is wished for.
-  private mutating func tell(_ leader: String, at now: Duration) {
-    if !raft.isMember, !wishes.values.contains(where: { $0.message == nil }) {
-      wish(for: nil, nil, at: now)
+  /// Sends pending proposals and read index requests to the leader, which may be this node.
+  private mutating func sendPending(_ leader: String, at now: Duration) {
+    if !raft.isMember, !pendingProposals.values.contains(where: { $0.message == nil }) {
+      propose(nil, nil, at: now)
     }
-    for (number, wish) in wishes where wish.leader != nil {
-      if wish.leader != leader || wish.told + Self.retryPause <= now { untold.append(number) }
+    for (number, pending) in pendingProposals where pending.leader != nil {
+      if pending.leader != leader || pending.lastSent + Self.retryInterval <= now {
+        unsent.append(number)
+      }
     }
     var proposals: [Proposal] = []
-    for number in untold.sorted() {
-      guard let proposal = wishes[number]?.proposal else { continue }
+    for number in unsent.sorted() {
+      guard let proposal = pendingProposals[number]?.proposal else { continue }
       proposals.append(proposal)
-      wishes[number]?.leader = leader
-      wishes[number]?.told = now
+      pendingProposals[number]?.leader = leader
+      pendingProposals[number]?.lastSent = now
     }
-    untold = []
+    unsent = []
     if leader == raft.name {
       receive(proposals)
     } else if !proposals.isEmpty {
-      raft.say("propose", Proposals(proposals: proposals), to: leader)
+      raft.send("propose", Proposals(proposals: proposals), to: leader)
     }
-    askHowFarToRead(leader, at: now)
+    requestReadIndex(leader, at: now)
   }
 
-  private mutating func askHowFarToRead(_ leader: String, at now: Duration) {
+  private mutating func requestReadIndex(_ leader: String, at now: Duration) {
     guard let last = reads.last, last.index == nil else { return }
-    if let asked, asked.leader == leader, asked.number >= last.number,
-      now < asked.time + Self.retryPause
+    if let lastReadIndexRequest, lastReadIndexRequest.leader == leader,
+      lastReadIndexRequest.number >= last.number,
+      now < lastReadIndexRequest.time + Self.retryInterval
     {
       return
     }
-    asked = (last.number, leader, now)
-    let question = Question(life: raft.life, number: last.number)
+    lastReadIndexRequest = (last.number, leader, now)
+    let request = ReadIndexRequest(incarnation: raft.incarnation, number: last.number)
     if leader == raft.name {
-      ask(question, for: leader)
+      confirmLeadership(request, for: leader)
     } else {
-      raft.say("ask", question, to: leader)
+      raft.send("ask", request, to: leader)
     }
   }
 
-  /// Answers the questions for which a majority has confirmed this node as leader.
-  private mutating func answerQuestions() {
-    // A node that leads again in a later term may have missed something between.
-    questions.removeAll { raft.role != .leader || $0.term != raft.term }
-    while let (question, asker, round, _) = questions.first, round <= raft.confirmedRound {
-      questions.removeFirst()
-      if asker == raft.name {
-        take(question)
+  /// Answers the read index requests for which a majority has confirmed this node's leadership.
+  private mutating func answerReadIndexRequests() {
+    // A node that leads again in a later term may have missed entries in between.
+    readIndexRequests.removeAll { raft.role != .leader || $0.term != raft.term }
+    while let (request, requester, round, _) = readIndexRequests.first, round <= raft.confirmedRound
+    {
+      readIndexRequests.removeFirst()
+      if requester == raft.name {
+        applyReadIndex(request)
       } else {
-        raft.say("ask", question, to: asker)
+        raft.send("ask", request, to: requester)
       }
     }
   }
@@ -241,130 +255,136 @@ struct RaftServer<Machine: StateMachine> {
       if let proposal = entry.proposal { execute(proposal) }
     }
     for read in reads where read.isReady(executed.index) {
-      answers.append((read.message, result(of: read.request)))
+      replies.append((read.message, result(of: read.request)))
     }
     reads.removeAll { $0.isReady(executed.index) }
   }
 
   private mutating func execute(_ proposal: Proposal) {
-    if proposal.life == raft.life { raft.join() }
-    guard state.sessions[proposal.life, default: Session()].take(proposal) else { return }
-    let wish = proposal.life == raft.life ? wishes.removeValue(forKey: proposal.number) : nil
+    if proposal.incarnation == raft.incarnation { raft.join() }
+    guard state.sessions[proposal.incarnation, default: Session()].markExecuted(proposal) else {
+      return
+    }
+    let pending =
+      proposal.incarnation == raft.incarnation
+      ? pendingProposals.removeValue(forKey: proposal.number) : nil
     guard let content = proposal.request else { return }
     // A malformed request is malformed on every node, so all skip it.
     let result =
       (try? content.decode(Machine.Request.self)).map { self.result(of: $0) }
-      ?? .failure(RPCError(.malformedRequest, "the log has something that is no request"))
-    if let message = wish?.message { answers.append((message, result)) }
+      ?? .failure(RPCError(.malformedRequest, "the log entry is not a valid request"))
+    if let message = pending?.message { replies.append((message, result)) }
   }
 
   private mutating func result(of request: Machine.Request) -> Result<Body, RPCError> {
     Result { () throws(RPCError) in try state.machine.execute(request) }
   }
 
-  // MARK: The state as a whole
+  // MARK: Snapshots
 
   private mutating func install(_ state: State) {
     self.state = state
     executed = raft.log.start
-    if let session = state.sessions[raft.life] {
+    if let session = state.sessions[raft.incarnation] {
       raft.join()
       // The results of the proposals that this state includes are unknown here.
-      wishes = wishes.filter { $0.key >= session.oldest && !session.executed.contains($0.key) }
+      pendingProposals = pendingProposals.filter {
+        $0.key >= session.oldest && !session.executed.contains($0.key)
+      }
     }
   }
 
-  // MARK: Giving up
+  // MARK: Timeouts
 
-  private mutating func giveUp(at now: Duration) {
-    let isAlone = raft.reachableLeader == nil
-    for (number, wish) in wishes where wish.made + Machine.patience <= now {
-      if isAlone, wish.leader == nil, let message = wish.message {
-        answers.append((message, .failure(Self.noLeader)))
-        wishes[number] = nil
-      } else if wish.made + Self.patienceMax <= now {
-        wishes[number] = nil
+  private mutating func expireRequests(at now: Duration) {
+    let isLeaderless = raft.reachableLeader == nil
+    for (number, pending) in pendingProposals where pending.created + Machine.leaderTimeout <= now {
+      if isLeaderless, pending.leader == nil, let message = pending.message {
+        replies.append((message, .failure(Self.noLeader)))
+        pendingProposals[number] = nil
+      } else if pending.created + Self.clientTimeout <= now {
+        pendingProposals[number] = nil
       }
     }
-    let oldest = now - (isAlone ? Machine.patience : Self.patienceMax)
-    for read in reads where read.made <= oldest {
-      answers.append((read.message, .failure(Self.noLeader)))
+    let oldest = now - (isLeaderless ? Machine.leaderTimeout : Self.clientTimeout)
+    for read in reads where read.created <= oldest {
+      replies.append((read.message, .failure(Self.noLeader)))
     }
-    reads.removeAll { $0.made <= oldest }
+    reads.removeAll { $0.created <= oldest }
   }
 
   private static var noLeader: RPCError {
-    RPCError(.temporarilyUnavailable, "no leader is heard that a majority follows")
+    RPCError(.temporarilyUnavailable, "no leader with a majority is reachable")
   }
 }
 
 extension RaftServer {
   /// The node's program.
   ///
-  /// - Parameter watch: is shown what the node knows of the log, whenever that may have changed.
+  /// - Parameter watch: receives the node's Raft state whenever it may have changed.
   static func program(_ node: isolated Node, watch: @escaping (Raft) -> Void = { _ in }) {
     var server: RaftServer?
     var isDue = false
 
-    func settle() {
-      server?.settle(at: node.time)
+    func process() {
+      server?.process(at: node.time)
       guard let raft = server?.raft else { return }
       watch(raft)
       if !node.isOutputWaiting() {
         for (body, receiver) in raft.outbox { node.send(body, to: receiver) }
         server?.raft.outbox = []
       }
-      for (message, result) in server?.answers ?? [] {
+      for (message, result) in server?.replies ?? [] {
         switch result {
         case .success(let body): node.reply(body, to: message)
         case .failure(let error): node.reply(error, to: message)
         }
       }
-      server?.answers = []
+      server?.replies = []
     }
 
-    /// Settles after the current batch of messages.
-    func settleSoon() {
+    /// Schedules processing after the current batch of messages.
+    func scheduleProcessing() {
       guard !isDue else { return }
       isDue = true
       node.after(.zero) {
         isDue = false
-        settle()
+        process()
       }
     }
 
     /// Serves a type of message that only nodes send.
-    func onNews<News: Decodable>(
-      _ type: String, _ act: @escaping (News, String) throws -> Void
+    func onPeerMessage<Payload: Decodable>(
+      _ type: String, _ handler: @escaping (Payload, String) throws -> Void
     ) {
-      node.onNews(type) { (news: News, sender) in
-        try act(news, sender)
-        settleSoon()
+      node.onPeerMessage(type) { (payload: Payload, sender) in
+        try handler(payload, sender)
+        scheduleProcessing()
       }
     }
 
-    onNews("vote") { server?.raft.receive($0 as VoteRequest, from: $1, at: node.time) }
-    onNews("voted") { server?.raft.receive($0 as Vote, from: $1, at: node.time) }
-    onNews("append") { try server?.receive($0 as Append, from: $1, at: node.time) }
-    onNews("appended") { server?.raft.receive($0 as AppendReply, from: $1, at: node.time) }
-    onNews("propose") { (news: Proposals, _) in server?.receive(news.proposals) }
-    onNews("ask") { server?.receive($0 as Question, from: $1) }
+    onPeerMessage("vote") { server?.raft.receive($0 as VoteRequest, from: $1, at: node.time) }
+    onPeerMessage("voted") { server?.raft.receive($0 as Vote, from: $1, at: node.time) }
+    onPeerMessage("append") { try server?.receive($0 as Append, from: $1, at: node.time) }
+    onPeerMessage("appended") { server?.raft.receive($0 as AppendReply, from: $1, at: node.time) }
+    onPeerMessage("propose") { (payload: Proposals, _) in server?.receive(payload.proposals) }
+    onPeerMessage("ask") { server?.receive($0 as ReadIndexRequest, from: $1) }
 
     for type in Machine.requestTypes {
       node.on(type) { message in
         try server?.receive(message, at: node.time)
-        settleSoon()
+        scheduleProcessing()
         return .nothing
       }
     }
 
     node.onInit {
       let raft = Raft(
-        node.name, of: node.names, life: Int.random(in: 1..<1 << 53, using: &node.random),
+        node.name, of: node.names, incarnation: Int.random(in: 1..<1 << 53, using: &node.random),
         seed: node.random.next(), at: node.time)
       server = RaftServer(raft)
-      settle()
-      node.every(.milliseconds(25)) { settle() }
+      process()
+      node.every(.milliseconds(25)) { process() }
     }
   }
 }

@@ -1,20 +1,20 @@
 import Maelstrom
 
-/// What a cluster keeps together: all nodes execute the same requests in the same order, and so come to
-/// the same state.
+/// A deterministic state machine: all nodes execute the same requests in the same order, and so
+/// reach the same state.
 protocol StateMachine: Codable {
   associatedtype Request: Codable & Sendable
 
   /// The types of the messages that it serves.
   static var requestTypes: [String] { get }
 
-  /// How long a request may wait for a leader: less than the client waits for its answer.
-  static var patience: Duration { get }
+  /// How long a request may wait for a leader, which must be less than the client's timeout.
+  static var leaderTimeout: Duration { get }
 
-  /// The state in which nothing has been executed.
+  /// Creates the initial state.
   init()
 
-  /// What a client's message asks for.
+  /// Parses a client's message into a request.
   ///
   /// - Throws: error 12 if it is malformed; then it is not executed at all.
   static func request(_ message: Message) throws(RPCError) -> Request
@@ -22,8 +22,8 @@ protocol StateMachine: Codable {
   /// Whether a request changes nothing.
   static func isRead(_ request: Request) -> Bool
 
-  /// Executes a request. What comes of it may depend on the state and the request alone.
+  /// Executes a request; the result must depend only on the state and the request.
   ///
-  /// - Throws: the error that the client is answered; then nothing has changed.
+  /// - Throws: the error for the client; the state is then unchanged.
   mutating func execute(_ request: Request) throws(RPCError) -> Body
 }

@@ -3,22 +3,21 @@ import Maelstrom
 
 /// The txn-list-append workload: transactions that append to lists and read them, strictly serializable.
 ///
-/// Every transaction takes effect at one moment between its request and its answer, as if there were one
-/// copy of the lists. That cannot be had where a node hears no majority: there a transaction is refused
-/// with error 11 when no node can serve it, and has then done nothing. How the nodes come to agree is Raft's
-/// affair: `RaftServer<ListTransactions>`.
+/// Every transaction takes effect atomically between its request and its reply. That is impossible
+/// on a node that cannot reach a majority; such a node refuses the transaction with error 11,
+/// without effect. `RaftServer<ListTransactions>` replicates the lists.
 struct ListTransactions: StateMachine {
   typealias Request = [Step]
 
   static let requestTypes = ["txn"]
-  static let patience = Duration.milliseconds(4_200)
+  static let leaderTimeout = Duration.milliseconds(4_200)
 
   private var lists: [JSONIdentity: RawJSONArray] = [:]
 
   static func request(_ message: Message) throws(RPCError) -> [Step] {
     let steps = try [Step](of: message)
     guard !steps.contains(where: { $0.function == .write }) else {
-      throw RPCError(.notSupported, "lists are appended to, not written")
+      throw RPCError(.notSupported, "lists support append, not write")
     }
     return steps
   }

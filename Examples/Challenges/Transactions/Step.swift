@@ -1,7 +1,7 @@
 import FastJSONCoding
 import Maelstrom
 
-/// One step of a transaction, as it stands in a message: `["r", 3, null]`, `["w", 3, 17]`, or
+/// One step of a transaction, as it appears in a message: `["r", 3, null]`, `["w", 3, 17]`, or
 /// `["append", 3, 17]`.
 struct Step: Codable, Sendable {
   enum Function: String {
@@ -11,11 +11,11 @@ struct Step: Codable, Sendable {
   }
 
   let function: Function
-  /// The three parts of it, byte for byte.
+  /// The function, key and value, byte for byte.
   private(set) var parts: [RawJSON]
 
   var key: RawJSON { parts[1] }
-  /// What is written; of a read, null in the request and what was read in the reply.
+  /// The written value; for a read, null in the request and the result in the reply.
   var value: RawJSON {
     get { parts[2] }
     set { parts[2] = newValue }
@@ -43,26 +43,27 @@ struct Step: Codable, Sendable {
 }
 
 extension [Step] {
-  /// The steps that a client's message asks for.
+  /// Parses the steps of a client's message.
   init(of message: Message) throws(RPCError) {
     self = try message.value("txn", as: [[RawJSON]].self).map(Step.init)
   }
 
-  /// The answer, with what was read.
+  /// The reply body, which includes the results of the reads.
   var answer: Body { Body("txn_ok", ["txn": map(\.parts)]) }
 
-  /// How many bytes a transaction may read: less than a line may have.
+  /// The maximum number of bytes that a transaction may read, which is below the line limit.
   private static var readByteCountMax: Int { 32 << 20 }
 
-  /// Refuses steps that read more than an answer holds, such as one long list a thousand times.
+  /// Rejects a transaction whose reply would be too large, such as one that reads a long list a
+  /// thousand times.
   ///
   /// - Parameters:
   ///   - keys: the key of each step.
-  ///   - byteCount: how long what stands under a key is before the transaction.
+  ///   - byteCount: returns the size of a key's value before the transaction.
   func requireShortAnswer(
     _ keys: [JSONIdentity], _ byteCount: (JSONIdentity) -> Int
   ) throws(RPCError) {
-    // No read shows more than what stands there before and all that the transaction writes.
+    // A read returns at most the previous value plus everything that the transaction writes.
     let writtenByteCount = reduce(0) { $0 + $1.value.bytes.count + 1 }
     var upperBound = 0
     for index in indices where self[index].function == .read {
@@ -70,7 +71,7 @@ extension [Step] {
     }
     guard upperBound > Self.readByteCountMax else { return }
     guard readByteCount(keys, byteCount) <= Self.readByteCountMax else {
-      throw RPCError(.malformedRequest, "more is read than an answer holds")
+      throw RPCError(.malformedRequest, "the transaction reads more than fits into a reply")
     }
   }
 

@@ -21,13 +21,13 @@ import Testing
     (["Echo"], "no challenge \"Echo\""), (["--window"], "no challenge \"--window\""),
     (["echo", "twice"], "\"twice\""), (["echo", "--loud"], "--loud"),
   ])
-  func whatCannotBeRunIsSaid(_ words: [String], _ expected: String) {
+  func anInvalidCommandLineIsReported(_ words: [String], _ expected: String) {
     let error = #expect(throws: UsageError.self) { _ = try Command(words) }
     #expect(error?.message.contains(expected) == true)
   }
 
   private func text(of words: [String]) throws -> String {
-    guard case .tell(let text) = try Command(words) else { return "" }
+    guard case .print(let text) = try Command(words) else { return "" }
     return text
   }
 }

@@ -40,7 +40,7 @@ import Testing
     #expect(status == 0)
   }
 
-  @Test func whatItDoesNotKnowIsAnError() throws {
+  @Test func anUnknownChallengeIsAUsageError() throws {
     #expect(try run(["nonsense"], "") == ("", 64))
     #expect(try run([], "") == ("", 64))
     #expect(try run(["--help"], "").1 == 0)

@@ -10,15 +10,15 @@ import Testing
     RaftServer<Registers>.program($0)
   }
 
-  /// Whatever is cut off, lost, repeated, late, stands still or forgets everything, as long as more than
-  /// half of the nodes remember.
+  /// Covers partitions, loss, duplication, delay, pauses and restarts, as long as more than half of
+  /// the nodes retain their state.
   @Test(arguments: [3, 5])
   func clustersAreLinearizableUnderEveryFault(_ nodeCount: Int) throws {
     let cluster = FaultyCluster()
     try Network.simulate(seeds: 2, nodes: nodeCount, cluster.program, cluster.run)
   }
 
-  @Test func itSpeaksAsMaelstromsOwnServiceDoes() throws {
+  @Test func theProtocolIsThatOfMaelstromsService() throws {
     for nodeCount in [1, 3] {
       let network = try Network.simulated(seed: 1, nodes: nodeCount, Self.program)
       let client = network.client()
@@ -51,8 +51,8 @@ import Testing
     }
   }
 
-  /// What one node takes from a client, the others must be able to take from it.
-  @Test func whatIsTooDeepForOtherNodesIsRefused() throws {
+  /// Any value that one node accepts from a client must be decodable by the others.
+  @Test func aValueTooDeepForOtherNodesIsRefused() throws {
     let network = try Network.simulated(seed: 1, nodes: 3, Self.program)
     let client = network.client()
     for depth in [480] + Array(490...515) + [1_022] {

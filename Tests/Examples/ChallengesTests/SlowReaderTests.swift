@@ -5,8 +5,8 @@ import Testing
 
 @testable import Challenges
 
-/// A node whose output is read slowly, as by a busy Maelstrom, answers in time all the same, and does not say
-/// the same thing again and again.
+/// A node whose output is read slowly, as by a busy Maelstrom, still replies in time and does not
+/// send redundant messages.
 @Suite struct SlowReaderTests {
   /// Two requests of a workload: the first changes something, if there is anything to change.
   static func requests(of workload: String, _ number: Int) throws -> [Body] {
@@ -27,7 +27,8 @@ import Testing
     }
   }
 
-  /// Has clients ask the first node, whose output is read slowly, and another one twice a second each.
+  /// Sends two requests per second each to the first node, whose output is read slowly, and to
+  /// another node.
   static func run(
     _ challenge: Challenge, nodes: Int, linesPerSecond: Int?
   ) throws -> (wait: Duration, openCount: Int, messageCount: Int) {
@@ -47,14 +48,14 @@ import Testing
     return (client.longestWait, client.openCount, network.serverMessageCount)
   }
 
-  /// Maelstrom's clients wait for five seconds, and then its network listens no more to the node.
+  /// Maelstrom's clients time out after five seconds, after which its network ignores the node.
   @Test(arguments: Challenge.all)
-  func clientsAreAnsweredInTimeAndNothingIsSaidMoreOften(challenge: Challenge) throws {
+  func clientsAreAnsweredInTimeWithoutExtraMessages(challenge: Challenge) throws {
     let nodes = challenge.name == "broadcast" ? 25 : 5
-    let usual = try Self.run(challenge, nodes: nodes, linesPerSecond: nil)
+    let normal = try Self.run(challenge, nodes: nodes, linesPerSecond: nil)
     let slow = try Self.run(challenge, nodes: nodes, linesPerSecond: 12)
     #expect(slow.openCount == 0)
     #expect(slow.wait < .seconds(4))
-    #expect(Double(slow.messageCount) <= 1.2 * Double(usual.messageCount))
+    #expect(Double(slow.messageCount) <= 1.2 * Double(normal.messageCount))
   }
 }

@@ -3,10 +3,10 @@ import Testing
 
 @testable import Challenges
 
-/// Identifiers are never given twice, and sort by time.
+/// Identifiers are unique and sort by time.
 @Suite struct UniqueIDsTests {
   @Test func identifiersRiseWhateverTheClockDoes() throws {
-    var ids = try #require(UniqueIDs(place: 3, of: 5, time: 1_000))
+    var ids = try #require(UniqueIDs(nodeIndex: 3, of: 5, time: 1_000))
     var last = 0
     // More in one millisecond than there are counts, and clocks that are set back.
     for time in [1_000, 1_001, 990, 1_050] {
@@ -21,17 +21,17 @@ import Testing
   @Test(arguments: [1, 2, 256, 257, 1_000, 1 << 22])
   func thereIsRoomForManyNodes(_ nodeCount: Int) throws {
     var given: Set<Int> = []
-    for place in Set([0, 1, 255, 256, nodeCount - 1]).filter({ $0 < nodeCount }) {
-      var ids = try #require(UniqueIDs(place: place, of: nodeCount, time: 1 << 40))
+    for nodeIndex in Set([0, 1, 255, 256, nodeCount - 1]).filter({ $0 < nodeCount }) {
+      var ids = try #require(UniqueIDs(nodeIndex: nodeIndex, of: nodeCount, time: 1 << 40))
       for _ in 0..<3 {
         let id = ids.next(at: 1 << 40)
         #expect(id > 0 && given.insert(id).inserted)
       }
     }
-    #expect(UniqueIDs(place: 0, of: nodeCount + 1 << 22, time: 0) == nil)
+    #expect(UniqueIDs(nodeIndex: 0, of: nodeCount + 1 << 22, time: 0) == nil)
   }
 
-  @Test func networksGiveEachIdentifierOnce() throws {
+  @Test func aClusterGeneratesEachIdentifierOnce() throws {
     try Network.simulate(seeds: 2, nodes: 5, UniqueIDs.program) { network in
       network.keepPartitioning(every: .milliseconds(50))
       network.setClock(of: "n1", ahead: .milliseconds(20))

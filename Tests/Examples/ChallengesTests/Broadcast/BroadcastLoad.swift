@@ -4,19 +4,21 @@ import Maelstrom
 
 /// Challenges 3d and 3e in virtual time, and their figures as Maelstrom computes them.
 struct BroadcastLoad {
-  /// Messages between nodes for an operation, also those of the ten seconds after the last one.
+  /// Messages between nodes per operation, including those of the ten seconds after the last
+  /// operation.
   let messageRate: Double
-  /// How long, in milliseconds, values were known before the last read that missed them; sorted.
+  /// The sorted times in milliseconds from each value's acknowledgement to the last read that
+  /// missed it.
   let latencies: [Int]
 
-  /// Has 25 nodes 100 ms apart serve a hundred operations a second, half of them reads.
+  /// Runs 25 nodes with a latency of 100 ms at a hundred operations per second, half of them reads.
   init(window: Int, seconds: Int) throws {
     let network = try Network.simulated(
       seed: 1, nodes: 25, Broadcast.program(window: .milliseconds(window)))
     network.latency = .constant(.milliseconds(100))
     var random = NodeRandom(seed: 1)
     let client = network.client()
-    /// When each value was acknowledged, and when it was last missing from a read.
+    // When each value was acknowledged, and when it was last missing from a read.
     var known: [Duration] = []
     var missed: [Duration] = []
 

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Challenges
 
-/// Everything comes to all nodes: soon, in few messages, and whatever happens to the network.
+/// Every message reaches all nodes quickly and with few messages, despite network faults.
 @Suite struct BroadcastTests {
   private static let program = Broadcast.program(window: .milliseconds(150))
 
@@ -38,15 +38,15 @@ import Testing
     }
   }
 
-  /// Rings in which each node hears one other, and is heard by another one, for ever.
+  /// The network is a permanent one-way ring.
   @Test(arguments: [2, 3, 4, 7])
-  func whereThereIsAnyWayEverythingTakesIt(_ count: Int) throws {
+  func valuesReachAllNodesOverAnyPath(_ count: Int) throws {
     try Network.simulate(seeds: Effort.rounds(1), nodes: count, Self.program) { network in
       var random = NodeRandom(seed: network.seed)
       let ring = network.names.shuffled(using: &random)
-      for (place, sender) in ring.enumerated() {
+      for (index, sender) in ring.enumerated() {
         for distance in 2..<max(count, 2) {
-          network.cut(from: sender, to: ring[(place + distance) % count])
+          network.cut(from: sender, to: ring[(index + distance) % count])
         }
       }
       let client = network.client()
@@ -54,7 +54,8 @@ import Testing
         try client.call("broadcast", ["message": value], to: name)
         network.run(for: .milliseconds(Int.random(in: 0...1_000, using: &random)))
       }
-      // Chance finds the way, mostly within seconds.
+      // Random peer selection finds the path, usually within seconds. The test fails if it takes
+      // ten minutes of virtual time.
       while network.time < .seconds(600), (try? Self.requireAll(count, network)) == nil {
         network.run(for: .seconds(1))
       }
@@ -62,18 +63,18 @@ import Testing
     }
   }
 
-  @Test func aNodeThatIsStartedAgainGetsEverythingBack() throws {
+  @Test func aRestartedNodeGetsEverythingBack() throws {
     try Network.simulate(seeds: 5, nodes: 3, Self.program) { network in
       let client = network.client()
       for value in 0..<10 {
         try client.call("broadcast", ["message": value], to: network.names[value % 3])
       }
       network.run(for: .seconds(1))
-      for (place, name) in network.names.enumerated() {
+      for (index, name) in network.names.enumerated() {
         network.kill(name)
         network.run(for: .milliseconds(200))
         try network.restart(name)
-        try client.call("broadcast", ["message": 10 + place], to: name)
+        try client.call("broadcast", ["message": 10 + index], to: name)
         network.run(for: .seconds(2))
       }
       try Self.requireAll(13, network)
@@ -91,7 +92,7 @@ import Testing
     #expect(load.latency(of: 1) < latencyMax)
   }
 
-  /// What a window trades: the figures of perf-notes.md.
+  /// Prints the trade-off between messages and latency for perf-notes.md.
   @Test(.enabled(if: ProcessInfo.processInfo.environment["FIGURES"] != nil))
   func figures() throws {
     for window in [50, 100, 150, 200, 300, 500, 800, 1_200, 1_500] {
@@ -112,7 +113,7 @@ import Testing
     #expect(network.serverMessageCount < 300)
   }
 
-  @Test func nodesThatHaveSaidEverythingAreSilent() throws {
+  @Test func nodesThatAgreeSendNothing() throws {
     let network = try Network.simulated(seed: 1, nodes: 5, Self.program)
     try network.client().call("broadcast", ["message": 1], to: "n3")
     network.run(for: .seconds(5))
@@ -121,7 +122,7 @@ import Testing
     #expect(network.serverMessageCount == count)
   }
 
-  @Test func aSetIsBroadcastInOtherWords() throws {
+  @Test func aGrowOnlySetConverges() throws {
     let network = try Network.simulated(
       seed: 1, nodes: 3, GrowOnlySet.program(window: .milliseconds(150)))
     let client = network.client()

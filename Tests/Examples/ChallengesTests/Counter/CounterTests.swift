@@ -3,7 +3,7 @@ import Testing
 
 @testable import Challenges
 
-/// Counters come to the sum of what was added, on every node.
+/// Every node's counter converges to the sum of all additions.
 @Suite struct CounterTests {
   private static let program = Counter.program(window: .milliseconds(300))
 
@@ -37,21 +37,21 @@ import Testing
     }
   }
 
-  /// Each node hears one other, and is heard by another one.
+  /// The network is a one-way ring.
   @Test func sumsGoRoundARing() throws {
     let network = try Network.simulated(seed: 1, nodes: 3, Self.program)
     let client = network.client()
     network.cut(from: "n1", to: "n0")
     network.cut(from: "n2", to: "n1")
     network.cut(from: "n0", to: "n2")
-    for (place, name) in network.names.enumerated() {
-      try client.call("add", ["delta": 1 << place], to: name)
+    for (index, name) in network.names.enumerated() {
+      try client.call("add", ["delta": 1 << index], to: name)
     }
     network.run(for: .seconds(5))
     try Self.requireSum(7, network)
   }
 
-  @Test func whatOthersHaveHeardOutlivesANode() throws {
+  @Test func replicatedAdditionsSurviveARestart() throws {
     try Network.simulate(seeds: 5, nodes: 3, Self.program) { network in
       let client = network.client()
       for round in 1...3 {
@@ -67,7 +67,7 @@ import Testing
     }
   }
 
-  /// Challenge 4: of a hundred operations a second a third adds.
+  /// Challenge 4: a hundred operations per second, a third of which are additions.
   @Test func fewMessagesAreEnoughAndThenNone() throws {
     let network = try Network.simulated(seed: 1, nodes: 3, Self.program)
     let client = network.client()
@@ -82,18 +82,18 @@ import Testing
     #expect(network.serverMessageCount == count)
   }
 
-  @Test func aStoredCounterIsRightWhateverIsOld() throws {
+  @Test func aStoredCounterIsCorrectDespiteStaleReads() throws {
     try Network.simulate(seeds: 8, nodes: 3, StoredCounter.program) { network in
       var random = NodeRandom(seed: network.seed)
       network.latency = .uniform(mean: .milliseconds(10))
       let clients = (0..<6).map { _ in network.client() }
       var sum = 0
       for _ in 0..<10 {
-        // All at once, so that they get into each other's way.
-        let questions = try clients.enumerated().map { place, client in
+        // Send concurrently, so that the compare-and-swap operations conflict.
+        let questions = try clients.enumerated().map { index, client in
           let delta = Int.random(in: 0...4, using: &random)
           sum += delta
-          return try client.send("add", ["delta": delta], to: network.names[place % 3])
+          return try client.send("add", ["delta": delta], to: network.names[index % 3])
         }
         network.run(for: .seconds(2))
         for (client, question) in zip(clients, questions) {

@@ -1,18 +1,18 @@
 import Maelstrom
 import Platform
 
-/// What strikes a simulated cluster of Raft: one fault after the other, drawn from the network's seed.
+/// Injects a sequence of faults, drawn from the network's seed, into a simulated Raft cluster.
 struct ClusterFaults {
   private let network: Network
-  private let witness: RaftWitness
+  private let invariants: RaftInvariants
   private var random: SplitMix64
   private var due = Duration.zero
   private var paused: String?
   private var killed: [String] = []
 
-  init(_ network: Network, _ witness: RaftWitness) {
+  init(_ network: Network, _ invariants: RaftInvariants) {
     self.network = network
-    self.witness = witness
+    self.invariants = invariants
     random = SplitMix64(seed: network.seed &* 31)
     network.latency =
       [
@@ -22,8 +22,8 @@ struct ClusterFaults {
     network.duplicationRate = [0, 0.1].randomElement(using: &random) ?? 0
   }
 
-  /// Lets the next fault strike, if it is time.
-  mutating func strike() throws {
+  /// Injects the next fault, if it is due.
+  mutating func inject() throws {
     guard network.time >= due else { return }
     due = network.time + .milliseconds(Int.random(in: 50...1_000, using: &random))
     let names = network.names.shuffled(using: &random)
@@ -33,26 +33,26 @@ struct ClusterFaults {
     case 2:
       network.partition(Array(names[..<(names.count / 2)]), Array(names[(names.count / 2)...]))
     case 3:
-      // One of them hears no other, or is heard by none; or each hears only one other.
+      // Cut all links to one node, all links from it, or one direction of a chain of nodes.
       let direction = Int.random(in: 0..<3, using: &random)
       network.heal()
-      for (place, name) in names.enumerated().dropFirst() {
+      for (index, name) in names.enumerated().dropFirst() {
         if direction == 0 { network.cut(from: name, to: names[0]) }
         if direction == 1 { network.cut(from: names[0], to: name) }
-        if direction == 2 { network.cut(from: names[place - 1], to: name) }
+        if direction == 2 { network.cut(from: names[index - 1], to: name) }
       }
     case 4:
       try resume()
       paused = names[0]
       network.pause(names[0])
     case 5:
-      // As long as more than half of the nodes remember.
-      guard 2 * witness.members.subtracting([names[0]]).count > names.count,
+      // Kill a node only if more than half of the nodes remain members.
+      guard 2 * invariants.members.subtracting([names[0]]).count > names.count,
         network.isRunning(names[0])
       else { return }
       if paused == names[0] { paused = nil }
       network.kill(names[0])
-      witness.forget(names[0])
+      invariants.forget(names[0])
       killed.append(names[0])
     default: try resume()
     }

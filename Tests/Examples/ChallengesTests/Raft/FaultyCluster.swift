@@ -2,39 +2,38 @@ import Maelstrom
 
 @testable import Challenges
 
-/// Nodes of lin-kv that are watched while faults strike them, and judged by what Raft promises and by what
-/// their clients have seen.
+/// Runs `lin-kv` nodes under faults, and checks both Raft's invariants and the clients' history.
 ///
-/// All of a simulation is done by one thread.
+/// A simulation runs on a single thread.
 final class FaultyCluster: @unchecked Sendable {
-  private var witness = RaftWitness()
+  private var invariants = RaftInvariants()
 
   /// The program of its nodes.
   var program: @Sendable (isolated Node) -> Void {
     { node in
-      RaftServer<Registers>.program(node) { self.witness.see($0) }
+      RaftServer<Registers>.program(node) { self.invariants.check($0) }
     }
   }
 
-  /// Has clients and faults at the nodes for some seconds.
+  /// Runs clients and faults for a few seconds.
   ///
-  /// - Throws: what promise was broken.
+  /// - Throws: a description of the violated guarantee.
   func run(_ network: Network) throws {
-    // The nodes have begun already, but not spoken to each other.
-    witness = RaftWitness()
-    var faults = ClusterFaults(network, witness)
+    // The nodes have started, but have not exchanged any messages yet.
+    invariants = RaftInvariants()
+    var faults = ClusterFaults(network, invariants)
     var run = RegisterRun(network, clients: 2 * network.names.count)
     while network.time < .seconds(4) {
-      try faults.strike()
+      try faults.inject()
       try run.turn()
       network.run(for: .milliseconds(10))
     }
     try faults.end()
     network.run(for: .seconds(2))
-    if let problem = witness.problem { try network.require(false, problem) }
+    if let problem = invariants.problem { try network.require(false, problem) }
     let judgement = try run.judge()
     try network.require(judgement.anomalies.isEmpty, "\(judgement.anomalies)")
-    // When all is well again every node serves.
+    // After the faults have ended, every node serves requests.
     let client = network.client()
     for name in network.names {
       try client.call("write", ["key": name, "value": 1], to: name, timeout: .seconds(1))

@@ -3,8 +3,8 @@ import FastJSONCoding
 import Maelstrom
 import Platform
 
-/// Clients of the lin-kv workload on a simulated network, each with one request under way, and what came
-/// of the requests.
+/// Clients of the `lin-kv` workload on a simulated network, each with one outstanding request, and
+/// their history.
 struct RegisterRun {
   private enum Request {
     case read, write(UInt32), compareAndSwap(UInt32, UInt32)
@@ -16,8 +16,8 @@ struct RegisterRun {
     var open: (number: Int, request: Request, key: UInt32, start: Duration)?
   }
 
-  /// How long a client waits, as Maelstrom's do.
-  private static let patience = Duration.seconds(1)
+  /// The clients' timeout, as in Maelstrom.
+  private static let timeout = Duration.seconds(1)
 
   private let network: Network
   private var random: SplitMix64
@@ -32,19 +32,19 @@ struct RegisterRun {
     }
   }
 
-  /// Has clients that wait for nothing ask something, and takes the answers that have come.
+  /// Collects the replies that have arrived, and lets idle clients send requests.
   mutating func turn() throws {
-    for place in clients.indices {
-      try take(place)
-      if clients[place].open == nil, Int.random(in: 0..<8, using: &random) == 0 {
-        try ask(place, key: UInt32.random(in: 0..<2, using: &random))
+    for index in clients.indices {
+      try take(index)
+      if clients[index].open == nil, Int.random(in: 0..<8, using: &random) == 0 {
+        try ask(index, key: UInt32.random(in: 0..<2, using: &random))
       }
     }
   }
 
-  private mutating func ask(_ place: Int, key: UInt32) throws {
-    let name = network.names[clients[place].node]
-    let client = clients[place].client
+  private mutating func ask(_ index: Int, key: UInt32) throws {
+    let name = network.names[clients[index].node]
+    let client = clients[index].client
     let (old, new) = (
       UInt32.random(in: 0...4, using: &random), UInt32.random(in: 0...4, using: &random)
     )
@@ -61,28 +61,28 @@ struct RegisterRun {
       request = .read
       number = try client.send("read", ["key": key], to: name)
     }
-    clients[place].open = (number, request, key, network.time)
+    clients[index].open = (number, request, key, network.time)
   }
 
-  private mutating func take(_ place: Int) throws {
-    guard let open = clients[place].open else { return }
+  private mutating func take(_ index: Int) throws {
+    guard let open = clients[index].open else { return }
     var value = RegisterHistory.unset
     var outcome = Outcome.ok
     do {
-      if let answer = try clients[place].client.takeAnswer(to: open.number) {
+      if let answer = try clients[index].client.takeAnswer(to: open.number) {
         if case .read = open.request { value = try answer.value("value") }
-      } else if network.time < open.start + Self.patience {
+      } else if network.time < open.start + Self.timeout {
         return
       } else {
         outcome = .info
       }
     } catch let error as RPCError {
       outcome = error.code.isDefinite ? .fail : .info
-      // The key was not written, which says as much as a value.
+      // Reading a key that does not exist is a successful read of the unset value.
       if error.code == .keyDoesNotExist, case .read = open.request { outcome = .ok }
     }
     let ended = EndedOperation(
-      client: UInt32(place), node: UInt16(clients[place].node), outcome: outcome,
+      client: UInt32(index), node: UInt16(clients[index].node), outcome: outcome,
       invoked: Int64(open.start / .nanoseconds(1)),
       completed: Int64(network.time / .nanoseconds(1)), lines: nil)
     switch open.request {
@@ -91,13 +91,13 @@ struct RegisterRun {
     case .compareAndSwap(let old, let new):
       history.appendCompareAndSet(ended, key: open.key, from: old, to: new)
     }
-    clients[place].open = nil
+    clients[index].open = nil
   }
 
-  /// Ends the run, and says what the checker has found.
+  /// Ends the run and returns the checker's judgement.
   mutating func judge() throws -> Judgement {
-    network.run(for: Self.patience)
-    for place in clients.indices { try take(place) }
+    network.run(for: Self.timeout)
+    for index in clients.indices { try take(index) }
     return history.judge()
   }
 }

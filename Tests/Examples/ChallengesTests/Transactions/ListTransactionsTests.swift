@@ -11,7 +11,7 @@ import Testing
     RaftServer<ListTransactions>.program($0)
   }
 
-  /// Judged as Maelstrom does where it is not told otherwise.
+  /// Checks Maelstrom's default consistency model.
   @Test func clustersAreStrictlySerializableUnderPartitions() throws {
     try Network.simulate(seeds: 2, nodes: 3, Self.program) { network in
       var run = TransactionRun(network, .lists)
@@ -40,11 +40,11 @@ import Testing
     #expect("\(answer)" == #"[["r",1,null],["append",1,2],["append",1,"x"],["r",1,[2,"x"]]]"#)
   }
 
-  @Test func clientsWithoutAMajorityAreToldSoAndNothingIsDone() throws {
+  @Test func aNodeWithoutAMajorityRefusesTransactionsWithoutEffect() throws {
     let network = try Network.simulated(seed: 1, nodes: 3, Self.program)
     var run = TransactionRun(network, .lists)
     _ = try run.execute(on: "n0")
-    // A cluster is whole when all have heard of it.
+    // Wait until all nodes have become members.
     network.run(for: .seconds(1))
     network.partition(["n0"], ["n1", "n2"])
     network.run(for: .seconds(2))

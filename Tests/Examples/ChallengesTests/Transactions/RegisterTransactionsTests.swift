@@ -6,11 +6,11 @@ import Testing
 
 @testable import Challenges
 
-/// Transactions on registers, on whole clusters in virtual time: under partitions, with messages that are
-/// lost, come twice and in another order, and with nodes that stand still or forget everything.
+/// Transactions on registers, on entire clusters in virtual time, under partitions, message loss,
+/// duplication, reordering and restarts.
 @Suite struct RegisterTransactionsTests {
-  /// Every transaction is answered at once; what it reads is judged by the checker of `stress`; and in the
-  /// end all nodes have the same.
+  /// Every transaction is answered at once, the checker of `stress` accepts the history, and all
+  /// nodes converge.
   @Test func clustersAreAvailableAndReadCommittedUnderEveryFault() throws {
     try Network.simulate(seeds: 4, nodes: 5, RegisterTransactions.program) { network in
       var run = TransactionRun(network, .registers)
@@ -43,7 +43,7 @@ import Testing
         network.run(for: .milliseconds(Int.random(in: 0...40, using: &random)))
         let name = network.names.randomElement(using: &random) ?? "n0"
         let key = Int.random(in: 0..<2, using: &random)
-        // Now and then only one that is beside the two, so that news hold a part of what is there.
+        // Sometimes write only a third key, so that updates hold a subset of the registers.
         let steps =
           Bool.random(using: &random)
           ? "[[\"w\",\(key),\(value)],[\"w\",\"\(key)\",\(value)]]" : "[[\"w\",[],\(value)]]"
@@ -57,8 +57,8 @@ import Testing
     }
   }
 
-  /// What a node that was killed had told is heard of by it again, and what it writes then counts.
-  @Test func aNodeThatHasForgottenEverythingHearsOfItAgain() throws {
+  /// A restarted node gets its replicated writes back, and its new writes take effect.
+  @Test func aRestartedNodeGetsItsRegistersBack() throws {
     try Network.simulate(seeds: 5, nodes: 3, RegisterTransactions.program) { network in
       var run = TransactionRun(network, .registers)
       network.latency = .exponential(mean: .milliseconds(10))
@@ -67,7 +67,7 @@ import Testing
           _ = try run.execute(on: network.names[run.random(0...2)])
           network.run(for: .milliseconds(run.random(0...10)))
         }
-        // Until all nodes have heard of everything, and then some, while nothing is told.
+        // Wait until all nodes have converged and are idle.
         network.run(for: .seconds(2))
         let name = network.names[round % 3]
         network.kill(name)
@@ -107,10 +107,10 @@ import Testing
     network.run(for: .seconds(5))
     let count = network.serverMessageCount
     network.run(for: .seconds(5))
-    #expect(network.serverMessageCount == count, "nodes with nothing to say say nothing")
+    #expect(network.serverMessageCount == count, "idle nodes send no messages")
   }
 
-  @Test func theLaterOfTwoWritersWinsByTheClockOnTheWall() throws {
+  @Test func theLaterOfTwoWritersWinsByTheWallClock() throws {
     let network = try Network.simulated(seed: 1, nodes: 2, RegisterTransactions.program)
     let client = network.client()
     network.partition(["n0"], ["n1"])
@@ -118,7 +118,7 @@ import Testing
       try client.transact("[[\"w\",\"x\",\(value)]]", on: name)
       network.run(for: .milliseconds(1))
     }
-    // n0 has executed more, but n1 later.
+    // n0 has executed more transactions, but n1's is later.
     for value in 0..<10 { try write(value, to: "n0") }
     try write(99, to: "n1")
     network.heal()
@@ -128,8 +128,8 @@ import Testing
     }
   }
 
-  /// What one node takes from a client, the others must be able to take from it.
-  @Test func whatIsTooDeepForOtherNodesIsRefused() throws {
+  /// Any value that one node accepts from a client must be decodable by the others.
+  @Test func aValueTooDeepForOtherNodesIsRefused() throws {
     let network = try Network.simulated(seed: 1, nodes: 2, RegisterTransactions.program)
     let client = network.client()
     for depth in [480] + Array(495...512) {
@@ -144,7 +144,7 @@ import Testing
     }
   }
 
-  @Test func whatIsNoTransactionIsRefusedAsAWhole() throws {
+  @Test func anInvalidTransactionIsRefusedEntirely() throws {
     let network = try Network.simulated(seed: 1, nodes: 1, RegisterTransactions.program)
     let client = network.client()
     let cases = [

@@ -5,7 +5,8 @@ import Platform
 
 @testable import Challenges
 
-/// Random transactions on a simulated network, as Maelstrom makes them, and what came of them.
+/// Generates random transactions on a simulated network, as Maelstrom does, and records their
+/// history.
 struct TransactionRun {
   private static let keyCount = 6
 
@@ -14,7 +15,7 @@ struct TransactionRun {
   private var generator: SplitMix64
   private var history: TransactionHistory
   private var lastValues = [Int](repeating: 0, count: keyCount)
-  /// Transactions that have not been answered, each of a client of its own.
+  /// The outstanding transactions, each from a different client.
   private var open: [(number: Int, client: Int, node: String, steps: RawJSON, start: Duration)] = []
 
   init(_ network: Network, _ style: TransactionStyle) {
@@ -28,7 +29,7 @@ struct TransactionRun {
     Int.random(in: range, using: &generator)
   }
 
-  /// The steps of a new transaction: one to four reads and writes of values that no other writes.
+  /// Returns a new transaction of one to four steps, whose written values are unique.
   mutating func makeSteps() throws -> RawJSON {
     let write = history.style == .registers ? "w" : "append"
     let steps = (0..<random(1...4)).map { _ in
@@ -50,15 +51,15 @@ struct TransactionRun {
     return network.time == start
   }
 
-  /// Has clients that wait for nothing execute something, and takes the answers that have come.
+  /// Collects the replies that have arrived, and lets idle clients send transactions.
   mutating func turn(clients clientCount: Int) throws {
     let asked = open
     open = []
     for transaction in asked {
-      let (number, place, node, steps, start) = transaction
+      let (number, index, node, steps, start) = transaction
       do {
         if let answer = try client.takeAnswer(to: number) {
-          try record(answer.value("txn"), on: node, from: start, .ok, client: place)
+          try record(answer.value("txn"), on: node, from: start, .ok, client: index)
         } else if network.time < start + .seconds(5) {
           open.append(transaction)
         } else {
@@ -69,11 +70,11 @@ struct TransactionRun {
           steps.decode([Step].self), on: node, from: start, error.code.isDefinite ? .fail : .info)
       }
     }
-    for place in 0..<clientCount where !open.contains(where: { $0.client == place }) {
+    for index in 0..<clientCount where !open.contains(where: { $0.client == index }) {
       let steps = try makeSteps()
-      let name = network.names[place % network.names.count]
+      let name = network.names[index % network.names.count]
       let number = try client.send("txn", ["txn": steps], to: name)
-      open.append((number, place, name, steps, network.time))
+      open.append((number, index, name, steps, network.time))
     }
   }
 
@@ -100,14 +101,14 @@ struct TransactionRun {
         completed: Int64(network.time / .nanoseconds(1)), lines: nil))
   }
 
-  /// What the checker says of all that was recorded.
+  /// Returns the checker's judgement of the history.
   func judge(_ model: ConsistencyModel) -> Judgement {
     var history = history
     history.model = model
     return history.judge()
   }
 
-  /// Requires that all nodes have the same in all registers.
+  /// Requires that all nodes have the same value in each register.
   func requireAgreement() throws {
     for key in 0..<Self.keyCount {
       let values = try network.names.map { try client.read("\(key)", on: $0) }

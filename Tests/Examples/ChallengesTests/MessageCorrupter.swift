@@ -1,11 +1,11 @@
 import FastJSONCoding
 import Platform
 
-/// Makes messages that are wrong in one place or a few: of a message that is right, another value stands
-/// somewhere, a member has another name, a byte is another one, or the end is missing.
-struct WrongMessages {
+/// Corrupts valid messages in one or a few ways: it replaces a value, renames a member, changes a
+/// byte, or truncates the line.
+struct MessageCorrupter {
   private var random: SplitMix64
-  /// Values that were seen in other places.
+  /// Values that were seen in other messages.
   private var seen: [[UInt8]] = []
 
   init(seed: UInt64) { random = SplitMix64(seed: seed &* 7) }
@@ -18,7 +18,7 @@ struct WrongMessages {
     "[[]]", #"{"":0}"#, nestedArrays(400), nestedArrays(505),
   ].map { Array($0.utf8) }
 
-  /// A line with something wrong in its body.
+  /// Returns a line with a corrupted body.
   mutating func alter(_ line: [UInt8]) -> [UInt8] {
     var line = line
     repeat { alterOnce(&line) } while Int.random(in: 0..<3, using: &random) == 0
@@ -34,7 +34,8 @@ struct WrongMessages {
 
   private mutating func alterOnce(_ line: inout [UInt8]) {
     let (values, names) = Self.parts(of: line)
-    // The sender and the receiver stay: a sender that is neither client nor node is not heard at all.
+    // The sender and receiver stay intact, because a message from an unknown sender is not
+    // delivered.
     guard let start = names.first(where: { line[$0].elementsEqual(#""body""#.utf8) })?.upperBound
     else { return }
     if Int.random(in: 0..<8, using: &random) == 0 {
@@ -43,10 +44,10 @@ struct WrongMessages {
       line.replaceSubrange(name, with: #""else""#.utf8)
       return
     }
-    guard let place = values.filter({ $0.lowerBound > start + 1 }).randomElement(using: &random)
+    guard let range = values.filter({ $0.lowerBound > start + 1 }).randomElement(using: &random)
     else { return }
-    let old = Array(line[place])
-    line.replaceSubrange(place, with: another(than: old))
+    let old = Array(line[range])
+    line.replaceSubrange(range, with: another(than: old))
     if seen.count < 200 { seen.append(old) }
   }
 
@@ -60,7 +61,7 @@ struct WrongMessages {
     return (others + Self.values).randomElement(using: &random) ?? old
   }
 
-  /// Where the values of a text stand, also those within others, and where the names of members do.
+  /// Returns the ranges of all values in a text, including nested ones, and of all member names.
   private static func parts(of text: [UInt8]) -> (values: [Range<Int>], names: [Range<Int>]) {
     var (values, names, open): ([Range<Int>], [Range<Int>], [Int]) = ([], [], [])
     var index = 0

@@ -1,45 +1,46 @@
 @testable import Challenges
 
-/// Sees what the nodes of a simulated cluster know of their log, and whether Raft keeps its promises.
+/// Observes the nodes of a simulated cluster, and checks Raft's safety properties.
 ///
-/// All of a simulation is done by one thread.
-final class RaftWitness: @unchecked Sendable {
-  private struct Place: Hashable {
+/// A simulation runs on a single thread.
+final class RaftInvariants: @unchecked Sendable {
+  private struct EntryID: Hashable {
     let term: Int
     let index: Int
   }
 
   private struct Content: Equatable {
     let previousTerm: Int?
-    let life: Int?
+    let incarnation: Int?
     let number: Int?
   }
 
-  /// The first promise that was broken.
+  /// The first violation.
   private(set) var problem: String?
   /// The nodes that are members, by their names.
   private(set) var members: Set<String> = []
 
   private var leaders: [Int: Int] = [:]
-  private var entries: [Place: Content] = [:]
+  private var entries: [EntryID: Content] = [:]
   private var committed: [Int: (term: Int, content: Content)] = [:]
-  /// How far the committed entries of each life have been compared.
+  /// The index up to which each incarnation's committed entries have been compared.
   private var compared: [Int: Int] = [:]
 
-  func see(_ raft: Raft) {
+  func check(_ raft: Raft) {
     if raft.isMember { members.insert(raft.name) } else { members.remove(raft.name) }
-    seeLeader(raft)
-    seeLastEntry(raft)
-    seeCommitted(raft)
+    checkLeader(raft)
+    checkLastEntry(raft)
+    checkCommitted(raft)
   }
 
   func forget(_ name: String) { members.remove(name) }
 
-  /// In a term one node leads at most, and it has all that was committed.
-  private func seeLeader(_ raft: Raft) {
+  /// Election safety and leader completeness: a term has at most one leader, which has all
+  /// committed entries.
+  private func checkLeader(_ raft: Raft) {
     guard raft.role == .leader else { return }
     guard let leader = leaders[raft.term] else {
-      leaders[raft.term] = raft.life
+      leaders[raft.term] = raft.incarnation
       guard let last = committed.keys.max(), last > raft.log.start.index else { return }
       require(
         raft.log.term(at: last) == committed[last]?.term
@@ -47,23 +48,24 @@ final class RaftWitness: @unchecked Sendable {
         "\(raft.name) leads term \(raft.term) without entry \(last), which was committed")
       return
     }
-    require(leader == raft.life, "two nodes lead in term \(raft.term)")
+    require(leader == raft.incarnation, "two nodes lead in term \(raft.term)")
   }
 
-  /// An entry of one place and one term is the same in all logs, and so is the one before it.
-  private func seeLastEntry(_ raft: Raft) {
+  /// Log matching: entries with the same index and term are equal in all logs, and so are their
+  /// predecessors.
+  private func checkLastEntry(_ raft: Raft) {
     let last = raft.log.last
     guard last.index > raft.log.start.index else { return }
-    let place = Place(term: last.term, index: last.index)
+    let id = EntryID(term: last.term, index: last.index)
     let content = content(last.index, of: raft)
     require(
-      entries[place] ?? content == content, "\(place) has one entry here and another there")
-    entries[place] = content
+      entries[id] ?? content == content, "\(id) differs between two logs")
+    entries[id] = content
   }
 
-  /// What is committed is the same everywhere, and stays.
-  private func seeCommitted(_ raft: Raft) {
-    let first = max(compared[raft.life] ?? 0, raft.log.start.index) + 1
+  /// State machine safety: committed entries are the same on all nodes, and never change.
+  private func checkCommitted(_ raft: Raft) {
+    let first = max(compared[raft.incarnation] ?? 0, raft.log.start.index) + 1
     guard first <= raft.committed else { return }
     for index in first...raft.committed {
       guard let term = raft.log.term(at: index) else { continue }
@@ -76,13 +78,14 @@ final class RaftWitness: @unchecked Sendable {
         committed[index] = (term, content)
       }
     }
-    compared[raft.life] = raft.committed
+    compared[raft.incarnation] = raft.committed
   }
 
   private func content(_ index: Int, of raft: Raft) -> Content {
     let proposal = raft.log.entries(index - 1..<index)[0].proposal
     return Content(
-      previousTerm: raft.log.term(at: index - 1), life: proposal?.life, number: proposal?.number)
+      previousTerm: raft.log.term(at: index - 1), incarnation: proposal?.incarnation,
+      number: proposal?.number)
   }
 
   private func require(_ condition: Bool, _ otherwise: @autoclosure () -> String) {

@@ -6,10 +6,10 @@ import Testing
 
 @testable import Challenges
 
-/// Whatever other nodes, services and clients say, a node lives on, and what it says itself is valid: the
-/// simulated network ends the test where a line is none.
-@Suite struct WrongMessagesTests {
-  /// What clients ask of all challenges together: each node knows some of it, and refuses the rest.
+/// A node survives any message from other nodes, services and clients, and its own output stays
+/// valid. The simulated network fails the test on an invalid line.
+@Suite struct CorruptMessagesTests {
+  /// The requests of all challenges; each node serves some of them and refuses the rest.
   private static let requests = [
     ("echo", #"{"echo":[1.0]}"#), ("generate", "{}"), ("topology", #"{"topology":{}}"#),
     ("broadcast", #"{"message":17}"#), ("add", #"{"element":5,"delta":3}"#),
@@ -20,16 +20,16 @@ import Testing
   ]
 
   @Test(arguments: Challenge.all)
-  func nothingThatIsSaidEndsANode(_ challenge: Challenge) throws {
+  func noMessageCrashesANode(_ challenge: Challenge) throws {
     try Network.simulate(seeds: Effort.rounds(2), nodes: 3, challenge.program(Options())) {
       network in
       var random = SplitMix64(seed: network.seed)
-      var wrong = WrongMessages(seed: network.seed)
+      var corrupter = MessageCorrupter(seed: network.seed)
       let rate: Double = [0.02, 0.2, 1].randomElement(using: &random) ?? 1
       network.latency = .exponential(mean: .milliseconds(5))
       network.lossRate = 0.05
       network.alter = { line in
-        Double.random(in: 0..<1, using: &random) < rate ? wrong.alter(line) : line
+        Double.random(in: 0..<1, using: &random) < rate ? corrupter.alter(line) : line
       }
       let client = network.client()
       for number in 0..<150 {
@@ -38,7 +38,7 @@ import Testing
         try client.send(body, to: network.names[number % 3])
         network.run(for: .milliseconds(20))
       }
-      // Nodes whose peers have lied may not agree any more, but they are there.
+      // Nodes that received corrupt messages may disagree, but they must still be running.
       network.alter = nil
       network.run(for: .seconds(5))
       // Numbers of the first client's messages were altered, so it may have answers to later ones.
@@ -50,7 +50,7 @@ import Testing
     }
   }
 
-  /// How clients ask each challenge for all that it has.
+  /// The request that reads the entire state of each challenge.
   private static let reads = [
     ("broadcast", "read", "{}"), ("g-set", "read", "{}"), ("g-counter", "read", "{}"),
     ("g-counter-kv", "read", "{}"), ("pn-counter", "read", "{}"),
@@ -59,22 +59,22 @@ import Testing
     ("lin-kv", "read", #"{"key":1}"#),
   ]
 
-  /// Also if clients say what only nodes say to each other, right or wrong, the nodes have the same in
-  /// the end, and none of the additions and messages that they have acknowledged is missing.
+  /// Even if clients send valid or corrupt peer messages, the nodes converge and lose no
+  /// acknowledged value.
   @Test(arguments: reads)
   func noClientKeepsNodesFromAgreeing(_ name: String, _ type: String, _ members: String) throws {
     let challenge = try #require(Challenge.all.first { $0.name == name })
     try Network.simulate(seeds: Effort.rounds(2), nodes: 3, challenge.program(Options())) {
       network in
       var random = SplitMix64(seed: network.seed)
-      var wrong = WrongMessages(seed: network.seed)
-      var overheard: [RawJSON] = []
+      var corrupter = MessageCorrupter(seed: network.seed)
+      var captured: [RawJSON] = []
       network.latency = .exponential(mean: .milliseconds(5))
       network.alter = { line in
         guard let message = try? RawJSON(line).decode(Line.self) else { return line }
-        if message.src.hasPrefix("n") { overheard.append(message.body) }
+        if message.src.hasPrefix("n") { captured.append(message.body) }
         let isWrong = message.src == "c1" && Bool.random(using: &random)
-        return isWrong ? wrong.alter(line) : line
+        return isWrong ? corrupter.alter(line) : line
       }
       let (liar, client) = (network.client(), network.client())
       var sum = 0
@@ -82,7 +82,7 @@ import Testing
         let (type, members) = Self.requests[number * 7 % Self.requests.count]
         let receiver = network.names[number % 3]
         try liar.send(Body(type, of: json(members)), to: receiver)
-        if let body = overheard.randomElement(using: &random) {
+        if let body = captured.randomElement(using: &random) {
           try liar.send(Body("", of: body), to: receiver)
         }
         if number % 3 == 0, ["broadcast", "g-set"].contains(name) {
