@@ -1,7 +1,7 @@
 import Foundation
 
 /// A folder of a test's own, which is gone with the last reference to it.
-public final class TemporaryFolder {
+public final class TemporaryFolder: Sendable {
   /// Where it is.
   public let path = NSTemporaryDirectory() + "test-" + UUID().uuidString
 

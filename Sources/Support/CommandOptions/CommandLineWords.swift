@@ -2,19 +2,19 @@
 package enum CommandLineWords {
   /// The words after the program's own name.
   ///
-  /// - Throws: `UsageError` if there is not even a name. Swift reads the command line from /proc on Linux;
-  ///   where that is not mounted, every option would be ignored in silence.
+  /// - Throws: `UsageError` if even the name is missing. On Linux, Swift reads the command line
+  ///   from /proc; without that mount, every option would be silently ignored.
   package static func read(
     from arguments: [String] = CommandLine.arguments
   ) throws(UsageError) -> [String] {
     guard !arguments.isEmpty else {
       throw UsageError(
-        message: "the command line cannot be read; on Linux, /proc has to be mounted for that")
+        message: "cannot read the command line; on Linux, /proc must be mounted")
     }
     return Array(arguments.dropFirst())
   }
 
-  /// Whether the words before `--` name an option.
+  /// Returns whether the words before `--` include this option.
   package static func contain(_ option: String, in words: [String]) -> Bool {
     words.prefix { $0 != "--" }.contains { $0 == option || $0.hasPrefix(option + "=") }
   }

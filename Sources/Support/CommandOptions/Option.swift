@@ -1,27 +1,28 @@
 /// A command-line option: its names, its help, and how to read and write its value.
 package struct Option<Options: Equatable & Sendable>: Sendable {
-  /// As it is written, with its dashes.
+  /// The option's name, including its dashes.
   package let name: String
-  /// A second name of one letter, as `-w`.
+  /// A one-letter alias, such as `-w`.
   package let shortName: String?
-  /// What stands for the value in the help; `nil` for a flag.
+  /// The name of the value in the help; `nil` for a flag.
   package let placeholder: String?
   package let section: OptionSection
   /// The lines of its help.
   package let help: [String]
-  /// Whether it may be given more than once, because what is given adds up.
+  /// Whether the option may be repeated, in which case its values accumulate.
   package let isRepeatable: Bool
   /// Parses and stores a value; a flag ignores the text.
   let set: @Sendable (inout Options, String) throws(UsageError) -> Void
   package let setting: @Sendable (Options) -> OptionSetting
 
-  /// The words that give it its value in `options`; none if that is the default.
+  /// Returns the words that set this option to its value in `options`, or none if that is the
+  /// default.
   package func words(for options: Options, unlike defaults: Options) -> [String] {
     let setting = setting(options)
     guard setting != self.setting(defaults) else { return [] }
     guard placeholder != nil else { return setting == .flag(true) ? [name] : [] }
     return setting.words.flatMap { word in
-      // A separate word with a dash could be taken for the next option.
+      // A separate word with a leading dash could be mistaken for the next option.
       word.hasPrefix("-") ? ["\(name)=\(word)"] : [name, word]
     }
   }
@@ -89,7 +90,7 @@ extension Option {
       isRepeatable: true, set: add, setting: setting)
   }
 
-  /// The same option for a larger type that holds these options at `path`.
+  /// Returns this option for a larger type that holds `Options` at `path`.
   package func part<Whole>(of path: WritableKeyPath<Whole, Options> & Sendable) -> Option<Whole> {
     Option<Whole>(
       name: name, shortName: shortName, placeholder: placeholder, section: section, help: help,

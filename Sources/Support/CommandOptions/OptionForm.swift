@@ -1,14 +1,14 @@
 import Platform
 
-/// How one kind of value is written on the command line, and read from it.
+/// Parses and formats one kind of option value.
 ///
 /// The two are inverses: `parse` returns the same value for every text that `setting` gives.
 package struct OptionForm<Value: Equatable & Sendable>: Sendable {
   /// The accepted values, as in `a whole number from 1 to 64`.
   package let expectation: String
-  /// The value of a text; `nil` when it is none.
+  /// Returns the value of a text, or `nil` if the text is invalid.
   package let parse: @Sendable (_ text: String) -> Value?
-  /// The value as it is shown.
+  /// Formats a value.
   package let setting: @Sendable (Value) -> OptionSetting
 
   package init(
@@ -20,9 +20,9 @@ package struct OptionForm<Value: Equatable & Sendable>: Sendable {
     self.setting = setting
   }
 
-  /// The value of a text that was given for an option.
+  /// Parses the text that was given for an option.
   ///
-  /// - Throws: `UsageError` that says what the option takes, when it is none.
+  /// - Throws: a `UsageError` that describes the accepted values, if the text is invalid.
   func value(of text: String, for name: String) throws(UsageError) -> Value {
     guard let value = parse(text) else {
       throw UsageError(
@@ -36,7 +36,7 @@ package struct OptionForm<Value: Equatable & Sendable>: Sendable {
 extension OptionForm<Int> {
   /// A whole number in a range, of a unit if it has one: `a whole number of seconds from 1 to 60`.
   ///
-  /// A range up to `Int.max` is told as one without an end.
+  /// A range up to `Int.max` is described without its upper bound.
   package static func integer(_ range: ClosedRange<Int>, of unit: String? = nil) -> OptionForm {
     let end = range.upperBound == .max ? "" : " to \(range.upperBound)"
     return OptionForm(
@@ -67,7 +67,7 @@ extension OptionForm<Double> {
       setting: { .number($0) })
   }
 
-  /// A number in decimal: `Double` would also take `nan`, `inf` and hexadecimal.
+  /// Parses a decimal number; `Double.init` would also accept `nan`, `inf` and hexadecimal.
   private static func decimal(_ text: String) -> Double? {
     text.allSatisfy { "0123456789+-.eE".contains($0) } ? Double(text) : nil
   }

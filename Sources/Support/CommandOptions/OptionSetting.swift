@@ -1,8 +1,8 @@
 import Platform
 
-/// What an option is set to, for a command line and for JSON.
+/// The value of an option, in a form that can be written to a command line or to JSON.
 package enum OptionSetting: Equatable, Sendable {
-  /// It is not set, and there is no value that would say so.
+  /// The option is not set.
   case nothing
   case flag(Bool)
   case integer(Int)
@@ -13,7 +13,7 @@ package enum OptionSetting: Equatable, Sendable {
   /// One text for each time that the option was given.
   case list([String])
 
-  /// The values that the option is followed by, one for each time that it is given.
+  /// The option's values as command-line words, one for each occurrence.
   package var words: [String] {
     switch self {
     case .nothing, .flag: []

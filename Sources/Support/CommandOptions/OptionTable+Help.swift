@@ -1,6 +1,5 @@
 extension OptionTable {
-  /// What `--help` prints: the table in words, its sections in the order of their first options, and
-  /// what every program has.
+  /// The output of `--help`; sections appear in the order of their first options.
   package var help: String {
     var sections: [OptionSection] = []
     for option in options where !sections.contains(option.section) {
@@ -17,10 +16,10 @@ extension OptionTable {
   }
 }
 
-/// The column in which the help says what an option does.
+/// The column at which the description of an option starts.
 private let helpColumn = 27
 
-/// What the help says of an option; a name that is too long has a line for itself.
+/// Returns the help lines of an option; a long name gets a line of its own.
 private func lines(_ name: String, _ help: [String]) -> [String] {
   let head = "  " + name
   let margin = String(repeating: " ", count: helpColumn)

@@ -1,16 +1,16 @@
 import Platform
 
-// A word is read like this:
+// The parser handles these forms:
 //
-//     --                            what follows is not the program's
-//     --help, -h, --version         that is all that is wanted, whatever follows
-//     --name VALUE, --name=VALUE    a value, which may be anything in the second form; in the first a
-//                                   word that is itself an option is a value that was forgotten
+//     --                            ends the options
+//     --help, -h, --version         ends parsing; the remaining words are ignored
+//     --name VALUE, --name=VALUE    the second form accepts any value; in the first, a word that is
+//                                   itself an option means that the value is missing
 //     --flag                        takes no value
-//     –-name, —name                 the same as --name: some pages and word processors write dashes so
+//     –-name, —name                 accepted as --name, since word processors replace dashes
 //
-// An option that is given twice is an error, unless what is given for it adds up: one of two values would
-// be left out. A lenient table takes the last one.
+// Repeating an option is an error unless its values accumulate, because one value would be ignored.
+// A lenient table uses the last value.
 
 extension OptionTable {
   /// Reads a command line, without the program's own name.
@@ -63,7 +63,7 @@ extension OptionTable {
 
   private static var longDashes: String { "\u{2010}\u{2011}\u{2012}\u{2013}\u{2014}\u{2212}" }
 
-  /// What is wanted instead of a run.
+  /// Returns the invocation that `--help` or `--version` requests, or nil for any other name.
   private func answer(to name: String) -> Invocation? {
     switch name {
     case "--help", "-h": .help
@@ -78,13 +78,14 @@ extension OptionTable {
     let first = String(word.prefix { $0 != "=" })
     guard word == "--" || self[first] != nil || answer(to: first) != nil else { return word }
     throw UsageError(
-      message: "\(name) needs a value, and \(first) is none; \(name)=\(first) would make it one")
+      message:
+        "\(name) needs a value, but \(first) is an option; write \(name)=\(first) to use it as one")
   }
 
   private func unknown(_ name: String) -> UsageError {
     let shown = PrintableText.of(name, byteCountMax: 200)
     guard name.hasPrefix("-") else {
-      return UsageError(message: "no argument \"\(shown)\" is expected; --help lists the options")
+      return UsageError(message: "unexpected argument \"\(shown)\"; --help lists the options")
     }
     let names = options.map(\.name) + ["--help", "--version"]
     let near = names.map { (name: $0, distance: editDistance(name, $0)) }

@@ -1,21 +1,21 @@
-// A program says each of its options once, as a row of a table. From the table come
+// A program defines each of its options once, as a row of a table. The table provides
 //
-//     parse      a command line ─▶ options, or what is wrong with it
+//     parse      a command line ─▶ options, or a usage error
 //     help       what `--help` prints
-//     words      options ─▶ the command line that makes them again
+//     words      options ─▶ an equivalent command line
 //
-// so that none of the three can forget an option.
+// so none of the three can omit an option.
 
 /// The options of a program, each described once.
 package struct OptionTable<Options: Equatable & Sendable>: Sendable {
-  /// What a command line asks for.
+  /// The result of parsing a command line.
   package enum Invocation: Equatable {
     case run(Options)
     case help
     case version
   }
 
-  /// What the help says around the options.
+  /// The text before and after the options in the help.
   package struct HelpText: Sendable {
     /// The program's purpose and usage.
     let introduction: String
@@ -31,13 +31,13 @@ package struct OptionTable<Options: Equatable & Sendable>: Sendable {
   package let options: [Option<Options>]
   package let defaults: Options
   let helpText: HelpText
-  /// Takes the words after `--`; `nil` if there may be none.
+  /// Receives the words after `--`; `nil` if the program accepts none.
   let takeRest: (@Sendable (inout Options, ArraySlice<String>) -> Void)?
   /// Throws if options contradict each other; `given` has the names on the command line.
   let check: @Sendable (Options, _ given: Set<String>) throws(UsageError) -> Void
 
-  /// Whether a command line is read as Maelstrom reads it: of several values for an option the last one
-  /// counts, and words between the options go where those after `--` do.
+  /// Whether the command line is parsed as Maelstrom does: the last value of a repeated option
+  /// wins, and positional words are treated like those after `--`.
   let isLenient: Bool
 
   package init(

@@ -1,4 +1,4 @@
-/// The version of the package, which all its programs have.
+/// The version of the package, which all its programs share.
 package enum PackageVersion {
   /// As `--version` prints it.
   package static let text = "0.1.0"

@@ -1,9 +1,9 @@
 import Synchronization
 
-/// A member that makes a large noncopyable value be passed by reference.
+/// A stored property that forces the compiler to pass its enclosing noncopyable value by address.
 ///
-/// Without it, each call of a borrowing method copies all bytes of the value. An atomic must stay in
-/// place.
+/// Without it, each call of a borrowing method copies all bytes of the value. It works because an
+/// atomic must have a stable address.
 package struct Anchor: ~Copyable {
   private let word = Atomic(false)
 

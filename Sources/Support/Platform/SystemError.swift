@@ -14,7 +14,7 @@ package struct SystemError: Error, Equatable, CustomStringConvertible {
 
   /// The C library's text of an error number.
   package static func text(of number: Int32) -> String {
-    // SAFETY: strerror returns a string that ends with a zero.
+    // SAFETY: strerror returns a null-terminated string.
     unsafe String(cString: strerror(number))
   }
 }

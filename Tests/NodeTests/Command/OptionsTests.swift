@@ -88,7 +88,7 @@ import Testing
     (["--nonsense"], "unknown option --nonsense; --help lists them all"),
     (["--"], "unknown option --; --help lists them all"),
     (
-      ["requests.json"], "no argument \"requests.json\" is expected; --help lists the options"
+      ["requests.json"], "unexpected argument \"requests.json\"; --help lists the options"
     ),
     (["--stats", "5", "--stats", "6"], "--stats is given twice"),
     (["--sync", "always"], "--sync requires --data-dir"),
@@ -99,7 +99,7 @@ import Testing
     (["--inspect", "a", "--quiet"], "--inspect cannot be combined with other options"),
     (
       ["--stats", "--quiet"],
-      "--stats needs a value, and --quiet is none; --stats=--quiet would make it one"
+      "--stats needs a value, but --quiet is an option; write --stats=--quiet to use it as one"
     ),
   ])
   func anInvalidCommandLineIsReported(_ arguments: [String], _ problem: String) {

@@ -50,14 +50,15 @@ final class NodeProcess {
   /// Starts the node.
   ///
   /// - Parameter limit: the arguments of the shell's `ulimit`, such as `-f 50`; nil: none.
-  /// - Parameter isAsOnMacOS: whether it does as on macOS what can be done so here.
+  /// - Parameter isAsOnMacOS: whether the node runs under `MacOSImitation`.
   init(
     _ arguments: [String] = [], input: End = .pipe, output: End = .pipe, errors: End = .pipe,
     inheriting inheritance: Inheritance = Inheritance(), limit: String? = nil,
     isAsOnMacOS: Bool = false
   ) throws {
+    let variables = try isAsOnMacOS ? MacOSImitation.environment.map { "\($0)=\($1)" } : []
     let command =
-      (isAsOnMacOS ? ["/usr/bin/env", "TEST_AS_ON=macOS"] : [])
+      (isAsOnMacOS ? ["/usr/bin/env"] + variables : [])
       + (limit.map {
         ["/bin/sh", "-c", "ulimit \($0) && exec \"$0\" \"$@\"", Self.path]
       } ?? [Self.path])

@@ -2,9 +2,9 @@ import Testing
 
 @testable import CommandOptions
 
-/// What a value may look like, and what is said of one that does not.
+/// The accepted forms of option values, and their descriptions.
 @Suite struct OptionFormTests {
-  @Test func aFormSaysWhatItTakes() {
+  @Test func aFormDescribesItsValues() {
     #expect(OptionForm.integer(1...64).expectation == "a whole number from 1 to 64")
     #expect(OptionForm.integer(1...2).expectation == "1 or 2")
     #expect(
@@ -17,7 +17,7 @@ import Testing
     #expect(OptionForm<SampleOptions.Color>.name.expectation == "one of red, green")
   }
 
-  @Test func theEndsOfARangeAreTakenAndNothingBeyond() {
+  @Test func theBoundsOfARangeAreAcceptedAndNothingBeyond() {
     let integer = OptionForm.integer(-1...3)
     #expect(["-1", "0", "3", "+3", "03"].map(integer.parse) == [-1, 0, 3, 3, 3])
     #expect(

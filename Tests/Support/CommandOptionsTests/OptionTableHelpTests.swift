@@ -3,7 +3,7 @@ import Testing
 @testable import CommandOptions
 
 @Suite struct OptionTableHelpTests {
-  @Test func theHelpIsTheTableInWords() {
+  @Test func theHelpIsGeneratedFromTheTable() {
     let expected = """
       sample: a sample
 

@@ -2,7 +2,7 @@ import Testing
 
 @testable import CommandOptions
 
-/// How a command line is read: what every option has in common, whatever it is for.
+/// The parsing rules that all options share.
 @Suite struct OptionTableParsingTests {
   typealias Invocation = OptionTable<SampleOptions>.Invocation
 
@@ -12,7 +12,7 @@ import Testing
     return .run(options)
   }
 
-  @Test func aValueFollowsAsTheNextWordOrBehindAnEqualsSign() throws {
+  @Test func aValueFollowsAsTheNextWordOrAfterAnEqualsSign() throws {
     let table = SampleOptions.table
     #expect(try table.parse([]) == .run(SampleOptions()))
     for words in [["--count", "3"], ["--count=3"], ["-c", "3"], ["-c=3"]] {
@@ -25,7 +25,7 @@ import Testing
     #expect(try table.parse(["--path=--"]) == changed { $0.path = "--" })
   }
 
-  @Test func everySortOfOptionIsTaken() throws {
+  @Test func everyKindOfOptionIsParsed() throws {
     let words = [
       "--limit", "9223372036854775807", "--share=1e-3", "--seed-of-all-random-numbers",
       "18446744073709551615", "--path", "p", "--color", "green", "--quiet", "--word", "a",
@@ -69,7 +69,7 @@ import Testing
   @Test(arguments: [
     "\u{2013}-count", "\u{2014}count", "\u{2013}count", "\u{2212}\u{2212}count", "\u{2013}c",
   ])
-  func dashesThatAPageHasMadeLongMeanTheSame(name: String) throws {
+  func typographicDashesAreAccepted(name: String) throws {
     #expect(try SampleOptions.table.parse([name, "9"]) == changed { $0.count = 9 })
     #expect(try SampleOptions.table.parse(["\(name)=9"]) == changed { $0.count = 9 })
     #expect(throws: UsageError.self) { try SampleOptions.table.parse(["\u{2013}-nonsense"]) }
@@ -87,9 +87,9 @@ import Testing
     (["-x"], "unknown option -x; --help lists them all"),
     (["-"], "unknown option -; --help lists them all"),
     (["--\u{1B}[31m\n"], #"unknown option --\u001b[31m\n; --help lists them all"#),
-    (["a.json"], #"no argument "a.json" is expected; --help lists the options"#),
-    ([""], #"no argument "" is expected; --help lists the options"#),
-    (["--quiet", "yes"], #"no argument "yes" is expected; --help lists the options"#),
+    (["a.json"], #"unexpected argument "a.json"; --help lists the options"#),
+    ([""], #"unexpected argument ""; --help lists the options"#),
+    (["--quiet", "yes"], #"unexpected argument "yes"; --help lists the options"#),
     (["--quiet=yes"], "--quiet takes no value"), (["--quiet="], "--quiet takes no value"),
     (["--help=me"], "--help takes no value"), (["--version="], "--version takes no value"),
     (["--quiet", "--quiet"], "--quiet is given twice"),
@@ -101,30 +101,31 @@ import Testing
     (["--depth", "10"], #"--depth takes a whole number from 0 to 9, not "10""#),
     (["--limit=1", "--count=1"], "--limit and --count exclude each other"),
   ])
-  func aCommandLineThatMakesNoSenseIsNamed(words: [String], message: String) {
+  func anInvalidCommandLineIsReported(words: [String], message: String) {
     #expect(throws: UsageError(message: message)) { try SampleOptions.table.parse(words) }
   }
 
   @Test(arguments: ["--quiet", "--count=5", "-c", "--help", "--"])
-  func anOptionIsNotTakenForAValue(word: String) {
+  func anOptionIsNotMistakenForAValue(word: String) {
     let name = word.prefix { $0 != "=" }
-    let text = "--path needs a value, and \(name) is none; --path=\(name) would make it one"
+    let text =
+      "--path needs a value, but \(name) is an option; write --path=\(name) to use it as one"
     #expect(throws: UsageError(message: text)) { try SampleOptions.table.parse(["--path", word]) }
   }
 
-  @Test func aLongWordIsCut() {
+  @Test func aLongWordIsTruncated() {
     let long = String(repeating: "y", count: 5_000)
     let shown = String(repeating: "y", count: 200) + "… (4800 bytes more)"
     #expect(
       throws: UsageError(
-        message: "no argument \"\(shown)\" is expected; --help lists the options")
+        message: "unexpected argument \"\(shown)\"; --help lists the options")
     ) { try SampleOptions.table.parse([long]) }
     #expect(
       throws: UsageError(message: "--count takes a whole number from 1 to 64, not \"\(shown)\"")
     ) { try SampleOptions.table.parse(["--count", long]) }
   }
 
-  @Test func whereNothingMayStandBehindTwoDashesTheyAreNoOption() {
+  @Test func twoDashesAreRejectedIfTheProgramTakesNoArguments() {
     let table = OptionTable(
       SampleOptions.table.options, defaults: SampleOptions(), helpText: SampleOptions.table.helpText
     )

@@ -2,7 +2,7 @@ import Testing
 
 @testable import CommandOptions
 
-/// The command line that makes given options again.
+/// Options can be formatted as an equivalent command line.
 @Suite struct OptionTableTests {
   @Test(arguments: [
     ["--count", "3"], ["--limit", "5"], ["--share", "1e-05"],
@@ -11,7 +11,7 @@ import Testing
     ["--word", "b", "--word", "a", "--word", "b"], ["--depth", "0"],
     ["--count", "1", "--path=--help", "--quiet", "--word=-", "--depth", "5"],
   ])
-  func theWordsThatWereReadAreWrittenAgain(words: [String]) throws {
+  func parsedWordsRoundTrip(words: [String]) throws {
     guard case .run(let options) = try SampleOptions.table.parse(words) else {
       Issue.record("\(words) asks for no run")
       return

@@ -4,9 +4,10 @@ import Testing
 
 @testable import Platform
 
-/// Pieces arrive one after the other and whole, however few bytes are taken at once.
+/// All pieces arrive completely and in order, however short the writes are.
 @Suite struct GatheredBytesTests {
-  /// What is read from a pipe that holds 4,096 bytes and does not block, emptied whenever it is full.
+  /// Writes pieces to a nonblocking pipe of 4,096 bytes, draining it whenever it is full, and
+  /// returns what was read.
   private func written(_ pieces: [[UInt8]]) throws -> [UInt8] {
     let pipe = try PipeEnds()
     defer { pipe.close() }
@@ -36,7 +37,7 @@ import Testing
     return read
   }
 
-  @Test func nothingIsAtItsEndAtOnce() throws {
+  @Test func anEmptyListWritesNothing() throws {
     #expect(GatheredBytes().isEmpty)
     #expect(try written([[], []]) == [])
   }
@@ -55,14 +56,14 @@ import Testing
     }
   }
 
-  /// More pieces than the system takes at once.
+  /// There are more pieces than one call of writev accepts.
   @Test func thousandsOfPiecesArriveInOrder() throws {
     let pieces = (0..<5_000).map { Array("\($0),".utf8) }
     let isSame = try written(pieces) == Array(pieces.joined())
     #expect(isSame)
   }
 
-  @Test func aClosedDescriptorIsTold() {
+  @Test func aClosedDescriptorThrows() {
     let text: [UInt8] = [1]
     var gathered = GatheredBytes()
     gathered.append(PinnedBytes(text.bytes))

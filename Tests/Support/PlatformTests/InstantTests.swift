@@ -3,8 +3,8 @@ import Testing
 @testable import Platform
 
 @Suite struct InstantTests {
-  /// Every pair of points around the edges, against arithmetic that is wide enough.
-  @Test func differencesAndSumsStayInTime() {
+  /// Compares every pair of edge values with 128-bit arithmetic.
+  @Test func differencesAndSumsSaturate() {
     let points: [UInt64] = [
       0, 1, 2, 999_999_999, 1_000_000_000, 1_000_000_001, .max / 2, .max / 2 + 1, .max - 1, .max,
     ]
@@ -26,7 +26,8 @@ import Testing
     }
   }
 
-  /// A wait of so many milliseconds ends when the later point has come, and not a whole one after it.
+  /// A wait of that many milliseconds ends at the later instant, or less than a millisecond after
+  /// it.
   @Test(
     arguments: [
       (0, 0), (1, 1), (999_999, 1), (1_000_000, 1), (1_000_001, 2), (5_000_000_000, 5_000),

@@ -3,35 +3,35 @@ import Testing
 @testable import Platform
 
 @Suite struct LastWordsTests {
-  private func told(_ lines: [String], countMax: Int = 4) -> [String] {
+  private func shown(_ lines: [String], countMax: Int = 4) -> [String] {
     LastWords.lines(of: (lines.joined(separator: "\n") + "\n").utf8, countMax: countMax)
   }
 
-  @Test func theEndIsTold() {
-    #expect(told(["1", "2", "3", "4", "5", "6"]) == ["3", "4", "5", "6"])
-    #expect(told(["1"]) == ["1"])
+  @Test func theLastLinesAreShown() {
+    #expect(shown(["1", "2", "3", "4", "5", "6"]) == ["3", "4", "5", "6"])
+    #expect(shown(["1"]) == ["1"])
     #expect(LastWords.lines(of: [], countMax: 3) == [])
     #expect(LastWords.lines(of: "a\nb".utf8, countMax: 3) == ["a", "b"])
   }
 
-  @Test func aCrashIsToldFromItsBeginning() {
+  @Test func aCrashIsShownFromItsBeginning() {
     let trace = (1...100).map { "goroutine \($0) [running]:" }
     let fault = "fatal error: concurrent map writes"
     #expect(
-      told(["panic: an earlier one"] + (0..<9).map { "\($0)" } + [fault, ""] + trace)
+      shown(["panic: an earlier one"] + (0..<9).map { "\($0)" } + [fault, ""] + trace)
         == [fault, "", "goroutine 1 [running]:", "goroutine 2 [running]:"])
-    #expect(told(["ready", "panic: oh"]) == ["panic: oh"])
+    #expect(shown(["ready", "panic: oh"]) == ["panic: oh"])
   }
 
-  @Test func aCrashThatIsToldInTwoStepsBeginsWithTheFirst() {
+  @Test func aCrashThatIsReportedTwiceIsShownFromTheFirstReport() {
     let lines = [
       "main.swift:7: Fatal error: Index out of range", "", "*** Signal 4: Backtracing ***", "",
       "*** Program crashed: Illegal instruction ***", "",
     ]
-    #expect(told(["ready"] + lines + (0..<50).map { "\($0)" }, countMax: 6) == lines)
+    #expect(shown(["ready"] + lines + (0..<50).map { "\($0)" }, countMax: 6) == lines)
   }
 
   @Test func tabsAreSpaces() {
-    #expect(told(["\tmain.go:23"]) == ["    main.go:23"])
+    #expect(shown(["\tmain.go:23"]) == ["    main.go:23"])
   }
 }

@@ -5,7 +5,7 @@ import Testing
 
 /// Method: random insertions and removals beside an array that is sorted each time.
 @Suite struct MinHeapTests {
-  @Test func itGivesWhatASortedArrayGives() {
+  @Test func theHeapAgreesWithASortedArray() {
     var random = SeededGenerator()
     for _ in 0..<200 {
       var heap = MinHeap<Int>()
@@ -15,7 +15,7 @@ import Testing
           #expect(heap.first == sorted.first)
           #expect(heap.popFirst() == (sorted.isEmpty ? nil : sorted.removeFirst()))
         } else {
-          // Few different ones, so that many are equal.
+          // A small range produces many duplicates.
           let element = Int.random(in: 0..<50, using: &random)
           heap.insert(element)
           sorted.append(element)

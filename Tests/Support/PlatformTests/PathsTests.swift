@@ -4,7 +4,7 @@ import Testing
 
 @testable import Platform
 
-/// What is done with paths, names with spaces and without their directories included.
+/// Covers the path operations, including names with spaces.
 @Suite struct PathsTests {
   private let directory: TemporaryFolder
 
@@ -12,7 +12,7 @@ import Testing
 
   private func path(_ name: String) -> String { directory.path + "/" + name }
 
-  @Test func aFileIsMadeMovedAndTakenAway() throws {
+  @Test func aFileIsCreatedRenamedAndRemoved() throws {
     let descriptor = Paths.openFile(path("one file"), O_WRONLY | O_CREAT | O_EXCL, mode: 0o600)
     try #require(descriptor >= 0)
     close(descriptor)
@@ -26,7 +26,7 @@ import Testing
     #expect(!Paths.allow(path("another"), F_OK))
   }
 
-  @Test func aLinkIsFollowedOrLookedAt() throws {
+  @Test func statusFollowsALinkAndStatusOfLinkDoesNot() throws {
     try FileManager.default.createSymbolicLink(
       atPath: path("link"), withDestinationPath: directory.path)
     #expect(try #require(Paths.status(path("link"))).st_mode & S_IFMT == S_IFDIR)

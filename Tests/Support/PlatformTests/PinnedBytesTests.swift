@@ -2,15 +2,15 @@ import Testing
 
 @testable import Platform
 
-/// Bytes are the same again, without being copied.
+/// Pinned bytes refer to the original memory.
 @Suite struct PinnedBytesTests {
   @Test(arguments: [0, 1, 7, 5_000])
-  func bytesAreTheSameAtTheSamePlace(byteCount: Int) {
+  func bytesHaveTheSameContentsAndAddress(byteCount: Int) {
     let text = (0..<byteCount).map { UInt8(truncatingIfNeeded: $0) }
-    let settled = PinnedBytes(text.bytes)
-    #expect(settled.byteCount == byteCount)
-    #expect(settled.bytes.copy == text)
-    let isSamePlace = settled.bytes.isIdentical(to: text.bytes)
-    #expect(isSamePlace || byteCount == 0)
+    let pinned = PinnedBytes(text.bytes)
+    #expect(pinned.byteCount == byteCount)
+    #expect(pinned.bytes.copy == text)
+    let isSameAddress = pinned.bytes.isIdentical(to: text.bytes)
+    #expect(isSameAddress || byteCount == 0)
   }
 }

@@ -10,7 +10,7 @@ import Testing
     ("\u{2028}\u{FEFF}", #"\u2028\ufeff"#),
     ("\u{E0041}", #"\u000e0041"#), ("", ""),
   ])
-  func whatATerminalWouldObeyIsEscaped(text: String, shown: String) {
+  func controlCharactersAreEscaped(text: String, shown: String) {
     #expect(PrintableText.of(text) == shown)
   }
 
@@ -18,7 +18,7 @@ import Testing
     ([0xFF], #"\xff"#), ([0x61, 0xC3, 0x28, 0x62], #"a\xc3(b"#), ([0xE2, 0x82], #"\xe2\x82"#),
     ([0xED, 0xA0, 0x80], #"\xed\xa0\x80"#), ([0xC0, 0x80, 0x61], #"\xc0\x80a"#),
   ])
-  func bytesThatAreNoTextAreEscaped(bytes: [UInt8], shown: String) {
+  func invalidUTF8IsEscaped(bytes: [UInt8], shown: String) {
     #expect(PrintableText.of(bytes) == shown)
   }
 
@@ -27,7 +27,7 @@ import Testing
     ("abcdé", 5, "abcd… (2 bytes more)"), ("abc😀", 6, "abc… (4 bytes more)"),
     ("abc", 0, "… (3 bytes more)"),
   ])
-  func whatIsTooLongIsCutBeforeAWholeCharacter(text: String, count: Int, shown: String) {
+  func longTextIsTruncatedAtACharacterBoundary(text: String, count: Int, shown: String) {
     #expect(PrintableText.of(text, byteCountMax: count) == shown)
   }
 

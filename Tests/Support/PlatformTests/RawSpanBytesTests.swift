@@ -2,7 +2,7 @@ import Testing
 
 @testable import Platform
 
-/// Views of bytes: what they show, and whether two are the same.
+/// Covers the contents and the equality of byte views.
 @Suite struct RawSpanBytesTests {
   @Test func aViewShowsTheBytes() {
     let array: [UInt8] = [7, 0, 255, 3]

@@ -14,8 +14,7 @@ import Testing
       ])
   }
 
-  @Test(arguments: [0, 1.0 / 64, 0.5, 1]) func aChanceComesTrueAsOftenAsItSays(probability: Double)
-  {
+  @Test(arguments: [0, 1.0 / 64, 0.5, 1]) func aChanceHasItsProbability(probability: Double) {
     var random = SplitMix64(seed: 7)
     let chance = Chance(probability)
     let count = 100_000

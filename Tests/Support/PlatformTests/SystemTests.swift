@@ -3,10 +3,10 @@ import Testing
 
 @testable import Platform
 
-/// What differs from system to system.
+/// Covers the operations that differ between operating systems.
 @Suite struct SystemTests {
   #if os(Linux)
-    @Test func theRunOfTheMachineHasTheNameThatTheSystemGives() throws {
+    @Test func theBootIDIsThatOfTheKernel() throws {
       let text = try String(contentsOfFile: "/proc/sys/kernel/random/boot_id", encoding: .utf8)
       #expect(String(decoding: System.bootID, as: UTF8.self) + "\n" == text)
       #expect(UUID(uuidString: String(decoding: System.bootID, as: UTF8.self)) != nil)
@@ -23,7 +23,7 @@ import Testing
     #expect(System.availableProcessorCount == count)
   }
 
-  @Test func aProcessThatIsKeptToOneProcessorHasOne() async {
+  @Test func aProcessThatIsPinnedToOneProcessorHasOne() async {
     await #expect(processExitsWith: .success) {
       var processors: [UInt64] = [1]
       let set = dlsym(nil, "sched_setaffinity")
@@ -40,10 +40,10 @@ import Testing
     #expect(FileManager.default.isExecutableFile(atPath: path))
   }
 
-  @Test func aPipeTellsHowMuchOfItWaits() throws {
+  @Test func aPipeReportsItsUnreadBytes() throws {
     let pipe = Pipe()
     pipe.fileHandleForWriting.write(Data(count: 7))
     let descriptor = pipe.fileHandleForWriting.fileDescriptor
-    #expect(System.unreadByteCount(descriptor) == (System.imitatesMacOS ? nil : 7))
+    #expect(System.unreadByteCount(descriptor) == 7)
   }
 }

@@ -1,4 +1,5 @@
-/// The first index in `range` for which `isBelow` is false; the range's end if there is none.
+/// Returns the first index in `range` for which `isBelow` is false, or the range's end, by binary
+/// search.
 ///
 /// - Precondition: `isBelow` is true up to some index and false from there on.
 /// - Complexity: O(log n) calls of `isBelow`.

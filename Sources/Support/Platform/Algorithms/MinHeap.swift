@@ -1,9 +1,9 @@
-/// Elements of which the least can be taken out at any time: a binary heap in an array.
+/// A binary min-heap in an array.
 ///
-/// Insertion and removal cost O(log n), and no allocation once the array has grown. It is compiled for the
-/// elements of its users, in other modules too.
+/// Insertion and removal cost O(log n), and do not allocate once the array has grown. The methods
+/// are inlinable so that other modules can specialise them.
 package struct MinHeap<Element: Comparable> {
-  /// No element is less than its parent, which is that of half its place.
+  /// No element is less than its parent, which is at index (i - 1) / 2.
   @usableFromInline
   var elements: [Element] = []
 
@@ -21,34 +21,34 @@ package struct MinHeap<Element: Comparable> {
 
   @inlinable
   package mutating func insert(_ element: Element) {
-    var place = elements.count
+    var index = elements.count
     elements.append(element)
     // The hole moves up until its parent is not greater.
-    while place > 0 {
-      let parent = (place - 1) / 2
+    while index > 0 {
+      let parent = (index - 1) / 2
       guard element < elements[parent] else { break }
-      elements[place] = elements[parent]
-      place = parent
+      elements[index] = elements[parent]
+      index = parent
     }
-    elements[place] = element
+    elements[index] = element
   }
 
-  /// Takes out the least element; nil if there is none.
+  /// Removes and returns the smallest element, or returns nil if the heap is empty.
   @inlinable
   package mutating func popFirst() -> Element? {
     guard let last = elements.popLast() else { return nil }
     guard let first = elements.first else { return last }
     // The hole moves down, to the lesser child each time, until the last element fits in.
-    var place = 0
+    var index = 0
     while true {
-      var child = 2 * place + 1
+      var child = 2 * index + 1
       guard child < elements.count else { break }
       if child + 1 < elements.count, elements[child + 1] < elements[child] { child += 1 }
       guard elements[child] < last else { break }
-      elements[place] = elements[child]
-      place = child
+      elements[index] = elements[child]
+      index = child
     }
-    elements[place] = last
+    elements[index] = last
     return first
   }
 }

@@ -1,19 +1,19 @@
-// The standard library's sort is compiled anew for each type of element and each comparison, and takes two
-// kilobytes each time. Most of what is sorted has a number to sort it by, so that one sort can do for all.
+// The standard library's sort is specialised for each element type and comparison, at two kilobytes
+// of code each. Most sorts in this package have an integer key, so they share one specialisation.
 
 extension Sequence {
-  /// The elements in the order of a number that each has; those with the same number stay in their order.
+  /// Returns the elements stably sorted by an integer key.
   @inlinable
   package func sorted(on number: (Element) -> some BinaryInteger) -> [Element] {
     let elements = Array(self)
-    return places(inOrderOf: elements.map { Int64(clamping: number($0)) }).map { elements[$0] }
+    return sortedIndices(of: elements.map { Int64(clamping: number($0)) }).map { elements[$0] }
   }
 }
 
-/// The places of the numbers, the least number's first.
+/// Returns the indices of the numbers in ascending order of their values.
 @usableFromInline
-package func places(inOrderOf numbers: [Int64]) -> [Int] {
-  var places = numbers.enumerated().map { (place: $0, number: $1) }
-  places.sort { ($0.number, $0.place) < ($1.number, $1.place) }
-  return places.map(\.place)
+package func sortedIndices(of numbers: [Int64]) -> [Int] {
+  var pairs = numbers.enumerated().map { (index: $0, number: $1) }
+  pairs.sort { ($0.number, $0.index) < ($1.number, $1.index) }
+  return pairs.map(\.index)
 }

@@ -15,13 +15,13 @@ package struct SplitMix64: RandomNumberGenerator, Sendable {
     return mixed ^ mixed >> 31
   }
 
-  /// True in this share of calls.
+  /// Returns true with the given probability.
   package mutating func chance(_ threshold: Chance) -> Bool {
     next() >> 11 < threshold.limit
   }
 }
 
-/// A probability, kept as the integer that 53 random bits are compared with.
+/// A probability, stored as the integer that 53 random bits are compared with.
 package struct Chance: Equatable, Sendable {
   fileprivate let limit: UInt64
 

@@ -18,8 +18,8 @@ package enum Descriptor {
   /// The largest capacity without privileges (`/proc/sys/fs/pipe-max-size`, proc(5)).
   package static var widestPipeByteCount: Int { 1 << 20 }
 
-  /// Waits until `descriptor` is ready for `events`, or has been closed, or `timeout` milliseconds
-  /// have passed (-1: without limit), or a signal came.
+  /// Waits until `descriptor` is ready for `events` or closed, a signal arrives, or `timeout`
+  /// milliseconds have passed (-1 waits indefinitely).
   ///
   /// - Returns: whether the descriptor is ready or closed.
   @discardableResult
@@ -29,10 +29,10 @@ package enum Descriptor {
     return unsafe poll(&entry, 1, timeout) > 0
   }
 
-  /// Writes some bytes, as many as go at once: write(2).
+  /// Writes as many bytes as one call of write(2) accepts.
   ///
-  /// - Returns: how many went.
-  /// - Throws: `SystemError` with what write(2) says, EINTR and EAGAIN included.
+  /// - Returns: the number of bytes written.
+  /// - Throws: `SystemError` for any failure, including EINTR and EAGAIN.
   package static func writeSome(_ bytes: RawSpan, to descriptor: Int32) throws(SystemError) -> Int {
     // SAFETY: the buffer is the span's, which is alive.
     let count = unsafe bytes.withUnsafeBytes { buffer in
@@ -45,7 +45,7 @@ package enum Descriptor {
   /// Reads the available bytes into the front of an array: read(2).
   ///
   /// - Returns: how many were read; 0 at the end of the stream.
-  /// - Throws: `SystemError` with what read(2) says, EINTR and EAGAIN included.
+  /// - Throws: `SystemError` for any failure, including EINTR and EAGAIN.
   package static func readSome(
     from descriptor: Int32, into bytes: inout [UInt8]
   ) throws(SystemError) -> Int {
@@ -82,7 +82,7 @@ package enum Descriptor {
     return filled
   }
 
-  /// Up to `count` bytes of a file from `position` on; none if it cannot be read.
+  /// Returns up to `count` bytes of a file from `position` on, or none if it cannot be read.
   package static func bytes(_ count: Int, from descriptor: Int32, at position: Int) -> [UInt8] {
     var bytes = [UInt8](repeating: 0, count: count)
     let filled = try? fill(0..<count, of: &bytes, from: descriptor, at: position)

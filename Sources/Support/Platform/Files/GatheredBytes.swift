@@ -1,24 +1,24 @@
 import Libc
 
-/// Bytes that lie in several places and are written one after the other, without being copied together.
+/// A list of byte ranges that are written with vectored I/O, without copying.
 package struct GatheredBytes {
   private var pieces: [PinnedBytes] = []
-  /// How many pieces have been written to their ends, and how many bytes of the one after them.
+  /// The number of completely written pieces, and of written bytes of the next one.
   private var written = (pieceCount: 0, byteCount: 0)
 
-  /// So many pieces are taken at once: IOV_MAX of limits.h(0p), on Linux and on Darwin.
+  /// The maximum number of pieces in one call: IOV_MAX of limits.h(0p), on Linux and on Darwin.
   private static let pieceCountMax = 1024
 
   package init() {}
 
   package var isEmpty: Bool { written.pieceCount == pieces.count }
 
-  /// Adds bytes after all others.
+  /// Appends a range of bytes.
   package mutating func append(_ bytes: PinnedBytes) {
     if bytes.byteCount > 0 { pieces.append(bytes) }
   }
 
-  /// A copy of all of them in one piece.
+  /// A contiguous copy of all pieces.
   package var joined: [UInt8] {
     var whole: [UInt8] = []
     whole.reserveCapacity(pieces.reduce(0) { $0 + $1.byteCount })
@@ -26,9 +26,9 @@ package struct GatheredBytes {
     return whole
   }
 
-  /// Writes some of what is left, as much as goes at once: writev(2).
+  /// Writes as many of the remaining bytes as one call of writev(2) accepts.
   ///
-  /// - Throws: `SystemError` with what writev(2) says, EINTR and EAGAIN included.
+  /// - Throws: `SystemError` for any failure, including EINTR and EAGAIN.
   package mutating func writeSome(to descriptor: Int32) throws(SystemError) {
     // SAFETY: what the entries point to lives as long as the pieces, and is only read.
     let entries = unsafe pieces[written.pieceCount...].prefix(Self.pieceCountMax).enumerated().map {

@@ -4,20 +4,20 @@ package struct PinnedBytes {
   private let start: UnsafeRawPointer?
   package let byteCount: Int
 
-  /// The bytes of a span, which this does not keep alive.
+  /// Refers to the bytes of a span, without keeping them alive.
   ///
-  /// SAFETY: the caller has shown that this is not used after the bytes have moved or changed.
+  /// SAFETY: the caller must not use the result after the bytes have moved or changed.
   @unsafe
   package init(_ bytes: RawSpan) {
     unsafe start = bytes.withUnsafeBytes { $0.baseAddress }
     byteCount = bytes.byteCount
   }
 
-  /// A view of them, for as long as this is borrowed.
+  /// A view of the bytes that is valid while this value is borrowed.
   package var bytes: RawSpan {
     @_lifetime(borrow self)
     get {
-      // SAFETY: so many bytes lie there, by `init`, or none.
+      // SAFETY: by the contract of `init`, `byteCount` bytes are valid at `start`.
       guard let start = unsafe start else { return RawSpan() }
       let span = unsafe RawSpan(_unsafeStart: start, byteCount: byteCount)
       return unsafe _overrideLifetime(span, borrowing: self)

@@ -5,7 +5,7 @@ package struct PipeEnds: Sendable {
   package let readEnd: Int32
   package let writeEnd: Int32
 
-  /// - Throws: `SystemError` where the process may have no more descriptors.
+  /// Creates a pipe, or throws if the process has run out of descriptors.
   package init() throws(SystemError) {
     var ends: [Int32] = [0, 0]
     // SAFETY: the array has room for the two numbers that are stored.

@@ -1,28 +1,27 @@
 import Libc
 
-/// The descriptors 0, 1 and 2, whose numbers are never free.
+/// Keeps the descriptors 0, 1 and 2 occupied.
 ///
-/// The system gives the lowest free number to the next file that is opened. A journal with the number 0
-/// would be read as requests, and one with the number 1 or 2 would be written to. So `/dev/null` takes the
-/// place of a stream that is closed.
+/// The kernel assigns the lowest free descriptor to the next file that is opened. A journal on
+/// descriptor 0 would be read as requests, and one on 1 or 2 would receive output. So `/dev/null`
+/// replaces any closed stream.
 package enum StandardStreams {
-  /// `/dev/null`, for the end of the input; -1 where it cannot be opened.
+  /// A descriptor of `/dev/null` for `endInput`, or -1 if it cannot be opened.
   private static let emptyInput = openNull(O_RDONLY | O_CLOEXEC)
 
   /// Opens `/dev/null` for each standard stream that is closed; called first in each program.
   ///
-  /// They are opened the wrong way round, so that reading and writing fail as they do where a descriptor
-  /// is closed.
+  /// Each is opened in the opposite direction, so that reading and writing still fail with EBADF.
   package static func takePlaces() {
     for descriptor in [STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO]
     where fcntl(descriptor, F_GETFD) == -1 {
       _ = openNull(descriptor == STDIN_FILENO ? O_WRONLY : O_RDONLY)
     }
-    // A signal handler must not be the first to use it: that would open it there.
+    // Initialise this now, because lazy initialisation is not safe in a signal handler.
     _ = emptyInput
   }
 
-  /// Ends the input: from now on a read finds its end.
+  /// Redirects standard input to `/dev/null`, so that the next read reports the end of input.
   ///
   /// A signal handler may call it (signal-safety(7)), once `takePlaces` has been called.
   package static func endInput() {
@@ -30,7 +29,7 @@ package enum StandardStreams {
   }
 
   private static func openNull(_ flags: Int32) -> Int32 {
-    // SAFETY: the path ends with a zero and lives through the call.
+    // SAFETY: the path is null-terminated and lives through the call.
     unsafe open("/dev/null", flags)
   }
 }

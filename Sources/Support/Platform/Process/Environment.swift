@@ -4,8 +4,8 @@ import Libc
 package enum Environment {
   /// The value of a variable; nil if it is not set.
   package static subscript(_ name: String) -> String? {
-    // SAFETY: what getenv(3) returns is a string that lives until the environment is changed, which this
-    // process does not do.
+    // SAFETY: the string that getenv(3) returns is valid until the environment changes, which this
+    // process never does.
     unsafe getenv(name).map { unsafe String(cString: $0) }
   }
 }

@@ -1,11 +1,11 @@
 import Libc
 
-/// Which signals are kept from the calling thread, and from those that it starts.
+/// The signal mask of the calling thread, which new threads inherit.
 package enum SignalMask {
-  /// Blocks signals (`SIG_BLOCK`), or lets them through (`SIG_UNBLOCK`).
+  /// Blocks signals (`SIG_BLOCK`) or unblocks them (`SIG_UNBLOCK`).
   ///
-  /// - Parameter signals: `nil` stands for all.
-  /// - Returns: what was blocked before, for `restore`.
+  /// - Parameter signals: the signals to change, or `nil` for all.
+  /// - Returns: the previous mask, for `restore`.
   @discardableResult
   package static func change(_ how: Int32, _ signals: [Int32]?) -> sigset_t {
     var set = sigset_t()

@@ -1,9 +1,9 @@
 import Libc
 
-/// What the C library calls a signal, in words: `Killed`.
+/// The C library's description of a signal, such as `Killed`.
 package enum SignalText {
   package static func of(_ number: Int32) -> String {
-    // SAFETY: strsignal returns a string that ends with a zero, or nothing.
+    // SAFETY: strsignal returns a null-terminated string or nil.
     guard let text = unsafe strsignal(number) else { return "signal \(number)" }
     return unsafe String(cString: text)
   }

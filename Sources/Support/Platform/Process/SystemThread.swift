@@ -1,6 +1,6 @@
 /// A thread of this process.
 ///
-/// It is a word, so that an atomic variable can hold it and a signal handler can use it.
+/// It is one word wide, so that an atomic variable can hold it and a signal handler can use it.
 package struct SystemThread: Equatable, Sendable {
   /// The system's `pthread_t`; 0 stands for no thread.
   package let word: UInt
@@ -11,12 +11,12 @@ package struct SystemThread: Equatable, Sendable {
 
   /// Starts a thread that runs `body` once and ends.
   ///
-  /// It inherits which signals are blocked.
+  /// The thread inherits the caller's signal mask.
   ///
-  /// - Throws: `SystemError` if the system has no thread.
+  /// - Throws: `SystemError` if the thread cannot be created.
   package static func start(_ body: @escaping () -> Void) throws(SystemError) -> SystemThread {
-    // SAFETY: the one reference that is retained here is released by the thread, or below if there is
-    // none.
+    // SAFETY: the reference that is retained here is released by the thread, or below if it fails
+    // to start.
     let work = unsafe Unmanaged.passRetained(Work(body)).toOpaque()
     let (thread, error) = unsafe System.startThread(work, Work.run)
     guard error == 0 else {
@@ -26,7 +26,7 @@ package struct SystemThread: Equatable, Sendable {
     return SystemThread(word: thread)
   }
 
-  /// Lets the thread end by itself; to be called once, and not with `join`.
+  /// Detaches the thread; call this at most once, and do not call `join`.
   package func detach() { System.detach(word) }
 
   /// Waits until the thread has ended.
@@ -42,9 +42,10 @@ private final class Work {
 
   init(_ body: @escaping () -> Void) { self.body = body }
 
-  /// SAFETY: the argument is the one that `SystemThread.start` has made, and is handed in once.
+  /// SAFETY: the argument is the reference that `SystemThread.start` retained, and it is consumed
+  /// once.
   static let run: System.ThreadBody = { work in
-    // It is an optional on Linux alone.
+    // The parameter is optional only on Linux.
     let argument: UnsafeMutableRawPointer? = unsafe work
     guard let argument = unsafe argument else { return nil }
     unsafe Unmanaged<Work>.fromOpaque(argument).takeRetainedValue().body()

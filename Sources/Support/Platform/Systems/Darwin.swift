@@ -1,11 +1,11 @@
 #if canImport(Darwin)
   import Libc
 
-  // What macOS does in its own way. Linux.swift has the same declarations for Linux.
+  // This is the macOS implementation. Linux.swift has the same declarations for Linux.
 
-  /// What differs from system to system.
+  /// The operations that differ between operating systems.
   package enum System {
-    /// The bytes that a ready pipe takes without blocking (PIPE_BUF).
+    /// The number of bytes that a writable pipe accepts without blocking (PIPE_BUF).
     package static var readyPipeByteCount: Int { 512 }
 
     /// The bytes written to a descriptor and not read yet; nil unless it is a terminal or a socket.
@@ -15,13 +15,13 @@
       return unsafe ioctl(descriptor, UInt(TIOCOUTQ), &count) == 0 ? count : nil
     }
 
-    /// Pipes grow by themselves here.
+    /// Does nothing, because pipes grow automatically on macOS.
     package static func widenPipe(_ descriptor: Int32, to byteCount: Int) {}
 
-    /// Writes what a file holds to the disk: its bytes, and its size.
+    /// Syncs a file's contents and size to the disk.
     ///
-    /// fsync(2) leaves them in the disk's own memory. File systems that refuse F_FULLFSYNC, as those of
-    /// other machines do, have nothing better than it.
+    /// fsync(2) may leave them in the disk's cache. It is used only on file systems that refuse
+    /// F_FULLFSYNC, such as network file systems.
     ///
     /// - Returns: 0, or -1 with the reason in `errno`.
     package static func syncFile(_ descriptor: Int32) -> Int32 {
@@ -33,8 +33,7 @@
     package static var bootID: [UInt8] {
       var name = [UInt8](repeating: 0, count: 64)
       var byteCount = name.count
-      // SAFETY: at most `byteCount` bytes are stored in the array, which is held exclusively, and
-      // `byteCount` is then how many they were.
+      // SAFETY: at most `byteCount` bytes are stored in the array, which is held exclusively.
       let status = unsafe name.withUnsafeMutableBytes { buffer in
         unsafe sysctlbyname("kern.bootsessionuuid", buffer.baseAddress, &byteCount, nil, 0)
       }
@@ -44,15 +43,15 @@
     /// The file of the running program; nil if it is not known.
     package static var programPath: String? {
       var path = [CChar](repeating: 0, count: 4 * Int(PATH_MAX))
-      // SAFETY: the array has room for as many bytes as the call is told, and lives through it. What is
-      // stored ends with a zero.
+      // SAFETY: the call receives the array's size, and the array lives through it.
       let byteCount = unsafe proc_pidpath(getpid(), &path, UInt32(path.count))
       guard byteCount > 0 else { return nil }
       return Paths.resolved(
         String(decoding: path.prefix(Int(byteCount)).map(UInt8.init), as: UTF8.self))
     }
 
-    /// There are no files without a name: a directory cannot be opened for writing, so that open(2) fails.
+    /// macOS has no O_TMPFILE. These flags make open(2) fail, since a directory cannot be opened
+    /// for writing.
     package static var namelessFileFlags: Int32 { O_DIRECTORY }
     package static func pathOfNamelessFile(_ descriptor: Int32) -> String { "" }
 
@@ -62,7 +61,7 @@
     /// The resources of getrlimit(2) that make allocations fail.
     static var addressSpaceResources: [Int32] { [RLIMIT_AS, RLIMIT_DATA] }
 
-    /// The most memory that this process has had, in bytes.
+    /// The peak resident memory of this process, in bytes.
     package static var peakMemoryByteCount: Int {
       var usage = rusage()
       // SAFETY: `usage` lives through the call.
@@ -70,13 +69,13 @@
       return byteCount(ofPeak: usage.ru_maxrss)
     }
 
-    /// What `ru_maxrss` of getrusage(2) means in bytes.
+    /// Converts `ru_maxrss` of getrusage(2) to bytes.
     package static func byteCount(ofPeak maxrss: Int) -> Int { maxrss }
 
     /// The seconds of processor time of a process and all its threads; nil if they are not known.
     package static func processorSeconds(of processID: pid_t) -> Double? { nil }
 
-    // The C library decides by itself how memory is given out.
+    // The allocator cannot be tuned on macOS.
     package static var heapEnd: UInt { 0 }
     package static func offerLargePages(from start: UInt, to end: UInt) {}
     package enum HeapOption { case step, countMax }
@@ -96,7 +95,7 @@
       _ body: ThreadBody
     ) -> (thread: UInt, error: Int32) {
       var thread: pthread_t?
-      // SAFETY: `thread` lives through the call; `argument` is for `body` alone.
+      // SAFETY: `thread` lives through the call, and only `body` uses `argument`.
       let error = unsafe pthread_create(&thread, nil, body, argument)
       return (UInt(bitPattern: thread), error)
     }
@@ -112,23 +111,23 @@
     }
   }
 
-  /// Sends SIGALRM to this process again and again.
+  /// A periodic timer that sends SIGALRM to this process.
   package enum Ticker {
     package static func prepare() {}
 
-    /// Begins; a signal handler may call it.
+    /// Starts the timer; a signal handler may call this.
     package static func begin(every nanoseconds: Int) {
       let tick = timeval(tv_sec: 0, tv_usec: suseconds_t(nanoseconds / 1000))
       var times = itimerval(it_interval: tick, it_value: tick)
-      // SAFETY: `times` lives through the call; what was set before is not asked for.
+      // SAFETY: `times` lives through the call, and the old value is not requested.
       unsafe _ = setitimer(ITIMER_REAL, &times, nil)
     }
 
-    /// Whether it must be begun again after each tick.
+    /// Whether the timer must be restarted after each tick.
     package static var ticksOnce: Bool { false }
   }
 
-  /// A timer that can be waited for beside other descriptors; macOS has none.
+  /// A timer that can be polled like other descriptors; macOS has none.
   package enum TimerDescriptor {
     package static func make() -> Int32 { -1 }
     package static func set(_ timer: Int32, _ nanoseconds: UInt64) {}

@@ -3,25 +3,19 @@
   import LinuxTimer
   import Synchronization
 
-  // What Linux does in its own way. Darwin.swift has the same declarations for macOS.
+  // This is the Linux implementation. Darwin.swift has the same declarations for macOS.
 
-  /// What differs from system to system.
+  /// The operations that differ between operating systems.
   package enum System {
-    /// Whether this process takes the code paths of macOS, as far as Linux allows.
-    ///
-    /// Tests set the variable, so that these paths are run and not only compiled.
-    package static let imitatesMacOS = Environment["TEST_AS_ON"] == "macOS"
+    /// The number of bytes that a writable pipe accepts without blocking (pipe(7), PIPE_BUF).
+    package static var readyPipeByteCount: Int { 4096 }
 
-    /// The bytes that a ready pipe takes without blocking (pipe(7), PIPE_BUF).
-    package static var readyPipeByteCount: Int { imitatesMacOS ? 512 : 4096 }
-
-    /// How many bytes have been written to a descriptor and not been read; nil if the system does not
-    /// say so.
+    /// Returns the number of bytes that were written to a descriptor and not read yet, or nil if
+    /// that is unknown.
     package static func unreadByteCount(_ descriptor: Int32) -> Int32? {
-      guard !imitatesMacOS else { return nil }
       var count: Int32 = 0
       // SAFETY: both requests store one `int` (ioctl_tty(2), unix(7), tcp(7), pipe(7)), which lives
-      // through the calls. A pipe knows only the second one, which of a socket would tell the other
+      // through the calls. A pipe supports only FIONREAD, which on a socket would report the other
       // direction.
       let isKnown =
         unsafe ioctl(descriptor, UInt(TIOCOUTQ), &count) == 0
@@ -29,14 +23,13 @@
       return isKnown ? count : nil
     }
 
-    /// Enlarges a pipe to so many bytes; without effect if that is refused.
+    /// Enlarges a pipe's buffer to `byteCount`, if the kernel allows that.
     package static func widenPipe(_ descriptor: Int32, to byteCount: Int) {
-      guard !imitatesMacOS else { return }
       let setPipeSize: Int32 = 1031  // F_SETPIPE_SZ of fcntl(2), which Swift does not import.
       _ = fcntl(descriptor, setPipeSize, Int32(byteCount))
     }
 
-    /// Writes what a file holds to the disk: its bytes, and its size.
+    /// Syncs a file's contents and size to the disk.
     ///
     /// - Returns: 0, or -1 with the reason in `errno`.
     package static func syncFile(_ descriptor: Int32) -> Int32 { fdatasync(descriptor) }
@@ -57,58 +50,58 @@
 
     /// O_TMPFILE, which Swift does not import: open(2) creates a nameless file in the given directory.
     package static var namelessFileFlags: Int32 { 0o20_000_000 | O_DIRECTORY }
-    /// The path by which linkat(2) gives it a name.
+    /// Returns the path through which linkat(2) can give such a file a name.
     package static func pathOfNamelessFile(_ descriptor: Int32) -> String {
       "/proc/self/fd/\(descriptor)"
     }
 
-    /// How many processors this process may use: what `taskset` and containers leave it
-    /// (sched_setaffinity(2)); sysconf(3) would count all that there are.
+    /// The number of processors in this process's affinity mask (sched_setaffinity(2)).
+    ///
+    /// Unlike sysconf(3), this respects `taskset` and the CPU sets of containers.
     package static var availableProcessorCount: Int {
       typealias GetAffinity = @convention(c) (pid_t, Int, UnsafeMutableRawPointer) -> Int32
-      // SAFETY: the name ends with a zero; what is found has had this signature since version 2.3.4 of the
-      // C library. Swift does not import it.
-      guard !imitatesMacOS, let symbol = unsafe dlsym(nil, "sched_getaffinity") else { return 1 }
+      // SAFETY: the function has had this signature since glibc 2.3.4. Swift does not import it.
+      guard let symbol = unsafe dlsym(nil, "sched_getaffinity") else { return 1 }
       let getAffinity = unsafe unsafeBitCast(symbol, to: GetAffinity.self)
       var processors = InlineArray<128, UInt64>(repeating: 0)
-      // SAFETY: the words live through the call, which writes no more of them than there are.
+      // SAFETY: the array lives through the call, which receives its size.
       let status = unsafe getAffinity(0, MemoryLayout.size(ofValue: processors), &processors)
       guard status >= 0 else { return 1 }
       return processors.indices.reduce(0) { $0 + processors[$1].nonzeroBitCount }
     }
 
-    /// Where the heap ends; always the same if the C library does not say so.
+    /// The end address of the heap, or 0 if the C library does not report it.
     package static var heapEnd: UInt {
       #if canImport(Glibc)
-        // SAFETY: nothing is asked for, and the address is only a number here.
+        // SAFETY: an increment of 0 changes nothing, and the address is used only as a number.
         unsafe UInt(bitPattern: sbrk(0))
       #else
         0
       #endif
     }
 
-    /// Lets the system give large pages for a stretch of memory (madvise(2), MADV_HUGEPAGE).
+    /// Requests transparent huge pages for a range of memory (madvise(2), MADV_HUGEPAGE).
     package static func offerLargePages(from start: UInt, to end: UInt) {
       let pageByteCount: UInt = 2 << 20
       let start = (start + pageByteCount - 1) & ~(pageByteCount - 1)
       guard start < end else { return }
-      // SAFETY: this changes how large pages are, and nothing that is in them.
+      // SAFETY: this affects only the page size, not the contents.
       _ = unsafe madvise(
         UnsafeMutableRawPointer(bitPattern: start), Int(end - start), MADV_HUGEPAGE)
     }
 
     /// Settings of malloc, by their numbers in mallopt(3).
     package enum HeapOption: Int32 {
-      /// M_TOP_PAD: how much more than is needed a heap grows by, in bytes.
+      /// M_TOP_PAD: the number of extra bytes by which the heap grows.
       case step = -2
-      /// M_ARENA_MAX: how many heaps there may be.
+      /// M_ARENA_MAX: the maximum number of arenas.
       case countMax = -8
     }
 
-    /// Chooses how memory is given out; without effect if the C library leaves no choice.
+    /// Sets an option of malloc, if the C library supports that.
     package static func setHeap(_ option: HeapOption, to value: Int32) {
       typealias SetOption = @convention(c) (Int32, Int32) -> Int32
-      // SAFETY: the name ends with a zero; what is found has this signature wherever it exists.
+      // SAFETY: mallopt has this signature wherever it exists.
       guard let symbol = unsafe dlsym(nil, "mallopt") else { return }
       _ = unsafe unsafeBitCast(symbol, to: SetOption.self)(option.rawValue, value)
     }
@@ -118,7 +111,7 @@
       [Int32(RLIMIT_AS.rawValue), Int32(RLIMIT_DATA.rawValue)]
     }
 
-    /// The most memory that this process has had, in bytes.
+    /// The peak resident memory of this process, in bytes.
     package static var peakMemoryByteCount: Int {
       var usage = rusage()
       // SAFETY: `usage` lives through the call.
@@ -126,14 +119,14 @@
       return byteCount(ofPeak: usage.ru_maxrss)
     }
 
-    /// What `ru_maxrss` of getrusage(2) means in bytes.
+    /// Converts `ru_maxrss` of getrusage(2) to bytes.
     package static func byteCount(ofPeak maxrss: Int) -> Int { maxrss * 1024 }
 
     /// The seconds of processor time of a process and all its threads; nil if they are not known.
     package static func processorSeconds(of processID: pid_t) -> Double? {
       var clock = clockid_t()
       // SAFETY: `clock` lives through the call.
-      guard !imitatesMacOS, unsafe clock_getcpuclockid(processID, &clock) == 0 else { return nil }
+      guard unsafe clock_getcpuclockid(processID, &clock) == 0 else { return nil }
       return ProcessorClock.seconds(clock)
     }
 
@@ -153,7 +146,7 @@
       _ body: ThreadBody
     ) -> (thread: UInt, error: Int32) {
       var thread = pthread_t()
-      // SAFETY: `thread` lives through the call; `argument` is for `body` alone.
+      // SAFETY: `thread` lives through the call, and only `body` uses `argument`.
       let error = unsafe pthread_create(&thread, nil, body, argument)
       return (thread, error)
     }
@@ -163,52 +156,51 @@
     static func send(_ signal: Int32, to thread: UInt) { pthread_kill(thread, signal) }
   }
 
-  /// Sends SIGALRM to this process again and again.
+  /// A periodic timer that sends SIGALRM to this process.
   package enum Ticker {
     /// The timer, as `timer_t`; -1 while there is none.
     private static let timer = Atomic(-1)
 
-    /// Makes the timer, which a signal handler may not do.
+    /// Creates the timer in advance, because a signal handler must not do that.
     package static func prepare() {
-      // SAFETY: nothing is read through the zero that `id` begins with, and it lives through the call.
-      // The timer sends SIGALRM unless it is told otherwise (timer_create(2)).
+      // SAFETY: `id` is only written, and lives through the call. By default the timer sends
+      // SIGALRM (timer_create(2)).
       var id = unsafe timer_t(bitPattern: 0)
       guard unsafe timer_create(CLOCK_MONOTONIC, nil, &id) == 0 else { return }
       timer.store(Int(bitPattern: id), ordering: .relaxed)
     }
 
-    /// Begins; a signal handler may call it (signal-safety(7)).
+    /// Starts the timer; a signal handler may call this (signal-safety(7)).
     package static func begin(every nanoseconds: Int) {
       let id = timer.load(ordering: .relaxed)
       guard id != -1 else {
-        // The system has no timer left; this one counts in seconds, and ticks once.
+        // No timer could be created, so fall back to alarm(2), which fires once after a second.
         alarm(1)
         return
       }
       let tick = timespec(tv_sec: 0, tv_nsec: nanoseconds)
       var times = itimerspec(it_interval: tick, it_value: tick)
-      // SAFETY: `times` lives through the call; what was set before is not asked for.
+      // SAFETY: `times` lives through the call, and the old value is not requested.
       unsafe _ = timer_settime(timer_t(bitPattern: id), 0, &times, nil)
     }
 
-    /// Whether it must be begun again after each tick.
+    /// Whether the timer must be restarted after each tick.
     package static var ticksOnce: Bool { timer.load(ordering: .relaxed) == -1 }
   }
 
-  /// A timer that can be waited for beside other descriptors, to the microsecond.
+  /// A timer with microsecond precision that can be polled like other descriptors.
   package enum TimerDescriptor {
-    /// Makes one; -1 where the system has none.
+    /// Creates a timer, or returns -1 on failure.
     package static func make() -> Int32 {
-      guard !System.imitatesMacOS else { return -1 }
-      return timerfd_create(CLOCK_MONOTONIC, Int32(TFD_CLOEXEC) | Int32(TFD_NONBLOCK))
+      timerfd_create(CLOCK_MONOTONIC, Int32(TFD_CLOEXEC) | Int32(TFD_NONBLOCK))
     }
 
-    /// Has it go off once, so many nanoseconds from now, whatever was set before.
+    /// Arms the timer to fire once after `nanoseconds`, replacing any earlier setting.
     package static func set(_ timer: Int32, _ nanoseconds: UInt64) {
       var time = itimerspec()
       time.it_value.tv_sec = time_t(nanoseconds / 1_000_000_000)
       time.it_value.tv_nsec = Int(nanoseconds % 1_000_000_000)
-      // SAFETY: `time` lives through the call; what was set before is not asked for.
+      // SAFETY: `time` lives through the call, and the old value is not requested.
       unsafe _ = timerfd_settime(timer, 0, &time, nil)
     }
   }

@@ -1,16 +1,16 @@
-// A program that crashes says why first, and where it was after that: in Go in hundreds of lines, in Python and
-// Java in a few. So the end alone may not tell why.
+// A crashing program prints the cause first and then a stack trace, which takes hundreds of lines
+// in Go and a few in Python and Java. The last lines alone may therefore omit the cause.
 //
-//     fatal error: concurrent map writes        this is told,
-//                                               and what follows,
-//     goroutine 19 [running]:                   as far as there is room
+//     fatal error: concurrent map writes        this line is shown,
+//                                               and the following ones,
+//     goroutine 19 [running]:                   up to the limit
 //     …
 
-/// What a program wrote on its standard error before it ended.
+/// Selects the relevant lines from the end of a program's standard error.
 package enum LastWords {
-  /// How much of the end of a program's output is worth keeping.
+  /// The number of trailing bytes of the output that callers should retain.
   package static let byteCountMax = 256 << 10
-  /// A line that is longer is cut here.
+  /// Longer lines are truncated.
   private static let lineByteCountMax = 4096
 
   /// The most useful lines: the beginning of a crash report, or else the last ones.
@@ -19,18 +19,19 @@ package enum LastWords {
     let end = lines.last?.isEmpty ?? true ? lines.dropLast() : lines[...]
     let last = end.suffix(countMax)
     var crash = end.lastIndex(where: isHeadline)
-    // One crash may be told in two steps: by the language, and by what catches its signal.
+    // A crash may be reported twice: by the language runtime and by its signal handler.
     if let second = crash {
       crash = end[..<second].suffix(Self.gapMax).firstIndex(where: isHeadline) ?? second
     }
-    let told = crash.map { $0 < last.startIndex ? end[$0...].prefix(countMax) : end[$0...] } ?? last
-    return told.map { line in
+    let shown =
+      crash.map { $0 < last.startIndex ? end[$0...].prefix(countMax) : end[$0...] } ?? last
+    return shown.map { line in
       PrintableText.of(
         line.flatMap { $0 == 0x09 ? Array("    ".utf8) : [$0] }, byteCountMax: lineByteCountMax)
     }
   }
 
-  /// How many lines stand between the steps at most.
+  /// The maximum number of lines between those two reports.
   private static let gapMax = 8
 
   private static func isHeadline(_ line: [UInt8]) -> Bool {
@@ -41,6 +42,6 @@ package enum LastWords {
   private static let headlines = [
     "panic: ", "fatal error: ", "thread '", "Exception in thread ", "*** Program crashed: ",
   ].map { Array($0.utf8) }
-  /// Swift names the place first: `main.swift:7: Fatal error: …`.
+  /// Swift prints the source location first: `main.swift:7: Fatal error: …`.
   private static let fatalError = Array(": Fatal error: ".utf8)
 }

@@ -1,19 +1,20 @@
-/// Text from a node as a person may see it: nothing in it moves a cursor, changes a colour, turns
-/// the direction of the text or is invisible.
+/// Escapes untrusted text for a terminal, so that it cannot move the cursor, change colours,
+/// reverse the text direction or be invisible.
 ///
-/// Control characters, line and paragraph separators and the invisible characters of Unicode's
-/// category Cf, among them the ones that turn the direction, stand as `\n`, `\u001b`, `\u202e`;
-/// bytes that are no UTF-8 as `\xff`. A backslash stands as it is, since most text from a node is
-/// JSON, which has its own.
+/// Control characters, line and paragraph separators and the format characters of Unicode's
+/// category Cf become escapes such as `\n`, `\u001b` and `\u202e`. Bytes that are not valid UTF-8
+/// become `\xff`. Backslashes are unchanged, since most text from a node is JSON, which has its own
+/// escapes.
 package enum PrintableText {
-  /// The text of some bytes.
+  /// Returns the printable form of some bytes.
   ///
-  /// What is longer than `byteCountMax` is cut before a whole character, and the text ends with a
-  /// word on how much is left out.
+  /// Input longer than `byteCountMax` is truncated at a character boundary, and the result ends
+  /// with the number of omitted bytes.
   package static func of(_ bytes: some Collection<UInt8>, byteCountMax: Int = .max) -> String {
     var text = ""
-    let kept = bytes.count <= byteCountMax ? bytes.count : wholeCharacters(bytes, byteCountMax)
-    var rest = bytes.prefix(kept)
+    let shownCount =
+      bytes.count <= byteCountMax ? bytes.count : characterBoundary(bytes, byteCountMax)
+    var rest = bytes.prefix(shownCount)
     while !rest.isEmpty {
       var decoder = UTF8()
       var iterator = rest.makeIterator()
@@ -25,7 +26,7 @@ package enum PrintableText {
       append(scalar, to: &text)
       rest = rest.dropFirst(UTF8.width(scalar))
     }
-    let omitted = bytes.count - kept
+    let omitted = bytes.count - shownCount
     return omitted == 0 ? text : text + "… (\(omitted) \(omitted == 1 ? "byte" : "bytes") more)"
   }
 
@@ -46,7 +47,7 @@ package enum PrintableText {
       .map { of($0) }.joined(separator: "\n")
   }
 
-  /// Whether a character would not be seen as itself.
+  /// Returns whether a character must be escaped.
   package static func isEscaped(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.properties.generalCategory {
     case .control, .format, .lineSeparator, .paragraphSeparator: true
@@ -70,8 +71,8 @@ package enum PrintableText {
     return "\\" + letter + String(repeating: "0", count: digits - hexadecimal.count) + hexadecimal
   }
 
-  /// At most `count` bytes, and one to three fewer if they would end within a character.
-  private static func wholeCharacters(_ bytes: some Collection<UInt8>, _ count: Int) -> Int {
+  /// Returns `count`, reduced by up to three bytes so that it falls on a character boundary.
+  private static func characterBoundary(_ bytes: some Collection<UInt8>, _ count: Int) -> Int {
     var end = count
     while end > 0, count - end < 4,
       bytes[bytes.index(bytes.startIndex, offsetBy: end)] & 0b1100_0000 == 0b1000_0000

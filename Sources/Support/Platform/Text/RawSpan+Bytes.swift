@@ -1,7 +1,7 @@
 import Libc
 
 extension [UInt8] {
-  /// The array's bytes, as readers of text take them.
+  /// A view of the array's bytes.
   package var bytes: RawSpan {
     @_lifetime(borrow self)
     get {
@@ -12,7 +12,7 @@ extension [UInt8] {
 }
 
 extension ArraySlice<UInt8> {
-  /// The slice's bytes, as readers of text take them.
+  /// A view of the slice's bytes.
   package var bytes: RawSpan {
     @_lifetime(borrow self)
     get {
@@ -38,7 +38,7 @@ extension RawSpan {
     unsafe withUnsafeBytes { unsafe Array($0) }
   }
 
-  /// Whether these bytes are the same as those, by memcmp(3).
+  /// Returns whether two spans have equal contents, using memcmp(3).
   package func isEqual(to other: RawSpan) -> Bool {
     guard byteCount == other.byteCount else { return false }
     // SAFETY: both buffers have as many bytes as are compared, and neither is used after its span.

@@ -1,27 +1,27 @@
 import Libc
 import Synchronization
 
-/// Wakes a thread that waits for a descriptor: a pipe to the process itself.
+/// Wakes a thread that is waiting for a descriptor, by means of a self-pipe.
 ///
-/// It holds one ring until a thread waits. So a ring before the wait is not lost, and the pipe never
-/// fills.
+/// At most one wake-up is pending at a time. A wake-up before the wait is not lost, and the pipe
+/// never fills.
 package final class Alarm: Sendable {
   /// The reason why a wait has ended.
   package enum Outcome: Equatable, Sendable {
-    /// The alarm was rung, once or more often.
+    /// `ring` was called at least once.
     case rung
     /// The descriptor is ready, or closed.
     case ready
-    /// The time is over.
+    /// The timeout expired.
     case timeout
-    /// A signal came.
+    /// A signal interrupted the wait.
     case interrupted
   }
 
   private let pipe: PipeEnds
   private let isRung = Atomic(false)
 
-  /// An alarm; nil if the process may have no more descriptors.
+  /// Creates an alarm, or returns nil if the process has run out of descriptors.
   package init?() {
     guard let pipe = try? PipeEnds() else { return nil }
     self.pipe = pipe
@@ -29,16 +29,17 @@ package final class Alarm: Sendable {
 
   deinit { pipe.close() }
 
-  /// Wakes the thread that waits, or the next one that does.
+  /// Wakes the waiting thread, or else the next one that waits.
   package func ring() {
     guard !isRung.exchange(true, ordering: .acquiringAndReleasing) else { return }
     var byte: UInt8 = 1
-    // SAFETY: one byte, which lives through the call. A pipe that is empty takes it at once.
+    // SAFETY: one byte, which lives through the call. The pipe is empty, so the write does not
+    // block.
     while unsafe write(pipe.writeEnd, &byte, 1) < 0, errno == EINTR {}
   }
 
-  /// Waits until a descriptor can be read from, or the alarm is rung, or `timeout` milliseconds have
-  /// passed (-1: without limit), or a signal came.
+  /// Waits until a descriptor is readable, `ring` is called, a signal arrives, or `timeout`
+  /// milliseconds have passed (-1 waits indefinitely).
   package func wait(for descriptor: Int32, timeout: Int32) -> Outcome {
     var entries: InlineArray<2, pollfd> = [
       pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0),
@@ -55,7 +56,8 @@ package final class Alarm: Sendable {
     var byte: UInt8 = 0
     // SAFETY: one byte, which lives through the call, and there is one to read.
     while unsafe read(pipe.readEnd, &byte, 1) < 0, errno == EINTR {}
-    // A thread that rings between the two finds it rung; what it has done is seen by the thread here.
+    // A `ring` between the read and this exchange writes nothing, but the exchange makes its
+    // effects visible.
     _ = isRung.exchange(false, ordering: .acquiringAndReleasing)
     return .rung
   }

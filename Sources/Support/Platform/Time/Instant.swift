@@ -8,31 +8,31 @@
 package struct Instant: Comparable, Hashable, Sendable {
   package let nanoseconds: UInt64
 
-  /// The end of time, which no clock reaches: 584 years after its zero.
+  /// An instant that no clock reaches: 584 years after zero.
   package static let distantFuture = Instant(nanoseconds: .max)
 
   package init(nanoseconds: UInt64) { self.nanoseconds = nanoseconds }
 
-  /// How long before this point `earlier` was, in nanoseconds; zero when it was not before it.
+  /// Returns the nanoseconds from `earlier` to this instant, or zero if `earlier` is later.
   package func since(_ earlier: Instant) -> UInt64 {
     nanoseconds > earlier.nanoseconds ? nanoseconds - earlier.nanoseconds : 0
   }
 
-  /// The same in seconds.
+  /// Returns the seconds from `earlier` to this instant, or zero if `earlier` is later.
   package func seconds(since earlier: Instant) -> Double { Double(since(earlier)) / 1e9 }
 
-  /// The point that lies so many nanoseconds later, or the end of time.
+  /// Adds nanoseconds to an instant, saturating at `distantFuture`.
   package static func + (time: Instant, nanoseconds: UInt64) -> Instant {
     let (sum, overflows) = time.nanoseconds.addingReportingOverflow(nanoseconds)
     return overflows ? .distantFuture : Instant(nanoseconds: sum)
   }
 
-  /// The point so many seconds later; a negative number counts as zero.
+  /// Returns the instant that is `seconds` later; a negative number counts as zero.
   package func advanced(bySeconds seconds: Double) -> Instant {
     self + .nanoseconds(inSeconds: seconds)
   }
 
-  /// The point so many nanoseconds later, or earlier if the distance is negative.
+  /// Returns the instant that is `distance` nanoseconds later, or earlier if that is negative.
   package func advanced(byNanoseconds distance: Int64) -> Instant {
     guard distance < 0 else { return self + distance.magnitude }
     return Instant(nanoseconds: nanoseconds - min(nanoseconds, distance.magnitude))

@@ -4,10 +4,10 @@ import Libc
 package struct MonotonicClock: Sendable {
   private let origin = Self.now
 
-  /// A clock that begins at zero now.
+  /// Creates a clock that starts at zero now.
   package init() {}
 
-  /// How long ago the clock was made.
+  /// Returns the time since the clock was created.
   package func now() -> Instant {
     Instant(nanoseconds: Self.now.since(origin))
   }
@@ -16,14 +16,14 @@ package struct MonotonicClock: Sendable {
   package static var now: Instant { Instant(on: CLOCK_MONOTONIC) }
 }
 
-/// The wall clock, which may be wrong, and is set now and then.
+/// The wall clock, which may be wrong and may jump.
 package enum WallClock {
   /// The time since the beginning of 1970: `CLOCK_REALTIME` of clock_gettime(2).
   package static var now: Instant { Instant(on: CLOCK_REALTIME) }
 }
 
 extension Instant {
-  /// The time on a clock of the system that always has one.
+  /// Reads a system clock that is always available.
   fileprivate init(on clock: clockid_t) {
     var time = timespec()
     // SAFETY: `time` lives through the call, which cannot fail for such a clock.
@@ -36,7 +36,7 @@ extension Instant {
 
 /// Processor time that has been used so far.
 package enum ProcessorClock {
-  /// The seconds of the thread that asks.
+  /// The processor time of the calling thread, in seconds.
   package static var secondsOfThisThread: Double? { seconds(CLOCK_THREAD_CPUTIME_ID) }
 
   static func seconds(_ clock: clockid_t) -> Double? {

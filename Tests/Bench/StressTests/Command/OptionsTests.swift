@@ -54,7 +54,7 @@ import Testing
 
   /// What the parser has for both programs is tested in CommandOptionsTests.
   @Test(arguments: [
-    (["run.html"], "no argument \"run.html\" is expected; --help lists the options"),
+    (["run.html"], "unexpected argument \"run.html\"; --help lists the options"),
     (["--log-stderr", "--stderr", "x"], "--log-stderr and --stderr exclude each other"),
     (["--json", "x", "--report", "x"], "--report and --json name the same file"),
     (["--json", "x", "--stderr", "x"], "--stderr and --json name the same file"),

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// The program `stress`, as a user runs it.
 enum StressProcess {
@@ -61,7 +62,7 @@ enum StressProcess {
   ///
   /// A run that ends with a count of operations has a minute for them, also on a busy machine.
   ///
-  /// - Parameter isAsOnMacOS: whether it and its nodes do as on macOS what can be done so here.
+  /// - Parameter isAsOnMacOS: whether it and its nodes run under `MacOSImitation`.
   static func run(
     _ arguments: [String], in folder: String? = nil, isAsOnMacOS: Bool = false,
     signals: [(number: Int32, moment: Moment)] = []
@@ -74,9 +75,8 @@ enum StressProcess {
     }
     if let folder { process.currentDirectoryURL = URL(fileURLWithPath: folder) }
     if isAsOnMacOS {
-      process.environment = ProcessInfo.processInfo.environment.merging(["TEST_AS_ON": "macOS"]) {
-        $1
-      }
+      let added = try MacOSImitation.environment
+      process.environment = ProcessInfo.processInfo.environment.merging(added) { $1 }
     }
     let output = Pipe()
     let errors = Pipe()
