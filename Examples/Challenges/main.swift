@@ -4,7 +4,7 @@ import CommandOptions
 import Maelstrom
 import Platform
 
-StandardStreams.takePlaces()
+StandardStreams.reserveStandardDescriptors()
 do {
   switch try Command(CommandLineWords.read()) {
   case .run(let challenge, let options):

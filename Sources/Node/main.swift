@@ -4,7 +4,7 @@ import LogStore
 import LinePipeline
 import Platform
 
-StandardStreams.takePlaces()
+StandardStreams.reserveStandardDescriptors()
 do throws(UsageError) {
   switch try Options.table.parse(CommandLineWords.read()) {
   case .run(let options):

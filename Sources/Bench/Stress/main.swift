@@ -3,7 +3,7 @@ import Driving
 import Libc
 import Platform
 
-StandardStreams.takePlaces()
+StandardStreams.reserveStandardDescriptors()
 if CommandLine.arguments.dropFirst() == [Watchdog.argument] {
   Watchdog.watch()
   exit(0)

@@ -23,7 +23,7 @@ public struct LogTable: ~Copyable {
   @usableFromInline package internal(set) var keyFootprint: Int = 0
   /// The limit that the methods named `…WithinLimit` observe, in bytes.
   @usableFromInline package var byteCountMax: Int = .max
-  private let anchor = Anchor()
+  private let passByAddress = PassByAddress()
 
   /// Creates a table without logs.
   ///

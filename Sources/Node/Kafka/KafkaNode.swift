@@ -74,7 +74,7 @@ struct KafkaNode: ~Copyable {
   let clusterOptions: ClusterOptions
   /// The beginning of every reply; empty before `init`.
   var opening = ReplyOpening()
-  private let anchor = Anchor()
+  private let passByAddress = PassByAddress()
 
   init(
     logs: Logs, pollByteCountMax: Int, cluster: ClusterOptions = ClusterOptions(),

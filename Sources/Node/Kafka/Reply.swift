@@ -184,7 +184,7 @@ struct ReplyOpening: ~Copyable {
   private var emitter: JSONEmitter = JSONEmitter(capacity: 64)
   /// The opening as two vectors; nil if it has more than 32 bytes.
   private(set) var pieces: (FixedRun.Piece, FixedRun.Piece)?
-  private let anchor: Anchor = Anchor()
+  private let passByAddress: PassByAddress = PassByAddress()
 
   /// Creates the empty opening of a node that has no name yet.
   init() {}

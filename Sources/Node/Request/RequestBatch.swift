@@ -34,7 +34,7 @@ struct RequestBatch: MessageBatch, ~Copyable {
   private var hasMore = false
   /// How many bytes of lines the requests were parsed from.
   var byteCount = 0
-  private let anchor = Anchor()
+  private let passByAddress = PassByAddress()
 
   init() {}
 

@@ -5,7 +5,7 @@ import Platform
 // are named behind it: `FaultyNode list-twice broadcast`. It reads with
 // Foundation's JSON and shares nothing with the node and the bench that it tries.
 
-StandardStreams.takePlaces()
+StandardStreams.reserveStandardDescriptors()
 guard let fault = Fault(rawValue: CommandLine.arguments.dropFirst().first ?? "correct") else {
   let names = Fault.allCases.map(\.rawValue).joined(separator: ", ")
   FileHandle.standardError.write(Data("no such fault; there are \(names)\n".utf8))

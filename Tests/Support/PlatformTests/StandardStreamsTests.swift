@@ -7,7 +7,7 @@ import Testing
   @Test func closedStreamsKeepTheirNumbersAndCannotBeUsed() async {
     await #expect(processExitsWith: .success) {
       for descriptor: Int32 in 0...2 { close(descriptor) }
-      StandardStreams.takePlaces()
+      StandardStreams.reserveStandardDescriptors()
       var byte: UInt8 = 0
       precondition(open("/", O_RDONLY) > 2)
       precondition(read(0, &byte, 1) == -1 && errno == EBADF)
@@ -21,7 +21,7 @@ import Testing
       var ends: [Int32] = [-1, -1]
       pipe(&ends)
       dup2(ends[0], 0)
-      StandardStreams.takePlaces()
+      StandardStreams.reserveStandardDescriptors()
       StandardStreams.endInput()
       var byte: UInt8 = 0
       precondition(read(0, &byte, 1) == 0)

@@ -27,7 +27,7 @@ package struct NodeLog: Sendable {
   }
 
   /// The node's last lines, or those from the start of its crash report.
-  package var lastWords: [String] { LastWords.lines(of: end, countMax: Self.lineCountMax) }
+  package var lastWords: [String] { StderrTail.lines(of: end, countMax: Self.lineCountMax) }
 
   /// Reads one piece from a descriptor.
   ///
@@ -41,8 +41,8 @@ package struct NodeLog: Sendable {
 
   package mutating func append(_ bytes: ArraySlice<UInt8>) {
     end += bytes
-    if end.count > 2 * LastWords.byteCountMax {
-      end.removeFirst(end.count - LastWords.byteCountMax)
+    if end.count > 2 * StderrTail.byteCountMax {
+      end.removeFirst(end.count - StderrTail.byteCountMax)
     }
     guard passOn != nil else { return }
     var start = bytes.startIndex

@@ -42,7 +42,7 @@ extension Bench {
       + "\(Quantity.fixed(flood.seconds, digits: 1)) s, the latest to "
       + "\(String(decoding: destination.dropFirst().dropLast(), as: UTF8.self)), and answered "
       + Quantity.counted(flood.replyCount, "request")
-    if unreadByteCount > Descriptor.widestPipeByteCount {
+    if unreadByteCount > Descriptor.pipeByteCountMax {
       detail += "; it has not read \(Quantity.size(unreadByteCount)) of its input"
     }
     if let fault = load.note(.flood, of: node, detail, unfinished: line.bytes) { tell(fault) }

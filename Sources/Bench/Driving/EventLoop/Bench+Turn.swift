@@ -92,7 +92,7 @@ extension Bench {
   /// Handles the lines that a node wrote before it ended.
   mutating func readRest(of node: Int) {
     // A process that the kill did not reach may write without end. The rest cannot exceed a pipe's capacity.
-    let end: Int64 = nodes[node].input.position + Int64(Descriptor.widestPipeByteCount)
+    let end: Int64 = nodes[node].input.position + Int64(Descriptor.pipeByteCountMax)
     while nodes[node].input.position < end,
       case .bytes? = try? nodes[node].input.fill(from: nodes[node].process.output)
     {

@@ -30,7 +30,7 @@ package struct Bench: ~Copyable {
   private static let phaseMarginNanoseconds: UInt64 = 20_000_000_000
   /// A bound on those limits, for tests.
   var phaseNanosecondsMax: UInt64 = .max
-  private let anchor = Anchor()
+  private let passByAddress = PassByAddress()
   let options: Options
   let program: String
   let seed: UInt64

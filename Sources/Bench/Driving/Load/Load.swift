@@ -27,7 +27,7 @@ package struct Load: ~Copyable {
     var isFinal: Bool { self == .final || self == .finalDraining }
   }
 
-  private let anchor = Anchor()
+  private let passByAddress = PassByAddress()
   let options: Options
   let nodes: NodeNames
   let workload: AnyWorkload

@@ -26,7 +26,7 @@ enum KeptFiles {
     guard index < countMax else { return }
     // SAFETY: index < countMax, and this place is not read before the count is stored.
     unsafe (files + index).initialize(
-      to: File(source: strdup(System.pathOfNamelessFile(descriptor)), name: strdup(name)))
+      to: File(source: strdup(System.pathOfUnnamedFile(descriptor)), name: strdup(name)))
     count.store(index + 1, ordering: .releasing)
   }
 

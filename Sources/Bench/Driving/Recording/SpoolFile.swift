@@ -34,7 +34,7 @@ final class SpoolFile {
     precondition(headByteCount >= 0 && tailByteCount > 0, "a spool keeps at least something")
     // A file that was made without a name can be given one, but not every file system can do so.
     var opened = Paths.openFile(
-      directory, O_RDWR | O_CLOEXEC | System.namelessFileFlags, mode: 0o600)
+      directory, O_RDWR | O_CLOEXEC | System.unnamedFileFlags, mode: 0o600)
     isNameable = opened >= 0
     if opened < 0 {
       var template = Array((directory + "/stress-spool-XXXXXX").utf8CString)

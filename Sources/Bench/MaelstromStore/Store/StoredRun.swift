@@ -140,8 +140,8 @@ package final class StoredRun {
     guard !node.contains("/"),
       let file: StoreFile = try? StoreFile("\(location.path)/node-logs/\(node).log")
     else { return [] }
-    let byteCount: Int = min(file.byteCount, LastWords.byteCountMax)
-    return LastWords.lines(
+    let byteCount: Int = min(file.byteCount, StderrTail.byteCountMax)
+    return StderrTail.lines(
       of: file.read(at: file.byteCount - byteCount, count: byteCount), countMax: countMax)
   }
 

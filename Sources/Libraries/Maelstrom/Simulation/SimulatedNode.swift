@@ -66,7 +66,7 @@ package final class SimulatedNode {
   }
 
   /// Whether it is blocked because its output pipe is full.
-  var isWriting: Bool { host.unreadByteCount > Descriptor.usualPipeByteCount }
+  var isWriting: Bool { host.unreadByteCount > Descriptor.defaultPipeByteCount }
 
   /// Ends it where it is.
   func kill() {

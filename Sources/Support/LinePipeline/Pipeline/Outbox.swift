@@ -35,7 +35,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   package var failure: ServiceFailure? { didSet { updateHasOnlyLines() } }
   /// Whether the five properties above are empty; the hot path checks only this.
   private(set) var hasOnlyLines = true
-  private let anchor = Anchor()
+  private let passByAddress = PassByAddress()
 
   package init() {}
 

@@ -35,6 +35,6 @@ enum Heap {
     let (end, oldEnd) = (System.heapEnd, end.load(ordering: .relaxed))
     guard end != oldEnd else { return }
     self.end.store(end, ordering: .relaxed)
-    System.offerLargePages(from: oldEnd, to: end)
+    System.requestHugePages(from: oldEnd, to: end)
   }
 }

@@ -24,7 +24,7 @@ package final class ProcessHost: Host {
   package init(name: String, isWakeable: Bool = false) {
     self.name = name
     alarm = isWakeable ? Alarm() : nil
-    StandardStreams.takePlaces()
+    StandardStreams.reserveStandardDescriptors()
     isOutputPipe = Descriptor.isPipe(STDOUT_FILENO)
     Heap.growInLargeSteps()
     Signals.install()
@@ -45,9 +45,9 @@ package final class ProcessHost: Host {
     // The heap grows by little with a few requests.
     Heap.offerGrowth()
     // A full pipe blocks its writer.
-    if byteCount >= Descriptor.usualPipeByteCount, !isInputWidened.load(ordering: .relaxed) {
+    if byteCount >= Descriptor.defaultPipeByteCount, !isInputWidened.load(ordering: .relaxed) {
       isInputWidened.store(true, ordering: .relaxed)
-      System.widenPipe(STDIN_FILENO, to: Descriptor.widestPipeByteCount)
+      System.enlargePipe(STDIN_FILENO, to: Descriptor.pipeByteCountMax)
     }
   }
 

@@ -16,7 +16,7 @@ package final class StandardOutput {
   init(descriptor: Int32 = STDOUT_FILENO) {
     self.descriptor = descriptor
     writeByteCountMax = Descriptor.isSocket(descriptor) ? Self.readyByteCount : .max
-    usualByteCountMax = min(writeByteCountMax, Descriptor.usualPipeByteCount)
+    usualByteCountMax = min(writeByteCountMax, Descriptor.defaultPipeByteCount)
   }
 
   /// Writes all bytes; if the reader stalls, waits for it.
@@ -45,7 +45,7 @@ package final class StandardOutput {
   private func write(
     _ bytes: RawSpan, from start: Int, before due: Instant?
   ) -> OutputOutcome {
-    if bytes.byteCount > Descriptor.usualPipeByteCount, !isWidened, due == nil { widen() }
+    if bytes.byteCount > Descriptor.defaultPipeByteCount, !isWidened, due == nil { widen() }
     var due = due
     var end = bytes.byteCount
     var start = start
@@ -85,7 +85,9 @@ package final class StandardOutput {
     guard due == nil, writeByteCountMax == .max else {
       return write(borrowed.joined(with: bytes).bytes, before: due)
     }
-    if bytes.byteCount + borrowed.byteCount > Descriptor.usualPipeByteCount, !isWidened { widen() }
+    if bytes.byteCount + borrowed.byteCount > Descriptor.defaultPipeByteCount, !isWidened {
+      widen()
+    }
     // SAFETY: the bytes are borrowed for this call.
     var gathered = unsafe borrowed.gathered(with: bytes)
     while !gathered.isEmpty {
@@ -150,7 +152,7 @@ package final class StandardOutput {
   /// This is done for writes that exceed the usual size of a pipe, unless replies have a deadline.
   private func widen() {
     isWidened = true
-    System.widenPipe(descriptor, to: Descriptor.widestPipeByteCount)
+    System.enlargePipe(descriptor, to: Descriptor.pipeByteCountMax)
   }
 
   /// A pipe that is ready takes so much without blocking; a longer write would not return before all of

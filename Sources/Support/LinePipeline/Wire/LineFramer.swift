@@ -47,7 +47,7 @@ struct LineFramer: ~Copyable {
   /// There is room for so much at each read, mostly for twice as much.
   private let readByteCount: Int
   private var usualCapacity: Int { 2 &* readByteCount }
-  private let anchor = Anchor()
+  private let passByAddress = PassByAddress()
 
   /// Creates a framer for lines of at most `lineByteCountMax` bytes, without their line feed.
   ///

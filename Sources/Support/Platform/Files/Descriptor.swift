@@ -14,9 +14,9 @@ package enum Descriptor {
   }
 
   /// The default capacity of a pipe (pipe(7)).
-  @inlinable package static var usualPipeByteCount: Int { 64 << 10 }
+  @inlinable package static var defaultPipeByteCount: Int { 64 << 10 }
   /// The largest capacity without privileges (`/proc/sys/fs/pipe-max-size`, proc(5)).
-  package static var widestPipeByteCount: Int { 1 << 20 }
+  package static var pipeByteCountMax: Int { 1 << 20 }
 
   /// Waits until `descriptor` is ready for `events` or closed, a signal arrives, or `timeout`
   /// milliseconds have passed (-1 waits indefinitely).

@@ -12,7 +12,7 @@ package enum StandardStreams {
   /// Opens `/dev/null` for each standard stream that is closed; called first in each program.
   ///
   /// Each is opened in the opposite direction, so that reading and writing still fail with EBADF.
-  package static func takePlaces() {
+  package static func reserveStandardDescriptors() {
     for descriptor in [STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO]
     where fcntl(descriptor, F_GETFD) == -1 {
       _ = openNull(descriptor == STDIN_FILENO ? O_WRONLY : O_RDONLY)
@@ -23,7 +23,7 @@ package enum StandardStreams {
 
   /// Redirects standard input to `/dev/null`, so that the next read reports the end of input.
   ///
-  /// A signal handler may call it (signal-safety(7)), once `takePlaces` has been called.
+  /// A signal handler may call it (signal-safety(7)), once `reserveStandardDescriptors` has been called.
   package static func endInput() {
     _ = dup2(emptyInput, STDIN_FILENO)
   }

@@ -16,7 +16,7 @@
     }
 
     /// Does nothing, because pipes grow automatically on macOS.
-    package static func widenPipe(_ descriptor: Int32, to byteCount: Int) {}
+    package static func enlargePipe(_ descriptor: Int32, to byteCount: Int) {}
 
     /// Syncs a file's contents and size to the disk.
     ///
@@ -52,8 +52,8 @@
 
     /// macOS has no O_TMPFILE. These flags make open(2) fail, since a directory cannot be opened
     /// for writing.
-    package static var namelessFileFlags: Int32 { O_DIRECTORY }
-    package static func pathOfNamelessFile(_ descriptor: Int32) -> String { "" }
+    package static var unnamedFileFlags: Int32 { O_DIRECTORY }
+    package static func pathOfUnnamedFile(_ descriptor: Int32) -> String { "" }
 
     /// How many processors this process may use.
     package static var availableProcessorCount: Int { max(sysconf(_SC_NPROCESSORS_ONLN), 1) }
@@ -77,7 +77,7 @@
 
     // The allocator cannot be tuned on macOS.
     package static var heapEnd: UInt { 0 }
-    package static func offerLargePages(from start: UInt, to end: UInt) {}
+    package static func requestHugePages(from start: UInt, to end: UInt) {}
     package enum HeapOption { case step, countMax }
     package static func setHeap(_ option: HeapOption, to value: Int32) {}
 

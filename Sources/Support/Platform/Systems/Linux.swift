@@ -24,7 +24,7 @@
     }
 
     /// Enlarges a pipe's buffer to `byteCount`, if the kernel allows that.
-    package static func widenPipe(_ descriptor: Int32, to byteCount: Int) {
+    package static func enlargePipe(_ descriptor: Int32, to byteCount: Int) {
       let setPipeSize: Int32 = 1031  // F_SETPIPE_SZ of fcntl(2), which Swift does not import.
       _ = fcntl(descriptor, setPipeSize, Int32(byteCount))
     }
@@ -48,10 +48,10 @@
     /// The file of the running program; nil if it is not known.
     package static var programPath: String? { Paths.resolved("/proc/self/exe") }
 
-    /// O_TMPFILE, which Swift does not import: open(2) creates a nameless file in the given directory.
-    package static var namelessFileFlags: Int32 { 0o20_000_000 | O_DIRECTORY }
+    /// O_TMPFILE, which Swift does not import: open(2) creates an unnamed file in the given directory.
+    package static var unnamedFileFlags: Int32 { 0o20_000_000 | O_DIRECTORY }
     /// Returns the path through which linkat(2) can give such a file a name.
-    package static func pathOfNamelessFile(_ descriptor: Int32) -> String {
+    package static func pathOfUnnamedFile(_ descriptor: Int32) -> String {
       "/proc/self/fd/\(descriptor)"
     }
 
@@ -81,7 +81,7 @@
     }
 
     /// Requests transparent huge pages for a range of memory (madvise(2), MADV_HUGEPAGE).
-    package static func offerLargePages(from start: UInt, to end: UInt) {
+    package static func requestHugePages(from start: UInt, to end: UInt) {
       let pageByteCount: UInt = 2 << 20
       let start = (start + pageByteCount - 1) & ~(pageByteCount - 1)
       guard start < end else { return }

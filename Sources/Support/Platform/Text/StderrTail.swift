@@ -7,7 +7,7 @@
 //     …
 
 /// Selects the relevant lines from the end of a program's standard error.
-package enum LastWords {
+package enum StderrTail {
   /// The number of trailing bytes of the output that callers should retain.
   package static let byteCountMax = 256 << 10
   /// Longer lines are truncated.

@@ -4,7 +4,7 @@ import Synchronization
 ///
 /// Without it, each call of a borrowing method copies all bytes of the value. It works because an
 /// atomic must have a stable address.
-package struct Anchor: ~Copyable {
+package struct PassByAddress: ~Copyable {
   private let word = Atomic(false)
 
   package init() {}

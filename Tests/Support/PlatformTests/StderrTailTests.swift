@@ -2,16 +2,16 @@ import Testing
 
 @testable import Platform
 
-@Suite struct LastWordsTests {
+@Suite struct StderrTailTests {
   private func shown(_ lines: [String], countMax: Int = 4) -> [String] {
-    LastWords.lines(of: (lines.joined(separator: "\n") + "\n").utf8, countMax: countMax)
+    StderrTail.lines(of: (lines.joined(separator: "\n") + "\n").utf8, countMax: countMax)
   }
 
   @Test func theLastLinesAreShown() {
     #expect(shown(["1", "2", "3", "4", "5", "6"]) == ["3", "4", "5", "6"])
     #expect(shown(["1"]) == ["1"])
-    #expect(LastWords.lines(of: [], countMax: 3) == [])
-    #expect(LastWords.lines(of: "a\nb".utf8, countMax: 3) == ["a", "b"])
+    #expect(StderrTail.lines(of: [], countMax: 3) == [])
+    #expect(StderrTail.lines(of: "a\nb".utf8, countMax: 3) == ["a", "b"])
   }
 
   @Test func aCrashIsShownFromItsBeginning() {
