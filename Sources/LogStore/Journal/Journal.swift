@@ -363,8 +363,7 @@ extension Journal {
   /// Records the number of the last file in the name of an empty file, so that its loss is detected.
   ///
   /// This happens after the file's own name is durable, so the number never names a file that a
-  /// power failure can remove. A full disk is not an error, because the journal is complete without
-  /// the marker.
+  /// power failure can remove. A full disk is not an error, because the journal is complete without it.
   static func recordNewestFile(
     _ number: UInt64, _ files: any FileLayer, _ directory: JournalDirectory
   ) throws(FileFailure) {
