@@ -20,7 +20,9 @@ struct JournalFileHeader {
   var fileNumber: UInt64
   /// The number of the file's first frame, which may not have been written yet.
   var firstFrameNumber: UInt64
-  /// The first word of every frame. It is random, so a client cannot forge it in a payload.
+  /// The first word of every frame.
+  ///
+  /// It is random, so a client cannot forge it in a payload.
   var marker: UInt64
   var owner: [UInt8]
 

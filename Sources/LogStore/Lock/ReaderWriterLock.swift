@@ -24,8 +24,9 @@ import Synchronization
 @safe
 struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   @usableFromInline let state = Atomic<UInt32>(0)
-  /// Guards `queue`. It is a pointer, like the condition variables, because pthread objects must
-  /// not move.
+  /// Guards `queue`.
+  ///
+  /// It is a pointer, like the condition variables, because pthread objects must not move.
   private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
   /// Signalled when `readerTurn` has changed.
   private let readersMayGo = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
@@ -38,7 +39,9 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   @inlinable static var reader: UInt32 { 4 }
 
   /// A thread spins before it sleeps, since a critical section is shorter than a sleep and a
-  /// wake-up. After `spinCount` attempts it yields before each further one.
+  /// wake-up.
+  ///
+  /// After `spinCount` attempts it yields before each further one.
   private static var attemptCount: Int { 100 }
   private static var spinCount: Int { 80 }
 

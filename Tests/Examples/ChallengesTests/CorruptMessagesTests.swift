@@ -7,7 +7,9 @@ import Testing
 @testable import Challenges
 
 /// A node survives any message from other nodes, services and clients, and its own output stays
-/// valid. The simulated network fails the test on an invalid line.
+/// valid.
+///
+/// The simulated network fails the test on an invalid line.
 @Suite struct CorruptMessagesTests {
   /// The requests of all challenges; each node serves some of them and refuses the rest.
   private static let requests = [

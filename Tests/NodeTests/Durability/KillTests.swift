@@ -2,8 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A node is killed at random moments under load and restarted. No acknowledged request is lost, no
-/// offset is assigned twice, and nothing appears that was not sent.
+/// A node is killed at random moments under load and restarted.
+///
+/// No acknowledged request is lost, no offset is assigned twice, and nothing appears that was not
+/// sent.
 ///
 /// Method: the real binary receives batches of sends and commits of various sizes, and is killed
 /// while it serves them. `KILLS=1000` sets the number of kills.

@@ -6,8 +6,9 @@ import Testing
 @testable import Node
 @testable import Platform
 
-/// After a power failure, a cluster node may have lost data that its peers rely on. It refuses to
-/// start unless it had synced everything.
+/// After a power failure, a cluster node may have lost data that its peers rely on.
+///
+/// It refuses to start unless it had synced everything.
 ///
 /// Method: the real binary is stopped in each way. A reboot is simulated by writing another boot ID
 /// into the journal.

@@ -107,8 +107,9 @@ import Testing
     cluster.expect(1, .poll(records: #"[0,"a \\\" b"]"#))
   }
 
-  /// One byte of a message is replaced. The node accepts or reports it, continues, and writes valid
-  /// lines.
+  /// One byte of a message is replaced.
+  ///
+  /// The node accepts or reports it, continues, and writes valid lines.
   @Test func aNodeSurvivesCorruptionOfAnyByteOfAMessage() throws {
     var random = SeededGenerator()
     let line = Array(

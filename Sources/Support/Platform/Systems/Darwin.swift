@@ -50,8 +50,9 @@
         String(decoding: path.prefix(Int(byteCount)).map(UInt8.init), as: UTF8.self))
     }
 
-    /// macOS has no O_TMPFILE. These flags make open(2) fail, since a directory cannot be opened
-    /// for writing.
+    /// macOS has no O_TMPFILE.
+    ///
+    /// These flags make open(2) fail, since a directory cannot be opened for writing.
     package static var unnamedFileFlags: Int32 { O_DIRECTORY }
     package static func pathOfUnnamedFile(_ descriptor: Int32) -> String { "" }
 

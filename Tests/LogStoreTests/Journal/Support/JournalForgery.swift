@@ -23,8 +23,9 @@ enum JournalForgery {
     fileNumber: 1, firstFrameNumber: 1, marker: marker, owner: owner
   ).bytes
 
-  /// Returns frames with correct checksums and arbitrary entries. Each takes one byte for its size,
-  /// one for anomalies in its numbers, and then the entries.
+  /// Returns frames with correct checksums and arbitrary entries.
+  ///
+  /// Each takes one byte for its size, one for anomalies in its numbers, and then the entries.
   private static func frames(_ program: [UInt8]) -> [UInt8] {
     var file = header
     var rest = program[...]
@@ -46,8 +47,9 @@ enum JournalForgery {
     return file
   }
 
-  /// Returns a valid file of six frames with some bytes changed. Each change takes two bytes for
-  /// the position and one for the mask.
+  /// Returns a valid file of six frames with some bytes changed.
+  ///
+  /// Each change takes two bytes for the position and one for the mask.
   private static func flipped(_ program: [UInt8]) -> [UInt8] {
     var file = header
     for number in 1...6 as ClosedRange<UInt64> {

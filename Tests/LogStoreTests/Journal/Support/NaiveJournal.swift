@@ -1,7 +1,8 @@
 @testable import LogStore
 
-/// A reference reader for the last file of a journal. It follows the tables of `docs/formats.md`
-/// byte by byte and shares no code with the journal.
+/// A reference reader for the last file of a journal.
+///
+/// It follows the tables of `docs/formats.md` byte by byte and shares no code with the journal.
 struct NaiveJournal: Equatable {
   var entries: [JournalEntry] = []
   var end = End.whole

@@ -3,8 +3,9 @@ import Platform
 
 @testable import LogStore
 
-/// One process's view of a simulated disk. It records the disk after each call, injects faults, and
-/// can imitate a bug of the journal.
+/// One process's view of a simulated disk.
+///
+/// It records the disk after each call, injects faults, and can imitate a bug of the journal.
 final class SimulatedFiles: FileLayer, @unchecked Sendable {
   private(set) var disk: SimulatedDisk
   /// The disk after each call, and what had been acknowledged by then.
