@@ -8,7 +8,7 @@ import XCTest
 /// Each reader answers the same polls, so the wall time stays the same if readers do not wait for each other.
 /// That needs an idle processor for each thread.
 final class ReadLockBenchmarks: NodeBenchmark {
-  private static let roundCount = isFull ? 2_000 : 2
+  private static let roundCount = isFull ? 500 : 2
   private static let batchCount = 256
   private static let polls = requests { index in
     let offsets = (0..<10).map { "\"\((index + $0) % 100)\":\($0 * 2)" }.joined(separator: ",")
