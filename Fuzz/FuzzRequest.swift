@@ -149,7 +149,7 @@ private func seen(
   case .refuse(.wrongType(let field)): return .refused(.wrongType(field))
   case .refuse(.unknownType(let name)): return .refused(.unknownType(bytes.slice(name)))
   case .refuse(.notInitialized): return .refused(.notInitialized)
-  case .refuse(.tooManyWait), .refuse(.tooLargeToReplicate), .refuse(.noOffsetLeft):
+  case .refuse:
     preconditionFailure("a request that is only decoded is not refused for what the node holds")
   }
 }
