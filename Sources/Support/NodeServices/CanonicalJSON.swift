@@ -1,19 +1,17 @@
 import FastJSON
 import Platform
 
-/// One spelling for all JSON texts of one meaning, so that two texts can be compared.
+/// A canonical form of JSON, in which equal values have identical bytes.
 ///
-/// The meaning is what Maelstrom's Clojure makes of a text, since it compares values there: objects
-/// have no order, and of equal names the last counts; strings are equal if their characters are,
-/// whatever escapes they are written with; integers are equal if their digits are, other numbers
-/// if they are the same `Double`, and 5 is not 5.0. `true` is not 1.
+/// Equality follows Maelstrom, which compares the parsed Clojure values. Objects are unordered, and the last
+/// of duplicate names wins. Strings are compared by their characters, regardless of escapes. Integers are
+/// compared by their digits and other numbers as `Double`, so 5 does not equal 5.0. `true` does not equal 1.
 ///
-/// The spelling is JSON itself, and nearly the shortest of all such texts: no spaces, no escapes but where a
-/// character cannot stand without one, members in the order of their names, and a `Double` as Swift
-/// describes it.
+/// The canonical form is itself JSON, and close to minimal: it has no whitespace and only the required
+/// escapes, members are sorted by name, and a `Double` is written as its Swift description.
 package enum CanonicalJSON {
-  /// Whether a value is surely spelled so already, as most are: an integer that is not negative, or a
-  /// string without escapes.
+  /// Returns whether a value is trivially canonical, as most are: a non-negative integer or a string without
+  /// escapes.
   package static func isCanonical(_ text: RawSpan) -> Bool {
     guard text.byteCount > 0 else { return false }
     let isString = text.byte(at: 0) == UInt8(ascii: "\"")
@@ -26,9 +24,9 @@ package enum CanonicalJSON {
     return true
   }
 
-  /// The spelling of a text; `nil` when it is no JSON, or nested deeper than a scanner reads.
+  /// Returns the canonical form of a document, or `nil` if it is invalid or exceeds the nesting limit.
   ///
-  /// - Complexity: O(n log n); recurses as deep as the text is nested, at most 1,024 levels.
+  /// - Complexity: O(n log n), with one recursive call for each level of nesting, at most 1,024.
   package static func spelling(of text: RawSpan) -> [UInt8]? {
     var scanner = JSONScanner(text)
     var spelling = JSONEmitter(capacity: text.byteCount)
@@ -92,8 +90,8 @@ package enum CanonicalJSON {
 
   private static func canonical(number: String) -> String {
     if number.utf8.contains(where: { ".eE".utf8.contains($0) }) {
-      // Zero is equal to minus zero. All that is too large for a `Double` is equal, and has no digits of
-      // its own.
+      // Adding zero turns -0.0 into 0.0. Numbers that overflow a `Double` become infinite, so they are equal
+      // if their signs are.
       let value = (Double(number) ?? 0) + 0
       return value.isFinite ? "\(value)" : value < 0 ? "-1e999" : "1e999"
     }

@@ -1,21 +1,21 @@
-/// What a key-value service is asked (Maelstrom, `doc/services.md`).
+/// A request to a key-value service (Maelstrom, `doc/services.md`).
 package enum KeyValueRequest: Equatable, Sendable {
-  /// `read`: the value of a key.
+  /// `read`: returns the value of a key.
   case read(ServiceValue)
-  /// `write`: a key gets a value.
+  /// `write`: sets the value of a key.
   case write(ServiceValue, ServiceValue)
-  /// `cas`: a key gets the value `to` if it has the value `from`, or, with `create`, if it has none.
+  /// `cas`: sets a key to `to` if its value is `from`, or if it does not exist and `create` is set.
   case compareAndSet(ServiceValue, from: ServiceValue, to: ServiceValue, create: Bool)
 }
 
-/// What a key-value service answers.
+/// A reply from a key-value service.
 package enum KeyValueReply: Equatable, Sendable {
   case readOK(ServiceValue)
   case writeOK
   case compareAndSetOK
   /// Error 20: the key has no value.
   case keyDoesNotExist
-  /// Error 22: the key has another value than the one that was expected.
+  /// Error 22: the key's value differs from the expected value.
   case preconditionFailed(current: ServiceValue, expected: ServiceValue)
 }
 

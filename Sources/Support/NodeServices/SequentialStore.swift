@@ -1,33 +1,32 @@
 import Platform
 
-// The states that the service has had are numbered 0, 1, 2, …; state 0 is empty. For each client it is
-// known which state it saw last, and no client is ever shown an older one: so all that clients see fits
-// one order of the operations, in which those of each client stand in the order in which it made them.
+// The states of the store are numbered 0, 1, 2, …; state 0 is empty. The store records the last state that
+// each client observed and never serves that client from an older one. All observations therefore fit one
+// total order of operations that respects each client's own order.
 //
-// A request is tried on a state that the client may see. If it changes nothing there (a read, a
-// compare-and-set that fails, a write of the value that is there), the client was answered from the
-// past. Otherwise it is done on the newest state, which makes a new one.
+// A request is first applied to a state that the client may observe. If it changes nothing there (a read, a
+// failed compare-and-set, a write of the existing value), that possibly stale reply is returned. Otherwise
+// the request is applied to the newest state, which creates a new state.
 //
-// The values of a key are kept as versions, each with the number of the state that it came with. A state
-// is thus nothing but a number, and an old one costs no copy of all keys.
+// Each key has a list of versions, tagged with the state that created them. A state is thus only a number,
+// and retaining an old one does not copy the keys.
 
 /// Maelstrom's `seq-kv`: sequentially consistent, so that reads may be stale.
 package struct SequentialStore: Sendable {
-  /// Which of the states that a client may see is the one that it is shown.
+  /// The policy that selects one of the states that a client may observe.
   package enum Staleness: String, CaseIterable, Sendable {
-    /// The newest: as if the service were linearizable.
+    /// The newest state, which makes the service linearizable.
     case fresh
-    /// Any of the last 32, by chance, as Maelstrom does it.
+    /// A random one of the last 32 states, as in Maelstrom.
     ///
-    /// Maelstrom keeps 32 states in a ring; of a client that is further behind it can show states out of
-    /// order, which is against its own promise. Here the oldest that is kept is then the oldest that is
-    /// shown.
+    /// Maelstrom retains 32 states in a ring buffer. It can serve a client that is further behind out of
+    /// order, which violates its own guarantee. Here such a client is served from the retained states only.
     case maelstrom
-    /// The oldest, which exposes in one run the faults that otherwise show only by luck.
+    /// The oldest state, which exposes in one run the violations that otherwise appear only by chance.
     case worst
   }
 
-  /// How many states Maelstrom keeps.
+  /// The number of states that Maelstrom retains.
   private static let keptStateCount = 32
 
   private struct Version {
@@ -67,7 +66,7 @@ package struct SequentialStore: Sendable {
     return newest
   }
 
-  /// Appends a version, and drops versions that no client can be shown again.
+  /// Appends a version, and drops versions that no client can observe any more.
   ///
   /// Versions are dropped in batches, so a write takes amortized constant time.
   private static func append(

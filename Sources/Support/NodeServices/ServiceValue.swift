@@ -1,13 +1,13 @@
 import FastJSON
 import Platform
 
-/// A key or a value of a service: any JSON, kept as it came, and compared as Maelstrom compares it.
+/// A key or value of a service: any JSON value, stored verbatim and compared as Maelstrom compares it.
 package struct ServiceValue: Hashable, Sendable {
   /// The text, byte for byte as it was sent.
   package let text: [UInt8]
-  /// The one spelling of all texts that mean the same.
+  /// The canonical form; see `CanonicalJSON`.
   private let spelling: [UInt8]
-  /// The FNV-1a hash of the spelling.
+  /// The FNV-1a hash of the canonical form.
   ///
   /// With it, a table of a million keys grows and probes without a cache miss for the bytes of each key.
   private let digest: UInt64
@@ -22,7 +22,7 @@ package struct ServiceValue: Hashable, Sendable {
     digest = spelling.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
   }
 
-  /// The value that a text says; `nil` when it is no JSON.
+  /// Creates a value from a JSON document, or returns `nil` if the document is invalid.
   package init?(_ text: [UInt8]) {
     let spelling = CanonicalJSON.spelling(of: text.bytes)
     guard let spelling else { return nil }
@@ -37,8 +37,9 @@ package struct ServiceValue: Hashable, Sendable {
     hasher.combine(digest)
   }
 
-  /// The value as Clojure's `pr-str` writes it, in which Maelstrom's errors show values: `nil` for
-  /// null, no commas in arrays, names and values of objects side by side.
+  /// The value as Clojure's `pr-str` prints it, which is the format of values in Maelstrom's errors.
+  ///
+  /// Null is `nil`, arrays have no commas, and a space separates a member's name from its value.
   package var clojureText: String {
     var scanner = JSONScanner(text.bytes)
     guard let text = try? ClojureText.ofValue(&scanner) else {
@@ -55,7 +56,7 @@ package struct ServiceValue: Hashable, Sendable {
   }
 }
 
-/// JSON as Clojure prints the values that it reads from it.
+/// Formats JSON as Clojure prints the parsed value.
 enum ClojureText {
   static func ofValue(_ scanner: inout JSONScanner) throws(JSONError) -> String {
     var parts: [String] = []
@@ -81,7 +82,7 @@ enum ClojureText {
     }
   }
 
-  /// A string with the escapes of Clojure's printer.
+  /// Quotes a string with the escapes of Clojure's printer.
   private static func quoted(_ string: String) -> String {
     var text = "\""
     for scalar in string.unicodeScalars {
@@ -99,8 +100,10 @@ enum ClojureText {
     return text + "\""
   }
 
-  /// A number as Java writes it: integers digit by digit; others with a point, and with an exponent
-  /// below a thousandth and from ten million on (`Double.toString`).
+  /// Formats a number as Java does.
+  ///
+  /// An integer keeps its digits. Any other number has a decimal point, and an exponent if its magnitude is
+  /// below 0.001 or at least 10,000,000 (`Double.toString`).
   private static func number(_ digits: String) -> String {
     guard digits.utf8.contains(where: { ".eE".utf8.contains($0) }) else {
       return digits == "-0" ? "0" : digits

@@ -4,11 +4,11 @@ import Platform
 /// Maelstrom's services, which nodes of any language may call: the key-value stores `lin-kv`, `seq-kv`
 /// and `lww-kv`, and the timestamp oracle `lin-tso` (`doc/services.md`).
 ///
-/// Each serves one request after the other, so what `lin-kv` and `lin-tso` say is linearizable. A request
-/// is one line, a reply is one line; a member that a request lacks counts as null. What is no request of
-/// theirs gets no reply, as in Maelstrom: its sender waits until it gives up.
+/// Each service handles requests one at a time, so `lin-kv` and `lin-tso` are linearizable. Requests and
+/// replies are one line each, and a missing member is treated as null. As in Maelstrom, an unrecognized
+/// request gets no reply, so its sender times out.
 package struct Services: Sendable {
-  /// Their names on the wire.
+  /// The names of the services on the wire.
   package enum Name: String, CaseIterable, Sendable {
     case linearizable = "lin-kv"
     case sequential = "seq-kv"
@@ -25,20 +25,20 @@ package struct Services: Sendable {
   private var lastWriteWins: LastWriteWinsStore
   private var nextTimestamp = 0
 
-  /// Services without a key.
+  /// Creates the services with empty stores.
   ///
-  /// - Parameter seed: what is drawn at random is drawn from this, so that a run can be had again.
+  /// All random choices derive from `seed`, so a run is reproducible.
   package init(staleness: SequentialStore.Staleness = .maelstrom, seed: UInt64 = 0) {
     sequential = SequentialStore(staleness, seed: seed)
     lastWriteWins = LastWriteWinsStore(seed: ~seed)
   }
 
-  /// Answers the body of a message to a service.
+  /// Handles the body of a message to a service.
   ///
-  /// - Parameters:
-  ///   - body: the JSON object that stands in `body`.
-  ///   - sender: the sender's name; `seq-kv` knows what each has seen.
-  /// - Returns: the body of the answer; `nil` if there is none.
+  /// `body` is the JSON object in the message's `body` member. `sender` identifies the client, whose last
+  /// observed state `seq-kv` tracks.
+  ///
+  /// - Returns: the body of the reply, or `nil` if the request gets no reply.
   package mutating func answer(_ body: [UInt8], to service: Name, from sender: String) -> [UInt8]? {
     guard let request = ServiceMessage(body) else { return nil }
     var emitter = JSONEmitter()
@@ -87,7 +87,7 @@ package struct Services: Sendable {
     case .compareAndSetOK: emitter.string("cas_ok")
     case .keyDoesNotExist: emitError(20, "key does not exist", into: &emitter)
     case .preconditionFailed(let current, let expected):
-      // `lww-kv` writes the value that was expected as `str` does, the others as `pr-str`.
+      // `lww-kv` formats the expected value with `str`; the other services use `pr-str`.
       let expected = service == .lastWriteWins ? expected.plainText : expected.clojureText
       emitError(22, "current value \(current.clojureText) is not \(expected)", into: &emitter)
     }
@@ -102,7 +102,7 @@ package struct Services: Sendable {
   }
 }
 
-/// The body of a message to a service, taken apart.
+/// The parsed body of a message to a service.
 private struct ServiceMessage {
   private static let null = Array("null".utf8)
 
@@ -114,7 +114,7 @@ private struct ServiceMessage {
   private var to = ServiceValue.null
   private var create = false
 
-  /// `nil` when the body is no object, or is no JSON.
+  /// Returns `nil` if the body is not a valid JSON object.
   init?(_ body: [UInt8]) {
     var scanner = JSONScanner(body.bytes)
     do {
@@ -130,7 +130,7 @@ private struct ServiceMessage {
         case "value": value = ServiceValue(text) ?? .null
         case "from": from = ServiceValue(text) ?? .null
         case "to": to = ServiceValue(text) ?? .null
-        // Clojure takes everything but false and null for true.
+        // Clojure treats everything except false and null as true.
         case "create_if_not_exists": create = text != Array("false".utf8) && text != Self.null
         default: break
         }
@@ -141,7 +141,7 @@ private struct ServiceMessage {
     }
   }
 
-  /// The operation on a key; `nil` when the type is none.
+  /// The key-value operation; `nil` if `type` does not name one.
   var operation: KeyValueRequest? {
     switch type {
     case "read": .read(key)

@@ -1,20 +1,20 @@
-/// The kinds of faults that are scheduled, by the words of `--nemesis`.
+/// The kinds of fault that can be scheduled, with the names that `--nemesis` accepts.
 package enum FaultKind: String, CaseIterable, Sendable {
-  /// Links between nodes are cut, as in Maelstrom.
+  /// Nodes are partitioned from each other, as in Maelstrom.
   case partition
-  /// Nodes are ended without warning and started anew.
+  /// Nodes are killed without warning and restarted.
   case kill
-  /// Nodes stand still for a while.
+  /// Nodes are suspended and later resumed.
   case pause
-  /// Links between nodes are cut in one direction.
+  /// Links between nodes are blocked in one direction.
   case oneWay = "one-way"
-  /// Nodes and services do not hear each other.
+  /// Nodes are partitioned from the services.
   case services
 
-  /// The kinds that strike a node's process rather than its links.
+  /// The kinds that affect a node's process rather than its links.
   package static let ofNodes: Set<FaultKind> = [.kill, .pause]
 
-  /// Whether it cuts links between nodes.
+  /// Whether this kind blocks links between nodes.
   package var isOfLinks: Bool { self == .partition || self == .oneWay }
 }
 
@@ -29,11 +29,11 @@ package enum FaultEvent: Equatable, Sendable {
   case resume([Int])
   case oneWay(OneWayCut)
   case healOneWay
-  /// These nodes are cut off from the services.
+  /// These nodes are partitioned from the services.
   case cutServices([Int])
   case healServices
 
-  /// Which fault it begins or ends.
+  /// The kind of fault that this event begins or ends.
   package var kind: FaultKind {
     switch self {
     case .partition, .heal: .partition
@@ -44,7 +44,7 @@ package enum FaultEvent: Equatable, Sendable {
     }
   }
 
-  /// The event that ends this fault; `nil` if this event is an ending itself.
+  /// The event that ends this fault; `nil` if this event itself ends a fault.
   package var ending: FaultEvent? {
     switch self {
     case .partition: .heal

@@ -1,15 +1,14 @@
-/// Which faults strike a cluster, and how often.
+/// Which faults are injected into a cluster, and how often.
 package struct FaultOptions: Equatable, Sendable {
   package var kinds: Set<FaultKind>
-  /// How long a fault lasts, and how long it is until the next one, on average, in seconds
-  /// (`--nemesis-interval`).
+  /// The mean duration of a fault, and the mean time between faults, in seconds (`--nemesis-interval`).
   package var interval: Double
-  /// Whether faults without an effect are left out.
+  /// Whether faults that have no effect are skipped.
   ///
-  /// Half of Maelstrom's partitions of two nodes cut nothing.
+  /// With two nodes, half of Maelstrom's partitions block no link.
   package var onlyEffective: Bool
 
-  /// - Precondition: the interval is above zero.
+  /// - Precondition: `interval` is positive and finite.
   package init(kinds: Set<FaultKind> = [], interval: Double = 10, onlyEffective: Bool = false) {
     precondition(interval > 0 && interval.isFinite, "faults without time between them")
     self.kinds = kinds

@@ -1,29 +1,28 @@
 import Platform
 
-/// The times and targets of faults; they depend on the seed, and not on the cluster's behaviour.
+/// The times and targets of faults, which depend on the seed and not on the cluster's behaviour.
 ///
-/// Each kind has a schedule of its own and random numbers of its own, so that asking for one more does
-/// not move the others. (Jepsen has one schedule for kills and pauses together, which takes one or the
-/// other in turn.)
+/// Each kind has its own schedule and its own random sequence, so enabling one kind does not shift the
+/// others. (Jepsen has a single schedule for kills and pauses, which picks one of the two each time.)
 package struct FaultSchedule: Sendable {
   private var flipFlops: [FlipFlop]
 
-  /// The schedule of a load that starts at `start`, when the first fault of each kind begins.
+  /// Creates a schedule in which the first fault of each kind begins at `start`, the start of the load.
   package init(_ options: FaultOptions, nodeCount: Int, start: Instant, seed: UInt64) {
     precondition(nodeCount > 0, "faults of no nodes")
     var seeds = SplitMix64(seed: seed)
     flipFlops = []
     for kind in FaultKind.allCases {
-      // Seeds are drawn for every kind, so that each has its own whichever are wanted.
+      // Draw seeds for disabled kinds too, so that a kind's seeds do not depend on which are enabled.
       let flipFlop = FlipFlop(kind, options, nodeCount: nodeCount, start: start, seeds: &seeds)
       if let flipFlop, options.kinds.contains(kind) { flipFlops.append(flipFlop) }
     }
   }
 
-  /// When the next event is due; `nil` when none ever is.
+  /// The time of the next event; `nil` if no more events are scheduled.
   package var nextTime: Instant? { flipFlops.map(\.nextTime).min() }
 
-  /// The next event that is due by a time, in the order of time; `nil` when there is none yet.
+  /// Returns the earliest event that is due by `time`, or `nil` if none is due yet.
   package mutating func next(until time: Instant) -> FaultEvent? {
     guard
       let place = flipFlops.indices.min(by: { flipFlops[$0].nextTime < flipFlops[$1].nextTime }),
@@ -32,7 +31,7 @@ package struct FaultSchedule: Sendable {
     return flipFlops[place].next()
   }
 
-  /// Schedules no more events of these kinds; the caller ends the faults that are under way.
+  /// Stops scheduling events of these kinds; the caller ends the faults that are still active.
   package mutating func end(_ kinds: Set<FaultKind>) {
     flipFlops.removeAll { kinds.contains($0.kind) }
   }

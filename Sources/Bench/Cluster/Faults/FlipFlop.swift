@@ -1,8 +1,9 @@
 import Platform
 
-/// One kind of fault, which begins and ends in turn (`jepsen.generator`, `flip-flop` and `stagger`).
+/// The alternating start and end events of one kind of fault (`jepsen.generator`, `flip-flop` and `stagger`).
 ///
-/// The first one begins at once; from each event to the next it is anything up to twice the interval.
+/// The first fault begins immediately. The time between events is uniformly distributed between zero and
+/// twice the interval.
 struct FlipFlop {
   let kind: FaultKind
   private let nodeCount: Int
@@ -13,10 +14,10 @@ struct FlipFlop {
 
   /// When the next event is due.
   private(set) var nextTime: Instant
-  /// What ends the fault that is under way; `nil` when none is.
+  /// The event that ends the active fault; `nil` if no fault is active.
   private var ending: FaultEvent?
 
-  /// `nil` when only faults with an effect are wanted, and none of this kind can have one.
+  /// Returns `nil` if `onlyEffective` is set and no fault of this kind can have an effect.
   init?(
     _ kind: FaultKind, _ options: FaultOptions, nodeCount: Int, start: Instant,
     seeds: inout SplitMix64

@@ -1,6 +1,6 @@
 extension Grudge {
-  /// Partitions in which every node hears a majority, itself included, and no two nodes the same
-  /// majority (`majorities-ring`).
+  /// Returns the blocked links of a partition in which every node receives from a majority, itself included,
+  /// and no two nodes from the same majority (`majorities-ring`).
   static func majoritiesRing(
     _ nodeCount: Int, random: inout some RandomNumberGenerator
   ) -> Links {
@@ -8,13 +8,11 @@ extension Grudge {
       ? perfectRing(nodeCount, random: &random) : stochasticGraph(nodeCount, random: &random)
   }
 
-  /// Up to five nodes: they stand in a ring, in any order.
+  /// Arranges up to five nodes in a ring, in random order (`majorities-ring-perfect`).
   ///
-  /// Each node hears only the majority of the ring that has it in the middle
-  /// (`majorities-ring-perfect`).
-  ///
-  /// Of an even majority the middle is the later of two. So of three nodes each hears the one before
-  /// it, and messages go round in one direction only.
+  /// Each node receives only from the majority-sized arc of the ring that is centred on it. The centre of an
+  /// arc of even length is the later of its two middle nodes. With three nodes, each therefore receives from
+  /// its predecessor, and messages travel around the ring in one direction only.
   private static func perfectRing(
     _ nodeCount: Int, random: inout some RandomNumberGenerator
   ) -> Links {
@@ -30,18 +28,20 @@ extension Grudge {
     return links
   }
 
-  /// More than five nodes: connects the node with the fewest links to the unconnected node with the
-  /// fewest, until each has a majority (`majorities-ring-stochastic`).
+  /// Builds a random graph of more than five nodes (`majorities-ring-stochastic`).
+  ///
+  /// Each step connects the node of lowest degree to the node of lowest degree that it is not yet connected
+  /// to, until every node is connected to a majority.
   private static func stochasticGraph(
     _ nodeCount: Int, random: inout some RandomNumberGenerator
   ) -> Links {
     let majority = NodeTarget.majority(of: nodeCount)
     var connected = Links(endpointCount: nodeCount)
-    // How many each hears, itself included.
+    // The number of nodes that each node receives from, itself included.
     var degrees = Array(repeating: 1, count: nodeCount)
     for node in 0..<nodeCount { connected.insert(from: node, to: node) }
     while true {
-      // Of those that have equally many, the first in this order is taken.
+      // This random order breaks ties between nodes of equal degree.
       let order = (0..<nodeCount).shuffled(using: &random)
       func hasFewer(_ one: Int, _ other: Int) -> Bool { degrees[one] < degrees[other] }
       guard let poorest = order.min(by: hasFewer), degrees[poorest] < majority,

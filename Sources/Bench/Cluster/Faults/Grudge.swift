@@ -1,19 +1,19 @@
-// Jepsen's partitions (`jepsen.nemesis.combined`, `grudge`; `jepsen.nemesis`). A grudge says for each node
-// from which others it takes no messages. Services and clients are in no grudge.
+// Jepsen's partitions (`jepsen.nemesis.combined`, `grudge`; `jepsen.nemesis`). A grudge lists, for each node,
+// the nodes whose messages it drops. Services and clients are never part of a grudge.
 //
-// | | which nodes are apart | what is cut |
+// | shape | separated nodes | blocked links |
 // |---|---|---|
-// | one | a node from all others | both ways |
-// | majority | half of the nodes, rounded down, from the rest | both ways |
-// | minority-third | a third of the nodes or fewer, (n - 1) / 3 rounded down, from the rest | both ways |
-// | majorities-ring | none: each node hears a majority, and no two the same one | see Grudge+Majorities.swift |
+// | one | one node from all others | both directions |
+// | majority | n / 2 nodes, rounded down, from the rest | both directions |
+// | minority-third | (n - 1) / 3 nodes, rounded down, from the rest | both directions |
+// | majorities-ring | none: each node receives from a different majority | see Grudge+Majorities.swift |
 //
-// Some cut nothing: minority-third of up to three nodes takes none of them away, and the ring of one or
-// two has every node in every majority.
+// Some grudges block nothing: minority-third separates no node from a cluster of up to three, and in a ring
+// of one or two nodes every majority contains every node.
 
-/// Which links between nodes a partition cuts.
+/// The links between nodes that a partition blocks.
 package struct Grudge: Equatable, Sendable {
-  /// The shapes of partitions, by Jepsen's names.
+  /// The shapes of partitions, with Jepsen's names.
   package enum Shape: String, CaseIterable, Sendable {
     case one
     case majority
@@ -43,13 +43,13 @@ package struct Grudge: Equatable, Sendable {
     }
   }
 
-  /// A grudge that is known, as from a run of Maelstrom.
+  /// Creates a grudge from known links, such as those recorded in a Maelstrom run.
   package init(_ shape: Shape, cutting links: Links) {
     self.shape = shape
     self.links = links
   }
 
-  /// The links between the first so many nodes and the others, both ways (`complete-grudge`).
+  /// Returns the links between the first `count` nodes and the rest, in both directions (`complete-grudge`).
   private static func cut(_ nodes: [Int], after count: Int) -> Links {
     var links = Links(endpointCount: nodes.count)
     for one in nodes.prefix(count) {

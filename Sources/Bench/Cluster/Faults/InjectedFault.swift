@@ -1,9 +1,9 @@
 /// A fault that was injected, and how long it lasted.
 package struct InjectedFault: Equatable, Sendable {
   package let event: FaultEvent
-  /// Nanoseconds of the run's clock.
+  /// The start time, in nanoseconds on the run's clock.
   package let start: UInt64
-  /// `nil` while it lasts.
+  /// The end time; `nil` while the fault is active.
   package var end: UInt64?
 
   package init(_ event: FaultEvent, start: UInt64, end: UInt64? = nil) {

@@ -1,24 +1,23 @@
-/// How the nodes are chosen that a fault strikes (`jepsen.nemesis.combined`, `db-nodes` and
-/// `node-specs`).
+/// How the target nodes of a fault are selected (`jepsen.nemesis.combined`, `db-nodes` and `node-specs`).
 package enum NodeTarget: String, CaseIterable, Sendable {
-  /// Any nodes, at least one: first how many, each number as likely, then which.
+  /// A random non-empty subset: its size is drawn uniformly, then its members.
   case any
   case one
-  /// Fewer than a third, which of up to three nodes is none.
+  /// Fewer than a third of the nodes; none in a cluster of up to three.
   case minorityThird = "minority-third"
-  /// One fewer than the least majority, which of a single node is none.
+  /// One node fewer than the smallest majority; none in a single-node cluster.
   case minority
-  /// The least number that is a majority.
+  /// The smallest majority.
   case majority
   case all
 
-  /// The least number that is more than half (`jepsen.util`, `majority`).
+  /// Returns the smallest number that is more than half of `nodeCount` (`jepsen.util`, `majority`).
   package static func majority(of nodeCount: Int) -> Int { nodeCount / 2 + 1 }
 
-  /// The greatest number that is less than a third (`jepsen.util`, `minority-third`).
+  /// Returns the largest number that is less than a third of `nodeCount` (`jepsen.util`, `minority-third`).
   package static func minorityThird(of nodeCount: Int) -> Int { (nodeCount - 1) / 3 }
 
-  /// Draws the nodes, which are in ascending order.
+  /// Selects the target nodes at random and returns them in ascending order.
   package func draw(of nodeCount: Int, random: inout some RandomNumberGenerator) -> [Int] {
     let nodes = Array(0..<nodeCount)
     let count =

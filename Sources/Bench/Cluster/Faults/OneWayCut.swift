@@ -1,16 +1,16 @@
-/// Links between nodes that are cut in one direction, while messages pass in the other.
+/// An asymmetric partition: links between nodes that are blocked in one direction only.
 ///
-/// Maelstrom makes such cuts only as a side effect, in the ring of three nodes. They test cases that a
-/// partition misses: a node that is heard but hears nothing, and acknowledgements that never come.
+/// Maelstrom creates these only as a side effect, in the ring of three nodes. They test cases that a
+/// symmetric partition misses: a node that can send but not receive, and acknowledgements that never arrive.
 package struct OneWayCut: Equatable, Sendable {
   package enum Shape: String, CaseIterable, Sendable {
-    /// One node does not hear one other.
+    /// One node cannot receive from one other node.
     case link
-    /// One node hears no other.
+    /// One node cannot receive from any other node.
     case deaf
-    /// One node is heard by no other.
+    /// One node cannot send to any other node.
     case mute
-    /// Half of the nodes do not hear the other half.
+    /// Half of the nodes cannot receive from the other half.
     case half
   }
 

@@ -1,11 +1,11 @@
 import Platform
 
 extension ClusterNetwork {
-  /// Cuts links between nodes from a time on, beside those that are cut already.
+  /// Blocks links between nodes from `time` on, in addition to those that are already blocked.
   ///
-  /// A message that was taken out of its queue before arrives all the same (see ClusterNetwork.swift).
+  /// A message that has already been dequeued is still delivered (see ClusterNetwork.swift).
   ///
-  /// - Precondition: the links are among as many endpoints as there are nodes.
+  /// - Precondition: `links.endpointCount` equals the number of nodes.
   package mutating func cut(_ links: Links, for cause: CutCause = .partition, at time: Instant) {
     precondition(links.endpointCount == options.nodeCount, "links of another network")
     settleAll(at: time)
@@ -17,7 +17,7 @@ extension ClusterNetwork {
     }
   }
 
-  /// Cuts all links between some nodes and the services, both ways, from a time on.
+  /// Partitions these nodes from all services, in both directions, from `time` on.
   package mutating func cutServices(from nodes: [Int], at time: Instant) {
     settleAll(at: time)
     for node in nodes {

@@ -4,26 +4,26 @@ import Platform
 // since the last call, such as a thread that wakes up and takes its next message. So the result does
 // not depend on how often the network is called.
 //
-// Maelstrom's delivery (`maelstrom.net`, `recv!`), for each receiver:
+// Maelstrom delivers messages with one thread for each receiver (`maelstrom.net`, `recv!`):
 //
-// 1. The thread takes the message out of its queue that is due first, as soon as there is one.
-// 2. If the link that it came over is cut at that moment, it is lost, and the thread goes on with 1.
-// 3. Otherwise the thread sleeps until it is due, in whole milliseconds, and hands it over. Meanwhile it
-//    looks at nothing else: a message that is due earlier, as a client's is at once, waits.
+// 1. As soon as its queue is not empty, the thread dequeues the message that is due first.
+// 2. If the message's link is blocked at that moment, the thread drops it and returns to step 1.
+// 3. Otherwise the thread sleeps, in whole milliseconds, until the message is due, and delivers it. It does
+//    not check the queue meanwhile, so a message that is due earlier has to wait. This includes client
+//    requests, which are due immediately.
 //
-// So a message that was taken before a partition began arrives during the partition, and one that was
-// sent before it and is still in the queue does not.
+// A message that was dequeued before a partition began therefore arrives during the partition, while one that
+// was sent before it but is still queued is dropped.
 //
-// Liberties: Maelstrom's threads also take time to look at their queues, to write and to be woken up;
-// here none of this takes any. Equally early messages leave its queue in any order; here in the order in
-// which they were sent.
+// Differences from Maelstrom: its threads need time to poll their queues, to write and to wake up, whereas
+// these steps are instantaneous here. It dequeues messages with equal due times in any order, whereas here
+// they are dequeued in the order in which they were sent.
 
 /// The simulated network between nodes and services, with its messages in flight.
 ///
-/// A message costs O(log n) where n are under way, and no allocation once the network has seen the
-/// traffic.
+/// A message costs O(log n) with n messages in flight, and allocates nothing in the steady state.
 package struct ClusterNetwork: ~Copyable {
-  /// A message that has arrived; its line lies in the network until the network is used again.
+  /// A delivered message, whose line is borrowed from the network until the network is next used.
   package struct Delivery: ~Escapable {
     /// The line as it was sent, copied byte for byte.
     package let line: RawSpan
@@ -31,7 +31,7 @@ package struct ClusterNetwork: ~Copyable {
     package let destination: Endpoint
     /// The tag that was passed to `send`.
     package let tag: UInt64
-    /// When it arrived, which may be before it was fetched.
+    /// The arrival time, which may be earlier than the time at which the message was fetched.
     package let arrivedAt: Instant
 
     @_lifetime(copy line)
@@ -47,7 +47,7 @@ package struct ClusterNetwork: ~Copyable {
   package let options: NetworkOptions
   package let endpoints: EndpointNumbers
   package var counts: NetworkCounts
-  /// What became of messages between nodes, and between nodes and services.
+  /// The outcomes of messages between nodes, and between nodes and services.
   package private(set) var log = DeliveryLog()
 
   var cuts: Cuts
@@ -57,20 +57,20 @@ package struct ClusterNetwork: ~Copyable {
   private var packets: [Packet] = []
   private var freePackets: [Int32] = []
   private var receivers: [Receiver]
-  /// Which receivers hear nothing, since they are not running.
+  /// For each receiver, whether it is down and therefore loses its messages.
   private var isDown: [Bool]
-  /// When something happens next at each receiver.
+  /// The time of each receiver's next event.
   private var nextTimes: EarliestTable
-  /// For each link, the number of the latest sent message that has arrived over it, plus one.
+  /// For each link, one more than the highest sequence number delivered over it.
   private var newestArrivals: [UInt64]
   private var nextNumber: UInt64 = 0
   private var nextOrder: UInt64 = 0
   private(set) var now: Instant = 0
 
-  /// A network in which nothing is under way and nothing is cut.
+  /// Creates a network with no messages in flight and no blocked links.
   ///
-  /// - Parameter seed: what is drawn by chance is drawn from this, latencies, losses and the rest each
-  ///   from a sequence of its own, so that one option does not move what another one draws.
+  /// Latency, loss, duplication and reordering each derive their own random sequence from `seed`, so changing
+  /// one option does not affect the values drawn for another.
   package init(_ options: NetworkOptions, seed: UInt64) {
     self.options = options
     endpoints = EndpointNumbers(nodeCount: options.nodeCount)
@@ -85,10 +85,10 @@ package struct ClusterNetwork: ~Copyable {
     newestArrivals = Array(repeating: 0, count: endpoints.count * endpoints.count)
   }
 
-  /// How many messages are under way, second copies included.
+  /// The number of messages in flight, including duplicates.
   package var inFlightCount: Int { lines.count }
 
-  /// When to ask again: nothing arrives before; `nil` when nothing is under way.
+  /// The earliest time at which a message can arrive; `nil` if none is in flight.
   package var nextDeadline: Instant? {
     let time = nextTimes.earliestTime
     return time == .distantFuture ? nil : time
@@ -96,14 +96,13 @@ package struct ClusterNetwork: ~Copyable {
 
   // MARK: Sending
 
-  /// Sends a message; its line is copied.
+  /// Sends a message, copying its line.
   ///
-  /// - Parameters:
-  ///   - destination: a node or a service: what goes to a client arrives at once, and does not pass
-  ///     here. What a client sends passes here where it may have to wait (`delaysClients`).
-  ///   - kind: what it is counted as.
-  ///   - tag: something of the sender's, which comes back with it.
-  /// - Precondition: both exist, and `destination` is no client.
+  /// Messages to clients arrive immediately and bypass the network. Messages from clients pass through it if
+  /// they may have to wait (`delaysClients`). The message is counted under `kind`, and `tag` is an opaque
+  /// value that is returned with its delivery.
+  ///
+  /// - Precondition: both endpoints exist, and `destination` is a node or a service.
   package mutating func send(
     _ line: RawSpan, from source: Endpoint, to destination: Endpoint, at time: Instant,
     kind: MessageKind = .other, tag: UInt64 = 0
@@ -143,11 +142,11 @@ package struct ClusterNetwork: ~Copyable {
     accept(add(packet), at: receiver, heldBack: holdBack)
   }
 
-  /// Sends a message that is under way for no time at all, without taking its line in: the caller
-  /// writes it to the receiver.
+  /// Accounts for a message with zero latency without copying its line, which the caller writes to the
+  /// receiver.
   ///
-  /// - Returns: whether it arrives.
-  /// - Precondition: nothing ever waits in this network (`NetworkOptions.isInstant`).
+  /// - Returns: whether the message is delivered.
+  /// - Precondition: the network never delays messages (`NetworkOptions.isInstant`).
   package mutating func pass(
     from source: Endpoint, to destination: Endpoint, at time: Instant, kind: MessageKind,
     tag: UInt64
@@ -186,7 +185,7 @@ package struct ClusterNetwork: ~Copyable {
     return Int32(packets.count - 1)
   }
 
-  /// Puts a packet into its receiver's queue, now or later.
+  /// Adds a packet to its receiver's queue, immediately or after `heldBack` nanoseconds.
   private mutating func accept(_ packet: Int32, at receiver: Int, heldBack: UInt64 = 0) {
     let order = nextOrder
     nextOrder += 1
@@ -206,7 +205,7 @@ package struct ClusterNetwork: ~Copyable {
 
   /// Marks a node as down or as running; messages that arrive while it is down are lost.
   ///
-  /// So are messages that arrived earlier and had not been fetched.
+  /// Messages that arrived earlier but have not been fetched are lost too.
   package mutating func setRunning(_ isRunning: Bool, node: Int, at time: Instant) {
     settleAll(at: time)
     if isRunning, isDown[node] {
@@ -251,8 +250,7 @@ package struct ClusterNetwork: ~Copyable {
     }
   }
 
-  /// Lets the thread of a receiver take the next message out of its queue; what it takes while the link
-  /// is cut is lost.
+  /// Dequeues the next message for a receiver's thread, dropping messages whose link is blocked.
   private mutating func takeNext(_ receiver: Int, at time: Instant) {
     while let element = receivers[receiver].waiting.popFirst() {
       guard !loseToCut(element.packet, at: time) else { continue }
@@ -270,7 +268,7 @@ package struct ClusterNetwork: ~Copyable {
     }
   }
 
-  /// Loses a message if its link is cut; returns whether it is.
+  /// Drops a message if its link is blocked, and returns whether it did.
   private mutating func loseToCut(_ packet: Int32, at time: Instant) -> Bool {
     guard let link = packets[Int(packet)].link, cuts.isCut(link) else { return false }
     counts.count(.lostToCut, link: link, kind: packets[Int(packet)].kind)
@@ -307,7 +305,7 @@ package struct ClusterNetwork: ~Copyable {
 
   // MARK: Arrival
 
-  /// The next message that has arrived by a time, in the order of arrival; `nil` when all have been
+  /// Returns the next message that has arrived by `time`, in arrival order, or `nil` if all have been
   /// fetched.
   @_lifetime(&self)
   package mutating func nextDelivery(until time: Instant) -> Delivery? {
@@ -325,14 +323,14 @@ package struct ClusterNetwork: ~Copyable {
         continue
       }
       noteDelivery(packet)
-      // The room that is given back is not written to while the delivery borrows the network.
+      // The freed slot cannot be overwritten while the delivery borrows the network.
       free(fetched)
       return Delivery(line: lines.line(at: packet.place), packet)
     }
     return nil
   }
 
-  /// Takes the first message that has arrived at a receiver out of its list.
+  /// Removes and returns the first packet of a receiver's arrival list.
   private mutating func fetch(_ receiver: Int) -> Int32? {
     guard let first = receivers[receiver].firstArrived else { return nil }
     receivers[receiver].firstArrived = packets[Int(first)].next

@@ -1,16 +1,16 @@
-/// The reason for a cut; links are healed by reason.
+/// The reason why a link is blocked; each reason is healed separately.
 ///
-/// Each has a bit of its own.
+/// Each raw value is a distinct bit.
 package enum CutCause: UInt8, CaseIterable, Sendable {
-  /// A partition, as Maelstrom makes them.
+  /// A partition of the kind that Maelstrom creates.
   case partition = 1
-  /// Links between nodes that are cut in one direction.
+  /// An asymmetric partition between nodes.
   case oneWay = 2
-  /// Nodes that do not reach the services, nor the services them.
+  /// A partition between nodes and the services, in both directions.
   case services = 4
 }
 
-/// Which links are cut now, and why.
+/// The links that are currently blocked, and why.
 struct Cuts {
   /// For each link, a bit for each cause.
   private var causes: [UInt8]
@@ -23,7 +23,7 @@ struct Cuts {
 
   mutating func cut(_ link: Int, _ cause: CutCause) { causes[link] |= cause.rawValue }
 
-  /// Heals every link that was cut for a cause and for no other.
+  /// Clears `cause` on every link; a link stays blocked if it has another cause.
   mutating func heal(_ cause: CutCause) {
     for link in causes.indices { causes[link] &= ~cause.rawValue }
   }

@@ -1,12 +1,11 @@
 import Platform
 
-/// What became of messages between nodes, and between nodes and services: the first of a run, and the
-/// latest.
+/// The outcomes of the first and the latest messages between nodes, and between nodes and services.
 ///
-/// Most faults show early and repeatedly, or at the end. So the log drops the middle of a long run, and
-/// takes at most 13 MB.
+/// Most violations appear early and repeatedly, or at the end. The log therefore drops the middle of a long
+/// run, and uses at most 13 MB.
 package struct DeliveryLog: Sendable {
-  /// How a message ended.
+  /// The outcome of a message.
   package enum Fate: UInt8, Sendable {
     case arrived, lostToCut, lostByChance, lostToKill
 
@@ -20,13 +19,13 @@ package struct DeliveryLog: Sendable {
     }
   }
 
-  /// A message that has arrived, or is lost.
+  /// A message that was delivered or lost.
   package struct Entry: Equatable, Sendable {
     package let sentAt: Instant
     package let endedAt: Instant
     /// The tag that was passed to `send`.
     package let tag: UInt64
-    /// Sender's number times the number of endpoints, plus the receiver's.
+    /// The sender's number times the number of endpoints, plus the receiver's number.
     package let link: UInt32
     package let fate: Fate
   }
@@ -34,17 +33,17 @@ package struct DeliveryLog: Sendable {
   private let headCountMax: Int
   private let tailCountMax: Int
   private var head: [Entry] = []
-  /// The latest entries, in a ring.
+  /// The latest entries, in a ring buffer.
   private var tail: [Entry] = []
   private var tailCount = 0
 
-  /// An empty log that keeps so many of the first and of the latest.
+  /// Creates an empty log that retains the first `headCountMax` and the latest `tailCountMax` entries.
   package init(headCountMax: Int = 1 << 17, tailCountMax: Int = 1 << 18) {
     self.headCountMax = headCountMax
     self.tailCountMax = tailCountMax
   }
 
-  /// The kept entries, in the order in which they were appended.
+  /// The retained entries, in the order in which they were appended.
   package var entries: [Entry] {
     let oldest = tailCount % tailCountMax
     return tailCount <= tailCountMax
@@ -58,7 +57,7 @@ package struct DeliveryLog: Sendable {
       sentAt: sentAt, endedAt: endedAt, tag: tag, link: UInt32(truncatingIfNeeded: link), fate: fate
     )
     if head.count < headCountMax {
-      // At once, so that nothing is ever moved.
+      // Reserve the full capacity up front, so that the array is never reallocated.
       if head.isEmpty { head.reserveCapacity(headCountMax) }
       return head.append(entry)
     }

@@ -1,32 +1,32 @@
 import Platform
 
-/// One time for each of a fixed number of places, and which place has the earliest.
+/// A fixed-size array of times that tracks the index of the earliest.
 ///
-/// A tournament: the times are leaves of a binary tree, and each inner place knows the winner among
-/// the two below it, so that a change costs as many comparisons as the tree is high.
+/// It is a tournament tree: the times are the leaves, and each inner node stores the winner of its two
+/// children. An update costs one comparison for each level.
 struct EarliestTable {
   private let leafCount: Int
-  /// The winner below each inner place, the root at 1.
+  /// The index of the winning leaf for each inner node; the root is at index 1.
   private var winners: [Int]
   private var times: [Instant]
 
-  /// A table in which every place has the end of time.
+  /// Creates a table in which every time is `distantFuture`.
   ///
-  /// - Precondition: there is a place.
+  /// - Precondition: `count` is positive.
   init(count: Int) {
     precondition(count > 0)
     var leafCount = 1
     while leafCount < count { leafCount *= 2 }
     self.leafCount = leafCount
     times = Array(repeating: .distantFuture, count: leafCount)
-    // Before anything is set, the lowest place below each wins.
+    // All times are equal at first, so the leftmost leaf of each subtree wins.
     winners = Array(repeating: 0, count: leafCount)
     for inner in stride(from: leafCount - 1, to: 0, by: -1) {
       winners[inner] = 2 * inner < leafCount ? winners[2 * inner] : 2 * inner - leafCount
     }
   }
 
-  /// The place with the earliest time; of equal ones the lowest.
+  /// The index of the earliest time; the lowest index wins a tie.
   var earliest: Int { leafCount == 1 ? 0 : winners[1] }
 
   var earliestTime: Instant { times[earliest] }

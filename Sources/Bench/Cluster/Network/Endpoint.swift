@@ -2,18 +2,17 @@ import NodeServices
 
 /// A sender or receiver of messages.
 package enum Endpoint: Equatable, Hashable, Sendable {
-  /// A node under test, by its number.
+  /// A node under test, identified by its number.
   case node(Int)
   /// One of Maelstrom's services.
   case service(Services.Name)
-  /// A client, by the number in its name.
+  /// A client, identified by the number in its name.
   case client(Int)
 }
 
-/// The numbers by which tables of links know nodes and services: first the nodes, by their own
-/// numbers, then the services.
+/// The numbering of endpoints in link tables: first the nodes, then the services.
 ///
-/// Clients have none, since nothing ever cuts them off.
+/// Clients have no number, because they are never partitioned.
 package struct EndpointNumbers: Equatable, Sendable {
   package let nodeCount: Int
 
@@ -21,9 +20,9 @@ package struct EndpointNumbers: Equatable, Sendable {
 
   package var count: Int { nodeCount + Services.Name.allCases.count }
 
-  /// The number of an endpoint; `nil` for a client.
+  /// Returns the number of an endpoint, or `nil` for a client.
   ///
-  /// - Precondition: if it is a node, there is one of this number.
+  /// - Precondition: if the endpoint is a node, that node exists.
   package func number(of endpoint: Endpoint) -> Int? {
     switch endpoint {
     case .node(let node):
@@ -43,16 +42,16 @@ package struct EndpointNumbers: Equatable, Sendable {
     }
   }
 
-  /// The endpoint with a number.
+  /// Returns the endpoint with this number.
   ///
-  /// - Precondition: there is one.
+  /// - Precondition: `number` is in `0..<count`.
   package func endpoint(_ number: Int) -> Endpoint {
     number < nodeCount ? .node(number) : .service(Services.Name.allCases[number - nodeCount])
   }
 }
 
 extension Endpoint {
-  /// Its name on the wire.
+  /// The endpoint's name on the wire.
   package var name: String {
     switch self {
     case .node(let node): "n\(node)"

@@ -1,14 +1,14 @@
 import Libc
 import Platform
 
-/// Draws the latencies of messages (`maelstrom.net`, `latency-dist` and `latency-for`).
+/// Samples message latencies (`maelstrom.net`, `latency-dist` and `latency-for`).
 ///
-/// Maelstrom cuts every latency to whole milliseconds, so that uniform and exponential ones are half a
-/// millisecond shorter than their mean says. Under `.ideal` nothing is cut.
+/// Maelstrom truncates every latency to whole milliseconds, so uniform and exponential latencies average half
+/// a millisecond less than the configured mean. `.ideal` delivery does not truncate.
 struct LatencyDraw {
   /// The longest exponential latency, as a multiple of the mean.
   ///
-  /// One in 10^13 is longer.
+  /// About one sample in 10^13 exceeds it and is clamped.
   private static let exponentialMax = 30.0
 
   private let mean: Double
@@ -32,14 +32,14 @@ struct LatencyDraw {
       case .uniform: 2 * mean * random.unit()
       case .exponential: mean * min(-log(1 - random.unit()), Self.exponentialMax)
       }
-    // A product of whole numbers, which is exact, where a quotient could fall short by a nanosecond and
-    // be taken for a millisecond less.
+    // Multiplying whole numbers is exact. A division could fall short by a nanosecond, which would later be
+    // truncated to a whole millisecond less.
     let nanoseconds = (isInWholeMilliseconds ? milliseconds.rounded(.down) : milliseconds) * 1e6
     return UInt64(exactly: nanoseconds.rounded(.down)) ?? .max
   }
 }
 
 extension SplitMix64 {
-  /// A number in 0..<1.
+  /// Returns a uniformly distributed number in 0..<1.
   mutating func unit() -> Double { Double(next() >> 11) * 0x1p-53 }
 }

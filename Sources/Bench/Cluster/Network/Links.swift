@@ -1,8 +1,7 @@
-/// A set of links, each from one endpoint to another, by their numbers.
+/// A set of directed links between numbered endpoints.
 package struct Links: Equatable, Sendable {
   package let endpointCount: Int
-  /// Whether each link is in the set: sender's number times the number of endpoints, plus the
-  /// receiver's.
+  /// Whether each link is in the set, indexed by `source * endpointCount + destination`.
   private var contained: [Bool]
 
   package init(endpointCount: Int) {
@@ -20,7 +19,7 @@ package struct Links: Equatable, Sendable {
     contained[place(source, destination)] = true
   }
 
-  /// Adds the links between two endpoints, both ways.
+  /// Adds the links between two endpoints, in both directions.
   package mutating func insert(between one: Int, and other: Int) {
     insert(from: one, to: other)
     insert(from: other, to: one)

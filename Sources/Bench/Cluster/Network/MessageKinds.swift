@@ -1,31 +1,31 @@
 import Platform
 
-/// What a message is, by the `type` of its body.
+/// The kind of a message, determined by the `type` of its body.
 package struct MessageKind: Hashable, Sendable {
-  /// Its place in `MessageKinds.names`.
+  /// The index in `MessageKinds.names`.
   package let number: Int
 
-  /// A message without a type, or with a new one after `MessageKinds.countMax` others.
+  /// The kind of a message that has no type, or a new type once `MessageKinds.countMax` kinds exist.
   package static let other = MessageKind(number: 0)
 }
 
-/// The kinds of messages that nodes have been seen to send each other.
+/// The kinds of message observed between nodes.
 package struct MessageKinds: Sendable {
-  /// How many are told apart, `other` among them.
+  /// The maximum number of distinct kinds, including `other`.
   ///
-  /// Nodes have a handful; one that invents a type for each message does not fill the memory.
+  /// Nodes typically use a handful. The limit bounds memory use if a node invents a type for each message.
   package static let countMax = 64
 
   private var types: [[UInt8]] = [[]]
 
   package init() {}
 
-  /// The type of each kind, by its number; `other` is called so.
+  /// The `type` of each kind, indexed by its number; the first is "other".
   package var names: [String] {
     ["other"] + types.dropFirst().map { String(decoding: $0, as: UTF8.self) }
   }
 
-  /// The kind of a body with this `type`, as it stands between its quotes.
+  /// Returns the kind for the raw bytes of a `type` string, without quotes, and registers it if it is new.
   package mutating func kind(ofType type: RawSpan) -> MessageKind {
     for number in types.indices.dropFirst() {
       let known = types[number]

@@ -1,14 +1,14 @@
 import Libc
 
-// Messages leave in another order than they came in, so a ring would not do. A line gets a room of 64
-// bytes, or of the next power of two that holds it; a room that is given back is kept in a list for its
-// size, and the next line of that size takes it. Only when there is none is a new one cut from the end
-// of the block. So once the block has seen the traffic it neither grows nor is anything allocated.
+// Messages are not removed in insertion order, so a ring buffer would not work. Each line gets a slot whose
+// size is the smallest power of two that holds it, at least 64 bytes. A freed slot goes on the free list of
+// its size class, where the next line of that class reuses it. Only if that list is empty is a new slot taken
+// from the unused end of the buffer. In the steady state the store therefore allocates nothing.
 
-/// The lines that are under way, in one block that grows and is then kept.
+/// The lines of the messages in flight, in one buffer that grows and never shrinks.
 @safe
 struct MessageStore: ~Copyable {
-  /// Where a line is.
+  /// The location of a line in the buffer.
   struct Place: Equatable {
     fileprivate let position: Int
     let byteCount: Int
@@ -18,15 +18,15 @@ struct MessageStore: ~Copyable {
 
   private var base: UnsafeMutableRawPointer
   private(set) var capacity: Int
-  /// Up to where rooms have been cut.
+  /// The end of the last slot.
   private var end = 0
-  /// For each size of room, as a power of two, where rooms are free.
+  /// The positions of the free slots, indexed by the base-2 logarithm of the slot size.
   private var freeRooms: [[Int]]
   private(set) var count = 0
 
   init(capacity: Int = 1 << 16) {
     precondition(capacity > 0)
-    // SAFETY: what malloc gives is `capacity` bytes that are this store's alone until `deinit`.
+    // SAFETY: malloc returns `capacity` bytes that this store owns exclusively until `deinit`.
     guard let block = unsafe malloc(capacity) else { fatalError("out of memory") }
     unsafe base = block
     self.capacity = capacity
@@ -34,15 +34,15 @@ struct MessageStore: ~Copyable {
   }
 
   deinit {
-    // SAFETY: this is the only owner, its life ends here, and `base` came from malloc or realloc.
+    // SAFETY: the store is the only owner and is being destroyed; `base` came from malloc or realloc.
     unsafe free(base)
   }
 
   mutating func insert(_ line: RawSpan) -> Place {
     let byteCount = line.byteCount
     let position = takeRoom(sizeClass(byteCount))
-    // SAFETY: the room lies within the block, is at least as long as the line, and holds no other line.
-    // The line lies elsewhere, since a span of this store's would borrow it.
+    // SAFETY: the slot lies within the buffer, is at least as long as the line, and holds no other line. The
+    // source cannot overlap it, because a span into this store would borrow the store.
     unsafe line.withUnsafeBytes { line in
       guard let start = line.baseAddress else { return }
       unsafe memcpy(base + position, start, byteCount)
@@ -51,20 +51,20 @@ struct MessageStore: ~Copyable {
     return Place(position: position, byteCount: byteCount)
   }
 
-  /// Gives a line's room back.
+  /// Frees a line's slot.
   ///
-  /// Its bytes stay what they are until the next line is copied in.
+  /// Its bytes remain valid until the next insertion.
   mutating func remove(_ place: Place) {
     freeRooms[sizeClass(place.byteCount)].append(place.position)
     count -= 1
   }
 
-  /// The line at a place that `insert` has given.
+  /// Returns the line at a location that `insert` returned.
   @_lifetime(borrow self)
   func line(at place: Place) -> RawSpan {
     precondition(place.position >= 0 && place.byteCount <= end - place.position)
-    // SAFETY: by the line above it lies before `end`, where rooms have been cut; `insert` has written
-    // each byte of it. The span borrows the store, so that the block is neither moved nor written to.
+    // SAFETY: by the precondition the range lies within the slots before `end`, and `insert` has initialized
+    // all of it. The span borrows the store, so the buffer is neither moved nor modified.
     let span = unsafe RawSpan(_unsafeStart: base + place.position, byteCount: place.byteCount)
     return unsafe _overrideLifetime(span, borrowing: self)
   }
@@ -81,7 +81,7 @@ struct MessageStore: ~Copyable {
     precondition(!overflows, "more bytes are under way than can be counted")
     if newEnd > capacity {
       let newCapacity = max(newEnd, capacity * 2)
-      // SAFETY: `base` came from malloc or realloc, and is not used any more.
+      // SAFETY: `base` came from malloc or realloc, and the old pointer is not used again.
       guard let block = unsafe realloc(base, newCapacity) else { fatalError("out of memory") }
       unsafe base = block
       capacity = newCapacity

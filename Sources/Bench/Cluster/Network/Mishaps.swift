@@ -1,13 +1,14 @@
 import Platform
 
-/// Draws what happens to messages between nodes by chance; Maelstrom does none of it.
+/// Samples random loss, duplication and reordering of messages between nodes, none of which Maelstrom
+/// injects.
 struct Mishaps {
-  /// What happens to one message.
+  /// The faults that apply to one message.
   struct Fate: Equatable {
     var isLost = false
-    /// How much later than it would otherwise the message sets out, in nanoseconds.
+    /// The extra delay before the message is sent, in nanoseconds.
     var holdBack: UInt64 = 0
-    /// How much later a second copy sets out; `nil` when there is none.
+    /// The delay before a duplicate is sent; `nil` if the message is not duplicated.
     var copyHoldBack: UInt64?
   }
 

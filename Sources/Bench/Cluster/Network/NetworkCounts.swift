@@ -1,17 +1,17 @@
-/// How many messages were sent, and what became of them.
+/// The number of messages sent, and the number with each outcome.
 package struct MessageCounts: Equatable, Sendable {
-  /// Messages, each once however often it arrives (`send-count` and `msg-count` of
-  /// `maelstrom.net.checker`: what is lost is counted too).
+  /// Messages sent, including lost ones and excluding duplicates (`send-count` and `msg-count` of
+  /// `maelstrom.net.checker`).
   package var sent = 0
   /// Arrivals (`recv-count`).
   package var delivered = 0
-  /// Second copies that were made.
+  /// Duplicates that the network created.
   package var duplicated = 0
   package var lostToCuts = 0
   package var lostByChance = 0
   /// Messages that arrived while their node was down.
   package var lostToKills = 0
-  /// Arrivals after a message that was sent later over the same link.
+  /// Messages that arrived after a message that was sent later over the same link.
   package var reordered = 0
 
   package init() {}
@@ -45,15 +45,14 @@ enum MessageEvent {
   case sent, delivered, duplicated, lostToCut, lostByChance, lostToKill, reordered
 }
 
-/// All messages of a run, counted as Maelstrom counts them (`maelstrom.net.checker`), and by link and
-/// kind.
+/// The message counts of a run, in Maelstrom's categories (`maelstrom.net.checker`) and by link and kind.
 package struct NetworkCounts: Equatable, Sendable {
   package let endpoints: EndpointNumbers
-  /// What clients sent and got; a message that does not pass through the network is counted here by the caller.
+  /// Messages to and from clients; the caller counts those that bypass the network.
   package var clients = MessageCounts()
-  /// By kind, for messages that are no client's.
+  /// The counts for each kind, excluding client messages.
   package private(set) var byKind: [MessageCounts]
-  /// By link: sender's number times the number of endpoints, plus the receiver's.
+  /// The counts for each link, indexed by `source * endpoints.count + destination`.
   package private(set) var byLink: [MessageCounts]
 
   package init(nodeCount: Int) {
@@ -62,7 +61,7 @@ package struct NetworkCounts: Equatable, Sendable {
     byLink = Array(repeating: MessageCounts(), count: endpoints.count * endpoints.count)
   }
 
-  /// Messages that are no client's: between nodes, and between nodes and services.
+  /// The total of all messages between nodes, and between nodes and services.
   package var servers: MessageCounts { byLink.reduce(into: MessageCounts()) { $0 += $1 } }
 
   package var all: MessageCounts {
@@ -71,7 +70,7 @@ package struct NetworkCounts: Equatable, Sendable {
     return all
   }
 
-  /// The messages from one endpoint to another; `nil` if one of them is a client.
+  /// Returns the counts from one endpoint to another, or `nil` if either is a client.
   package func link(from source: Endpoint, to destination: Endpoint) -> MessageCounts? {
     guard let source = endpoints.number(of: source),
       let destination = endpoints.number(of: destination)
@@ -79,13 +78,14 @@ package struct NetworkCounts: Equatable, Sendable {
     return byLink[source * endpoints.count + destination]
   }
 
-  /// Messages for each operation that clients began, final reads and crashes included; `nil` if
-  /// there was none.
+  /// Returns the messages sent per invoked operation, or `nil` if there were no operations.
+  ///
+  /// Final reads and crashes count as operations.
   package static func perOperation(_ counts: MessageCounts, operationCount: Int) -> Double? {
     operationCount > 0 ? Double(counts.sent) / Double(operationCount) : nil
   }
 
-  /// Counts something that happened to a message that is no client's.
+  /// Counts an event for a message that is neither to nor from a client.
   mutating func count(_ event: MessageEvent, link: Int, kind: MessageKind) {
     byLink[link].count(event)
     byKind[kind.number].count(event)

@@ -1,41 +1,42 @@
 /// How the simulated network treats messages.
 ///
-/// The first three are Maelstrom's `--latency`, `--latency-dist` and its delivery; what follows them
-/// is not there in Maelstrom, and off unless asked for.
+/// `latency`, `distribution` and `delivery` correspond to Maelstrom's `--latency`, `--latency-dist` and
+/// delivery model. Loss, duplication and reordering do not exist in Maelstrom and are off by default.
 package struct NetworkOptions: Equatable, Sendable {
-  /// The shapes of latency, all with the same mean (`maelstrom.net`, `latency-dist`).
+  /// The latency distributions, all with the same mean (`maelstrom.net`, `latency-dist`).
   package enum Distribution: String, CaseIterable, Sendable {
     /// Always the mean.
     case constant
-    /// Anything below twice the mean, each as likely.
+    /// Uniform between zero and twice the mean.
     case uniform
-    /// Mostly little, now and then much.
+    /// Exponential: mostly short, with a long tail.
     case exponential
   }
 
-  /// When a message arrives.
+  /// The model that determines when a message arrives.
   package enum Delivery: String, CaseIterable, Sendable {
-    /// As Maelstrom does it: each receiver has a thread that takes one message out of its queue and
-    /// sleeps until that one is due, so that others wait behind it.
+    /// Maelstrom's model, with head-of-line blocking: each receiver has a thread that dequeues one message
+    /// and sleeps until it is due.
     case maelstrom
-    /// Each message when it is due, whatever others do.
+    /// Each message arrives when it is due, independently of the others.
     case ideal
   }
 
   package var nodeCount: Int
   /// The mean latency between nodes, and between nodes and services, in milliseconds.
   package var latency: Double
-  /// How latencies are spread around it.
+  /// The distribution of latencies around the mean.
   package var distribution: Distribution
   package var delivery: Delivery
-  /// Which share of the messages between nodes is lost.
+  /// The fraction of messages between nodes that are lost.
   package var loss: Double
-  /// Which share of the messages between nodes arrives twice.
+  /// The fraction of messages between nodes that are duplicated.
   package var duplication: Double
-  /// Which share of the messages between nodes is held back, so that later ones overtake them.
+  /// The fraction of messages between nodes that are delayed so that later ones can overtake them.
   package var reordering: Double
 
-  /// - Precondition: there is a node, the latency is not negative, and shares are in 0...1.
+  /// - Precondition: `nodeCount` is positive, `latency` is finite and not negative, and the fractions are in
+  ///   0...1.
   package init(
     nodeCount: Int, latency: Double = 0, distribution: Distribution = .constant,
     delivery: Delivery = .maelstrom, loss: Double = 0, duplication: Double = 0,
@@ -55,19 +56,19 @@ package struct NetworkOptions: Equatable, Sendable {
     self.reordering = reordering
   }
 
-  /// Whether a client's request can wait behind messages of nodes.
+  /// Whether a client's request can be queued behind messages from nodes.
   ///
-  /// Maelstrom adds no latency to messages of clients, but a thread that sleeps until a node's message
-  /// is due does not look at its queue.
+  /// Maelstrom adds no latency to client messages, but a thread that sleeps until a node's message is due
+  /// does not check its queue.
   package var delaysClients: Bool { delivery == .maelstrom && latency > 0 }
 
-  /// Whether every message arrives, unless its link is cut, at the moment in which it is sent.
+  /// Whether every message arrives at the moment it is sent, unless its link is blocked.
   package var isInstant: Bool {
     latency == 0 && loss == 0 && duplication == 0 && reordering == 0
   }
 }
 
 extension NetworkOptions {
-  /// The same nodes, between which every message arrives at once.
+  /// The options for the same cluster without latency, loss, duplication or reordering.
   package var calm: NetworkOptions { NetworkOptions(nodeCount: nodeCount, delivery: delivery) }
 }

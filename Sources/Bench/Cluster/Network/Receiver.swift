@@ -1,19 +1,18 @@
 import Platform
 
-/// What is under way to one node or service.
+/// The messages in flight to one node or service.
 ///
 ///     held back ─▶ waiting ─▶ slept on ─▶ arrived
 ///
-/// Numbers stand for packets, which the network keeps.
+/// Packets are referred to by their index in the network's packet array.
 struct Receiver {
-  /// Messages that join the queue later, by when they do.
+  /// Delayed messages, ordered by the time at which they join the queue.
   var heldBack = MinHeap<DuePacket>()
-  /// The queue, by when messages are due.
+  /// The queue, ordered by due time.
   var waiting = MinHeap<DuePacket>()
-  /// The message that Maelstrom's thread has taken out of the queue, and when it wakes up.
+  /// The message that the delivery thread has dequeued, and the time at which the thread wakes up.
   var sleep: (packet: Int32, until: Instant)?
-  /// What has arrived and has not been fetched yet, in the order of arrival: a list through the
-  /// packets.
+  /// The head of a linked list of the packets that have arrived but not been fetched, in arrival order.
   var firstArrived: Int32?
   var lastArrived: Int32?
 }
@@ -21,7 +20,7 @@ struct Receiver {
 /// A packet in a queue, ordered by due time and then by `order`.
 struct DuePacket: Comparable {
   let dueAt: Instant
-  /// How many came before.
+  /// The sequence number that breaks ties between equal due times.
   let order: UInt64
   let packet: Int32
 
@@ -35,15 +34,15 @@ struct Packet {
   let place: MessageStore.Place
   let source: Endpoint
   let destination: Endpoint
-  /// Which link it goes over; `nil` for a client's, which is not counted by link.
+  /// The index of the link; `nil` for a client's message, which is not counted by link.
   let link: Int?
   let kind: MessageKind
   let tag: UInt64
-  /// How many messages were sent before it; a second copy has the number of the first.
+  /// The sequence number of the message; a duplicate has the number of its original.
   let number: UInt64
   let sentAt: Instant
   let dueAt: Instant
   var arrivedAt: Instant = 0
-  /// What arrived after it at the same receiver.
+  /// The next packet that arrived at the same receiver.
   var next: Int32?
 }

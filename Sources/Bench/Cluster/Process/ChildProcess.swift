@@ -1,7 +1,7 @@
 import Libc
 import Platform
 
-/// A child that was just started, with its pipes.
+/// A newly spawned child process and its pipes.
 struct ChildProcess {
   let processID: pid_t
   let requests: PipeEnds
@@ -15,16 +15,16 @@ struct ChildProcess {
     replies = try PipeEnds()
     complaints = if case .file = standardError { nil } else { try PipeEnds() }
 
-    // SAFETY: what is filled in lives to the end of the function, is destroyed there and nowhere else,
-    // and each string ends with a zero and lives through its call; posix_spawn copies what it is
-    // given before it returns.
+    // SAFETY: the file actions and attributes live until the function returns and are destroyed exactly once.
+    // Each string is null-terminated and outlives its call, and posix_spawn copies its arguments before it
+    // returns.
     var actions = unsafe System.newFileActions
     unsafe posix_spawn_file_actions_init(&actions)
     defer { unsafe posix_spawn_file_actions_destroy(&actions) }
     unsafe posix_spawn_file_actions_adddup2(&actions, requests.readEnd, 0)
     unsafe posix_spawn_file_actions_adddup2(&actions, replies.writeEnd, 1)
     if case .file(let path) = standardError {
-      // Several nodes may write to one file, and one node several times.
+      // Append, because several nodes, or several incarnations of one node, may share the file.
       let flags = O_WRONLY | O_CREAT | O_APPEND
       unsafe posix_spawn_file_actions_addopen(&actions, 2, path, flags, 0o644)
     } else if let complaints {
@@ -55,12 +55,12 @@ struct ChildProcess {
       return unsafe posix_spawn(&child, program, &actions, &attributes, words, environ)
     }
     var failure = spawn(program, arguments)
-    // A compiler may not have closed the file yet, or a process that it has just started.
+    // A compiler, or a process that it has just forked, may still have the file open for writing.
     for _ in 0..<100 where failure == ETXTBSY {
       usleep(10_000)
       failure = spawn(program, arguments)
     }
-    // Java, and so Maelstrom, has the shell run a script whose first line names no interpreter.
+    // Java, and therefore Maelstrom, runs a script without a `#!` line through the shell.
     if failure == ENOEXEC, Script.isText(at: program) {
       failure = spawn("/bin/sh", [program] + arguments)
     }

@@ -1,24 +1,24 @@
 import Platform
 
-/// What a node writes on its standard error: its end is kept, and its lines are passed on as they come.
+/// Captures a node's standard error, retaining its tail and optionally forwarding each line.
 ///
-/// A node may write without end, and the bench's one thread has replies to read. So it is read in
-/// pieces, a bounded number of them in a time, and what is not passed on is only copied.
+/// A node may write without limit, and the bench's single thread must also read replies. The stream is
+/// therefore read in chunks at a bounded rate, and is only split into lines if they are forwarded.
 package struct NodeLog: Sendable {
-  /// How many lines are told of a node that ended: as many as Maelstrom shows.
+  /// The number of lines shown for a node that has exited, which matches Maelstrom.
   package static let lineCountMax = 32
-  /// A line that is longer is cut here, so that a node cannot fill the bench's memory.
+  /// The length at which a line is truncated, so that a node cannot exhaust the bench's memory.
   private static let lineByteCountMax = 4096
 
-  /// Takes each line, with its newline; nil: they are only kept.
+  /// Receives each line, including its newline; `nil` if lines are not forwarded.
   private let passOn: (@Sendable (String) -> Void)?
   private let nodeName: String
-  /// The buffer for one read, as large as a usual pipe.
+  /// The buffer for one read, with the default capacity of a pipe.
   private var piece = [UInt8](repeating: 0, count: 64 << 10)
-  /// The end of all that was written.
+  /// The tail of the stream.
   private var end: [UInt8] = []
   private var unfinished: [UInt8] = []
-  /// How many bytes of that line were cut away.
+  /// The number of bytes truncated from the incomplete line.
   private var cutCount = 0
 
   package init(of nodeName: String, passingOn passOn: (@Sendable (String) -> Void)? = nil) {
@@ -29,10 +29,10 @@ package struct NodeLog: Sendable {
   /// The node's last lines, or those from the start of its crash report.
   package var lastWords: [String] { StderrTail.lines(of: end, countMax: Self.lineCountMax) }
 
-  /// Reads one piece from a descriptor.
+  /// Reads one chunk from a descriptor.
   ///
-  /// - Returns: how many bytes that was; 0 at the end of the stream.
-  /// - Throws: `SystemError`, also if there is nothing to be read now.
+  /// - Returns: the number of bytes read, or 0 at the end of the stream.
+  /// - Throws: `SystemError` if the read fails or would block.
   package mutating func read(from descriptor: Int32) throws(SystemError) -> Int {
     let count = try Descriptor.readSome(from: descriptor, into: &piece)
     append(piece[..<count])
@@ -57,7 +57,7 @@ package struct NodeLog: Sendable {
     }
   }
 
-  /// Passes on a last line that no newline ended.
+  /// Forwards a final line that has no newline.
   package mutating func finish() {
     if !unfinished.isEmpty { finishLine() }
   }

@@ -4,20 +4,20 @@ import Platform
 
 /// A node under test: a child process with pipes on its standard streams.
 ///
-/// The child leads a process group of its own, so that Ctrl-C ends the bench's load and not the
-/// node: what happened is still judged, with the node alive. It is ended as Maelstrom ends nodes,
-/// by SIGKILL and without warning. A node may be a wrapper around the program that does the work, so signals
-/// and usage figures cover all processes that it has started; see `ProcessTable`.
+/// The child leads its own process group, so Ctrl-C stops the bench's load but not the node, and the history
+/// is still checked with the node alive. As in Maelstrom, the node is terminated by SIGKILL without warning.
+/// A node may be a wrapper around the program that does the work, so signals and usage figures cover all
+/// processes that it has started; see `ProcessTable`.
 package struct NodeProcess: ~Copyable {
   package let processID: pid_t
-  /// Where requests are written; does not block.
+  /// The non-blocking descriptor for the node's standard input.
   package let input: Int32
-  /// Where replies are read; does not block.
+  /// The non-blocking descriptor for the node's standard output.
   package let output: Int32
-  /// Where the node's standard error is read, unless it goes to a file; does not block.
+  /// The non-blocking descriptor for the node's standard error; `nil` if that goes to a file or is closed.
   package private(set) var errors: Int32?
 
-  /// How a node ended, with what it used.
+  /// The termination cause and resource usage of a node.
   package struct Ending: Equatable, Sendable {
     package enum Cause: Equatable, Sendable {
       case exit(status: Int32)
@@ -33,12 +33,12 @@ package struct NodeProcess: ~Copyable {
     }
   }
 
-  /// What a node and the processes that it started used over their lives.
+  /// The total resource usage of a node and the processes that it started.
   package struct Usage: Equatable, Sendable {
     package var userSeconds = 0.0
     package var systemSeconds = 0.0
-    /// The peak of resident memory of the largest of its processes, in bytes; `nil` when it ended
-    /// before it could be looked up.
+    /// The peak resident memory of the largest process, in bytes; `nil` if the node exited before it could be
+    /// measured.
     package var peakMemoryByteCount: Int?
 
     package init(
@@ -49,7 +49,7 @@ package struct NodeProcess: ~Copyable {
       self.peakMemoryByteCount = peakMemoryByteCount
     }
 
-    /// The sums of the times, and the greater of the peaks.
+    /// Returns the combined usage: the sum of the times and the larger of the peaks.
     package func adding(_ other: Usage) -> Usage {
       let peak = max(peakMemoryByteCount ?? 0, other.peakMemoryByteCount ?? 0)
       return Usage(
@@ -60,17 +60,17 @@ package struct NodeProcess: ~Copyable {
   }
 
   private var ending: Ending?
-  /// The greatest peak of memory that was seen while the node lived.
+  /// The highest peak memory observed while the node was running.
   private var peakMemoryByteCount = 0
-  /// The bench's own peak when the node began to run its own program; see `wait`.
+  /// The bench's own peak memory when the child executed the node's program; see `wait`.
   private let peakOfParent: Int
   /// The processes that the node is known to have started.
   private var members: Set<ProcessStatus.Identity> = []
 
   /// Held while a node is started.
   ///
-  /// A pipe's ends are marked as not to be inherited only after they have been made, and a second
-  /// thread must not start a child in between.
+  /// A pipe is marked close-on-exec only after it has been created, and no other thread may spawn a child in
+  /// between.
   private static let starting = Mutex(())
 
   /// Starts a program.
@@ -83,7 +83,7 @@ package struct NodeProcess: ~Copyable {
     let child = try Self.starting.withLock { (_) throws(SystemError) in
       try ChildProcess(program, arguments, standardError)
     }
-    // Now that the child runs its own program: it has shared what the bench took until then.
+    // Read this after the spawn, because the child shared the bench's memory until it called exec.
     peakOfParent = System.peakMemoryByteCount
     processID = child.processID
     Watchdog.nodeStarted(group: processID)
@@ -107,19 +107,19 @@ package struct NodeProcess: ~Copyable {
     }
   }
 
-  /// Closes the bench's end of the node's standard error, which has ended.
+  /// Closes the bench's end of the node's standard error after the end of the stream.
   package mutating func closeErrors() {
     if let errors { close(errors) }
     errors = nil
   }
 
-  /// How the node ended; `nil` while it runs.
+  /// Returns how the node terminated, or `nil` if it is still running.
   ///
-  /// If it has ended, the processes that it started are killed.
+  /// If it has terminated, the processes that it started are killed.
   package mutating func endingIfAny() -> Ending? {
     if ending != nil { return ending }
-    // Not waited for yet, so that no other process can get the number of its group.
-    // SAFETY: `state` lives through the call, and what waitid stores has the number of a signal.
+    // Do not reap the child yet, so that its process group id cannot be reused.
+    // SAFETY: `state` outlives the call, and `si_signo` is valid in every `siginfo_t`.
     var state = unsafe siginfo_t()
     let hasEnded =
       unsafe waitid(P_PID, id_t(processID), &state, WEXITED | WNOHANG | WNOWAIT) == 0
@@ -127,7 +127,7 @@ package struct NodeProcess: ~Copyable {
     return hasEnded ? end() : nil
   }
 
-  /// Ends the node and whatever it has started, if it has not ended, and says what they used.
+  /// Kills the node and all processes that it has started, if necessary, and returns the cause and usage.
   @discardableResult
   package mutating func end(in table: @autoclosure () -> ProcessTable = ProcessTable()) -> Ending {
     if let ending { return ending }
@@ -175,7 +175,7 @@ package struct NodeProcess: ~Copyable {
     for process in family where process.group != processID { process.send(signal) }
   }
 
-  /// Looks how much memory the node has used so far, while it lives.
+  /// Samples the peak memory of the running node.
   package mutating func notePeakMemory() {
     let peak = ProcessStatus.peakMemoryByteCount(of: processID) ?? 0
     peakMemoryByteCount = max(peakMemoryByteCount, peak)
@@ -184,8 +184,8 @@ package struct NodeProcess: ~Copyable {
   /// Whether the node is known to have ended; see `endingIfAny()`.
   package var hasEnded: Bool { ending != nil }
 
-  /// The processor time that the node and whatever it has started have used so far, in seconds;
-  /// `nil` if that cannot be known.
+  /// Returns the processor time used so far by the node and all processes that it has started, in seconds, or
+  /// `nil` if it is unavailable.
   package func processorSeconds(in table: ProcessTable) -> Double? {
     if let usage = ending?.usage { return usage.userSeconds + usage.systemSeconds }
     let seconds: [Double] = processes(in: table).compactMap(\.processorSeconds)
@@ -207,7 +207,7 @@ package struct NodeProcess: ~Copyable {
     var usage = rusage()
     var result: pid_t
     repeat {
-      // SAFETY: both live through the call.
+      // SAFETY: `status` and `usage` outlive the call.
       result = unsafe wait4(processID, &status, 0, &usage)
     } while result < 0 && errno == EINTR
     guard result == processID else {

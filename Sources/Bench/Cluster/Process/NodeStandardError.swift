@@ -1,8 +1,8 @@
-/// Where the lines go that the node writes on its standard error.
+/// The destination of a node's standard error.
 package enum NodeStandardError: Equatable, Sendable {
   /// The last lines are shown if the node ends early.
   case keptForFailures
-  /// Every line is passed on to the bench's own standard error, after the node's name.
+  /// Every line is forwarded to the bench's standard error, prefixed with the node's name.
   case passedOn
   /// Every line goes to this file.
   case file(String)

@@ -13,7 +13,7 @@ package enum OpenDescriptors {
       let resource: Int32 = RLIMIT_NOFILE
     #endif
     var limit: rlimit = rlimit()
-    // SAFETY: `limit` lives through both calls.
+    // SAFETY: `limit` outlives both calls.
     guard unsafe getrlimit(resource, &limit) == 0 else { return count }
     let before: Int = Int(clamping: limit.rlim_cur)
     guard before < count else { return before }
@@ -21,7 +21,7 @@ package enum OpenDescriptors {
     return unsafe setrlimit(resource, &limit) == 0 ? Int(clamping: limit.rlim_cur) : before
   }
 
-  /// Keeps the descriptors that the bench has inherited from its nodes, as Java does for Maelstrom.
+  /// Marks inherited descriptors close-on-exec, so that nodes do not inherit them, as under Maelstrom.
   package static func closeInheritedOnExec() {
     for descriptor in ProcessStatus.ids(in: "/dev/fd") where descriptor > STDERR_FILENO {
       _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC)

@@ -18,7 +18,7 @@ package struct ProcessStatus: Sendable {
   /// Processor time, including that of the children that the process has waited for.
   let userSeconds: Double
   let systemSeconds: Double
-  /// The children's part of both.
+  /// The children's share of the user and system time.
   private let childSeconds: Double
 
   package var id: pid_t { identity.id }

@@ -1,13 +1,13 @@
 import Platform
 
-/// Finds out from a program's first bytes how it is run.
+/// Determines from a program's first bytes how it is executed.
 package enum Script {
-  /// Whether a file is text: a program for another machine has zeros among its first bytes.
+  /// Returns whether a file is text, as opposed to a binary, which has null bytes near its start.
   package static func isText(at path: String) -> Bool {
     Paths.firstBytes(256, of: path).map { !$0.isEmpty && !$0.contains(0) } ?? false
   }
 
-  /// The program that the first line names after `#!`; `nil` if it names none.
+  /// Returns the interpreter named after `#!` on the first line, or `nil` if there is none.
   package static func interpreter(of path: String) -> String? {
     guard let start = Paths.firstBytes(256, of: path), start.starts(with: "#!".utf8) else {
       return nil

@@ -59,8 +59,8 @@ package enum Watchdog {
   /// The bench's children other than the watchdog: nodes, and processes that it has adopted.
   private static func children(in table: ProcessTable) -> [ProcessStatus] {
     let watchdog: pid_t? = running.withLock { $0?.id }
-    // A shell that replaces itself by the bench leaves it children, such as the `tee` of a process
-    // substitution. They do not belong to a node.
+    // A shell that execs the bench passes its children on to it, such as the `tee` of a process substitution.
+    // They do not belong to a node.
     return table.children(of: getpid()).filter { process in
       process.id != watchdog && process.group != getpgrp() && !inherited.contains(process.identity)
     }
@@ -74,7 +74,7 @@ package enum Watchdog {
 
   static func nodeStarted(group: pid_t) { send("start \(group)") }
   static func nodeEnded(group: pid_t) { send("end \(group)") }
-  /// Has a child of the bench that is no node killed too, with all that it starts.
+  /// Registers a child that is not a node, so that the watchdog also kills it and its descendants.
   package static func track(_ child: pid_t) {
     if let process: ProcessStatus = ProcessStatus(of: child) { track(process.identity) }
   }

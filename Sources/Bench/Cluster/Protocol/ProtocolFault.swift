@@ -1,35 +1,37 @@
 import Platform
 
-/// One occurrence of a fault.
+/// One occurrence of a protocol violation.
 package struct ProtocolFault: Equatable, Sendable {
   package let kind: ProtocolFaultKind
-  /// The name of the node whose fault it is.
+  /// The name of the node that violated the protocol.
   package let node: String
   /// Nanoseconds since the run began.
   package let time: UInt64
   /// The offending byte, key or value.
   ///
-  /// Empty when the kind says it all.
+  /// Empty if the kind needs no further detail.
   package let detail: String
-  /// The line itself as a person may see it (`PrintableText`), cut to a readable length.
+  /// The offending line, made printable by `PrintableText` and truncated to a readable length.
   package let line: String
 }
 
-/// All faults of a run: every one counted, the first few of each kind kept.
+/// The protocol violations of a run: a count of all, and the first few of each kind in full.
 package struct ProtocolFaults: Equatable, Sendable {
   package static let keptCountMax = 5
-  /// How much of a line is kept, in bytes.
+  /// The length at which a stored line is truncated, in bytes.
   private static let lineByteCountMax = 2000
 
   package private(set) var kept: [ProtocolFault] = []
   package private(set) var counts: [ProtocolFaultKind: Int] = [:]
-  /// The kinds that occurred, in the order in which they did.
+  /// The kinds that occurred, in order of first occurrence.
   package private(set) var kinds: [ProtocolFaultKind] = []
 
   package init() {}
 
-  /// Counts a fault.
-  /// - Returns: the fault when it is among the first of its kind, to be reported at once.
+  /// Records a violation.
+  ///
+  /// - Returns: the violation if it is among the first of its kind, so that the caller can report it
+  ///   immediately.
   @discardableResult
   package mutating func add(
     _ kind: ProtocolFaultKind, of node: String, time: UInt64, detail: String = "",

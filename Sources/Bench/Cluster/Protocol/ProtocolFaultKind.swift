@@ -1,40 +1,40 @@
-/// A way in which a node breaks the protocol, apart from what it answers.
+/// A kind of protocol violation, as opposed to an incorrect result.
 ///
-/// There is one object for each kind: those of the protocol are below, and a workload adds its own in
-/// an extension.
+/// Each kind is a single object. The kinds common to all workloads are declared below, and a workload adds
+/// its own in an extension.
 package final class ProtocolFaultKind: Sendable {
-  /// What Maelstrom makes of it.
+  /// The effect that a violation has in Maelstrom.
   package enum Consequence: Sendable {
-    /// The thread that reads the node's stdout ends: nothing that follows is heard.
+    /// The thread that reads the node's stdout exits, so all later output is ignored.
     case mutesNode
-    /// The operation may have happened or not, and its client is replaced.
+    /// The operation's outcome is indeterminate, and its client is replaced.
     case leavesOperationOpen
     /// The checker gives up, and the verdict is unknown.
     case leavesVerdictOpen
-    /// Nothing.
+    /// Maelstrom ignores the violation.
     case isIgnored
     /// The test fails with an exception (exit status 255).
     case failsTest
   }
 
-  /// As reports have it: `not-json`.
+  /// The name used in reports, such as `not-json`.
   package let name: String
   package let consequence: Consequence
   /// What is wrong, in one plain sentence.
   package let rule: String
-  /// What Maelstrom would make of it, in one plain sentence.
+  /// How Maelstrom would react, in one plain sentence.
   package let verdictOfMaelstrom: String
-  /// Whether a correct node can show it too, for example when it is paused or slow.
+  /// Whether a correct node can also trigger this kind, for example when it is paused or slow.
   package let isAdvisory: Bool
 
-  /// Whether Maelstrom's verdict can be valid despite it, although no correct node shows it.
+  /// Whether Maelstrom can report a valid run despite this violation, which no correct node commits.
   package var isToleratedViolation: Bool {
     !isAdvisory && (consequence == .isIgnored || consequence == .leavesOperationOpen)
   }
 
-  /// A kind of faults.
+  /// Creates a kind of violation.
   ///
-  /// - Parameter verdictOfMaelstrom: what its consequence does not say already.
+  /// If `verdictOfMaelstrom` is `nil`, the standard sentence for the consequence is used.
   package init(
     _ name: String, _ consequence: Consequence, _ rule: String, verdictOfMaelstrom: String? = nil,
     isAdvisory: Bool = false
@@ -168,7 +168,7 @@ extension ProtocolFaultKind {
     "not-initialized", .failsTest,
     "The node was started again, and did not answer init with init_ok within 10 s.")
 
-  /// The kinds of the protocol itself.
+  /// The kinds that are common to all workloads.
   package static let all = [
     notJSON, blankLine, notAMessage, unknownSource, foreignSource, unknownDestination, clientGone,
     trailingBytes, notUTF8, controlCharacter, malformedReply, unexpectedReply, endlessLine,

@@ -1,54 +1,54 @@
 import Libc
 import Platform
 
-/// Lines as they come out of a pipe: large blocks are read, and a line is a view into the block.
+/// A buffer that reads from a pipe in large chunks and returns each line as a view into its storage.
 ///
-/// Only the unfinished line at the end of a block is ever moved, to the front, before the next
-/// block is read after it. The block grows when one line fills it.
+/// Only an incomplete last line is ever moved: it goes to the front to make room for the next read. The
+/// buffer doubles when that line takes up more than half of it.
 @safe
 package struct InputBuffer: ~Copyable {
-  /// How long a line may be, in bytes: four times what the bench asks for with one poll of the
-  /// final phase.
+  /// The maximum length of a line in bytes: four times what the bench requests in one poll of the final
+  /// phase.
   ///
-  /// A node that never ends its line would fill the memory of the machine.
+  /// Without a limit, a node that never ends its line would exhaust the machine's memory.
   package static let lineByteCountMax = 256 << 20
 
   private var base: UnsafeMutableRawPointer
   private var capacity: Int
-  /// Where the first byte that is not consumed stands.
+  /// The position of the first unconsumed byte.
   private var start = 0
   private var end = 0
-  /// Up to where the unfinished line has been searched for its newline.
+  /// The position up to which the incomplete line has been searched for a newline.
   private var searchedEnd = 0
-  /// How many bytes of the stream stood before `base`.
+  /// The stream position that corresponds to `base`.
   private var basePosition: Int64 = 0
 
   /// - Precondition: `capacity` is at least 2: half of it is kept free for the next read.
   package init(capacity: Int = 1 << 18) {
     precondition(capacity >= 2)
-    // SAFETY: what malloc gives is `capacity` bytes that are this buffer's alone until `deinit`.
+    // SAFETY: malloc returns `capacity` bytes that this buffer owns exclusively until `deinit`.
     guard let block = unsafe malloc(capacity) else { fatalError("out of memory") }
     unsafe base = block
     self.capacity = capacity
   }
 
   deinit {
-    // SAFETY: this is the only owner, its life ends here, and `base` came from malloc or realloc.
+    // SAFETY: the buffer is the only owner and is being destroyed; `base` came from malloc or realloc.
     unsafe free(base)
   }
 
   package enum Filling: Equatable {
     case bytes
-    /// There is nothing to read now.
+    /// No data is available yet.
     case nothing
     case endOfStream
   }
 
-  /// Reads once from a descriptor that does not block.
+  /// Reads once from a non-blocking descriptor.
   package mutating func fill(from descriptor: Int32) throws(SystemError) -> Filling {
     makeRoom()
     while true {
-      // SAFETY: 0 ≤ end ≤ capacity, and the bytes after `end` are the buffer's own.
+      // SAFETY: 0 ≤ end ≤ capacity, so the read stays within the allocation.
       let count = unsafe read(descriptor, base + end, capacity - end)
       if count > 0 {
         end += count
@@ -61,11 +61,11 @@ package struct InputBuffer: ~Copyable {
     }
   }
 
-  /// The next whole line, without its newline, and where it begins in the stream.
+  /// Returns the next complete line, without its newline, and its position in the stream.
   @_lifetime(&self)
   package mutating func nextLine() -> Line? {
     // SAFETY: 0 ≤ start ≤ searchedEnd ≤ end ≤ capacity, and the bytes before `end` have been read.
-    // What memchr finds lies among them, so that the line does.
+    // memchr searches only those bytes, so the line lies within them.
     guard let newline = unsafe memchr(base + searchedEnd, 0x0A, end - searchedEnd) else {
       searchedEnd = end
       return nil
@@ -77,29 +77,29 @@ package struct InputBuffer: ~Copyable {
     return Line(bytes: bytes(lineStart, lineEnd), position: basePosition + Int64(lineStart))
   }
 
-  /// What stands after the last newline: how a stream ends that ends inside a line.
+  /// The bytes after the last newline, which remain if the stream ends in the middle of a line.
   package var unfinishedLine: Line {
     @_lifetime(borrow self)
     get { Line(bytes: bytes(start, end), position: basePosition + Int64(start)) }
   }
 
-  /// The bytes between two places of the block.
+  /// Returns the bytes between two positions in the buffer.
   @_lifetime(borrow self)
   private func bytes(_ start: Int, _ end: Int) -> RawSpan {
     precondition(start >= 0 && start <= end && end <= self.end, "outside of what was read")
-    // SAFETY: the precondition, and the bytes before `self.end`, which is at most `capacity`, have
-    // been read. The span borrows the buffer, so that the block is neither moved nor written to.
+    // SAFETY: by the precondition the range ends at or before `self.end`, which is at most `capacity`, so it
+    // has been read. The span borrows the buffer, so the storage is neither moved nor modified.
     let span = unsafe RawSpan(_unsafeStart: base + start, byteCount: end - start)
     return unsafe _overrideLifetime(span, borrowing: self)
   }
 
-  /// How much of the stream has been read.
+  /// The number of bytes read from the stream.
   package var position: Int64 { basePosition + Int64(end) }
 
-  /// Whether the unfinished line is longer than a line may be.
+  /// Whether the incomplete line exceeds `lineByteCountMax`.
   package var isLineTooLong: Bool { end - start > Self.lineByteCountMax }
 
-  /// A line, which lies in the block until the next read.
+  /// A line that is borrowed from the buffer until the next read.
   package struct Line: ~Escapable {
     package let bytes: RawSpan
     package let position: Int64
@@ -118,13 +118,13 @@ package struct InputBuffer: ~Copyable {
     } else if capacity - end < capacity / 2 {
       let length = end - start
       if length > capacity / 2 {
-        // The kernel moves the pages of a large block, so that it is never there twice.
-        // SAFETY: `base` came from malloc or realloc, and is not used any more.
+        // The kernel remaps the pages of a large allocation, so growing it needs no second copy.
+        // SAFETY: `base` came from malloc or realloc, and the old pointer is not used again.
         guard let block = unsafe realloc(base, capacity * 2) else { fatalError("out of memory") }
         unsafe base = block
         capacity *= 2
       }
-      // SAFETY: start + length = end ≤ capacity; memmove allows that the two overlap.
+      // SAFETY: start + length = end ≤ capacity, and memmove allows the ranges to overlap.
       if start > 0 { unsafe _ = memmove(base, base + start, length) }
       basePosition += Int64(start)
       searchedEnd -= start

@@ -1,21 +1,20 @@
 import Libc
 import Platform
 
-/// Sleeps until something can be read or written, or until a point in time has come.
+/// Sleeps until a descriptor is ready or a timeout expires.
 ///
-/// poll(2) counts in milliseconds, and the kernel lets a sleep of its kind last some 50 µs longer,
-/// to wake up less often. If the time matters, a timer of the kernel's (timerfd_create(2)) is one
-/// more descriptor to be read: it goes off to the microsecond, and nothing of the process, such as
-/// the slack of its timers, has to be changed, which a node would inherit.
+/// poll(2) has millisecond resolution, and the kernel's timer slack extends its timeout by about 50 µs to
+/// coalesce wake-ups. A precise sleep therefore also polls a timer descriptor (timerfd_create(2)). That timer
+/// fires to the microsecond and needs no change to process settings such as the timer slack, which nodes
+/// would inherit.
 ///
-/// What remains is the time that it takes the kernel to get a sleeping thread running. So the sleep
-/// ends a little early and the caller looks again and again for the rest: for 20 µs at most, and for
-/// a quarter of the time at most, so that the node has a processor to itself.
+/// To hide the remaining wake-up latency, the sleep ends slightly early and the caller busy-polls for the
+/// rest. The margin is at most 20 µs and at most a quarter of the period, to leave the processor to the node.
 package struct Sleeper: ~Copyable {
-  /// How exactly a sleep ends.
+  /// The precision of the wake-up time.
   package enum Precision: Equatable {
     case millisecond
-    /// To the microsecond, and so many nanoseconds early.
+    /// Microsecond precision, waking this many nanoseconds early.
     case early(UInt64)
 
     /// The precision for an event that repeats with this period.
@@ -24,7 +23,9 @@ package struct Sleeper: ~Copyable {
     }
   }
 
-  /// -1 if the kernel gave none, and on systems other than Linux: sleeps are then exact to a millisecond.
+  /// The timer descriptor, or -1 if it is unavailable, as on systems other than Linux.
+  ///
+  /// Without it, sleeps have millisecond precision.
   private let timer: Int32
   private var descriptors: [pollfd] = []
   /// Whether `descriptors` belongs to a sleep that has ended.
@@ -38,15 +39,15 @@ package struct Sleeper: ~Copyable {
     if timer >= 0 { close(timer) }
   }
 
-  /// Notes a descriptor that is to end the next sleep once it can be read, or written.
+  /// Registers a descriptor that ends the next sleep when it becomes readable or writable.
   package mutating func listen(to descriptor: Int32, for events: Int32) {
     forgetLastSleep()
     descriptors.append(pollfd(fd: descriptor, events: Int16(events), revents: 0))
   }
 
-  /// Sleeps for so many nanoseconds at most; a signal ends it, too.
+  /// Sleeps until the timeout expires, a registered descriptor is ready, or a signal arrives.
   ///
-  /// Each sleep needs its own calls of `listen`.
+  /// Descriptors must be registered with `listen` again before each sleep.
   package mutating func sleep(_ nanoseconds: UInt64, _ precision: Precision) {
     forgetLastSleep()
     isOver = true
@@ -64,7 +65,7 @@ package struct Sleeper: ~Copyable {
     }
   }
 
-  /// Whether a descriptor was among those that ended the latest sleep, by an end of its stream, too.
+  /// Returns whether a descriptor was ready, or at the end of its stream, when the last sleep ended.
   package func isReady(_ descriptor: Int32) -> Bool {
     descriptors.contains { $0.fd == descriptor }
   }
@@ -75,7 +76,7 @@ package struct Sleeper: ~Copyable {
   }
 
   private mutating func wait(milliseconds: Int32) {
-    // SAFETY: the array has as many entries as the call is told, and lives through it.
+    // SAFETY: the count passed is the array's count, and the array outlives the call.
     unsafe _ = poll(&descriptors, nfds_t(descriptors.count), milliseconds)
   }
 }

@@ -1,21 +1,21 @@
 import Platform
 
-/// A call that waits for its answer.
+/// A call that is waiting for its reply.
 final class PendingCall {
   let body: Body
   let destination: String
   /// The timeout of each attempt, in nanoseconds.
   let timeout: UInt64
   let retry: Retry
-  /// When the call is given up, however often it has been tried; nil: never.
+  /// The deadline for all attempts together; `nil` if there is none.
   let end: Instant?
-  /// The numbers of its messages.
+  /// The `msg_id` of each attempt.
   var numbers: [Int] = []
-  /// Ends the timeout or the pause.
+  /// The timer that ends the timeout or the backoff.
   var timer: NodeTimer
-  /// Whether it pauses before the next attempt.
+  /// Whether the call is backing off before its next attempt.
   var isPausing = false
-  /// How long the next pause is, in nanoseconds.
+  /// The length of the next backoff before jitter, in nanoseconds.
   var pause: UInt64
   fileprivate let waiter: Waiter<Message>
 
@@ -34,12 +34,12 @@ final class PendingCall {
   }
 }
 
-/// The calls of a node that wait for their answers, by the numbers of their messages.
+/// The pending calls of a node, indexed by `msg_id`.
 struct CallTable {
   private var calls: [Int: PendingCall] = [:]
   private var lastNumber = 0
 
-  /// A number for a message of a call: 1, 2, 3, and so on.
+  /// Allocates the next `msg_id`, starting at 1, and registers the call under it.
   mutating func makeNumber(for call: PendingCall) -> Int {
     lastNumber += 1
     calls[lastNumber] = call
@@ -47,7 +47,7 @@ struct CallTable {
     return lastNumber
   }
 
-  /// The call that waits for the answer to the message of a number; nil if none does.
+  /// The pending call that sent the message with this `msg_id`, or `nil` if there is none.
   subscript(number: Int) -> PendingCall? { calls[number] }
 
   mutating func end(

@@ -3,16 +3,16 @@ import FastJSONCoding
 import Platform
 
 extension Node {
-  /// Asks another node or a service, and waits for the answer.
+  /// Sends a request with the given type and members to a node or a service, and waits for the reply.
   ///
   ///     let answer = try await node.call("read", ["key": "x"], to: "lin-kv", retry: .idempotent())
   ///     let value = try answer.value("value", as: Int.self)
   ///
-  /// - Parameters:
-  ///   - timeout: how long to wait for an answer, each time.
-  ///   - retry: whether to repeat the call if none comes.
-  /// - Throws: the `RPCError` of the answer; an `RPCError` with code 0 if no answer came; `CancellationError` if
-  ///   the task was cancelled; `EncodingError` if a member has no form in JSON.
+  /// `timeout` applies to each attempt, and `retry` determines whether an attempt without a reply is
+  /// repeated.
+  ///
+  /// - Throws: the `RPCError` of an error reply; an `RPCError` with code 0 if no reply arrives in time;
+  ///   `CancellationError` if the task is cancelled; `EncodingError` if a member cannot be encoded.
   public func call(
     _ type: String, _ members: KeyValuePairs<String, any Encodable & Sendable> = [:],
     to destination: String, timeout: Duration = .seconds(1), retry: Retry = .never
@@ -20,11 +20,17 @@ extension Node {
     try await call(Body(type, members), to: destination, timeout: timeout, retry: retry)
   }
 
-  /// Asks another node or a service, and waits for the answer.
+  /// Sends a request with the given body to a node or a service, and waits for the reply.
+  ///
+  /// `timeout` applies to each attempt, and `retry` determines whether an attempt without a reply is
+  /// repeated.
+  ///
+  /// - Throws: the `RPCError` of an error reply; an `RPCError` with code 0 if no reply arrives in time;
+  ///   `CancellationError` if the task is cancelled; `EncodingError` if a member cannot be encoded.
   public func call(
     _ body: Body, to destination: String, timeout: Duration = .seconds(1), retry: Retry = .never
   ) async throws -> Message {
-    // The timer also identifies the call for cancellation, which may come first and from any thread.
+    // The timer also identifies the call for cancellation, which may happen earlier and on any thread.
     let timer = timers.makeTimer()
     return try await withTaskCancellationHandler {
       try Task.checkCancellation()
@@ -39,7 +45,7 @@ extension Node {
     }
   }
 
-  /// Sends the message of a call, once more or for the first time, and waits for an answer.
+  /// Sends one attempt of a call and starts its timeout.
   private func attempt(_ call: PendingCall) {
     let number = calls.makeNumber(for: call)
     do {
@@ -52,33 +58,33 @@ extension Node {
     wait(call, call.timeout)
   }
 
-  /// Waits some time for a call's answer, but not beyond its end.
+  /// Sets a call's timer to fire after `time` nanoseconds, or at the call's deadline if that is earlier.
   private func wait(_ call: PendingCall, _ time: UInt64) {
     let due = clock() + time
     timers.set(call.timer.number, .call(call), to: call.end.map { min($0, due) } ?? due)
   }
 
-  /// Pauses, repeats or gives up a call whose timer is due.
+  /// Handles a call's expired timer by backing off, retrying, or failing the call.
   func go(on call: PendingCall) {
     guard call.retry.pauses != nil, call.end.map({ clock() < $0 }) ?? true else {
       let error = RPCError(.timeout, "\(call.destination) has not answered \"\(call.body.type)\"")
       calls.end(call, .failure(error), &timers)
       return
     }
-    // Do not repeat a message that may still wait in the output.
+    // Do not resend a message that may still be queued in the output.
     if call.isPausing, !isOutputWaiting() { attempt(call) } else { pause(call) }
   }
 
-  /// Lets some time pass before a call is made again.
+  /// Starts the exponential backoff, with jitter, before a call's next attempt.
   private func pause(_ call: PendingCall) {
     call.isPausing = true
     wait(call, UInt64.random(in: call.pause / 2...call.pause, using: &random))
     call.pause = min(2 * call.pause, call.retry.pauses?.upperBound ?? call.pause)
   }
 
-  /// Takes an answer, if a call waits for it.
+  /// Passes a reply to its pending call, if there is one.
   func take(_ answer: Message, to number: Int) {
-    // Only the node that was asked can answer.
+    // Accept a reply only from the call's destination.
     guard let call = calls[number], call.destination == answer.source else { return }
     switch RPCError(answer) {
     case nil: calls.end(call, .success(answer), &timers)

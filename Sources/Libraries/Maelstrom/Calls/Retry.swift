@@ -1,23 +1,24 @@
 import Platform
 
-/// Whether a call without an answer is repeated.
+/// The policy for retrying a call that receives no reply.
 public struct Retry: Sendable {
-  /// How long it is tried, in nanoseconds; nil: until it is answered.
+  /// The total time allowed for all attempts, in nanoseconds; `nil` if it is unlimited.
   let limit: UInt64?
-  /// The first pause and the longest, in nanoseconds; nil: it is not tried again.
+  /// The initial and the maximum backoff, in nanoseconds; `nil` if the call is not retried.
   let pauses: ClosedRange<UInt64>?
 
-  /// The call is made once.
+  /// A policy that makes a single attempt.
   public static let never = Retry(limit: nil, pauses: nil)
 
-  /// The call is repeated until it is answered.
+  /// Returns a policy that retries a call until it receives a reply.
   ///
-  /// Use it only for what may happen twice without harm: a call without an answer may have been served all the
-  /// same. The call is also repeated after error 11, which says that the receiver cannot serve it now. Any other
-  /// error is an answer. The pauses double from `pause` to `pauseMax`; each is shortened at random by up to a
-  /// half, so that many callers do not come at once.
+  /// Use it only for idempotent requests: an attempt without a reply may still have taken effect. The call is
+  /// also retried after error 11 (temporarily unavailable); any other error ends it. The backoff doubles from
+  /// `pause` to `pauseMax`, and each one is randomly shortened by up to half, so that callers do not retry in
+  /// lockstep.
   ///
-  /// - Parameter limit: how long to try; nil: until there is an answer, or the task is cancelled.
+  /// The call fails once `limit` has elapsed. If `limit` is `nil`, it is retried until a reply arrives or the
+  /// task is cancelled.
   public static func idempotent(
     for limit: Duration? = nil, pause: Duration = .milliseconds(100),
     atMost pauseMax: Duration = .seconds(2)

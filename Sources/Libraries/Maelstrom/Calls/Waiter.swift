@@ -1,29 +1,29 @@
-/// A task that waits for a value, and is resumed once or never.
+/// A suspended task that is resumed with a value at most once.
 ///
-/// It is never resumed if the node ends first, which a checked continuation would report as a mistake.
+/// It is never resumed if the node stops first, which a checked continuation would report as a leak.
 @safe
 struct Waiter<Value: Sendable> {
   private let continuation: UnsafeContinuation<Value, any Error>
 
-  /// Suspends the task until the waiter that `body` is given is resumed.
+  /// Suspends the current task until the waiter passed to `body` is resumed.
   ///
-  /// - Parameter executor: the node's. Swift resumes a task that prefers no executor, such as `Task { … }`, on
-  ///   a thread of the system first, which a simulation does not wait for.
+  /// `executor` must be the node's. Swift first resumes a task without an executor preference, such as `Task
+  /// { … }`, on the global thread pool, which a simulation does not wait for.
   static func wait(
     on executor: NodeExecutor, isolation: isolated (any Actor)? = #isolation,
     _ body: (Waiter) -> Void
   ) async throws -> Value {
     try await withTaskExecutorPreference(executor) {
-      // SAFETY: a waiter is resumed once at most, since timers and calls are taken out of their tables first.
+      // SAFETY: a waiter is resumed at most once, because its timer or call is removed from its table first.
       try await unsafe withUnsafeThrowingContinuation { unsafe body(Waiter(continuation: $0)) }
     }
   }
 
-  /// Lets the task go on.
+  /// Resumes the task.
   ///
-  /// - Precondition: it has not been resumed.
+  /// - Precondition: the task has not been resumed before.
   func resume(_ result: Result<Value, any Error>) {
-    // SAFETY: the precondition.
+    // SAFETY: by the precondition, this is the continuation's only resumption.
     unsafe continuation.resume(with: result)
   }
 }

@@ -5,30 +5,29 @@ import FastJSONCoding
 ///     let store = KeyValueStore(.linearizable, of: node)
 ///     let total = try await store.update("total", from: 0) { $0 + delta }
 ///
-/// Keys and values are anything that can be encoded. `docs/services.md` has the messages and what each service
-/// promises.
+/// Keys and values can be of any encodable type. `docs/services.md` describes the messages and the guarantees
+/// of each service.
 ///
-/// All methods throw the service's `RPCError`. If it does not answer in time, they throw one with code 0; the
-/// operation may have happened all the same. They also throw `CancellationError`.
+/// All methods throw the service's `RPCError`. If the service does not reply in time, they throw an
+/// `RPCError` with code 0, and the operation may still have taken effect. They also throw
+/// `CancellationError`.
 public struct KeyValueStore: Sendable {
-  /// The services, by what they promise.
+  /// The key-value services, by consistency model.
   public enum Kind: String, Sendable, CaseIterable {
-    /// `lin-kv`: all nodes see a write as soon as it has been answered.
+    /// `lin-kv`: a write is visible to all nodes as soon as it is acknowledged.
     case linearizable = "lin-kv"
-    /// `seq-kv`: reads may be old, but never older than what the node has seen.
+    /// `seq-kv`: reads may be stale, but never older than a state that the node has already observed.
     case sequential = "seq-kv"
     /// `lww-kv`: the last writer wins, and reads may miss writes, even the node's own.
     case lastWriteWins = "lww-kv"
   }
 
-  /// Which service it is.
+  /// The service that this client uses.
   public let kind: Kind
   private let node: Node
   private let timeout: Duration
 
-  /// A client of a service for a node.
-  ///
-  /// - Parameter timeout: how long to wait for an answer.
+  /// Creates a client that calls a service from `node` and waits up to `timeout` for each reply.
   public init(_ kind: Kind, of node: Node, timeout: Duration = .seconds(1)) {
     self.kind = kind
     self.node = node
@@ -37,16 +36,18 @@ public struct KeyValueStore: Sendable {
 
   // MARK: Reading
 
-  /// The value of a key.
+  /// Returns the value of a key.
   ///
-  /// - Throws: code 20 if there is no such key; code 12 if its value has another type.
+  /// - Throws: `RPCError` with code 20 if the key does not exist, or code 12 if its value has another type.
   nonisolated(nonsending) public func read<Value: Decodable>(
     _ key: some Encodable & Sendable, as type: Value.Type = Value.self, retry: Retry = .never
   ) async throws -> Value {
     try await ask("read", ["key": key], retry).value("value", as: type)
   }
 
-  /// The value of a key; nil if there is no such key.
+  /// Returns the value of a key, or `nil` if the key does not exist.
+  ///
+  /// - Throws: `RPCError` with code 12 if the value has another type.
   nonisolated(nonsending) public func readIfPresent<Value: Decodable>(
     _ key: some Encodable & Sendable, as type: Value.Type = Value.self, retry: Retry = .never
   ) async throws -> Value? {
@@ -57,20 +58,20 @@ public struct KeyValueStore: Sendable {
     }
   }
 
-  /// The newest value of a key: no older than this call; nil if there is no such key.
+  /// Returns a value of a key that is at least as recent as this call, or `nil` if the key does not exist.
   ///
-  /// `lin-kv` always reads the newest value. On `seq-kv` the method first writes a new value to a key of the
-  /// node's own, `sync-` and its name. That changes every state that the service may show, so it is done on the
-  /// newest one, and the next read cannot be older.
+  /// `lin-kv` always reads the newest value. On `seq-kv` the method first writes a fresh value to the key
+  /// `sync-` followed by the node's name. That write would change any state, so the service applies it to the
+  /// newest one, and the following read cannot be older.
   ///
-  /// - Precondition: the service is not `lww-kv`, which cannot promise this.
+  /// - Precondition: the service is not `lww-kv`, which cannot guarantee this.
   nonisolated(nonsending) public func readNewest<Value: Decodable>(
     _ key: some Encodable & Sendable, as type: Value.Type = Value.self, retry: Retry = .never
   ) async throws -> Value? {
     precondition(kind != .lastWriteWins, "lww-kv has no read that is sure to be new")
     if kind == .sequential {
       let (name, nonce) = await node.makeNonce()
-      // Writing it twice does no harm, since it is never read.
+      // Retrying this write is harmless, because the key is never read.
       _ = try await ask("write", ["key": "sync-\(name)", "value": nonce], retry)
     }
     return try await readIfPresent(key, as: type, retry: retry)
@@ -80,21 +81,22 @@ public struct KeyValueStore: Sendable {
 
   /// Sets the value of a key.
   ///
-  /// On `seq-kv` the write may do nothing if an old state had this value.
+  /// On `seq-kv` the write may have no effect if the key had this value in a stale state.
   ///
-  /// - Parameter retry: each try that was not answered may still take effect later, so retry only if no other
-  ///   client writes this key.
+  /// An attempt without a reply may still take effect later, so use `retry` only if no other client writes
+  /// this key.
   nonisolated(nonsending) public func write(
     _ key: some Encodable & Sendable, _ value: some Encodable & Sendable, retry: Retry = .never
   ) async throws {
     _ = try await ask("write", ["key": key, "value": value], retry)
   }
 
-  /// Sets the value of a key to `new` if it is `old`.
+  /// Sets the value of a key to `new` if its current value is `old`.
   ///
-  /// - Parameter createsKey: whether to create a missing key, whatever `old` is. `lww-kv` ignores this.
-  /// - Throws: code 22 if the value is not `old`; code 20 if there is no such key. On `seq-kv` the reason may be
-  ///   an old state.
+  /// If `createsKey` is true, a missing key is created regardless of `old`; `lww-kv` ignores this option.
+  ///
+  /// - Throws: `RPCError` with code 22 if the value is not `old`, or code 20 if the key does not exist. On
+  ///   `seq-kv` either may be caused by a stale state.
   nonisolated(nonsending) public func compareAndSwap(
     _ key: some Encodable & Sendable, from old: some Encodable & Sendable,
     to new: some Encodable & Sendable, createsKey: Bool = false
@@ -106,15 +108,16 @@ public struct KeyValueStore: Sendable {
     _ = try await ask("cas", members, .never)
   }
 
-  /// Changes the value of a key by compare-and-swap, and tries again if another client was faster.
+  /// Updates the value of a key by compare-and-swap, starting over if another client has changed it first.
   ///
   /// - Parameters:
-  ///   - initial: the old value for `change` if there is no such key.
-  ///   - retry: for the reads; a compare-and-swap is never repeated without an answer.
-  ///   - change: makes the new value from the old one; called once for each try.
+  ///   - key: the key to update.
+  ///   - initial: the value passed to `change` if the key does not exist.
+  ///   - retry: the policy for the reads; a compare-and-swap without a reply is never retried.
+  ///   - change: computes the new value from the old one; called once for each attempt.
   /// - Returns: the new value.
-  /// - Throws: what `change` throws; code 0 if a compare-and-swap was not answered. The change may then have
-  ///   happened, or happen later.
+  /// - Throws: any error that `change` throws; `RPCError` with code 0 if a compare-and-swap gets no reply, in
+  ///   which case the update may have taken effect or may do so later.
   @discardableResult
   nonisolated(nonsending) public func update<Value: Codable & Sendable>(
     _ key: some Encodable & Sendable, from initial: Value, retry: Retry = .never,
@@ -151,7 +154,7 @@ public struct KeyValueStore: Sendable {
 }
 
 extension Node {
-  /// Its name, and a number that was not drawn before, but for one chance in 2^53.
+  /// Returns the node's name and a random 53-bit nonce.
   fileprivate func makeNonce() -> (name: String, nonce: Int) {
     (name, Int.random(in: 0..<1 << 53, using: &random))
   }

@@ -4,19 +4,19 @@ import Platform
 typealias SuspendingHandler = nonisolated(nonsending) (Message) async throws -> Reply
 typealias SuspendingAction = nonisolated(nonsending) () async throws -> Void
 
-/// What a node does with a message: at once, or with suspensions on the way.
+/// A synchronous or asynchronous message handler.
 enum Handler {
   case immediate((Message) throws -> Reply)
   case suspending(SuspendingHandler)
 }
 
-/// What a node does at a time: at once, or with suspensions on the way.
+/// A synchronous or asynchronous action of a timer or of `onInit`.
 enum Action {
   case immediate(() throws -> Void)
   case suspending(SuspendingAction)
 }
 
-/// The handlers of a node, by the type of the messages.
+/// The handlers of a node, by message type.
 ///
 /// There are few types, so they are in an array that is searched linearly.
 final class Handlers {
@@ -32,7 +32,7 @@ final class Handlers {
 
   /// Adds a handler.
   ///
-  /// - Precondition: there is none for the type.
+  /// - Precondition: the type has no handler yet.
   func add(_ type: String, _ handler: Handler) {
     precondition(
       !table.entries.contains { $0.type == type }, "there are two handlers for \"\(type)\"")
@@ -46,9 +46,9 @@ final class Handlers {
     table = Table()
   }
 
-  /// The handler for a type that stands in a text, and the type; nil if there is none.
+  /// Returns the entry for the type string located in `text`, or `nil` if the type has no handler.
   ///
-  /// - Parameter word: the first eight bytes of the type, zeros beyond its end.
+  /// `word` holds the first eight bytes of the type, padded with zeros.
   func find(_ type: JSONString, _ word: UInt64, in text: RawSpan) -> Entry? {
     table.find(type, word, in: text)
   }
@@ -61,7 +61,7 @@ extension Handlers.Table {
       return entries.first { $0.type == type }
     }
     for index in words.indices where words[index] == word {
-      // No byte of a type is zero, so the word also gives the length of a short one.
+      // A type contains no zero byte, so the word also determines the length of a short type.
       if type.slice.count < 8 { return entries[index] }
       let entry: Handlers.Entry = entries[index]
       // SAFETY: `bytes` is unsafe for types with padding; UInt8 has none.

@@ -4,9 +4,9 @@ import FastJSONCoding
 import Platform
 
 extension Node {
-  /// Executes messages of a batch from the one at `index` on.
+  /// Executes the messages of a batch, starting at `index`.
   ///
-  /// - Returns: the index of the first that was not executed.
+  /// - Returns: the index of the first message that was not executed.
   func execute(
     _ batch: borrowing NodeBatch, from index: Int, of lines: RawSpan,
     _ state: inout NodeService.State, into outbox: inout Outbox
@@ -23,7 +23,7 @@ extension Node {
     return index
   }
 
-  /// Fires the timers that are due, and runs the jobs that have come from other threads.
+  /// Fires the timers that are due, and runs the jobs enqueued by other threads.
   func fireTimers(at time: Instant, _ state: inout NodeService.State, into outbox: inout Outbox) {
     now = time
     executor.runJobs()
@@ -41,7 +41,7 @@ extension Node {
 
   // MARK: One message
 
-  /// Passes a message to its handler or to the call that it answers, or refuses it.
+  /// Passes a message to its handler or its pending call, or rejects it.
   private func dispatch(
     _ parts: MessageParts, of lines: RawSpan, _ state: inout NodeService.State,
     _ outbox: inout Outbox
@@ -62,7 +62,7 @@ extension Node {
       return
     }
     guard !opening.isEmpty else {
-      // The node has no name yet, so it answers under the message's `dest`.
+      // The node has no name yet, so it replies with the message's `dest` as its `src`.
       guard let destination = parts.destination else {
         outbox.dropped.append((.noDestinationBeforeInit, parts.source.slice.start))
         return
@@ -78,7 +78,7 @@ extension Node {
     } else if let entry {
       handle(message, by: entry.handler)
     } else if message.type == "error" || message.messageID == nil {
-      // Two nodes that answered each other's errors would never end.
+      // Never reply to an error, or two nodes could exchange errors forever.
       let reason = "nothing handles its type \"\(message.type)\""
       outbox.dropped.append((.uselessMessage(reason: reason), parts.source.slice.start))
     } else if message.type.isEmpty {
@@ -107,7 +107,7 @@ extension Node {
     }
   }
 
-  /// Answers a message whose handler has thrown.
+  /// Replies with an error to a message whose handler has thrown.
   private func answer(failure error: any Error, to message: Message) {
     answer(error as? RPCError ?? RPCError(.crash, "\(error)"), to: message)
     if message.messageID == nil { note("what handles \"\(message.type)\" has failed: \(error)") }
@@ -115,7 +115,7 @@ extension Node {
 
   // MARK: Init
 
-  /// What `init` says.
+  /// The body of an `init` message.
   private struct Initialization: Decodable {
     let node_id: String
     let node_ids: [String]
@@ -123,7 +123,7 @@ extension Node {
 
   private func initialize(_ message: Message, _ outbox: inout Outbox, at position: Int) {
     guard opening.isEmpty else {
-      // Maelstrom stops listening to a node that answers twice.
+      // Maelstrom stops reading the output of a node that replies to `init` twice.
       outbox.dropped.append(
         (.uselessMessage(reason: "it is a second \"init\""), position))
       return
@@ -155,7 +155,7 @@ extension Node {
     timers.begin(at: now)
   }
 
-  /// Makes the beginning of each line of a node of this name.
+  /// Builds the prefix of every line that a node with this name sends.
   private func setOpening(_ name: String) {
     var emitter = JSONEmitter(capacity: 64)
     emitter.literal("{\"src\":")
@@ -166,7 +166,7 @@ extension Node {
 
   // MARK: Actions
 
-  /// Runs an action, and notes its error.
+  /// Runs an action and logs any error that it throws.
   func perform(_ action: Action, then next: (() -> Void)? = nil) {
     switch action {
     case .immediate(let action):
@@ -187,7 +187,7 @@ extension Node {
 }
 
 extension [UInt8] {
-  /// Returns a copy of `bytes`, in this array's memory if they are few and nothing else refers to it.
+  /// Returns a copy of `bytes`, reusing this array's storage if they are short and it is uniquely referenced.
   fileprivate mutating func reused(for bytes: RawSpan) -> [UInt8] {
     // The limit bounds the spare capacity of a message that a handler keeps.
     guard bytes.byteCount <= 128 else { return bytes.copy }

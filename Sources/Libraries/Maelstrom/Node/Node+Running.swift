@@ -2,24 +2,33 @@ import LinePipeline
 import Platform
 
 extension Node {
-  /// Why a node has failed.
+  /// An error that stopped a node.
   public struct Failure: Error, CustomStringConvertible {
-    /// What went wrong, in words.
+    /// A human-readable description of the failure.
     public let description: String
   }
 
-  /// Runs a node on standard input and standard output, on this thread, until its input ends.
+  /// Runs a node on standard input and output, on the calling thread, until its input ends.
   ///
-  /// SIGTERM and SIGINT end the input. The node then answers what it has read and ends; handlers that still wait
-  /// are dropped.
+  /// SIGTERM and SIGINT end the input. The node then handles the messages that it has already read and
+  /// returns; handlers that are still suspended are abandoned.
   ///
-  /// - Parameter program: sets the node's handlers and timers; called once, before anything is read.
-  /// - Throws: what `program` throws; `Failure` if reading or writing has failed.
+  /// - Parameter program: registers the node's handlers and timers; called once, before any input is read.
+  /// - Throws: any error that `program` throws; `Failure` if reading or writing fails.
   public static func run(_ program: @Sendable (isolated Node) throws -> Void) throws {
     try run(NodeOptions(), program)
   }
 
-  /// Runs a node with options.
+  /// Runs a node with the given options on standard input and output, on the calling thread, until its input
+  /// ends.
+  ///
+  /// SIGTERM and SIGINT end the input. The node then handles the messages that it has already read and
+  /// returns; handlers that are still suspended are abandoned.
+  ///
+  /// - Parameters:
+  ///   - options: the node's limits and settings.
+  ///   - program: registers the node's handlers and timers; called once, before any input is read.
+  /// - Throws: any error that `program` throws; `Failure` if reading or writing fails.
   public static func run(
     _ options: NodeOptions, _ program: @Sendable (isolated Node) throws -> Void
   ) throws {
@@ -31,7 +40,7 @@ extension Node {
     if let problem = end.problem { throw Failure(description: problem) }
   }
 
-  /// The pipeline of a node that has not begun, on the calling thread.
+  /// Binds a new node to the calling thread, runs `program`, and returns the node's pipeline.
   nonisolated func pipeline(
     on host: any Host, _ program: @Sendable (isolated Node) throws -> Void
   ) rethrows -> Pipeline {

@@ -4,9 +4,9 @@ import Platform
 // Maelstrom accepts only lines with `src`, `dest` and `body`, and no other members.
 
 extension Node {
-  /// Writes a message to a node or a service; holds it back until `maySpeak`.
+  /// Writes a message to a node or a service, buffering it until `maySpeak` is set.
   ///
-  /// - Throws: `EncodingError`; then nothing has been written.
+  /// - Throws: `EncodingError`, in which case nothing is written.
   func write(_ body: Body, to destination: String, messageID: Int?) throws {
     if maySpeak {
       try output.lines.line(body, from: opening, to: destination, messageID: messageID)
@@ -15,7 +15,7 @@ extension Node {
     }
   }
 
-  /// Releases the messages that were held back.
+  /// Releases the buffered messages.
   func beginToSpeak() {
     guard !maySpeak else { return }
     maySpeak = true
@@ -23,7 +23,7 @@ extension Node {
     held.removeAll(keepingCapacity: 0)
   }
 
-  /// Answers a message, unless no answer is expected.
+  /// Replies to a message, unless no reply is expected.
   func answer(_ body: Body, to message: Message) {
     guard isAwaited(message) else { return }
     do {
@@ -33,7 +33,7 @@ extension Node {
     }
   }
 
-  /// Answers a message with an error, unless no answer is expected.
+  /// Replies to a message with an error, unless no reply is expected.
   func answer(_ error: RPCError, to message: Message) {
     let code = error.code.rawValue
     answer(
@@ -41,10 +41,10 @@ extension Node {
       to: message)
   }
 
-  /// Whether an answer to a message is still expected.
+  /// Returns whether the sender of a message still expects a reply.
   private func isAwaited(_ message: Message) -> Bool {
     guard message.messageID != nil else { return false }
-    // The clock is asked only if there was time to be late.
+    // A reply within the same batch cannot be late, so skip reading the clock.
     guard now > message.time else { return true }
     let patience = options.replyPatience.nanoseconds
     guard clock().since(message.time) > patience, !names.contains(message.source) else {

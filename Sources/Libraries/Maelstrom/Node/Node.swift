@@ -3,11 +3,11 @@ import FastJSONCoding
 import Platform
 
 // A node is an actor whose executor is the loop that reads its input (`NodeExecutor`). A program is a
-// function isolated to it, called once, before anything is read; the closures that it makes are isolated
-// to the node as well. So variables that they share need no lock and no actor of their own, and the
-// compiler sees to it that no other code uses them.
+// function isolated to that actor and called once, before any input is read. The closures that it creates are
+// isolated to the node too, so the variables that they share need no lock or actor of their own, and the
+// compiler ensures that no other code accesses them.
 
-/// A node of Maelstrom: receives messages, answers them, and talks to other nodes and to services.
+/// A Maelstrom node, which handles requests and exchanges messages with other nodes and services.
 ///
 ///     try Node.run { node in
 ///       var messages: [RawJSON] = []
@@ -18,31 +18,31 @@ import Platform
 ///       node.on("read") { _ in .reply("read_ok", ["messages": messages]) }
 ///     }
 ///
-/// Handlers, timers and answers to calls run one at a time on the thread that called `run`, in the order in which
-/// they came. While a handler awaits a call, others run.
+/// Handlers, timers and replies to calls are processed one at a time, in arrival order, on the thread that
+/// called `run`. Others can run while a handler awaits a call.
 ///
-/// The node answers `init` itself, and a type without a handler with error 10. If a handler throws an `RPCError`,
-/// that is the answer; any other error becomes error 13.
+/// The node replies to `init` itself, and with error 10 to a type that has no handler. If a handler throws an
+/// `RPCError`, that error is the reply; any other error becomes error 13.
 public actor Node {
   nonisolated let executor: NodeExecutor
   nonisolated let options: NodeOptions
   /// The host's monotonic clock and wall clock.
   nonisolated let clock: @Sendable () -> Instant
   nonisolated let wallClock: @Sendable () -> Instant
-  /// How much of what the host has written was not read yet, in bytes.
+  /// Returns the number of bytes that the host has written and its reader has not consumed yet.
   private nonisolated let unreadByteCount: @Sendable () -> Int
 
-  /// The thread that serves the node, as an executor.
+  /// The serial executor that runs the node's jobs on the node's thread.
   public nonisolated var unownedExecutor: UnownedSerialExecutor {
-    // SAFETY: the node keeps its executor, and each job of the node keeps the node.
+    // SAFETY: the node retains its executor, and each of its jobs retains the node.
     unsafe executor.asUnownedSerialExecutor()
   }
 
   /// The node's name; empty before `init`.
   public internal(set) var name = ""
-  /// The names of all nodes, its own included, in the order of `init`.
+  /// The names of all nodes, including this one, in the order given by `init`.
   public internal(set) var names: [String] = []
-  /// Random numbers: the same in each run of a simulation with the same seed.
+  /// The node's random number generator, which is deterministic for a given simulation seed.
   public var random: NodeRandom
 
   let handlers = Handlers()
@@ -50,7 +50,7 @@ public actor Node {
   var timers = NodeTimers()
   var calls = CallTable()
   var output: NodeOutput = NodeOutput()
-  /// Lines to nodes and services that are held back until `maySpeak`.
+  /// Lines to nodes and services that are buffered until `maySpeak` is set.
   var held = JSONEmitter(capacity: 64)
   var maySpeak = false
   /// The start of each line, up to the value of `dest`; empty before `init`.
@@ -74,28 +74,28 @@ public actor Node {
   /// The names of all other nodes.
   public var peers: [String] { names.filter { $0 != name } }
 
-  /// The time on the node's monotonic clock, whose zero lies before the node's start.
+  /// The time on the node's monotonic clock, measured from a point before the node started.
   public var time: Duration { .nanoseconds(Int64(clamping: clock().nanoseconds)) }
 
-  /// The time on the wall clock, which may be wrong or be set back.
+  /// The wall-clock time since 1970, which may be inaccurate or jump backwards.
   public var timeSince1970: Duration {
     .nanoseconds(Int64(clamping: wallClock().nanoseconds))
   }
 
   // MARK: Handlers
 
-  /// Sets the handler for messages of a type.
+  /// Registers the handler for messages of a type.
   ///
-  /// - Precondition: there is none yet.
+  /// - Precondition: the type has no handler yet.
   public func on(_ type: String, _ handler: @escaping (Message) throws -> Reply) {
     handlers.add(type, .immediate(handler))
   }
 
-  /// Sets a handler that may wait for messages of a type.
+  /// Registers an asynchronous handler for messages of a type.
   ///
-  /// Each message gets a task of its own, on the node's thread.
+  /// Each message is handled in its own task, on the node's thread.
   ///
-  /// - Precondition: there is none yet.
+  /// - Precondition: the type has no handler yet.
   @_disfavoredOverload
   public func on(
     _ type: String,
@@ -104,24 +104,27 @@ public actor Node {
     handlers.add(type, .suspending(handler))
   }
 
-  /// Adds an action that runs after `init` has been answered, when the node knows its name.
+  /// Adds an action that runs after the node has replied to `init` and knows its name.
   ///
-  /// Several actions run in the order in which they were added.
+  /// Actions run in the order in which they were added.
   public func onInit(_ action: @escaping () throws -> Void) {
     initialActions.append(.immediate(action))
   }
 
-  /// Adds an action that may wait and runs after `init` has been answered.
+  /// Adds an asynchronous action that starts after the node has replied to `init` and knows its name.
+  ///
+  /// Actions start in the order in which they were added.
   @_disfavoredOverload
   public func onInit(_ action: nonisolated(nonsending) @escaping () async throws -> Void) {
     initialActions.append(.suspending(action))
   }
 
-  // MARK: Speaking
+  // MARK: Sending
 
-  /// Sends a message that expects no answer to a node or a service.
+  /// Sends a message with the given type and members to a node or a service, without expecting a reply.
   ///
-  /// Before any message but `init` has come, it is held back (`NodeOptions.speaksAtOnce`).
+  /// Messages sent right after `init` are buffered; see `NodeOptions.speaksAtOnce`. If a member cannot be
+  /// encoded, the message is dropped and reported on standard error.
   ///
   /// - Complexity: O(n) in the bytes of the message.
   public func send(
@@ -131,9 +134,10 @@ public actor Node {
     send(Body(type, members), to: destination)
   }
 
-  /// Sends a message that expects no answer.
+  /// Sends a message with the given body to a node or a service, without expecting a reply.
   ///
-  /// If a member cannot be encoded, nothing is sent, and a line on standard error says so.
+  /// Messages sent right after `init` are buffered; see `NodeOptions.speaksAtOnce`. If a member cannot be
+  /// encoded, the message is dropped and reported on standard error.
   public func send(_ body: Body, to destination: String) {
     do {
       try write(body, to: destination, messageID: nil)
@@ -142,9 +146,9 @@ public actor Node {
     }
   }
 
-  /// Answers a message whose handler has returned `.nothing`.
+  /// Sends a reply with the given type and members to a message whose handler returned `.nothing`.
   ///
-  /// Nothing is sent if no answer is expected, or if the client has given up waiting
+  /// Nothing is sent if the message has no `msg_id`, or if its client has timed out
   /// (`NodeOptions.replyPatience`).
   public func reply(
     _ type: String, _ members: KeyValuePairs<String, any Encodable & Sendable> = [:],
@@ -153,25 +157,31 @@ public actor Node {
     reply(Body(type, members), to: message)
   }
 
-  /// Answers a message whose handler has returned `.nothing`.
+  /// Sends a reply with the given body to a message whose handler returned `.nothing`.
+  ///
+  /// Nothing is sent if the message has no `msg_id`, or if its client has timed out
+  /// (`NodeOptions.replyPatience`).
   public func reply(_ body: Body, to message: Message) {
     answer(body, to: message)
   }
 
-  /// Answers a message with an error.
+  /// Sends an error reply to a message whose handler returned `.nothing`.
+  ///
+  /// Nothing is sent if the message has no `msg_id`, or if its client has timed out
+  /// (`NodeOptions.replyPatience`).
   public func reply(_ error: RPCError, to message: Message) {
     answer(error, to: message)
   }
 
-  /// Whether the node's output is read slowly, as by a busy Maelstrom: something that was written more than
-  /// 20 ms ago still waits there.
+  /// Returns whether output written more than 20 ms ago is still unread, as happens when Maelstrom is busy.
   ///
-  /// Ask this before you repeat a message or send one that can wait. It would only delay the replies after it.
+  /// Check this before retransmitting a message or sending one that is not urgent. While the output is backed
+  /// up, such a message only delays the replies behind it.
   public func isOutputWaiting() -> Bool {
     output.written.byteCount - unreadByteCount() < output.written.oldByteCount(at: clock())
   }
 
-  /// Writes a line to standard error, which Maelstrom keeps as the node's log.
+  /// Writes a line to standard error, which Maelstrom saves as the node's log.
   public func note(_ line: String) {
     output.notes.append(line)
   }

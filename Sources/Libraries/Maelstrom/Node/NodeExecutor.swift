@@ -1,15 +1,14 @@
 import Platform
 import Synchronization
 
-// Jobs are pieces of asynchronous functions, between one suspension and the next. They wait in a queue
-// and are run by the thread that serves the node, one at a time, in the order in which they came: after
-// each message and each timer, until none is left.
+// A job is the part of an asynchronous function between two suspension points. Jobs are queued, and the
+// node's thread runs them one at a time in FIFO order. It drains the queue after each message and each timer.
 //
-// This is the executor of the node's actor, and the preferred executor of its handlers' tasks
-// (SE-0417). So child tasks, nonisolated functions and other actors run here too: never in parallel,
-// and always in the same order.
+// This is both the executor of the node's actor and the preferred executor of its handlers' tasks (SE-0417).
+// Child tasks, nonisolated functions and other actors therefore run here too, never in parallel and in a
+// deterministic order.
 
-/// Runs what belongs to a node: on one thread, one job after the other.
+/// Runs a node's jobs serially on one thread.
 final class NodeExecutor: SerialExecutor, TaskExecutor {
   private struct State {
     var jobs: [UnownedJob] = []
@@ -19,9 +18,9 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
 
   private let state = Mutex(State())
   private let jobCount = Atomic(0)
-  /// The thread that serves the node, as a word; 0 while none does.
+  /// The identifier of the node's thread; 0 until a thread adopts the executor.
   private let thread = Atomic<UInt>(0)
-  /// Wakes that thread if it waits for input.
+  /// Wakes the node's thread if it is waiting for input.
   private let wake: @Sendable () -> Void
 
   init(wake: @escaping @Sendable () -> Void) {
@@ -30,12 +29,12 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
 
   var hasJobs: Bool { jobCount.load(ordering: .acquiring) > 0 }
 
-  /// Makes the calling thread the one that serves the node.
+  /// Makes the calling thread the node's thread.
   func adopt() {
     thread.store(SystemThread.current.word, ordering: .releasing)
   }
 
-  /// Drops all jobs, also those that come later: what is suspended stays suspended for ever.
+  /// Discards all current and future jobs, so that suspended tasks never resume.
   func close() {
     state.withLock {
       $0.isClosed = true
@@ -44,9 +43,9 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
     jobCount.store(0, ordering: .releasing)
   }
 
-  /// Runs all jobs, also those that come meanwhile.
+  /// Runs jobs until the queue is empty, including those enqueued meanwhile.
   ///
-  /// Called on the thread that serves the node.
+  /// It must be called on the node's thread.
   func runJobs() {
     while hasJobs {
       let jobs = state.withLock { state in
@@ -75,12 +74,12 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
   }
 
   func asUnownedSerialExecutor() -> UnownedSerialExecutor {
-    // SAFETY: the node keeps its executor, and tasks keep the node.
+    // SAFETY: the node retains its executor, and tasks retain the node.
     unsafe UnownedSerialExecutor(ordinary: self)
   }
 
   func asUnownedTaskExecutor() -> UnownedTaskExecutor {
-    // SAFETY: as above.
+    // SAFETY: the node retains its executor, and tasks retain the node.
     unsafe UnownedTaskExecutor(ordinary: self)
   }
 

@@ -1,18 +1,18 @@
 /// The options of a node.
 public struct NodeOptions: Sendable {
-  /// The longest line in bytes; longer ones are dropped and reported on standard error.
+  /// The maximum length of an input line in bytes; longer lines are dropped and reported on standard error.
   public var lineByteCountMax = 64 << 20
 
   /// How long clients wait for a reply; later replies are dropped.
   ///
-  /// Maelstrom's clients give up after five seconds, and Maelstrom stops listening to a node that answers after
-  /// that. Other nodes are answered however late.
+  /// Maelstrom's clients time out after five seconds, and Maelstrom stops reading the output of a node that
+  /// replies later. Replies to other nodes are always sent, however late.
   public var replyPatience = Duration.milliseconds(4_500)
 
-  /// Whether the node sends messages before any message but `init` has come.
+  /// Whether the node sends messages immediately after `init`, instead of buffering them.
   ///
-  /// Maelstrom stops listening to a node that writes to one that has not started yet. So early messages wait for
-  /// the first message that is not `init`, or for a second.
+  /// Maelstrom stops reading the output of a node that writes to a peer that has not started yet. By default,
+  /// early messages are therefore buffered until a message other than `init` arrives, or for one second.
   public var speaksAtOnce = false
 
   /// Whether the node writes nothing to standard error.
@@ -21,9 +21,9 @@ public struct NodeOptions: Sendable {
   /// The name at the beginning of each line on standard error.
   public var programName = "node"
 
-  /// The recommended options.
+  /// Creates the default options.
   public init() {}
 
-  /// How long messages are held back after `init` if no other message comes.
+  /// How long messages are buffered after `init` if no other message arrives.
   static let silence = Duration.seconds(1)
 }

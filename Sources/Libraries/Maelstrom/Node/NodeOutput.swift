@@ -10,10 +10,10 @@ struct NodeOutput: ~Copyable {
   var lines: JSONEmitter = JSONEmitter(capacity: 4096)
   /// Lines for standard error.
   var notes: [String] = []
-  /// How much was written in earlier turns.
+  /// The number of bytes written in earlier turns.
   private(set) var written: WrittenOutput = WrittenOutput()
 
-  /// Moves the lines and the notes to the outbox.
+  /// Moves the output lines and the standard error lines to the outbox.
   mutating func move(into outbox: inout Outbox, at now: Instant) {
     written.add(lines.count, at: now)
     if outbox.lines.count == 0 {

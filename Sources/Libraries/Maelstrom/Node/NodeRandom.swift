@@ -1,12 +1,12 @@
 import Platform
 
-/// The random numbers of a node.
+/// A node's seeded random number generator.
 public struct NodeRandom: RandomNumberGenerator, Sendable {
   private var generator: SplitMix64
 
-  /// The numbers that a seed stands for.
+  /// Creates a generator whose sequence is determined by `seed`.
   public init(seed: UInt64) { generator = SplitMix64(seed: seed) }
 
-  /// The next 64 bits.
+  /// Returns the next 64 random bits.
   public mutating func next() -> UInt64 { generator.next() }
 }

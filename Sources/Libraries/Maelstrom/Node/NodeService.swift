@@ -26,7 +26,7 @@ struct NodeService: Service, ~Copyable {
   /// Handlers run on one thread.
   var isShareable: Bool { false }
 
-  /// At once if jobs wait.
+  /// The next timer's due time, or time zero if jobs are queued.
   var nextDeadline: Instant? { node.executor.hasJobs ? 0 : state.timerDeadline }
 
   mutating func execute(
@@ -39,7 +39,7 @@ struct NodeService: Service, ~Copyable {
     let execute: Isolated = { node, batch, index, lines, state, outbox in
       node.execute(batch, from: index, of: lines, &state, into: &outbox)
     }
-    // This is `assumeIsolated` without its allocations, which cost as much as answering a short message.
+    // This is `assumeIsolated` without its allocations, which are significant for short messages.
     node.executor.checkIsolated()
     // SAFETY: this is the node's thread, and isolation does not change how a synchronous function is called.
     // `assumeIsolated` relies on the same cast.

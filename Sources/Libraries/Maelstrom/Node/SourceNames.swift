@@ -1,15 +1,15 @@
 import FastJSON
 
-/// A cache of senders' names, which saves making a string for each message.
+/// A cache of sender names, which avoids creating a string for each message.
 struct SourceNames {
   /// Names of up to eight bytes, indexed by their hash.
   private var names: [(word: UInt64, name: String)] = Array(repeating: (0, ""), count: 64)
 
-  /// The name that stands in a text.
+  /// Returns the name that `string` locates in `text`.
   mutating func name(_ string: JSONString, in text: RawSpan) -> String {
     guard string.slice.count <= 8, !string.hasEscapes, string.slice.start + 8 <= text.byteCount
     else { return JSONScanner(text).text(of: string) }
-    // No byte of a name is zero, so the word also gives its length.
+    // A name contains no zero byte, so the word also determines its length.
     // SAFETY: eight bytes follow the start of the slice, which a parser has found in this text.
     let word: UInt64 =
       unsafe text.word(unchecked: string.slice.start) & ~(.max << (8 * string.slice.count))

@@ -1,21 +1,22 @@
 import Platform
 
-/// How many bytes a node has written, now and a moment ago.
+/// Tracks how many bytes a node has written, in total and at least 20 ms ago.
 ///
-/// Writes are counted by intervals, the next of which begins with the first write after a moment:
+/// Writes are counted in intervals. A new one starts with the first write more than `moment` after the start
+/// of the present one:
 ///
 ///     ──── before the former ────┼── former ──┼── present ──▶ time
 struct WrittenOutput {
-  /// 20 ms: much longer than a reader takes that has nothing else to do.
+  /// 20 ms, which is much longer than an idle reader needs to consume output.
   private static let moment: UInt64 = 20_000_000
 
-  /// All bytes.
+  /// The total number of bytes written.
   private(set) var byteCount = 0
   private var byteCountBeforePresent = 0
   private var byteCountBeforeFormer = 0
   private var presentStart = Instant(nanoseconds: 0)
 
-  /// Notes that so many more bytes have been written.
+  /// Records a write of `byteCount` bytes.
   mutating func add(_ byteCount: Int, at now: Instant) {
     guard byteCount > 0 else { return }
     if now > presentStart + Self.moment {
@@ -26,7 +27,7 @@ struct WrittenOutput {
     self.byteCount += byteCount
   }
 
-  /// How many bytes are at least a moment old.
+  /// Returns a lower bound for the number of bytes that were written at least `moment` ago.
   func oldByteCount(at now: Instant) -> Int {
     if now > presentStart + 2 * Self.moment { return byteCount }
     return now > presentStart + Self.moment ? byteCountBeforePresent : byteCountBeforeFormer

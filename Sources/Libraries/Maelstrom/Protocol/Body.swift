@@ -7,62 +7,62 @@ import Platform
 ///     Body("broadcast", ["message": 17, "seen": ["n0", "n2"]])
 ///     Body("read_ok", of: Answer(value: 3))
 ///
-/// A member is any value that can be encoded: numbers, strings, arrays, dictionaries, `Codable` types of
-/// the program, and `RawJSON`, which passes any value on byte for byte. The node adds `msg_id` and `in_reply_to`
-/// itself; they must not be among the members.
+/// A member can be any encodable value: a number, string, array or dictionary, one of the program's `Codable`
+/// types, or `RawJSON`, which is written verbatim. The node adds `msg_id` and `in_reply_to` itself, so they
+/// must not be among the members.
 public struct Body: Sendable {
-  /// The members beside the type.
+  /// The members other than `type`.
   enum Members: Sendable {
     case pairs(KeyValuePairs<String, any Encodable & Sendable>)
     case value(any Encodable & Sendable)
   }
 
-  /// The value of `type`.
+  /// The message type, which is written as the body's `type` member.
   public let type: String
   let members: Members
 
-  /// A body of a type with these members, in this order.
+  /// Creates a body with a type and these members, in this order.
   public init(_ type: String, _ members: KeyValuePairs<String, any Encodable & Sendable> = [:]) {
     self.type = type
     self.members = .pairs(members)
   }
 
-  /// A body of a type with the members of a value, which must encode as an object.
+  /// Creates a body with a type and the members of `value`, which must encode as a JSON object.
   public init(_ type: String, of value: some Encodable & Sendable) {
     self.type = type
     members = .value(value)
   }
 }
 
-/// The answer of a handler.
+/// The result of a message handler: a reply, or none.
 public struct Reply: Sendable {
-  /// What is said; nil: nothing.
+  /// The body to send; `nil` if there is no reply.
   let body: Body?
 
-  /// A reply with this body.
+  /// Creates a reply with this body.
   public init(_ body: Body) { self.body = body }
   private init() { body = nil }
 
-  /// A reply of a type, with these members.
+  /// Returns a reply with a type and these members.
   public static func reply(
     _ type: String, _ members: KeyValuePairs<String, any Encodable & Sendable> = [:]
   ) -> Reply {
     Reply(Body(type, members))
   }
 
-  /// A reply of a type, with the members of a value, which must encode as an object.
+  /// Returns a reply with a type and the members of `value`, which must encode as a JSON object.
   public static func reply(_ type: String, of value: some Encodable & Sendable) -> Reply {
     Reply(Body(type, of: value))
   }
 
-  /// No reply, or one that `Node.reply` gives later.
+  /// The result of a handler that does not reply, or that replies later with `Node.reply`.
   public static let nothing = Reply()
 }
 
 extension JSONEmitter {
   /// Emits a body without its closing brace, so that more members may follow.
   ///
-  /// - Throws: `EncodingError`, after a part was emitted.
+  /// - Throws: `EncodingError`, in which case part of the body has already been emitted.
   mutating func beginBody(_ body: Body) throws {
     literal("{\"type\":")
     quoted(body.type)
@@ -91,7 +91,7 @@ extension JSONEmitter {
 
   /// Emits the value of a member.
   ///
-  /// The types of most members are looked for first, by comparing types: a cast takes ten times as long.
+  /// The common types take a fast path that compares metatypes, which is much cheaper than a dynamic cast.
   private mutating func member<Value: Encodable>(_ value: Value) throws {
     if let value = value.ifIt(is: RawJSON.self) {
       literal(value.bytes.bytes)
@@ -125,10 +125,10 @@ extension JSONEmitter {
 }
 
 extension Encodable {
-  /// The value if it is of this very type, else nil.
+  /// Returns the value if it has exactly this type, and `nil` otherwise.
   fileprivate func ifIt<Other>(is type: Other.Type) -> Other? {
     guard Self.self == Other.self else { return nil }
-    // SAFETY: both types are the same one, by the line above.
+    // SAFETY: the guard has established that the two types are identical.
     return unsafe unsafeBitCast(self, to: Other.self)
   }
 }

@@ -1,9 +1,9 @@
 import FastJSON
 
-/// The positions of a body's members, noted during decoding so that a lookup needs no scan.
+/// The positions of a body's members, recorded during parsing so that a lookup needs no scan.
 ///
-/// `type`, `msg_id` and `in_reply_to` are left out. A body with more than four other members is
-/// scanned.
+/// `type`, `msg_id` and `in_reply_to` are excluded. A body with more than four other members is scanned
+/// instead.
 struct BodyMembers: Sendable {
   private struct Member {
     var nameStart: UInt32 = 0
@@ -14,10 +14,10 @@ struct BodyMembers: Sendable {
 
   private var members = (Member(), Member(), Member(), Member())
   private var count = 0
-  /// Whether all members of the body are here, but for those that every message has.
+  /// Whether all members of the body are recorded, apart from the excluded ones.
   private(set) var isComplete = true
 
-  /// Notes a member of a body that begins at `start`.
+  /// Records a member of the body that begins at `start`.
   mutating func append(_ name: JSONSlice, _ value: JSONSlice, from start: Int) {
     guard isComplete, count < 4, value.end - start <= UInt32.max else {
       isComplete = false
@@ -38,9 +38,9 @@ struct BodyMembers: Sendable {
     count += 1
   }
 
-  /// Where the value of a member stands in its body; of several with a name, the last one's.
+  /// Returns the position of a member's value in the body; the last of duplicate names wins.
   ///
-  /// - Precondition: all members are here.
+  /// - Precondition: `isComplete` is true.
   func slice(of name: RawSpan, in body: RawSpan) -> JSONSlice? {
     precondition(isComplete, "some members are not here")
     for index in stride(from: count - 1, through: 0, by: -1) {

@@ -1,52 +1,52 @@
-/// What went wrong with a request, as a number on the wire.
+/// The numeric code of an error reply.
 ///
-/// Maelstrom defines the numbers below 1000 (`doc/protocol.md`, *Errors*); those from 1000 on are free
-/// for a program's own:
+/// Maelstrom defines the codes below 1000 (`doc/protocol.md`, *Errors*). Programs can define their own from
+/// 1000 up:
 ///
 ///     extension ErrorCode {
 ///       static let leaderUnknown = ErrorCode(custom: 1001)
 ///     }
 public struct ErrorCode: RawRepresentable, Hashable, Sendable {
-  /// The number on the wire.
+  /// The value of `code` in an error message.
   public let rawValue: Int
 
-  /// The code of a number, whether it is one that Maelstrom defines or not.
+  /// Creates a code from any number, whether or not Maelstrom defines it.
   public init(rawValue: Int) { self.rawValue = rawValue }
 
-  /// A code of the program's own.
+  /// Creates a program-defined code.
   ///
-  /// - Precondition: `number` is at least 1000; lower ones are Maelstrom's.
+  /// - Precondition: `number` is at least 1000; lower codes are reserved for Maelstrom.
   public init(custom number: Int) {
     precondition(number >= 1000, "error codes below 1000 are Maelstrom's")
     rawValue = number
   }
 
-  /// There was no answer in time: the operation may have happened, or may happen later.
+  /// No reply arrived in time; the operation may have taken effect or may do so later.
   public static let timeout = ErrorCode(rawValue: 0)
-  /// There is no such node.
+  /// The destination node does not exist.
   public static let nodeNotFound = ErrorCode(rawValue: 1)
-  /// The receiver does not know this type of request.
+  /// The receiver does not support this type of request.
   public static let notSupported = ErrorCode(rawValue: 10)
   /// The receiver cannot serve the request now, but may later.
   public static let temporarilyUnavailable = ErrorCode(rawValue: 11)
-  /// The request lacks something, or something in it has the wrong type.
+  /// The request lacks a member, or a member has the wrong type.
   public static let malformedRequest = ErrorCode(rawValue: 12)
-  /// The receiver failed: the operation may have happened.
+  /// The receiver failed; the operation may have taken effect.
   public static let crash = ErrorCode(rawValue: 13)
-  /// The operation was given up, and did not happen.
+  /// The operation was aborted and did not take effect.
   public static let abort = ErrorCode(rawValue: 14)
   /// The key does not exist.
   public static let keyDoesNotExist = ErrorCode(rawValue: 20)
-  /// The key to be created exists already.
+  /// The key to be created already exists.
   public static let keyAlreadyExists = ErrorCode(rawValue: 21)
   /// A condition of the operation does not hold, such as the old value of a compare-and-swap.
   public static let preconditionFailed = ErrorCode(rawValue: 22)
-  /// The transaction was aborted because of another one.
+  /// The transaction was aborted because it conflicted with another.
   public static let transactionConflict = ErrorCode(rawValue: 30)
 
-  /// Whether the operation certainly did not happen, and never will.
+  /// Whether the error guarantees that the operation did not and will not take effect.
   ///
-  /// Other errors leave that open, as do a program's own codes and unknown ones: Maelstrom treats them so.
+  /// As in Maelstrom, timeouts, crashes, program-defined codes and unknown codes are indefinite.
   public var isDefinite: Bool {
     switch self {
     case .nodeNotFound, .notSupported, .temporarilyUnavailable, .malformedRequest, .abort,
@@ -58,7 +58,7 @@ public struct ErrorCode: RawRepresentable, Hashable, Sendable {
 }
 
 extension ErrorCode: CustomStringConvertible {
-  /// The name that Maelstrom gives it, or the number.
+  /// Maelstrom's name for the code, or "error" followed by the number if it has none.
   public var description: String {
     switch self {
     case .timeout: "timeout"

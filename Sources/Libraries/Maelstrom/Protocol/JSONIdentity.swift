@@ -2,23 +2,22 @@ import FastJSON
 import FastJSONCoding
 import NodeServices
 
-/// A JSON value that is compared and hashed by its meaning.
+/// A JSON value that is compared and hashed by its canonical form rather than its bytes.
 ///
-/// Two are equal if Maelstrom takes two texts for the same value: `{"a":1,"b":2}` is `{"b":2, "a":1}`,
-/// and a string is the same whatever escapes it is written with; but 5 is not 5.0. (`RawJSON` compares
-/// bytes.)
+/// Equality follows Maelstrom: `{"a":1,"b":2}` equals `{"b":2, "a":1}` and string escapes do not matter, but
+/// 5 does not equal 5.0. (`RawJSON` compares bytes.)
 ///
 ///     var registers: [JSONIdentity: RawJSON] = [:]
 ///     registers[JSONIdentity(message["key"])] = message["value"]
 public struct JSONIdentity: Sendable {
-  /// The value, byte for byte.
+  /// The original JSON value, byte for byte.
   public let value: RawJSON
-  /// The one spelling of all texts that mean the same.
+  /// The canonical form; see `CanonicalJSON`.
   private let spelling: [UInt8]
 
-  /// What a value means.
+  /// Creates the identity of a JSON value.
   ///
-  /// - Complexity: O(n log n) in its bytes.
+  /// - Complexity: O(n log n) in the bytes of the value.
   public init(_ value: RawJSON) {
     self.value = value
     if CanonicalJSON.isCanonical(value.bytes.bytes) {
@@ -31,19 +30,19 @@ public struct JSONIdentity: Sendable {
 }
 
 extension JSONIdentity: Hashable {
-  /// Whether two mean the same.
+  /// Returns whether two values have the same canonical form.
   public static func == (left: JSONIdentity, right: JSONIdentity) -> Bool {
     left.spelling == right.spelling
   }
 
-  /// Hashes the meaning.
+  /// Hashes the value's canonical form.
   public func hash(into hasher: inout Hasher) { hasher.combine(spelling) }
 }
 
 extension JSONIdentity: Codable {
-  /// Takes the value that stands there.
+  /// Decodes any JSON value and computes its canonical form.
   public init(from decoder: any Decoder) throws { self.init(try RawJSON(from: decoder)) }
 
-  /// Gives the value.
+  /// Encodes the original JSON value.
   public func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }
 }

@@ -4,38 +4,38 @@ import Platform
 
 /// A message that the node has received.
 ///
-/// Its body is a copy of the bytes that came, checked and otherwise untouched: members are looked up in
-/// it, decoded, or passed on as they are.
+/// Its body is a validated, unmodified copy of the received bytes. Members can be looked up, decoded, or
+/// forwarded verbatim.
 ///
 ///     let delta = try message.value("delta", as: Int.self)   // error 12 if it is no integer
 ///     let add = try message.decode(Add.self)                 // a Codable type
 ///     return .reply("echo_ok", ["echo": message["echo"]])    // byte for byte
 ///
-/// Of a name that occurs twice in the body the last counts.
+/// If a name occurs more than once in the body, the last occurrence wins.
 public struct Message: Sendable {
   /// The name of the sender.
   public let source: String
-  /// The `type` of its body; empty if there is none.
+  /// The body's `type` member; empty if there is none.
   public let type: String
-  /// The body, an object, byte for byte as it came.
+  /// The body, a JSON object, exactly as it was received.
   public let body: [UInt8]
-  /// The positions of the body's members, if the decoder has noted them.
+  /// The positions of the body's members, if the parser recorded them.
   let members: BodyMembers?
   /// The position of `msg_id` in `body`; nil if no reply is expected.
   let messageID: JSONSlice?
-  /// When it was read.
+  /// The time at which the message was read.
   let time: Instant
 
-  /// The value of a member, byte for byte as it came; null if it is missing.
+  /// The value of a member of the body, exactly as it was received, or JSON null if it is missing.
   ///
   /// - Complexity: O(n) in the bytes of the body.
   public subscript(name: String) -> RawJSON {
     slice(of: name).map { RawJSON(checked: body.bytes.extracting($0).copy) } ?? .null
   }
 
-  /// The value of a member, decoded as a type.
+  /// Decodes the value of a member of the body.
   ///
-  /// - Throws: `RPCError` with code 12 if it is missing or has another type.
+  /// - Throws: `RPCError` with code 12 if the member is missing or has another type.
   /// - Complexity: O(n) in the bytes of the body.
   public func value<Value: Decodable>(
     _ name: String, as type: Value.Type = Value.self
@@ -48,9 +48,9 @@ public struct Message: Sendable {
     }
   }
 
-  /// The value of a member, decoded as a type; nil if it is missing or null.
+  /// Decodes the value of a member of the body, or returns `nil` if the member is missing or null.
   ///
-  /// - Throws: `RPCError` with code 12 if it has another type.
+  /// - Throws: `RPCError` with code 12 if the member has another type.
   /// - Complexity: O(n) in the bytes of the body.
   public func valueIfPresent<Value: Decodable>(
     _ name: String, as type: Value.Type = Value.self
@@ -61,9 +61,9 @@ public struct Message: Sendable {
     }
   }
 
-  /// The body, decoded as a type.
+  /// Decodes the whole body as a value of the given type.
   ///
-  /// - Throws: `RPCError` with code 12 if it has another form.
+  /// - Throws: `RPCError` with code 12 if the body does not match the type.
   /// - Complexity: O(n) in the bytes of the body.
   public func decode<Value: Decodable>(
     _ type: Value.Type = Value.self, by decoder: FastJSONDecoder = FastJSONDecoder()
@@ -71,12 +71,12 @@ public struct Message: Sendable {
     try Self.decoding("the request") { try decoder.decode(type, from: body) }
   }
 
-  /// Where the value of a member stands in the body; nil if there is none.
+  /// Returns the position of a member's value in the body, or `nil` if the member is missing.
   private func slice(of name: String) -> JSONSlice? {
     if let members {
       // SAFETY: `bytes` is unsafe for types with padding; UInt8 has none.
       let slice = unsafe members.slice(of: name.utf8Span.span.bytes, in: body.bytes)
-      // Those that every message has are not noted.
+      // These three members are not recorded, so they need a scan.
       guard slice == nil, name == "type" || name == "msg_id" || name == "in_reply_to" else {
         return slice
       }
@@ -95,7 +95,7 @@ public struct Message: Sendable {
     return found
   }
 
-  /// Decodes, and says in words what is wrong.
+  /// Runs a decoding closure and converts its error to a descriptive `RPCError`.
   private static func decoding<Value>(
     _ what: @autoclosure () -> String, _ body: () throws -> Value
   ) throws(RPCError) -> Value {
@@ -123,12 +123,12 @@ public struct Message: Sendable {
 }
 
 extension Message: CustomStringConvertible {
-  /// Its sender and its body.
+  /// The sender's name followed by the message's body.
   public var description: String { "\(source): \(String(decoding: body, as: UTF8.self))" }
 }
 
 extension RawSpan {
-  /// Whether a string of this text says `text`.
+  /// Returns whether the JSON string located in these bytes equals `text`.
   fileprivate func `is`(_ string: JSONString, _ text: String) -> Bool {
     guard !string.hasEscapes else { return JSONScanner(self).text(of: string) == text }
     // SAFETY: `bytes` is unsafe for types with padding; UInt8 has none.

@@ -2,18 +2,18 @@ import LinePipeline
 import FastJSON
 import Platform
 
-/// Where the parts of a message stand in the text that it was parsed from.
+/// The positions of a message's parts in the input that it was parsed from.
 struct MessageParts {
   var source: JSONString
   var destination: JSONString?
   var body: JSONSlice
   var type: JSONString?
-  /// The first eight bytes of the type as it stands there, zeros beyond its end.
+  /// The first eight raw bytes of the type, padded with zeros.
   var typeWord: UInt64 = 0
   var messageID: JSONSlice?
-  /// `in_reply_to`, if it is a number that may be one of the node's own.
+  /// The value of `in_reply_to`, if it is an integer and so may match one of the node's calls.
   var inReplyTo: Int?
-  /// The members of the body, if they were noted.
+  /// The positions of the body's members, if they were recorded.
   var members: BodyMembers?
 }
 
@@ -56,7 +56,7 @@ struct MessageParser: LineParser, ~Copyable {
     return position
   }
 
-  /// Reads the line that begins at a position and ends with the text.
+  /// The slow path, which parses the line from `start` to the end of `text` with a scanner.
   @inline(never)
   private static func parseAnyForm(
     _ text: RawSpan, from start: Int
@@ -73,7 +73,7 @@ struct MessageParser: LineParser, ~Copyable {
     }
   }
 
-  /// What is wrong with a line that could not be read; positions count from its start.
+  /// Classifies a line that failed to parse; error positions are relative to the start of the line.
   private static func problem(
     _ error: JSONError, in text: RawSpan, from start: Int
   ) -> LineProblem {
@@ -97,7 +97,7 @@ struct MessageParser: LineParser, ~Copyable {
     return .invalidJSON(inLine)
   }
 
-  /// The parts of a message; nil if it names no sender.
+  /// Returns the parts of a message, or `nil` if it has no sender.
   static func parts(of text: RawSpan, from start: Int) throws -> MessageParts? {
     var source: JSONString?
     var destination: JSONString?
@@ -123,7 +123,7 @@ struct MessageParser: LineParser, ~Copyable {
     return parts
   }
 
-  /// The parts of a body; nil if it is no object.
+  /// Returns the parts of a body, or `nil` if it is not an object.
   private static func body(_ scanner: inout JSONScanner) throws(JSONError) -> MessageParts? {
     guard try scanner.peek() == .object else {
       try scanner.skipValue()

@@ -4,15 +4,15 @@ import FastJSON
 //
 //     {"id":8,"src":"c3","dest":"n0","body":{"key":0,"type":"read","msg_id":3}}
 //
-// The fast path compares whole words instead of reading name by name, and notes the positions of the body's
-// members. If anything differs (an escape, a fraction, a value of another kind), a scanner reads the
-// line.
+// The fast path compares whole words instead of parsing name by name, and records the positions of the body's
+// members. On any mismatch (an escape, a fraction, a value of another type), the line falls back to the
+// scanner.
 
 extension MessageParts {
-  /// Reads the line from `start` to the end of the text; nil if it does not have this form.
+  /// Parses the line from `start` to the end of `text`, or returns `nil` if it is not in Maelstrom's form.
   @inline(__always)
   init?(matching text: RawSpan, from start: Int) {
-    // Values of the body stand within two objects.
+    // The body's values are nested in two objects.
     var matcher = JSONGuess(text, from: start, depth: 2)
     guard matcher.advance(over: "{\"id\":"), matcher.plainInteger() != nil,
       matcher.advance(over: ",\"src\":\""),
@@ -50,14 +50,14 @@ extension MessageParts {
     if members.isComplete { self.members = members }
   }
 
-  /// Names as words, the first byte in the lowest one; of `in_reply_to` the first eight bytes.
+  /// Member names as little-endian words; for `in_reply_to`, its first eight bytes.
   private static var type: UInt64 { 0x6570_7974 }
   private static var messageID: UInt64 { 0x6469_5f67_736d }
   private static var inReply: UInt64 { 0x796c_7065_725f_6e69 }
 }
 
 extension JSONGuess {
-  /// Steps over a value; short strings and integers are the most frequent ones.
+  /// Skips a value, with fast paths for the most frequent kinds: plain strings and integers.
   fileprivate mutating func advanceOverAnyValue() -> Bool {
     let start = position
     if advance(over: "\"") {

@@ -1,13 +1,13 @@
-/// An error on the wire: a message of type `error`.
+/// An error of Maelstrom's protocol, sent as a message of type `error`.
 ///
-/// If a handler throws one, it is the answer to the request. If it is the answer to a call, the call throws it.
+/// If a handler throws one, it is sent as the reply. If a call receives one as its reply, the call throws it.
 public struct RPCError: Error, Hashable, Sendable {
   /// The kind of error.
   public var code: ErrorCode
-  /// An explanation for people.
+  /// A human-readable explanation of the error.
   public var text: String
 
-  /// An error of this code.
+  /// Creates an error with a code and an optional explanation.
   public init(_ code: ErrorCode, _ text: String = "") {
     self.code = code
     self.text = text
@@ -15,7 +15,7 @@ public struct RPCError: Error, Hashable, Sendable {
 }
 
 extension RPCError {
-  /// The error that a message tells; nil if it tells none.
+  /// Extracts the error from a message, or returns `nil` if its type is not `error`.
   init?(_ message: Message) {
     guard message.type == "error" else { return nil }
     code = (try? ErrorCode(rawValue: message.value("code"))) ?? .crash
@@ -24,6 +24,6 @@ extension RPCError {
 }
 
 extension RPCError: CustomStringConvertible {
-  /// The code and the text.
+  /// The error's code, followed by its text if there is one.
   public var description: String { text.isEmpty ? "\(code)" : "\(code): \(text)" }
 }

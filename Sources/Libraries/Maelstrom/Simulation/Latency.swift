@@ -1,24 +1,24 @@
 import Platform
 
-/// How long messages between nodes, and between nodes and services, take.
+/// The latency distribution of messages between nodes, and between nodes and services.
 ///
-/// As with Maelstrom's `--latency` and `--latency-dist`, messages of clients take no time.
+/// As with Maelstrom's `--latency` and `--latency-dist`, client messages have no latency.
 public enum Latency: Sendable {
-  /// Each message takes the same time.
+  /// Every message has the given latency.
   case constant(Duration)
-  /// Each message takes a random time up to twice the mean.
+  /// Latency is uniformly distributed between zero and twice the mean.
   case uniform(mean: Duration)
-  /// Messages mostly take less than the mean, and a few take many times as long.
+  /// Latency is approximately exponential: mostly below the mean, with a long tail.
   case exponential(mean: Duration)
 
-  /// Draws a time, in nanoseconds.
+  /// Samples a latency, in nanoseconds.
   func draw(_ random: inout NodeRandom) -> UInt64 {
     switch self {
     case .constant(let time): return time.nanoseconds
     case .uniform(let mean): return UInt64.random(in: 0...2 * mean.nanoseconds, using: &random)
     case .exponential(let mean):
-      // A geometric number of half-lives, and a part of one: an exponential distribution but for the
-      // shape within each half-life, and without a logarithm, whose last bit differs between systems.
+      // A geometric number of half-lives plus a uniform fraction of one approximates an exponential
+      // distribution. This avoids a logarithm, whose last bit differs between platforms.
       let halfLife = mean.nanoseconds / 10 * 7
       var time = UInt64.random(in: 0...halfLife, using: &random)
       while Bool.random(using: &random) { time += halfLife }

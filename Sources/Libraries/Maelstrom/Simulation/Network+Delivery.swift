@@ -4,7 +4,7 @@ import NodeServices
 import Platform
 
 extension Network {
-  /// Sends what a node has written on its way.
+  /// Sends each line of a node's output to its destination.
   func route(_ output: [UInt8], of sender: String) {
     for line in output.split(separator: LineFeed.byte) {
       let line = Array(line) + [LineFeed.byte]
@@ -12,10 +12,10 @@ extension Network {
     }
   }
 
-  /// Sends a line on its way, unless it is lost.
+  /// Schedules the delivery of a line, subject to latency, loss and duplication.
   func send(_ line: [UInt8], from sender: String, to receiver: String) {
     guard clients[sender] == nil, clients[receiver] == nil, receiver != "c0" else {
-      // Messages of clients take no time, and are not lost.
+      // Client messages have no latency and are never lost.
       events.add(.message(line, from: sender, to: receiver), at: clock.now)
       return
     }
@@ -28,7 +28,7 @@ extension Network {
     }
   }
 
-  /// Brings a line to where it belongs.
+  /// Delivers a line to a service, a client or a node, unless the link to the node is blocked.
   func deliver(_ line: [UInt8], from sender: String, to receiver: String) {
     if let service = Services.Name(rawValue: receiver) {
       serve(line, by: service)
@@ -49,7 +49,7 @@ extension Network {
     send(emitter.bytes.copy, from: service.rawValue, to: envelope.source)
   }
 
-  /// True with this probability.
+  /// Returns true with probability `share`.
   private func isDrawn(_ share: Double) -> Bool {
     share > 0 && Double.random(in: 0..<1, using: &random) < share
   }
@@ -85,7 +85,7 @@ struct Envelope {
 }
 
 extension JSONEmitter {
-  /// Emits a line with a body that exists.
+  /// Emits a message line around a body that is already encoded.
   mutating func message(from source: String, to destination: String, body: [UInt8]) {
     literal("{\"src\":")
     quoted(source)

@@ -3,10 +3,10 @@ import Platform
 extension Network {
   // MARK: Partitions
 
-  /// Separates groups of nodes: those of different groups do not hear each other.
+  /// Partitions the network so that nodes in different groups cannot exchange messages.
   ///
-  /// This replaces earlier cuts. Nodes that are in no group hear all others. Services and clients are never cut
-  /// off, as in Maelstrom.
+  /// This unblocks all previously blocked links. Nodes that are in no group can reach all others. As in
+  /// Maelstrom, services and clients are never partitioned.
   public func partition(_ groups: [String]...) {
     cuts = []
     for (place, group) in groups.enumerated() {
@@ -18,33 +18,34 @@ extension Network {
     }
   }
 
-  /// Cuts the link between two nodes, in addition to earlier cuts.
+  /// Blocks the link between two nodes in both directions, in addition to the links already blocked.
   public func cut(between left: String, and right: String) {
     cut(from: left, to: right)
     cut(from: right, to: left)
   }
 
-  /// Cuts one direction of a link: `receiver` no longer hears `sender`.
+  /// Blocks one direction of a link, so that `receiver` no longer receives messages from `sender`.
   public func cut(from sender: String, to receiver: String) {
     cuts.insert([receiver, sender])
   }
 
-  /// Ends all cuts, and those of `keepPartitioning`.
+  /// Unblocks all links and stops `keepPartitioning`.
   public func heal() {
     cuts = []
     healCount += 1
   }
 
-  /// Cuts the network now and heals it after a while, again and again, as Maelstrom's
-  /// `--nemesis partition` does, until `heal`.
+  /// Alternates between a random partition and a healed network until `heal` is called.
   ///
-  /// - Parameter interval: the mean time between two changes; each is drawn from zero to twice that.
+  /// The first partition starts immediately. This corresponds to Maelstrom's `--nemesis partition`.
+  ///
+  /// - Parameter interval: the mean time between changes; each is uniform between zero and twice this value.
   public func keepPartitioning(every interval: Duration) {
     heal()
     flipPartition(every: interval.nanoseconds)
   }
 
-  /// Cuts a network that is whole, and heals one that is cut.
+  /// Partitions a healed network or heals a partitioned one, and schedules the next change.
   private func flipPartition(every interval: UInt64) {
     if cuts.isEmpty { cutAtRandom() } else { cuts = [] }
     let delay = UInt64.random(in: 0...2 * interval, using: &random)
@@ -53,8 +54,10 @@ extension Network {
     }
   }
 
-  /// One of Maelstrom's four partitions, of nodes in random order: one node and the rest; two halves; a
-  /// minority that is less than a third; or a ring in which each hears a majority of its own.
+  /// Applies one of Maelstrom's four partitions to the shuffled nodes.
+  ///
+  /// These isolate one node, half of the nodes, or fewer than a third, or form a ring in which each node
+  /// receives from a different majority.
   private func cutAtRandom() {
     let order = names.shuffled(using: &random)
     let count = order.count
@@ -76,39 +79,40 @@ extension Network {
 
   // MARK: Nodes
 
-  /// Kills a node: it loses all that it has in memory, and what is sent to it is lost.
+  /// Kills a node, which loses its in-memory state and all messages that arrive while it is down.
   public func kill(_ name: String) {
     nodes.removeValue(forKey: name)?.kill()
   }
 
-  /// Starts a node again, and kills it first if it runs: its program begins anew, with `init`.
+  /// Restarts a node, killing it first if it is running.
   ///
-  /// - Throws: what the program throws.
+  /// The node's program runs again from the beginning, and the node receives a new `init`.
+  ///
+  /// - Throws: any error that the program throws.
   public func restart(_ name: String) throws {
     precondition(names.contains(name), "there is no node \(name)")
     kill(name)
     try start(name)
   }
 
-  /// Whether a node runs.
+  /// Returns whether a node is running; a paused node counts as running.
   public func isRunning(_ name: String) -> Bool { nodes[name] != nil }
 
-  /// Stops a node for a while: its messages and timers wait.
+  /// Pauses a node, deferring its messages and timers until `resume` is called.
   public func pause(_ name: String) {
     nodes[name]?.isPaused = true
   }
 
-  /// Lets a paused node go on.
+  /// Resumes a paused node.
   public func resume(_ name: String) {
     nodes[name]?.isPaused = false
     give([], to: name)
   }
 
-  /// Reads a node's output slowly, as a busy Maelstrom does: one line in each interval.
+  /// Throttles the reading of a node's output to one line per interval, to simulate a busy Maelstrom.
   ///
-  /// The output holds as much as a pipe. A node that writes more waits until there is room again.
-  ///
-  /// - Parameter interval: nil: read everything at once.
+  /// The output has the capacity of a pipe, and a node that exceeds it blocks until there is space again. An
+  /// interval of `nil` removes the throttle.
   public func readOutput(of name: String, every interval: Duration?) {
     readingIntervals[name] = interval?.nanoseconds
     nodes[name]?.host.isReadSlowly = interval != nil
@@ -116,7 +120,7 @@ extension Network {
     give([], to: name)
   }
 
-  /// Sets a node's wall clock ahead of the others', also after a restart.
+  /// Sets a node's wall clock ahead of the simulation's clock by `lead`, which persists across restarts.
   public func setClock(of name: String, ahead lead: Duration) {
     wallClockLeads[name] = lead.nanoseconds
     nodes[name]?.host.wallClockLead = Self.dayOne + lead.nanoseconds

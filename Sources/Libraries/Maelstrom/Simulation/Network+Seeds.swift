@@ -1,37 +1,40 @@
 import Platform
 
-/// What went wrong in a simulation, with the seed that repeats it.
+/// A failure of a simulation, with the seed that reproduces it.
 public struct SimulationFailure: Error, CustomStringConvertible {
-  /// The seed of the network.
+  /// The seed of the network that failed.
   public let seed: UInt64
-  /// When it was noticed, in virtual time.
+  /// The virtual time at which the failure was detected.
   public let time: Duration
-  /// The kind of error.
+  /// The error that the test threw.
   public let cause: any Error
 
-  /// What went wrong, when, and how to repeat it.
+  /// A description of the failure, its time, and how to reproduce it.
   public var description: String {
     "seed \(seed), after \(time): \(cause) (SEED=\(seed) in the environment repeats it)"
   }
 }
 
-/// A requirement that a simulation did not meet.
+/// The error that `Network.require` throws when its condition is false.
 public struct UnmetRequirement: Error, CustomStringConvertible {
-  /// What was found instead.
+  /// The message that was passed to `Network.require`.
   public let description: String
 }
 
 extension Network {
-  /// Runs a test on one network after the other, each with another seed.
+  /// Runs a test on a series of simulated networks, each with a different seed.
   ///
-  /// In the environment, `SEED` runs this seed alone, `FIRST_SEED` is the first one, and `SIMULATIONS` their
-  /// number.
+  /// Environment variables override the seeds: `SEED` runs that seed only, `FIRST_SEED` sets the first seed,
+  /// and `SIMULATIONS` sets the number of seeds.
   ///
   /// - Parameters:
-  ///   - count: how many seeds to run, unless the environment says it.
-  ///   - nodeCount: how many nodes each network has.
-  ///   - test: runs on each network; an error ends the test.
-  /// - Throws: `SimulationFailure`, with the seed.
+  ///   - count: the number of seeds to run, unless the environment overrides it.
+  ///   - nodeCount: the number of nodes in each network.
+  ///   - options: the options of each node.
+  ///   - program: registers the handlers and timers of each node.
+  ///   - test: runs once for each network; the first error that it throws ends the series.
+  /// - Throws: `SimulationFailure`, with the seed, if `test` throws; any error that `program` throws while a
+  ///   network is being created.
   public static func simulate(
     seeds count: Int, nodes nodeCount: Int, options: NodeOptions = NodeOptions(),
     _ program: @escaping @Sendable (isolated Node) throws -> Void,
@@ -50,9 +53,9 @@ extension Network {
     }
   }
 
-  /// Ends the test if a condition does not hold.
+  /// Fails the test if a condition is false.
   ///
-  /// - Throws: `UnmetRequirement`, with what was found instead.
+  /// - Throws: `UnmetRequirement`, with `otherwise` as its description.
   public func require(_ condition: Bool, _ otherwise: @autoclosure () -> String) throws {
     guard condition else { throw UnmetRequirement(description: otherwise()) }
   }

@@ -2,12 +2,11 @@ import FastJSON
 import NodeServices
 import Platform
 
-// Everything that happens is an event at a time; events of the same time happen in the order in which
-// they were added. A node is served until it rests, and what it has written becomes new events. All of
-// it is done by the thread that calls, and whatever is random comes from one seed: so the same seed gives
-// the same run, to the last byte.
+// This is a discrete-event simulation. Simultaneous events run in the order in which they were scheduled. A
+// node runs until it is idle, and its output becomes new events. Everything runs on the calling thread and
+// all randomness derives from one seed, so a seed reproduces a run byte for byte.
 
-/// Nodes, clients and Maelstrom's services in one process, in virtual time: for a program's own tests.
+/// A deterministic simulation of nodes, clients and Maelstrom's services, for a program's own tests.
 ///
 ///     try Network.simulate(seeds: 1_000, nodes: 5, Broadcast.program) { network in
 ///       network.latency = .exponential(mean: .milliseconds(100))
@@ -23,26 +22,27 @@ import Platform
 ///       }
 ///     }
 ///
-/// An hour in which nothing happens takes no time. Code that a program runs on other threads or in detached tasks
-/// is not simulated.
+/// The simulation runs in one process and in virtual time, so idle periods cost nothing. Code that a program
+/// runs on other threads or in detached tasks is not simulated.
 public final class Network {
-  /// The seed of everything that is random here.
+  /// The seed from which all randomness in the simulation derives.
   public let seed: UInt64
   /// The names of the nodes: n0, n1, and so on.
   public let names: [String]
 
-  /// How long messages between nodes, and between nodes and services, take.
+  /// The latency of messages between nodes, and between nodes and services.
   public var latency = Latency.constant(.zero)
-  /// The share of messages between nodes that are lost, in 0...1.
+  /// The fraction of messages between nodes that are lost, in 0...1.
   public var lossRate = 0.0
-  /// The share of messages between nodes that come twice, in 0...1.
+  /// The fraction of messages between nodes that are duplicated, in 0...1.
   public var duplicationRate = 0.0
-  /// Changes each line but `init` before a node gets it, to test bad input.
+  /// Transforms each line except `init` before a node receives it, to test bad input.
   package var alter: ((_ line: [UInt8]) -> [UInt8])?
-  /// How many messages nodes have sent to each other and to services, and services to nodes: Maelstrom's
-  /// `:net :servers :msg-count`.
+  /// The number of messages sent between nodes, and between nodes and services.
+  ///
+  /// It corresponds to Maelstrom's `:net :servers :msg-count`.
   public internal(set) var serverMessageCount = 0
-  /// The lines that nodes have written to standard error, with their names; the newest last.
+  /// The lines that nodes have written to standard error, oldest first, each prefixed with the node's name.
   public internal(set) var notes: [String] = []
 
   enum Event {
@@ -60,9 +60,9 @@ public final class Network {
   var nodes: [String: SimulatedNode] = [:]
   var services: Services
   var clients: [String: NetworkClient] = [:]
-  /// Pairs of a receiver and the sender that it does not hear.
+  /// The blocked links, each as `[receiver, sender]`.
   var cuts: Set<[String]> = []
-  /// Counts calls of `heal`; a change of the partition that was scheduled before the last one is void.
+  /// The number of calls to `heal`, which invalidates partition changes scheduled before the latest call.
   var healCount = 0
   /// Nanoseconds between two lines, for each node whose output is read slowly.
   var readingIntervals: [String: UInt64] = [:]
@@ -71,12 +71,15 @@ public final class Network {
   package typealias NodeMaker =
     (_ name: String, _ clock: SimulatedClock, _ seed: UInt64) throws -> SimulatedNode
 
-  /// A network of nodes that run the same program, in virtual time.
+  /// Creates a simulated network of nodes that all run the same program, in virtual time.
   ///
   /// - Parameters:
-  ///   - seed: decides everything that is random; the same seed gives the same run.
-  ///   - count: how many nodes there are.
-  /// - Throws: what the program throws.
+  ///   - seed: determines all random choices; equal seeds produce equal runs.
+  ///   - count: the number of nodes.
+  ///   - options: the options of each node.
+  ///   - program: registers the handlers and timers of each node; called again when a node restarts.
+  /// - Returns: the network, in which every node has received `init`.
+  /// - Throws: any error that `program` throws.
   public static func simulated(
     seed: UInt64, nodes count: Int, options: NodeOptions = NodeOptions(),
     _ program: @escaping @Sendable (isolated Node) throws -> Void
@@ -86,10 +89,11 @@ public final class Network {
     }
   }
 
-  /// A network of any nodes.
+  /// Creates a network of arbitrary nodes.
   ///
-  /// - Parameter makeNode: makes the node of a name, also when it is started again.
-  /// - Throws: what `makeNode` throws.
+  /// `makeNode` creates the node with a given name, and is called again when that node restarts.
+  ///
+  /// - Throws: any error that `makeNode` throws.
   package init(seed: UInt64, nodes count: Int, _ makeNode: @escaping NodeMaker) throws {
     precondition(count > 0, "a network has nodes")
     self.seed = seed
@@ -107,17 +111,17 @@ public final class Network {
 
   // MARK: Time
 
-  /// How long the simulation has run, in virtual time.
+  /// The virtual time that has elapsed since the simulation started.
   public var time: Duration { .nanoseconds(Int64(clamping: clock.now.nanoseconds)) }
 
-  /// Lets time pass, with all that happens in it.
+  /// Advances virtual time by a duration, processing all events that become due.
   public func run(for duration: Duration) {
     run(atMost: duration) { false }
   }
 
-  /// Lets time pass until a condition holds, at most for a duration.
+  /// Advances virtual time until a condition holds or the duration has elapsed.
   ///
-  /// - Returns: whether it holds.
+  /// - Returns: whether the condition holds.
   @discardableResult
   public func run(atMost duration: Duration, until isDone: () -> Bool) -> Bool {
     let end = clock.now + duration.nanoseconds
@@ -132,10 +136,10 @@ public final class Network {
     return isDone()
   }
 
-  /// Whether nothing is left that will happen by itself.
+  /// Whether no events are scheduled.
   package var isAtRest: Bool { events.next == nil }
 
-  /// Runs an action after a delay.
+  /// Schedules an action to run after a delay in virtual time.
   public func after(_ delay: Duration, _ action: @escaping () -> Void) {
     events.add(.action(action), at: clock.now + delay.nanoseconds)
   }
@@ -155,7 +159,7 @@ public final class Network {
 
   // MARK: Nodes
 
-  /// Starts a node, and says `init` to it.
+  /// Starts a node and sends it `init`.
   func start(_ name: String) throws {
     precondition(nodes[name] == nil, "\(name) runs already")
     let node = try makeNode(name, clock, random.next())
@@ -168,16 +172,16 @@ public final class Network {
     give(Array("{\"id\":0,\"src\":\"c0\",\"dest\":\"\(name)\",\"body\":\(body)}\n".utf8), to: name)
   }
 
-  /// How far the wall clocks are ahead, in nanoseconds.
+  /// The clock skew of each node's wall clock, in nanoseconds.
   var wallClockLeads: [String: UInt64] = [:]
-  /// The beginning of 2026, when simulations begin by the wall clocks: nanoseconds since 1970.
+  /// The wall-clock time at which simulations start: the beginning of 2026, in nanoseconds since 1970.
   static let dayOne: UInt64 = 1_767_225_600_000_000_000
 
-  /// Gives a node input, lets it work, and routes its output.
+  /// Passes input to a node, runs the node, and routes its output.
   func give(_ bytes: [UInt8], to name: String) {
     guard let node = nodes[name] else { return }
     node.work(on: bytes)
-    // What a node has written when it is killed does not leave it.
+    // Discard the output of a node that was killed meanwhile.
     guard nodes[name] === node else { return }
     if !node.host.isReadSlowly {
       route(node.host.takeOutput(), of: name)

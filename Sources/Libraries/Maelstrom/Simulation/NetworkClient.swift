@@ -3,7 +3,7 @@ import FastJSONCoding
 import Platform
 
 extension Network {
-  /// A new client: c1, c2, and so on.
+  /// Creates a new client; clients are named c1, c2, and so on.
   public func client() -> NetworkClient {
     let client = NetworkClient("c\(clients.count + 1)", of: self)
     clients[client.name] = client
@@ -13,18 +13,18 @@ extension Network {
 
 /// A client in a simulated network.
 public final class NetworkClient {
-  /// Its name.
+  /// The client's name, such as `c1`.
   public let name: String
   private unowned let network: Network
   private var lastNumber = 0
   private var answers: [Int: Message] = [:]
-  /// The numbers of the questions that were not answered, and when they were asked.
+  /// The send time of each outstanding request, by `msg_id`.
   private var open: [Int: Instant] = [:]
-  /// How many questions were not answered.
+  /// The number of outstanding requests.
   package var openCount: Int { open.count }
-  /// The longest time that an answer has taken.
+  /// The highest reply latency so far.
   package private(set) var longestWait = Duration.zero
-  /// Whether a reply to no open request came; Maelstrom would stop listening to its sender.
+  /// Whether a reply matched no outstanding request; Maelstrom would stop reading its sender's output.
   package private(set) var hasHeardStray = false
 
   fileprivate init(_ name: String, of network: Network) {
@@ -32,9 +32,10 @@ public final class NetworkClient {
     self.network = network
   }
 
-  /// Sends a request, and lets time pass until the node has answered.
+  /// Sends a request and advances virtual time until the node replies.
   ///
-  /// - Throws: the `RPCError` of the answer; one with code 0 if no answer came in time; `EncodingError`.
+  /// - Throws: the `RPCError` of an error reply; an `RPCError` with code 0 if no reply arrives in time;
+  ///   `EncodingError` if a member cannot be encoded.
   @discardableResult
   public func call(
     _ type: String, _ members: KeyValuePairs<String, any Encodable & Sendable> = [:],
@@ -48,10 +49,10 @@ public final class NetworkClient {
     return answer
   }
 
-  /// Sends a request and does not wait.
+  /// Sends a request with the given type and members, without waiting for the reply.
   ///
-  /// - Returns: the number of the request, for `takeAnswer`.
-  /// - Throws: `EncodingError`.
+  /// - Returns: the request's `msg_id`, to pass to `takeAnswer`.
+  /// - Throws: `EncodingError` if a member cannot be encoded.
   @discardableResult
   public func send(
     _ type: String, _ members: KeyValuePairs<String, any Encodable & Sendable> = [:],
@@ -60,7 +61,10 @@ public final class NetworkClient {
     try send(Body(type, members), to: node)
   }
 
-  /// Sends a request and does not wait.
+  /// Sends a request with the given body, without waiting for the reply.
+  ///
+  /// - Returns: the request's `msg_id`, to pass to `takeAnswer`.
+  /// - Throws: `EncodingError` if a member cannot be encoded.
   @discardableResult
   public func send(_ body: Body, to node: String) throws -> Int {
     lastNumber += 1
@@ -76,16 +80,16 @@ public final class NetworkClient {
     return lastNumber
   }
 
-  /// Takes the answer to a request; nil if there is none yet.
+  /// Removes and returns the reply to a request, or returns `nil` if none has arrived.
   ///
-  /// - Throws: the `RPCError` of the answer.
+  /// - Throws: the `RPCError` of an error reply.
   public func takeAnswer(to number: Int) throws -> Message? {
     guard let answer = answers.removeValue(forKey: number) else { return nil }
     if let error = RPCError(answer) { throw error }
     return answer
   }
 
-  /// Takes a line that came for it.
+  /// Receives a line that is addressed to this client.
   func hear(_ line: [UInt8]) {
     let envelope = Envelope(line)
     func message(type: String) -> Message {

@@ -1,25 +1,24 @@
 import LinePipeline
 import Platform
 
-/// A host without a system: input and output are queues of bytes, and time passes when the test moves the
-/// clock.
+/// An in-memory host whose input and output are byte queues and whose clock the test advances.
 ///
-/// Many of them live in one process, each with a node on it, and share a clock. Nothing waits: where
-/// there is no input a read says so, and the worker's turn is over. All is done by one thread.
+/// Many hosts, each with one node, share a process, a clock and a single thread. Nothing blocks: a read
+/// without input returns immediately, which ends the worker's turn.
 package final class SimulatedHost: Host, @unchecked Sendable {
   private let clock: SimulatedClock
   private var input: [UInt8] = []
   private var inputStart = 0
   private var isEnded = false
   private var output: [UInt8] = []
-  /// Whether the output is read slowly, so that the node can see how much of it waits.
+  /// Whether reading of the output is throttled, so that the node can observe a backlog.
   var isReadSlowly = false
   /// The lines of standard error.
   package private(set) var notes: [String] = []
   /// The outcome of each write; unless it is `.written`, the bytes are dropped.
   package var outputOutcome = OutputOutcome.written
 
-  /// By how many nanoseconds the wall clock is ahead of the simulation's clock.
+  /// The skew of the wall clock ahead of the simulation's clock, in nanoseconds.
   package var wallClockLead: UInt64 = 0
   package var wallClock: Instant { clock.now + wallClockLead }
 
@@ -27,13 +26,13 @@ package final class SimulatedHost: Host, @unchecked Sendable {
     self.clock = clock
   }
 
-  /// When the node wants to be woken, by its last read; nil: by input only.
+  /// The deadline that the node passed to its last read; `nil` if it is waiting only for input.
   package private(set) var awaitedDeadline: Instant?
 
-  /// Whether there is something that a read would return.
+  /// Whether a read would return bytes or the end of the input.
   package var hasInput: Bool { inputStart < input.count || isEnded }
 
-  /// Adds bytes to the input: lines, or pieces of lines.
+  /// Appends bytes to the input; they need not be complete lines.
   package func send(_ bytes: some Sequence<UInt8>) {
     input += bytes
   }
@@ -42,14 +41,14 @@ package final class SimulatedHost: Host, @unchecked Sendable {
 
   package func takeOutput() -> [UInt8] { exchange(&output, with: []) }
 
-  /// Takes the first line that the node has written; nil if there is none.
+  /// Removes and returns the first line of the output, or returns `nil` if there is none.
   func takeLine() -> [UInt8]? {
     guard let feed = output.firstIndex(of: LineFeed.byte) else { return nil }
     defer { output.removeFirst(feed + 1) }
     return Array(output[...feed])
   }
 
-  /// How much of the output waits to be read.
+  /// The number of output bytes that have not been read.
   package var unreadByteCount: Int { isReadSlowly ? output.count : 0 }
 
   // MARK: Host
@@ -62,7 +61,7 @@ package final class SimulatedHost: Host, @unchecked Sendable {
     awaitedDeadline = deadline
     let count = min(room.count, input.count - inputStart)
     guard count > 0 else { return isEnded ? .ended : .nothing }
-    // SAFETY: `count` bytes are there, and there is room for them.
+    // SAFETY: `count` is at most both the available input and the size of `room`.
     unsafe room.copyBytes(from: input[inputStart..<inputStart + count])
     inputStart += count
     if inputStart == input.count {
@@ -74,17 +73,17 @@ package final class SimulatedHost: Host, @unchecked Sendable {
 
   package func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome {
     guard outputOutcome == .written else { return outputOutcome }
-    // SAFETY: the span lives through the call.
+    // SAFETY: the span outlives the call.
     unsafe bytes.withUnsafeBytes { unsafe output.append(contentsOf: $0) }
     return .written
   }
 
-  /// Ends the input once what is there has been read.
+  /// Marks the end of the input, which takes effect after the buffered bytes have been read.
   package func endInput() {
     isEnded = true
   }
 
-  /// There is one thread, so that a seed means the same each time.
+  /// Declines to start a thread, so that the simulation stays deterministic.
   package func startThread(_ body: @escaping @Sendable () -> Void) -> Bool { false }
 
   @discardableResult
@@ -94,13 +93,13 @@ package final class SimulatedHost: Host, @unchecked Sendable {
   }
 }
 
-/// The clock that the hosts of a simulation share: it stands still until it is moved.
+/// The virtual clock that the hosts of a simulation share, which advances only when it is moved.
 package final class SimulatedClock: @unchecked Sendable {
   package private(set) var now = Instant(nanoseconds: 0)
 
   package init() {}
 
-  /// Moves the clock to a time that is not before its own.
+  /// Advances the clock to `time`, which must not be in the past.
   package func move(to time: Instant) {
     precondition(time >= now, "time does not go back")
     now = time

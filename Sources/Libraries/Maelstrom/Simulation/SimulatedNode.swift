@@ -1,20 +1,20 @@
 import LinePipeline
 import Platform
 
-/// A node of any service in a simulated network, on a host of its own.
+/// A node in a simulated network, which runs any `Service` on its own host.
 package final class SimulatedNode {
   package let host: SimulatedHost
-  /// Runs one turn of the worker; false if it had nothing to do.
+  /// Runs one turn of the worker, and returns false if it was idle.
   private let turn: () -> Bool
   private let end: () -> Void
   private var isKilled = false
-  /// When it is to be woken; nil: not.
+  /// The time of the scheduled wake-up; `nil` if there is none.
   var wakeTime: Instant?
   var isPaused = false
   /// Whether the read of its next line is scheduled.
   var isBeingRead = false
 
-  /// A node that serves as `service` does.
+  /// Creates a node that runs a service.
   package init<S: Service & ~Copyable>(
     _ service: consuming S, on host: SimulatedHost, _ options: PipelineOptions = PipelineOptions()
   ) {
@@ -24,13 +24,13 @@ package final class SimulatedNode {
     end = {}
   }
 
-  /// A node that runs a program.
+  /// Creates a node that runs a program.
   init(
     _ options: NodeOptions, on clock: SimulatedClock, seed: UInt64,
     _ program: @Sendable (isolated Node) throws -> Void
   ) rethrows {
     let host = SimulatedHost(clock: clock)
-    // There is one thread, so no other one ever has to be woken.
+    // The simulation is single-threaded, so `wake` has nothing to do.
     let node = Node(
       options, seed: seed, clock: { host.now }, wallClock: { host.wallClock },
       unreadByteCount: { host.unreadByteCount }, wake: {})
@@ -47,15 +47,15 @@ package final class SimulatedNode {
     }
   }
 
-  /// Gives it input and lets it work until there is nothing left to do.
+  /// Passes input to the node and runs it until it is idle.
   ///
-  /// - Returns: what it has written.
+  /// - Returns: the node's output.
   package func serve(_ bytes: [UInt8]) -> [UInt8] {
     work(on: bytes)
     return host.takeOutput()
   }
 
-  /// Gives it input and lets it work until it is idle, paused, or blocked by its output.
+  /// Passes input to the node and runs it until it is idle, paused, or blocked by its output.
   func work(on bytes: [UInt8]) {
     host.send(bytes)
     var turnCount = 0
@@ -65,10 +65,10 @@ package final class SimulatedNode {
     }
   }
 
-  /// Whether it is blocked because its output pipe is full.
+  /// Whether the node is blocked because its output pipe is full.
   var isWriting: Bool { host.unreadByteCount > Descriptor.defaultPipeByteCount }
 
-  /// Ends it where it is.
+  /// Stops the node immediately.
   func kill() {
     isKilled = true
     end()

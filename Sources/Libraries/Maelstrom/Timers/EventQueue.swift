@@ -1,6 +1,6 @@
 import Platform
 
-/// Events in the order of their times, and of their insertion if times are equal.
+/// A priority queue of events, ordered by due time and then by insertion.
 struct EventQueue<Event> {
   private struct Entry: Comparable {
     let due: Instant
@@ -16,7 +16,7 @@ struct EventQueue<Event> {
   private var entries = MinHeap<Entry>()
   private var addedCount = 0
 
-  /// What comes next; nil: nothing is to happen.
+  /// The earliest event; `nil` if the queue is empty.
   var next: (event: Event, due: Instant)? { entries.first.map { ($0.event, $0.due) } }
 
   mutating func add(_ event: Event, at due: Instant) {
@@ -24,7 +24,7 @@ struct EventQueue<Event> {
     entries.insert(Entry(due: due, order: addedCount, event: event))
   }
 
-  /// Takes out what comes next if it is due at `now`; nil if nothing is.
+  /// Removes and returns the earliest event if it is due by `now`.
   mutating func takeDue(at now: Instant) -> (event: Event, due: Instant)? {
     guard let first = entries.first, first.due <= now else { return nil }
     return entries.popFirst().map { ($0.event, $0.due) }

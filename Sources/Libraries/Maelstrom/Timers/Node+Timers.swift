@@ -3,13 +3,15 @@ import Platform
 extension Node {
   /// Runs an action once, after a delay.
   ///
-  /// Before `init` has come, the delay begins with it.
+  /// If the node has not received `init` yet, the delay starts when it does.
   @discardableResult
   public func after(_ delay: Duration, _ action: @escaping () throws -> Void) -> NodeTimer {
     timers.set(.once(.immediate(action)), after: delay.nanoseconds, from: clock())
   }
 
-  /// Runs an action that may wait once, after a delay.
+  /// Runs an asynchronous action once, after a delay.
+  ///
+  /// If the node has not received `init` yet, the delay starts when it does.
   @_disfavoredOverload
   @discardableResult
   public func after(
@@ -18,20 +20,25 @@ extension Node {
     timers.set(.once(.suspending(action)), after: delay.nanoseconds, from: clock())
   }
 
-  /// Runs an action again and again, the first time after one interval.
+  /// Runs an action periodically, starting after one interval.
   ///
-  /// Before `init` has come, the first interval begins with it. If the node was too busy, the runs that it missed
-  /// are not made up for. If the action throws, the error goes to standard error, and the timer goes on.
+  /// If the node has not received `init` yet, the first interval starts when it does. Runs that a busy node
+  /// misses are skipped. If the action throws, the error is written to standard error and the timer
+  /// continues.
   ///
-  /// - Precondition: the interval is longer than zero.
+  /// - Precondition: `interval` is positive.
   @discardableResult
   public func every(_ interval: Duration, _ action: @escaping () throws -> Void) -> NodeTimer {
     every(interval, .immediate(action))
   }
 
-  /// Runs an action that may wait again and again; it never begins before the last run has ended.
+  /// Runs an asynchronous action periodically, starting after one interval.
   ///
-  /// - Precondition: the interval is longer than zero.
+  /// If the node has not received `init` yet, the first interval starts when it does. Runs never overlap, and
+  /// missed runs are skipped. If the action throws, the error is written to standard error and the timer
+  /// continues.
+  ///
+  /// - Precondition: `interval` is positive.
   @_disfavoredOverload
   @discardableResult
   public func every(
@@ -48,15 +55,15 @@ extension Node {
 
   /// Cancels a timer.
   ///
-  /// An action that has begun goes on to its end.
+  /// An action that has already started runs to completion.
   public func cancel(_ timer: NodeTimer) {
     timers.remove(timer)
     timers.underWay.remove(timer.number)
   }
 
-  /// Waits.
+  /// Suspends the current task for a duration on the node's clock.
   ///
-  /// - Throws: `CancellationError` if the task is cancelled meanwhile.
+  /// - Throws: `CancellationError` if the task is cancelled.
   public func sleep(for duration: Duration) async throws {
     let timer = timers.makeTimer()
     let due = clock() + duration.nanoseconds
@@ -81,7 +88,7 @@ extension Node {
       timers.underWay.insert(timer.number)
       perform(action) { [self] in
         guard timers.underWay.remove(timer.number) != nil else { return }
-        // The next time that has not gone by, counted from when it was due.
+        // Schedule the next future multiple of the interval, measured from the due time.
         let late = clock().since(timer.due) / interval
         timers.set(timer.number, timer.event, to: timer.due + (late + 1) * interval)
       }

@@ -1,21 +1,21 @@
 import Platform
 
-/// A timer of a node, by which it can be cancelled.
+/// A handle to a node's timer, used to cancel it.
 public struct NodeTimer: Hashable, Sendable {
   let number: Int
 }
 
 /// The pending timers of a node.
 struct NodeTimers {
-  /// What is done when a timer is due.
+  /// The work to perform when a timer fires.
   enum Event {
-    /// Other nodes and services are spoken to from now on.
+    /// Releases the buffered messages to other nodes and services.
     case speak
     case once(Action)
     case again(Action, every: UInt64)
-    /// A call goes on: it is tried again, or given up.
+    /// Ends a call's timeout or backoff.
     case call(PendingCall)
-    /// A task that sleeps goes on.
+    /// Resumes a sleeping task.
     case wake(Waiter<Void>)
   }
 
@@ -29,12 +29,12 @@ struct NodeTimers {
   /// Repeating timers whose action is running.
   var underWay: Set<Int> = []
 
-  /// When the next one is due; nil: there is none.
+  /// The due time of the earliest timer; `nil` if there is none.
   ///
-  /// A node asks for it after every message, and the queue would take hundreds of instructions to say it.
+  /// It is cached because the node reads it after every message, and querying the queue is much slower.
   private(set) var nextDeadline: Instant?
 
-  /// A timer that has not been set.
+  /// Allocates a timer without setting it.
   mutating func makeTimer() -> NodeTimer {
     lastNumber += 1
     return NodeTimer(number: lastNumber)
@@ -62,7 +62,7 @@ struct NodeTimers {
     dropOutdated()
   }
 
-  /// Sets the timers that begin with the node.
+  /// Sets the timers that were created before `init`.
   mutating func begin(at now: Instant) {
     hasBegun = true
     for (number, event, delay) in initial { set(number, event, to: now + delay) }
@@ -71,7 +71,7 @@ struct NodeTimers {
 
   /// Removes a timer.
   ///
-  /// - Returns: its event; nil if it was not set.
+  /// - Returns: the timer's event, or `nil` if it was not set.
   @discardableResult
   mutating func remove(_ timer: NodeTimer) -> Event? {
     initial.removeAll { $0.number == timer.number }
@@ -79,7 +79,7 @@ struct NodeTimers {
     return events.removeValue(forKey: timer.number)?.event
   }
 
-  /// Takes out a timer that is due.
+  /// Removes and returns the earliest timer if it is due.
   mutating func takeDue(at now: Instant) -> (number: Int, event: Event, due: Instant)? {
     guard let (number, due) = queue.takeDue(at: now), let entry = events.removeValue(forKey: number)
     else { return nil }

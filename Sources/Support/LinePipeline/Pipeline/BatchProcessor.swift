@@ -1,4 +1,4 @@
-/// Parses the lines of a block in batches, and has the service execute each batch.
+/// Parses the lines of a block in batches, and passes each batch to the service for execution.
 @usableFromInline
 struct BatchProcessor<S: Service & ~Copyable>: ~Copyable {
   /// The size of a batch: large enough to amortise the cost per batch, and small enough for the first-level
@@ -36,7 +36,7 @@ struct BatchProcessor<S: Service & ~Copyable>: ~Copyable {
   ///
   /// Messages that `parse` has already put into the batch come first.
   ///
-  /// - Returns: true if no line is left; the next call then starts a new text.
+  /// - Returns: true if no line is left; the next call then starts a new block.
   @inlinable
   @inline(__always)
   mutating func parseAndExecute(_ text: RawSpan, to end: Int, into outbox: inout Outbox) -> Bool {

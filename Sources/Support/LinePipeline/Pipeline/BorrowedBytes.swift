@@ -1,11 +1,11 @@
 import Platform
 
-/// Parts of replies that are written straight from their owner's memory.
+/// Parts of replies that are written directly from their owner's memory, without a copy.
 ///
 ///     lines    …"msgs":{"k1":[]}}}⏎…
 ///     borrowed                ▲ [0,"…"],[1,"…"],…    in the memory of a log
 ///
-/// This saves one copy of large parts. Small parts are quicker to copy than to list.
+/// This saves one copy of large parts. Small parts are cheaper to copy than to track.
 @usableFromInline
 package struct BorrowedBytes {
   private var pieces: [(bytes: PinnedBytes, position: Int)] = []
@@ -36,7 +36,7 @@ package struct BorrowedBytes {
     var gathered = GatheredBytes()
     var position = 0
     for piece in pieces {
-      // SAFETY: guaranteed by the caller, here and below.
+      // SAFETY: the caller guarantees that the text outlives the result, here and below.
       unsafe gathered.append(PinnedBytes(text.extracting(position..<piece.position)))
       gathered.append(piece.bytes)
       position = piece.position

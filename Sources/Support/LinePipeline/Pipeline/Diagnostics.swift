@@ -1,13 +1,13 @@
 import Platform
 
-/// Reports problems on stderr, which Maelstrom keeps as the node's log.
+/// Reports problems on stderr, which Maelstrom saves as the node's log.
 ///
 /// Each problem gets one line, but only a few lines are printed each second: a flood of bad input must
 /// neither fill a disk nor slow the node down. A line is also omitted if writing it would block. The number
 /// of omitted problems is printed later.
 package struct Diagnostics {
   static let problemCountMaxPerSecond = 10
-  /// How much of a line is shown, in bytes.
+  /// The length at which a reported line is truncated, in bytes.
   static let shownByteCountMax = 120
 
   private let isQuiet: Bool
@@ -41,7 +41,7 @@ package struct Diagnostics {
     if !print(text) { omittedCount += 1 }
   }
 
-  /// Prints how many problems were omitted since the last time, if any were.
+  /// Prints the number of problems omitted since the last report, if there were any.
   mutating func reportOmitted(print: (String) -> Bool) {
     guard omittedCount > 0 else { return }
     if print("\(omittedCount) more problems were not printed") { omittedCount = 0 }

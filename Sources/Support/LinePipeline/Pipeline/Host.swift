@@ -1,33 +1,33 @@
 import Platform
 
-/// The surroundings of a node: its input, its output, its clock, and a second thread if one can be had.
+/// A node's interface to the system: its input, output and clock, and an optional second thread.
 ///
-/// The pipeline asks nothing else of the system. `ProcessHost` is a process with its standard streams.
-/// In a test the host is a queue of bytes and a clock that is moved by hand, and many nodes live in one
+/// The pipeline needs nothing else from the system. `ProcessHost` implements it with the process's standard
+/// streams. In tests the host consists of byte queues and a virtual clock, so many nodes can share one
 /// process.
 @usableFromInline
 package protocol Host: AnyObject, Sendable {
   var now: Instant { get }
 
-  /// Waits until there is input, or until `deadline` (nil: without limit), and reads what there is, as
-  /// far as there is room.
+  /// Waits for input until `deadline`, or indefinitely if it is nil, and reads as much as fits into `room`.
   func read(into room: UnsafeMutableRawBufferPointer, before deadline: Instant?) -> InputOutcome
 
-  /// Writes all of `bytes` to the output, which are whole lines; called by one thread at a time.
+  /// Writes complete lines to the output; called by one thread at a time.
   ///
-  /// - Parameter due: when lines that have not been taken are dropped; nil: never.
+  /// Lines that the reader has not accepted by `due` are dropped. If `due` is nil, none are dropped.
   func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome
 
-  /// Writes `bytes` with the borrowed bytes inserted; together they are whole lines.
+  /// Writes `bytes` with the borrowed bytes inserted; together they form complete lines.
   func write(_ bytes: RawSpan, with borrowed: BorrowedBytes, before due: Instant?) -> OutputOutcome
 
-  /// Ends the input: a read that waits, and each one that follows, returns `.ended`. Any thread may
-  /// call it.
+  /// Ends the input, so that a blocked read and all later reads return `.ended`.
+  ///
+  /// Any thread may call it.
   func endInput()
 
   /// Starts a second thread.
   ///
-  /// - Returns: whether there is one.
+  /// - Returns: whether the thread was started.
   func startThread(_ body: @escaping @Sendable () -> Void) -> Bool
 
   /// Prints a line for the operator; it is not part of the output.
@@ -48,9 +48,9 @@ extension Host {
 
 @usableFromInline
 package enum InputOutcome: Equatable, Sendable {
-  /// So many bytes came, at least one.
+  /// The number of bytes read, which is at least one.
   case bytes(Int)
-  /// The deadline has come, and nothing else; or the host is one that does not wait.
+  /// No input arrived before the deadline, or the host does not block.
   case nothing
   /// There is no more input.
   case ended
@@ -61,11 +61,11 @@ package enum InputOutcome: Equatable, Sendable {
 @usableFromInline
 package enum OutputOutcome: Equatable, Sendable {
   case written
-  /// The last lines were dropped, because the reader had not taken them by the deadline.
+  /// The last lines were dropped, because the reader had not accepted them by the deadline.
   case late(lineCount: Int)
   /// The reader has closed its end.
   case closed
-  /// A signal has ended the input, and the reader has taken nothing for too long since.
+  /// A signal has ended the input, and the reader has since made no progress for the grace period.
   case stalled
   /// Writing failed, with this error number.
   case failed(Int32)

@@ -1,7 +1,7 @@
 import FastJSON
 import Platform
 
-/// The results of execution: lines for the output, and notes for the operator.
+/// The results of execution: lines for the output, and log messages for the operator.
 ///
 /// An outbox is the only owner of its contents, so it may move between threads.
 @usableFromInline
@@ -21,9 +21,9 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   @usableFromInline package var lines = JSONEmitter(capacity: 2 * byteCountMax)
   /// Parts of the messages that are not copied into `lines`.
   @usableFromInline package var borrowed = BorrowedBytes()
-  /// Lines for the operator.
+  /// Log messages for the operator.
   package var notes: [String] = [] { didSet { updateHasOnlyLines() } }
-  /// Lines for the operator that are printed even if the pipeline is quiet.
+  /// Log messages for the operator that are printed even if the pipeline is quiet.
   package var errors: [String] = [] { didSet { updateHasOnlyLines() } }
   /// Messages that cannot be answered, each with a position in its line.
   package var dropped: [(problem: LineProblem, position: Int)] = [] {
@@ -39,7 +39,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
 
   package init() {}
 
-  /// How many bytes will be written.
+  /// The number of bytes to write, including borrowed bytes.
   @inlinable package var byteCount: Int { lines.count &+ borrowed.byteCount }
 
   /// Whether the lines should be written before more messages are executed.

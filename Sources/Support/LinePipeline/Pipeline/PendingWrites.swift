@@ -4,7 +4,7 @@
 /// order of execution, while the next block executes. A service that two threads share therefore has
 /// pending writes in each outbox, and adds to those of the outbox that it is given.
 package protocol PendingWrites: AnyObject {
-  /// Persists the changes and forgets them; called after each block, even if there are none.
+  /// Persists the changes and clears them; called after each block, even if there are none.
   ///
   /// - Throws: the reason for a failure. The pipeline then writes no more replies and ends.
   func persist() throws(ServiceFailure)

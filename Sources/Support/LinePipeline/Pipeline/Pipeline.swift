@@ -7,7 +7,7 @@ import Platform
 @usableFromInline
 package struct Pipeline: Sendable {
   private let stages: Stages
-  /// Makes one worker's handle on the service.
+  /// Creates one worker's handle on the service.
   private let makeService: @Sendable (@escaping LineDrop) -> AnyService
 
   @inlinable
@@ -45,7 +45,7 @@ package struct Pipeline: Sendable {
     return .serviceFailed(failure)
   }
 
-  /// Returns a single worker whose turns the caller drives, for a host that does not wait.
+  /// Returns a single worker whose turns the caller drives, for a host that does not block.
   package func soleWorker() -> Worker {
     Worker(stages, makeService, firstTicket: 0, startSecondWorker: nil)
   }
@@ -53,32 +53,32 @@ package struct Pipeline: Sendable {
 
 @usableFromInline
 package struct PipelineOptions: Sendable {
-  /// How long a line may be, in bytes, without its line feed.
+  /// The maximum length of a line in bytes, excluding its line feed.
   @usableFromInline package var lineByteCountMax = 64 << 20
-  /// How many bytes one read takes, if that many are available.
+  /// The preferred size of one read, in bytes.
   ///
   /// The lines of one read are executed and persisted together.
   package var readByteCount = LineFramer.usualByteCount
-  /// Seconds after which a reply that its reader has not taken is dropped; nil: never.
+  /// The number of seconds after which a reply that the reader has not accepted is dropped; nil for no limit.
   package var replyDeadline: Double?
-  /// How many threads may work when much input waits: 1 or 2.
+  /// The maximum number of threads for bulk input: 1 or 2.
   package var threadCountMax = 1
-  /// Whether to suppress notes and reports of dropped lines.
+  /// Whether to suppress `Outbox.notes` and reports of dropped lines.
   package var isQuiet = false
 
   @usableFromInline
   package init() {}
 }
 
-/// How a pipeline came to its end.
+/// The reason why a pipeline ended.
 package enum PipelineEnd: Equatable, Sendable {
-  /// The input has ended, and everything in it is answered.
+  /// The input has ended, and all of it has been answered.
   case inputEnded
   /// The output has been closed by its reader.
   case outputClosed
-  /// A signal has ended the input, and the reader of the output takes no more.
+  /// A signal has ended the input, and the reader of the output has stalled.
   case outputStalled
-  /// Reading failed, with this error number; what was read before is answered.
+  /// Reading failed, with this error number; all earlier input has been answered.
   case readingFailed(Int32)
   /// Writing failed, with this error number.
   case writingFailed(Int32)

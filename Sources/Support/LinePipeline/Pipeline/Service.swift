@@ -1,6 +1,6 @@
 import Platform
 
-/// What a node does with its input lines: the part that differs from node to node.
+/// The node-specific part of the pipeline, which turns input lines into replies.
 ///
 /// Parsing shares no state, so two threads may parse at once. Only one thread at a time executes, in the
 /// order of the lines.
@@ -44,7 +44,7 @@ extension Service where Self: ~Copyable {
   package mutating func end() -> ServiceFailure? { nil }
 }
 
-/// Turns lines into messages.
+/// Parses lines into messages.
 @usableFromInline
 package protocol LineParser: ~Copyable {
   associatedtype Batch: MessageBatch, ~Copyable

@@ -3,8 +3,8 @@ import Synchronization
 
 /// What two workers share: the stages that each block of input passes, and the state of each stage.
 ///
-/// No worker waits for ever: a block waits only for earlier blocks, and a worker finishes each of its blocks
-/// before it begins another. So the first unfinished block never waits.
+/// The stages cannot deadlock: a block waits only for earlier blocks, and a worker finishes each of its
+/// blocks before it begins another, so the first unfinished block never waits.
 final class Stages: Sendable {
   let host: any Host
   let options: PipelineOptions
@@ -22,7 +22,7 @@ final class Stages: Sendable {
     var deadline: Instant?
     var workerCount = 1
     var hasTriedSecondWorker = false
-    /// How the pipeline has ended; nil while it runs.
+    /// Why the pipeline has ended; nil while it runs.
     var end: PipelineEnd?
   }
 
@@ -49,7 +49,7 @@ final class Stages: Sendable {
     diagnostics.withLock { $0.report(problem, line: line, at: host.now) { host.report($0) } }
   }
 
-  /// Prints a note, without a rate limit.
+  /// Prints a log message, without a rate limit.
   func report(note: String) {
     if !options.isQuiet { host.report(note) }
   }

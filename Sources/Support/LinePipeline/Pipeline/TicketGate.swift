@@ -1,39 +1,38 @@
 import Libc
 import Synchronization
 
-// The state is two words: whose turn it is, and how many sleep until that changes.
+// The state is two words: the current ticket (`turn`) and the number of sleeping threads.
 //
-// Passing on is one store if no thread sleeps, and waiting is one load if the turn has come. A
-// thread that has to wait looks again for a moment, since a turn mostly takes microseconds, and then
-// sleeps on a condition.
+// Passing costs one store if no thread is sleeping, and waiting costs one load if the ticket is current. A
+// thread that has to wait spins briefly, because a turn usually takes microseconds, and then sleeps on a
+// condition variable.
 //
-// Why no wake-up is lost: a thread that goes to sleep first counts itself a sleeper and then looks at the
-// turn; one that passes on first stores the turn and then looks for sleepers. All four are sequentially
-// consistent, so at least one of the two sees what the other has done: the one does not sleep, or the
-// other wakes it. The waking is done under the mutex, which the sleeper holds from before it looks
-// until it sleeps.
+// No wake-up is lost. A waiting thread increments the sleeper count and then loads the turn; a passing thread
+// stores the turn and then loads the sleeper count. All four operations are sequentially consistent, so at
+// least one thread sees the other's write: either the waiter does not sleep, or the passing thread wakes it.
+// The broadcast happens under the mutex, which the waiter holds from before its check until it sleeps.
 
-/// A gate that threads pass one after the other, in the order of the numbers that they come with.
+/// A ticket lock, which threads pass one at a time in the order of their ticket numbers.
 ///
-/// A thread that waits for its turn is let in when the number before its own has passed. It then sees
-/// everything that was done before that one passed.
+/// A waiting thread is admitted when the previous ticket has passed. Everything done before that `pass` is
+/// then visible to it.
 @safe
 struct TicketGate: ~Copyable, @unchecked Sendable {
   private let turn = Atomic(0)
   private let sleeperCount = Atomic(0)
-  /// Pointers, since pthread's types have to stay in place.
+  /// These are heap-allocated, because pthread objects must have stable addresses.
   private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
   private let turnHasChanged = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
 
-  /// A waiting thread spins for `hastyLookCount` looks (about a microsecond), and then yields between looks
-  /// until `lookCountMax` (about 0.1 ms, the time of a block).
+  /// A waiting thread spins for `hastyLookCount` checks (about a microsecond), and then yields between checks
+  /// until `lookCountMax` (about 0.1 ms, the time to process a block).
   ///
-  /// It sleeps only after that, because a sleeper may be woken on its waker's processor while another one is
-  /// idle. If both threads stay awake, the system moves one.
+  /// It sleeps only after that, because a sleeping thread may be woken on its waker's processor while another
+  /// is idle. If both threads stay runnable, the scheduler migrates one.
   private static let lookCountMax = 2_300
   private static let hastyLookCount = 2_000
 
-  /// A gate at which it is the turn of number 0.
+  /// Creates a gate whose current ticket is 0.
   init() {
     // SAFETY: both are initialised here, before they are shared, and live until `deinit`.
     unsafe pthread_mutex_init(mutex, nil)
@@ -41,22 +40,22 @@ struct TicketGate: ~Copyable, @unchecked Sendable {
   }
 
   deinit {
-    // SAFETY: no thread waits here, or the gate would still be referred to.
+    // SAFETY: no thread is waiting, because a waiter would still hold a reference to the gate.
     unsafe pthread_cond_destroy(turnHasChanged)
     unsafe turnHasChanged.deallocate()
     unsafe pthread_mutex_destroy(mutex)
     unsafe mutex.deallocate()
   }
 
-  /// Waits until it is the turn of `number`; returns at once if it is already.
+  /// Waits until `number` is the current ticket; returns immediately if it already is.
   @inline(__always)
   func wait(for number: Int) {
     if turn.load(ordering: .acquiring) != number { waitLonger(for: number) }
   }
 
-  /// Lets the next number pass.
+  /// Admits the next ticket.
   ///
-  /// - Precondition: it is the caller's turn, so that no other thread passes meanwhile.
+  /// - Precondition: the caller holds the current ticket, so no other thread passes concurrently.
   func pass() {
     let next = turn.load(ordering: .relaxed) + 1
     turn.store(next, ordering: .sequentiallyConsistent)

@@ -1,7 +1,7 @@
 import FastJSON
 import Platform
 
-/// The loop of one thread. It takes each block of input, the lines of one read, through five steps:
+/// The loop of one thread, which processes one block of input (the lines of one read) at a time.
 ///
 ///     read ─▶ frame ─▶ parse ─▶ execute ─▶ emit ─▶ write
 ///                        ▲─── for each batch ──┘
@@ -9,14 +9,14 @@ import Platform
 /// `LineFramer` frames, the service's `LineParser` parses, and the `Service` executes and emits. If the
 /// service has `PendingWrites`, the worker persists them before it writes.
 ///
-/// While requests come one at a time, one worker does everything, with one read and one write for each. After
-/// a read so large that more input probably waits, it lets a second worker read and parse the next block.
-/// Each block has a ticket, and blocks pass the shared `Stages` in the order of their tickets.
+/// While requests arrive one at a time, one worker does everything, with one read and one write for each.
+/// After a read so large that more input is probably pending, it lets a second worker read and parse the next
+/// block. Each block has a ticket, and blocks pass the shared `Stages` in ticket order.
 package struct Worker: ~Copyable {
   package enum Turn: Equatable {
     /// Something was read, or a timer fired.
     case served
-    /// There was nothing to do, and the host does not wait.
+    /// There was nothing to do, and the host does not block.
     case idle
     /// The pipeline has ended.
     case ended(PipelineEnd)
@@ -38,13 +38,13 @@ package struct Worker: ~Copyable {
   private var timerDeadline: Instant?
   /// Whether executing a message may set a timer; false once the service is shareable.
   private var setsTimers: Bool = true
-  /// When replies that the reader has not taken are dropped; nil if never.
+  /// The time after which replies that the reader has not accepted are dropped; nil if there is no limit.
   private var replyDeadline: Instant?
   /// Whether anything was executed since the last call of `persist`.
   private var needsPersisting: Bool = false
   /// The failure that forbids writing the outbox.
   private var failure: ServiceFailure?
-  /// How the pipeline has ended; nil while it runs.
+  /// Why the pipeline has ended; nil while it runs.
   private var end: PipelineEnd?
   private var input: LineFramer
   private var outbox: Outbox = Outbox()
@@ -93,14 +93,15 @@ package struct Worker: ~Copyable {
     return .served
   }
 
-  /// Finishes a turn that has read a large block, an overlong line, or nothing.
+  /// The slow path of a turn, which handles a large block, an overlong line, no input, or the end of the
+  /// input.
   @inline(never)
   private mutating func finishUnusualTurn(
     after outcome: LineFramer.Outcome, hasFiredTimers: Bool
   ) -> Turn {
     switch outcome {
     case .nothing:
-      // The host may have been woken because the service has something to do.
+      // The host may have been woken because the service has pending work.
       updateTimerDeadline()
       return hasFiredTimers ? .served : .idle
     case .lineTooLong: stages.report(.tooLong(limit: stages.options.lineByteCountMax), line: nil)
@@ -182,7 +183,7 @@ package struct Worker: ~Copyable {
 
   // MARK: Persisting and writing
 
-  /// Persists the pending writes, writes the replies, and prints the notes.
+  /// Persists the pending writes, writes the replies, and prints the log messages.
   @inline(never)
   private mutating func flush() {
     persistAndWrite()
@@ -289,7 +290,7 @@ package struct Worker: ~Copyable {
 
   // MARK: Two workers
 
-  /// Enters the reading stage and takes over its state, which may say that the pipeline has ended.
+  /// Enters the reading stage and takes over its state, which may indicate that the pipeline has ended.
   @inline(never)
   private mutating func beginReading() {
     guard end == nil else { return }

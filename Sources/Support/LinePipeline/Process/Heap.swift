@@ -1,25 +1,25 @@
 import Platform
 import Synchronization
 
-/// The memory that the C library gives out, which grows with what a node keeps.
+/// Tunes the C library's heap, which grows with the data that a node stores.
 ///
-/// The system gives it page by page, each at its first touch, which interrupts the node. With pages of 2 MiB
-/// in the place of 4 KiB that happens 512 times less often.
+/// The kernel commits each page on first touch, at the cost of a page fault. Huge pages of 2 MiB instead of 4
+/// KiB make these faults 512 times less frequent.
 enum Heap {
-  /// Where the heap ended when that was last asked.
+  /// The end of the heap when it was last checked.
   private static let end = Atomic<UInt>(0)
 
-  /// By how much the heap grows at least; only what is touched takes memory.
+  /// The minimum growth of the heap; only pages that are touched use memory.
   private static let stepByteCount: Int32 = 32 << 20
 
-  /// Has all threads take memory from the first thread's heap.
+  /// Makes all threads allocate from the main thread's arena.
   ///
-  /// Every other heap is extended by one page and one system call at a time.
+  /// Any other arena grows by one page, and one system call, at a time.
   static func useOne() {
     System.setHeap(.countMax, to: 1)
   }
 
-  /// Has the heap grow in steps that have room for large pages, from now on.
+  /// Makes the heap grow in steps that are large enough for huge pages.
   ///
   /// An address-space limit counts the unused part of a step, so the steps stay small under a low limit.
   static func growInLargeSteps() {
@@ -28,9 +28,9 @@ enum Heap {
     end.store(System.heapEnd, ordering: .relaxed)
   }
 
-  /// Asks for large pages for the heap's growth since the last call (madvise(2), MADV_HUGEPAGE).
+  /// Requests huge pages for the heap's growth since the last call (madvise(2), MADV_HUGEPAGE).
   ///
-  /// Called between two blocks of input, it costs nothing while the heap stays as it is.
+  /// It is called between blocks of input, and makes no system call unless the heap has changed.
   static func offerGrowth() {
     let (end, oldEnd) = (System.heapEnd, end.load(ordering: .relaxed))
     guard end != oldEnd else { return }

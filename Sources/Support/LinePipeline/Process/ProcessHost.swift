@@ -2,9 +2,9 @@ import Libc
 import Platform
 import Synchronization
 
-/// A process as the host of a node: standard input, output and error, the monotonic clock, signals.
+/// The host of a real process: its standard streams, the monotonic clock, and signals.
 ///
-/// There is one in a process: descriptors and signals are the process's own.
+/// A process must have only one, because descriptors and signal handlers are process-wide.
 package final class ProcessHost: Host {
   private let name: String
   /// Interrupts a waiting read; nil if the host is not wakeable.
@@ -15,12 +15,12 @@ package final class ProcessHost: Host {
   /// Whether the input pipe has been enlarged.
   private let isInputWidened = Atomic(false)
 
-  /// Takes the process over: from now on signals end the input.
+  /// Takes control of the process's standard streams and installs the signal handlers that end the input.
   ///
   /// - Parameters:
-  ///   - name: what stands before each line on standard error.
-  ///   - isWakeable: whether `wake` is called; then each read asks first whether there is anything to
-  ///     read, which is one system call more.
+  ///   - name: the prefix of each line on standard error.
+  ///   - isWakeable: whether `wake` may be called; if so, each read polls first, which costs one more system
+  ///     call.
   package init(name: String, isWakeable: Bool = false) {
     self.name = name
     alarm = isWakeable ? Alarm() : nil
@@ -30,7 +30,7 @@ package final class ProcessHost: Host {
     Signals.install()
   }
 
-  /// Wakes a read that waits, or the next one, which then returns nothing.
+  /// Interrupts the current or the next blocking read, which then returns `.nothing`.
   ///
   /// Any thread may call it.
   package func wake() {
@@ -42,7 +42,7 @@ package final class ProcessHost: Host {
 
   @inline(never)
   private func prepareForBulkInput(_ byteCount: Int) {
-    // The heap grows by little with a few requests.
+    // Only bulk input grows the heap enough to benefit from huge pages.
     Heap.offerGrowth()
     // A full pipe blocks its writer.
     if byteCount >= Descriptor.defaultPipeByteCount, !isInputWidened.load(ordering: .relaxed) {
@@ -53,13 +53,13 @@ package final class ProcessHost: Host {
 
   package var now: Instant { MonotonicClock.now }
 
-  /// Without a deadline the read itself waits: that is one system call less for each request.
+  /// Reads from standard input; without a deadline it blocks in read(2), which saves a poll for each request.
   @inline(__always)
   package func read(
     into room: UnsafeMutableRawBufferPointer, before deadline: Instant?
   ) -> InputOutcome {
     if alarm == nil, deadline == nil, !Signals.hasEndedInput {
-      // SAFETY: the room is as large as it says.
+      // SAFETY: `room` is valid for writes of `room.count` bytes.
       let count = unsafe readInput(into: room)
       if count > 0 {
         if count >= Self.largeByteCount { prepareForBulkInput(count) }
@@ -83,7 +83,7 @@ package final class ProcessHost: Host {
         case .timeout, .rung: return .nothing
         }
       }
-      // SAFETY: the room is as large as it says.
+      // SAFETY: `room` is valid for writes of `room.count` bytes.
       let count = unsafe readInput(into: room)
       if count > 0 {
         if count >= Self.largeByteCount { prepareForBulkInput(count) }
@@ -101,7 +101,7 @@ package final class ProcessHost: Host {
 
   /// Waits until there is input, or until `deadline`.
   ///
-  /// - Returns: `.timeout` only if the deadline has come.
+  /// - Returns: `.timeout` only if the deadline has passed.
   private func wait(before deadline: Instant?) -> Alarm.Outcome {
     let timeout = deadline.map { now.milliseconds(until: $0) } ?? -1
     let outcome =
@@ -111,8 +111,8 @@ package final class ProcessHost: Host {
     return outcome
   }
 
-  /// How many written bytes the reader has not taken; 0 if the system cannot tell, or the output is not a
-  /// pipe.
+  /// The number of written bytes that the reader has not consumed; 0 if that is unknown or the output is not
+  /// a pipe.
   package var unreadByteCount: Int {
     isOutputPipe ? Int(System.unreadByteCount(STDOUT_FILENO) ?? 0) : 0
   }
@@ -144,7 +144,7 @@ package final class ProcessHost: Host {
 
 /// Calls read(2) on standard input; inside `ProcessHost` a method hides that name.
 ///
-/// SAFETY: the caller has shown that the room is as large as it says.
+/// SAFETY: the caller guarantees that `room` is valid for writes of `room.count` bytes.
 @unsafe
 private func readInput(into room: UnsafeMutableRawBufferPointer) -> Int {
   unsafe read(STDIN_FILENO, room.baseAddress, room.count)

@@ -2,43 +2,43 @@ import Libc
 import Platform
 import Synchronization
 
-/// What signals do to the node.
+/// The node's signal handling.
 ///
-/// SIGTERM and SIGINT put `/dev/null` in the place of standard input. So they are nothing but an end of
-/// input that comes from elsewhere: a read that waits is interrupted and the next one finds the input
-/// ended; what was read is answered, and the node ends by the way it always ends.
+/// SIGTERM and SIGINT replace standard input with `/dev/null`, which turns them into an ordinary end of
+/// input. A blocked read is interrupted and the next one sees end of file. The node answers what it has read
+/// and shuts down normally.
 ///
-/// A reader that has stalled could keep the node alive for ever. So the first signal starts a timer, and each
-/// tick interrupts blocked system calls: a blocked write returns with the number of bytes that were taken.
-/// `StandardOutput` then decides by the clock whether the reader has stalled. If a tick comes just before a
-/// write blocks, the next one interrupts it.
+/// A stalled reader could block the shutdown forever. The first signal therefore starts a timer, each tick of
+/// which interrupts blocked system calls: a blocked write returns the number of bytes accepted so far.
+/// `StandardOutput` then uses the clock to decide whether the reader has stalled. If a tick arrives just
+/// before a write blocks, the next one interrupts it.
 ///
 /// The first thread handles the signals, and interrupts the second one.
 ///
 /// The node handles the signals even if it inherits them as blocked, and SIGTERM even if it was ignored. An
 /// ignored SIGINT stays ignored, since that is how a shell keeps Ctrl-C from background jobs.
 enum Signals {
-  /// How often a thread that waits is interrupted, once a signal has ended the input.
+  /// The interval at which blocked threads are interrupted once a signal has ended the input.
   private static let tickNanoseconds = 50_000_000
 
   private static let isEnding = Atomic(false)
 
-  /// Whether a signal has ended the input, so that the node ends as soon as it has written what it owes.
+  /// Whether a signal has ended the input, so that the node exits once its pending replies are written.
   static var hasEndedInput: Bool { isEnding.load(ordering: .acquiring) }
 
   /// Installs the handlers; called once, before anything is read.
   static func install() {
-    // A handler must not be the first to use these: it would initialise them.
+    // Force lazy initialisation now, because it is not safe inside a signal handler.
     _ = hasEndedInput
     Ticker.prepare()
     SecondThread.interrupt()
-    // A closed output is noticed where it is written to.
+    // A closed output is detected by the write that fails with EPIPE.
     signal(SIGPIPE, SIG_IGN)
     handle(SIGALRM) { _ in Signals.tick() }
     handle(SIGUSR1) { _ in }
     handle(SIGTERM) { _ in Signals.endInput() }
     if !isIgnored(SIGINT) { handle(SIGINT) { _ in Signals.endInput() } }
-    // The program that has started this one may have blocked them, and that is inherited.
+    // The signal mask is inherited, and the parent process may have blocked these signals.
     SignalMask.change(SIG_UNBLOCK, ending + [SIGUSR1])
   }
 
@@ -48,13 +48,13 @@ enum Signals {
   /// Ends the input after a signal or a closed output, using only calls that are allowed in a signal handler
   /// (signal-safety(7); POSIX.1-2024, § 2.4.3).
   static func endInput() {
-    // The code that was interrupted may be about to look at it.
+    // Preserve `errno`, which the interrupted code may be about to read.
     let error = errno
     defer { errno = error }
     // A second signal changes nothing.
     guard !isEnding.exchange(true, ordering: .acquiringAndReleasing) else { return }
-    // A thread that waits for input is interrupted after this: so its read either is interrupted or
-    // finds the end.
+    // Replace the input before interrupting the second thread, so that its read is either interrupted or sees
+    // end of file.
     StandardStreams.endInput()
     SecondThread.interrupt()
     Ticker.begin(every: tickNanoseconds)
@@ -68,23 +68,23 @@ enum Signals {
     if hasEndedInput, Ticker.ticksOnce { Ticker.begin(every: tickNanoseconds) }
   }
 
-  /// Whether a signal is ignored, which is inherited from the program that has started this one.
+  /// Returns whether a signal is ignored, a disposition inherited from the parent process.
   private static func isIgnored(_ signal: Int32) -> Bool {
     var action = sigaction()
-    // SAFETY: `action` lives through the call. A handler is compared as a number, for it is one if the
-    // signal is ignored.
+    // SAFETY: `action` outlives the call. The handlers are compared as integers, because SIG_IGN is an
+    // integer and not a function.
     unsafe sigaction(signal, nil, &action)
     return unsafe unsafeBitCast(action.__sigaction_handler.sa_handler, to: Int.self)
       == unsafeBitCast(SIG_IGN, to: Int.self)
   }
 
-  /// Installs a handler that interrupts system calls: without SA_RESTART.
+  /// Installs a handler without SA_RESTART, so that the signal interrupts system calls.
   private static func handle(_ signal: Int32, _ handler: @escaping @convention(c) (Int32) -> Void) {
     var action = sigaction()
-    // SAFETY: `action` lives through the calls; all of its fields are set or zero.
+    // SAFETY: `action` outlives the calls, and all of its fields are set or zero.
     unsafe action.__sigaction_handler.sa_handler = handler
     unsafe sigemptyset(&action.sa_mask)
-    // One signal is handled after the other.
+    // Block the other signals while the handler runs, so that handlers do not nest.
     for other in ending { unsafe sigaddset(&action.sa_mask, other) }
     unsafe sigaction(signal, &action, nil)
   }

@@ -1,13 +1,13 @@
 import Libc
 import Platform
 
-/// Standard error, where Maelstrom keeps what is written as the node's log.
+/// Standard error, which Maelstrom saves as the node's log.
 package enum StandardError {
-  /// Writes a line, if that takes no waiting.
+  /// Writes a line, unless that would block.
   ///
   /// The line may contain names of nodes and files, so its control characters are escaped.
   ///
-  /// - Returns: whether it was taken.
+  /// - Returns: whether the whole line was written.
   @discardableResult
   package static func write(_ line: String) -> Bool {
     guard Descriptor.wait(STDERR_FILENO, for: POLLOUT, timeout: 0) else { return false }

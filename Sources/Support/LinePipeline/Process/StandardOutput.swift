@@ -1,12 +1,12 @@
 import Libc
 import Platform
 
-/// Standard output, or another descriptor: takes whole lines, in order.
+/// Writes complete lines, in order, to standard output or another descriptor.
 package final class StandardOutput {
   private let descriptor: Int32
-  /// How much is written at once.
+  /// The maximum size of one write.
   private let writeByteCountMax: Int
-  /// The same if a pipe has its usual size.
+  /// The maximum size of a write on the fast path: at most the default capacity of a pipe.
   private let usualByteCountMax: Int
   /// Whether `widen` has been called.
   private var isWidened = false
@@ -19,20 +19,20 @@ package final class StandardOutput {
     usualByteCountMax = min(writeByteCountMax, Descriptor.defaultPipeByteCount)
   }
 
-  /// Writes all bytes; if the reader stalls, waits for it.
+  /// Writes all bytes, blocking while the reader is stalled.
   ///
-  /// While it waits no more than one further block is read, by the other worker: so what has not been
-  /// written is bounded. Once a signal has ended the input every wait is interrupted now and then
-  /// (`Signals`), and is given up if the reader has stalled.
+  /// Meanwhile the other worker reads at most one more block, so unwritten output is bounded. Once a signal
+  /// has ended the input, each wait is interrupted periodically (`Signals`) and is abandoned if the reader
+  /// has stalled.
   ///
-  /// - Parameter due: when what has not been taken is dropped; nil: never. Maelstrom gives a client
-  ///   up after 5 s, and a node that answers a client which is gone is not listened to for the rest
-  ///   of the test (`doc/protocol.md` does not say so; its source does).
+  /// Lines that the reader has not accepted by `due` are dropped; if `due` is nil, none are. Maelstrom's
+  /// clients time out after 5 s, and Maelstrom ignores a node for the rest of the test if it replies to a
+  /// client that is gone (this is in its source, not in `doc/protocol.md`).
   @inline(__always)
   package func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome {
     if due == nil, bytes.byteCount <= usualByteCountMax, !Signals.hasEndedInput {
       // Most writes complete at once. On error take the slow path, which retries and reports it.
-      // SAFETY: the buffer is the span's, which is alive.
+      // SAFETY: the buffer belongs to the span, which outlives the call.
       let count = unsafe bytes.withUnsafeBytes { buffer in
         unsafe Libc.write(descriptor, buffer.baseAddress, buffer.count)
       }
@@ -55,7 +55,7 @@ package final class StandardOutput {
       if let instant = due {
         let timeout = MonotonicClock.now.milliseconds(until: instant)
         guard timeout > 0 else {
-          // Too late for the rest, but the line that is under way must be whole.
+          // The deadline has passed: drop the remaining lines, but finish the partly written one.
           end = Self.endOfLine(at: start, of: bytes)
           lateLineCount = LineFeed.count(in: bytes, from: end)
           due = nil
@@ -112,14 +112,13 @@ package final class StandardOutput {
     return hasStalled() ? .stalled : nil
   }
 
-  /// How long the reader may take nothing once a signal has ended the input, in seconds.
+  /// How long the reader may make no progress once a signal has ended the input, in seconds.
   ///
-  /// The sender of the signal waits for the end; a second is a usual measure of its patience. If the
-  /// system does not say what lies in a pipe, only a write shows that the reader reads, and that may take
-  /// longer.
+  /// The signal's sender typically waits about a second for the process to exit. If the system cannot report
+  /// a pipe's unread bytes, only a successful write shows progress, and that may take longer.
   private static func gracePeriod(isWatched: Bool) -> Double { isWatched ? 0.7 : 5 }
 
-  /// When the reader took something, and how much it left.
+  /// The time of the reader's last progress, and the number of bytes then unread.
   ///
   /// A pipe accepts another write only after a whole page has been read. A slow reader may need more than the
   /// grace period for that, but the count of unread bytes shows its progress. A local socket lowers that
@@ -133,8 +132,8 @@ package final class StandardOutput {
     }
   }
 
-  /// Whether, after a signal, the reader has taken nothing for the grace period; called after each failed
-  /// wait.
+  /// Returns whether, after a signal, the reader has made no progress for the grace period; called after each
+  /// failed wait.
   private func hasStalled() -> Bool {
     guard Signals.hasEndedInput else { return false }
     let current = Progress(descriptor)
@@ -149,17 +148,17 @@ package final class StandardOutput {
 
   /// Enlarges a pipe as far as possible, so that writer and reader seldom wait for each other.
   ///
-  /// This is done for writes that exceed the usual size of a pipe, unless replies have a deadline.
+  /// This is done for writes that exceed the default capacity of a pipe, unless replies have a deadline.
   private func widen() {
     isWidened = true
     System.enlargePipe(descriptor, to: Descriptor.pipeByteCountMax)
   }
 
-  /// A pipe that is ready takes so much without blocking; a longer write would not return before all of
-  /// it is taken, whatever the deadline.
+  /// The number of bytes that a writable pipe accepts without blocking; a longer write could block past the
+  /// deadline.
   private static let readyByteCount = System.readyPipeByteCount
 
-  /// The end of the line that is partly written up to `start`; `start` itself between two lines.
+  /// Returns the end of the line that is partly written up to `start`, or `start` if that is between lines.
   private static func endOfLine(at start: Int, of bytes: RawSpan) -> Int {
     guard start > 0, bytes.byte(at: start - 1) != LineFeed.byte else { return start }
     return LineFeed.firstPosition(in: bytes, from: start).map { $0 + 1 } ?? bytes.byteCount

@@ -1,23 +1,23 @@
 import Libc
 import Platform
 
-/// Searches for the byte that ends a line, forwards by the C library's vectorised search.
+/// Searches for line feeds; forward searches use the C library's vectorised `memchr`.
 @usableFromInline
 package enum LineFeed {
   package static let byte = UInt8(ascii: "\n")
 
-  /// How many bytes at least follow each line that a pipeline hands over; they mean nothing.
+  /// The minimum padding, of unspecified content, that follows each line passed to a parser.
   ///
-  /// So a reader that looks at many bytes at once need not ask how many there are.
+  /// It lets a parser load many bytes at once without a bounds check.
   @inlinable package static var slackByteCount: Int { 256 }
 
-  /// Position of the first one at or after `start`; nil if there is none.
+  /// Returns the position of the first line feed at or after `start`, or nil if there is none.
   ///
   /// - Precondition: `start` is in `0...bytes.byteCount`.
   package static func firstPosition(in bytes: RawSpan, from start: Int) -> Int? {
     precondition(start >= 0 && start <= bytes.byteCount, "the search begins outside of the bytes")
-    // SAFETY: by the precondition base + start + (count - start) is the end of the buffer. What
-    // memchr finds lies within, so the difference of the pointers is a position in it.
+    // SAFETY: by the precondition the searched range lies within the buffer. So does any match, so the
+    // difference of the pointers is a position in the buffer.
     return unsafe bytes.withUnsafeBytes { buffer in
       guard let base = buffer.baseAddress,
         let found = unsafe memchr(base + start, Int32(byte), buffer.count - start)
@@ -26,7 +26,7 @@ package enum LineFeed {
     }
   }
 
-  /// The line that holds the byte at `position`, without its line feed.
+  /// Returns the range of the line that contains `position`, without its line feed.
   ///
   /// - Precondition: `position` is in `0..<bytes.byteCount`.
   package static func line(around position: Int, in bytes: RawSpan) -> Range<Int> {
@@ -35,7 +35,7 @@ package enum LineFeed {
     return start..<(firstPosition(in: bytes, from: position) ?? bytes.byteCount)
   }
 
-  /// How many there are at or after `start`.
+  /// Returns the number of line feeds at or after `start`.
   ///
   /// - Precondition: `start` is in `0...bytes.byteCount`.
   static func count(in bytes: RawSpan, from start: Int) -> Int {
@@ -48,7 +48,7 @@ package enum LineFeed {
     return count
   }
 
-  /// Position of the last one at or after `start`; nil if there is none.
+  /// Returns the position of the last line feed at or after `start`, or nil if there is none.
   ///
   /// - Precondition: `start` is in `0...bytes.byteCount`.
   package static func lastPosition(in bytes: RawSpan, from start: Int) -> Int? {

@@ -4,7 +4,7 @@ import Platform
 /// The beginning of a line whose end has not been read.
 struct UnfinishedLine {
   fileprivate(set) var bytes: [UInt8] = []
-  /// Whether the line is too long, so that all of it up to its end is dropped.
+  /// Whether the line is too long, so that the rest of it is discarded.
   fileprivate(set) var isDropped = false
 }
 
@@ -13,27 +13,27 @@ struct UnfinishedLine {
 ///     0 … … … start … … … … … … … complete … … … end … … … capacity
 ///             └── complete lines ──┘└─ unfinished ─┘└─ room to read into ─┘
 ///
-/// Blocks are read into the room at the end. The lines stay where they are: they are parsed
-/// as one span, and only the unfinished last one is moved, to the front, before the next read.
-/// The buffer grows for a line that does not fit, up to the limit, and gives the memory back after
-/// it. Of a line beyond the limit nothing is kept: its bytes are dropped as they come.
+/// Each read appends to the free space at the end. Complete lines are parsed in place as one span; only the
+/// unfinished last line is moved, to the front, before the next read. The buffer grows for a line that does
+/// not fit, up to the limit, and shrinks again afterwards. A line that exceeds the limit is not buffered: its
+/// bytes are discarded as they arrive.
 ///
 /// Invariant: `0 ≤ start ≤ complete ≤ end ≤ capacity`, and all memory is initialised.
 @safe
 struct LineFramer: ~Copyable {
-  /// What a pipe holds, unless it is asked to hold more (pipe(7)).
+  /// The default capacity of a pipe (pipe(7)).
   static var usualByteCount: Int { 64 * 1024 }
 
   enum Outcome: Equatable {
-    /// Bytes came; there may be complete lines now.
+    /// Bytes were read; there may now be complete lines.
     case filled
-    /// A line of more than the limit has begun; it is dropped up to its end.
+    /// A line has exceeded the limit; it is discarded up to its line feed.
     case lineTooLong
     /// There is no more input; the last line counts as complete, with or without a line feed.
     case ended
-    /// The deadline has come, or the host does not wait.
+    /// The deadline has passed, or the host does not block.
     case nothing
-    /// Reading failed, with this error number. The lines that are complete are still there.
+    /// Reading failed, with this error number; the complete lines remain available.
     case failed(Int32)
   }
 
@@ -44,14 +44,14 @@ struct LineFramer: ~Copyable {
   private var end = 0
   private var isDropping = false
   private let lineByteCountMax: Int
-  /// There is room for so much at each read, mostly for twice as much.
+  /// The minimum free space for each read; usually twice as much is available.
   private let readByteCount: Int
   private var usualCapacity: Int { 2 &* readByteCount }
   private let passByAddress = PassByAddress()
 
   /// Creates a framer for lines of at most `lineByteCountMax` bytes, without their line feed.
   ///
-  /// - Parameter readByteCount: how much is read at once if so much is at hand.
+  /// `readByteCount` is the preferred size of one read.
   init(lineByteCountMax: Int, readByteCount: Int = usualByteCount) {
     self.lineByteCountMax = lineByteCountMax
     self.readByteCount = readByteCount
@@ -60,11 +60,11 @@ struct LineFramer: ~Copyable {
   }
 
   deinit {
-    // SAFETY: this is the only owner, its life ends here, and the memory came from `calloc`.
+    // SAFETY: the framer is the only owner and is being destroyed; the memory came from `calloc`.
     unsafe free(base)
   }
 
-  /// Memory for so many bytes and the slack, all zero; the system touches none of it beforehand.
+  /// Allocates zeroed memory for `capacity` bytes and the padding; its pages are committed on first use.
   private static func allocate(_ capacity: Int) -> UnsafeMutableRawPointer {
     guard let base = unsafe calloc(1, capacity + LineFeed.slackByteCount) else {
       preconditionFailure("out of memory")
@@ -72,14 +72,14 @@ struct LineFramer: ~Copyable {
     return unsafe base
   }
 
-  /// How many bytes the complete lines have, each with its line feed.
+  /// The total size of the complete lines, including their line feeds.
   var lineByteCount: Int { complete &- start }
 
-  /// The complete lines, and then bytes that mean nothing yet.
+  /// The complete lines, followed by any unfinished line and the padding.
   var text: RawSpan {
     @_lifetime(borrow self)
     get {
-      // SAFETY: start ≤ end ≤ capacity, and the slack lies after the capacity; the span borrows self, so
+      // SAFETY: start ≤ end ≤ capacity, and the padding lies after the capacity. The span borrows self, so
       // the bytes are neither moved nor overwritten while it exists.
       let span = unsafe RawSpan(
         _unsafeStart: base + start, byteCount: end &- start &+ LineFeed.slackByteCount)
@@ -112,7 +112,7 @@ struct LineFramer: ~Copyable {
     complete = 0
     end = 0
     makeRoom(for: line.bytes.count)
-    // SAFETY: there is room for so many bytes now; the two do not overlap.
+    // SAFETY: `makeRoom` has reserved space for these bytes, and the two ranges do not overlap.
     unsafe line.bytes.withUnsafeBytes { bytes in
       guard let first = bytes.baseAddress else { return }
       unsafe base.copyMemory(from: first, byteCount: bytes.count)
@@ -125,7 +125,7 @@ struct LineFramer: ~Copyable {
   /// Frees the memory of a long line; the framer must be empty.
   mutating func shrink() {
     precondition(start == end, "bytes would be lost")
-    // So the next read finds all room as it is.
+    // Reset the positions, so that the next read need not call `makeRoom`.
     (start, complete, end) = (0, 0, 0)
     if capacity > usualCapacity { makeRoom() }
   }
@@ -154,7 +154,7 @@ struct LineFramer: ~Copyable {
     let new = end
     end &+= count
     // Constant padding lets `ExpectedLength` match: it also compares the bytes that follow a number.
-    // SAFETY: end ≤ capacity, and the slack lies after the capacity.
+    // SAFETY: end ≤ capacity, and the padding lies after the capacity.
     unsafe base.storeBytes(of: 0, toByteOffset: end, as: UInt64.self)
     // SAFETY: `count` is not 0, and so `end` is not either.
     let last = unsafe base.load(fromByteOffset: end &- 1, as: UInt8.self)
@@ -166,7 +166,7 @@ struct LineFramer: ~Copyable {
     return .filled
   }
 
-  /// Finds the lines that the bytes from `new` on complete, if they include part of a line.
+  /// The slow path of `frame`, for a read that ends inside a line or continues a discarded line.
   @inline(never)
   private mutating func findLines(from new: Int) -> Outcome {
     if isDropping {
@@ -189,7 +189,7 @@ struct LineFramer: ~Copyable {
     return .filled
   }
 
-  /// Ends the input: what is left is a line.
+  /// Handles the end of the input by completing the unfinished line, if there is one.
   @inline(never)
   private mutating func finish() -> Outcome {
     if end > complete {
@@ -209,8 +209,8 @@ struct LineFramer: ~Copyable {
     precondition(start == complete, "lines would be lost")
     let unfinished = end - start
     let needed = unfinished + byteCount + readByteCount
-    // Twice the room if it is too small, so that a long line is moved few times; and back to the
-    // usual size when the line has gone.
+    // Grow to twice the needed size, so that a long line is rarely moved, and shrink to the default size once
+    // it has been consumed.
     let isOversized = capacity > usualCapacity && needed <= usualCapacity
     if needed > capacity || isOversized {
       let size = max(usualCapacity, isOversized ? 0 : 2 * needed)
@@ -229,11 +229,11 @@ struct LineFramer: ~Copyable {
     end = unfinished
   }
 
-  /// All bytes up to `end`, so that positions in it are positions in the block.
+  /// All bytes up to `end`, so that positions in the span equal positions in the buffer.
   private var allBytes: RawSpan {
     @_lifetime(borrow self)
     get {
-      // SAFETY: the bytes before `end` are initialised, or were and have been given up; the span
+      // SAFETY: the bytes before `end` are initialised, including those already consumed, and the span
       // borrows self.
       let span = unsafe RawSpan(_unsafeStart: base, byteCount: end)
       return unsafe _overrideLifetime(span, borrowing: self)

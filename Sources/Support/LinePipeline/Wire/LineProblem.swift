@@ -1,21 +1,21 @@
 import FastJSON
 
-/// Why a line is dropped: it cannot be answered, or the answers were not taken.
+/// Why a line is dropped: an input line cannot be answered, or replies were not read in time.
 @usableFromInline
 package enum LineProblem: Error, Equatable, Sendable {
-  /// It is longer than the limit, in bytes.
+  /// The line is longer than the limit, in bytes.
   case tooLong(limit: Int)
-  /// It is not JSON, and does not show who sent it; the position counts from the start of the line.
+  /// The line is not JSON and does not identify its sender; the error's position is relative to the line.
   case invalidJSON(JSONError)
-  /// It is JSON, but no object.
+  /// The line is JSON, but not an object.
   case notAnObject
-  /// It has no `src`.
+  /// The message has no `src`.
   case noSource
-  /// It came before `init` and has no `dest` that the answer could come from.
+  /// The message arrived before `init` and has no `dest` to use as the reply's `src`.
   case noDestinationBeforeInit
-  /// So many lines of the node's own were not taken by their reader in time.
+  /// The reader did not accept this many of the node's output lines before the deadline.
   case notTakenInTime(lineCount: Int)
-  /// It is a message between nodes that cannot be used.
+  /// The message is from another node and cannot be used.
   case uselessMessage(reason: String)
 }
 
