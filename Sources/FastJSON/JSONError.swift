@@ -1,10 +1,10 @@
-/// What is wrong with a text, and where.
+/// An error in reading a JSON document, with its kind and byte offset.
 public struct JSONError: Error, Sendable, BitwiseCopyable {
   @usableFromInline var cause: Cause
-  /// Byte offset of the first byte that cannot be right; the length of the text when it ends early.
+  /// The byte offset of the first invalid byte, or the length of the document if it ends early.
   public var offset: Int
 
-  /// An error of `kind` at the byte `offset` of the text.
+  /// Creates an error of the given kind at a byte offset.
   @inlinable
   public init(_ kind: Kind, at offset: Int) {
     cause = .rule(kind)
@@ -22,24 +22,25 @@ public struct JSONError: Error, Sendable, BitwiseCopyable {
     set { cause = .rule(newValue) }
   }
 
-  /// The kind of the value at `offset`, if another kind was asked for.
+  /// The kind of the value at `offset`, if the caller requested a different kind.
   public var foundKind: JSONKind? {
     if case .otherValue(_, let found) = cause { found } else { nil }
   }
 
   /// The broken rule, and what the scanner found instead if it can tell.
   ///
-  /// `Kind` gets no cases for these, since programs switch over it. One enum keeps the error within two registers.
+  /// `Kind` gets no cases for these, since programs switch over it. One enum keeps the error within two
+  /// registers.
   @usableFromInline
   enum Cause: Sendable, BitwiseCopyable {
     case rule(Kind)
     case otherValue(Kind, JSONKind)
     case otherEncoding(Kind, TextEncoding)
-    /// The text is too long for an index; the offset is the limit.
+    /// The document is too long for an index; the offset is the limit.
     case excessLength
   }
 
-  /// The rule that the text breaks.
+  /// The rule that the document breaks.
   public enum Kind: UInt8, Sendable, BitwiseCopyable {
     /// A value was expected (RFC 8259 §3), or a literal is misspelt.
     case expectedValue
@@ -49,7 +50,7 @@ public struct JSONError: Error, Sendable, BitwiseCopyable {
     case expectedArray
     /// A `"` was expected: the value is not a string (§7).
     case expectedString
-    /// A name in quotes was expected (§4).
+    /// A quoted member name was expected (§4).
     case expectedName
     /// `:` was expected after a name (§4).
     case expectedColon
@@ -61,19 +62,19 @@ public struct JSONError: Error, Sendable, BitwiseCopyable {
     case expectedNumber
     /// A digit was expected: after a sign, a point or an exponent's `e` (§6).
     case expectedDigit
-    /// A number may not begin with a zero that other digits follow (§6).
+    /// The number has a leading zero followed by more digits (§6).
     case leadingZero
     /// An integer was expected: the number has a fraction or an exponent.
     case expectedInteger
-    /// The number does not fit the type that was asked for.
+    /// The number does not fit the requested type.
     case numberOutOfRange
     /// `true` or `false` was expected.
     case expectedBoolean
     /// `null` was expected.
     case expectedNull
-    /// A control character below U+0020 stands unescaped in a string (§7).
+    /// A string contains an unescaped control character below U+0020 (§7).
     case controlCharacter
-    /// A backslash is followed by a character that makes no escape (§7).
+    /// A backslash is followed by a character that is not a valid escape (§7).
     case invalidEscape
     /// `\u` is not followed by four hexadecimal digits (§7).
     case invalidUnicodeEscape
@@ -81,11 +82,11 @@ public struct JSONError: Error, Sendable, BitwiseCopyable {
     case invalidUTF8
     /// Containers are nested deeper than `JSONScanner.maximumDepth` (§9).
     case tooDeep
-    /// The text ended in the middle of a value.
+    /// The document ended in the middle of a value.
     case unexpectedEnd
     /// Something other than whitespace follows the value (§2).
     case trailingBytes
-    /// The caller asked for what does not come here, whatever the text: the mistake is the caller's.
+    /// A scanner method was called out of order, which is a mistake of the caller and not of the document.
     case misplacedCall
   }
 }
@@ -110,7 +111,7 @@ extension JSONError: CustomStringConvertible {
 }
 
 extension JSONKind {
-  /// The kind as a message names it.
+  /// The name of the kind in error messages.
   package var phrase: String {
     switch self {
     case .object: "an object"
@@ -124,7 +125,7 @@ extension JSONKind {
 }
 
 extension JSONError.Kind {
-  /// The broken rule in a few words, without the place.
+  /// A short description of the broken rule, without the position.
   public var explanation: String {
     switch self {
     case .expectedValue: "expected a value"

@@ -1,15 +1,15 @@
-/// A place in a text as an editor shows it.
+/// A line and column in a document, as an editor shows them.
 ///
-/// Errors hold only a byte offset. The line and column are computed from the text when you ask for them:
+/// Errors hold only a byte offset. The line and column are computed from the document on demand:
 ///
 ///     print("\(error) (\(error.location(in: text)))")
 public struct JSONLocation: Equatable, Sendable {
-  /// The line, from 1; lines end with LF or CRLF.
+  /// The one-based line number; lines end with LF or CRLF.
   public var line: Int
-  /// The column, from 1, in Unicode scalars.
+  /// The one-based column, counted in Unicode scalars.
   public var column: Int
 
-  /// Creates the location of a line and a column.
+  /// Creates a location from a line and a column.
   public init(line: Int, column: Int) {
     self.line = line
     self.column = column

@@ -1,37 +1,37 @@
-/// A half-open range of bytes of the text that a scanner reads: a view, not a copy.
+/// A half-open range of byte positions in a document.
 ///
-/// A slice holds positions and no bytes, so it stays valid for as long as the text does, and costs
-/// nothing to keep. Its bytes are `text.extracting(slice)`.
+/// A slice holds no bytes, so it is cheap to store and stays valid as long as the document does. Get its
+/// bytes with `bytes.extracting(slice)`.
 public struct JSONSlice: Equatable, Sendable, BitwiseCopyable {
-  /// Byte offset of the first byte.
+  /// The position of the first byte.
   public var start: Int
-  /// Byte offset after the last byte.
+  /// The position after the last byte.
   public var end: Int
 
-  /// The bytes from `start` up to, but not including, `end`.
+  /// Creates a slice from `start` up to, but not including, `end`.
   @inlinable
   public init(start: Int, end: Int) {
     self.start = start
     self.end = end
   }
 
-  /// How many bytes the slice covers.
+  /// The number of bytes in the slice.
   @inlinable
   public var count: Int { end &- start }
 }
 
-/// What stands between the quotes of a string or a name, as it stands there: still escaped.
+/// The contents of a string or member name between its quotes, with escapes not yet decoded.
 ///
-/// The bytes have been checked in full (RFC 8259 §7 and §8.1), so they may be sent on between
-/// quotes unchanged. `hasEscapes` tells whether they must be decoded before they are compared or
-/// shown; without escapes the bytes are the text.
+/// The scanner has validated the bytes (RFC 8259 §7 and §8.1), so they can be forwarded between quotes
+/// unchanged. If `hasEscapes` is true, decode them before comparing or displaying them; otherwise they are
+/// the string's UTF-8.
 public struct JSONString: Equatable, Sendable, BitwiseCopyable {
   /// The bytes between the quotes.
   public var slice: JSONSlice
-  /// Whether a backslash stands among them.
+  /// Whether the contents include a backslash.
   public var hasEscapes: Bool
 
-  /// A string whose contents, between the quotes, are the bytes of `slice`.
+  /// Creates a string whose contents, between the quotes, are the bytes of `slice`.
   @inlinable
   public init(slice: JSONSlice, hasEscapes: Bool) {
     self.slice = slice
@@ -50,9 +50,9 @@ public enum JSONKind: UInt8, Sendable, BitwiseCopyable {
 }
 
 extension RawSpan {
-  /// The bytes of a slice of this text.
+  /// Returns the bytes of a slice of this span.
   ///
-  /// - Precondition: the slice lies within the text.
+  /// - Precondition: the slice lies within the span.
   @inlinable
   @_lifetime(copy self)
   public func extracting(_ slice: JSONSlice) -> RawSpan {

@@ -1,7 +1,7 @@
-/// An encoding other than plain UTF-8, recognised by the first bytes of a text.
+/// An encoding other than plain UTF-8, recognised by the first bytes of a document.
 ///
-/// A JSON text begins with an ASCII character, so without a byte-order mark the positions of its zero bytes reveal the
-/// encoding (RFC 4627 §3).
+/// A JSON document begins with an ASCII character, so without a byte-order mark the positions of its zero
+/// bytes reveal the encoding (RFC 4627 §3).
 @usableFromInline
 package enum TextEncoding: UInt8, Sendable, BitwiseCopyable {
   case utf8WithByteOrderMark
@@ -10,7 +10,7 @@ package enum TextEncoding: UInt8, Sendable, BitwiseCopyable {
   case utf32BigEndian
   case utf32LittleEndian
 
-  /// Returns the encoding of a text and the length of its byte-order mark, or nil for plain UTF-8.
+  /// Returns the encoding of a document and the length of its byte-order mark, or nil for plain UTF-8.
   package static func detect(in text: RawSpan) -> (encoding: TextEncoding, markByteCount: Int)? {
     // Every case below has a zero or a byte from 0x80 up among its first two.
     guard Int8(bitPattern: text.byteOrZero(at: 0)) <= 0 || text.byteOrZero(at: 1) == 0 else {
@@ -27,7 +27,7 @@ package enum TextEncoding: UInt8, Sendable, BitwiseCopyable {
     case (0xFF, 0xFE, _, _): (.utf16LittleEndian, 2)
     case (0, 0, 0, (1...)?): (.utf32BigEndian, 0)
     case ((1...)?, 0, 0, 0): (.utf32LittleEndian, 0)
-    // The second character is ASCII too, unless the text ends or a string has begun.
+    // The second character is ASCII too, unless the document ends or a string has begun.
     case (0, (1...)?, 0, (1...)?), (0, (1...)?, nil, nil), (0, ASCII.quote, _, _):
       (.utf16BigEndian, 0)
     case ((1...)?, 0, (1...)?, 0), ((1...)?, 0, nil, nil), (ASCII.quote, 0, _, _):
@@ -36,7 +36,7 @@ package enum TextEncoding: UInt8, Sendable, BitwiseCopyable {
     }
   }
 
-  /// Why a text in this encoding is refused.
+  /// Why a document in this encoding is refused.
   package var explanation: String {
     switch self {
     case .utf8WithByteOrderMark: "expected UTF-8 without a byte-order mark, found a byte-order mark"

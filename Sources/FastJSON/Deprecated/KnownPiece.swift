@@ -1,4 +1,4 @@
-/// Up to 32 bytes of a text that was read before, and what came after them.
+/// Up to 32 constant bytes of a learnt document, and what followed them.
 @usableFromInline
 @frozen
 struct KnownPiece<Follower: Equatable & BitwiseCopyable> {
@@ -8,12 +8,12 @@ struct KnownPiece<Follower: Equatable & BitwiseCopyable> {
   @usableFromInline let mask: SIMD4<UInt64>
   /// How many bytes there are.
   @usableFromInline let byteCount: UInt8
-  /// What comes after the piece; nil for another piece at once.
+  /// What follows the piece; nil if another piece follows directly.
   @usableFromInline let follower: Follower?
 
-  /// The place of the first piece that may come next; 0 for none.
+  /// The index of the first piece that may come next; 0 for none.
   @usableFromInline var next: UInt8 = 0
-  /// The place of another piece that may stand where this one does; 0 for none.
+  /// The index of the next alternative to this piece; 0 for none.
   @usableFromInline var alternative: UInt8 = 0
 
   @inlinable
@@ -31,13 +31,13 @@ struct KnownPiece<Follower: Equatable & BitwiseCopyable> {
     self.follower = follower
   }
 
-  /// Whether two pieces are the same bytes with the same after them.
+  /// Returns whether two pieces have the same bytes and the same follower.
   @inlinable
   func isSame(as other: Self) -> Bool {
     words == other.words && byteCount == other.byteCount && follower == other.follower
   }
 
-  /// Whether the bytes stand at `position`.
+  /// Returns whether the piece's bytes occur at `position`.
   @inlinable
   @inline(__always)
   func stands(at position: Int, of text: RawSpan, within bounds: WordBounds) -> Bool {

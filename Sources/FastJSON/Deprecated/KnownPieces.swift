@@ -1,20 +1,19 @@
-// Texts that are written like others before them.
+// Matching documents against the shapes of earlier ones.
 //
-// Programs write the same names in the same order over and over; what differs is what stands between:
+// Programs write the same names in the same order again and again; only the values differ:
 //
 //     {"id":51,"user":{"name":"Zoe","n":350}}        {"id": · number · ,"user":{"name":" · string · ","n":
 //     {"id":52,"user":{"name":"Ann","n":7}}                                              · number · }}
 //
-// So a text that has been read is taken apart into its values and the pieces between them, and the pieces
-// are remembered. The next text is compared with them, 32 bytes at a time, and only its values are read.
+// So a parsed document is split into its values and the constant pieces between them, and the pieces are
+// cached. The next document is compared with them 32 bytes at a time, and only its values are parsed.
 //
-// Texts that begin alike share their first pieces, so all of them are one tree. Where two texts differ, the
-// pieces that may stand there are compared one after the other.
+// Documents with a common prefix share their first pieces, so the cache is a trie. Where documents differ,
+// the alternatives are tried in turn.
 
-/// What stands between the values of texts that were read before: texts like them are compared with it, and need
-/// not be searched for names.
+/// A cache of the constant bytes between the values of earlier documents, for matching without parsing names.
 ///
-/// `Follower` tells what comes after a piece: which value, or that the text ends.
+/// `Follower` describes what follows a piece: a particular value, or the end of the document.
 ///
 ///     var place = pieces.start
 ///     while let follower = guess.advance(over: pieces, at: &place) {
@@ -22,26 +21,26 @@
 ///     }
 ///     // No text like this one is known: read it in another way, and `learn` it.
 ///
-/// A text that was compared to its end consists of the pieces of *one* text that was learnt, with other values
-/// between them. So if that one was valid, and each value is read strictly and is of the kind that stood there
-/// before, this one is valid too.
+/// A fully matched document consists of the pieces of *one* learnt document, with other values between them.
+/// It is therefore valid if the learnt one was, provided that each value is validated and is of the same kind
+/// as before.
 ///
-/// A few texts are kept. If there is no room for another one, it is not, as long as most texts are like those
-/// that are known; otherwise all are forgotten.
+/// The cache is small. When it is full, a new shape is dropped as long as most documents match; otherwise the
+/// cache is cleared.
 @available(*, deprecated, message: "Match a fixed form with JSONGuess, or use JSONScanner.")
 public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
-  /// The tree: pieces hold the places of others, and the first one is its empty root.
+  /// The trie: pieces refer to each other by index, and the first is the empty root.
   @usableFromInline var pieces: [KnownPiece<Follower>]
   @usableFromInline var worth = WorthOfLearning()
 
-  /// How many pieces are kept.
+  /// The maximum number of cached pieces.
   @inlinable
   static var pieceCountMax: Int { 64 }
-  /// How many pieces may be compared in one place.
+  /// The maximum number of alternatives at one position.
   @inlinable
   static var alternativeCountMax: Int { 8 }
 
-  /// Nothing is known yet.
+  /// Creates an empty cache.
   @inlinable
   public init() {
     pieces = [Self.root]
@@ -52,7 +51,7 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
 
   // MARK: Comparing
 
-  /// A place in the tree: which pieces may come next.
+  /// A position in the cache, which determines the pieces that may come next.
   @frozen
   public struct Place {
     @usableFromInline var index: UInt8
@@ -61,12 +60,11 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
     init(index: UInt8) { self.index = index }
   }
 
-  /// Where texts begin.
+  /// The position at which to start matching a document.
   @inlinable
   public var start: Place { Place(index: pieces[0].next) }
 
-  /// Steps over the next piece and tells what comes after it; nil if none of those that may stand there
-  /// does.
+  /// Advances past the next piece and returns its follower; nil if no alternative matches.
   @inlinable
   @inline(__always)
   func follower(
@@ -88,31 +86,33 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
 
   // MARK: Learning
 
-  /// Whether it is worth the time to compare the next text; to be asked once a text.
+  /// Whether to try matching the next document; read it once per document.
   ///
-  /// Where texts are seldom like others before them, it mostly is not.
+  /// It is usually false if few recent documents have matched.
   @inlinable
   public var areWorthTrying: Bool {
     @inline(__always)
     mutating get { worth.isWorthTrying() }
   }
 
-  /// Whether it is worth the time to learn a text that was not known; to be asked just before.
+  /// Whether to learn a document that did not match; read it just before calling `learn`.
   @inlinable
   public var areWorthLearning: Bool {
     @inline(__always)
     mutating get { worth.isWorthLearning() }
   }
 
-  /// Notes that a text was like one that is known.
+  /// Records that a document matched a learnt shape.
   @inlinable
   @inline(__always)
   public mutating func haveHelped() { worth.hasHelped() }
 
-  /// Remembers a text.
+  /// Adds the shape of a document to the cache.
   ///
-  /// - Parameter parts: its pieces from the first byte to the last, and what comes after each. What comes
-  ///   after the last one may stand nowhere else.
+  /// - Parameters:
+  ///   - text: the bytes of the document.
+  ///   - parts: its pieces from the first byte to the last, each with its follower. The last follower must
+  ///     not occur anywhere else.
   /// - Complexity: O(n) in the bytes of the pieces.
   @inlinable
   public mutating func learn(
@@ -136,7 +136,7 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
     }
   }
 
-  /// Where a piece stands that comes after the one at `parent`; it is added if it is new.
+  /// Returns the index of a piece among the successors of `parent`, adding it if it is new.
   ///
   /// - Returns: nil if there is no room.
   @inlinable
@@ -147,7 +147,7 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
     while index != 0 {
       let other = pieces[index]
       if other.isSame(as: piece) { return index }
-      // Of two pieces of which one begins with the other, the longer one is compared first.
+      // If one piece is a prefix of another, the longer one must be tried first.
       if other.byteCount >= piece.byteCount { before = index }
       index = Int(other.alternative)
       count += 1
@@ -169,11 +169,10 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
 
 @available(*, deprecated, message: "Match a fixed form with JSONGuess, or use JSONScanner.")
 extension JSONGuess {
-  /// Steps over the next piece of a known text.
+  /// Advances past the next piece of a learnt document.
   ///
-  /// - Returns: what comes after it; nil if no piece stands here that may, and then the cursor may have
-  ///   moved.
-  /// - Complexity: a comparison of 32 bytes for each piece that may stand here.
+  /// - Returns: the piece's follower, or nil if no alternative matches; the cursor may then have moved.
+  /// - Complexity: one 32-byte comparison for each alternative.
   @inlinable
   @inline(__always)
   public mutating func advance<Follower>(

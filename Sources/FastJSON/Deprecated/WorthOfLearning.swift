@@ -1,8 +1,8 @@
-/// Decides whether it is worth the time to learn how texts are written, and to compare others with that.
+/// A budget that decides whether learning and matching document shapes pays off.
 ///
-/// Learning a text costs as much as scanning several, so it spends credit, and each recognised text earns
-/// some. Without credit nothing is tried or learnt. After 1,024 more texts there is credit for another
-/// attempt, since the input may have changed.
+/// Learning a document costs as much as scanning several, so it spends credit, and each match earns some.
+/// Without credit nothing is tried or learnt. After 1,024 more documents there is credit for another attempt,
+/// since the input may have changed.
 @usableFromInline
 @frozen
 struct WorthOfLearning: Sendable {
@@ -19,7 +19,7 @@ struct WorthOfLearning: Sendable {
     credit = Self.creditMax
   }
 
-  /// Whether the next text is to be compared with what is known; asked once a text.
+  /// Returns whether to try matching the next document; call it once per document.
   @inlinable
   @inline(__always)
   mutating func isWorthTrying() -> Bool {
@@ -31,7 +31,7 @@ struct WorthOfLearning: Sendable {
     return true
   }
 
-  /// Whether a text is to be learnt that was not known; if so, it is paid for.
+  /// Returns whether to learn an unmatched document, and if so spends the credit.
   @inlinable
   @inline(__always)
   mutating func isWorthLearning() -> Bool {
@@ -40,14 +40,14 @@ struct WorthOfLearning: Sendable {
     return true
   }
 
-  /// Notes that a text was known.
+  /// Records a match.
   @inlinable
   @inline(__always)
   mutating func hasHelped() {
     if credit < Self.creditMax { credit &+= 1 }
   }
 
-  /// Whether most of the last texts were known.
+  /// Whether most recent documents have matched.
   @inlinable
   var isHelping: Bool { credit >= Self.creditMax / 2 }
 }

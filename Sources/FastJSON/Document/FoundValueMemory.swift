@@ -1,8 +1,8 @@
 import Builtin
 
-/// Room for values, in one allocation with the object that owns it.
+/// Storage for index entries, tail-allocated with the object that owns it.
 ///
-/// `ManagedBuffer` does the same, but its generic code makes a short document 5 % slower.
+/// The generic code of `ManagedBuffer` is slower on short documents.
 final class FoundValueMemory {
   /// The tables that `JSONView.children` has built, by the byte offset of their container.
   ///
@@ -22,7 +22,7 @@ final class FoundValueMemory {
     return memory
   }
 
-  /// Where the room begins; the values need no destruction.
+  /// The start of the storage; the values are trivial and need no destruction.
   var base: UnsafeMutablePointer<FoundValue> {
     // SAFETY: only `make` creates these objects, with values of this type after them.
     unsafe UnsafeMutablePointer(Builtin.projectTailElems(self, FoundValue.self))

@@ -1,32 +1,32 @@
-// The index of a document: all members of objects, and all containers in arrays, in the order of the
-// text. It is built while the text is checked, so a look-up only compares names and jumps over values.
+// The index of a document lists all members of objects and all non-empty containers, in document order. It is
+// built during validation, so a look-up only compares names and jumps over values.
 //
 //     {"a":{"b":[1,2],"c":3},"d":4}
 //     0    1    2         3      4      "a" is at 1, and the next one that is not in it at 4
 
-/// A value of a text that has been checked, and its name if it is a member.
+/// An index entry: a value of a validated document, and its name if it is a member.
 @usableFromInline
 struct FoundValue {
-  /// Byte offset of the name's first letter; of an unusual name, that of its opening quote.
+  /// The position of the name's first byte, or of its opening quote if `nameByteCount` is `unusualName`.
   @usableFromInline var name: Int
   /// Byte offset of the value.
   @usableFromInline var start: Int
-  /// Byte offset after an object or array that is not empty; while it is open, where the one around it is in the list.
+  /// The position after a non-empty container; while the container is open, the index of its parent.
   var end = 0
   /// How many bytes the name has.
   @usableFromInline var nameByteCount: UInt32
-  /// Where the next value is in the list that is not in this one; while this one is open, whether an object is around it.
+  /// The index of the first entry after this value's contents; while it is open, 1 if its parent is an
+  /// object.
   @usableFromInline var next: UInt32
 
-  /// The `nameByteCount` of an element, and of a name with escapes, non-ASCII letters or unusual
-  /// whitespace.
+  /// The `nameByteCount` of an element, and of a name with escapes, non-ASCII bytes or irregular whitespace.
   @inlinable static var unusualName: UInt32 { .max }
 }
 
-/// A growing list of these values.
+/// A growable array of index entries.
 ///
-/// Invariant: `0 ≤ valueCount ≤ capacity`; `base` is where `memory` has room for so many, and the first `valueCount` are
-/// initialised.
+/// Invariant: `0 ≤ valueCount ≤ capacity`; `base` points to storage for `capacity` entries in `memory`, and
+/// the first `valueCount` are initialised.
 @safe
 @usableFromInline
 struct FoundValues {
@@ -38,12 +38,12 @@ struct FoundValues {
   private(set) var count = 0
   /// Whether the innermost is an object.
   private(set) var isObject = false
-  /// Where the innermost is in the list.
+  /// The index of the innermost open container.
   private var innermost = 0
 
-  /// An empty list for a text of so many bytes.
+  /// Creates an empty index for a document of `byteCount` bytes.
   init(byteCount: Int) {
-    // Enough for most texts; memory that is not needed is never touched.
+    // Enough for most documents; memory that is not needed is never touched.
     capacity = byteCount / 16 + 8
     memory = .make(capacity: capacity)
     unsafe base = memory.base
@@ -72,11 +72,11 @@ struct FoundValues {
     valueCount &+= 1
   }
 
-  /// Memory for twice as many values as the `count` at `base`, and these in it.
+  /// Returns storage for twice `count` entries, holding a copy of the `count` entries at `base`.
   ///
-  /// A function of the memory and not of the list, which could not be kept in registers otherwise.
+  /// It is static so that the fields of `self` can stay in registers.
   ///
-  /// SAFETY: the caller has shown that there are so many.
+  /// SAFETY: the caller guarantees that `base` has `count` initialised entries.
   @inline(never)
   @unsafe
   private static func copy(
@@ -111,10 +111,10 @@ extension FoundValues: ContainerStack {
 
   @inline(__always)
   mutating func push(isObject: Bool, at start: Int) -> Bool {
-    // A member is there already.
+    // A member already has an entry.
     if !self.isObject { addMember(name: start, byteCount: nil, at: start) }
     let index = valueCount &- 1
-    // SAFETY: one at least has been added: this one, or it as a member.
+    // SAFETY: the container has an entry, added above or as a member, so `index` is valid.
     unsafe base[index].end = innermost
     unsafe base[index].next = self.isObject ? 1 : 0
     innermost = index
@@ -136,7 +136,7 @@ extension FoundValues: ContainerStack {
 }
 
 extension Span<FoundValue> {
-  /// Where the member with this name is, in the object that is at `index`.
+  /// Returns the index of the member with this name in the object at index `object`.
   ///
   /// The name's length and bytes become constants in the caller's code.
   @inlinable
@@ -156,7 +156,7 @@ extension Span<FoundValue> {
     return nil
   }
 
-  /// The same for a name that is not a literal, and among members with unusual names.
+  /// Returns the index of the member with a name that is known only at run time, decoding names where needed.
   @usableFromInline
   @inline(never)
   func index(of name: RawSpan, inObjectAt index: Int, of text: RawSpan) -> Int? {
@@ -197,7 +197,7 @@ extension StaticString {
   }
 }
 
-// These find the ends of tokens in a checked text. They validate nothing, but never read beyond it.
+// These find the ends of tokens in a checked document. They validate nothing, but never read beyond it.
 
 extension RawSpan {
   /// The name of a member.
@@ -212,13 +212,12 @@ extension RawSpan {
     return JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: true)
   }
 
-  /// Where the element of an array ends that begins at `start` and is not in the list, or a place before the next comma or
-  /// bracket.
+  /// Returns a position between the end of the unindexed element at `start` and the next comma or bracket.
   func endOfCheckedElement(from start: Int) -> Int {
     let bounds = WordBounds(byteCount: byteCount)
     switch byteOrZero(at: start) {
     case ASCII.quote: return endOfCheckedString(from: start &+ 1, within: bounds)
-    // An empty one.
+    // An empty container.
     case ASCII.openBrace, ASCII.openBracket:
       return firstToken(from: start &+ 1, within: bounds).place &+ 1
     default:
@@ -230,7 +229,7 @@ extension RawSpan {
     }
   }
 
-  /// Where a string ends, its closing quote included, whose contents begin at `start`.
+  /// Returns the position after the closing quote of the string whose contents begin at `start`.
   private func endOfCheckedString(from start: Int, within bounds: WordBounds) -> Int {
     var place = start
     while true {
@@ -254,7 +253,7 @@ extension RawSpan {
   }
 }
 
-/// Reads from a text that has been checked, and so cannot be wrong.
+/// Performs a read that cannot fail because the document has been validated.
 func checked<Value>(_ read: () throws(JSONError) -> Value) -> Value {
   do {
     return try read()

@@ -1,26 +1,27 @@
-/// A JSON text whose values are looked up where they stand, by name and by index.
+/// A validated JSON document whose values are looked up in place, by name and by index.
 ///
 ///     let document = try JSONDocument(text)
 ///     let name = try document["user"]["name"].string()
 ///     if let tag = try? document["tags"][0].string() { … }
 ///
-/// All of the text is checked once, when the document is made, as strictly as by a `JSONScanner`. Nothing is
-/// built from it but a list of where members stand. A value is read when it is asked for.
+/// The initializer validates the whole document as strictly as `JSONScanner`, and builds only an index of the
+/// members' positions. Values are converted on demand.
 ///
-/// A document borrows its text and stays on one thread. `OwnedJSON` in FastJSONCoding can be stored and shared.
+/// A document borrows its bytes and stays on one thread. `OwnedJSON` in FastJSONCoding can be stored and
+/// shared.
 ///
-/// - Complexity: O(n) in the bytes of the text; memory for 32 bytes a member.
+/// - Complexity: O(n) in the bytes of the document; 32 bytes of memory per member.
 public struct JSONDocument: ~Escapable {
-  /// The text.
+  /// The bytes of the document.
   public let bytes: RawSpan
   @usableFromInline let values: FoundValues
   @usableFromInline let memory: BorrowedMemory
   /// Byte offset of the first byte that is not whitespace.
   @usableFromInline let start: Int
 
-  /// Checks a text.
+  /// Validates and indexes a document.
   ///
-  /// - Throws: what is wrong with it, and where.
+  /// - Throws: the first syntax error, with its byte offset.
   @_lifetime(copy bytes)
   public init(_ bytes: RawSpan) throws(JSONError) {
     var scanner = JSONScanner(bytes)

@@ -1,11 +1,11 @@
 // Random access to the values of a container.
 //
-// The index links each value only to the next one. Access by position, and the path of an error, would therefore take
-// linear time, and a loop over either would be quadratic. The first such access to a long container builds a table of
-// its values, which the document keeps. A short container is walked instead.
+// The index links each value only to the next one. Access by position, and the path of an error, would
+// therefore take linear time, and a loop over either would be quadratic. The first such access to a long
+// container builds a table of its values, which the document keeps. A short container is walked instead.
 
 extension JSONView {
-  /// A value of a container: its byte offset and its place in the index.
+  /// A value of a container: its byte offset and its index entry.
   typealias Child = (start: Int, index: Int)
 
   /// The length up to which a container gets no table.

@@ -1,12 +1,12 @@
-/// A value of a `JSONDocument`, read where it stands.
+/// A view of one value in a `JSONDocument`.
 ///
 ///     var statuses = try document["statuses"].values()
 ///     while let status = statuses.next() {
 ///       print(try status["user"]["name"].string())
 ///     }
 ///
-/// Each look-up begins at the first member; of equal names the first counts. `values()` goes once through all
-/// members or elements, which is quicker if you need most of them.
+/// Each look-up starts at the first member, so the first of duplicate names wins. `values()` iterates over
+/// all members or elements once, which is faster if you need most of them.
 ///
 /// An error names the path of its value. That takes a binary search on each level, after one pass over each
 /// container on the path at its first error, so `try?` in a loop does not make the loop quadratic.
@@ -16,7 +16,7 @@ public struct JSONView: ~Escapable {
   @usableFromInline let memory: BorrowedMemory
   /// Byte offset of the first byte.
   @usableFromInline let start: Int
-  /// Where this value is in `found`, if it is there.
+  /// The index of this value in `found`, if it has an entry.
   @usableFromInline let index: Int
 
   @inlinable
@@ -50,7 +50,7 @@ public struct JSONView: ~Escapable {
 
   /// The member with this name, for a name that is not a literal.
   ///
-  /// It takes any kind of string, since one that takes a `String` alone would be chosen for literals too.
+  /// It is generic over `StringProtocol`, since a `String` overload would also be chosen for literals.
   ///
   /// - Complexity: O(n) in the members before it.
   @_disfavoredOverload
@@ -73,7 +73,7 @@ public struct JSONView: ~Escapable {
     JSONViewError(path + JSONViewError.step(to: name), .missing, at: start)
   }
 
-  /// The element at this index, the first being at 0.
+  /// The element of this array at a zero-based index.
   ///
   /// - Throws: an error that names the path, if this is not an array or is too short.
   /// - Complexity: O(1), after one pass over the array at the first access.
@@ -96,9 +96,9 @@ public struct JSONView: ~Escapable {
     }
   }
 
-  /// The member with this name, or nil if there is none.
+  /// Returns the member with this name, or nil if there is none.
   ///
-  /// A member that is null is there, and its `kind` is `null`.
+  /// A member whose value is `null` is returned, with the `kind` `null`.
   ///
   /// - Throws: an error that names the path, if this is not an object.
   /// - Complexity: O(n) in the members before it.
@@ -110,7 +110,7 @@ public struct JSONView: ~Escapable {
     return self[at: index]
   }
 
-  /// The member with this name, or nil if there is none, for a name that is not a literal.
+  /// Returns the member with a name that is not a literal, or nil if there is none.
   ///
   /// - Complexity: O(n) in the members before it.
   @_disfavoredOverload
@@ -120,14 +120,14 @@ public struct JSONView: ~Escapable {
     return self[at: index]
   }
 
-  /// The value that is at `index` in the list.
+  /// The value of the index entry at `index`.
   @inlinable
   subscript(at index: Int) -> JSONView {
     @_lifetime(copy self)
     get { JSONView(bytes, found, memory, from: found[index].start, at: index) }
   }
 
-  /// Where the member with this name is in the list.
+  /// Returns the index entry of the member with this name.
   @inlinable
   @inline(__always)
   func index(of name: StaticString) throws(JSONViewError) -> Int? {
@@ -150,14 +150,16 @@ public struct JSONView: ~Escapable {
     return isListed
   }
 
-  /// Whether this value is in `found`; an element of an array is only if it is an object or array that is not empty.
+  /// Whether this value has an entry in `found`; an array element has one only if it is a non-empty
+  /// container.
   @inlinable
   var isListed: Bool { index < found.count && found[index].start == start }
 
-  /// The members of this object or the elements of this array, one after the other.
+  /// Returns an iterator over the members of this object or the elements of this array.
   ///
   /// - Throws: an error that names the path, if this is neither.
-  /// - Complexity: O(1). A step of the iteration is O(1) too, but reads over a string or a number in an array.
+  /// - Complexity: O(1). A step of the iteration is O(1) too, except that it scans past a string or a number
+  ///   in an array.
   @_lifetime(copy self)
   public func values() throws(JSONViewError) -> JSONViewValues {
     let first: UInt8 = bytes.byteOrZero(at: start)
@@ -179,7 +181,7 @@ public struct JSONView: ~Escapable {
     return checked { () throws(JSONError) in try scanner.peek() }
   }
 
-  /// This string, without escapes.
+  /// Returns this string with its escapes decoded.
   ///
   /// - Complexity: O(n) in its bytes.
   public func string() throws(JSONViewError) -> String {
@@ -194,7 +196,7 @@ public struct JSONView: ~Escapable {
     return try read { scanner throws(JSONError) in scanner.text(of: try scanner.string()) }
   }
 
-  /// This number as an integer; see `JSONScanner.integer(as:)`.
+  /// Returns this number as an integer; see `JSONScanner.integer(as:)`.
   @inlinable
   @inline(__always)
   public func integer<T: FixedWidthInteger>(as type: T.Type = Int.self) throws(JSONViewError) -> T {
@@ -215,17 +217,17 @@ public struct JSONView: ~Escapable {
     }
   }
 
-  /// This number as the nearest `Double`.
+  /// Returns this number as the nearest `Double`.
   public func double() throws(JSONViewError) -> Double {
     try read { scanner throws(JSONError) in try scanner.double() }
   }
 
-  /// `true` or `false`.
+  /// Returns this value as a `Bool`, or throws if it is neither `true` nor `false`.
   public func boolean() throws(JSONViewError) -> Bool {
     try read { scanner throws(JSONError) in try scanner.boolean() }
   }
 
-  /// The place of the value in the text; `document.bytes.extracting(value.slice)` gives its bytes.
+  /// The byte range of this value; `document.bytes.extracting(value.slice)` gives its bytes.
   ///
   /// - Complexity: O(1) for an object or an array; O(n) in the bytes of a string or a number.
   public var slice: JSONSlice {
@@ -245,7 +247,7 @@ public struct JSONView: ~Escapable {
     }
   }
 
-  /// The error that says which value is wrong.
+  /// Adds this value's path to a scanner error.
   @usableFromInline
   func failure(_ error: JSONError) -> JSONViewError {
     JSONViewError(path, error)

@@ -1,12 +1,12 @@
-/// Why a value of a document could not be read, and which one.
+/// An error in reading a value of a document, with the value's path.
 public struct JSONViewError: Error, Sendable {
   /// The path from the outermost value, as in `.user.tags[3]`; empty for that value itself.
   public var path: String
   /// What is wrong with the value.
   public var reason: Reason
-  /// Byte offset of the value; of the object or array that should hold it if it is missing.
+  /// The byte offset of the value or, if it is missing, of the container that should hold it.
   public var offset: Int
-  /// The kind of the value, if another kind was asked for.
+  /// The kind of the value, if the caller requested a different kind.
   public private(set) var foundKind: JSONKind?
   /// Whether an array would have been accepted as well as the object that `reason` names.
   var acceptsArray: Bool = false
@@ -25,9 +25,9 @@ public struct JSONViewError: Error, Sendable {
 
   /// What is wrong with a value.
   public enum Reason: Equatable, Sendable {
-    /// There is none.
+    /// The member or element does not exist.
     case missing
-    /// It is of another kind than was asked for, or does not fit the type.
+    /// The value is not of the requested kind, or does not fit the requested type.
     case invalid(JSONError.Kind)
   }
 

@@ -1,13 +1,14 @@
-/// The members of an object or the elements of an array, one after the other.
+/// An iterator over the members of an object or the elements of an array.
 public struct JSONViewValues: ~Copyable, ~Escapable {
   private let bytes: RawSpan
   private let found: Span<FoundValue>
   private let memory: BorrowedMemory
-  /// Where the next value that is listed is in `found`; after a call of `next()`, the one that it gave if that is listed.
+  /// The index in `found` of the value that `next()` last returned if it has an entry, or else of the next
+  /// entry.
   private var index: Int
   /// Where the members end in `found`; nil for an array.
   private let endIndex: Int?
-  /// Byte offset of the value that `next()` gave last; before, of the object or array.
+  /// The position of the value that `next()` last returned; initially, that of the container.
   private var start: Int
   private var isFirst = true
 
@@ -25,11 +26,11 @@ public struct JSONViewValues: ~Copyable, ~Escapable {
       isObject ? isListed ? Int(container.found[container.index].next) : container.index : nil
   }
 
-  /// The next value, or nil after the last one.
+  /// Returns the next value, or nil after the last one.
   @_lifetime(copy self)
   public mutating func next() -> JSONView? { advance() ? value : nil }
 
-  /// The name of the member that `next()` has given last; empty in an array.
+  /// The name of the member that `next()` last returned; empty in an array.
   public var name: String {
     guard endIndex != nil, !isFirst else { return "" }
     return JSONScanner.text(of: bytes.name(of: found[index]), of: bytes)
@@ -71,7 +72,7 @@ public struct JSONViewValues: ~Copyable, ~Escapable {
     return true
   }
 
-  /// The value that was moved to.
+  /// The current value.
   var value: JSONView {
     @_lifetime(copy self)
     get { JSONView(bytes, found, memory, from: start, at: index) }

@@ -1,11 +1,11 @@
-// The fence around unchecked writes: besides `EmitterRun` nothing else in the emitter moves a pointer
-// (decoded strings have a fence of their own, `DecodeRun`).
+// The emitter's unchecked writes are confined to this type, `EmitterRun` and `FixedRun`. `DecodeRun` does the
+// same job for decoded strings.
 
-/// Bytes that are written one after the other, in memory that grows and is used again.
+/// A growable, reusable byte buffer that is written sequentially.
 ///
 /// Invariant: `0 ≤ count` and `count + slack ≤ capacity`, and the first `count` bytes at `base` are
-/// initialised. The slack lets every write of up to sixteen bytes be one or two fixed stores: what
-/// they write beyond `count` is overwritten by the next.
+/// initialised. The slack lets every write of up to sixteen bytes be one or two fixed stores: the next write
+/// overwrites any excess beyond `count`.
 @usableFromInline
 @frozen
 @safe
@@ -29,7 +29,7 @@ struct EmitterBuffer: ~Copyable {
 
   @inlinable
   deinit {
-    // SAFETY: this is the only owner, its life ends here, and `base` came from `allocate`.
+    // SAFETY: this is the only owner, its lifetime ends here, and `base` came from `allocate`.
     unsafe base.deallocate()
   }
 
@@ -67,7 +67,7 @@ struct EmitterBuffer: ~Copyable {
     capacity = larger
   }
 
-  /// Gives the memory back, if it has grown beyond `capacity`, and forgets the bytes.
+  /// Removes all bytes, and shrinks the allocation if it has grown beyond `capacity`.
   @inlinable
   mutating func reset(keeping capacity: Int) {
     if self.capacity &- Self.slack > capacity { shrink(to: capacity) }
@@ -126,9 +126,9 @@ struct EmitterBuffer: ~Copyable {
 
   /// Copies `length` bytes; up to 64 by a few fixed loads that may overlap, more by `memcpy`.
   ///
-  /// SAFETY: the caller has shown that `source` has `length` readable bytes and `target` room for
-  /// them, and that they do not overlap. Each branch loads at places from 0 to `length` minus the
-  /// size of its load, with `length` at least that size, so that no load leaves the source.
+  /// SAFETY: the caller has shown that `source` has `length` readable bytes and `target` room for them, and
+  /// that they do not overlap. Each branch loads at offsets from 0 to `length` minus the size of its load,
+  /// with `length` at least that size, so that no load leaves the source.
   @inlinable
   @inline(__always)
   static func copy(

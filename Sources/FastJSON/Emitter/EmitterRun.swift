@@ -1,8 +1,8 @@
-/// A reserved part of an emitter's memory that is being filled.
+/// A writer for a reserved region of an emitter's buffer.
 ///
-/// An emitter checks its capacity before each piece and stores its count after it. For many small pieces
-/// that is most of the work. If their total size is bounded, a run reserves it once and keeps its
-/// position in a register. Only a precondition is left of each check.
+/// An emitter checks its capacity before each write and stores its count afterwards, which dominates the cost
+/// of small writes. If their total size is bounded, a run reserves it once and holds its position in a
+/// register. Each capacity check is reduced to a precondition.
 ///
 ///     emitter.run(atMost: 64) { run in
 ///       run.literal("{\"offset\":")
@@ -10,9 +10,9 @@
 ///       run.literal("}\n")
 ///     }
 ///
-/// It belongs to the lower layer: the caller is responsible for the grammar.
+/// A run writes raw bytes: the caller is responsible for the grammar. Writing more than was reserved traps.
 ///
-/// Invariant: `next ≤ limit`, and after `limit` lies the slack of the emitter's buffer.
+/// Invariant: `next ≤ limit`, and the slack of the emitter's buffer follows `limit`.
 @frozen
 @safe
 public struct EmitterRun: ~Copyable, ~Escapable {
@@ -36,7 +36,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
 
   /// Writes the bytes of a literal.
   ///
-  /// - Precondition: there is room, here and below.
+  /// - Precondition: the bytes fit in the reserved region.
   @inlinable
   @inline(__always)
   public mutating func literal(_ text: StaticString) {
@@ -48,6 +48,8 @@ public struct EmitterRun: ~Copyable, ~Escapable {
   }
 
   /// Writes a byte.
+  ///
+  /// - Precondition: the byte fits in the reserved region.
   @inlinable
   @inline(__always)
   public mutating func literal(_ byte: UInt8) {
@@ -59,7 +61,10 @@ public struct EmitterRun: ~Copyable, ~Escapable {
 
   /// Writes the bytes of a slice of `text`.
   ///
-  /// Up to sixteen bytes are one load and one store if so many bytes of the text follow.
+  /// A slice of up to sixteen bytes takes one load and one store if `text` has sixteen bytes from its start
+  /// on.
+  ///
+  /// - Precondition: the bytes fit in the reserved region.
   @inlinable
   @inline(__always)
   public mutating func copy(_ slice: JSONSlice, of text: RawSpan) {
@@ -76,7 +81,9 @@ public struct EmitterRun: ~Copyable, ~Escapable {
     }
   }
 
-  /// Writes bytes.
+  /// Writes bytes verbatim.
+  ///
+  /// - Precondition: the bytes fit in the reserved region.
   @inlinable
   @inline(__always)
   public mutating func copy(_ bytes: RawSpan) {
@@ -91,7 +98,9 @@ public struct EmitterRun: ~Copyable, ~Escapable {
     unsafe next += length
   }
 
-  /// Writes the lowest `count` bytes of a word, the lowest first; `count` is in 0...8.
+  /// Writes the lowest `count` bytes of a word in little-endian order.
+  ///
+  /// - Precondition: `count` is in `0...8`, and the bytes fit in the reserved region.
   @inlinable
   @inline(__always)
   public mutating func word(_ word: UInt64, count: Int) {
@@ -101,10 +110,12 @@ public struct EmitterRun: ~Copyable, ~Escapable {
     unsafe next += count
   }
 
-  /// The most bytes that a number of 64 bits has: 19 digits and a sign.
+  /// The maximum length of an `Int64` in decimal: 19 digits and a sign.
   @inlinable static var digitsByteCountMax: Int { 20 }
 
-  /// Writes the digits of a number, with a minus sign if it is negative; at most 20 bytes.
+  /// Writes an integer in decimal, with a minus sign if it is negative.
+  ///
+  /// - Precondition: the result, at most 20 bytes, fits in the reserved region.
   @inlinable
   @inline(__always)
   public mutating func digits(_ value: Int64) {
@@ -124,7 +135,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
     digits(magnitude: value.magnitude)
   }
 
-  /// Writes the digits before the last eight, and then those: at most twice, for 2⁶³ has 19 digits.
+  /// Writes the leading digits and then the last eight; it recurses at most twice, since 2⁶³ has 19 digits.
   private mutating func digits(magnitude: UInt64) {
     let (upper, last) = magnitude.quotientAndRemainder(dividingBy: 100_000_000)
     if upper == 0 {
@@ -138,7 +149,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
 }
 
 extension JSONEmitter {
-  /// Reserves room for `byteCount` bytes and has it filled, in whole or in part.
+  /// Reserves `byteCount` bytes and calls `fill` to write up to that many.
   ///
   /// - Precondition: `byteCount` is not negative.
   @inlinable

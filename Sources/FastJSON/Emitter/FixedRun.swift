@@ -80,7 +80,7 @@ package struct FixedRun: ~Copyable, ~Escapable {
 }
 
 extension JSONEmitter {
-  /// Reserves room for `byteCount` bytes, which should be a constant, and has `fill` write into it.
+  /// Reserves `byteCount` bytes, which should be a constant, and calls `fill` to write up to that many.
   @inlinable
   @inline(__always)
   package mutating func fixedRun(atMost byteCount: Int, _ fill: (inout FixedRun) -> Void) {

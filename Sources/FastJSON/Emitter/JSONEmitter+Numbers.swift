@@ -7,15 +7,16 @@ extension JSONEmitter {
     if let small = Int64(exactly: value) {
       separated(atMost: EmitterRun.digitsByteCountMax) { $0.digits(small) }
     } else {
-      // Beyond 64 bits, or from 2⁶³ on: rare enough for the standard library's own text.
+      // Values outside the range of `Int64` are rare, so the standard library formats them.
       separate()
       appendText(of: value)
     }
     needsComma = true
   }
 
-  /// Emits a floating-point number by the shortest text that reads back equal; null if it is
-  /// infinite or not a number, for which JSON has no form.
+  /// Emits a floating-point number in the shortest form that round-trips.
+  ///
+  /// Infinity and NaN, which JSON cannot represent, are emitted as `null`.
   public mutating func double(_ value: Double) {
     if value.isFinite {
       separated(atMost: EmitterRun.doubleByteCountMax) { $0.double(value) }
@@ -26,7 +27,7 @@ extension JSONEmitter {
     needsComma = true
   }
 
-  /// Appends the standard library's text of a number, which is ASCII.
+  /// Appends the standard library's description of a number, which is ASCII.
   @usableFromInline
   mutating func appendText(of value: some CustomStringConvertible) {
     let text = value.description
@@ -47,16 +48,16 @@ extension Word {
     return (text, 8 &- leadingZeros &>> 3)
   }
 
-  /// The digits of a number below 100,000,000, with leading zeros: eight.
+  /// The eight digits of a number below 100,000,000, padded with leading zeros.
   @inlinable
   @inline(__always)
   static func allDigits(_ value: UInt64) -> UInt64 { eightDigits(value) | repeating(ASCII.zero) }
 
   /// The eight digits, as values 0…9, of a number below 100,000,000; the first in the lowest byte.
   ///
-  /// The number is split into two halves of four digits, these into pairs and those into digits, all
-  /// in their places in one word. Division by 100 and by 10 are multiplications by 10486 / 2²⁰ and
-  /// 103 / 2¹⁰, exact for numbers below 10,000 and below 100 (shown by trying them all in the tests).
+  /// The number is split into two halves of four digits, these into pairs and those into digits, all in lanes
+  /// of one word. Division by 100 and by 10 are multiplications by 10486 / 2²⁰ and 103 / 2¹⁰, exact for
+  /// numbers below 10,000 and below 100 (tested exhaustively).
   @inlinable
   static func eightDigits(_ value: UInt64) -> UInt64 {
     let upper = value / 10_000

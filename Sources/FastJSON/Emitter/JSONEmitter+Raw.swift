@@ -1,30 +1,29 @@
-// The lower layer: bytes as they are. A program whose messages all have the same form writes the
-// fixed parts as literals and fills in the rest; here nothing places a comma or checks the grammar,
-// so the caller answers for it.
+// Raw output, for messages of a fixed form: the caller writes the constant parts as literals and fills in the
+// rest. These methods insert no commas and check nothing, so the caller is responsible for the grammar.
 
 extension JSONEmitter {
-  /// Emits the bytes of a literal.
+  /// Emits the bytes of a literal verbatim, without a comma or escaping.
   @inlinable
   @inline(__always)
   public mutating func literal(_ text: StaticString) {
     buffer.append(text)
   }
 
-  /// Emits a byte.
+  /// Emits a byte verbatim, without a comma or escaping.
   @inlinable
   @inline(__always)
   public mutating func literal(_ byte: UInt8) {
     buffer.append(byte)
   }
 
-  /// Emits bytes.
+  /// Emits bytes verbatim, without a comma or escaping.
   @inlinable
   @inline(__always)
   public mutating func literal(_ bytes: RawSpan) {
     buffer.append(bytes)
   }
 
-  /// Emits the digits of a number, with a minus sign if it is negative.
+  /// Emits an integer in decimal, with a minus sign if it is negative and without a comma.
   @inlinable
   @inline(__always)
   public mutating func digits(_ value: Int64) {
@@ -36,9 +35,9 @@ extension JSONEmitter {
     }
   }
 
-  /// Takes back the last byte.
+  /// Removes the last byte of the output.
   ///
-  /// - Precondition: there is one.
+  /// - Precondition: the output is not empty.
   @inlinable
   @inline(__always)
   public mutating func removeLast() {
@@ -46,9 +45,9 @@ extension JSONEmitter {
     buffer.count &-= 1
   }
 
-  /// Takes back what was emitted beyond the first `count` bytes.
+  /// Shortens the output to its first `count` bytes.
   ///
-  /// - Precondition: there are that many.
+  /// - Precondition: `count` is in `0...self.count`.
   @inlinable
   public mutating func truncate(to count: Int) {
     precondition(count >= 0 && count <= buffer.count, "so much has not been emitted")

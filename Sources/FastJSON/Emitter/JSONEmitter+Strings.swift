@@ -1,18 +1,18 @@
 // Strings, RFC 8259 §7: a quote, a backslash and the control characters are escaped, nothing else.
 //
-// A short string mostly needs no escape; then it is one word or two between quotes. Of a longer one
-// 64 or 16 bytes at a time are asked which of them are *special*, that is, not simply copied:
+// A short string usually needs no escape, and is written as one or two words between quotes. A longer one is
+// classified 64 or 16 bytes at a time, giving a mask of the *special* bytes, which cannot simply be copied:
 //
 //     bytes     h e l l o \n t h e r e …
 //     special   0 0 0 0 0 1  0 0 0 0 0 …
 //
-// Each special byte is then found by counting zeros, and the bytes before it are copied in one piece.
-// A loop that looked for the next special byte in the text would wait for its place before it could
-// load what follows; here the places come from a register.
+// Counting trailing zeros finds each special byte, and the bytes before it are copied at once. The positions
+// come from a register, whereas a loop that searched the input would have to wait for each one before its
+// next load.
 //
-// In valid UTF-8, only the bytes that need an escape are special. A long text of unknown validity is
-// validated first. In a short or invalid one, all bytes from 0x80 up are special too, and each sequence
-// is checked.
+// In valid UTF-8, only the bytes that need an escape are special. A long string of unknown validity is
+// validated first. In a short or invalid one, all bytes from 0x80 up are special too, and each sequence is
+// checked.
 
 extension JSONEmitter {
   /// Emits a string.
@@ -26,9 +26,8 @@ extension JSONEmitter {
 
   /// Emits a string given as UTF-8.
   ///
-  /// Three bytes that UTF-8 would use for a surrogate if it allowed them come out as the escape
-  /// `\ud800` … `\udfff` (see `JSONScanner.decode`); every other byte that does not belong to
-  /// well-formed UTF-8, as U+FFFD.
+  /// The three-byte encoding of a surrogate is emitted as the escape `\ud800` … `\udfff` (see
+  /// `JSONScanner.decode`). Every other byte that is not part of well-formed UTF-8 is replaced with U+FFFD.
   ///
   /// - Complexity: O(n) in its bytes.
   public mutating func string(utf8 bytes: RawSpan) {
@@ -36,13 +35,13 @@ extension JSONEmitter {
     needsComma = true
   }
 
-  /// Emits a string and places no comma: for the lower layer.
+  /// Emits a quoted and escaped string without a comma, for use with the raw `literal` methods.
   public mutating func quoted(_ text: String) {
     // SAFETY: as in `string`.
     quoted(unsafe text.utf8Span.span.bytes, isUTF8: true, afterComma: false)
   }
 
-  /// Emits a string that is known to be UTF-8, or not, and the comma that may stand before it.
+  /// Emits a quoted string and an optional comma before it; `isUTF8` means that it is known to be valid.
   mutating func quoted(_ bytes: RawSpan, isUTF8: Bool, afterComma: Bool) {
     let quote = UInt64(ASCII.quote)
     let opening = afterComma ? UInt64(ASCII.comma) | quote &<< 8 : quote
@@ -51,7 +50,7 @@ extension JSONEmitter {
     let bounds = WordBounds(byteCount: count)
     if count < 8 {
       let word = bytes.shortWord
-      // After the end are zeros, which are marked.
+      // The zero padding after the end counts as special.
       if Word.firstMark(Word.specialInString(word)) == count {
         run(atMost: 2 &+ 7 &+ 1) { run in
           run.word(opening, count: openingCount)
@@ -67,7 +66,7 @@ extension JSONEmitter {
         run(atMost: 2 &+ 15 &+ 1) { run in
           run.word(opening, count: openingCount)
           run.word(first, count: 8)
-          // Without what the first word has too.
+          // Shift out the bytes that overlap the first word.
           run.word(last &>> UInt64(truncatingIfNeeded: (16 &- count) &* 8), count: count &- 8)
           run.literal(ASCII.quote)
         }
@@ -83,7 +82,7 @@ extension JSONEmitter {
     buffer.append(ASCII.quote)
   }
 
-  /// Emits what stands between the quotes of a string of sixteen bytes or more.
+  /// Emits the contents of a string of sixteen bytes or more.
   @inline(never)
   private mutating func appendBlocks(
     of bytes: RawSpan, within bounds: WordBounds, isUTF8: Bool
@@ -104,10 +103,11 @@ extension JSONEmitter {
     _ = append(bytes, from: index, count: end &- index, special: special)
   }
 
-  /// Emits `count` bytes, or a few more if a sequence goes on after them; bit i of `special` says
-  /// whether byte `start + i` is not simply copied.
+  /// Emits `count` bytes, or a few more to complete a UTF-8 sequence.
   ///
-  /// - Returns: where it stopped.
+  /// Bit i of `special` is set if byte `start + i` cannot simply be copied.
+  ///
+  /// - Returns: the position after the last byte consumed.
   private mutating func append(
     _ bytes: RawSpan, from start: Int, count: Int, special: UInt64
   ) -> Int {
@@ -118,7 +118,7 @@ extension JSONEmitter {
       while special != 0 {
         let place = start &+ special.trailingZeroBitCount
         special &= special &- 1
-        // Otherwise it belongs to the sequence of one before it.
+        // A lower position belongs to a UTF-8 sequence that has already been emitted.
         if place >= index {
           run.copy(JSONSlice(start: index, end: place), of: bytes)
           let emitted = SpecialBytes(bytes, at: place)
@@ -134,7 +134,7 @@ extension JSONEmitter {
     return index
   }
 
-  /// Emits what stands between the quotes of a string of fewer than sixteen bytes.
+  /// Emits the contents of a string of fewer than sixteen bytes.
   @inline(never)
   private mutating func appendWords(
     of bytes: RawSpan, within bounds: WordBounds, isUTF8: Bool
@@ -157,7 +157,7 @@ extension JSONEmitter {
 }
 
 extension SIMD16<UInt8> {
-  /// Which bytes a string must escape: bit 7 says so.
+  /// Bit 7 of each lane is set if that byte must be escaped.
   @inline(__always)
   fileprivate var escapedInString: SIMD16<UInt8> {
     equal(to: ASCII.quote) | equal(to: ASCII.backslash) | below(ASCII.space)
@@ -165,7 +165,7 @@ extension SIMD16<UInt8> {
 }
 
 extension ByteBlock {
-  /// Which bytes a string must escape.
+  /// The mask of the bytes that must be escaped.
   @inline(__always)
   fileprivate var escapedInString: ByteMarks {
     ByteMarks(
@@ -173,20 +173,19 @@ extension ByteBlock {
   }
 }
 
-/// What is emitted for bytes that are not simply copied.
+/// The output for a special byte or UTF-8 sequence.
 private struct SpecialBytes {
-  /// The most bytes that are emitted: `\u` and four digits.
+  /// The maximum output length: `\u` and four digits.
   static let byteCountMax = 6
 
-  /// What is emitted, the first byte in the lowest byte.
+  /// The output, with the first byte in the lowest bits.
   let word: UInt64
-  /// How many bytes that is.
+  /// The number of output bytes.
   let count: Int
-  /// How many bytes of the input it stands for.
+  /// The number of input bytes consumed.
   let readCount: Int
 
-  /// The escape of a byte that must be escaped, or the sequence of bytes from 0x80 up that begins at
-  /// `index`, or what stands for it.
+  /// Creates the output for the byte at `index`: an escape, a UTF-8 sequence or its replacement.
   @inline(__always)
   init(_ bytes: RawSpan, at index: Int) {
     let byte = bytes.byteOrZero(at: index)
@@ -218,7 +217,7 @@ private struct SpecialBytes {
     self.init(word, 6, for: readCount)
   }
 
-  /// The sequence that begins at `index`; the escape of half a surrogate pair; or U+FFFD.
+  /// Creates the output for a non-ASCII byte: its UTF-8 sequence, the escape of a surrogate, or U+FFFD.
   @inline(never)
   private init(sequenceOf bytes: RawSpan, at index: Int) {
     let word = bytes.word(at: index, within: WordBounds(byteCount: bytes.byteCount))
@@ -237,7 +236,7 @@ private struct SpecialBytes {
 }
 
 extension RawSpan {
-  /// Which bytes are special of those from `index` to the end, of which there are fewer than 64.
+  /// Returns the mask of the special bytes from `index` to the end, which must be fewer than 64 bytes away.
   ///
   /// - Precondition: the span has sixteen bytes or more.
   @inline(__always)

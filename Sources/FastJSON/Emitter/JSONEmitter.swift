@@ -1,4 +1,4 @@
-/// Writes JSON texts into memory that it keeps and uses again.
+/// Writes JSON documents into a reusable buffer.
 ///
 ///     var emitter = JSONEmitter()
 ///     emitter.beginObject()
@@ -11,22 +11,21 @@
 ///     write(emitter.bytes)
 ///     emitter.removeAll()
 ///
-/// Commas and colons are placed by the emitter, escapes where RFC 8259 §7 demands them. The caller
-/// follows the grammar (a name before each value of an object, as many ends as beginnings); then
-/// what is emitted is valid, whatever the strings and numbers are: bytes that are not UTF-8 come out
-/// as U+FFFD, and numbers that JSON has no form for, as null.
-/// Calls in another order come out as they are made, and never as valid JSON.
+/// The emitter inserts commas and colons, and the escapes that RFC 8259 §7 requires. The caller must follow
+/// the grammar: a name before each value in an object, and an end for each container. The output is then
+/// valid for any strings and numbers: invalid UTF-8 becomes U+FFFD, and infinity and NaN become `null`. The
+/// order of calls is not checked; calls out of order are emitted as they are made and produce invalid JSON.
 ///
-/// Below this layer is another (`JSONEmitter+Raw.swift`) for messages whose form is fixed and known:
-/// there the caller places every byte, and is responsible for the grammar.
+/// For messages of a fixed form, `literal`, `digits` and `run(atMost:_:)` write raw bytes. With these, the
+/// caller writes all punctuation and is responsible for the grammar.
 @frozen
 public struct JSONEmitter: ~Copyable {
   @usableFromInline var buffer: EmitterBuffer
 
-  /// Whether a value or a name that comes next is the second or a later one in its container.
+  /// Whether the next value or name follows another in its container.
   @usableFromInline var needsComma: Bool
 
-  /// An emitter with room for `capacity` bytes; the room grows as it must.
+  /// Creates an emitter with an initial capacity in bytes; the buffer grows as needed.
   ///
   /// - Precondition: `capacity` is not negative.
   @inlinable
@@ -35,28 +34,28 @@ public struct JSONEmitter: ~Copyable {
     needsComma = false
   }
 
-  /// How many bytes have been emitted.
+  /// The number of bytes emitted.
   @inlinable
   public var count: Int { buffer.count }
 
-  /// What has been emitted.
+  /// The bytes emitted so far.
   @inlinable
   public var bytes: RawSpan {
     @_lifetime(borrow self)
     get { buffer.bytes }
   }
 
-  /// A copy of what has been emitted, as a string.
+  /// A copy of the output as a string.
   public var text: String { String(copying: bytes) }
 
-  /// Forgets what has been emitted and keeps the memory.
+  /// Discards the output and retains the buffer's capacity.
   @inlinable
   public mutating func removeAll() {
     buffer.count = 0
     needsComma = false
   }
 
-  /// Forgets what has been emitted, and gives memory beyond `capacity` bytes back.
+  /// Discards the output, and shrinks the buffer to `capacity` bytes if it is larger.
   @inlinable
   public mutating func removeAll(keepingCapacity capacity: Int) {
     buffer.reset(keeping: capacity)
@@ -126,8 +125,7 @@ public struct JSONEmitter: ~Copyable {
 
   /// Emits the name of a member.
   ///
-  /// It is disfavoured so that a literal is taken as a `StaticString`, which is copied in a few
-  /// stores; without that, Swift would make a `String` of it.
+  /// This overload is disfavoured so that a literal selects the faster `StaticString` overload.
   @_disfavoredOverload
   public mutating func name(_ text: String) {
     separate()
@@ -144,7 +142,7 @@ public struct JSONEmitter: ~Copyable {
     needsComma = false
   }
 
-  // MARK: Literals and values that exist already
+  // MARK: Literals and raw values
 
   /// Emits `true` or `false`.
   @inlinable
@@ -162,7 +160,7 @@ public struct JSONEmitter: ~Copyable {
     needsComma = true
   }
 
-  /// Emits a value that has been checked already: a slice that a scanner handed out.
+  /// Emits an already validated JSON value verbatim, such as a slice from a scanner.
   @inlinable
   public mutating func raw(_ value: RawSpan) {
     separate()
@@ -170,7 +168,7 @@ public struct JSONEmitter: ~Copyable {
     needsComma = true
   }
 
-  /// Ends a text in a stream of lines.
+  /// Emits a line feed, which ends a document in a stream of JSON lines.
   @inlinable
   public mutating func newline() {
     buffer.append(ASCII.lineFeed)
@@ -183,7 +181,7 @@ public struct JSONEmitter: ~Copyable {
     if needsComma { buffer.append(ASCII.comma) }
   }
 
-  /// The same, and what `fill` writes, which is `byteCount` bytes at most.
+  /// Emits a comma if one is needed, then calls `fill` to write at most `byteCount` bytes.
   @inlinable
   @inline(__always)
   mutating func separated(atMost byteCount: Int, _ fill: (inout EmitterRun) -> Void) {
@@ -196,7 +194,7 @@ public struct JSONEmitter: ~Copyable {
 }
 
 extension StaticString {
-  /// Whether the literal can stand between quotes as it is.
+  /// Whether the literal can be written between quotes without escaping.
   ///
   /// The loops are short enough for the optimizer to unroll them and to fold the result into a constant.
   @inlinable

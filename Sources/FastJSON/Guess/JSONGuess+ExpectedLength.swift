@@ -1,28 +1,27 @@
-// Guessing how long things are.
+// Length prediction.
 //
-// Each step of a cursor waits for the length of the piece before: a load, a search and an addition, some
-// twenty cycles. But a field such as a message's number or a node's name is usually as long as in the
-// last line. So its length is remembered, and one comparison checks it. The processor predicts that
-// branch and goes on without waiting.
+// Each step of a cursor depends on the length of the previous token, which takes a load, a search and an
+// addition. But a field such as a message ID or a node name is usually as long as in the previous line. So
+// its length is cached and verified by one comparison. The processor predicts that branch and continues
+// without waiting.
 //
-// A remembered length is used only if the digits of an integer end at the same place, and if a string
-// is the same one. So it decides how fast a piece is read, and never what is read.
+// A cached length is used only if an integer's digits end at the same position, or if a string is identical.
+// It therefore affects only speed, never the result.
 
-/// The length that a plain string or a plain integer is expected to have: that of the last one at the
-/// same place of a line.
+/// The predicted length of a plain string or integer, taken from the last one read for the same field.
 @frozen
 public struct ExpectedLength {
-  /// What the last piece began with.
+  /// The signature of the last token.
   ///
-  /// Of an integer the marks of its first eight bytes, `Word.notDigit`; of a string its bytes and the closing
-  /// quote, with zeros after them. If nothing is known it is 1, which neither gives.
+  /// For an integer it is the `Word.notDigit` mask of its first eight bytes. For a string it is its bytes and
+  /// the closing quote, padded with zeros. The initial value, 1, matches neither.
   @usableFromInline var word: UInt64 = 1
-  /// How many bytes the piece has, up to 7.
+  /// The length of the token, at most 7.
   @usableFromInline var count = 0
-  /// Which bytes of a word are the string and its closing quote.
+  /// The mask of the string and its closing quote within a word.
   @usableFromInline var mask: UInt64 = 0
 
-  /// A length of which nothing is known.
+  /// Creates a value that predicts no length yet.
   @inlinable
   public init() {}
 
@@ -36,18 +35,19 @@ public struct ExpectedLength {
 }
 
 extension JSONGuess {
-  /// Reads an integer of at most fifteen digits without a sign, as the digits it is written in;
-  /// fastest if it has as many as the last one with the same `length`.
+  /// Reads an unsigned integer of at most fifteen digits without converting it.
   ///
-  /// - Returns: the digits, or nil if `plainInteger` is nil; the cursor then does not move.
+  /// It is fastest if the integer has as many digits as the last one read with the same `length`.
+  ///
+  /// - Returns: the digits, or nil if `plainInteger()` would return nil; the cursor then does not move.
   @inlinable
   @inline(__always)
   public mutating func plainDigits(_ length: inout ExpectedLength) -> JSONSlice? {
     let start = cursor
     let word = bytes.word(at: start, within: bounds)
     let marks = Word.notDigit(word)
-    // The same marks, so the same lowest one: as many digits. Of these the first may not be a zero
-    // that others follow.
+    // Equal masks have the same lowest bit, so the digit count is equal. A leading zero must still be
+    // rejected.
     if marks == length.word,
       UInt8(truncatingIfNeeded: word) != ASCII.zero || length.count == 1
     {
@@ -60,8 +60,9 @@ extension JSONGuess {
     return JSONSlice(start: start, end: cursor)
   }
 
-  /// Reads the contents of a plain string and steps over a literal that begins with the closing
-  /// quote, as `plainString(before:)`; fastest if it is the last one with the same `length` once more.
+  /// Reads the contents of a plain string and then `literal`, as `plainString(before:)` does.
+  ///
+  /// It is fastest if the string equals the last one read with the same `length`.
   ///
   /// - Precondition: the literal begins with a quote.
   @inlinable

@@ -1,28 +1,28 @@
-// Members that are plain: the name a short string, the value an integer, nothing between them. Objects
-// that map names to numbers consist of these.
+// Plain members: a short name and an integer value, without whitespace. Maps from names to numbers consist of
+// these.
 
 extension JSONGuess {
-  /// Reads a member whose name is a plain string and whose value a plain integer, as `plainString`
-  /// and `plainInteger` do one after the other: `NAME":INTEGER`.
+  /// Reads a member of the form `NAME":INTEGER`, with a plain string as its name and a plain integer as its
+  /// value.
   ///
-  /// The cursor stands after the name's opening quote, which was guessed.
+  /// The cursor must be just after the name's opening quote.
   ///
   /// - Returns: the member, or nil if there is none; the cursor then does not move.
   @inlinable
   @inline(__always)
   public mutating func plainMember() -> PlainMember? {
     let start = cursor
-    // A name of up to eight bytes, its quote, a colon and a number of up to seven digits take 17
-    // bytes. If 32 are left, all of them can be read without looking for the end of the text.
+    // A name of up to eight bytes, its quote, a colon and a number of up to seven digits take 17 bytes. If 32
+    // are left, all of them can be read without looking for the end of the document.
     guard let word = bytes.word(at: start, before: 32, within: bounds) else {
       return longPlainMember()
     }
-    // Most names are numbers too: then the first byte that is not a digit is the quote, and of the others
-    // nothing is left to check.
+    // Most names are numeric. Then the first non-digit is the closing quote, and the name needs no further
+    // check.
     var marks = Word.notDigit(word)
     var end = start &+ Word.firstMark(marks)
     if unsafe bytes.pair(unchecked: end) == ASCII.quoteAndColon {
-      // The mark of a quote is bit 4 here, and bit 7 in the marks that a mask is made of.
+      // This mask flags a quote in bit 4, but `maskBelowFirst` expects bit 7.
       marks &<<= 3
     } else {
       marks = Word.specialInString(word)
@@ -41,7 +41,7 @@ extension JSONGuess {
       value: Int64(truncatingIfNeeded: Word.decimal(digits, count: count)))
   }
 
-  /// The same for members that are longer, or near the end of the text, or none.
+  /// The slow path of `plainMember`: handles long members, the end of the input and mismatches.
   @inlinable
   @inline(__always)
   mutating func longPlainMember() -> PlainMember? {
@@ -67,11 +67,11 @@ extension JSONGuess {
 /// A member of an object whose name is a plain string and whose value is a plain integer.
 @frozen
 public struct PlainMember {
-  /// The name, as it stands between its quotes.
+  /// The bytes between the name's quotes.
   public let name: JSONSlice
-  /// The first eight bytes of the name, the first in the lowest byte; zeros beyond its end.
+  /// The first eight bytes of the name as a little-endian word, padded with zeros.
   public let word: UInt64
-  /// The value.
+  /// The member's integer value.
   public let value: Int64
 
   @inlinable

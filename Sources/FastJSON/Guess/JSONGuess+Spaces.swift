@@ -1,10 +1,11 @@
-// Guesses that know the tokens, but not the whitespace between them.
+// Matching known tokens with unknown whitespace between them.
 
 extension JSONGuess {
-  /// Steps over spaces, tabs and carriage returns: all whitespace (RFC 8259 §2) but line feeds, which end
-  /// the text if each line is one.
+  /// Skips spaces, tabs and carriage returns.
   ///
-  /// - Complexity: O(n) in the bytes stepped over; one comparison if there are none.
+  /// Line feeds, the only other whitespace in RFC 8259 §2, are not skipped, since they separate JSON lines.
+  ///
+  /// - Complexity: O(n) in the bytes skipped; one comparison if there are none.
   @inlinable
   @inline(__always)
   public mutating func skipSpaces() {
@@ -12,7 +13,7 @@ extension JSONGuess {
     // Most programs write at most one space.
     if bytes.byteOrZero(at: cursor) == ASCII.space { cursor &+= 1 }
     if bytes.byteOrZero(at: cursor) <= ASCII.space {
-      // Up to eight more are one word, and their number is taken from it without a branch.
+      // Count up to eight more spaces in one word, without a branch.
       let different = bytes.word(at: cursor, within: bounds) ^ Word.repeating(ASCII.space)
       cursor &+= different.trailingZeroBitCount &>> 3
       if bytes.byteOrZero(at: cursor) <= ASCII.space {
@@ -21,9 +22,9 @@ extension JSONGuess {
     }
   }
 
-  /// Steps over one byte if it comes next or after spaces, as `skipSpaces` knows them.
+  /// Skips whitespace as `skipSpaces()` does, and then the given ASCII character if it comes next.
   ///
-  /// - Returns: whether it was there; if not, the cursor may have moved over spaces.
+  /// - Returns: whether the character matched; if not, the cursor may have moved past whitespace.
   @inlinable
   @inline(__always)
   public mutating func advance(overSpacesAnd byte: Unicode.Scalar) -> Bool {
@@ -40,15 +41,14 @@ extension JSONGuess {
 extension JSONGuess {
   /// Reads a member as `plainMember` does, with or without spaces around its colon: `NAME" : INTEGER`.
   ///
-  /// The cursor stands after the name's opening quote.
+  /// The cursor must be just after the name's opening quote.
   ///
   /// - Returns: the member, or nil if there is none; the cursor may have moved.
   @inlinable
   @inline(__always)
   public mutating func plainMemberWithSpaces() -> PlainMember? {
     let start = cursor
-    // As in `plainMember`, but that one space may stand after the colon: one byte more at most, still
-    // within 32.
+    // As in `plainMember`, except that one space may follow the colon. The extra byte is still within the 32.
     guard let word = bytes.word(at: start, before: 32, within: bounds) else {
       return longPlainMemberWithSpaces()
     }
@@ -71,7 +71,8 @@ extension JSONGuess {
       value: Int64(truncatingIfNeeded: Word.decimal(digits, count: count)))
   }
 
-  /// The same for members that are longer, or have more spaces, or are near the end of the text.
+  /// The slow path of `plainMemberWithSpaces`: handles long members, more whitespace and the end of the
+  /// input.
   @inlinable
   @inline(__always)
   mutating func longPlainMemberWithSpaces() -> PlainMember? {
@@ -96,7 +97,7 @@ extension JSONGuess {
 }
 
 extension RawSpan {
-  /// Where the first byte is, from `position` on, that is no space, tab or carriage return.
+  /// Returns the first position at or after `position` that holds no space, tab or carriage return.
   @usableFromInline
   @inline(never)
   func endOfSpaces(from position: Int, within bounds: WordBounds) -> Int {

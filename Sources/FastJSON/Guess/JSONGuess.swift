@@ -1,23 +1,22 @@
-// Guessing: programs write JSON in the same shape over and over. If the next bytes are known
-// beforehand, comparing them in words of eight is several times faster than reading names and
-// values one by one; and since every byte is compared, a guess that holds has checked the text.
+// Programs write JSON in the same shape again and again. If the next bytes are known in advance, comparing
+// them eight at a time is several times faster than parsing names and values. Every byte is compared, so a
+// match also validates the input.
 
-/// A cursor that compares a text with what is expected to stand there.
+/// A cursor that matches a document against an expected byte sequence, as a fast path before a `JSONScanner`.
 ///
 ///     var guess = JSONGuess(line)
 ///     guard guess.advance(over: "{\"id\":"), let id = guess.plainInteger(), guess.advance(over: "}")
 ///     else { return try scan(line) }
 ///
-/// It does not check the grammar: the caller that expects a stretch of text expects the commas, quotes
-/// and braces in it too, and guarantees that they make valid JSON together. If a guess does not
-/// hold, a `JSONScanner` reads the text from its start. What it does read (strings, numbers) is
-/// checked as strictly as by the scanner.
+/// It does not check the grammar: the caller's literals include the commas, quotes and braces, and the caller
+/// guarantees that together they form valid JSON. On a mismatch, parse the document from its start with a
+/// `JSONScanner`. The strings and numbers that it does read are validated as strictly as by the scanner.
 @frozen
 public struct JSONGuess: ~Copyable, ~Escapable {
-  /// The text.
+  /// The bytes of the document.
   public let bytes: RawSpan
 
-  /// Byte offset of the next byte that has not been read, in `0...bytes.byteCount`.
+  /// The position of the next unread byte, in `0...bytes.byteCount`.
   @inlinable
   public var position: Int { cursor }
 
@@ -26,15 +25,15 @@ public struct JSONGuess: ~Copyable, ~Escapable {
   /// Which positions a whole word may be loaded from.
   @usableFromInline let bounds: WordBounds
 
-  /// Where the guess began.
+  /// The position at which matching started.
   public let start: Int
 
-  /// How many containers are open around the guess; they count towards the depth limit in `value()`.
+  /// The number of enclosing containers, which count towards the depth limit in `value()`.
   public let depth: Int
 
-  /// A guess that begins at the byte `position` of a text, within `depth` containers.
+  /// Creates a cursor at byte `position` of a document, inside `depth` containers.
   ///
-  /// - Precondition: `position` is in `0...bytes.byteCount`.
+  /// - Precondition: `position` is in `0...bytes.byteCount`, and `depth` in `0...JSONScanner.maximumDepth`.
   @inlinable
   @inline(__always)
   @_lifetime(copy bytes)
@@ -49,7 +48,7 @@ public struct JSONGuess: ~Copyable, ~Escapable {
     self.depth = depth
   }
 
-  /// Steps over any value as a scanner does, which checks each of its bytes.
+  /// Validates and skips the next value with a `JSONScanner`.
   ///
   /// - Returns: its bytes, or nil if no valid value is next; the cursor then does not move.
   @inlinable
@@ -60,9 +59,9 @@ public struct JSONGuess: ~Copyable, ~Escapable {
     return slice
   }
 
-  /// Steps over the bytes of `literal` if exactly these bytes come next; otherwise stays where it is.
+  /// Advances past `literal` if exactly these bytes come next; otherwise leaves the cursor unchanged.
   ///
-  /// - Returns: whether the bytes were there.
+  /// - Returns: whether the bytes matched.
   /// - Complexity: a comparison for each eight bytes; the literal folds into the code.
   @inlinable
   @inline(__always)
@@ -72,8 +71,7 @@ public struct JSONGuess: ~Copyable, ~Escapable {
     return true
   }
 
-  /// Moves to another position: back after a guess that did not hold, or on over what has been read
-  /// in some other way.
+  /// Moves the cursor, to backtrack after a mismatch or to skip bytes that were read in another way.
   ///
   /// - Precondition: `position` is in `0...bytes.byteCount`.
   @inlinable
@@ -82,45 +80,56 @@ public struct JSONGuess: ~Copyable, ~Escapable {
     cursor = position
   }
 
-  /// Whether the bytes of `literal` come next; the cursor stays where it is.
+  /// Returns whether the bytes of `literal` come next, without moving the cursor.
   @inlinable
   @inline(__always)
   public func isNext(_ literal: StaticString) -> Bool {
     bytes.matches(literal, at: cursor)
   }
 
-  /// Reads the contents of a string without escapes in ASCII, up to and including its closing quote.
+  /// Reads a plain string, which is ASCII without escapes, up to and including its closing quote.
   ///
-  /// The cursor stands after the opening quote, which was guessed.
+  /// The cursor must be just after the opening quote.
   ///
-  /// - Returns: the contents, or nil if they hold anything but printable ASCII, or end too early;
-  ///   the cursor then does not move.
+  /// - Returns: the contents, or nil if the string is not plain or not terminated; the cursor then does not
+  ///   move.
   @inlinable
   @inline(__always)
   public mutating func plainString() -> JSONSlice? {
     plainStringAndWord(before: "\"")?.slice
   }
 
-  /// The same, and steps over a literal that begins with the closing quote.
+  /// Reads the contents of a plain string (ASCII without escapes), and then `literal`.
+  ///
+  /// The cursor must be just after the opening quote.
+  ///
+  /// - Returns: the contents, or nil on a mismatch; the cursor then does not move.
+  /// - Precondition: the literal begins with a quote, which closes the string.
   @inlinable
   @inline(__always)
   public mutating func plainString(before literal: StaticString) -> JSONSlice? {
     plainStringAndWord(before: literal)?.slice
   }
 
-  /// The same, and the first eight bytes of the contents as one word, the first in the lowest byte;
-  /// zeros beyond their end.
+  /// Reads a plain string (ASCII without escapes), and also returns its first eight bytes as a word.
   ///
-  /// Short names and keys are compared and hashed by this word without being read byte by byte.
+  /// The cursor must be just after the opening quote. The word is little-endian and padded with zeros, so
+  /// short names and keys can be compared and hashed in one operation.
+  ///
+  /// - Returns: the contents and the word, or nil on a mismatch; the cursor then does not move.
   @inlinable
   @inline(__always)
   public mutating func plainStringAndWord() -> (slice: JSONSlice, word: UInt64)? {
     plainStringAndWord(before: "\"")
   }
 
-  /// The same, and steps over a literal that begins with the closing quote.
+  /// Reads the contents of a plain string and then `literal`, and also returns the first eight bytes as a
+  /// word.
   ///
-  /// - Precondition: the literal begins with a quote.
+  /// The cursor must be just after the opening quote. The word is little-endian and padded with zeros.
+  ///
+  /// - Returns: the contents and the word, or nil on a mismatch; the cursor then does not move.
+  /// - Precondition: the literal begins with a quote, which closes the string.
   @inlinable
   @inline(__always)
   public mutating func plainStringAndWord(
@@ -129,8 +138,8 @@ public struct JSONGuess: ~Copyable, ~Escapable {
     let start = cursor
     let word = bytes.word(at: start, within: bounds)
     let marks = Word.specialInString(word)
-    // Names and keys are mostly no longer than a word; of one of just eight bytes no mark is set,
-    // and the closing quote is what the literal begins with.
+    // Most names and keys fit in a word. For exactly eight bytes the mask is zero, and the literal's first
+    // byte checks the closing quote.
     var end = start &+ Word.firstMark(marks)
     if !bytes.matches(quoteAnd: literal, at: end) {
       guard marks == 0, let farEnd = bytes.plainStringEnd(from: end, within: bounds),
@@ -142,9 +151,9 @@ public struct JSONGuess: ~Copyable, ~Escapable {
     return (JSONSlice(start: start, end: end), word & Word.maskBelowFirst(marks))
   }
 
-  /// Reads an integer of at most fifteen digits without a sign.
+  /// Reads an unsigned integer of at most fifteen digits.
   ///
-  /// Whether a fraction or an exponent follows is not looked at: the caller guesses what follows.
+  /// It does not check for a fraction or an exponent: the caller must match what follows.
   ///
   /// - Returns: the number, or nil if there is none; the cursor then does not move.
   @inlinable
@@ -164,11 +173,10 @@ public struct JSONGuess: ~Copyable, ~Escapable {
   }
 }
 
-// Tokens longer than a word. These are methods of the text, so that the cursor can stay in registers.
+// Tokens longer than a word. These are methods of the span, so that the cursor can stay in registers.
 
 extension RawSpan {
-  /// Where the first byte is, from `position` on, that a plain string does not contain; nil if
-  /// that is not a quote.
+  /// Returns the position of the first special byte at or after `position`, or nil if it is not a quote.
   @usableFromInline
   @inline(never)
   func plainStringEnd(from position: Int, within bounds: WordBounds) -> Int? {
@@ -181,7 +189,8 @@ extension RawSpan {
     return byteOrZero(at: end) == ASCII.quote ? end : nil
   }
 
-  /// A number of eight to fifteen digits at `position`, if eight are and the first is not zero.
+  /// Reads an integer of eight to fifteen digits without a leading zero; the first eight bytes must be
+  /// digits.
   @usableFromInline
   @inline(never)
   func longPlainInteger(at position: Int, within bounds: WordBounds) -> (value: Int64, count: Int)?

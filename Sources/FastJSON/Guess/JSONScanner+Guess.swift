@@ -1,4 +1,4 @@
-// The scanner's deprecated methods for guessing. Each forwards to a `JSONGuess`.
+// The scanner's deprecated matching methods. Each forwards to a `JSONGuess`.
 
 /// The former name of `ExpectedLength`.
 @available(*, deprecated, renamed: "ExpectedLength")
@@ -6,7 +6,7 @@ public typealias PlainShape = ExpectedLength
 
 @available(*, deprecated, message: "guess with a JSONGuess, and read with a JSONScanner")
 extension JSONScanner {
-  /// Steps over the bytes of `literal` if exactly these bytes come next.
+  /// Skips the bytes of `literal` if exactly these bytes come next.
   @inlinable
   public mutating func advance(over literal: StaticString) -> Bool {
     guess { $0.advance(over: literal) ? () : nil } != nil
@@ -16,7 +16,7 @@ extension JSONScanner {
   @inlinable
   public func isNext(_ literal: StaticString) -> Bool { bytes.matches(literal, at: cursor) }
 
-  /// Moves to another position, after a guess that did not hold or over what was read in another way.
+  /// Moves the cursor, to backtrack after a mismatch or to skip bytes that were read in another way.
   ///
   /// - Precondition: `position` is in `0...bytes.byteCount`.
   @inlinable
@@ -71,7 +71,7 @@ extension JSONScanner {
   @inlinable
   public mutating func plainMember() -> PlainMember? { guess { $0.plainMember() } }
 
-  /// Reads what comes next by a guess, and goes on after it if it holds.
+  /// Runs `read` on a `JSONGuess` at the cursor, and advances the scanner if it matches.
   @inlinable
   mutating func guess<Found>(_ read: (inout JSONGuess) -> Found?) -> Found? {
     var guess = JSONGuess(bytes, from: cursor, depth: depth)
@@ -80,7 +80,7 @@ extension JSONScanner {
     return found
   }
 
-  /// Goes on at a position that a guess has led to; the byte before it tells what may come next.
+  /// Resumes scanning at `position`, inferring the state from the last non-whitespace byte before it.
   @usableFromInline
   mutating func goOn(at position: Int) {
     cursor = position

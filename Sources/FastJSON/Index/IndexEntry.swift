@@ -1,9 +1,9 @@
 /// A value or a name in a `TextIndex`.
 @usableFromInline
 package struct IndexEntry: Sendable {
-  /// Byte offset of the first byte; of a string or a name, after the opening quote.
+  /// The position of the first byte; for a string or a name, the position after the opening quote.
   @usableFromInline package var start: UInt32
-  /// Byte offset after the last byte; of a string or a name, of the closing quote.
+  /// The position after the last byte; for a string or a name, that of the closing quote.
   @usableFromInline package var end: UInt32
   /// The index of the entry after this value and all that is in it; 0 in a name.
   @usableFromInline package var next: UInt32
@@ -40,7 +40,7 @@ package struct IndexEntry: Sendable {
     }
   }
 
-  /// Of a string or a name, whether it has escapes; of a boolean, whether it is true.
+  /// Whether a string or a name has escapes, or whether a boolean is true.
   @inlinable
   package var isFlagged: Bool { info & Self.flag != 0 }
 
@@ -48,7 +48,7 @@ package struct IndexEntry: Sendable {
   @inlinable
   package var count: Int { Int(info &>> Self.countShift) }
 
-  /// Whether a string is known to be ASCII without escapes; this takes the place of `count`.
+  /// Whether a string is known to be ASCII without escapes; it is stored in the bits of `count`.
   @inlinable
   package var isPlainASCII: Bool { count != 0 }
 

@@ -1,7 +1,8 @@
 // The index that FastJSONCoding decodes from.
 //
-// The scanner's validating loop (`skipContainer`) adds an entry for each value and each name, in the order of the text.
-// A container's entry precedes those of its contents and records where they end, so skipping a value is one load:
+// The scanner's validating loop (`skipContainer`) adds an entry for each value and each name, in document
+// order. A container's entry precedes those of its contents and records where they end, so skipping a value
+// is one load:
 //
 //     text      {  "a"  :  [  1  ,  2  ]  ,  "b"  :  null  }
 //     index     0   1      2  3     4         5       6
@@ -9,7 +10,7 @@
 //
 // `JSONDocument` builds a smaller index (`FoundValues`) in the same loop; it omits the scalars in arrays.
 
-/// Builds the index of a text.
+/// Builds the index of a document.
 package struct TextIndex: ~Copyable {
   private var entries: UniqueBuffer<IndexEntry>
   let depthMax: Int
@@ -22,15 +23,15 @@ package struct TextIndex: ~Copyable {
   /// How many values that container has so far.
   private var childCount: Int = 0
 
-  /// The longest text that is indexed, in bytes: 512 MiB less one.
+  /// The longest document that is indexed, in bytes: 512 MiB less one.
   ///
   /// Offsets then fit 32 bits. Counts fit 28 bits, since an element and its comma take at least two bytes.
   package static var maximumByteCount: Int { 1 << 29 - 1 }
 
-  /// Validates a text and returns its entries, the first of which is the outermost value.
+  /// Validates a document and returns its entries, the first of which is the outermost value.
   ///
   /// - Parameter depthMax: how many containers may be open at once, at most `JSONScanner.maximumDepth`.
-  /// - Throws: the first syntax error; `trailingBytes` if the text is longer than `maximumByteCount`.
+  /// - Throws: the first syntax error; `trailingBytes` if the document is longer than `maximumByteCount`.
   package static func entries(
     of bytes: RawSpan, depthMax: Int
   ) throws(JSONError) -> UniqueBuffer<IndexEntry> {
@@ -39,7 +40,7 @@ package struct TextIndex: ~Copyable {
       error.cause = .excessLength
       throw error
     }
-    // One entry for four bytes is enough for most texts, and unused memory is never touched.
+    // One entry per four bytes is enough for most documents, and unused memory is never touched.
     var index: TextIndex = TextIndex(
       entries: UniqueBuffer(capacity: bytes.byteCount / 4 + 8), depthMax: depthMax)
     var scanner: JSONScanner = JSONScanner(bytes)

@@ -1,9 +1,10 @@
 /// A growable array with one owner.
 ///
-/// An `Array` that is a property of a class calls the runtime before each change, to ask whether it is shared. This
-/// type cannot be copied, so it need not ask. Every index is checked.
+/// An `Array` that is a property of a class calls the runtime before each change, to check whether it is
+/// shared. This type cannot be copied, so it needs no such check. Every index is checked.
 ///
-/// Invariant: `0 ≤ count ≤ capacity`, `base` has room for `capacity` elements, and the first `count` are initialised.
+/// Invariant: `0 ≤ count ≤ capacity`, `base` has room for `capacity` elements, and the first `count` are
+/// initialised.
 @safe
 @usableFromInline
 package struct UniqueBuffer<Element>: ~Copyable {

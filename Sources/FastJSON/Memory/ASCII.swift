@@ -1,4 +1,4 @@
-/// The bytes that RFC 8259 gives a meaning to, by name.
+/// Named constants for the bytes that are significant in RFC 8259.
 @usableFromInline
 enum ASCII {
   // Structural characters, RFC 8259 §2.
@@ -19,10 +19,10 @@ enum ASCII {
   @inlinable static var quote: UInt8 { 0x22 }
   @inlinable static var backslash: UInt8 { 0x5C }
   @inlinable static var slash: UInt8 { 0x2F }
-  /// `":`, the first byte in the lower half.
+  /// `":` as a little-endian integer.
   @inlinable static var quoteAndColon: UInt16 { 0x3A22 }
 
-  /// `" : `, the first byte in the lowest.
+  /// `" : ` as a little-endian integer.
   static var quoteAndSpacedColon: UInt32 { 0x203A_2022 }
 
   // Numbers, RFC 8259 §6.
@@ -33,7 +33,7 @@ enum ASCII {
   @inlinable static var point: UInt8 { 0x2E }
   @inlinable static var upperE: UInt8 { 0x45 }
 
-  // The first four bytes of literals, RFC 8259 §3, the first in the lowest.
+  // Literals, RFC 8259 §3, as little-endian integers.
   static var null: UInt32 { 0x6C6C_756E }
   static var `true`: UInt32 { 0x6575_7274 }
 

@@ -1,10 +1,10 @@
-/// Sixty-four bytes of text that are tested all at once.
+/// A block of 64 input bytes that are classified together.
 ///
 ///     bytes            s a y   \ " h i \ " . …
 ///     equal(to: "\"")  0 0 0 0 0 1 0 0 0 1 0 …
 ///
-/// Rules about neighbours are then a few operations for all 64 bytes and without a branch. The bytes
-/// lie in four vectors of sixteen, which every processor that this package is built for has.
+/// Rules about neighbouring bytes then take a few branchless operations for the whole block. The bytes are
+/// held in four 16-byte vectors, which every supported processor has.
 struct ByteBlock {
   let v0: SIMD16<UInt8>
   let v1: SIMD16<UInt8>
@@ -26,7 +26,7 @@ struct ByteBlock {
     unsafe v3 = bytes.vector(unchecked: position &+ 48)
   }
 
-  /// Which bytes are `byte`.
+  /// The mask of the bytes that equal `byte`.
   @inline(__always)
   func equal(to byte: UInt8) -> ByteMarks {
     ByteMarks(
@@ -34,32 +34,32 @@ struct ByteBlock {
       v3.equal(to: byte))
   }
 
-  /// Which bytes are below `byte`.
+  /// The mask of the bytes that are less than `byte`.
   @inline(__always)
   func below(_ byte: UInt8) -> ByteMarks {
     ByteMarks(
       v0.below(byte), v1.below(byte), v2.below(byte), v3.below(byte))
   }
 
-  /// Which bytes are `byte` or above, for a byte from 0x80 up.
+  /// The mask of the bytes that are at least `byte`, which must be 0x80 or above.
   @inline(__always)
   func reaching(_ byte: UInt8) -> ByteMarks {
     ByteMarks(
       v0.reaching(byte), v1.reaching(byte), v2.reaching(byte), v3.reaching(byte))
   }
 
-  /// Which bytes a string does not simply contain.
+  /// The mask of the quotes, backslashes, control characters and non-ASCII bytes.
   @inline(__always)
   var specialInString: ByteMarks {
     ByteMarks(v0.specialInString, v1.specialInString, v2.specialInString, v3.specialInString)
   }
 
-  /// Which bytes are not ASCII.
+  /// The mask of the non-ASCII bytes.
   @inline(__always)
   var notASCII: ByteMarks { ByteMarks(v0, v1, v2, v3) }
 }
 
-/// A flag for each byte of a block, in bit 7 of its mark; the other bits mean nothing.
+/// A vector mask over a block: bit 7 of each lane is that byte's flag, and the other bits are unspecified.
 struct ByteMarks {
   private let m0: SIMD16<UInt8>
   private let m1: SIMD16<UInt8>
@@ -74,7 +74,7 @@ struct ByteMarks {
     self.m3 = m3
   }
 
-  /// No byte is marked.
+  /// The empty mask.
   @inline(__always)
   static var none: Self {
     let zeros = SIMD16<UInt8>(repeating: 0)
@@ -91,23 +91,23 @@ struct ByteMarks {
     Self(a.m0 ^ b.m0, a.m1 ^ b.m1, a.m2 ^ b.m2, a.m3 ^ b.m3)
   }
 
-  /// Whether any byte is marked.
+  /// Whether any lane is set.
   @inline(__always)
   var isAnySet: Bool { (m0 | m1 | (m2 | m3)).topBits != 0 }
 
-  /// Whether any byte is marked, here or in a further vector.
+  /// Whether any lane is set in this mask or in `further`.
   @inline(__always)
   func isAnySet(or further: SIMD16<UInt8>) -> Bool {
     (m0 | m1 | (m2 | m3) | further).topBits != 0
   }
 
-  /// One bit for each byte that is marked here and not there, the first byte's the lowest.
+  /// The movemask of the lanes that are set here and clear in `other`.
   @inline(__always)
   func bits(without other: Self) -> UInt64 {
     Self(m0 & ~other.m0, m1 & ~other.m1, m2 & ~other.m2, m3 & ~other.m3).bits
   }
 
-  /// One bit for each byte, the first byte's the lowest.
+  /// The movemask: one bit per byte, with the first byte in the lowest bit.
   @inline(__always)
   var bits: UInt64 {
     UInt64(m0.topBits) | UInt64(m1.topBits) &<< 16 | UInt64(m2.topBits) &<< 32

@@ -1,28 +1,29 @@
-// Tests of sixteen bytes at once.
+// Classification of sixteen bytes at once.
 //
-// x86-64 has code of its own. To test the portable code there:
+// x86-64 has a specialised implementation. To test the portable code there:
 //
 //     swift test -Xswiftc -DPORTABLE --filter FastJSONTests
 
 extension SIMD16<UInt8> {
-  /// Marks whitespace; a tab and a carriage return differ in one bit.
+  /// The mask of the whitespace bytes; a tab and a carriage return differ in one bit.
   @inline(__always)
   var whitespace: Self {
     equal(to: ASCII.space) | equal(to: ASCII.lineFeed)
       | (self | Self(repeating: ASCII.tab ^ ASCII.carriageReturn)).equal(to: ASCII.carriageReturn)
   }
 
-  /// Marks the bytes that are no decimal digits.
+  /// The mask of the bytes that are not decimal digits.
   ///
-  /// Adding 0x50 makes 0x80…0x89 of the digits, which are the least signed numbers.
+  /// Adding 0x50 maps the digits to 0x80…0x89, the smallest signed values.
   @inlinable
   @inline(__always)
   var nonDigits: Self { Self(repeating: 0x89).below(signed: adding(0x50)) }
 
-  /// Marks the bytes that a string does not simply contain: a quote, a backslash, a control character, and
-  /// bytes from 0x80 up, which as signed numbers are below all others.
+  /// The mask of the bytes that are special in a string: quotes, backslashes, control characters and
+  /// non-ASCII.
   ///
-  /// Changing bit 1 puts the quote next to the control characters, and nothing between them.
+  /// Flipping bit 1 moves the quote directly above the control characters, and non-ASCII bytes are negative,
+  /// so one signed comparison finds all three.
   @inlinable
   @inline(__always)
   var specialInString: SIMD16<UInt8> {
@@ -30,15 +31,15 @@ extension SIMD16<UInt8> {
       | (self ^ Self(repeating: 2)).below(signed: Self(repeating: ASCII.space + 1))
   }
 
-  /// Bytes whose bit 7 says whether the byte here is `byte` or above, for a byte from 0x80 up.
+  /// Sets bit 7 of each lane that is at least `byte`, which must be 0x80 or above.
   ///
-  /// Subtracting `byte` - 0x80, and stopping at zero, leaves 0x80 or more just then.
+  /// A saturating subtraction of `byte` - 0x80 leaves 0x80 or more in exactly those lanes.
   @inline(__always)
   func reaching(_ byte: UInt8) -> SIMD16<UInt8> { reduced(by: byte &- 0x80) }
 
-  /// The index of the first marked byte; nil if none is.
+  /// The index of the first set lane of this mask; nil if there is none.
   ///
-  /// Here and below, a byte is marked by all of its bits, as comparisons do it, or by none.
+  /// Each lane must be all ones or all zeros, as a comparison produces.
   @inlinable
   @inline(__always)
   var firstMark: Int? {
@@ -51,7 +52,8 @@ extension SIMD16<UInt8> {
     #endif
   }
 
-  /// The same without the first `count` bytes, and counted from there; `count` is in 0...16.
+  /// Returns the index of the first set lane after the first `count`, relative to `count`, which is in
+  /// 0...16.
   @inlinable
   @inline(__always)
   func firstMark(behind count: Int) -> Int? {
@@ -66,7 +68,7 @@ extension SIMD16<UInt8> {
     #endif
   }
 
-  /// How many bytes are marked before the first that is not; 16 if all are.
+  /// The number of set lanes before the first clear one; 16 if all are set.
   @inline(__always)
   var leadingMarkCount: Int {
     #if arch(x86_64) && !PORTABLE
@@ -77,20 +79,21 @@ extension SIMD16<UInt8> {
   }
 
   #if arch(x86_64) && !PORTABLE
-    /// The number that the last `count` of these bytes spell, which are digits; `count` is in 0...16.
+    /// Returns the value of the last `count` bytes, which must be digits; `count` is in 0...16.
     @inline(__always)
     func decimal(last count: Int) -> UInt64 { (self & Self.digitMask(last: count)).joinedDigits }
 
-    /// The same if only the last `ownCount` digits stand here, and the others in `before`.
+    /// Returns the value of `count` digits, taking the last `ownCount` from this vector and the rest from
+    /// `before`.
     ///
-    /// There, digits in front of a point stand where they belong, one place further up.
+    /// `before` is loaded one byte earlier, which shifts the integer digits over the decimal point.
     @inline(__always)
     func decimal(last count: Int, own ownCount: Int, before: SIMD16<UInt8>) -> UInt64 {
       let ownMask = Self.digitMask(last: ownCount)
       return (self & ownMask | before & (Self.digitMask(last: count) ^ ownMask)).joinedDigits
     }
 
-    /// The lower half of each of the last `count` bytes, which of a digit is its value; `count` is in 0...16.
+    /// A mask of the low nibbles of the last `count` bytes, which hold digit values; `count` is in 0...16.
     @inline(__always)
     private static func digitMask(last count: Int) -> SIMD16<UInt8> {
       precondition(count >= 0 && count <= 16, "a vector has sixteen digits")

@@ -1,24 +1,23 @@
-// The fence around unchecked reads of a text. Other files read a word, a vector or a block unchecked
-// only by the methods of this one, and show before that so many bytes follow.
+// This file holds the unchecked reads of the input. Other files load a word, a vector or a block unchecked
+// only through these methods, and must first prove that enough bytes follow.
 //
-// A scanner that checks the bounds of each byte it looks at pays for it with each byte; one that
-// looks at eight bytes at once pays once for eight. So the scanner reads words, and this file
-// answers for them:
+// Reading byte by byte costs a bounds check per byte; reading words costs one per eight. So the scanner reads
+// words, and this file makes those reads safe:
 //
 //   position:    0 … … … … … … … byteCount-8 … … … byteCount … … …
 //   word(at:)    └── one load ────────────┘
 //                                             └── the bytes there are, then zeros ──
 //
-// Bytes beyond the end read as zero. No token of RFC 8259 contains a zero byte, so a search
-// for the end of a token ends at the end of the text at the latest, and a text needs no padding.
+// Bytes beyond the end read as zero. No token of RFC 8259 contains a zero byte, so every search for the end
+// of a token stops at the end of the input, which therefore needs no padding.
 
-/// Bounds of a text, kept so that one unsigned comparison decides whether a word may be loaded.
+/// Precomputed bounds of the input, so that one unsigned comparison decides whether a word may be loaded.
 @usableFromInline
 @frozen
 struct WordBounds {
-  /// How many positions a whole word can be loaded from: `byteCount - 7`, or 0 for a short text.
+  /// How many positions a whole word can be loaded from: `byteCount - 7`, or 0 for a short input.
   @usableFromInline let wordPositions: UInt
-  /// The same for a vector of 16 bytes: `byteCount - 15`, or 0.
+  /// How many positions a 16-byte vector can be loaded from: `byteCount - 15`, or 0.
   @usableFromInline let vectorPositions: UInt
 
   @inlinable
@@ -38,7 +37,7 @@ extension RawSpan {
     return unsafe unsafeLoad(fromUncheckedByteOffset: position, as: UInt8.self)
   }
 
-  /// Eight bytes from `position` on, the first in the lowest byte; beyond the end they are zero.
+  /// Loads eight bytes at `position` as a little-endian word; bytes beyond the end read as zero.
   @inlinable
   func word(at position: Int, within bounds: WordBounds) -> UInt64 {
     guard UInt(bitPattern: position) < bounds.wordPositions else { return lastWord(at: position) }
@@ -50,11 +49,12 @@ extension RawSpan {
         fromUncheckedByteOffset: position, as: UInt64.self))
   }
 
-  /// The same without a call; nil in a text of fewer than eight bytes, and at its end.
+  /// Loads a zero-padded word without making a call; nil at the end, or if the input is under eight bytes
+  /// long.
   @inline(__always)
   func wordOrEnd(at position: Int, within bounds: WordBounds) -> UInt64? {
     if UInt(bitPattern: position) < bounds.wordPositions {
-      // SAFETY: as above.
+      // SAFETY: 0 ≤ position < byteCount - 7, by the unsigned comparison.
       return unsafe word(unchecked: position)
     }
     let last = byteCount &- 8
@@ -67,7 +67,7 @@ extension RawSpan {
   @inlinable
   @inline(__always)
   func word(at position: Int, before count: Int, within bounds: WordBounds) -> UInt64? {
-    // Neither sum overflows: a position is in the text, and texts are far from the largest number.
+    // The sum cannot overflow: the position is within the input, whose length is far below `Int.max`.
     guard UInt(bitPattern: position) &+ UInt(bitPattern: count &- 8) < bounds.wordPositions else {
       return nil
     }
@@ -110,7 +110,7 @@ extension RawSpan {
       word(unchecked: position &+ 24))
   }
 
-  /// The same if fewer bytes may follow.
+  /// The slow path of `fourWords`, for when fewer than 32 bytes may follow.
   @usableFromInline
   @inline(never)
   func lastWords(at position: Int, within bounds: WordBounds) -> SIMD4<UInt64> {
@@ -119,7 +119,7 @@ extension RawSpan {
       word(at: position &+ 16, within: bounds), word(at: position &+ 24, within: bounds))
   }
 
-  /// Two bytes from `position` on, the first in the lower half.
+  /// Loads two bytes at `position` as a little-endian integer.
   ///
   /// SAFETY: the caller has shown that 0 ≤ position and position + 2 ≤ byteCount.
   @inlinable
@@ -131,7 +131,7 @@ extension RawSpan {
         fromUncheckedByteOffset: position, as: UInt16.self))
   }
 
-  /// Four bytes from `position` on, the first in the lowest byte, or nil if fewer follow.
+  /// Loads four bytes at `position` as a little-endian integer, or returns nil if fewer follow.
   ///
   /// - Precondition: `position` is not negative, as in `matches(_:at:)`.
   @inline(__always)
@@ -144,7 +144,7 @@ extension RawSpan {
         fromUncheckedByteOffset: position, as: UInt32.self))
   }
 
-  /// The word at a position that fewer than eight bytes follow: those bytes, then zeros.
+  /// Loads the last bytes of the input, fewer than eight, as a word padded with zeros.
   @usableFromInline
   @inline(never)
   func lastWord(at position: Int) -> UInt64 {
@@ -157,7 +157,7 @@ extension RawSpan {
     return wordOfShortText(at: position)
   }
 
-  /// The same, byte by byte, for a text of fewer than eight bytes.
+  /// Loads a zero-padded word byte by byte, from an input of fewer than eight bytes.
   @inline(never)
   private func wordOfShortText(at position: Int) -> UInt64 {
     var word: UInt64 = 0
@@ -167,9 +167,9 @@ extension RawSpan {
     return word
   }
 
-  /// All the bytes of a span that has fewer than eight, the first in the lowest byte; then zeros.
+  /// All bytes of a span of fewer than eight, as a little-endian word padded with zeros.
   ///
-  /// Loads overlap if there are fewer bytes than they have together, and find the same there.
+  /// The loads may overlap, which is harmless because the overlapping bytes are equal.
   @inlinable
   @inline(__always)
   package var shortWord: UInt64 {
@@ -222,8 +222,8 @@ extension RawSpan {
   /// Whether 64 bytes follow from `position` on.
   @inline(__always)
   func hasBlock(at position: Int, within bounds: WordBounds) -> Bool {
-    // Together: 0 ≤ position, and position + 48 < byteCount - 15 or, in a shorter text, < 0. The sum
-    // does not overflow: a position is in the text.
+    // Together: 0 ≤ position, and position + 48 < byteCount - 15 or, in a shorter input, < 0. The sum does
+    // not overflow: a position is in the input.
     position >= 0 && UInt(bitPattern: position &+ 48) < bounds.vectorPositions
   }
 }
@@ -232,20 +232,20 @@ extension RawSpan {
 // comparison against a constant for each eight bytes.
 
 extension RawSpan {
-  /// Whether the bytes of `literal` stand at `position`, within the text.
+  /// Returns whether the bytes of `literal` occur at `position`.
   ///
-  /// - Precondition: `position` is not negative; a scanner's cursor never is, since it begins in the
-  ///   text and every step adds to it. Checked in debug builds only: it is the one test that would
-  ///   be repeated before each of a dozen literals of a line.
+  /// - Precondition: `position` is not negative. A scanner's cursor never is, since it starts within the
+  ///   input and every step adds to it. Only debug builds check this, since the test would be repeated for
+  ///   every literal.
   @inlinable
   @inline(__always)
   func matches(_ literal: StaticString, at position: Int) -> Bool {
     let count = literal.utf8CodeUnitCount
     assert(position >= 0, "a cursor never lies before the text")
     guard count <= byteCount &- position else { return false }
-    // SAFETY: 0 ≤ position, and by the guard position + count ≤ byteCount. Each comparison below is
-    // of bytes i ..< i + size of the literal with 0 ≤ i and i + size ≤ count, so it reads within the
-    // literal and within the text. The last one of each branch may overlap the one before.
+    // SAFETY: 0 ≤ position, and by the guard position + count ≤ byteCount. Each comparison below is of bytes
+    // i ..< i + size of the literal with 0 ≤ i and i + size ≤ count, so it reads within the literal and
+    // within the input. The last one of each branch may overlap the one before.
     if count >= 8 {
       var index = 0
       while index &+ 8 <= count {
@@ -265,9 +265,9 @@ extension RawSpan {
     return unsafe count == 0 || equals(literal, at: position, 0, as: UInt8.self)
   }
 
-  /// The same for a literal that begins with a quote, which is not looked at but relied upon.
+  /// Returns whether `literal` occurs at `position`, for callers that rely on it to check a closing quote.
   ///
-  /// - Precondition: it does.
+  /// - Precondition: the literal begins with a quote.
   @inlinable
   @inline(__always)
   func matches(quoteAnd literal: StaticString, at position: Int) -> Bool {
@@ -278,10 +278,9 @@ extension RawSpan {
     return matches(literal, at: position)
   }
 
-  /// Whether the bytes of a literal from `index` on, as many as an `Integer` has, stand at
-  /// `position + index`.
+  /// Compares one `Integer` of the literal at `index` with the input at `position + index`.
   ///
-  /// SAFETY: the caller has shown that these bytes lie within the literal and within the text.
+  /// SAFETY: the caller has shown that these bytes lie within the literal and within the input.
   @inlinable
   @inline(__always)
   @unsafe
@@ -309,7 +308,7 @@ extension [UInt8] {
 }
 
 extension String {
-  /// A copy of UTF-8 bytes as text.
+  /// A copy of UTF-8 bytes as a `String`.
   init(copying bytes: RawSpan) {
     // SAFETY: the pointer is used only within the closure, while the span keeps the bytes alive.
     self = unsafe bytes.withUnsafeBytes { buffer in

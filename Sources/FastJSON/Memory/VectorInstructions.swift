@@ -2,8 +2,9 @@ import Builtin
 
 // Operations on sixteen bytes that are one instruction each.
 //
-// The standard library writes these operators as loops over the bytes and leaves it to the optimiser to find the
-// instruction. That takes long to compile, and a debug build runs the loops. Here the compiler is told directly.
+// The standard library writes these operators as loops over the bytes and leaves it to the optimiser to find
+// the instruction. That takes long to compile, and a debug build runs the loops. These use the compiler's
+// builtins directly.
 
 extension SIMD16<UInt8> {
   @inlinable
@@ -29,35 +30,35 @@ extension SIMD16<UInt8> {
     Self(Builtin.add_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
-  /// Subtracts `byte` from each byte, stopping at zero.
+  /// Subtracts `byte` from each byte, saturating at zero.
   @inlinable
   @inline(__always)
   func reduced(by byte: UInt8) -> Self {
     Self(Builtin.int_usub_sat_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
-  /// Marks the bytes that are `byte`: all their bits are set, and none of the others'.
+  /// Returns a mask with all bits set in the lanes that equal `byte`, and none in the others.
   @inlinable
   @inline(__always)
   func equal(to byte: UInt8) -> Self {
     Self(marking: Builtin.cmp_eq_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
-  /// Marks the bytes that are below `byte`.
+  /// Returns the mask of the lanes that are less than `byte`.
   @inlinable
   @inline(__always)
   func below(_ byte: UInt8) -> Self {
     Self(marking: Builtin.cmp_ult_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
-  /// Marks the bytes that are below those of `other`, both taken as numbers from -128 to 127.
+  /// Returns the mask of the lanes that are less than those of `other`, compared as signed integers.
   @inlinable
   @inline(__always)
   func below(signed other: Self) -> Self {
     Self(marking: Builtin.cmp_slt_Vec16xInt8(lanes, other.lanes))
   }
 
-  /// Bit 7 of each byte, the first byte's the lowest: `pmovmskb` on x86-64, a few instructions on ARM.
+  /// The movemask: bit 7 of each lane, first lane lowest (`pmovmskb` on x86-64, a few instructions on ARM).
   @inlinable
   @inline(__always)
   var topBits: UInt16 {
@@ -65,7 +66,7 @@ extension SIMD16<UInt8> {
     return UInt16(Builtin.bitcast_Vec16xInt1_Int16(isSet))
   }
 
-  /// Four bits for each marked byte, the first byte's the lowest: `shrn` on ARM.
+  /// This mask narrowed to four bits per lane, first lane lowest (`shrn` on ARM).
   @inlinable
   @inline(__always)
   var fourBitsEach: UInt64 {
@@ -77,7 +78,7 @@ extension SIMD16<UInt8> {
   #if arch(x86_64) && !PORTABLE
     /// The number whose sixteen digits have these values.
     ///
-    /// Neighbours are joined: digits to pairs, pairs to fours, fours to eights.
+    /// Adjacent lanes are combined: digits into pairs, pairs into fours, fours into eights.
     @inlinable
     @inline(__always)
     var joinedDigits: UInt64 {
@@ -93,7 +94,7 @@ extension SIMD16<UInt8> {
     }
   #endif
 
-  /// Eight numbers of sixteen bits: these two, four times.
+  /// Eight 16-bit lanes that alternate between `first` and `second`.
   @inlinable
   @inline(__always)
   static func pairs(_ first: UInt32, _ second: UInt32) -> Builtin.Vec8xInt16 {

@@ -1,31 +1,29 @@
-// Eight bytes at once, in an ordinary register ("SIMD within a register").
+// SWAR ("SIMD within a register"): operations on eight bytes in a general-purpose register.
 //
-// A word holds eight bytes of the text, the first in the lowest byte. Functions that look for a
-// property answer with a *mark word*: a byte is not zero where the byte of the text has the property.
-// Marks above the lowest one may be wrong (a borrow or a carry runs upwards, from a true mark only),
-// so only the lowest is used: `firstMark` turns it into an index.
+// A word holds eight input bytes, the first in the lowest byte. Functions that test for a property return a
+// *mask*, in which a nonzero byte (a *mark*) flags an input byte with the property. Marks above the lowest
+// may be false, since a borrow or carry propagates upwards from a true mark. So only the lowest is used:
+// `firstMark` converts it to an index.
 
 /// Arithmetic on the eight bytes of a word.
 @usableFromInline
 @frozen
 package enum Word {
-  /// A word whose eight bytes all are `byte`.
+  /// Returns a word with `byte` in all eight positions.
   @inlinable
   static func repeating(_ byte: UInt8) -> UInt64 { 0x0101_0101_0101_0101 &* UInt64(byte) }
 
-  /// The index, from 0, of the byte with the lowest mark; 8 if there is none.
+  /// Returns the index of the lowest nonzero byte of a mask; 8 if there is none.
   @inlinable
   static func firstMark(_ marks: UInt64) -> Int { marks.trailingZeroBitCount &>> 3 }
 
-  /// A mask over the bytes below the one with the lowest mark, which is its bit 7; over all eight
-  /// if there is none.
+  /// Returns a mask of the bytes below the lowest mark, which must be in bit 7; all eight if there is none.
   @inlinable
   static func maskBelowFirst(_ marks: UInt64) -> UInt64 {
     (marks & (0 &- marks)) &>> 7 &- 1
   }
 
-  /// Marks the bytes that a string does not simply contain: a quote, a backslash, a control
-  /// character, and bytes from 0x80 up.
+  /// Returns the mask of the bytes that are special in a string: quotes, backslashes, controls and non-ASCII.
   ///
   /// The lowest mark is exact.
   ///
@@ -40,15 +38,15 @@ package enum Word {
     return (quotes | backslashes | controls | word) & repeating(0x80)
   }
 
-  /// Marks the bytes that a string must escape: a quote, a backslash, a control character.
+  /// Returns the mask of the bytes that a string must escape: quotes, backslashes and control characters.
   ///
-  /// The lowest mark is exact, as above; what a byte from 0x80 up is marked by is taken away again.
+  /// The lowest mark is exact. This is `specialInString` with the marks of non-ASCII bytes cleared.
   @inlinable
   static func escapedInString(_ word: UInt64) -> UInt64 {
     specialInString(word) & ~word
   }
 
-  /// Marks the bytes that equal `byte`.
+  /// Returns the mask of the bytes that equal `byte`.
   ///
   /// The lowest mark is exact.
   @inlinable
@@ -57,21 +55,23 @@ package enum Word {
     return (different &- repeating(1)) & ~different & repeating(0x80)
   }
 
-  /// Marks the bytes that are not decimal digits.
+  /// Returns the mask of the bytes that are not decimal digits.
   ///
   /// The lowest mark is exact.
   ///
-  /// `byte ^ 0x30` is 0…9 for a digit, so its upper half is zero, and still is when 6 is added;
-  /// for every other byte one of the two is not. The sum carries into the next byte only from a
-  /// byte that is marked. A mark is any bit of the upper half.
+  /// `byte ^ 0x30` is 0…9 for a digit, so its high nibble is zero, and still is when 6 is added; for every
+  /// other byte one of the two is not. The sum carries into the next byte only from a byte that is marked. A
+  /// mark is any bit of the high nibble.
   @inlinable
   static func notDigit(_ word: UInt64) -> UInt64 {
     let values = word ^ repeating(ASCII.zero)
     return (values | (values &+ repeating(6))) & repeating(0xF0)
   }
 
-  /// How many digits a number has that begins in the lowest byte, one to seven; nil if there are
-  /// others, or a zero that more digits follow (RFC 8259 §6 does not allow it).
+  /// Returns the digit count, one to seven, of the number that begins in the lowest byte.
+  ///
+  /// It returns nil for any other count, and for a leading zero followed by digits, which RFC 8259 §6
+  /// forbids.
   ///
   /// - Parameter bitCount: how many bits are below the lowest mark of `notDigit(word)`, 64 for none.
   @inlinable
@@ -83,11 +83,11 @@ package enum Word {
     return bitCount &>> 3
   }
 
-  /// The number that the lowest `count` bytes spell, the first digit in the lowest byte.
+  /// Returns the value of the lowest `count` bytes as decimal digits, the first digit in the lowest byte.
   ///
-  /// Neighbouring digits are joined to pairs, pairs to fours and fours to eight by three
-  /// multiplications, each by 10, 100 or 10,000 in one half and by 1 in the other. The digits are
-  /// first moved to the upper end; the zero bytes that move in below them stand for leading zeros.
+  /// Three multiplications combine digits into pairs, fours and then eight; each multiplies one half by 10,
+  /// 100 or 10,000 and the other by 1. The digits are first shifted to the top of the word, so the zero bytes
+  /// shifted in act as leading zeros.
   ///
   /// - Precondition: `count` is in 1...8 and these bytes are digits.
   @inlinable

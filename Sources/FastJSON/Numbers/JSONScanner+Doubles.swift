@@ -2,13 +2,13 @@
 //
 //     -122.419416   is   -122419416 / 10⁶
 //
-// A whole number up to 2⁵³ is a double, and so is a power of ten up to 10²². Dividing or multiplying two
-// doubles gives the one that is nearest to the result, by IEEE 754; so it is the one nearest to the number
-// that is written (after W. D. Clinger, "How to Read Floating Point Numbers Accurately", 1990). For longer numbers
-// and larger exponents see `Double.init(nearestTo:timesTenToThe:)`.
+// Integers up to 2⁵³ and powers of ten up to 10²² are exact as doubles. IEEE 754 rounds their quotient or
+// product correctly, so the result is the double nearest to the written number (after W. D. Clinger, "How to
+// Read Floating Point Numbers Accurately", 1990). For longer numbers and larger exponents see
+// `Double.init(nearestTo:timesTenToThe:)`.
 
 extension JSONScanner {
-  /// Reads a usual number: at most nineteen digits, at most sixteen of them after the point.
+  /// The fast path of `double`: reads at most nineteen digits, at most sixteen of them after the point.
   ///
   /// - Precondition: a digit or a minus sign is next.
   /// - Returns: nil if another number is next, or none; the scanner then does not move.
@@ -21,7 +21,7 @@ extension JSONScanner {
     #endif
   }
 
-  /// The same with ordinary registers, for other processors, and at both ends of the text.
+  /// The SWAR fast path, for processors other than x86-64 and for numbers near either end of the input.
   #if arch(x86_64) && !PORTABLE
     @inline(never)
   #else
@@ -69,10 +69,10 @@ extension JSONScanner {
   }
 
   #if arch(x86_64) && !PORTABLE
-    /// The same for numbers of up to 31 bytes before the exponent: their end is known before their digits are read, so that
-    /// what comes after them need not wait.
+    /// The vector fast path, for numbers of up to 31 bytes before the exponent.
     ///
-    /// If they are few, the digits on both sides of a point are joined in one step:
+    /// The number's end is known before its digits are converted, so the next token need not wait for them.
+    /// For a short number, the digits on both sides of the point are combined in one step:
     ///
     ///     from the end on      …122.419416     those after the point
     ///     from a byte before   …-122.41941     those in front of it, moved to where they belong
@@ -90,12 +90,12 @@ extension JSONScanner {
       return Self.signed(Double(Int64(truncatingIfNeeded: digits)), signCount: number.signCount)
     }
 
-    /// The same if a point follows the whole part.
+    /// Continues `doubleByVector` for a number with a fraction.
     @inline(__always)
     private mutating func doubleWithFraction(_ number: NumberVector, at start: Int) -> Double? {
       guard let (end, next) = number.endOfFraction(bytes, at: start, within: bounds), end > 16
       else { return nil }
-      // SAFETY: 17 ≤ end, which is in the text.
+      // SAFETY: 17 ≤ end, which is in the input.
       let last = unsafe bytes.vector(unchecked: end &- 16)
       let fractionCount = end &- start &- number.wholeEnd &- 1
       let count = number.wholeCount &+ fractionCount
@@ -104,7 +104,7 @@ extension JSONScanner {
       // A double printed in full has sixteen or seventeen digits. Both take the long path, since the
       // processor could not predict a branch between them.
       if isShort {
-        // SAFETY: as above.
+        // SAFETY: 17 ≤ end, which is in the input.
         let before = unsafe bytes.vector(unchecked: end &- 17)
         digits = last.decimal(last: count, own: fractionCount, before: before)
       } else {
@@ -124,11 +124,12 @@ extension JSONScanner {
       return Self.signed(magnitude, signCount: number.signCount)
     }
 
-    /// The digits in front of the point of a number that begins at `start`; nil for many at the start of the text.
+    /// Returns the integer part of the number at `start`; nil if it is long and too near the start of the
+    /// input.
     @inline(__always)
     private func wholeDigits(of number: NumberVector, at start: Int) -> UInt64? {
       let count = number.wholeCount
-      // SAFETY: sixteen bytes of the text follow from `start` on.
+      // SAFETY: sixteen bytes of the input follow from `start` on.
       let word = unsafe bytes.word(unchecked: start &+ number.signCount)
       guard let last = bytes.vector(at: start &+ number.wholeEnd &- 16, within: bounds) else {
         return count <= 8 ? Word.decimal(word, count: count) : nil
@@ -138,13 +139,14 @@ extension JSONScanner {
     }
   #endif
 
-  /// The double that is nearest to `digits`, `count` of them, with the point before the last `fractionCount`.
+  /// Returns the double nearest to the `count` digits in `digits`, with the point before the last
+  /// `fractionCount`.
   @inline(__always)
   private static func double(
     _ digits: UInt64, fractionCount: Int, count: Int, signCount: Int
   ) -> Double {
-    // Numbers that a program has printed mostly have more digits. They all go one way, also the few that would be exact
-    // here, since the processor cannot guess which those are.
+    // Numbers printed by programs usually have more digits. They all take the long path, even the few that
+    // division would convert exactly, since the processor could not predict which those are.
     let magnitude =
       fractionCount == 0
       ? Double(Int64(truncatingIfNeeded: digits))
@@ -154,7 +156,7 @@ extension JSONScanner {
     return signed(magnitude, signCount: signCount)
   }
 
-  /// The number with this magnitude that is negative if there is a sign.
+  /// Negates a magnitude if `signCount` is 1, without a branch.
   @inline(__always)
   private static func signed(_ magnitude: Double, signCount: Int) -> Double {
     Double(bitPattern: magnitude.bitPattern | UInt64(truncatingIfNeeded: signCount) &<< 63)
@@ -175,7 +177,7 @@ extension JSONScanner {
     return signCount == 1 ? -magnitude : magnitude
   }
 
-  /// Reads the exponent that may stand after a number.
+  /// Reads the optional exponent after a number.
   ///
   /// - Returns: 0 if there is none, nil if it is not valid or has more than seven digits.
   @inline(__always)
@@ -192,11 +194,10 @@ extension JSONScanner {
     return sign == ASCII.minus ? 0 &- power : power
   }
 
-  /// Reads a number, a digit or a minus sign of which is next.
+  /// Reads a number of any length as a `Double`.
   ///
-  /// - Returns: its value, or nil if no valid number is next, or it is too large, or it has more than
-  ///   nineteen digits and the first nineteen do not tell which double is nearest; the scanner is then where
-  ///   it was.
+  /// - Returns: nil, without moving, if the number is invalid or too large, or if it has more than nineteen
+  ///   digits and the first nineteen do not determine the nearest double.
   @inline(never)
   mutating func longDouble() -> Double? {
     var digits = DecimalDigits()
@@ -241,17 +242,18 @@ extension JSONScanner {
     guard digits <= 1 &<< 53, exponent >= -22, exponent <= 22 else {
       return Double(nearestTo: digits, timesTenToThe: exponent)
     }
-    // That is no more than a signed number holds, whose conversion is one instruction.
+    // The value fits in an `Int64`, whose conversion is one instruction.
     let value = Double(Int64(truncatingIfNeeded: digits))
     return exponent < 0 ? value / powers[0 &- exponent] : value * powers[exponent]
   }
 
-  /// The same for any number of digits, with a point among them.
+  /// Returns the double nearest to any number of digits, which may include a point, times 10 to the
+  /// `exponent`.
   ///
-  /// The number lies between that of its first nineteen digits and the next one of as many. Mostly the same
-  /// double is the nearest to both.
+  /// The number lies between its first nineteen significant digits and those digits plus one. Usually both
+  /// bounds round to the same double.
   ///
-  /// - Returns: nil if it is not.
+  /// - Returns: nil if they do not.
   @inline(never)
   private static func longMagnitude(
     of digits: JSONSlice, in bytes: RawSpan, exponent: Int
@@ -262,7 +264,7 @@ extension JSONScanner {
     for place in digits.start..<digits.end where bytes.byteOrZero(at: place) != ASCII.point {
       if count < DecimalDigits.countMax {
         leading = leading &* 10 &+ UInt64(bytes.byteOrZero(at: place) &- ASCII.zero)
-        // Zeros before the first other digit do not count.
+        // Leading zeros are not significant.
         if leading > 0 { count &+= 1 }
       } else {
         exponent &+= 1
@@ -273,7 +275,7 @@ extension JSONScanner {
     return nearest == Double(nearestTo: leading &+ 1, timesTenToThe: exponent) ? nearest : nil
   }
 
-  /// Ten to the power of 0 to 22, each of which is a double.
+  /// The powers of ten from 10⁰ to 10²², all of which are exact.
   private static let powers: InlineArray<23, Double> = [
     1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17,
     1e18, 1e19, 1e20, 1e21, 1e22,
@@ -281,9 +283,9 @@ extension JSONScanner {
 }
 
 extension RawSpan {
-  /// The digits that stand at `start`, one to sixteen, as a number.
+  /// Returns the value and count of the digits at `start`.
   ///
-  /// - Returns: nil if there is none, or more.
+  /// - Returns: nil unless there are one to sixteen digits.
   @inline(__always)
   func fraction(
     at start: Int, within bounds: WordBounds
@@ -303,9 +305,9 @@ extension RawSpan {
   }
 }
 
-/// The digits of a number as one number, wherever its point stands.
+/// A number's digits accumulated into one integer, ignoring the decimal point.
 struct DecimalDigits {
-  /// So many digits are always below 2⁶⁴.
+  /// The number of digits that always fits in 64 bits.
   static let countMax = 19
 
   /// Their value; meaningless if there are more than `countMax`.

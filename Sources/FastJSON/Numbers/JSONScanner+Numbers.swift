@@ -2,14 +2,14 @@
 //
 //     number = [ "-" ] ( "0" / digit1-9 *digit ) [ "." 1*digit ] [ ( "e" / "E" ) [ "+" / "-" ] 1*digit ]
 //
-// Digits are read eight at a time: one comparison tells how many of the next eight bytes are digits,
-// three multiplications join them.
+// Digits are read eight at a time: one comparison tells how many of the next eight bytes are digits, and
+// three multiplications combine them.
 
 extension JSONScanner {
-  /// Reads a number that is an integer and fits `T`.
+  /// Reads an integer of type `T`.
   ///
-  /// - Throws: `expectedNumber`, `expectedInteger` if it has a fraction or an exponent (also
-  ///   if these leave a whole number, as in `1.0`), `numberOutOfRange`.
+  /// - Throws: `expectedNumber`; `expectedInteger` if the number has a fraction or an exponent, even in
+  ///   `1.0`; `numberOutOfRange` if it does not fit `T`.
   @inlinable
   public mutating func integer<T: FixedWidthInteger>(
     as type: T.Type = Int64.self
@@ -48,7 +48,7 @@ extension JSONScanner {
     return short.value
   }
 
-  /// The same for eight to nineteen digits.
+  /// Reads an unsigned integer of eight to nineteen digits, or returns nil without moving.
   @usableFromInline
   mutating func mediumInteger() -> UInt64? {
     let upper = bytes.word(at: cursor, within: bounds)
@@ -78,7 +78,7 @@ extension JSONScanner {
     byte != ASCII.point && byte | 0x20 != ASCII.e
   }
 
-  /// Reads an integer digit by digit: with a sign, or longer than a word.
+  /// The slow path of `integer`: reads digit by digit, and handles signs, any length and errors.
   @inlinable
   @inline(never)
   mutating func longInteger<T: FixedWidthInteger>() throws(JSONError) -> T {
@@ -90,7 +90,7 @@ extension JSONScanner {
       guard byte >= ASCII.zero && byte <= ASCII.nine else {
         throw JSONError(.expectedInteger, at: index)
       }
-      // The lowest value of a signed type has no positive twin, so a negative number is built
+      // The minimum of a signed type has no positive counterpart, so a negative number is accumulated
       // downwards from zero.
       let digit = T(truncatingIfNeeded: byte &- ASCII.zero)
       let (tenfold, overflow) = value.multipliedReportingOverflow(by: 10)
@@ -105,10 +105,10 @@ extension JSONScanner {
 
   /// Reads a number as the nearest `Double`.
   ///
-  /// - Throws: `expectedNumber`; `numberOutOfRange` if the number is beyond the largest finite
-  ///   `Double`. One that is too small becomes zero.
-  /// - Complexity: O(n) in the digits; allocates only if there are more than nineteen digits and these lie
-  ///   next to the middle between two doubles.
+  /// - Throws: `expectedNumber`; `numberOutOfRange` if the number is beyond the largest finite `Double`. One
+  ///   that is too small becomes zero.
+  /// - Complexity: O(n) in the digits; allocates only if there are more than nineteen digits and the number
+  ///   is almost halfway between two doubles.
   @inlinable
   @inline(__always)
   public mutating func double() throws(JSONError) -> Double {
@@ -119,7 +119,7 @@ extension JSONScanner {
     return try anyDouble()
   }
 
-  /// The same for any number, with whitespace before it.
+  /// The slow path of `double`: handles any number, leading whitespace and errors.
   @usableFromInline
   @inline(never)
   mutating func anyDouble() throws(JSONError) -> Double {
@@ -150,7 +150,7 @@ extension JSONScanner {
     return JSONSlice(start: start, end: cursor)
   }
 
-  /// Steps over a number whose first byte, a digit or a minus sign, has been seen.
+  /// Skips a number whose first byte, a digit or a minus sign, has been seen.
   @usableFromInline
   mutating func skipNumber() throws(JSONError) {
     if bytes.byteOrZero(at: cursor) == ASCII.minus { cursor &+= 1 }
@@ -173,7 +173,7 @@ extension JSONScanner {
     }
   }
 
-  /// Steps over one or more digits.
+  /// Skips one or more digits.
   @inlinable
   @inline(__always)
   mutating func skipDigits() throws(JSONError) {
@@ -188,9 +188,9 @@ extension JSONScanner {
 }
 
 extension RawSpan {
-  /// The integer of up to seven digits without a sign that stands at `start`: one word holds it and the byte after it.
+  /// Reads an unsigned integer of up to seven digits at `start`, so one word holds it and the next byte.
   ///
-  /// - Returns: nil if another number is there, or none.
+  /// - Returns: nil for any other input.
   @inlinable
   @inline(__always)
   func shortInteger(

@@ -1,13 +1,13 @@
-// The double nearest to digits × 10ⁿ, for up to nineteen digits (after D. Lemire, "Number Parsing at a Gigabyte
-// per Second", 2021; that it needs no other way for any of them: N. Mushtak, D. Lemire, "Fast Number Parsing
-// Without Fallback", 2023).
+// The Eisel-Lemire algorithm: the double nearest to digits × 10ⁿ, for up to nineteen digits (after D. Lemire,
+// "Number Parsing at a Gigabyte per Second", 2021). N. Mushtak and D. Lemire prove that it needs no fallback
+// in "Fast Number Parsing Without Fallback", 2023.
 //
 //     digits          up to 64 bits, moved up until the highest is set
 //     × 10ⁿ           its 64 leading bits, and the next 64 only if they could change the result
 //     = product       of its leading bits 53 are the double's, and the next one tells how to round
 //
-// Only where the product lies in the middle between two doubles must it be known whether that is exact.
-// Digits × 10ⁿ does so for small n alone, for which the product is exact.
+// Exactness matters only if the product lies halfway between two doubles. Digits × 10ⁿ can do so only for
+// small n, for which the product is exact.
 
 extension Double {
   /// The double nearest to `digits` × 10 to the power of `exponent`; infinity beyond the largest.
@@ -26,7 +26,7 @@ extension Double {
     let power = PowersOfTen.leadingBits(exponent)
     var product = factor.multipliedFullWidth(by: UInt64(truncatingIfNeeded: power &>> 64))
     if product.high & 0x1FF == 0x1FF {
-      // What is missing below could carry into the bits that count.
+      // The truncated low bits could carry into the significant ones.
       let rest = factor.multipliedFullWidth(by: UInt64(truncatingIfNeeded: power)).high
       let (low, carry) = product.low.addingReportingOverflow(rest)
       product = (product.high &+ (carry ? 1 : 0), low)
@@ -38,19 +38,19 @@ extension Double {
     var bits = product.high &>> shift
     let biased = PowersOfTen.binaryExponent(exponent) &+ 63 &+ highest &- leadingZeros &+ 1023
     guard biased > 0 else {
-      // Subnormal: fewer bits are left. Rounding up may make it normal again, which adding does by itself.
+      // Subnormal: fewer bits remain. If rounding up makes the number normal, the carry sets the exponent.
       bits = biased > -63 ? bits &>> UInt64(truncatingIfNeeded: 1 &- biased) : 0
       self.init(bitPattern: (bits &+ bits & 1) &>> 1)
       return
     }
-    // A number in the middle between an even significand and an odd one is rounded to the even one.
+    // Round ties to even.
     if _slowPath(product.low <= 1), exponent >= -4, exponent <= 23, bits & 3 == 1,
       bits &<< shift == product.high
     {
       bits &-= 1
     }
-    // The highest bit of the significand is left out of a double; here it adds one to the exponent instead,
-    // as rounding up to the next power of two does too.
+    // The significand's implicit leading bit adds one to the exponent here, as does a carry from rounding up
+    // to the next power of two.
     let significand = (bits &+ bits & 1) &>> 1
     let pattern = UInt64(truncatingIfNeeded: biased &- 1) &<< 52 &+ significand
     self.init(bitPattern: Swift.min(pattern, Double.infinity.bitPattern))

@@ -1,34 +1,34 @@
 // A number, RFC 8259 §6, sixteen or thirty-two bytes at once.
 //
-// Where numbers stand one after the other, in coordinates or measurements, a scanner waits for each:
-// digits lead to the point, the point to more digits, these to the next comma, and none of these
-// steps can begin before the one before has ended. Here both ends come from one word with a bit for each byte:
+// In a sequence of numbers, such as coordinates, scanning is a chain of dependent steps: digits lead to the
+// point, the point to more digits, and those to the next comma. Here the ends of both parts come from one
+// mask of the non-digits:
 //
 //     -122.419416,[        others    .   #      ###…
-//      │  │      │                         │      └ the lowest bit that is left then: the end
-//      │  │      └ end                     └ the lowest bit: the end of the whole part, and taken away if it is a point
+//      │  │      │                         │      └ the next bit: the end of the fraction
+//      │  │      └ end                     └ the lowest bit: the end of the integer part; cleared for a point
 //      │  └ point
 //      └ the first byte is a digit or a minus sign, and has no bit
 //
-// Longer numbers, those next to the end of the text, exponents, and whatever is wrong are left to `skipNumber`,
-// which reads from the start and says what it misses.
+// Longer numbers, numbers near the end of the input, exponents and errors are left to `skipNumber`, which
+// starts again and reports any error.
 
-/// The whole part of a number, and what is needed to find the end of its fraction.
+/// The integer part of a number, and the mask that locates the end of its fraction.
 ///
-/// Places are counted from the number's first byte.
+/// Offsets are relative to the number's first byte.
 struct NumberVector {
   /// 1 if it begins with a minus sign, otherwise 0.
   let signCount: Int
-  /// Where its whole part ends.
+  /// The offset after the integer part.
   let wholeEnd: Int
-  /// The byte that stands there.
+  /// The byte at `wholeEnd`.
   let next: UInt8
-  /// A bit for each of the first sixteen bytes that stands after that one and is not a digit.
+  /// The mask of the non-digits after `wholeEnd` within the first sixteen bytes.
   private let others: UInt32
 
-  /// The number that begins at `start`; nil if its whole part is wrong, too long, or near the end of the text.
+  /// Scans the number at `start`; nil if its integer part is invalid, too long or near the end of the input.
   ///
-  /// - Precondition: a digit or a minus sign stands there.
+  /// - Precondition: the byte at `start` is a digit or a minus sign.
   @inline(__always)
   init?(_ bytes: RawSpan, at start: Int, within bounds: WordBounds) {
     guard var marks = bytes.nonDigits(at: start, within: bounds) else { return nil }
@@ -43,14 +43,14 @@ struct NumberVector {
       marks = more &<< 16
     }
     wholeEnd = marks.trailingZeroBitCount
-    // SAFETY: each bit stands for a byte of a vector that lies in the text, and signCount < 16.
+    // SAFETY: each bit corresponds to a byte of a vector that lies in the input, and signCount < 16.
     next = unsafe bytes.byte(unchecked: start &+ wholeEnd)
     let isZero = unsafe bytes.byte(unchecked: start &+ signCount) == ASCII.zero
-    // A zero may stand first only if no other digit follows. The most digits are chosen, and no branch asks for it.
+    // A leading zero must be the only digit. Selecting the limit avoids a separate branch for that.
     guard _fastPath(UInt(bitPattern: wholeCount &- 1) < (isZero ? 1 : 18)) else { return nil }
   }
 
-  /// How many digits stand before the point: one to eighteen.
+  /// The number of digits before the point: one to eighteen.
   @inline(__always)
   var wholeCount: Int { wholeEnd &- signCount }
 
@@ -68,17 +68,18 @@ struct NumberVector {
     }
     let end = marks.trailingZeroBitCount
     guard _fastPath(end > wholeEnd &+ 1) else { return nil }
-    // SAFETY: each bit stands for a byte of a vector that lies in the text.
+    // SAFETY: each bit corresponds to a byte of a vector that lies in the input.
     return (start &+ end, unsafe bytes.byte(unchecked: start &+ end))
   }
 }
 
 extension RawSpan {
-  /// Where a number without an exponent ends that begins at `start`, if it is short enough.
+  /// Returns the end of a short number without an exponent that begins at `start`.
   ///
-  /// Short enough is what `NumberVector` takes; on other processors up to seven digits, a point and seven more.
+  /// On x86-64, short means what `NumberVector` accepts; elsewhere, up to seven digits on each side of the
+  /// point.
   ///
-  /// - Returns: nil if no such number is there.
+  /// - Returns: nil for any other input.
   @inline(__always)
   func endOfUsualNumber(from start: Int, within bounds: WordBounds) -> Int? {
     #if arch(x86_64) && !PORTABLE
@@ -101,13 +102,13 @@ extension RawSpan {
     return end.place
   }
 
-  /// A bit for each of sixteen bytes that is not a digit; nil if fewer follow.
+  /// Returns the mask of the non-digits among sixteen bytes; nil if fewer follow.
   @inline(__always)
   fileprivate func nonDigits(at start: Int, within bounds: WordBounds) -> UInt32? {
     vector(at: start, within: bounds).map { UInt32($0.nonDigits.topBits) }
   }
 
-  /// The same with ordinary registers, for other processors.
+  /// The SWAR form of `endOfUsualNumber`, for processors other than x86-64.
   func endOfNumberByWords(from start: Int, within bounds: WordBounds) -> Int? {
     let start = byteOrZero(at: start) == ASCII.minus ? start &+ 1 : start
     let word = self.word(at: start, within: bounds)

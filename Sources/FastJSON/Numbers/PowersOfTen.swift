@@ -1,14 +1,13 @@
-/// Ten to the power of -342 to 324, each by the 128 leading bits of what it is in binary.
+/// The 128 most significant bits of each power of ten from 10⁻³⁴² to 10³²⁴.
 ///
-/// These are the powers that reading and writing doubles need. The powers from 0 to 55 are exact. The bits
-/// of larger ones are cut off, those of negative ones rounded up. `PowersOfTenTests` works all of them out.
+/// Reading and writing doubles needs this range. Exponents 0 to 55 are exact; larger powers are truncated,
+/// and negative ones are rounded up. `PowersOfTenTests` recomputes every entry.
 enum PowersOfTen {
   /// The leading bits of ten to the power of `exponent`; the highest is set.
   @inline(__always)
   static func leadingBits(_ exponent: Int) -> UInt128 { table[exponent &+ 342] }
 
-  /// The exponent of the highest bit of ten to the power of `exponent`: its logarithm to the base 2, rounded
-  /// down.
+  /// Returns ⌊log₂ 10ⁿ⌋ for n = `exponent`: the position of that power's highest bit.
   @inline(__always)
   static func binaryExponent(_ exponent: Int) -> Int { (exponent &* 217_706) &>> 16 }
 

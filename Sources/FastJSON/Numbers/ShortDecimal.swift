@@ -1,19 +1,17 @@
-/// A number with at most eight digits before the point and seven after it, as most doubles are that
-/// a person wrote, or an instrument.
+/// The fast path for formatting a double with at most eight digits before the point and seven after it.
 ///
-/// The search for the shortest text that reads back equal is long. But if *any* text of at most
-/// fifteen digits reads back equal, it is the shortest, but for zeros at its end: no two numbers of
-/// so many digits are read as the same double. So the number is multiplied by 10⁷ and rounded, and
-/// that is divided by 10⁷ again. Both are below 2⁵³ and exact, so that the quotient is the double
-/// nearest to the decimal fraction, which is what reading gives: if it is the number we began with,
-/// the digits are found.
+/// Finding the shortest form that round-trips is slow in general. But if *any* form of at most fifteen digits
+/// round-trips, it is the shortest apart from trailing zeros, since no two such decimals are read as the same
+/// double. So the number is multiplied by 10⁷, rounded, and divided by 10⁷ again. Both operands are below 2⁵³
+/// and exact, so the quotient is the double that parsing the decimal would give. If it equals the original
+/// number, the digits are correct.
 struct ShortDecimal {
   /// The number is this many ten-millionths.
   private let units: UInt64
   let isNegative: Bool
 
-  /// The number, or nil if it is none of these, or is so small that the standard library would
-  /// write it with an exponent.
+  /// Returns nil if the number has no such form, or is so small that the standard library would use an
+  /// exponent.
   @inline(__always)
   init?(_ value: Double) {
     let magnitude = value.magnitude
@@ -32,7 +30,7 @@ struct ShortDecimal {
 
   /// The digits after the point, one at least, as `Word.digits` gives them.
   var fraction: (word: UInt64, count: Int) {
-    // The eighth is a zero. Zeros at the end are the upper bytes.
+    // The eighth digit is always zero. Trailing zeros are in the high bytes.
     let digits = Word.eightDigits(units % 10_000_000 &* 10)
     let count = max(1, 8 &- digits.leadingZeroBitCount &>> 3)
     return (digits | Word.repeating(ASCII.zero), count)

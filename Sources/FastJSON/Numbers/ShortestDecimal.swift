@@ -5,10 +5,11 @@
 //     10ᵏ     the largest power of ten that is no longer than this stretch
 //     so one or two multiples of 10ᵏ lie on it, and at most one of 10ᵏ⁺¹, which is shorter
 //
-// The three numbers are worked out in quarters of 10ᵏ by one multiplication each. Where a product is cut off,
-// its last bit is set ("rounded to odd"), so that comparisons with whole quarters still come out right.
+// The double and both bounds are computed in quarters of 10ᵏ by one multiplication each. Where a product is
+// truncated, its last bit is set ("rounded to odd"), so that comparisons with whole quarters still come out
+// right.
 
-/// A double as `digits` × 10 to the power of `exponent`, with as few digits as tell it from all others.
+/// A double as `digits` × 10 to the power of `exponent`, with the fewest digits that identify it.
 struct ShortestDecimal {
   /// Up to seventeen digits, the last of which is not zero.
   private(set) var digits: UInt64
@@ -24,10 +25,11 @@ struct ShortestDecimal {
     let binaryExponent = Swift.max(biased, 1) &- 1075
     // The next double below a power of two is only half as far away as the next one above it.
     let isPowerOfTwo = fraction == 0 && biased > 1
-    // log₁₀ of the length of the stretch, rounded down: by 2²², log₁₀ 2 is 1,262,611, and log₁₀ ¾ is -524,031.
+    // log₁₀ of the length of the rounding interval, rounded down: scaled by 2²², log₁₀ 2 is 1,262,611, and
+    // log₁₀ ¾ is -524,031.
     let power = (binaryExponent &* 1_262_611 &- (isPowerOfTwo ? 524_031 : 0)) &>> 22
     let scale = Scale(tenToThe: 0 &- power, shift: binaryExponent)
-    // The ends of the stretch belong to it if the double is even.
+    // The interval includes its bounds if the significand is even.
     let odd = significand & 1
     let middle = scale.quarters(4 &* significand)
     let lower = scale.quarters(4 &* significand &- (isPowerOfTwo ? 1 : 2)) &+ odd
@@ -42,7 +44,7 @@ struct ShortestDecimal {
     } else {
       let isOneBelow = lower <= 4 &* whole
       let isOneAbove = 4 &* whole &+ 4 <= upper
-      // Where both are read as the double, or none, the nearer one is taken, or else the even one.
+      // If both or neither lie in the interval, take the nearer one, with ties to even.
       let half = 4 &* whole &+ 2
       let isNearerAbove = middle > half || middle == half && whole & 1 == 1
       digits = whole &+ ((isOneBelow == isOneAbove ? isNearerAbove : isOneAbove) ? 1 : 0)
@@ -61,7 +63,7 @@ struct ShortestDecimal {
 
     @inline(__always)
     init(tenToThe exponent: Int, shift: Int) {
-      // What is multiplied must not be too small: from 56 on the table is cut off.
+      // The multiplier must not be too small, and the table is truncated from 10⁵⁶ on.
       power = PowersOfTen.leadingBits(exponent) &+ (exponent > 55 ? 1 : 0)
       self.shift = UInt64(
         truncatingIfNeeded: shift &+ PowersOfTen.binaryExponent(exponent) &+ 1)
@@ -79,7 +81,7 @@ struct ShortestDecimal {
 }
 
 extension EmitterRun {
-  /// The most bytes that a double has: a sign, seventeen digits, a point and `e-308`.
+  /// The maximum length of a formatted double: a sign, seventeen digits, a point and `e-308`.
   static var doubleByteCountMax: Int { 24 }
 
   /// Writes a finite number as the standard library's `description` does.
@@ -93,7 +95,7 @@ extension EmitterRun {
     let decimal = ShortestDecimal(value.magnitude)
     let digits = decimal.digits
     let count = digits.decimalDigitCount
-    /// How many digits stand before the point, if there is no exponent.
+    /// The number of digits before the point, if there is no exponent.
     let wholeCount = count &+ decimal.exponent
     if value.magnitude > 0x1p53 || wholeCount < -3 {
       exponential(digits, count: count, exponent: wholeCount &- 1)

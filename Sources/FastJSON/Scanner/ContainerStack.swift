@@ -1,7 +1,7 @@
 /// The containers that are open while a value is skipped.
 ///
-/// An index is a stack that also records the names and values that the scanner reports. For the other stacks these
-/// reports compile to nothing.
+/// An index is a stack that also records the names and values that the scanner reports. For the other stacks
+/// these reports compile to nothing.
 protocol ContainerStack: ~Copyable {
   /// How many containers are open.
   var count: Int { get }
@@ -11,13 +11,13 @@ protocol ContainerStack: ~Copyable {
   var isObject: Bool { get }
   /// Opens a container that is not empty; its first byte is at `start`.
   ///
-  /// - Returns: whether there was room.
+  /// - Returns: false if the stack is full.
   mutating func push(isObject: Bool, at start: Int) -> Bool
   /// Closes the innermost container; its last byte is before `end`.
   mutating func pop(at end: Int)
-  /// Reports a name in plain ASCII, whose value is at `start`.
+  /// Reports a plain ASCII name whose value begins at `start`.
   mutating func addMember(name: JSONSlice, at start: Int)
-  /// Reports any other name, whose value is at `start`.
+  /// Reports a name from the slow path whose value begins at `start`.
   mutating func addMember(rareName name: JSONString, at start: Int)
   /// Reports a string value.
   mutating func addString(_ string: JSONString, isPlainASCII: Bool)
@@ -42,7 +42,7 @@ extension ContainerStack where Self: ~Copyable {
   mutating func addLeaf(_ kind: JSONKind, from start: Int, to end: Int) {}
 }
 
-/// Up to 64 open containers, the last one opened in the lowest bit.
+/// A stack of up to 64 open containers, one bit each, with the innermost in the lowest bit.
 struct OpenContainers: ContainerStack {
   private(set) var count = 0
   private var bits: UInt64 = 0
@@ -68,9 +68,9 @@ struct OpenContainers: ContainerStack {
 /// Up to `JSONScanner.maximumDepth` open containers.
 struct ManyOpenContainers: ContainerStack {
   private(set) var count = 0
-  /// The innermost of them, up to 64, the last one opened in the lowest bit.
+  /// The innermost containers, up to 64, with the last one opened in the lowest bit.
   private var innermost: UInt64 = 0
-  /// Full words of those around them, the outermost first.
+  /// Full words of enclosing containers, outermost first.
   private var outer: InlineArray<16, UInt64> = .init(repeating: 0)
 
   var isObject: Bool { innermost & 1 == 1 }

@@ -1,24 +1,24 @@
-/// The containers around the place that a scanner has reached, as a stack of two bits each.
+/// A stack of the containers that enclose a scanner's position, two bits each.
 ///
-/// The bits say what is due after a value in the container. If there is none, they are those of the end.
+/// The bits are the `Due` state that follows a value in the container. An empty stack yields `Due.end`.
 ///
-/// The innermost 32 are in a register. What lies around them is in memory that few texts ever need.
+/// Up to 32 of the innermost containers are held in a register. Deeper nesting spills to a heap array.
 @usableFromInline
 @frozen
 struct EnclosingContainers {
-  /// How many there are, with those around the scanner's beginning, of which nothing else is known.
+  /// The number of open containers, including those of unknown kind around the scanner's start.
   @usableFromInline var depth: Int
-  /// The innermost of them, up to 32, the last one opened in the lowest bits.
+  /// The innermost containers, up to 32, with the last one opened in the lowest bits.
   ///
-  /// Two bits are never both zero, so that this is zero exactly if the register has none left.
+  /// No entry is zero, so the word is zero exactly when it holds no container.
   @usableFromInline var innermost: UInt64 = 0
-  /// Full words of those around them, the outermost first; nil if there never were any.
+  /// Full words of enclosing containers, outermost first; nil until the first spill.
   @usableFromInline var outer: [UInt64]?
 
   @inlinable
   init(depth: Int) { self.depth = depth }
 
-  /// What may be read after a value that stands in the innermost container, or in none.
+  /// What may be read after a value in the innermost container, or at the top level.
   @inlinable
   @inline(__always)
   var dueAfterValue: JSONScanner.Due {
@@ -38,7 +38,7 @@ struct EnclosingContainers {
     pushInRegister(isObject: isObject)
   }
 
-  /// The same if the register has room.
+  /// Opens a container; the register must not be full.
   @inlinable
   @inline(__always)
   mutating func pushInRegister(isObject: Bool) {
@@ -58,7 +58,7 @@ struct EnclosingContainers {
     if innermost == 0 { refill() }
   }
 
-  /// The same, unless the register may need a refill, which takes a call.
+  /// Closes the innermost container, unless the register may need a refill, which takes a call.
   ///
   /// - Returns: whether it was closed.
   @inlinable
@@ -71,7 +71,7 @@ struct EnclosingContainers {
     return true
   }
 
-  /// Puts a full word away.
+  /// Moves the full register to the heap array.
   @usableFromInline
   @inline(never)
   mutating func spill() {
@@ -82,7 +82,7 @@ struct EnclosingContainers {
     innermost = 0
   }
 
-  /// Takes the word back that was put away last, if there is one.
+  /// Restores the most recently spilled word, if there is one.
   @usableFromInline
   @inline(never)
   mutating func refill() {

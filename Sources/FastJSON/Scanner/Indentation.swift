@@ -1,12 +1,12 @@
-/// Predicts how much whitespace stands before the next member, element or closing bracket.
+/// Predicts the length of the whitespace before the next member, element or closing bracket.
 ///
-/// To count whitespace takes a load, a comparison and a bit search, and all that follows waits for the count. But texts
-/// are indented regularly. So the scanner goes on where it expects the token, while the processor checks on the side that
-/// only whitespace lies between. A wrong prediction costs time and changes no result.
+/// Counting whitespace takes a load, a comparison and a bit scan, and all later work depends on the count.
+/// Documents are indented regularly, so the scanner continues at the predicted position while the processor
+/// verifies the prediction in parallel. A wrong prediction costs time but changes no result.
 @usableFromInline
 @frozen
 struct Indentation {
-  /// How a token is nested, compared with the one before it.
+  /// A token's nesting level relative to the previous token.
   enum Level {
     /// After an opening bracket.
     case inner
@@ -16,9 +16,9 @@ struct Indentation {
     case outer
   }
 
-  /// How many bytes of whitespace stood before the last token that had any.
+  /// The length of the whitespace before the last token that had any.
   @usableFromInline var byteCount = 0
-  /// How many more there are on each level.
+  /// The additional indentation per level, in bytes.
   @usableFromInline var step = 0
 
   @inlinable
@@ -34,9 +34,10 @@ struct Indentation {
     }
   }
 
-  /// The next token from `start` on; nil after unusual whitespace, and after any near the end of the text.
+  /// The fast path of `token`: returns nil after irregular whitespace, or whitespace near the end of the
+  /// input.
   ///
-  /// It calls nothing, so a method that uses it need not save registers.
+  /// It makes no calls, so a method that inlines it need not save registers.
   @inline(__always)
   mutating func usualToken(
     _ level: Level, from start: Int, in bytes: RawSpan, within bounds: WordBounds
@@ -44,9 +45,9 @@ struct Indentation {
     let first = bytes.byteOrZero(at: start)
     if first > ASCII.space { return (start, first) }
     guard let count = bytes.indentationCount(at: start, within: bounds) else { return nil }
-    // SAFETY, of both loads: the text has a byte after what was counted.
+    // SAFETY: the input has a byte after the counted whitespace, and neither load below goes past that byte.
     let expected = prediction(for: level)
-    // Not `==`: the compiler would then go on with the count instead of what was expected.
+    // With `==`, the compiler would substitute the count for the prediction and restore the data dependency.
     if _fastPath(UInt(bitPattern: expected) <= UInt(bitPattern: count)) {
       let byte = unsafe bytes.byte(unchecked: start &+ expected)
       if _fastPath(byte > ASCII.space) {
@@ -59,7 +60,7 @@ struct Indentation {
     return byte > ASCII.space ? (start &+ count, byte) : nil
   }
 
-  /// The next token, whatever whitespace stands before it.
+  /// Returns the next token after any whitespace.
   @inline(__always)
   mutating func token(
     _ level: Level, from start: Int, in bytes: RawSpan, within bounds: WordBounds
@@ -78,12 +79,12 @@ struct Indentation {
 }
 
 extension RawSpan {
-  /// How much whitespace stands at `start`, of which all but the first sixteen bytes are spaces.
+  /// Counts the whitespace at `start`; after the first sixteen bytes, only spaces are counted.
   ///
-  /// - Returns: nil if the vector in which it ends does not lie in the text.
+  /// - Returns: nil if the vector in which it ends extends beyond the input.
   @inline(__always)
   fileprivate func indentationCount(at start: Int, within bounds: WordBounds) -> Int? {
-    // The first two steps are written out: as a loop they make indented texts 4 % slower.
+    // The first two iterations are unrolled, which is faster on indented documents.
     guard let first = vector(at: start, within: bounds) else { return nil }
     if let count = (~first.whitespace).firstMark { return count }
     guard let second = vector(at: start &+ 16, within: bounds) else { return nil }

@@ -1,7 +1,7 @@
 // Arrays, RFC 8259 §5.
 
 extension JSONScanner {
-  /// Enters the array that comes next; `nextElement` then leads through its elements.
+  /// Enters the next value, which must be an array; call `nextElement()` to iterate over its elements.
   ///
   /// - Throws: `expectedArray`, `tooDeep`.
   @inlinable
@@ -13,8 +13,8 @@ extension JSONScanner {
   /// Moves to the next element, or reads the end of the array.
   ///
   /// - Returns: whether an element follows; if none does, the closing bracket has been read.
-  /// - Throws: whatever is wrong with the text; `misplacedCall` if the scanner is not in an array,
-  ///   or the element before has not been read.
+  /// - Throws: any syntax error; `misplacedCall` if the scanner is not in an array, or the previous element
+  ///   has not been read.
   @inlinable
   @inline(__always)
   public mutating func nextElement() throws(JSONError) -> Bool {
@@ -32,7 +32,7 @@ extension JSONScanner {
     return try nextIndentedElement()
   }
 
-  /// Moves to the byte at `place` if an element may begin with it.
+  /// Moves to `place` and returns true, unless `byte` is whitespace, a control character or `]`.
   @inlinable
   @inline(__always)
   mutating func beginElement(_ byte: UInt8, at place: Int) -> Bool {
@@ -42,7 +42,7 @@ extension JSONScanner {
     return true
   }
 
-  /// `nextElement` if whitespace comes first.
+  /// The path of `nextElement` for an element or bracket that follows whitespace.
   @usableFromInline
   @inline(never)
   mutating func nextIndentedElement() throws(JSONError) -> Bool {
@@ -62,14 +62,14 @@ extension JSONScanner {
     return try anyNextElement()
   }
 
-  /// The same wherever the scanner is, and whatever comes next.
+  /// The slow path of `nextElement`: handles every state and input.
   @inline(never)
   private mutating func anyNextElement() throws(JSONError) -> Bool {
     guard due == .nextElement || due == .firstElement else { throw misplacedCall() }
     let first = try anyNextItem(
       isFirst: due == .firstElement, before: ASCII.closeBracket, else: .expectedCommaOrBracket)
     guard let first else { return false }
-    // `[1,]`: the method that reads the value would blame a caller who asks for a string for the bracket.
+    // Reject `[1,]` here. Otherwise the caller's next read would report the bracket as a type mismatch.
     guard first != ASCII.closeBracket else { throw failure(.expectedValue) }
     due = .value(first)
     return true

@@ -1,7 +1,8 @@
 extension JSONScanner {
-  /// What may be read next: the first byte of a value, or a constant that begins none.
+  /// The scanner's state: the first byte of the next value, or a constant that cannot begin a value.
   ///
-  /// The first three constants are what may follow a value; `EnclosingContainers` keeps them as two bits.
+  /// The first three constants are the states that may follow a value; `EnclosingContainers` stores them in
+  /// two bits.
   @usableFromInline
   @frozen
   struct Due: Equatable, BitwiseCopyable {
@@ -11,7 +12,7 @@ extension JSONScanner {
     @inline(__always)
     init(byte: UInt8) { self.byte = byte }
 
-    /// The end of the text.
+    /// The end of the document.
     @inlinable static var end: Due { Due(byte: 0) }
     /// A comma and the next element of an array, or its end.
     @inlinable static var nextElement: Due { Due(byte: 1) }
@@ -21,9 +22,9 @@ extension JSONScanner {
     @inlinable static var firstElement: Due { Due(byte: 3) }
     /// The first member of an object, or its end.
     @inlinable static var firstName: Due { Due(byte: 4) }
-    /// Nothing: a call has thrown, or the text has ended.
+    /// Nothing: a call has thrown, or the document has ended.
     @inlinable static var nothing: Due { Due(byte: 5) }
-    /// A value with whitespace before it, or whose first byte nobody has looked at.
+    /// A value that follows whitespace, or whose first byte has not been examined.
     @inlinable static var value: Due { Due(byte: ASCII.space) }
 
     /// A value that begins with this byte, if that is not whitespace.

@@ -1,4 +1,4 @@
-// Literals, RFC 8259 §3: `true`, `false` and `null`, in these letters.
+// Literals, RFC 8259 §3: `true`, `false` and `null`, in lowercase.
 
 extension JSONScanner {
   /// Reads `true` or `false`.
@@ -69,7 +69,7 @@ extension JSONScanner {
     return failure(kind)
   }
 
-  /// Steps over the bytes of `literal` if exactly these bytes come next.
+  /// Skips the bytes of `literal` if exactly these bytes come next.
   @inlinable
   @inline(__always)
   mutating func take(_ literal: StaticString) -> Bool {

@@ -1,10 +1,10 @@
 extension JSONScanner {
-  /// A place that a scanner can be moved back to.
+  /// A saved scanner state that `move(to:)` restores.
   ///
-  /// It is more than a position: it says which containers are open there and what may come next.
+  /// It holds the position, the open containers and what may be read next.
   @frozen
   public struct Mark: Copyable, ~Escapable {
-    /// The text that the scanner reads.
+    /// The document that the scanner reads.
     @usableFromInline let bytes: RawSpan
     @usableFromInline let start: Int
     @usableFromInline let surroundingDepth: Int
@@ -12,7 +12,7 @@ extension JSONScanner {
     @usableFromInline let open: EnclosingContainers
     @usableFromInline let due: Due
 
-    /// Byte offset in the text.
+    /// The saved byte position in the document.
     @inlinable
     public var position: Int { cursor }
 
@@ -28,7 +28,7 @@ extension JSONScanner {
     }
   }
 
-  /// The place where the scanner is, to come back to.
+  /// The scanner's current state, which `move(to:)` can restore later.
   ///
   /// - Complexity: O(1).
   @inlinable
@@ -37,9 +37,9 @@ extension JSONScanner {
     get { Mark(self) }
   }
 
-  /// Moves to a mark: back after a look ahead, or to a place that was reached before.
+  /// Restores a saved state, for example after looking ahead.
   ///
-  /// - Precondition: the mark is this scanner's, or one's that began at the same byte of the same text.
+  /// - Precondition: the mark comes from a scanner with the same document, start position and initial depth.
   @inlinable
   public mutating func move(to mark: Mark) {
     precondition(

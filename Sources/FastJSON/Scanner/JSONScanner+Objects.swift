@@ -1,7 +1,7 @@
 // Objects, RFC 8259 §4.
 
 extension JSONScanner {
-  /// Enters the object that comes next; `nextName` then leads through its members.
+  /// Enters the next value, which must be an object; call `nextName()` to iterate over its members.
   ///
   /// - Throws: `expectedObject`, `tooDeep`.
   @inlinable
@@ -13,8 +13,8 @@ extension JSONScanner {
   /// Reads the name of the next member and moves to its value, or reads the end of the object.
   ///
   /// - Returns: the name, or nil if the object ended; its closing brace has then been read.
-  /// - Throws: whatever is wrong with the text; `misplacedCall` if the scanner is not in an object,
-  ///   or the value of the name before has not been read.
+  /// - Throws: any syntax error; `misplacedCall` if the scanner is not in an object, or the previous member's
+  ///   value has not been read.
   @inlinable
   @inline(__always)
   public mutating func nextName() throws(JSONError) -> JSONString? {
@@ -40,7 +40,7 @@ extension JSONScanner {
   @usableFromInline
   mutating func usualNameAfterComma() -> JSONSlice? { usualName(.same, from: cursor &+ 1) }
 
-  /// Reads a usual name and moves to its value; for any other, gives nil and does not move.
+  /// The fast path of `nextName`: reads a plain name and moves to its value, or returns nil without moving.
   @inline(__always)
   private mutating func usualName(_ level: Indentation.Level, from start: Int) -> JSONSlice? {
     guard let token = usualToken(level, from: start),
@@ -51,14 +51,14 @@ extension JSONScanner {
     return member.name
   }
 
-  /// Reads the closing brace, if it comes next after usual whitespace.
+  /// Reads the closing brace if it comes next after regular indentation.
   @usableFromInline
   mutating func endIndentedObject() -> Bool {
     guard let token = usualToken(.outer, from: cursor) else { return false }
     return token.byte == ASCII.closeBrace && endUsualContainer(at: token.place)
   }
 
-  /// `nextName` wherever the scanner is, and whatever comes next.
+  /// The slow path of `nextName`: handles every state and input.
   @usableFromInline
   @inline(never)
   mutating func anyNextName() throws(JSONError) -> JSONString? {
@@ -72,7 +72,7 @@ extension JSONScanner {
     return member.name
   }
 
-  /// Reads the name that must stand at the position, and finds the value after its colon.
+  /// Reads the name at the cursor, and finds the value after its colon.
   @inline(__always)
   mutating func anyMember() throws(JSONError) -> (name: JSONString, value: Token) {
     guard bytes.byteOrZero(at: cursor) == ASCII.quote else { throw failure(.expectedName) }
@@ -84,9 +84,9 @@ extension JSONScanner {
 }
 
 extension RawSpan {
-  /// The member that begins with a token, if it is as most are: a name in plain ASCII, then `:`, `: ` or ` : `.
+  /// The fast path for a member that begins at `token`: a plain ASCII name, then `:`, `: ` or ` : `.
   ///
-  /// It calls nothing, so a method that uses it need not save registers.
+  /// It makes no calls, so a method that inlines it need not save registers.
   @inline(__always)
   func usualMember(at token: Token, within bounds: WordBounds) -> (name: JSONSlice, value: Token)? {
     guard _fastPath(token.byte == ASCII.quote) else { return nil }

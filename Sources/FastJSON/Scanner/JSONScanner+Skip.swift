@@ -1,11 +1,10 @@
-// Values that are stepped over. They are checked as strictly as values that are read: what is kept
-// as a slice is sent on as it stands, and one invalid byte in it would make another message
-// invalid.
+// Skipped values are validated as strictly as values that are read. A slice may be forwarded verbatim, and
+// one invalid byte in it would make another message invalid.
 
 extension JSONScanner {
-  /// Reads any value, unread but checked, as a slice from its first byte to its last.
+  /// Validates the next value without converting it, and returns the slice from its first byte to its last.
   ///
-  /// - Throws: whatever is wrong with it.
+  /// - Throws: any syntax error in the value.
   /// - Complexity: O(n) in its bytes; constant memory; no recursion.
   public mutating func value() throws(JSONError) -> JSONSlice {
     _ = skipWhitespace()
@@ -14,11 +13,11 @@ extension JSONScanner {
     return JSONSlice(start: start, end: cursor)
   }
 
-  /// Steps over a value that the caller has read in some other way: by a guess, mostly.
+  /// Skips a value that the caller has already validated, typically with a `JSONGuess`.
   ///
-  /// The caller guarantees that the bytes from `position` to `end` are one valid value, with
-  /// whitespace around it at most; whether it ends there (and `12` is not the first half of `123`) is
-  /// seen by what is read next. A debug build checks it.
+  /// The caller guarantees that the bytes from `position` to `end` are one valid value, optionally surrounded
+  /// by whitespace. Only debug builds verify this. The next read detects whether the value really ends there
+  /// (that `12` is not the start of `123`).
   ///
   /// - Throws: `misplacedCall` if no value is due.
   /// - Precondition: `end` is in `position...bytes.byteCount`.
@@ -43,9 +42,9 @@ extension JSONScanner {
     }
   }
 
-  /// Steps over any value, checking it.
+  /// Validates and skips the next value.
   ///
-  /// - Throws: whatever is wrong with it.
+  /// - Throws: any syntax error in the value.
   /// - Complexity: O(n) in its bytes; constant memory; no recursion.
   public mutating func skipValue() throws(JSONError) {
     try takeUpValue()
@@ -68,7 +67,7 @@ extension JSONScanner {
     due = dueAfterValue
   }
 
-  /// Steps over a value as `skipValue()` does, and lists what it consists of.
+  /// Skips a value as `skipValue()` does, and returns an index of its contents.
   @inline(__always)
   mutating func skipListingValues() throws(JSONError) -> FoundValues {
     var values = FoundValues(byteCount: bytes.byteCount)
@@ -81,7 +80,7 @@ extension JSONScanner {
     return values
   }
 
-  /// Steps over a value as `skipValue()` does, and reports its parts to an index.
+  /// Skips a value as `skipValue()` does, and reports its parts to an index.
   @inline(__always)
   mutating func skipValue(
     reportingTo index: inout some ContainerStack & ~Copyable
@@ -93,7 +92,7 @@ extension JSONScanner {
     due = dueAfterValue
   }
 
-  /// Steps over `true`, `false` or `null`.
+  /// Skips `true`, `false` or `null`.
   private mutating func skipLiteral(_ first: UInt8) throws(JSONError) {
     switch first {
     case ASCII.t: try literal("true", else: .expectedValue)
@@ -103,11 +102,10 @@ extension JSONScanner {
     }
   }
 
-  /// Steps over an object or an array and all that is in it.
+  /// Skips an object or an array with all its contents.
   ///
-  /// The containers that are open are kept as one bit each, so that depth costs no recursion and no
-  /// allocation: in one register for the first 64, and in an array of words for the few texts that
-  /// go deeper, which are begun again.
+  /// Each open container takes one bit, so nesting needs neither recursion nor allocation. The first 64
+  /// levels fit in a register. A deeper value is scanned again from its start, with an inline array of words.
   @usableFromInline
   mutating func skipContainer() throws(JSONError) {
     let start = cursor
@@ -117,7 +115,7 @@ extension JSONScanner {
     try skipDeepContainer()
   }
 
-  /// The same for a container in which more than 64 are open at once.
+  /// Skips a container that is nested more than 64 levels deep.
   @inline(never)
   private mutating func skipDeepContainer() throws(JSONError) {
     var open = ManyOpenContainers()
@@ -125,17 +123,17 @@ extension JSONScanner {
     assert(isDone, "the depth is limited to what this takes")
   }
 
-  /// The same with a given stack.
+  /// Skips a value, using the given stack for its open containers.
   ///
-  /// Each turn of the loop steps over one member or element, from its first byte to the first byte of the
-  /// next one. What most texts consist of is stepped over here, without calls; `rare…` methods do the rest.
+  /// Each iteration advances from the first byte of one member or element to the first byte of the next.
+  /// Common tokens are handled inline; the rest go to out-of-line methods.
   ///
-  /// - Returns: whether the stack was deep enough; if not, the scanner stands somewhere within.
+  /// - Returns: false if the stack overflowed, which leaves the cursor at an unspecified position.
   @inline(__always)
   private mutating func skipContainer(
     _ open: inout some ContainerStack & ~Copyable
   ) throws(JSONError) -> Bool {
-    // Variables of our own stay in registers; `cursor` is for the methods that are called.
+    // Local variables stay in registers; `cursor` is updated only for calls and on return.
     let bytes: RawSpan = bytes
     let bounds: WordBounds = bounds
     var (place, byte) = (cursor, bytes.byteOrZero(at: cursor))
@@ -218,7 +216,7 @@ extension JSONScanner {
     }
   }
 
-  /// Steps over any name, its colon and whitespace, to the member's value.
+  /// The slow path for a name: skips it, its colon and whitespace, up to the member's value.
   @inline(never)
   private mutating func skipRareName(
     at start: Int
@@ -231,7 +229,7 @@ extension JSONScanner {
 extension JSONScanner {
   /// Whether a byte is a digit or a minus sign.
   ///
-  /// No branch tells the two apart, since a processor cannot predict signs.
+  /// It does not branch between the two, since signs are unpredictable.
   @inlinable
   @inline(__always)
   static func beginsNumber(_ byte: UInt8) -> Bool {
@@ -242,7 +240,7 @@ extension JSONScanner {
 
   /// 1 for a minus sign, 0 for any other byte.
   ///
-  /// By arithmetic, since the compiler makes a branch of a comparison.
+  /// It uses arithmetic, since the compiler turns a comparison into a branch.
   @inline(__always)
   static func signCount(_ byte: UInt8) -> Int {
     let difference = byte ^ ASCII.minus
@@ -257,15 +255,15 @@ extension JSONScanner {
 }
 
 extension RawSpan {
-  /// Where an integer of up to seven digits without a sign ends; a digit or a minus sign stands at `start`.
+  /// Returns the end of an unsigned integer of up to seven digits; `start` must hold a digit or a minus sign.
   ///
-  /// - Returns: nil if another number begins there.
+  /// - Returns: nil for any other number.
   @inline(__always)
   func endOfShortInteger(from start: Int, within bounds: WordBounds) -> Int? {
     guard let word = wordOrEnd(at: start, within: bounds) else { return nil }
     let bitCount = Word.notDigit(word).trailingZeroBitCount
-    // What follows the digits, or the minus sign itself: one test sorts out signs, fractions and
-    // exponents, so that here too no branch is about signs alone.
+    // The byte after the digits, or the minus sign itself. One test rejects signs, fractions and exponents,
+    // so no branch depends on the sign alone.
     let next = UInt8(
       truncatingIfNeeded: word &>> UInt64(truncatingIfNeeded: bitCount & 0b11_1000))
     guard

@@ -1,16 +1,16 @@
 // Whitespace, RFC 8259 §2: space, tab, line feed and carriage return, and nothing else.
 
-/// The first byte after whitespace, and where it stands.
+/// The first byte after whitespace, and its position.
 typealias Token = (place: Int, byte: UInt8)
 
 extension JSONScanner {
-  /// Steps over whitespace.
+  /// Skips whitespace.
   ///
-  /// Every other byte up to U+0020 is returned too; no token begins with one. Most texts have no
-  /// whitespace where the scanner looks for it, so that case is one comparison in line.
+  /// Any other control character is returned like a token, although no token begins with one. Most documents
+  /// have no whitespace here, so that case is one inline comparison.
   ///
-  /// - Returns: the byte that follows, which is not read; 0 at the end of the text.
-  /// - Complexity: O(n) in the bytes stepped over.
+  /// - Returns: the byte that follows, which is not read; 0 at the end of the document.
+  /// - Complexity: O(n) in the bytes skipped.
   @inlinable
   @inline(__always)
   mutating func skipWhitespace() -> UInt8 {
@@ -26,11 +26,11 @@ extension JSONScanner {
   }
 }
 
-// Functions of the text and not of the scanner, which would be copied for each call that does not move it.
+// These are methods of the span, since a non-mutating method of the scanner would copy it for each call.
 
 extension RawSpan {
-  /// Where the first byte stands from `start` on that is not whitespace, and that byte; the end of the text and 0
-  /// if there is none.
+  /// Returns the first non-whitespace byte at or after `start` and its position, or the end of the input and
+  /// 0.
   @inline(__always)
   func firstToken(from start: Int, within bounds: WordBounds) -> Token {
     let byte = byteOrZero(at: start)
@@ -39,7 +39,7 @@ extension RawSpan {
     return (place, byteOrZero(at: place))
   }
 
-  /// Where the whitespace ends that stands at `start`.
+  /// Returns the end of the whitespace that begins at `start`.
   @inline(never)
   func endOfWhitespace(from start: Int, within bounds: WordBounds) -> Int {
     var place = start

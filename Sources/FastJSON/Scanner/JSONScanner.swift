@@ -1,8 +1,8 @@
-/// Walks over one JSON text, byte by byte checked, without building anything.
+/// A validating pull parser for one JSON document.
 ///
-/// The scanner is a cursor: each call reads the next piece of the text, checks it against RFC 8259
-/// and moves on. What it hands out are views (`JSONSlice`, `JSONString`) or numbers; the bytes belong
-/// to the caller. Nothing is allocated, unless the caller walks more than 32 containers deep.
+/// The scanner is a cursor: each call reads the next token or value, validates it against RFC 8259 and
+/// advances. It returns numbers, or views (`JSONSlice`, `JSONString`) into bytes that the caller owns. It
+/// allocates nothing unless the caller enters more than 32 nested containers.
 ///
 ///     var scanner = JSONScanner(line)
 ///     try scanner.beginObject()
@@ -18,40 +18,38 @@
 ///     }
 ///     try scanner.end()
 ///
-/// Where strings may have escapes and no `String` is needed, `string(decodedIn:)` gives their bytes in one pass.
+/// To decode a string's escapes in one pass without creating a `String`, use `string(decodedIn:)`.
 ///
-/// The caller follows the grammar by calling `nextName` (or `nextElement`) and then reading exactly
-/// one value, until there are no more. Any value may be read by the method for its kind, or stepped
-/// over by `skipValue`, which checks it just as strictly.
+/// Call `nextName` (or `nextElement`) and then read exactly one value, until the container ends. Read a value
+/// with the method for its kind, or skip it with `skipValue`, which validates it just as strictly.
 ///
-/// Between the calls the scanner remembers which containers are open and what may come next, so that
-/// it cannot be led past a fault: a call that does not belong where it is made (a name where a value
-/// is due, an element of an object, the same value twice, the end before all containers have ended)
-/// throws `misplacedCall`, whatever the text. So if calls in any order have led to `end()` and it
-/// has not thrown, the text is one valid value.
+/// The scanner tracks the open containers and what may come next. A call that is out of order throws
+/// `misplacedCall`, regardless of the input: for example, reading a name where a value is due, an element in
+/// an object, the same value twice, or the end while a container is open. So if `end()` succeeds, the
+/// document is one valid value. The exceptions are `skipValue(endingAt:)` and the deprecated matching
+/// methods, which trust the caller.
 ///
-/// After a call has thrown, the position is unspecified, and every further call throws. A scanner
-/// can be moved back to a `mark`, also after an error: to look ahead, or to read a value in another
-/// way.
+/// After a call has thrown, the position is unspecified, and every further call throws. To look ahead, or to
+/// read a value in another way, move back to a `mark`; this also works after an error.
 ///
 /// ## Differences and choices
 ///
-/// The grammar is RFC 8259's to the last byte, also in values that are skipped. Where the RFC
-/// leaves a choice, the scanner takes the one that keeps data unharmed:
+/// The grammar is exactly that of RFC 8259, even in skipped values. Where the RFC leaves a choice, the
+/// scanner preserves the data:
 ///
 /// - A byte-order mark is refused (§8.1 allows either). The error names it, as it does UTF-16 and UTF-32.
-/// - `\uD800` … `\uDFFF` outside of a pair are accepted (§8.2): a slice passes them on unchanged,
-///   and `decode` gives each its own three bytes, so that two different strings stay different.
-/// - Names that occur twice in one object are all reported, in order (§4). The caller decides.
+/// - `\uD800` … `\uDFFF` outside a surrogate pair are accepted (§8.2): a slice passes them on unchanged, and
+///   `decode` gives each its own three bytes, so that two different strings stay different.
+/// - Duplicate names in an object are all reported, in order (§4). The caller decides.
 /// - A number may be of any size as a slice (§6); `integer` and `double` refuse what does not fit.
 /// - `-0` is an integer and equals 0.
-/// - Containers may be nested 1,024 deep (§9), however large the text is. No method recurses.
+/// - Containers may be nested 1,024 deep (§9), however large the document is. No method recurses.
 @frozen
 public struct JSONScanner: ~Copyable, ~Escapable {
-  /// The text.
+  /// The bytes of the document.
   public let bytes: RawSpan
 
-  /// Byte offset of the next byte that has not been read, in `0...bytes.byteCount`.
+  /// The position of the next unread byte, in `0...bytes.byteCount`.
   @inlinable
   public var position: Int { cursor }
 
@@ -60,13 +58,13 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   /// Which positions a whole word may be loaded from.
   @usableFromInline let bounds: WordBounds
 
-  /// Where the scanner began.
+  /// The position at which the scanner started.
   @usableFromInline let start: Int
 
   /// How many containers were open where the scanner began.
   @usableFromInline let surroundingDepth: Int
 
-  /// The containers that have begun since and not ended.
+  /// The containers that this scanner has entered and not yet left.
   @usableFromInline var open: EnclosingContainers
 
   /// What may be read next.
@@ -74,18 +72,17 @@ public struct JSONScanner: ~Copyable, ~Escapable {
 
   @usableFromInline var indentation = Indentation()
 
-  /// How many containers may be open at once.
+  /// The maximum number of nested containers.
   ///
-  /// RFC 8259 §9 allows a limit; real documents stay far below this one, and what is kept for each
-  /// level fits in 128 bytes of stack.
+  /// RFC 8259 §9 allows a limit. At this depth, skipping a value needs 128 bytes of stack: one bit per level.
   @inlinable
   public static var maximumDepth: Int { 1024 }
 
-  /// A scanner that stands at the byte `position` of a text, within `depth` containers.
+  /// Creates a scanner at byte `position` of a document, inside `depth` containers.
   ///
-  /// A scanner that begins in the middle of a text, after a stretch that the caller has read in some
-  /// other way, reads the one value that begins there. The containers that are open around it count
-  /// towards its limit; that they end is nothing that it can see, so `end` throws.
+  /// A scanner that starts in the middle of a document reads the one value that begins there. The enclosing
+  /// containers count towards its depth limit. It cannot verify that they are closed, so `end()` throws if
+  /// `depth` is not zero.
   ///
   /// - Precondition: `position` is in `0...bytes.byteCount`, `depth` in `0...maximumDepth`.
   @inlinable
@@ -105,16 +102,16 @@ public struct JSONScanner: ~Copyable, ~Escapable {
 
   // MARK: What comes next
 
-  /// The kind of the value that comes next, judged by its first byte.
+  /// Returns the kind of the next value, judged by its first byte.
   ///
-  /// Steps over whitespace only.
+  /// It consumes only whitespace.
   ///
-  /// - Throws: `expectedValue` if no value begins, `unexpectedEnd` at the end of the text,
+  /// - Throws: `expectedValue` if no value begins, `unexpectedEnd` at the end of the document,
   ///   `misplacedCall` if no value is due.
   @inlinable
   @inline(__always)
   public mutating func peek() throws(JSONError) -> JSONKind {
-    // A `switch` would become a table of jumps, which processors predict worse than these tests.
+    // A `switch` would compile to a jump table, which is predicted less well than these branches.
     let byte = due.byte
     if byte == ASCII.quote { return .string }
     if byte | 0x20 == ASCII.openBrace { return byte == ASCII.openBrace ? .object : .array }
@@ -124,7 +121,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     return try peekAfterWhitespace()
   }
 
-  /// The same if no value begins at the position.
+  /// The slow path of `peek`: handles leading whitespace and errors.
   @usableFromInline
   @inline(never)
   mutating func peekAfterWhitespace() throws(JSONError) -> JSONKind {
@@ -135,9 +132,9 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     return try peek()
   }
 
-  /// Checks that only whitespace is left: the text is one value and nothing else (RFC 8259 §2).
+  /// Checks that only whitespace is left: the document is one value and nothing else (RFC 8259 §2).
   ///
-  /// After this nothing may be read any more.
+  /// Nothing can be read afterwards.
   ///
   /// - Throws: `trailingBytes`, with the offset of the first of them; `misplacedCall` if the value
   ///   has not been read to its end.
@@ -152,7 +149,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
 
   // MARK: Steps that the methods for all kinds of values share
 
-  /// How many containers have begun and not ended, those around the scanner's beginning included.
+  /// The number of open containers, including those around the scanner's start.
   @inlinable
   var depth: Int { open.depth }
 
@@ -161,10 +158,9 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @inline(__always)
   var dueAfterValue: Due { open.dueAfterValue }
 
-  /// Makes sure that a value is due, and begins to read it.
+  /// Checks that a value is due, and starts reading it.
   ///
-  /// Until it has been read, nothing is due: so an error on the way leaves a scanner that refuses
-  /// every further call.
+  /// Nothing is due until the value has been read, so after an error the scanner refuses every further call.
   @inlinable
   @inline(__always)
   mutating func takeUpValue() throws(JSONError) {
@@ -207,7 +203,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     due = dueAfterValue
   }
 
-  /// The same if that needs no call.
+  /// Reads the closing byte at `place`, unless the container stack may need a refill.
   ///
   /// - Returns: whether it was read.
   @inlinable
@@ -219,7 +215,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     return true
   }
 
-  /// The next token, if usual whitespace or none stands before it.
+  /// Returns the next token if it follows regular indentation or no whitespace.
   @inline(__always)
   mutating func usualToken(_ level: Indentation.Level, from start: Int) -> Token? {
     indentation.usualToken(level, from: start, in: bytes, within: bounds)
@@ -254,7 +250,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     return JSONError(.misplacedCall, at: cursor)
   }
 
-  /// The same for an error in the text at `place`.
+  /// Moves to `place` and returns an error there; all later calls are refused.
   @inline(never)
   mutating func failure(_ kind: JSONError.Kind, movingTo place: Int) -> JSONError {
     cursor = place
@@ -262,7 +258,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
     return failure(kind)
   }
 
-  /// An error at the position, or `unexpectedEnd` if no byte is left to blame.
+  /// Returns an error at the cursor, or `unexpectedEnd` at the end of the input.
   @usableFromInline
   @inline(never)
   mutating func failure(_ kind: JSONError.Kind) -> JSONError {
@@ -275,7 +271,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
 extension RawSpan {
   /// Returns the cause of an error of a scanner that began at `start`, with what was found if that explains it.
   fileprivate func cause(of error: JSONError, inTextAt start: Int) -> JSONError.Cause {
-    // A text in another encoding fails at its first or second byte.
+    // A document in another encoding fails at its first or second byte.
     if error.offset - start <= 1,
       let detected = TextEncoding.detect(in: extracting(droppingFirst: start))
     {

@@ -1,4 +1,4 @@
-/// Room at the end of an array of bytes, which a decoded string is written into.
+/// A writer for the reserved region of a byte array that receives a decoded string.
 ///
 /// An array checks uniqueness and capacity for each appended byte. Decoding never makes a string longer,
 /// so room for all of it is reserved once.
@@ -15,8 +15,7 @@ struct DecodeRun: ~Copyable, ~Escapable {
 
   /// A run over memory for `byteCount` bytes and the slack.
   ///
-  /// SAFETY: the caller has shown that there is so much memory at `start`, and that it lives as long
-  /// as the run.
+  /// SAFETY: the caller has shown that `start` points to this much memory, which outlives the run.
   @_lifetime(immortal)
   @unsafe
   private init(start: UnsafeMutableRawPointer, byteCount: Int) {
@@ -42,7 +41,7 @@ struct DecodeRun: ~Copyable, ~Escapable {
     }
   }
 
-  /// Makes an array so long that `write(over:)` has room for `byteCount` bytes.
+  /// Grows an array until `write(over:)` has room for `byteCount` bytes.
   @inline(__always)
   static func makeRoom(for byteCount: Int, in memory: inout [UInt8]) {
     guard memory.count < byteCount + slack else { return }
@@ -50,15 +49,16 @@ struct DecodeRun: ~Copyable, ~Escapable {
     memory.append(contentsOf: repeatElement(0, count: missing))
   }
 
-  /// Writes over the bytes of `memory`, from the first one on.
+  /// Calls `fill` to overwrite `memory` from its start.
   ///
-  /// - Returns: how many were written.
+  /// - Returns: the number of bytes written.
   @inline(__always)
   static func write(over memory: inout [UInt8], _ fill: (inout DecodeRun) -> Void) -> Int {
     guard memory.count > slack else { return 0 }
     return unsafe memory.withUnsafeMutableBytes { bytes in
       guard let start = bytes.baseAddress else { return 0 }
-      // SAFETY: the array has so many bytes, which live as long as this closure, and so longer than the run.
+      // SAFETY: the array has `bytes.count` bytes, which stay valid throughout this closure and so outlive
+      // the run.
       var run = unsafe DecodeRun(start: start, byteCount: bytes.count &- slack)
       fill(&run)
       return unsafe run.next - run.start
@@ -69,7 +69,7 @@ struct DecodeRun: ~Copyable, ~Escapable {
   @inline(__always)
   var hasRoomForTwoBlocks: Bool { unsafe limit - next >= 2 * ByteBlock.byteCount }
 
-  /// Stores a block after what has been written; `keepDrafted` says how much of it counts.
+  /// Stores a block speculatively without advancing; `keepDrafted` commits a prefix of it.
   ///
   /// SAFETY: the caller has shown that there is room for it.
   @inline(__always)
@@ -79,9 +79,9 @@ struct DecodeRun: ~Copyable, ~Escapable {
     unsafe Self.store(block, to: next)
   }
 
-  /// Takes the first bytes of the latest draft as written.
+  /// Commits the first `count` bytes of the latest speculative store.
   ///
-  /// SAFETY: the caller has shown that the draft has so many.
+  /// SAFETY: the caller has shown that the store wrote at least `count` bytes.
   @inline(__always)
   @unsafe
   mutating func keepDrafted(_ count: Int) { unsafe next += count }
@@ -108,10 +108,10 @@ struct DecodeRun: ~Copyable, ~Escapable {
     unsafe self.word(unchecked: word, count: count)
   }
 
-  /// Writes the bytes of a slice of `text`, and after them the lowest `count` bytes of a word, for
-  /// which room is made sure of together; `count` is in 0...8.
+  /// Writes a slice of `text` and then the lowest `count` bytes of a word, with one capacity check.
   ///
-  /// Up to sixteen bytes of the text are one load and one store if so many follow.
+  /// `count` is in 0...8. A slice of up to sixteen bytes takes one load and one store if `text` has sixteen
+  /// bytes from its start on.
   ///
   /// - Precondition: the slice lies in the text, and there is room.
   @inline(__always)
@@ -161,8 +161,10 @@ struct DecodeRun: ~Copyable, ~Escapable {
     unsafe target.storeBytes(of: block.v3, toByteOffset: 48, as: SIMD16<UInt8>.self)
   }
 
-  /// Copies a slice of `text`; up to 64 bytes are four loads and stores if so many follow, so that
-  /// no branch depends on their count.
+  /// Copies a slice of `text`.
+  ///
+  /// A slice of up to 64 bytes takes four loads and stores if that many are readable, so no branch depends on
+  /// its exact length.
   ///
   /// SAFETY: the caller has shown that there are `room` bytes and the slack at `target`, and that the
   /// slice has no more than `room`.

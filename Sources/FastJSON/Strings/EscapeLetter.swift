@@ -1,11 +1,11 @@
-/// The letters of the escapes of two bytes, RFC 8259 §7.
+/// Look-up tables for the two-byte escapes of RFC 8259 §7.
 ///
 /// Neither direction branches on the letter, which would be mispredicted at every other escape.
 enum EscapeLetter {
-  /// The byte that a letter after a backslash stands for; 0 for `u`, and for what may not stand there.
+  /// Returns the byte that the letter after a backslash represents; 0 for `u` and for invalid letters.
   ///
-  /// The eight letters differ in four bits of a product, which choose a place in two rows: in one stands the letter, in
-  /// the other its byte.
+  /// Four bits of a product form a perfect hash of the eight letters. It indexes two rows: one holds the
+  /// letter, the other its byte.
   @inline(__always)
   static func byte(of letter: UInt8) -> UInt8 {
     let place = Int((letter &* 6) &>> 4)
@@ -17,10 +17,10 @@ enum EscapeLetter {
     return unsafe rows.utf8Start[place] == letter ? rows.utf8Start[16 &+ place] : 0
   }
 
-  /// The letter that stands for a byte after a backslash; 0 if there is none.
+  /// Returns the escape letter for a byte, or 0 if it has none.
   ///
-  /// The seven bytes that have one differ in the lower three bits of `byte ^ byte >> 5`, which choose
-  /// a place in two words: in one stands the byte, in the other its letter.
+  /// The low three bits of `byte ^ byte >> 5` form a perfect hash of the seven bytes that have one. It
+  /// indexes two words: one holds the byte, the other its letter.
   ///
   ///     place    0   1   2   3   4   5   6   7
   ///     byte    08  09  0A   "  0C  0D   \

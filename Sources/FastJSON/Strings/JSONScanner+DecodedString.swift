@@ -1,22 +1,22 @@
-// Strings that are checked and decoded in one pass, 64 bytes at a time.
+// Validating and decoding a string in one pass, 64 bytes at a time.
 //
-// `string()` checks a string, and `decode` goes through it a second time. Here a block is asked at once where its
-// backslashes, quotes and control characters are, and whether all of it is UTF-8 (`UTF8Block`). After each escape
-// 64 bytes are copied, of which those up to the next escape are kept: no branch depends on their count.
+// `string()` followed by `decode` takes two passes. Here each block yields a mask of its backslashes, quotes
+// and control characters, and is validated as UTF-8 (`UTF8Block`). After each escape, 64 bytes are copied and
+// only those up to the next escape are committed, so no branch depends on their count.
 //
-// This handles valid strings that are far enough from the end of the text, and leaves all others to the
-// two passes.
+// This path handles valid strings that are far enough from the end of the input. All others fall back to two
+// passes.
 
 extension JSONScanner {
-  /// Reads a string and gives its bytes without escapes, as UTF-8.
+  /// Reads a string and returns its UTF-8 bytes with the escapes decoded.
   ///
   ///     let city = try scanner.string(decodedIn: &memory)
   ///
-  /// - Parameter memory: what a string with escapes is written into, from the first byte on. It grows as needed; keep
+  /// - Parameter memory: a scratch buffer that may be overwritten from its start. It grows as needed; reuse
   ///   it for the next string.
-  /// - Returns: the bytes, where they stand in the text or in `memory`. Half a surrogate pair is there as `decode`
-  ///   writes it.
-  /// - Throws: as `string()`.
+  /// - Returns: the bytes, borrowed from the document or from `memory`. An unpaired surrogate is encoded as
+  ///   `decode(_:into:)` encodes it.
+  /// - Throws: the errors of `string()`.
   /// - Complexity: O(n) in the bytes of the string.
   @inlinable
   @inline(__always)
@@ -64,15 +64,15 @@ extension JSONScanner {
 }
 
 extension RawSpan {
-  /// Checks and decodes the string whose contents begin at `start`.
+  /// Validates and decodes the string whose contents begin at `start`.
   ///
-  /// - Returns: the offset after its closing quote, and how many bytes were written; nil if something is wrong, the
-  ///   text ends soon, or the memory is too short.
+  /// - Returns: the position after its closing quote, and the number of bytes written; nil if the string is
+  ///   invalid, is near the end of the input, or does not fit in `memory`.
   @inline(__always)
   fileprivate func decodeString(
     from start: Int, into memory: inout [UInt8], within bounds: WordBounds
   ) -> (end: Int, count: Int)? {
-    // A block looks back at three bytes. Before the opening quote nothing may stand that a string would go on with.
+    // UTF-8 validation looks back three bytes, so the two before the opening quote must be ASCII.
     guard start >= 3, (byteOrZero(at: start &- 2) | byteOrZero(at: start &- 3)) < 0x80 else {
       return nil
     }
@@ -92,9 +92,9 @@ extension RawSpan {
     from start: Int, into run: inout DecodeRun, within bounds: WordBounds
   ) -> Int? {
     var position = start
-    // SAFETY, of all that follows: 3 ≤ start ≤ position, and the text has 128 bytes from there on. What is read begins
-    // in the first 64 of them and has no more than 64. Decoding makes nothing longer, so the same holds for what is
-    // written, and the run has room for 128.
+    // SAFETY: throughout the loop, 3 ≤ start ≤ position, and the input has 128 bytes from `position` on.
+    // Every read begins in the first 64 of them and is at most 64 bytes long. Decoding never lengthens a
+    // string, so the same holds for writes, and the run has room for 128.
     while hasBlock(at: position &+ ByteBlock.byteCount, within: bounds), run.hasRoomForTwoBlocks {
       let block = unsafe ByteBlock(self, unchecked: position)
       let before = unsafe vector(unchecked: position &- 3)
@@ -114,7 +114,7 @@ extension RawSpan {
           let word = unsafe self.word(unchecked: place)
           unsafe run.keepDrafted(place &- index)
           guard Word.byte(0, of: word) == ASCII.backslash else {
-            // Of a sequence that the quote cuts short, the quote is marked.
+            // If the quote truncates a UTF-8 sequence, the error is flagged at the quote.
             let isValid = misplaced & (stops ^ (stops &- 1)) == 0
             return Word.byte(0, of: word) == ASCII.quote && isValid ? place &+ 1 : nil
           }

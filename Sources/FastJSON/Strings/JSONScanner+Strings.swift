@@ -1,16 +1,16 @@
 // Strings, RFC 8259 §7, in UTF-8, §8.1.
 //
-// Most strings are plain and in ASCII: vectors of sixteen bytes are asked for the first byte that is not simply
-// part of them, which mostly is the closing quote. At another byte that needs a closer look the rest goes to
-// `stringRest`: there, strings with several such bytes are checked 64 bytes at a time (`StringBlock`), and
-// what remains byte by byte. The byte-by-byte way is also the one that says exactly what is wrong where.
+// Most strings are plain ASCII. The fast path searches 16-byte vectors for the first special byte, which is
+// usually the closing quote. Any other special byte hands over to `stringRest`, which validates strings with
+// several of them 64 bytes at a time (`StringBlock`), and the remainder byte by byte. Only the byte-by-byte
+// path reports errors.
 
 extension JSONScanner {
   /// Reads a string.
   ///
-  /// - Returns: what stands between its quotes, checked and still escaped.
-  /// - Throws: `expectedString`, `controlCharacter`, `invalidEscape`, `invalidUnicodeEscape`,
-  ///   `invalidUTF8`, `unexpectedEnd`.
+  /// - Returns: its validated contents, with escapes not yet decoded.
+  /// - Throws: `expectedString`, `controlCharacter`, `invalidEscape`, `invalidUnicodeEscape`, `invalidUTF8`,
+  ///   `unexpectedEnd`.
   /// - Complexity: O(n) in its bytes; nothing is copied.
   public mutating func string() throws(JSONError) -> JSONString {
     if due.byte == ASCII.quote {
@@ -29,7 +29,7 @@ extension JSONScanner {
     return try anyString()
   }
 
-  /// The same for any string, with whitespace before it.
+  /// The slow path of `string`: handles leading whitespace and errors.
   @inline(never)
   private mutating func anyString() throws(JSONError) -> JSONString {
     try takeUpValue()
@@ -52,7 +52,7 @@ extension JSONScanner {
     return JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: false)
   }
 
-  /// Reads on from `special`, up to which the contents are plain.
+  /// Reads the rest of a string whose contents are plain up to `special`.
   @inline(never)
   mutating func stringRest(
     from start: Int, special: Int
@@ -64,8 +64,8 @@ extension JSONScanner {
     while true {
       let byte = bytes.byteOrZero(at: index)
       if byte == ASCII.backslash || byte >= 0x80 {
-        // One special character often stays alone, but after two, more are likely. A block looks back at
-        // three bytes, which have been checked here.
+        // A single special character is common, but after two, more are likely. A block looks back three
+        // bytes, which have already been validated.
         if !isFirst, !hasScanned, index &- start >= StringBlock.lookBehindByteCount {
           let scan = StringBlock.scan(bytes, from: index, within: bounds)
           index = scan.position
@@ -94,7 +94,7 @@ extension JSONScanner {
     }
   }
 
-  /// The offset after the escape whose backslash stands at `index`.
+  /// Validates the escape whose backslash is at `index`, and returns the position after it.
   func endOfEscape(at index: Int) throws(JSONError) -> Int {
     switch bytes.byteOrZero(at: index &+ 1) {
     case ASCII.quote, ASCII.backslash, ASCII.slash, ASCII.b, ASCII.f, ASCII.n, ASCII.r, ASCII.t:
@@ -110,7 +110,7 @@ extension JSONScanner {
     }
   }
 
-  /// The offset after the UTF-8 sequence of two to four bytes that begins at `index`.
+  /// Validates the multi-byte UTF-8 sequence at `index`, and returns the position after it.
   func endOfSequence(at index: Int) throws(JSONError) -> Int {
     let lead = bytes.byteOrZero(at: index)
     guard let (count, second) = UTF8Sequence.form(lead: lead) else {
@@ -126,7 +126,7 @@ extension JSONScanner {
     return index &+ count
   }
 
-  /// An error at `offset`, or `unexpectedEnd` if the text ends before it.
+  /// An error at `offset`, or `unexpectedEnd` if the input ends before it.
   func failure(_ kind: JSONError.Kind, at offset: Int) -> JSONError {
     offset < bytes.byteCount
       ? JSONError(kind, at: offset) : JSONError(.unexpectedEnd, at: bytes.byteCount)
@@ -134,9 +134,9 @@ extension JSONScanner {
 }
 
 extension RawSpan {
-  /// Where the first byte stands from `start` on that is not simply part of a string: mostly its closing quote.
+  /// Returns the position of the first special byte at or after `start`, which is usually the closing quote.
   ///
-  /// - Returns: some place before that byte in a text of fewer than sixteen bytes, and if the text ends first.
+  /// - Returns: possibly an earlier position, if the input has fewer than sixteen bytes or ends first.
   @inlinable
   @inline(__always)
   func endOfPlainText(from start: Int, within bounds: WordBounds) -> Int {
@@ -152,7 +152,7 @@ extension RawSpan {
       if let index = vector.specialInString.firstMark { return place &+ index }
       place &+= 16
     }
-    // Fewer than sixteen bytes are left: the last sixteen, without those that stand before the place.
+    // Fewer than sixteen bytes remain: load the last sixteen, and ignore those before `place`.
     let last = Int(bitPattern: bounds.vectorPositions) &- 1
     guard let vector = vector(at: last, within: bounds), place &- last <= 16,
       let index = vector.specialInString.firstMark(behind: place &- last)
@@ -161,16 +161,13 @@ extension RawSpan {
   }
 }
 
-/// Which bytes may begin a UTF-8 sequence, and which may follow the first: Unicode's table of
-/// well-formed sequences (The Unicode Standard, table 3-7), the same as RFC 3629 §4.
+/// The well-formed UTF-8 sequences (The Unicode Standard, table 3-7; RFC 3629 §4).
 enum UTF8Sequence {
-  /// How many bytes a sequence that begins with `lead` has, and the range of its second byte; nil
-  /// where `lead` begins none.
+  /// Returns the length of a sequence with this lead byte and the range of its second byte; nil if invalid.
   ///
   /// Bytes beyond the second are 0x80...0xBF.
   ///
-  /// The narrower ranges keep out overlong forms (E0, F0), surrogates (ED) and what lies beyond
-  /// U+10FFFF (F4).
+  /// The narrower ranges exclude overlong forms (E0, F0), surrogates (ED) and values above U+10FFFF (F4).
   static func form(lead: UInt8) -> (count: Int, second: ClosedRange<UInt8>)? {
     switch lead {
     case 0xC2...0xDF: (2, 0x80...0xBF)
@@ -184,10 +181,10 @@ enum UTF8Sequence {
     }
   }
 
-  /// The bytes that stand for a code point, surrogates included (RFC 3629 §3), the first in the
-  /// lowest byte, and their count.
+  /// Returns the UTF-8 encoding (RFC 3629 §3) of a code point or surrogate as a little-endian word, and its
+  /// length.
   static func bytes(of scalar: UInt32) -> (word: UInt64, count: Int) {
-    /// Six bits of the number in the byte at `place`.
+    /// Returns a continuation byte with six bits of the scalar, shifted to byte `place`.
     func continuation(_ shift: UInt32, at place: UInt64) -> UInt64 {
       UInt64(0x80 | scalar &>> shift & 0x3F) &<< (place &* 8)
     }
@@ -211,7 +208,7 @@ enum UTF8Sequence {
 
 /// Hexadecimal digits of `\u` escapes, RFC 8259 §7: either case.
 enum Hexadecimal {
-  /// What a digit stands for, or nil for a byte that is none.
+  /// Returns the value of a hexadecimal digit, or nil for any other byte.
   static func value(_ byte: UInt8) -> UInt16? {
     switch byte {
     case ASCII.zero...ASCII.nine: UInt16(byte &- ASCII.zero)

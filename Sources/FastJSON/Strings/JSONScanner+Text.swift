@@ -1,20 +1,19 @@
 // Decoding and comparing strings, RFC 8259 §7.
 
 extension JSONScanner {
-  /// The first eight bytes of a slice of this text as one word, the first in the lowest byte; zeros
-  /// beyond its end.
+  /// Returns the first eight bytes of a slice as a little-endian word, padded with zeros.
   ///
-  /// Short names and keys are compared and hashed by this word without being read byte by byte.
+  /// Short names and keys can be compared and hashed by this word in one operation.
   @inlinable
   @inline(__always)
   public func leadingWord(of slice: JSONSlice) -> UInt64 {
     bytes.word(at: slice.start, within: bounds) & Word.mask(slice.count)
   }
 
-  /// Whether a string of this text says `text`, compared without decoding it into memory.
+  /// Returns whether a string of this document equals `text` once its escapes are decoded.
   ///
-  /// `text` is compared as UTF-8, code unit by code unit. Without escapes that is a comparison of
-  /// eight bytes at once.
+  /// The comparison is by UTF-8 code units. A string without escapes is compared in place, eight bytes at a
+  /// time; one with escapes is first decoded into a temporary array.
   @inlinable
   @inline(__always)
   public func matches(_ string: JSONString, _ text: StaticString) -> Bool {
@@ -23,9 +22,9 @@ extension JSONScanner {
       && bytes.matches(text, at: string.slice.start)
   }
 
-  /// The same for a string with escapes.
+  /// Decodes a string with escapes and compares it with a literal.
   ///
-  /// A function of the text and not of the scanner: to hand that over, each comparison would copy it.
+  /// It is static because passing the scanner would copy it for each comparison.
   @usableFromInline
   @inline(never)
   static func matchesDecoded(
@@ -34,7 +33,7 @@ extension JSONScanner {
     matchesDecoded(bytes, string, utf8: text.utf8Span)
   }
 
-  /// The same for any text, given as UTF-8.
+  /// Decodes a string and compares it with UTF-8 bytes.
   @inline(never)
   static func matchesDecoded(
     _ bytes: RawSpan, _ string: JSONString, utf8 text: RawSpan
@@ -45,11 +44,10 @@ extension JSONScanner {
     return unsafe decoded.span.bytes.isEqual(to: text)
   }
 
-  /// Appends what a string of this text says, as UTF-8, to `output`.
+  /// Decodes a string of this document and appends its UTF-8 bytes to `output`.
   ///
-  /// A surrogate escape outside of a pair, which stands for no character, is appended as the three
-  /// bytes that UTF-8 would use if it allowed them (ED A0 80 … ED BF BF; "WTF-8"): so different
-  /// strings stay different. `JSONEmitter` writes these bytes as the escape again.
+  /// An unpaired surrogate escape is appended in its three-byte WTF-8 form (ED A0 80 … ED BF BF), so that
+  /// different strings stay different. `JSONEmitter` writes these bytes as the escape again.
   ///
   /// - Complexity: O(n) in the bytes of the string.
   @inlinable
@@ -57,18 +55,17 @@ extension JSONScanner {
     Self.decode(string, of: bytes, into: &output)
   }
 
-  /// The same as a function of the text and not of the scanner, which each call would copy.
+  /// Decodes a string of `bytes` into `output`; it is static because passing the scanner would copy it.
   @usableFromInline
   static func decode(_ string: JSONString, of bytes: RawSpan, into output: inout [UInt8]) {
     JSONScanner(bytes).decode(string, into: &output, replacingLoneSurrogates: false)
   }
 
-  /// A string of this text, with its escapes decoded.
+  /// Returns a string of this document as a `String`, with its escapes decoded.
   ///
-  /// A surrogate escape outside of a pair becomes U+FFFD.
+  /// An unpaired surrogate escape becomes U+FFFD.
   ///
-  /// - Complexity: O(n) in the bytes of the string; allocates if there are more than 15,
-  ///   or escapes.
+  /// - Complexity: O(n) in the bytes of the string; allocates if it has more than 15 bytes or any escapes.
   @inlinable
   public func text(of string: JSONString) -> String { Self.text(of: string, of: bytes) }
 
@@ -96,7 +93,7 @@ extension JSONScanner {
     }
   }
 
-  /// Decodes what stands between the quotes of a string that has been checked.
+  /// Decodes the contents of a validated string.
   @inline(__always)
   func decode(_ slice: JSONSlice, into lent: inout DecodeRun, replacingLoneSurrogates: Bool) {
     // A local copy stays in registers. An `inout` value does not, since the written bytes might alias it.
@@ -105,7 +102,7 @@ extension JSONScanner {
     while index < slice.end, bytes.hasBlock(at: index, within: bounds) {
       // SAFETY: 64 bytes follow.
       let block = unsafe ByteBlock(bytes, unchecked: index)
-      // Paragraphs have an escape now and then.
+      // In long prose, many blocks have no escape.
       if slice.end &- index >= ByteBlock.byteCount, !block.equal(to: ASCII.backslash).isAnySet {
         run.copy(block)
         index &+= ByteBlock.byteCount
@@ -137,7 +134,7 @@ extension JSONScanner {
 }
 
 extension RawSpan {
-  /// The first eight bytes as one word, the first in the lowest byte; zeros beyond the end.
+  /// The first eight bytes as a little-endian word, padded with zeros.
   var leadingWord: UInt64 {
     byteCount < 8 ? shortWord : word(at: 0, within: WordBounds(byteCount: byteCount))
   }

@@ -1,21 +1,21 @@
 // Strings with escapes, decoded 64 bytes at a time.
 //
-// A loop that looks for the next backslash in the text waits for its place before it can load what
-// follows, and guesses wrongly how far it is. So a block is asked where all its backslashes are, and
-// the places come from a register, as in `JSONEmitter+Strings`:
+// A loop that searches for the next backslash must wait for its position before the next load, and
+// mispredicts the distance. So each block yields a mask of all its backslashes, and the positions come from a
+// register, as in `JSONEmitter+Strings`:
 //
 //     bytes        s a y   \ " h i \ \ \ n …
 //     backslashes  0 0 0 0 1 0 0 0 1 1 1 0 …
 //
-// 1. A block begins between two characters, so its lowest backslash begins an escape.
-// 2. What stands between two escapes is copied in one piece, whose size is mostly not asked for.
-// 3. After an escape, the lowest of the bits that are left is the next one: the bits of the escape's
-//    own bytes are cleared. An escape of two bytes is never asked what it is: its letter is looked up.
-// 4. An escape may go on after the block. The next block begins where it ends.
+// 1. A block begins at a character boundary, so its lowest backslash begins an escape.
+// 2. The bytes between two escapes are copied at once, usually without branching on their count.
+// 3. After an escape, its own bits are cleared, so the lowest remaining bit is the next escape. A two-byte
+//    escape is decoded by a table look-up on its letter, without a branch.
+// 4. An escape may cross the end of the block. The next block then begins where the escape ends.
 
 extension JSONScanner {
-  /// Decodes the part of a string that stands in the block at `start`, and the rest of an escape that
-  /// begins there.
+  /// Decodes the part of a string that lies in the block at `start`, including an escape that crosses its
+  /// end.
   ///
   /// - Precondition: `start` is before the string's `end` and between two characters.
   /// - Returns: the offset after what was decoded.

@@ -1,35 +1,31 @@
-// The contents of long strings, 64 bytes at a time and without a branch for each special character.
+// Validation of long strings, 64 bytes at a time and without a branch for each special character.
 //
-// Text in other languages than English, or full of quotes and line feeds, has a special character
-// every few bytes, and a scanner that branches at each of them spends its time on branches guessed
-// wrongly. Here a block of 64 bytes is asked about all at once (`ByteBlock`): the rules of RFC 8259
-// §7 are worked out as words with one bit for each byte, those of UTF-8 (`UTF8Block`) byte by byte
-// side by side, and what is forbidden is joined into one answer. What branches there are ask what
-// kind of text it is, which seldom changes: whether there are bytes beyond ASCII, characters whose
-// first byte has a rule of its own, other escapes than `\n`, `\t`, `\"` and `\\`.
+// Text in languages other than English, or full of quotes and line feeds, has a special character every few
+// bytes, so branching on each one causes many mispredictions. Here a whole `ByteBlock` is classified at once:
+// the rules of RFC 8259 §7 are evaluated on bit masks, those of UTF-8 (`UTF8Block`) on vectors, and all
+// violations are combined into one mask. The remaining branches depend on the kind of text, which rarely
+// changes: whether it has non-ASCII bytes, lead bytes with special rules, or escapes other than `\n`, `\t`,
+// `\"` and `\\`.
 //
-// The scan does not say what is wrong: it hands back the position up to which all is known to be
-// right, and the byte-by-byte way finds the error from there, or the end.
+// The scan reports no errors. It returns the position up to which the string is valid, and the byte-by-byte
+// path finds the error or the end from there.
 
 enum StringBlock {
-  /// How far a scan came.
+  /// The result of a scan.
   struct Scan {
-    /// Byte offset of the closing quote; or of a place before it from which to go on byte by byte,
-    /// because fewer than 64 bytes follow or something there is wrong.
+    /// The position of the closing quote, or an earlier one from which to continue byte by byte.
     ///
-    /// Such a place stands between two characters, or among the digits of a `\u` escape, which have
-    /// been checked.
+    /// A scan stops early if fewer than 64 bytes follow or the block is invalid. It then stops between two
+    /// characters, or among the already validated digits of a `\u` escape.
     var position: Int
     /// Whether an escape was seen before `position`.
     var hasEscapes: Bool
   }
 
-  /// How many bytes of the string must lie before the place where a scan begins, since a block looks
-  /// back so far.
+  /// The number of bytes that a block looks back, which must lie within the string when a scan begins.
   static let lookBehindByteCount = 3
 
-  /// Scans from `start`, which stands within a string and between two characters, to its closing
-  /// quote.
+  /// Scans from `start`, a character boundary within a string, to the closing quote.
   ///
   /// - Precondition: at least three bytes of the string lie before `start`, and they are valid.
   /// - Complexity: O(n) in the bytes up to the closing quote.
@@ -42,7 +38,7 @@ enum StringBlock {
     // Text in ASCII has many blocks with nothing special in them; other text hardly any.
     var wasASCII = false
     while bytes.hasBlock(at: position, within: bounds) {
-      // SAFETY: the block lies in the text, and 3 ≤ start ≤ position.
+      // SAFETY: the block lies in the input, and 3 ≤ start ≤ position.
       let block = unsafe ByteBlock(bytes, unchecked: position)
       let before = unsafe bytes.vector(unchecked: position &- lookBehindByteCount)
       if wasASCII, carry == 0, !block.specialInString.isAnySet(or: before) {
@@ -69,12 +65,11 @@ enum StringBlock {
       var wrong = ByteMarks.none
       wasASCII = !block.notASCII.isAnySet(or: before)
       if !wasASCII {
-        // SAFETY: as above.
+        // SAFETY: the block lies in the input, and 3 ≤ start ≤ position.
         wrong = unsafe UTF8Block.misplaced(in: block, of: bytes, unchecked: position)
       }
       wrong = wrong | block.below(ASCII.space)
-      // The quote itself is wrong if it cuts a sequence short. What comes after it is not part
-      // of the string.
+      // The closing quote is flagged if it truncates a sequence. Later bytes are not part of the string.
       if wrong.isAnySet, wrong.bits & (inside | closing & (0 &- closing)) != 0 { break }
       hasEscapes = hasEscapes || escaped & inside != 0
       if closing != 0 {
@@ -83,34 +78,32 @@ enum StringBlock {
       carry = carryOut
       position &+= ByteBlock.byteCount
     }
-    // Back to the start of the escape or the sequence that the border of the block divides.
+    // Back up to the start of an escape or sequence that crosses the block boundary.
     position =
       carry != 0 ? position &- 1 : UTF8Block.start(before: position, of: bytes)
     return Scan(position: position, hasEscapes: hasEscapes)
   }
 
-  /// The places before the lowest bit, or all of them if there is none.
+  /// Returns the mask of the bits below the lowest set bit; all ones if none is set.
   @inline(__always)
   private static func before(_ bits: UInt64) -> UInt64 { (bits &- 1) & ~bits }
 
   // MARK: Escapes
 
-  /// Which bytes follow a backslash that is not escaped itself.
+  /// Returns the mask of the bytes that follow an unescaped backslash.
   ///
-  /// In a run of backslashes the first one escapes, and every other one after it: those on odd
-  /// places if the run begins on an odd place, those on even places otherwise. Which runs are which
-  /// is found by an addition (after G. Langdale, D. Lemire, "Parsing Gigabytes of JSON per Second",
-  /// 2019, §3.1.1).
+  /// In a run of backslashes, the first and every second one after it begin an escape: those at odd positions
+  /// if the run starts at an odd position, and those at even positions otherwise. An addition tells the two
+  /// kinds of run apart (after G. Langdale, D. Lemire, "Parsing Gigabytes of JSON per Second", 2019, §3.1.1).
   ///
-  /// - Parameter carry: whether the block's first byte is escaped; left saying so of the next
-  ///   block's first byte.
+  /// - Parameter carry: whether this block's first byte is escaped; on return, whether the next block's is.
   @inline(__always)
   private static func escaped(by backslashes: UInt64, carry: inout UInt64) -> UInt64 {
     // An escaped backslash at the start of the block begins no run.
     let backslashes = backslashes & ~carry
     let even: UInt64 = 0x5555_5555_5555_5555
     let starts = backslashes & ~(backslashes &<< 1)
-    // A carry runs through exactly those runs that begin on an odd place, and clears them.
+    // A carry runs through exactly those runs that begin at an odd position, and clears them.
     let inOddRun = backslashes & ~(backslashes &+ (starts & ~even))
     let inEvenRun = backslashes & ~inOddRun
     let escaping = inOddRun & ~even | inEvenRun & even
@@ -118,8 +111,8 @@ enum StringBlock {
     return escaping &<< 1 | carry
   }
 
-  /// Whether all of these bytes, each of which follows a backslash, make an escape with it, `\u` with
-  /// its four digits included.
+  /// Returns whether every byte in `escaped` forms one of the less common escapes, including `\u` and four
+  /// digits.
   @inline(never)
   private static func areEscapes(
     _ escaped: UInt64, _ block: ByteBlock, _ bytes: RawSpan, at position: Int,

@@ -1,9 +1,9 @@
-// Whether all of a text is UTF-8, for the emitter, which may be given any bytes.
+// UTF-8 validation of a whole string, for the emitter, which may be given arbitrary bytes.
 
 extension UTF8Block {
-  /// Whether the bytes of a text are UTF-8.
+  /// Returns whether the bytes are well-formed UTF-8.
   ///
-  /// - Complexity: O(n) in its bytes; 64 at a time if so many follow.
+  /// - Complexity: O(n) in the bytes, which are validated 64 at a time where possible.
   static func isUTF8(_ bytes: RawSpan, within bounds: WordBounds) -> Bool {
     var position = 0
     // A block looks back at three bytes.
@@ -16,13 +16,13 @@ extension UTF8Block {
       let block = unsafe ByteBlock(bytes, unchecked: position)
       let before = unsafe bytes.vector(unchecked: position &- 3)
       if block.notASCII.isAnySet(or: before) {
-        // SAFETY: as above.
+        // SAFETY: 3 ≤ position, and 64 bytes follow.
         let misplaced = unsafe misplaced(in: block, of: bytes, unchecked: position)
         guard !misplaced.isAnySet else { return false }
       }
       position &+= ByteBlock.byteCount
     }
-    // Back to the start of the sequence that the border of the block divides.
+    // Back up to the start of a sequence that crosses the block boundary.
     position = start(before: position, of: bytes)
     while position < bytes.byteCount {
       guard let count = sequenceCount(bytes, at: position, within: bounds) else { return false }
@@ -31,7 +31,7 @@ extension UTF8Block {
     return true
   }
 
-  /// How many bytes the character has that begins at `position`; nil if none does.
+  /// Returns the length of the character at `position`; nil if it is not well-formed.
   private static func sequenceCount(
     _ bytes: RawSpan, at position: Int, within bounds: WordBounds
   ) -> Int? {
@@ -41,8 +41,8 @@ extension UTF8Block {
 }
 
 extension UTF8Sequence {
-  /// How many bytes the sequence of more than one has that begins in the lowest byte of a word; nil
-  /// where none does.
+  /// Returns the length of the multi-byte sequence that begins in a word's lowest byte; nil if it is
+  /// ill-formed.
   static func count(in word: UInt64) -> Int? {
     let second = UInt8(truncatingIfNeeded: word &>> 8)
     guard let form = form(lead: UInt8(truncatingIfNeeded: word)), form.second.contains(second),

@@ -1,20 +1,20 @@
 // UTF-8 (Unicode, table 3-7; RFC 3629 §4), sixty-four bytes at a time.
 //
-// Whether a byte is where it may be depends on itself and on the three bytes before it. So a block is
-// compared with the blocks that begin one, two and three bytes earlier, which lie in memory already,
-// and nothing needs to be carried from one block to the next.
+// A byte's validity depends only on itself and the three bytes before it. So a block is compared with the
+// blocks that begin one, two and three bytes earlier, loaded from memory, and no state is carried between
+// blocks.
 //
 //     byte before        C2…DF             E0…EF                   F0…F4
 //     what must follow   80…BF             80…BF 80…BF             80…BF 80…BF 80…BF
 //
-// The second byte is bound further after E0, ED, F0 and F4, and C0, C1 and F5…FF begin nothing at
-// all. Text of many languages has none of these bytes, so it is asked first whether there are any.
+// The second byte has a narrower range after E0, ED, F0 and F4, and C0, C1 and F5…FF are never valid. Text in
+// many languages has none of these bytes, so their rules run only if a quick test finds one.
 
 enum UTF8Block {
-  /// Marks bytes that are not where UTF-8 allows them, if there are any in the 64 from `position` on;
-  /// a first byte that may not stand there at all is marked at the byte after it.
+  /// Returns a mask of the UTF-8 errors in the 64 bytes at `position`.
   ///
-  /// What is wrong in the three bytes before `position` may be marked too.
+  /// An invalid lead byte is flagged at the byte after it. Errors in the three bytes before `position` may be
+  /// flagged too.
   ///
   /// SAFETY: the caller has shown that 3 ≤ position and position + 64 ≤ byteCount.
   @inline(__always)
@@ -26,15 +26,16 @@ enum UTF8Block {
     let before1 = unsafe ByteBlock(bytes, unchecked: position &- 1)
     let before2 = unsafe ByteBlock(bytes, unchecked: position &- 2)
     let before3 = unsafe ByteBlock(bytes, unchecked: position &- 3)
-    // Just those bytes continue a sequence that must.
+    // A byte must be a continuation byte exactly if a preceding lead byte requires one.
     let expected = before1.reaching(0xC0) | before2.reaching(0xE0) | before3.reaching(0xF0)
     let misplaced = expected ^ block.continuations
     guard before1.hasRareLeads else { return misplaced }
     return misplaced | misplacedAfterRareLeads(block, before1)
   }
 
-  /// Where the sequence begins that goes on after the bytes before `position`, which are valid up to
-  /// there; `position` itself if none does.
+  /// Returns the start of the sequence that crosses `position`, or `position` itself if none does.
+  ///
+  /// The bytes before `position` must be valid.
   static func start(before position: Int, of bytes: RawSpan) -> Int {
     if bytes.byteOrZero(at: position &- 1) >= 0xC0 { return position &- 1 }
     if bytes.byteOrZero(at: position &- 2) >= 0xE0 { return position &- 2 }
@@ -42,8 +43,7 @@ enum UTF8Block {
     return position
   }
 
-  /// Marks second bytes that may not follow the first, and bytes after a first one that begins
-  /// nothing.
+  /// Returns the mask of the second bytes that are out of range, and of the bytes after an invalid lead byte.
   @inline(never)
   private static func misplacedAfterRareLeads(
     _ block: ByteBlock, _ before: ByteBlock
@@ -55,7 +55,7 @@ enum UTF8Block {
 }
 
 extension ByteBlock {
-  /// Which bytes are 80…BF.
+  /// The mask of the continuation bytes, 80…BF.
   @inline(__always)
   fileprivate var continuations: ByteMarks {
     ByteMarks(v0.continuations, v1.continuations, v2.continuations, v3.continuations)
@@ -84,10 +84,10 @@ extension SIMD16<UInt8> {
     (self & SIMD16(repeating: 0xDE)).equal(to: 0xC0) | equal(to: 0xED)
   }
 
-  /// Marks bytes that may not follow the byte before them, if that is a rare first one.
+  /// Returns the mask of the bytes that may not follow the rare lead byte before them.
   ///
-  /// The bounds of a second byte are compared as signed numbers. They are 80 and 7F, which nothing is
-  /// outside of, unless the byte before says otherwise:
+  /// The bounds of a second byte are compared as signed numbers. They are 80 and 7F, which admit every byte,
+  /// unless the lead byte narrows them:
   ///
   ///     E0: A0… = 80 + 20    F0: 90… = 80 + 10    ED: …9F = 7F ^ E0    F4: …8F = 7F ^ F0
   @inline(__always)

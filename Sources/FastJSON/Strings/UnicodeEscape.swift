@@ -1,10 +1,10 @@
-/// What a `\u` escape, or two, stands for: RFC 8259 §7.
+/// A decoded `\u` escape or surrogate pair (RFC 8259 §7).
 struct UnicodeEscape {
-  /// The bytes, the first in the lowest byte.
+  /// The UTF-8 bytes as a little-endian word.
   let word: UInt64
-  /// How many they are.
+  /// The number of UTF-8 bytes.
   let count: Int
-  /// How many bytes of the text they stand for: 6, or 12 for a surrogate pair.
+  /// The number of input bytes consumed: 6, or 12 for a surrogate pair.
   let readCount: Int
 
   @inline(__always)
@@ -13,9 +13,9 @@ struct UnicodeEscape {
     self.readCount = readCount
   }
 
-  /// The escape at `place` of a text, with the one after it if both are one character; nil if its digits are none.
+  /// Decodes the escape or surrogate pair at `place`; returns nil if its digits are not hexadecimal.
   ///
-  /// - Parameter word: the text's word at `place`, which begins with a backslash and `u`.
+  /// - Parameter word: the input's word at `place`, which begins with a backslash and `u`.
   @inline(__always)
   init?(checking word: UInt64, at place: Int, of text: RawSpan, within bounds: WordBounds) {
     guard Word.areHexadecimal(word &>> 16) else { return nil }
@@ -37,7 +37,7 @@ struct UnicodeEscape {
 extension JSONScanner {
   /// Decodes a run of `\u` escapes, which is how ASCII-only writers spell words of other scripts.
   ///
-  /// - Parameter word: the text's word at `index`.
+  /// - Parameter word: the input's word at `index`.
   /// - Returns: the offset after the last one.
   @inline(__always)
   func decodeUnicodeEscapes(
@@ -56,10 +56,9 @@ extension JSONScanner {
     return index
   }
 
-  /// The character that the `\u` escape at `index` stands for, with the one after it if both are
-  /// one character.
+  /// Decodes the `\u` escape or surrogate pair at `index`.
   ///
-  /// - Parameter word: the text's word at `index`.
+  /// - Parameter word: the input's word at `index`.
   @inline(__always)
   private func unicodeEscape(
     _ word: UInt64, at index: Int, before end: Int, replacingLoneSurrogates: Bool
@@ -72,7 +71,7 @@ extension JSONScanner {
     return UnicodeEscape(unit, readCount: 6)
   }
 
-  /// The same for an escape that spells half a surrogate pair.
+  /// Decodes a surrogate escape, combining a high surrogate with a low one that follows it.
   @inline(never)
   private func surrogateEscape(
     _ unit: UInt32, at index: Int, before end: Int, replacingLoneSurrogates: Bool
@@ -96,9 +95,9 @@ extension Word {
     UInt16(truncatingIfNeeded: word) == UInt16(ASCII.backslash) | UInt16(ASCII.u) &<< 8
   }
 
-  /// The number that the lowest four bytes spell, all hexadecimal digits of either case.
+  /// Returns the value of the lowest four bytes, which must be hexadecimal digits of either case.
   ///
-  /// The lower half of a letter is 9 less than its value, and bit 6 tells letters from the others.
+  /// A letter's low nibble is 9 less than its value, and bit 6 distinguishes letters from digits.
   ///
   ///     digits           4  b  7  f
   ///     values          04 0b 07 0f

@@ -1,12 +1,12 @@
-// Any JSON value by way of coders that know nothing of raw bytes.
+// Support for `RawJSON` with other coders, which have no access to raw bytes.
 
 import FastJSON
 
 extension JSONEmitter {
-  /// Emits the value that a decoder stands at.
+  /// Emits the value at a decoder's position.
   ///
-  /// A decoder does not tell of what kind its value is, so each kind is tried. Numbers come out as the
-  /// decoder gives them, integers of 64 bits exactly.
+  /// A decoder does not expose the kind of its value, so each kind is tried in turn. Integers of up to 64
+  /// bits are exact; other numbers are converted through `Double`.
   mutating func value(from decoder: any Decoder) throws {
     if let object = try? decoder.container(keyedBy: PlainKey.self) {
       beginObject()
@@ -41,7 +41,7 @@ extension JSONEmitter {
   }
 }
 
-/// A value of raw bytes on its way to an encoder of another module.
+/// A wrapper that replays a decoded JSON value into an encoder of another module.
 struct ForeignValue: Codable {
   private let decoder: any Decoder
 

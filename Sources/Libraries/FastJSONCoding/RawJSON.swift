@@ -1,38 +1,38 @@
 import FastJSON
 
-/// Any JSON value, kept as the bytes it is written in.
+/// Any JSON value, stored as its original bytes.
 ///
-/// Use it for a field that holds any value: a payload that is passed on, or decoded later. With this module's
-/// coders the value comes out byte for byte as it went in (`1.0` stays `1.0`), unless the encoder indents or
-/// sorts, and no number is too large. Other coders decode and encode the value in their own way.
+/// Use it for a field that holds any value, such as a payload that is forwarded or decoded later. This
+/// module's coders preserve the value byte for byte (`1.0` stays `1.0`) unless the encoder indents or sorts,
+/// and no number is too large. Other coders decode and encode the value in their own way.
 ///
 ///     struct Send: Codable {
 ///       let key: String
 ///       let msg: RawJSON
 ///     }
 ///
-/// Two are equal if their bytes are.
+/// Two values are equal if their bytes are.
 public struct RawJSON: Hashable, Sendable {
-  /// The bytes of one value, checked, without whitespace around them.
+  /// The validated bytes of one value, without surrounding whitespace.
   public let bytes: [UInt8]
 
-  /// Null.
+  /// The JSON value `null`.
   public static let null = RawJSON(checked: Array("null".utf8))
 
   /// Wraps bytes that a scanner has checked to be one value without whitespace around it.
   package init(checked bytes: [UInt8]) { self.bytes = bytes }
 
-  /// The value of a text.
+  /// Validates a UTF-8 document and stores its value without surrounding whitespace.
   ///
-  /// - Throws: what is wrong with the text.
-  /// - Complexity: O(n) in its bytes.
+  /// - Throws: the first syntax error.
+  /// - Complexity: O(n) in the bytes.
   public init(_ text: [UInt8]) throws(JSONError) {
     self.bytes = try RawJSON(text.span).bytes
   }
 
-  /// The value of a text, which is copied.
+  /// Validates a borrowed UTF-8 document and copies its value without surrounding whitespace.
   ///
-  /// - Throws: what is wrong with them.
+  /// - Throws: the first syntax error.
   /// - Complexity: O(n) in the bytes.
   public init(_ text: Span<UInt8>) throws(JSONError) {
     let read = text.withBytes { text in
@@ -66,12 +66,12 @@ public struct RawJSON: Hashable, Sendable {
 }
 
 extension RawJSON: CustomStringConvertible {
-  /// The text.
+  /// The JSON text of this value.
   public var description: String { String(decoding: bytes, as: UTF8.self) }
 }
 
 extension RawJSON: Codable {
-  /// Takes the bytes of the value from this module's decoder, or decodes it as another can.
+  /// Copies the value's bytes from this module's decoder, or rebuilds the value from any other decoder.
   public init(from decoder: any Decoder) throws {
     if let decoder = decoder as? ValueDecoder {
       self = decoder.session.raw(at: decoder.index)
@@ -82,7 +82,7 @@ extension RawJSON: Codable {
     }
   }
 
-  /// Gives the bytes to this module's encoder, or encodes the value as another can.
+  /// Writes the bytes verbatim to this module's encoder, or encodes the parsed value with any other encoder.
   public func encode(to encoder: any Encoder) throws {
     if let encoder = encoder as? ValueEncoder {
       bytes.withBytes { encoder.encode(raw: $0) }

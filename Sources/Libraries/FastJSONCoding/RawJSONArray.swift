@@ -1,16 +1,16 @@
 import FastJSON
 
-/// An array of any values that grows, kept as the text that it is.
+/// An append-only array of JSON values, stored in encoded form.
 ///
-/// For an answer that lists much and is asked for often: adding a value costs what the value's bytes do,
-/// and encoding the array is one copy, however many values there are.
+/// Use it for a long list that is sent often: appending a value copies only its bytes, and encoding the array
+/// copies them in bulk, regardless of the number of values.
 public struct RawJSONArray: Sendable {
-  /// The text without the bracket that ends it.
+  /// The encoded array without its closing bracket.
   private var text: [UInt8] = [UInt8(ascii: "[")]
-  /// How many values there are.
+  /// The number of values in the array.
   public private(set) var count = 0
 
-  /// An empty array.
+  /// Creates an empty array.
   public init() {}
 
   /// Adds a value at the end.
@@ -22,20 +22,20 @@ public struct RawJSONArray: Sendable {
     count += 1
   }
 
-  /// The array as a value.
+  /// The whole array as one `RawJSON` value.
   ///
   /// - Complexity: O(n) in the bytes.
   public var value: RawJSON { RawJSON(checked: text + [UInt8(ascii: "]")]) }
 
-  /// How many bytes the text of the array has.
+  /// The length of the encoded array in bytes.
   public var byteCount: Int { text.count + 1 }
 
-  /// The text without the bracket that ends it.
+  /// The encoded array without its closing bracket.
   package var openText: [UInt8] { text }
 }
 
 extension RawJSONArray: Codable {
-  /// Takes the values of an array, byte for byte if the decoder is this module's.
+  /// Decodes an array, preserving its values byte for byte if the decoder is this module's.
   public init(from decoder: any Decoder) throws {
     self.init()
     for value in try [RawJSON](from: decoder) { append(value) }

@@ -6,7 +6,7 @@ import FastJSON
 ///
 /// `Array.init(from:)` cannot reserve capacity, and looks up type metadata for each element.
 protocol DecodableArray {
-  /// Decodes the JSON array that the decoder stands at.
+  /// Decodes the JSON array at the decoder's position.
   ///
   /// - Precondition: `Value` is `Self`.
   static func decode<Value>(as type: Value.Type, by decoder: ValueDecoder) throws -> Value
@@ -32,7 +32,7 @@ extension Array: DecodableArray where Element: Decodable {
 
 /// A dictionary with string keys, which are data and which no key strategy converts.
 protocol DecodableDictionary {
-  /// Decodes the JSON object that the decoder stands at.
+  /// Decodes the JSON object at the decoder's position.
   ///
   /// - Precondition: `Target` is `Self`.
   static func decode<Target>(as type: Target.Type, by decoder: ValueDecoder) throws -> Target

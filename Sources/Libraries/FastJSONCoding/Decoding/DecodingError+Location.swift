@@ -3,7 +3,7 @@ import FastJSON
 extension DecodingError {
   /// Returns the line and column of an error of `FastJSONDecoder` in the UTF-8 bytes that were decoded.
   ///
-  /// - Returns: nil for an error that a type's own `init(from:)` or another decoder has made.
+  /// - Returns: nil for an error that a type's own `init(from:)` or another decoder created.
   /// - Complexity: O(n) in the bytes before the error.
   public func location(in text: some Sequence<UInt8>) -> JSONLocation? {
     let cause: (any Error)? = context?.underlyingError

@@ -1,19 +1,19 @@
 // Finding a member by its name.
 //
-// If a name occurs twice, the first counts, as in Foundation. A linear search from the start has that result without a
-// check for duplicates. It serves small objects, and the first few look-ups in a large one, which are all that a partial
-// model makes.
+// If a name occurs twice, the first wins, as in Foundation. A linear search from the start has that result
+// without a check for duplicates. It serves small objects, and the first few look-ups in a large one, which
+// are all that a partial model makes.
 //
-// After those, a large object gets a hash table, and building it marks the duplicates. A type asks for its members in
-// the order of their declaration, and most texts have that order. So the member after the one found last is tried before
-// the table, which usually takes one comparison.
+// After those, a large object gets a hash table, and building it marks the duplicates. A type asks for its
+// members in the order of their declaration, and most documents have that order. So the member after the one
+// found last is tried before the table, which usually takes one comparison.
 //
-// The index leaves the `next` of a name unused. That of an object's first name counts the linear searches, and then
-// holds the name to try first. That of the second name holds the offset of the table in `slots`.
+// The index leaves the `next` of a name unused. That of an object's first name counts the linear searches,
+// and then holds the name to try first. That of the second name holds the offset of the table in `slots`.
 
 import FastJSON
 
-/// The place and the hash function of an object's table, which uses linear probing and is at most half full.
+/// The offset and hash function of an object's table, which uses linear probing and is at most half full.
 private struct MemberTable {
   let offset: Int
   /// The base-two logarithm of `slotCount`.
@@ -29,8 +29,9 @@ private struct MemberTable {
   /// The slot, counted from `offset`, at which the search for a name begins.
   @inline(__always)
   func firstSlot(of name: JSONSlice, in bytes: RawSpan) -> Int {
-    // The length and the last eight bytes tell most names apart. In a table of up to 128 slots, names that are chosen
-    // to collide cost a bounded number of comparisons. A larger one needs the seeded hash of all bytes.
+    // The length and the last eight bytes tell most names apart. In a table of up to 128 slots, names that
+    // are chosen to collide cost a bounded number of comparisons. A larger one needs the seeded hash of all
+    // bytes.
     let hash: UInt64 =
       bitCount <= 7
       ? (bytes.lastWord(of: name) &+ UInt64(truncatingIfNeeded: name.count))
@@ -76,7 +77,7 @@ extension DecodingSession {
     return nil
   }
 
-  /// The names of an object, each once, in the order of the text and as they are asked for.
+  /// Returns the distinct names of an object in document order, after key conversion.
   func names(of object: UInt32) -> [String] {
     var index: UInt32 = object + 1
     if self[object].count > 1, !self[index].hasTable { makeTable(object) }

@@ -1,7 +1,8 @@
-// The names of an object as types ask for them.
+// Member names after unescaping and key conversion.
 //
-// A name that the key strategy changes is rewritten into `rewrittenNames` when its object is opened, and a name with
-// escapes when it is first compared. Its entry gets the number of the copy, and keeps its place in the text.
+// A name that the key strategy changes is rewritten into `rewrittenNames` when its object is opened, and a
+// name with escapes when it is first compared. Its entry gets the number of the copy, and retains its
+// position in the document.
 
 import FastJSON
 
@@ -19,7 +20,7 @@ extension IndexEntry {
   /// The number of a name in `RewrittenNames`, or 0 if it has none.
   var rewrittenNumber: Int { count }
 
-  /// Whether the bytes in the text are the name: it has neither escapes nor a number.
+  /// Whether the bytes in the document are the name: it has neither escapes nor a number.
   var isVerbatim: Bool { info < Self.flag }
 }
 
@@ -36,7 +37,7 @@ extension DecodingSession {
     convertNames(of: object, depth: depth, node: node)
   }
 
-  /// Calls `body` with bytes and the place of a name in them.
+  /// Calls `body` with the bytes that contain a name, and the name's slice in them.
   ///
   /// - Precondition: the entry is one that `decodedName(at:)` has returned.
   @inline(__always)
@@ -48,7 +49,7 @@ extension DecodingSession {
     return rewrittenNames.bytes.withBytes { body($0, slice) }
   }
 
-  /// Returns a name as types ask for it.
+  /// Returns a name after unescaping and key conversion.
   func name(_ name: IndexEntry) -> String {
     withName(name) { String(copying: $0.extracting($1)) }
   }
@@ -93,7 +94,7 @@ extension DecodingSession {
   }
 
   private func setNumber(_ number: Int, ofNameAt index: UInt32) {
-    // The number fits, since a text has fewer than 2²⁷ names and each is rewritten once.
+    // The number fits, since a document has fewer than 2²⁷ names and each is rewritten once.
     entries[Int(index)].info |= UInt32(truncatingIfNeeded: number) &<< IndexEntry.countShift
   }
 

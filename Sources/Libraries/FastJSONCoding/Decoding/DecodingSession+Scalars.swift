@@ -3,7 +3,7 @@
 import FastJSON
 
 extension DecodingSession {
-  /// The error of a value that is not of the kind asked for.
+  /// Returns the error for a value that is not of the requested kind.
   @inline(__always)
   private func misfit(_ entry: IndexEntry) -> Misfit { entry.kind == .null ? .null : .otherKind }
 
@@ -46,12 +46,13 @@ extension DecodingSession {
     }
   }
 
-  /// The `Float` nearest to the text, which may differ from the one nearest to its `Double`.
+  /// Returns the `Float` nearest to the written number, which may differ from the one nearest to its
+  /// `Double`.
   func float(at index: UInt32) throws(Misfit) -> Float {
     let double = try double(at: index)
     let float = Float(double)
-    // Rounding twice gives another number only if the double lies in the middle between two
-    // floats, or if these are less dense than elsewhere.
+    // Double rounding changes the result only if the double lies halfway between two floats, or outside the
+    // range of normal floats.
     let isMiddle = double.bitPattern & 0x1FFF_FFFF == 0x1000_0000
     guard double.isFinite, isMiddle || !float.isNormal, double != 0 else { return float }
     let digits = text.text(of: self[index].slice)
@@ -61,7 +62,7 @@ extension DecodingSession {
     return exact
   }
 
-  /// The number that the strategy gives a string for, or nil.
+  /// Returns the non-finite number that the strategy maps a string to, or nil.
   private func nonConforming(_ entry: IndexEntry) -> Double? {
     guard
       case .convertFromString(let positive, let negative, let nan) = options
@@ -77,10 +78,10 @@ extension DecodingSession {
     }
   }
 
-  /// Any value, as it is written.
+  /// Returns any value verbatim.
   func raw(at index: UInt32) -> RawJSON { RawJSON(checked: text.copy(of: self[index].slice)) }
 
-  // MARK: Containers of tokens, or of any values; nil if something in them does not fit
+  // MARK: Containers of scalars or raw values; nil if an element does not match
 
   func integers(at index: UInt32) -> [Int]? {
     array(at: index) { (index) throws(Misfit) in try integer(Int.self, at: index) }
@@ -123,7 +124,7 @@ extension DecodingSession {
     while next < entry.next {
       guard let value = try? element(next + 1) else { return nil }
       let name = text.text(of: self[next].string)
-      // Of a name that occurs twice the first counts.
+      // The first of duplicate names must win, so leave duplicates to the general path.
       if dictionary.updateValue(value, forKey: name) != nil { return nil }
       next = self[next + 1].next
     }

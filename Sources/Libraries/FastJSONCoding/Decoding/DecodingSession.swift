@@ -1,21 +1,21 @@
 import FastJSON
 
-/// The state that all decoders and containers of one text share.
+/// The state that all decoders and containers of one document share.
 ///
-/// A class, because a container is a value that is copied and must nevertheless remember which member
-/// of its object comes next, and because containers may outlive the call that made them.
+/// It is a class because containers are copied by value but share look-up state, and because they may outlive
+/// the call that created them.
 final class DecodingSession {
   let text: TextBytes
   private let decoder: FastJSONDecoder
   /// The options that each value needs, copied out of `options`.
   private let customTypes: CustomTypes
   let convertsNames: Bool
-  /// The entry of a null for members that are not there.
+  /// The index of a null entry that represents missing members.
   let absence: UInt32
 
   // SAFETY: accesses do not overlap, for the reasons that `EncodingSession` gives.
 
-  /// The values and names of the text.
+  /// The values and names of the document.
   @safe @exclusivity(unchecked) var entries: UniqueBuffer<IndexEntry>
   @safe @exclusivity(unchecked) var path: CodingPathStack = CodingPathStack()
   /// The hash tables of the large objects, back to back; a slot holds the entry of a name, or 0 if it is empty.
@@ -47,9 +47,9 @@ final class DecodingSession {
   @inline(__always)
   subscript(index: UInt32) -> IndexEntry { entries[Int(index)] }
 
-  /// Decodes a value of any type, as the value of a key.
+  /// Decodes a value of any type, with `key` appended to the coding path.
   ///
-  /// - Parameter node: of the container that the key belongs to.
+  /// - Parameter node: the path node of the container that the key belongs to.
   func decode<Value: Decodable>(
     _ type: Value.Type, at index: UInt32, key: some CodingKey, node: PathNode
   ) throws -> Value {
@@ -64,14 +64,14 @@ final class DecodingSession {
     }
   }
 
-  /// Decodes a value of any type where a decoder stands.
+  /// Decodes a value of any type at the decoder's position.
   func decode<Value: Decodable>(_ type: Value.Type, by decoder: ValueDecoder) throws -> Value {
     try plain(type, at: decoder.index) { try general(type, decoder) }
   }
 
   /// Reads the types that `CustomTypes.plainTypes` lists directly.
   ///
-  /// Other types go to `general`, and so do values that do not fit, since it makes the error.
+  /// Other types go to `general`, as do mismatched values, since it creates the error.
   ///
   /// The result is not optional, since generic code would have to look up the optional's type.
   @inline(__always)

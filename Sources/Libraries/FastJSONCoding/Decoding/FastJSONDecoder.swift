@@ -1,48 +1,50 @@
 import FastJSON
 
-/// Decodes types that are `Decodable` from JSON, without Foundation.
+/// Decodes `Decodable` types from JSON, without Foundation.
 ///
 ///     let decoder = FastJSONDecoder()
 ///     let message = try decoder.decode(Message.self, from: line)
 ///
-/// It validates the text against RFC 8259 and indexes it in one pass, and then converts only the values that the
-/// type asks for. To replace Foundation's `JSONDecoder` in existing code, use `FastFoundationDecoder`.
+/// It validates the document against RFC 8259 and indexes it in one pass, and then converts only the values
+/// that the type asks for. To replace Foundation's `JSONDecoder` in existing code, use
+/// `FastFoundationDecoder`.
 ///
 /// A decoder is a value: it may be copied, sent to another thread, and used by several at once.
 ///
 /// ## Differences from Foundation's JSONDecoder
 ///
-/// - Half a surrogate pair (`"\ud800"`), which stands for no character, is decoded as U+FFFD; Foundation
-///   refuses it. `RawJSON` keeps it.
-/// - An integer may be written as `1.0`, `12e3` or `1500e-2`, as in Foundation, but is worked out
-///   exactly: `1.0000000000000001` is no integer, `9007199254740993.0` is one.
-/// - Names are equal if their bytes are (RFC 8259 §8.3); for Foundation, if they are canonically
-///   equivalent. Of a name that occurs twice in an object the first counts, as there.
-/// - A comma after the last member or element is refused, as is every other fault of the text, even in values
-///   that the type does not ask for.
-/// - If a `Bool` is null, the error is `valueNotFound`, as for every other type; Foundation throws `typeMismatch`.
-/// - A number too small for a `Double` becomes zero; Foundation refuses it.
-/// - Encodings are not guessed: the text is UTF-8, without a byte-order mark.
-/// - There is not JSON5, and no top-level value is assumed to be an object.
-/// - `Date`, `Data`, `URL` and `Decimal` are decoded by their own `init(from:)`, since this module does not know
-///   Foundation. Use `FastFoundationDecoder` of FastJSONFoundation for Foundation's forms, or `decode(_:with:)`.
+/// - An unpaired surrogate (`"\ud800"`) is decoded as U+FFFD; Foundation rejects it. `RawJSON` preserves it.
+/// - An integer may be written as `1.0`, `12e3` or `1500e-2`, as in Foundation, but is evaluated exactly:
+///   `1.0000000000000001` is not an integer, and `9007199254740993.0` is one.
+/// - Names are compared by their bytes (RFC 8259 §8.3); Foundation uses canonical equivalence. In both, the
+///   first of duplicate names wins.
+/// - A trailing comma is rejected, like every other syntax error, even in values that the type does not
+///   decode.
+/// - If a `Bool` is null, the error is `valueNotFound`, as for every other type; Foundation throws
+///   `typeMismatch`.
+/// - A number too small for a `Double` becomes zero; Foundation rejects it.
+/// - The input must be UTF-8 without a byte-order mark.
+/// - JSON5 and `assumesTopLevelDictionary` are not supported.
+/// - `Date`, `Data`, `URL` and `Decimal` are decoded by their own `init(from:)`, since this module does not
+///   import Foundation. For Foundation's formats, use `FastFoundationDecoder` of FastJSONFoundation, or
+///   `decode(_:with:)`.
 ///
 /// ## Errors
 ///
-/// The standard library's `DecodingError`, with the path of the value, whose description ends with the
-/// byte of the text, and whose `location(in:)` gives the line and column. What a type's own
-/// `init(from:)` throws is passed on.
+/// The decoder throws the standard library's `DecodingError` with the value's coding path. The description
+/// ends with the byte offset, and `location(in:)` gives the line and column. Errors from a type's own
+/// `init(from:)` propagate unchanged.
 public struct FastJSONDecoder: Sendable {
-  /// How names of members are changed before they are compared with keys.
+  /// How member names are converted before they are compared with coding keys.
   public enum KeyDecodingStrategy: Sendable {
-    /// They stay as they are.
+    /// Uses member names unchanged.
     case useDefaultKeys
-    /// `one_two_three` becomes `oneTwoThree`: underscores between words go, and each word but the first
-    /// is capitalized; underscores at the beginning and the end stay. The same rules as Foundation's.
+    /// Converts `one_two_three` to `oneTwoThree`, by the same rules as Foundation.
     ///
-    /// The keys of dictionaries are data and stay as they are.
+    /// Underscores between words are removed, and each word but the first is capitalized. Leading and
+    /// trailing underscores are preserved. Dictionary keys are data and are not converted.
     case convertFromSnakeCase
-    /// What the function makes of a name; it gets the path of the object with the name after it.
+    /// Converts each name with a function, which receives the object's coding path followed by the name.
     case custom(@Sendable (_ codingPath: [any CodingKey]) -> any CodingKey)
 
     var isDefault: Bool {
@@ -50,11 +52,11 @@ public struct FastJSONDecoder: Sendable {
     }
   }
 
-  /// How infinity and not-a-number are treated, for which JSON has no form.
+  /// How to decode infinity and NaN, which JSON cannot represent.
   public enum NonConformingFloatDecodingStrategy: Sendable {
-    /// A string instead of a number is an error.
+    /// Throws an error for a string in place of a number.
     case `throw`
-    /// These strings stand for infinity, negative infinity and not-a-number.
+    /// Decodes the given strings as infinity, negative infinity and NaN.
     case convertFromString(positiveInfinity: String, negativeInfinity: String, nan: String)
   }
 
@@ -84,22 +86,22 @@ public struct FastJSONDecoder: Sendable {
     set { storage = Storage(newValue) }
   }
 
-  /// A decoder with the usual strategies.
+  /// Creates a decoder with the default strategies.
   public init() {}
 
-  /// How names are changed; by default they stay as they are.
+  /// How member names are converted; by default they are unchanged.
   public var keyDecodingStrategy: KeyDecodingStrategy {
     get { options.keyDecodingStrategy }
     set { options.keyDecodingStrategy = newValue }
   }
 
-  /// How infinity and not-a-number are treated; by default they are errors.
+  /// How infinity and NaN are decoded; by default a string in place of a number is an error.
   public var nonConformingFloatDecodingStrategy: NonConformingFloatDecodingStrategy {
     get { options.nonConformingFloatDecodingStrategy }
     set { options.nonConformingFloatDecodingStrategy = newValue }
   }
 
-  /// The `userInfo` of the decoders that types get.
+  /// Contextual information that types can read from `Decoder.userInfo`.
   public var userInfo: [CodingUserInfoKey: any Sendable] {
     get { options.userInfo }
     set { options.userInfo = newValue }
@@ -111,7 +113,7 @@ public struct FastJSONDecoder: Sendable {
   ///       Date(timeIntervalSince1970: try decoder.singleValueContainer().decode(Double.self))
   ///     }
   ///
-  /// It holds for this type wherever it occurs, but not for its subclasses.
+  /// The function applies to this type wherever it occurs, but not to its subclasses.
   public mutating func decode<Value: Decodable>(
     _ type: Value.Type, with function: @escaping @Sendable (any Decoder) throws -> Value
   ) {
@@ -125,20 +127,19 @@ public struct FastJSONDecoder: Sendable {
     options.customTypes.set(CustomDecoding(function), for: type)
   }
 
-  /// The longest text that can be decoded: 512 MiB less one byte.
+  /// The longest document that can be decoded: 512 MiB less one byte.
   public static var maximumByteCount: Int { TextIndex.maximumByteCount }
 
-  /// How many containers may be open at once (RFC 8259 §9 allows a limit).
+  /// The maximum number of nested containers (RFC 8259 §9 allows a limit).
   ///
-  /// Types decode by recursion, so that the depth of a text is the depth of the stack; it is the limit
-  /// that Foundation has.
+  /// Types decode recursively, so nesting consumes stack space. Foundation has the same limit.
   public static var maximumDepth: Int { 512 }
 
   // MARK: Decoding
 
-  /// Decodes a value from a text.
+  /// Decodes a value from a document.
   ///
-  /// - Throws: `DecodingError.dataCorrupted` if the text is not valid JSON, is longer than
+  /// - Throws: `DecodingError.dataCorrupted` if the document is not valid JSON, is longer than
   ///   `maximumByteCount` or nested deeper than `maximumDepth`; otherwise what the type throws.
   /// - Complexity: O(n) in the bytes; the index takes sixteen bytes for each value and each name.
   public func decode<Value: Decodable>(_ type: Value.Type, from text: [UInt8]) throws -> Value {
@@ -146,7 +147,7 @@ public struct FastJSONDecoder: Sendable {
     if storage?.options.customTypes.includesPlainType != true,
       text.bytes.count <= Self.maximumByteCount
     {
-      // These need no index. What does not fit is left to the session, which finds the error.
+      // These types need no index. On a mismatch, the session below reports the error.
       if Value.self == String.self, let string = text.string {
         return identity(string, as: Value.self)
       }
@@ -160,7 +161,7 @@ public struct FastJSONDecoder: Sendable {
     return try session(for: text).root.decode(type)
   }
 
-  /// Validates a text and returns the decoder of its outermost value.
+  /// Validates a document and returns the decoder of its outermost value.
   package func decoder(for text: [UInt8]) throws -> ValueDecoder {
     try session(for: TextBytes(bytes: text)).root
   }
@@ -199,11 +200,11 @@ public struct FastJSONDecoder: Sendable {
     try text.withBytes { try decode(type, from: $0) }
   }
 
-  /// Decodes a value from a slice of a larger text, which a scanner gave.
+  /// Decodes a value from a slice of a larger document, such as one that a scanner returned.
   ///
-  /// Bytes in errors are counted from the beginning of the slice.
+  /// Byte offsets in errors are relative to the start of the slice.
   ///
-  /// - Precondition: the slice lies within the text.
+  /// - Precondition: the slice lies within `text`.
   /// - Throws: `DecodingError`, or what the type throws.
   public func decode<Value: Decodable>(
     _ type: Value.Type, from slice: JSONSlice, of text: RawSpan

@@ -1,13 +1,13 @@
 import FastJSON
 
-/// The members of an object, by key.
+/// The keyed decoding container for an object.
 struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   let session: DecodingSession
-  /// The keys beside the stack that lead here.
+  /// The end of the coding path that is not on the key stack.
   let node: PathNode
   /// The object's entry.
   let object: UInt32
-  /// The height of the stack of keys.
+  /// The depth of the key stack.
   let depth: UInt32
 
   var codingPath: [any CodingKey] { session.path.path(depth: depth, node: node) }
@@ -41,7 +41,7 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
     try decoder(at: try existing(key), key).unkeyedContainer()
   }
 
-  /// A decoder for the member `super`; if there is none, for null.
+  /// Returns a decoder for the member `super`, or for null if there is none.
   func superDecoder() throws -> any Decoder {
     let key = PlainKey.superclass
     return decoder(at: session.member(key.stringValue, of: object) ?? session.absence, key)
@@ -62,7 +62,7 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   @inline(__always)
   func index(of key: Key) -> UInt32? { session.member(key.stringValue, of: object) }
 
-  /// The value of a member that must be there.
+  /// Returns the entry of a required member's value, or throws `keyNotFound`.
   @inline(__always)
   func existing(_ key: Key) throws -> UInt32 {
     guard let index = index(of: key) else {

@@ -1,6 +1,6 @@
 import FastJSON
 
-/// Why a value of the text is not the one that a type asks for.
+/// Why a value does not match the requested type.
 enum Misfit: Error {
   /// The value is null.
   case null
@@ -13,7 +13,7 @@ enum Misfit: Error {
 extension DecodingSession {
   /// The error for the value of an entry.
   ///
-  /// - Parameter path: the way to the value.
+  /// - Parameter path: the value's coding path.
   @inline(never)
   func error(
     _ misfit: Misfit, at index: UInt32, expecting type: any Any.Type, path: [any CodingKey]
@@ -26,7 +26,7 @@ extension DecodingSession {
         underlyingError: cause)
     }
     let expected: JSONError = JSONError(Self.expected(type), at: start)
-    // A type that asks for a container has no name that would help the reader.
+    // For a container, the requested type is a placeholder whose name would not help the reader.
     let isContainer: Bool = expected.kind == .expectedArray || expected.kind == .expectedObject
     let mismatch: String =
       isContainer
@@ -54,7 +54,7 @@ extension DecodingSession {
     }
   }
 
-  /// The error for a member that is not there.
+  /// Returns the error for a missing member.
   @inline(never)
   func missing(
     _ key: some CodingKey, in object: UInt32, path: [any CodingKey]

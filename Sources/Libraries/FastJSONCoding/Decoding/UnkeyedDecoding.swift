@@ -1,9 +1,9 @@
 import FastJSON
 
-/// The elements of an array, one after the other.
+/// The unkeyed decoding container for an array.
 ///
-/// An element that does not fit stays the next one, as in Foundation, so that a type that catches the
-/// error can step over it as something else.
+/// As in Foundation, a failed decode does not advance the container, so a type can catch the error and decode
+/// the element as something else.
 struct UnkeyedDecoding: UnkeyedDecodingContainer {
   let session: DecodingSession
   private let node: PathNode
@@ -16,7 +16,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   private let array: UInt32
   private(set) var currentIndex = 0
 
-  /// The elements of the array that a decoder stands at.
+  /// Creates a container for the array at a decoder's position.
   init(_ decoder: ValueDecoder) {
     session = decoder.session
     node = decoder.node
@@ -92,7 +92,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
 
   // MARK: Elements
 
-  /// The entry of the next element, which must be there.
+  /// Returns the entry of the next element, or throws at the end of the array.
   @inline(__always)
   private func element(_ type: any Any.Type) throws -> UInt32 {
     guard next < end else { throw atEnd(expecting: type) }
@@ -116,7 +116,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
     try fitting(type) { (session, index) throws(Misfit) in try session.integer(type, at: index) }
   }
 
-  /// Reads the next element, and turns a misfit into its error.
+  /// Reads the next element, and converts a `Misfit` into a `DecodingError`.
   @inline(__always)
   private mutating func fitting<T>(
     _ type: T.Type, _ read: (DecodingSession, UInt32) throws(Misfit) -> T

@@ -2,15 +2,14 @@ import FastJSON
 
 /// The decoder of one value, and its single-value container.
 ///
-/// It fits the three words that an existential has room for, so handing it to a type allocates
-/// nothing.
+/// It fits in an existential's three-word inline buffer, so passing it to a type allocates nothing.
 package struct ValueDecoder: Decoder {
   let session: DecodingSession
-  /// The keys beside the stack that lead here.
+  /// The end of the coding path that is not on the key stack.
   let node: PathNode
   /// The value's entry.
   let index: UInt32
-  /// The height of the stack of keys.
+  /// The depth of the key stack.
   let depth: UInt32
 
   package var codingPath: [any CodingKey] { session.path.path(depth: depth, node: node) }
@@ -95,7 +94,7 @@ extension ValueDecoder: SingleValueDecodingContainer {
     try fitting(type) { () throws(Misfit) in try session.integer(type, at: index) }
   }
 
-  /// Calls `read`, and turns a misfit into the error for this value.
+  /// Calls `read`, and converts a `Misfit` into a `DecodingError` for this value.
   @inline(__always)
   private func fitting<T>(_ type: T.Type, _ read: () throws(Misfit) -> T) throws -> T {
     do throws(Misfit) {

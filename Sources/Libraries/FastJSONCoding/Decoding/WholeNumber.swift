@@ -1,16 +1,16 @@
 import FastJSON
 
-/// A number that is whole though it is written with a fraction or an exponent, as `1.0`, `12e3` and
-/// `1500e-2` are; worked out digit by digit, so that nothing is rounded.
+/// An integer that is written with a fraction or an exponent, such as `1.0`, `12e3` or `1500e-2`.
+///
+/// It is evaluated digit by digit, so nothing is rounded.
 struct WholeNumber {
   private let isNegative: Bool
-  /// The digits from the first to the last that is not a zero.
+  /// The significant digits, without leading or trailing zeros.
   private var digits: [UInt8] = []
   /// How many zeros follow them.
   private var zeroCount = 0
 
-  /// The number that is written in `bytes`, which are a number by RFC 8259 §6; nil if it is not
-  /// whole.
+  /// Parses a valid JSON number (RFC 8259 §6); returns nil if its value is not an integer.
   init?(_ bytes: RawSpan) {
     isNegative = bytes.byteCount > 0 && bytes.byte(at: 0) == UInt8(ascii: "-")
     var fractionCount = 0
@@ -38,7 +38,7 @@ struct WholeNumber {
     guard zeroCount >= 0 else { return nil }
   }
 
-  /// Reads an exponent, clamped to more than the length of any text.
+  /// Reads an exponent, clamped to more than the length of any document.
   private static func exponent(_ bytes: RawSpan) -> Int {
     var exponent = 0
     var isNegative = false
@@ -68,7 +68,7 @@ struct WholeNumber {
       guard append(digit) else { return nil }
     }
     guard value != 0 else { return 0 }
-    // A number that is not zero overflows after as many zeros as T has bits, at the latest.
+    // A nonzero number overflows after at most `T.bitWidth` zeros.
     for _ in 0..<min(zeroCount, T.bitWidth) {
       guard append(0) else { return nil }
     }

@@ -6,7 +6,7 @@
 import FastJSON
 import Synchronization
 
-/// A validated text and its index.
+/// A validated document and its index.
 final class IndexedText: Sendable {
   let text: TextBytes
   let entries: UniqueBuffer<IndexEntry>
@@ -21,7 +21,7 @@ final class IndexedText: Sendable {
   private static var smallCountMax: Int { 32 }
 
   init(_ text: TextBytes) throws(JSONError) {
-    // The copy has no spare capacity, which matters for a document that is kept.
+    // The copy has no spare capacity, which matters for a document that is long-lived.
     entries = try TextIndex.entries(of: text.span, depthMax: FastJSONDecoder.maximumDepth)
       .copy(ofValueAt: 0)
     self.text = text
@@ -115,7 +115,7 @@ extension UniqueBuffer<IndexEntry> {
     var copy: UniqueBuffer<IndexEntry> = UniqueBuffer(capacity: range.count + 1)
     for position in range {
       var entry: IndexEntry = self[position]
-      // The `next` of a name is 0 and stays so.
+      // The `next` of a name must remain 0.
       if entry.next > 0 { entry.next -= index }
       copy.append(entry)
     }

@@ -1,6 +1,6 @@
 import FastJSON
 
-/// Reads JSON Lines (NDJSON) from input that arrives in pieces of any size.
+/// Reads JSON Lines (NDJSON) from input that arrives in chunks of any size.
 ///
 ///     var reader = JSONLinesReader()
 ///     for piece in pieces {
@@ -10,12 +10,12 @@ import FastJSON
 ///     reader.finish()  // the last line needs no line feed
 ///     while let event = try reader.next(Event.self) { handle(event) }
 ///
-/// Lines end with LF or CRLF, and blank lines are skipped. A line that fails is consumed, so after an error you can
-/// continue with the next one. The reader holds only the input that you have not taken yet.
+/// Lines end with LF or CRLF, and blank lines are skipped. A line that fails is consumed, so after an error
+/// you can continue with the next one. The reader holds only the input that has not been consumed yet.
 public struct JSONLinesReader: Sendable {
   /// The length of the longest line that is accepted, in bytes and without its line feed.
   public let maximumLineByteCount: Int
-  /// The number of the line that `next` has read last, from 1; blank lines count.
+  /// The one-based number of the line that `next` last read; blank lines count.
   public private(set) var lineNumber: Int = 0
 
   @usableFromInline var buffer: [UInt8] = []
@@ -29,8 +29,9 @@ public struct JSONLinesReader: Sendable {
 
   /// Creates a reader.
   ///
-  /// - Parameter maximumLineByteCount: the limit for a line, 64 MiB by default. A longer line is refused as soon as it
-  ///   exceeds the limit, and the rest of it is discarded. The limit is at most `FastJSONDecoder.maximumByteCount`.
+  /// - Parameter maximumLineByteCount: the limit for a line, 64 MiB by default. A longer line is refused as
+  ///   soon as it exceeds the limit, and the rest of it is discarded. The limit is at most
+  ///   `FastJSONDecoder.maximumByteCount`.
   public init(maximumLineByteCount: Int = 64 << 20) {
     self.maximumLineByteCount = min(max(0, maximumLineByteCount), FastJSONDecoder.maximumByteCount)
   }
@@ -87,7 +88,7 @@ public struct JSONLinesReader: Sendable {
     start = 0
   }
 
-  /// Consumes the next line and returns its place in `buffer`, or nil if it is not complete.
+  /// Consumes the next line and returns its range in `buffer`, or nil if it is not complete.
   private mutating func nextLine() throws(JSONLinesError) -> Range<Int>? {
     while start < buffer.count {
       let unsearched: JSONSlice = JSONSlice(start: start + searchedCount, end: buffer.count)
@@ -112,11 +113,11 @@ public struct JSONLinesReader: Sendable {
   }
 }
 
-/// Why a line of JSON Lines could not be read, and which one.
+/// An error in reading a line of JSON Lines, with the line number.
 public struct JSONLinesError: Error {
-  /// The number of the line, from 1.
+  /// The one-based line number.
   public let line: Int
-  /// The column of the error, from 1 and in Unicode scalars, if it has one.
+  /// The one-based column of the error in Unicode scalars, if it is known.
   public let column: Int?
   /// What is wrong with the line.
   public let reason: Reason

@@ -16,7 +16,7 @@ extension OwnedJSON {
     }
   }
 
-  /// The members of an object, in the order of the text and with duplicates.
+  /// The members of an object, in document order and including duplicates.
   ///
   /// Access by position takes O(1), after one pass over a large object at the first access.
   public struct Members: RandomAccessCollection, Sendable {

@@ -1,16 +1,16 @@
 import FastJSON
 
-/// A JSON document that owns its text, or a value within one.
+/// A JSON document that owns its bytes, or a value within one.
 ///
 ///     let order = try OwnedJSON(#"{"id":7,"items":[{"name":"tea"},{"name":"milk"}]}"#)
 ///     for item in try order["items"].elements() { print(try item["name"].string()) }
 ///     let first = try order["items"][0].decode(Item.self)
 ///
-/// The text is validated and indexed once, and a value is converted when you ask for it. A look-up returns another
-/// `OwnedJSON` that shares the text and keeps all of it alive. Values can be stored anywhere and used from several
-/// threads at once.
+/// The document is validated and indexed once, and values are converted on demand. A look-up returns another
+/// `OwnedJSON` that shares the storage and keeps all of it alive. Values can be stored anywhere and used from
+/// several threads at once.
 ///
-/// Of equal names in an object, a look-up finds the first. Two values are equal if their bytes are.
+/// If an object has duplicate names, a look-up finds the first. Two values are equal if their bytes are.
 public struct OwnedJSON: Sendable {
   let document: IndexedText
   /// The entry of this value.
@@ -23,7 +23,7 @@ public struct OwnedJSON: Sendable {
 
   /// Validates and indexes UTF-8 text, without copying it.
   ///
-  /// - Throws: the first syntax error, or an error for a text beyond `FastJSONDecoder.maximumDepth` or
+  /// - Throws: the first syntax error, or an error for a document beyond `FastJSONDecoder.maximumDepth` or
   ///   `FastJSONDecoder.maximumByteCount`.
   /// - Complexity: O(n) in the bytes; the index takes 16 bytes for each value and each name.
   public init(_ text: [UInt8]) throws(JSONError) {
@@ -32,13 +32,13 @@ public struct OwnedJSON: Sendable {
 
   /// Validates and indexes a copy of UTF-8 text, such as `Data` or a slice of an array.
   ///
-  /// - Throws: the first syntax error, or the limit that the text exceeds.
+  /// - Throws: the first syntax error, or the limit that the document exceeds.
   @inlinable
   public init(_ text: some Collection<UInt8>) throws(JSONError) { try self.init(Array(text)) }
 
   /// Validates and indexes a copy of a string.
   ///
-  /// - Throws: the first syntax error, or the limit that the text exceeds.
+  /// - Throws: the first syntax error, or the limit that the document exceeds.
   public init(_ text: String) throws(JSONError) { try self.init(Array(text.utf8)) }
 
   var entry: IndexEntry { document[index] }
@@ -66,7 +66,7 @@ public struct OwnedJSON: Sendable {
     return document.member(name, of: index).map { OwnedJSON(document, at: $0) }
   }
 
-  /// The element at this index, the first being at 0.
+  /// The element of this array at a zero-based index.
   ///
   /// - Throws: an error that names the path, if this is not an array or has no such element.
   /// - Complexity: O(1), after one pass over a large array at the first access.
@@ -87,7 +87,7 @@ public struct OwnedJSON: Sendable {
     return Elements(array: self)
   }
 
-  /// Returns the members of this object as a collection, in the order of the text and with duplicates.
+  /// Returns the members of this object as a collection, in document order and including duplicates.
   ///
   /// - Throws: an error that names the path, if this is not an object.
   /// - Complexity: O(1).
@@ -106,7 +106,7 @@ public struct OwnedJSON: Sendable {
   /// - Complexity: O(1).
   public var count: Int { kind == .array || kind == .object ? entry.count : 0 }
 
-  /// Returns this string, without escapes.
+  /// Returns this string with its escapes decoded.
   public func string() throws(JSONViewError) -> String {
     try expect(.string, else: .expectedString)
     return document.text.string(of: entry)
@@ -114,7 +114,8 @@ public struct OwnedJSON: Sendable {
 
   /// Returns this number as an integer.
   ///
-  /// - Throws: an error that names the path, if the number has a fraction or an exponent, or does not fit the type.
+  /// - Throws: an error that names the path, if the number has a fraction or an exponent, or does not fit the
+  ///   type.
   public func integer<T: FixedWidthInteger>(as type: T.Type = Int.self) throws(JSONViewError) -> T {
     try read { (scanner) throws(JSONError) in try scanner.integer(as: type) }
   }
@@ -124,18 +125,19 @@ public struct OwnedJSON: Sendable {
     try read { (scanner) throws(JSONError) in try scanner.double() }
   }
 
-  /// Returns `true` or `false`.
+  /// Returns this value as a `Bool`, or throws if it is neither `true` nor `false`.
   public func boolean() throws(JSONViewError) -> Bool {
     try expect(.boolean, else: .expectedBoolean)
     return entry.isFlagged
   }
 
-  /// A copy of the bytes of this value as they stand in the text.
+  /// A verbatim copy of this value's bytes.
   public var raw: RawJSON { RawJSON(checked: document.text.copy(of: entry.slice)) }
 
-  /// Decodes this value as a type, without parsing the text again.
+  /// Decodes this value as a type, without parsing the document again.
   ///
-  /// - Throws: `DecodingError`, whose coding path begins at this value and whose offset is that in the whole text.
+  /// - Throws: `DecodingError`, whose coding path begins at this value and whose byte offset is relative to
+  ///   the whole document.
   /// - Complexity: O(n) in the size of this value.
   public func decode<Value: Decodable>(
     _ type: Value.Type, by decoder: FastJSONDecoder = FastJSONDecoder()
@@ -178,7 +180,7 @@ extension OwnedJSON: Hashable {
 }
 
 extension OwnedJSON: CustomStringConvertible {
-  /// The text of this value.
+  /// The JSON text of this value.
   public var description: String { document.text.text(of: entry.slice) }
 }
 

@@ -5,17 +5,17 @@ struct BegunValue {
   let handle: EncodingHandle
 }
 
-/// A value that has been begun.
+/// The encoding state of one value.
 struct EncodingRecord {
   enum Kind: UInt8 { case nothing, single, object, array }
 
-  /// A number that no other record of the session has.
+  /// A number that is unique among the session's records.
   let serial: UInt32
-  /// The index of the record around this one, or -1.
+  /// The index of the enclosing record, or -1.
   let outer: Int32
-  /// The height of the stack of keys.
+  /// The depth of the key stack.
   let pathDepth: UInt32
-  /// The index of the patch that holds its text; -1 for the main text.
+  /// The index of the patch that holds its output; -1 for the main output.
   let buffer: Int
   /// Whether the names are data, and not converted.
   var keepsNames: Bool
@@ -23,9 +23,9 @@ struct EncodingRecord {
   var hasEnded = false
   /// How many members or elements there are.
   var count: Int32 = 0
-  /// Of an object, where its names begin among the hashes.
+  /// For an object, the index of its first name in the session's `hashes`.
   var firstHash: Int32 = 0
-  /// Of an object, a bit for each value of six bits of a name's hash.
+  /// For an object, a Bloom filter of its names, indexed by the top six bits of their hashes.
   var filter: UInt64 = 0
   /// Once it has ended, the byte offset of its closing bracket.
   var end = 0
@@ -37,7 +37,7 @@ struct EncodingHandle: Equatable {
   let serial: UInt32
 }
 
-/// A state that a session can go back to.
+/// A checkpoint that a session can roll back to.
 struct EncodingMark {
   let byteCount: Int
   let recordCount: Int

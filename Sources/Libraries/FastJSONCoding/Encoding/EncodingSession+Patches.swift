@@ -1,17 +1,17 @@
-// Late writes: those to a container that has ended.
+// Late writes: writes to a container that has already ended.
 //
-// The text grows only at its end, so positions in it are stable. A late write goes into a patch: a
-// separate text with the position where it belongs. Containers in a patch may be patched in turn. All
-// patches are inserted at the end of the encoding.
+// The output grows only at its end, so positions in it are stable. A late write goes into a patch: a separate
+// buffer with the position where it belongs. Containers in a patch may be patched in turn. All patches are
+// applied when encoding ends.
 
 import FastJSON
 
-/// Bytes for a place in the text, or in another patch.
+/// Bytes to insert into the main output or into another patch.
 struct EncodingPatch {
-  /// The index of the patch that this one goes into; -1 for the text, nil once it is discarded.
+  /// The index of the patch that this one goes into; -1 for the main output, nil once it is discarded.
   var buffer: Int?
   let position: Int
-  /// How many bytes it takes the place of.
+  /// The number of bytes that it replaces.
   let replacedCount: Int
   var bytes: [UInt8] = []
 }
@@ -79,7 +79,7 @@ extension EncodingSession {
     patches[index].bytes = [UInt8](copying: emitter.bytes)
   }
 
-  /// Discards the patches for bytes that the emitter has taken back.
+  /// Discards the patches for output that has been rolled back.
   func discardPatches(from position: Int) {
     for index in patches.indices
     where patches[index].buffer == buffer && patches[index].position >= position {
@@ -87,7 +87,7 @@ extension EncodingSession {
     }
   }
 
-  /// The text with all patches in it.
+  /// Returns the output with all patches applied.
   func patched() -> [UInt8] {
     let bytes = [UInt8](copying: emitter.bytes)
     guard !patches.isEmpty else { return bytes }

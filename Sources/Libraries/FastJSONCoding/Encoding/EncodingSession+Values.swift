@@ -5,7 +5,7 @@ import FastJSON
 extension EncodingSession {
   /// Encodes the value of a member or an element.
   ///
-  /// - Parameter node: of the container that the key belongs to.
+  /// - Parameter node: the path node of the container that the key belongs to.
   func encode<Value: Encodable>(_ value: Value, key: some CodingKey, node: PathNode) throws {
     if try plain(value) { return }
     guard depth < FastJSONEncoder.maximumDepth else {
@@ -21,7 +21,7 @@ extension EncodingSession {
     end(handle)
   }
 
-  /// Encodes a value of any type by an encoder.
+  /// Encodes a value of any type with the given encoder.
   func encode<Value: Encodable>(_ value: Value, by encoder: ValueEncoder) throws {
     if let custom = options.customTypes.function(for: Value.self) {
       try CustomEncoding<Value>.from(custom).encode(value, encoder)
@@ -82,7 +82,7 @@ extension EncodingSession {
 
   // MARK: Tokens
 
-  /// Writes any value as it is written.
+  /// Writes a raw value verbatim.
   private func raw(_ value: RawJSON) { value.bytes.withBytes { emitter.raw($0) } }
 
   /// Writes a string.
@@ -93,7 +93,7 @@ extension EncodingSession {
     if options.outputFormatting.contains(.escapingSlashes) { escapeSlashes(from: start) }
   }
 
-  /// Writes a name; `beginMember` compares it with others as well.
+  /// Writes a name without checking for duplicates, which `beginMember` does.
   @inline(never)
   func name(_ name: String) {
     let start: Int = emitter.count
@@ -122,8 +122,8 @@ extension EncodingSession {
     unescaped = consume rest
   }
 
-  /// Writes a finite number as Foundation does: by the shortest text that reads back equal, and
-  /// without a fraction if there is none.
+  /// Writes a finite `Double` as Foundation does: in the shortest form that round-trips, without a trailing
+  /// `.0`.
   func number(_ value: Double) {
     if value.magnitude < 1e15, let whole = Self.whole(value) {
       emitter.integer(whole)
@@ -133,7 +133,8 @@ extension EncodingSession {
     }
   }
 
-  /// The same for a number of 32 bits.
+  /// Writes a finite `Float` as Foundation does: in the shortest form that round-trips, without a trailing
+  /// `.0`.
   func number(_ value: Float) {
     if value.magnitude < 1e7, let whole = Self.whole(Double(value)) {
       emitter.integer(whole)
@@ -145,14 +146,14 @@ extension EncodingSession {
 
   /// A number as an integer, if it is one and not negative zero.
   ///
-  /// (`Int64(exactly:)` would ask the C library's mathematics, which a program need not be linked with.)
+  /// `Int64(exactly:)` would call the C math library, which a program may not link.
   private static func whole(_ value: Double) -> Int64? {
     let whole = Int64(value)
     guard Double(whole) == value, whole != 0 || value.sign == .plus else { return nil }
     return whole
   }
 
-  /// Takes the `.0` back at the end of what was written.
+  /// Removes a trailing `.0` from the output.
   private func dropEmptyFraction() {
     let count = emitter.count
     let end = emitter.bytes.word(at: count - 2, count: 2)
@@ -161,7 +162,7 @@ extension EncodingSession {
     }
   }
 
-  /// The string that stands for a number that JSON has no form for.
+  /// Returns the strategy's string for infinity or NaN, which JSON cannot represent.
   ///
   /// - Returns: nil if the number is finite.
   /// - Throws: `EncodingError.invalidValue` if the strategy has no string.
@@ -179,13 +180,13 @@ extension EncodingSession {
     return value.isNaN ? nan : value.sign == .minus ? negative : positive
   }
 
-  /// Writes a number, or the string that stands for it.
+  /// Writes a `Double`, or its replacement string if it has one.
   @inline(__always)
   func number(_ value: Double, or replacement: String?) {
     if let replacement { string(replacement) } else { number(value) }
   }
 
-  /// The same for a number of 32 bits.
+  /// Writes a `Float`, or its replacement string if it has one.
   @inline(__always)
   func number(_ value: Float, or replacement: String?) {
     if let replacement { string(replacement) } else { number(value) }

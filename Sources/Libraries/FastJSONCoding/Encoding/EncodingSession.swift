@@ -1,16 +1,16 @@
 // Encoding without a tree.
 //
-// Types encode one member completely before the next, so everything is appended to one text. A container
-// writes its opening bracket when it begins. It ends when its parent is written to again, or when its
-// value has been encoded. `records` holds the open containers, the outermost first:
+// Types encode one member completely before the next, so everything is appended to one buffer. A container
+// writes its opening bracket when it begins. It ends when its parent is written to again, or when its value
+// has been encoded. `records` holds the open containers, the outermost first:
 //
 //     {"name":"x","tags":["a",          records   value  object  array
 //
 // A type may also hold two containers and write to one that has ended. That is legal but rare: see
 // `EncodingSession+Patches.swift`.
 //
-// If a name is used twice in one object, the last value counts, as in Foundation. Names are compared by
-// their hashes (`NameComparison`), and only a text with duplicates needs a second pass (`Layout`).
+// If a name is used twice in one object, the last value wins, as in Foundation. Names are compared by their
+// hashes (`NameComparison`), and only a document with duplicates needs a second pass (`Layout`).
 
 import FastJSON
 
@@ -19,13 +19,13 @@ final class EncodingSession {
   let options: FastJSONEncoder.Options
   private let hash = NameHash.shared
 
-  // The runtime's checks for overlapping accesses would take a quarter of the time of encoding.
+  // The runtime's exclusivity checks would take a large share of the encoding time.
   //
   // SAFETY: no access overlaps a change. Only one thread uses a session, since the coders and containers
   // that hold it are not `Sendable`. The caller's code (`encode(to:)`, `init(from:)`, a strategy's
   // function) runs between changes, never within one.
 
-  /// Holds the text, or the patch during a late write.
+  /// Holds the main output, or the patch during a late write.
   @safe @exclusivity(unchecked) var emitter = JSONEmitter(capacity: 1000)
   @safe @exclusivity(unchecked) var path: CodingPathStack = CodingPathStack()
   /// The values that are being encoded and their containers, the outermost first.
@@ -46,7 +46,7 @@ final class EncodingSession {
   /// Whether a method that cannot throw has exceeded the depth limit.
   @safe @exclusivity(unchecked) var isTooDeep = false
   @safe @exclusivity(unchecked) var patches: [EncodingPatch] = []
-  /// The index of the patch that the emitter writes; -1 for the text.
+  /// The index of the patch that the emitter writes; -1 for the main output.
   @safe @exclusivity(unchecked) var buffer = -1
   /// The bytes of a string while its slashes are being escaped.
   @safe @exclusivity(unchecked) var unescaped: JSONEmitter?
@@ -68,7 +68,7 @@ final class EncodingSession {
 
   // MARK: Records
 
-  /// Begins a value, of which nothing is known yet.
+  /// Begins a value whose kind is not yet known.
   func beginValue(keepsNames: Bool = false) -> EncodingHandle {
     lastSerial &+= 1
     let handle = EncodingHandle(index: Int32(truncatingIfNeeded: records.count), serial: lastSerial)
@@ -114,7 +114,7 @@ final class EncodingSession {
       index: outer, serial: outer < 0 ? 0 : records[Int(outer)].serial)
   }
 
-  /// Ends a value and all that was begun in it, and forgets them.
+  /// Ends a value and everything nested in it, and removes their records.
   @inline(__always)
   func end(_ value: EncodingHandle) {
     while current.index >= value.index { endCurrent() }
@@ -126,7 +126,7 @@ final class EncodingSession {
 
   /// Makes a container current by ending those within it.
   ///
-  /// - Returns: false if it has ended itself; what is written to it then is late.
+  /// - Returns: false if the container has already ended, so that writing to it needs a patch.
   /// - Precondition: the value that it belongs to is being encoded.
   @inline(never)
   func enter(_ handle: EncodingHandle) -> Bool {
@@ -151,7 +151,8 @@ final class EncodingSession {
     records.truncate(to: mark.recordCount)
     hashes.truncate(to: mark.hashCount)
     records[Int(handle.index)].count = mark.memberCount
-    // The emitter knows by what it wrote last whether a comma comes next.
+    // The emitter derives its comma state from the last write, so write a token that restores it, then
+    // truncate.
     if mark.memberCount == 0 { emitter.beginArray() } else { emitter.null() }
     emitter.truncate(to: mark.byteCount)
     discardPatches(from: mark.byteCount)
@@ -177,7 +178,7 @@ final class EncodingSession {
     if !isWritten { self.name(name) }
   }
 
-  /// How many names are compared one by one.
+  /// The number of names up to which hashes are searched linearly.
   private static var fewNames: Int32 { 64 }
 
   @inline(__always)
@@ -188,7 +189,7 @@ final class EncodingSession {
   @inline(__always)
   private static func bit(of hash: UInt64) -> UInt64 { 1 &<< (hash &>> 58) }
 
-  /// Looks for a hash among those of the names before it.
+  /// Sets `mayHaveEqualNames` if an earlier name of the object has this hash.
   @inline(never)
   private func compare(_ hash: UInt64, _ index: Int) {
     let earlier: Range<Int> = Int(records[index].firstHash)..<hashes.count

@@ -1,59 +1,60 @@
 import FastJSON
 
-/// Encodes types that are `Encodable` as JSON, without Foundation.
+/// Encodes `Encodable` types as JSON, without Foundation.
 ///
 ///     let encoder = FastJSONEncoder()
 ///     let line = try encoder.encode(message)       // [UInt8]
 ///     try encoder.encode(message, into: &emitter)  // after what the emitter holds
 ///
-/// It is used like Foundation's `JSONEncoder`, gives the same values, and takes a fraction of the time: it writes
-/// members as they come and builds no tree.
+/// It is used like Foundation's `JSONEncoder` and produces the same values. It is faster because it writes
+/// members directly and builds no tree.
 ///
 /// An encoder is a value: it may be copied, sent to another thread, and used by several at once.
 ///
 /// ## Differences from Foundation's JSONEncoder
 ///
-/// - Members stand in the order in which the type encodes them; Foundation's order is random, unless
-///   both are told to sort.
-/// - Slashes are not escaped, unless `escapingSlashes` says so.
-/// - Encoding a value under a name and then asking for a nested container of that name replaces the
-///   value; in Foundation the container goes on with it, or traps.
-/// - `Date`, `Data`, `URL` and `Decimal` are encoded by their own `encode(to:)`, since this module does not know
-///   Foundation. Use `FastFoundationEncoder` of FastJSONFoundation for Foundation's forms, or `encode(_:with:)`.
+/// - Members appear in the order in which the type encodes them, unless `sortedKeys` is set; Foundation's
+///   order is random.
+/// - Slashes are escaped only with `escapingSlashes`.
+/// - Encoding a value under a name and then requesting a nested container of that name replaces the value;
+///   Foundation continues the existing container, or traps.
+/// - `Date`, `Data`, `URL` and `Decimal` are encoded by their own `encode(to:)`, since this module does not
+///   import Foundation. For Foundation's formats, use `FastFoundationEncoder` of FastJSONFoundation, or
+///   `encode(_:with:)`.
 ///
 /// ## Errors
 ///
-/// The standard library's `EncodingError.invalidValue`, with the path of the value, and whatever a
-/// type's own `encode(to:)` throws. That a type writes two values to one single-value container, or
-/// keeps a container and uses it after its value was encoded, is a fault of the program, and traps.
+/// The encoder throws the standard library's `EncodingError.invalidValue` with the value's coding path, and
+/// propagates errors from a type's own `encode(to:)`. Writing two values to one single-value container, or
+/// using a container after its value has been encoded, is a programming error and traps.
 public struct FastJSONEncoder: Sendable {
-  /// How the text looks.
+  /// Options for the formatting of the output.
   public struct OutputFormatting: OptionSet, Sendable {
-    /// The options as bits.
+    /// The bit mask of the options.
     public let rawValue: UInt8
 
-    /// The options of these bits.
+    /// Creates options from a bit mask.
     public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// Each member and element on a line of its own, indented by two spaces a level, as Foundation
-    /// does; raw values too.
+    /// Puts each member and element on its own line, indented by two spaces per level, as Foundation does.
+    ///
+    /// Raw values are reformatted too.
     public static let prettyPrinted = OutputFormatting(rawValue: 1)
-    /// The members of each object sorted by their names' UTF-8; those of raw values too.
+    /// Sorts the members of each object, including those in raw values, by the UTF-8 bytes of their names.
     public static let sortedKeys = OutputFormatting(rawValue: 2)
-    /// A backslash before each slash in a string, as Foundation does if it is not told otherwise.
+    /// Writes a backslash before each slash in a string, as Foundation does by default.
     public static let escapingSlashes = OutputFormatting(rawValue: 4)
   }
 
-  /// How keys are named in the text.
+  /// How coding keys are converted to member names.
   public enum KeyEncodingStrategy: Sendable {
-    /// They stay as they are.
+    /// Uses coding keys unchanged.
     case useDefaultKeys
-    /// `oneTwoThree` is called `one_two_three`, `myURLProperty` is called `my_url_property`. The same
-    /// rules as Foundation's.
+    /// Converts `oneTwoThree` to `one_two_three`, by the same rules as Foundation.
     ///
-    /// The keys of dictionaries are data and stay as they are.
+    /// `myURLProperty` becomes `my_url_property`. Dictionary keys are data and are not converted.
     case convertToSnakeCase
-    /// What the function says; it gets the path with the key as its last component.
+    /// Converts each key with a function, which receives the coding path with the key as its last component.
     case custom(@Sendable (_ codingPath: [any CodingKey]) -> any CodingKey)
 
     var isDefault: Bool {
@@ -61,11 +62,11 @@ public struct FastJSONEncoder: Sendable {
     }
   }
 
-  /// How infinity and not-a-number are treated, for which JSON has no form.
+  /// How to encode infinity and NaN, which JSON cannot represent.
   public enum NonConformingFloatEncodingStrategy: Sendable {
-    /// They are errors.
+    /// Throws an error for infinity and NaN.
     case `throw`
-    /// These strings are written instead.
+    /// Encodes infinity, negative infinity and NaN as the given strings.
     case convertToString(positiveInfinity: String, negativeInfinity: String, nan: String)
   }
 
@@ -79,28 +80,28 @@ public struct FastJSONEncoder: Sendable {
 
   private var options = Options()
 
-  /// An encoder with the usual strategies.
+  /// Creates an encoder with the default strategies.
   public init() {}
 
-  /// How the text looks; by default it has no whitespace.
+  /// The formatting of the output; by default it has no whitespace.
   public var outputFormatting: OutputFormatting {
     get { options.outputFormatting }
     set { options.outputFormatting = newValue }
   }
 
-  /// How keys are named; by default they stay as they are.
+  /// How coding keys are converted; by default they are unchanged.
   public var keyEncodingStrategy: KeyEncodingStrategy {
     get { options.keyEncodingStrategy }
     set { options.keyEncodingStrategy = newValue }
   }
 
-  /// How infinity and not-a-number are treated; by default they are errors.
+  /// How infinity and NaN are encoded; by default they are errors.
   public var nonConformingFloatEncodingStrategy: NonConformingFloatEncodingStrategy {
     get { options.nonConformingFloatEncodingStrategy }
     set { options.nonConformingFloatEncodingStrategy = newValue }
   }
 
-  /// The `userInfo` of the encoders that types get.
+  /// Contextual information that types can read from `Encoder.userInfo`.
   public var userInfo: [CodingUserInfoKey: any Sendable] {
     get { options.userInfo }
     set { options.userInfo = newValue }
@@ -113,7 +114,7 @@ public struct FastJSONEncoder: Sendable {
   ///       try container.encode(date.timeIntervalSince1970)
   ///     }
   ///
-  /// It holds for this type wherever it occurs, but not for its subclasses.
+  /// The function applies to this type wherever it occurs, but not to its subclasses.
   public mutating func encode<Value: Encodable & SendableMetatype>(
     _ type: Value.Type, with function: @escaping @Sendable (Value, any Encoder) throws -> Void
   ) {
@@ -127,23 +128,23 @@ public struct FastJSONEncoder: Sendable {
     options.customTypes.set(CustomEncoding(function), for: type)
   }
 
-  /// How many containers may be open at once: what decoders take, Foundation's among them.
+  /// The maximum number of nested containers, which equals the limit of `FastJSONDecoder` and Foundation.
   public static var maximumDepth: Int { 512 }
 
   // MARK: Encoding
 
-  /// Encodes a value as a text.
+  /// Encodes a value as a JSON document in UTF-8.
   ///
-  /// - Throws: `EncodingError.invalidValue` for a number without a form, if containers are nested
-  ///   deeper than `maximumDepth`, and if the value encodes nothing; otherwise what the type throws.
-  /// - Complexity: O(n) in the bytes; to sort or indent them is a second step of that order.
+  /// - Throws: `EncodingError.invalidValue` for infinity or NaN without a replacement string, for nesting
+  ///   deeper than `maximumDepth`, or if the value encodes nothing; otherwise what the type throws.
+  /// - Complexity: O(n) in the bytes; sorting or indenting takes a second pass.
   public func encode<Value: Encodable>(_ value: Value) throws -> [UInt8] {
     let session = try session(value)
     guard session.isDone else { return try laidOut(session, value) }
     return [UInt8](copying: session.emitter.bytes)
   }
 
-  /// Encodes a value and returns what `copy` makes of the text.
+  /// Encodes a value and returns the result of calling `copy` with the output.
   package func encode<Value: Encodable, Output>(
     _ value: Value, copy: (RawSpan) -> Output
   ) throws -> Output {
@@ -152,10 +153,11 @@ public struct FastJSONEncoder: Sendable {
     return copy(session.emitter.bytes)
   }
 
-  /// Encodes a value after what an emitter holds: as the next element of an array, as the value of
-  /// the name that was emitted last, or as a text.
+  /// Encodes a value and appends it to an emitter's output.
   ///
-  /// - Throws: as above; then nothing has been emitted.
+  /// The value becomes the next element of an array, the value of the last name emitted, or a whole document.
+  ///
+  /// - Throws: the errors of `encode(_:)`; the emitter is then unchanged.
   public func encode<Value: Encodable>(
     _ value: Value, into emitter: inout JSONEmitter
   ) throws {
@@ -166,7 +168,7 @@ public struct FastJSONEncoder: Sendable {
     emitter.raw(session.emitter.bytes)
   }
 
-  /// The session in which a value has been encoded.
+  /// Encodes a value in a new session, and returns the session.
   private func session<Value: Encodable>(_ value: Value) throws -> EncodingSession {
     let session = EncodingSession(options)
     let handle = session.beginValue(keepsNames: session.keepsNames(Value.self))
@@ -182,7 +184,7 @@ public struct FastJSONEncoder: Sendable {
     return session
   }
 
-  /// The text of a session that needs patches or a layout.
+  /// Returns a session's output after applying its patches and, if needed, the layout pass.
   private func laidOut(_ session: EncodingSession, _ value: Any) throws -> [UInt8] {
     let text = session.patched()
     guard session.needsLayout else { return text }
@@ -202,12 +204,12 @@ extension EncodingError {
 }
 
 extension EncodingSession {
-  /// Whether the text is laid out anew.
+  /// Whether the output needs the `Layout` pass.
   var needsLayout: Bool {
     mayHaveEqualNames
       || !options.outputFormatting.isDisjoint(with: [.prettyPrinted, .sortedKeys])
   }
 
-  /// Whether the emitter holds the final text.
+  /// Whether the emitter holds the final output.
   var isDone: Bool { patches.isEmpty && !needsLayout }
 }

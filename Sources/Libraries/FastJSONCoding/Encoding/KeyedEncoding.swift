@@ -1,9 +1,9 @@
 import FastJSON
 
-/// The members of an object that is being written.
+/// The keyed encoding container for an object.
 struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
   let session: EncodingSession
-  /// The keys beside the stack that lead here.
+  /// The end of the coding path that is not on the key stack.
   let node: PathNode
   let handle: EncodingHandle
 
@@ -71,7 +71,7 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
 
   // MARK: Members
 
-  /// The key's name in the text.
+  /// Returns the member name for a key, after key conversion.
   @inline(__always)
   func name(of key: Key) -> String {
     let name = key.stringValue

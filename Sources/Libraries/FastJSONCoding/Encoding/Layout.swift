@@ -1,4 +1,4 @@
-// A second pass over an encoded text: it indents, sorts members, and drops all but the last of duplicate
+// A second pass over an encoded document: it indents, sorts members, and drops all but the last of duplicate
 // names.
 //
 // As a separate pass, it costs plain encoding nothing and sees each object whole.
@@ -12,9 +12,9 @@ struct Layout: ~Copyable {
   private let sortsNames: Bool
   private var emitter: JSONEmitter
 
-  /// Lays a text out.
+  /// Reformats an encoded document.
   ///
-  /// - Throws: `tooDeep`, and whatever is wrong with raw values in the text.
+  /// - Throws: `tooDeep`, or a syntax error in a raw value.
   static func layout(
     _ text: [UInt8], _ formatting: FastJSONEncoder.OutputFormatting
   ) throws(JSONError) -> [UInt8] {

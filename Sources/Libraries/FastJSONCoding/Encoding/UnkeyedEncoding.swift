@@ -1,9 +1,9 @@
 import FastJSON
 
-/// The elements of an array that is being written.
+/// The unkeyed encoding container for an array.
 struct UnkeyedEncoding: UnkeyedEncodingContainer {
   let session: EncodingSession
-  /// The keys beside the stack that lead here.
+  /// The end of the coding path that is not on the key stack.
   let node: PathNode
   let handle: EncodingHandle
 

@@ -2,11 +2,10 @@ import FastJSON
 
 /// The encoder of one value, and its single-value container.
 ///
-/// It fits the three words that an existential has room for, so handing it to a type allocates
-/// nothing.
+/// It fits in an existential's three-word inline buffer, so passing it to a type allocates nothing.
 package struct ValueEncoder: Encoder {
   let session: EncodingSession
-  /// The keys beside the stack that lead here.
+  /// The end of the coding path that is not on the key stack.
   let node: PathNode
   let handle: EncodingHandle
 
@@ -77,12 +76,12 @@ extension ValueEncoder: SingleValueEncodingContainer {
   package func encode(_ value: UInt64) throws { single { session.emitter.integer(value) } }
   package func encode(_ value: UInt128) throws { single { session.emitter.integer(value) } }
 
-  /// Writes a text that the caller knows to be a JSON number.
+  /// Writes a string that the caller guarantees to be a valid JSON number.
   package func encode(numberText: String) { numberText.withBytes { encode(raw: $0) } }
 
-  /// Writes bytes that are a value.
+  /// Writes the bytes of a valid JSON value verbatim.
   func encode(raw bytes: RawSpan) {
-    // A closure must not hold on to a span.
+    // A closure cannot capture a span.
     if session.current == handle, session.record(of: handle).kind == .nothing {
       session.emitter.raw(bytes)
       session.endSingle(handle)

@@ -1,29 +1,29 @@
 // Coding paths: the keys from the root to the current value.
 //
-// Values are coded inside one another, so their keys form a stack, and each coder only remembers its
-// height. Nested containers and coders for a superclass do not follow that order: a type may use them at
-// any time until it returns. Their keys are kept beside the stack, in linked nodes.
+// Values are nested, so their keys form a stack, and each coder stores only its depth. Nested containers and
+// superclass coders do not follow that order: a type may use them at any time until it returns. Their keys
+// are stored outside the stack, in linked nodes.
 
 import FastJSON
 
-/// Keys beside the stack, which lead from where the stack ends to a container that was made by hand.
+/// The keys that lead from the top of the key stack to a nested container or a superclass coder.
 ///
 /// An index, not a reference: the standard library copies a container at each call, and would retain and
 /// release a reference each time.
 struct PathNode {
-  /// The index of the last key among the nodes, from 1; 0 if there is none.
+  /// The one-based index of the last key's node; 0 if there is none.
   fileprivate let index: UInt32
 
   static let none = PathNode(index: 0)
 }
 
-/// The keys on the way to the current value.
+/// The coding path of the current value.
 struct CodingPathStack: ~Copyable {
   private var keys: UniqueBuffer<any CodingKey> = UniqueBuffer()
-  /// Keys beside the stack, each with the node before it.
+  /// The keys outside the stack, each with its parent node.
   private var nodes: UniqueBuffer<(parent: PathNode, key: any CodingKey)> = UniqueBuffer()
 
-  /// A height of the stack.
+  /// A saved depth of the stack.
   struct Mark {
     fileprivate let keyCount: Int
     fileprivate let nodeCount: Int
@@ -34,18 +34,18 @@ struct CodingPathStack: ~Copyable {
   @inline(__always)
   var mark: Mark { Mark(keyCount: keys.count, nodeCount: nodes.count) }
 
-  /// The path of something that was made when the stack had `depth` keys.
+  /// Returns the path of a coder or container that was created when the stack had `depth` keys.
   func path(depth: UInt32, node: PathNode) -> [any CodingKey] {
     (0..<min(Int(depth), keys.count)).map { keys[$0] } + self.keys(of: node)
   }
 
-  /// A node for a key after those of another.
+  /// Adds a node that extends `parent` by one key.
   mutating func addNode(after parent: PathNode, _ key: any CodingKey) -> PathNode {
     nodes.append((parent, key))
     return PathNode(index: UInt32(truncatingIfNeeded: nodes.count))
   }
 
-  /// Pushes a key, and before it those beside the stack that lead to its container.
+  /// Pushes the keys of `node`, which lead to a container, and then `key`.
   @inline(__always)
   mutating func push(_ node: PathNode, _ key: some CodingKey) {
     if node.index != 0 { push(node) }
@@ -57,7 +57,7 @@ struct CodingPathStack: ~Copyable {
     for key in keys(of: node) { keys.append(key) }
   }
 
-  /// Goes back to where the stack was; nodes that were added since are forgotten.
+  /// Restores the stack to a mark, and removes the nodes added since.
   @inline(__always)
   mutating func pop(to mark: Mark) {
     keys.truncate(to: mark.keyCount)
@@ -78,7 +78,7 @@ struct CodingPathStack: ~Copyable {
   }
 }
 
-/// A key that the coders make: `super`, or a name of the text.
+/// A key that the coders create: `super`, or a member name.
 struct PlainKey: CodingKey {
   let stringValue: String
   let intValue: Int?
@@ -96,7 +96,7 @@ struct PlainKey: CodingKey {
   static let superclass = PlainKey(stringValue: "super")
 }
 
-/// The key of an element, whose text is made only when it is asked for.
+/// The key of an array element, whose string is created on demand.
 struct ElementKey: CodingKey {
   let index: Int
 

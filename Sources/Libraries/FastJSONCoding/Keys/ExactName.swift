@@ -1,7 +1,7 @@
-/// A name as a key of a dictionary, equal to names of the same bytes only.
+/// A member name as a dictionary key, compared by its bytes.
 ///
-/// Two strings are equal in Swift if they are canonically equivalent in Unicode; two names of JSON, if
-/// their code units are (RFC 8259 §8.3).
+/// Swift compares strings by Unicode canonical equivalence, but JSON compares names by code units (RFC 8259
+/// §8.3).
 struct ExactName: Hashable {
   let text: String
 

@@ -7,6 +7,6 @@
 @inline(__always)
 func identity<Source, Target>(_ value: Source, as target: Target.Type) -> Target {
   precondition(Source.self == Target.self, "the types are not the same")
-  // SAFETY: the precondition: a value of a type is being taken for a value of that type.
+  // SAFETY: by the precondition, the source and target types are identical.
   return unsafe unsafeBitCast(value, to: Target.self)
 }

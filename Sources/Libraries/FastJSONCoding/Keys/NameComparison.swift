@@ -1,13 +1,13 @@
-// Whether a name occurs twice among the names of an object.
+// Detection of duplicate names in an object.
 //
 // Duplicates are rare, so the check must be cheap. Six bits of a name's 64-bit hash select a bit of a
 // filter. If that bit is clear, the name is new. Otherwise the hash is searched among the earlier ones:
 // linearly if they are few, in a table if they are many.
 //
-// Two names may have the same hash: then the answer is that they may be the same, and the caller
-// compares them. The hash is seeded at random, so that names cannot be chosen to collide.
+// Two names may have the same hash, so a match only means that they may be equal, and the caller compares
+// them. The hash is randomly seeded, so that names cannot be chosen to collide.
 
-/// A function that hashes names, drawn at random.
+/// A randomly seeded hash function for names.
 struct NameHash {
   private let seed: UInt64
   private let factor: UInt64
@@ -46,13 +46,13 @@ struct NameHash {
   }
 }
 
-/// The names of an object that have been seen, as hashes.
+/// The set of the hashes of an object's names.
 struct NameComparison {
-  /// A bit for each value of six bits of a hash that has been seen.
+  /// A Bloom filter of the hashes in `few`, indexed by their top six bits.
   private var filter: UInt64 = 0
   private var count = 0
   private var few = InlineArray<32, UInt64>(repeating: 0)
-  /// Open addressing, half full at most; 0 is an empty place.
+  /// An open-addressing table that is at most half full; 0 marks an empty slot.
   private var many: [UInt64] = []
 
   /// Adds the hash of a name.
@@ -87,7 +87,7 @@ struct NameComparison {
     return place(hash)
   }
 
-  /// Puts a hash into the table; tells whether it is there already.
+  /// Inserts a hash into the table, and returns whether it was already present.
   private mutating func place(_ hash: UInt64) -> Bool {
     let hash = hash == 0 ? 1 : hash
     let mask = many.count &- 1

@@ -30,8 +30,8 @@ enum SnakeCase {
     return true
   }
 
-  /// The fast path of `snake`, for ASCII names that begin in lower case and in which a lower-case letter follows each
-  /// capital.
+  /// The fast path of `snake`, for ASCII names that begin in lower case and in which a lower-case letter
+  /// follows each capital.
   ///
   /// - Returns: nil for any other name.
   static func asciiSnake(_ name: String) -> String? {
@@ -64,11 +64,10 @@ enum SnakeCase {
     }
   }
 
-  /// `oneTwoThree` as `one_two_three`.
+  /// Converts `oneTwoThree` to `one_two_three`.
   ///
-  /// A word begins where an upper-case letter follows, and where the last of several upper-case
-  /// letters is followed by a lower-case one: `myURLProperty` is `my_url_property`. Everything becomes
-  /// lower case.
+  /// A word begins at an uppercase letter. In a run of them, another begins at the last one if a lowercase
+  /// letter follows: `myURLProperty` becomes `my_url_property`. The result is lowercased.
   static func snake(_ name: String) -> String {
     guard !name.isEmpty else { return name }
     var words: [Range<String.Index>] = []
@@ -84,7 +83,7 @@ enum SnakeCase {
       if lower == name.index(after: upper) {
         wordStart = upper
       } else {
-        // Several upper-case letters: the last of them belongs to the lower-case ones.
+        // The last of several uppercase letters begins the next word.
         let last = name.index(before: lower)
         words.append(upper..<last)
         wordStart = last
@@ -95,10 +94,10 @@ enum SnakeCase {
     return words.map { name[$0].lowercased() }.joined(separator: "_")
   }
 
-  /// `one_two_three` as `oneTwoThree`.
+  /// Converts `one_two_three` to `oneTwoThree`.
   ///
-  /// Underscores at the beginning and at the end stay. The first word becomes lower case, the others
-  /// are capitalized; a name of one word stays as it is.
+  /// Leading and trailing underscores are preserved. The first word is lowercased and the others are
+  /// capitalized; a name of one word is unchanged.
   static func camel(_ name: String) -> String {
     guard let first = name.firstIndex(where: { $0 != "_" }),
       let last = name.lastIndex(where: { $0 != "_" })
@@ -114,8 +113,8 @@ enum SnakeCase {
 
   /// A word with its first letter in title case and those after it in lower case.
   ///
-  /// After something that is neither a letter nor goes with one (a digit, say) the next letter is a
-  /// first one again.
+  /// After a character that is neither a cased letter nor case-ignorable, such as a digit, the next letter is
+  /// capitalized again.
   private static func capitalized(_ word: Substring) -> String {
     var result = ""
     result.reserveCapacity(word.utf8.count)
@@ -156,10 +155,9 @@ extension Unicode.Scalar {
     return properties.generalCategory == .lowercaseLetter
   }
 
-  /// Whether this goes with the letters around it: marks, modifiers, and the two apostrophes.
+  /// Whether this scalar is case-ignorable: a mark, a modifier, a format character or an apostrophe.
   ///
-  /// Unicode's *Case_Ignorable*, but for the punctuation that was added to it later (`.`, `:`, `·` …),
-  /// which Foundation leaves out.
+  /// This is Unicode's *Case_Ignorable* without the punctuation (`.`, `:`, `·` …) that Foundation omits.
   fileprivate var goesWithLetters: Bool {
     if isASCII { return ["'", "^", "`"].contains(self) }
     return switch properties.generalCategory {

@@ -1,21 +1,19 @@
-/// A number of at most fifteen digits, perhaps with a fraction and without an exponent, as most are that
-/// a person wrote, or an instrument.
+/// The fast path for numbers of at most fifteen digits, with an optional fraction and no exponent.
 ///
-/// Its digits without the point are an integer below 2⁵³, and the power of ten that they are divided by
-/// is below 10²³: both are doubles exactly, so that the quotient, rounded once, is the double nearest to
-/// what is written (Clinger, *How to Read Floating Point Numbers Accurately*, 1990).
+/// The digits without the point form an integer below 2⁵³, and the power of ten that divides them is below
+/// 10²³. Both are exact as doubles, so the quotient is rounded once and is the nearest double (Clinger, *How
+/// to Read Floating Point Numbers Accurately*, 1990).
 enum ShortNumber {
   /// Powers of ten; each is exact.
   private static let powers: InlineArray<16, Double> = [
     1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15,
   ]
 
-  /// The number that is written in `count` bytes from `start` on, which are a number by RFC 8259 §6; nil
-  /// where it is longer or has an exponent.
+  /// Converts the valid JSON number in `count` bytes at `start`; nil if it is too long or has an exponent.
   ///
   /// - Complexity: O(n) in the bytes.
   static func value(of bytes: RawSpan, from start: Int, count: Int) -> Double? {
-    // A sign and a point more.
+    // Fifteen digits, a sign and a point.
     guard count <= 17 else { return nil }
     let end = start &+ count
     let isNegative = bytes.byte(at: start) == UInt8(ascii: "-")

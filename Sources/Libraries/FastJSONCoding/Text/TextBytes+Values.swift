@@ -3,19 +3,19 @@
 import FastJSON
 
 extension TextBytes {
-  /// A string or a name without its escapes.
+  /// Returns a string or a name with its escapes decoded.
   func text(of string: JSONString) -> String {
     guard string.hasEscapes else { return String(copying: span.extracting(string.slice)) }
     return JSONScanner(span).text(of: string)
   }
 
-  /// The bytes of a slice, as text.
+  /// The bytes of a slice, as a `String`.
   func text(of slice: JSONSlice) -> String { String(copying: span.extracting(slice)) }
 
   /// A copy of the bytes of a slice.
   func copy(of slice: JSONSlice) -> [UInt8] { [UInt8](copying: span.extracting(slice)) }
 
-  /// The string value of an entry, without its escapes.
+  /// Returns the string value of an entry with its escapes decoded.
   @inline(__always)
   func string(of entry: IndexEntry) -> String {
     guard !entry.isFlagged else { return text(of: entry.string) }
@@ -24,15 +24,15 @@ extension TextBytes {
       uncheckedUTF8: span.extracting(entry.string.slice), isASCII: entry.isPlainASCII)
   }
 
-  /// Whether a string or a name of the text has the same UTF-8 as `other` once its escapes are decoded.
+  /// Whether a string or a name of the document has the same UTF-8 as `other` once its escapes are decoded.
   func matches(_ string: JSONString, _ other: String) -> Bool {
     guard !string.hasEscapes else { return ExactName(text(of: string)) == ExactName(other) }
     return other.withBytes { span.matches($0, in: string.slice) }
   }
 
-  /// The integer in a slice that is a number.
+  /// Converts a slice that holds a valid number to an integer.
   ///
-  /// Where that is up to sixteen digits, and perhaps a minus sign, they are read eight at a time.
+  /// The fast path reads an optional minus sign and up to sixteen digits, eight at a time.
   @inline(__always)
   func integer<T: FixedWidthInteger>(_ type: T.Type, in slice: JSONSlice) throws(JSONError) -> T {
     let isNegative = span.byte(at: slice.start) == UInt8(ascii: "-")
@@ -62,7 +62,7 @@ extension TextBytes {
     }
   }
 
-  /// The number in a slice that is one.
+  /// Converts a slice that holds a valid number to the nearest `Double`.
   func double(in slice: JSONSlice) throws(JSONError) -> Double {
     if let value = ShortNumber.value(of: span, from: slice.start, count: slice.count) {
       return value
@@ -74,7 +74,7 @@ extension TextBytes {
 
 /// Decimal digits, eight at a time.
 private enum Digits {
-  /// The number that `count` bytes spell; nil if they are not one to sixteen digits.
+  /// Returns the value of `count` decimal digits; nil unless the bytes are one to sixteen digits.
   @inline(__always)
   static func value(of bytes: RawSpan, from start: Int, count: Int) -> UInt64? {
     guard count >= 1, count <= 16 else { return nil }
@@ -84,25 +84,25 @@ private enum Digits {
     guard count > 8 else { return joined(head) }
     let tail = bytes.word(at: start &+ count &- 8, count: 8)
     guard areDigits(tail) else { return nil }
-    // Of the two words some digits may be the same: those are taken from the second one.
+    // The two words may overlap; the shared digits are taken from the second.
     let shared = UInt64(truncatingIfNeeded: (16 &- count) &* 8)
     return joined(aligned(head &<< shared, zerosBelow: shared)) &* 100_000_000 &+ joined(tail)
   }
 
-  /// The digits at the upper end of a word, zeros below them.
+  /// Moves `count` digits to the top of a word, and pads them with leading ASCII zeros.
   @inline(__always)
   private static func aligned(_ word: UInt64, count: Int) -> UInt64 {
     let shift = UInt64(truncatingIfNeeded: (8 &- count) &* 8)
     return aligned(word &<< shift, zerosBelow: shift)
   }
 
-  /// Digit zeros in the lowest `bitCount` bits, which are 0.
+  /// Fills the lowest `bitCount` bits, which must be clear, with ASCII zeros.
   @inline(__always)
   private static func aligned(_ word: UInt64, zerosBelow bitCount: UInt64) -> UInt64 {
     word | 0x3030_3030_3030_3030 & ((1 &<< bitCount) &- 1)
   }
 
-  /// Whether all eight bytes are digits: the upper half of each is 3, also when 6 is added.
+  /// Whether all eight bytes are digits: the high nibble of each is 3, even after adding 6.
   @inline(__always)
   private static func areDigits(_ word: UInt64) -> Bool {
     let upper: UInt64 = 0xF0F0_F0F0_F0F0_F0F0
@@ -110,7 +110,7 @@ private enum Digits {
       == 0x3333_3333_3333_3333
   }
 
-  /// The number that eight digits spell, the first in the lowest byte: pairs, then fours, then eight.
+  /// Converts eight digits, the first in the lowest byte, by combining them into pairs, fours and then eight.
   @inline(__always)
   private static func joined(_ word: UInt64) -> UInt64 {
     let values = word & 0x0F0F_0F0F_0F0F_0F0F

@@ -1,4 +1,5 @@
-// Reading a whole text without an index. Each gives nil if the text is invalid or of another type.
+// Fast paths that read a whole document without an index. Each returns nil if it is invalid or of another
+// type.
 
 import FastJSON
 
@@ -14,7 +15,7 @@ extension TextBytes {
 
   /// An array of arrays of any values.
   var rows: [[RawJSON]]? {
-    // A container takes two bytes, so what is as short as this is not too deep.
+    // Each level of nesting takes two bytes, so a document this short cannot exceed the depth limit.
     guard bytes.count <= 2 * FastJSONDecoder.maximumDepth else { return nil }
     return whole { (scanner) throws(JSONError) in
       try Self.array(&scanner) { (scanner) throws(JSONError) in
@@ -40,7 +41,7 @@ extension TextBytes {
     var elements: [Element] = []
     try scanner.beginArray()
     while try scanner.nextElement() {
-      // Most are short: room for four at once saves them from growing.
+      // Most arrays are short, so reserving four elements avoids reallocation.
       if elements.isEmpty { elements.reserveCapacity(4) }
       elements.append(try element(&scanner))
     }

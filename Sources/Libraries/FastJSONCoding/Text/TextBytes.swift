@@ -1,13 +1,13 @@
-// The fence around reading: bytes that an array, a string or a caller owns, and words of them.
+// This file holds the module's unchecked reads: byte views of arrays, strings and spans, and word loads.
 
 import FastJSON
 
-/// The bytes of a text that is being decoded.
+/// The bytes of a document that is being decoded.
 @safe
 struct TextBytes: Sendable {
   let bytes: [UInt8]
 
-  /// The bytes, for as long as the text is borrowed.
+  /// The bytes, for as long as the document is borrowed.
   @inline(__always)
   var span: RawSpan {
     @_lifetime(borrow self)
@@ -26,31 +26,31 @@ extension [UInt8] {
     self = unsafe bytes.withUnsafeBytes { unsafe Array($0) }
   }
 
-  /// The bytes, lent to `body`.
+  /// Calls `body` with the borrowed bytes.
   @inline(__always)
   func withBytes<Result>(_ body: (RawSpan) throws -> Result) rethrows -> Result {
-    // SAFETY: as above, UInt8 has no padding.
+    // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
     try body(unsafe span.bytes)
   }
 }
 
 extension Span<UInt8> {
-  /// The bytes, lent to `body`.
+  /// Calls `body` with the borrowed bytes.
   func withBytes<Result>(_ body: (RawSpan) throws -> Result) rethrows -> Result {
-    // SAFETY: as above, UInt8 has no padding.
+    // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
     try body(unsafe bytes)
   }
 }
 
 extension String {
-  /// The UTF-8 of this text, lent to `body`.
+  /// Calls `body` with the borrowed UTF-8 bytes of this string.
   @inline(__always)
   func withBytes<Result>(_ body: (RawSpan) throws -> Result) rethrows -> Result {
-    // SAFETY: as above, UInt8 has no padding.
+    // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
     try body(unsafe utf8Span.span.bytes)
   }
 
-  /// A copy of UTF-8 bytes as text.
+  /// A copy of UTF-8 bytes as a `String`.
   init(copying bytes: RawSpan) {
     // SAFETY: the pointer is used only within the closure, while the span keeps the bytes alive.
     self = unsafe bytes.withUnsafeBytes { unsafe String(decoding: $0, as: UTF8.self) }
@@ -78,7 +78,7 @@ extension RawSpan {
       littleEndian: unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: UInt64.self))
   }
 
-  /// The `count` bytes from `position` on, eight at most, the first in the lowest byte; then zeros.
+  /// Loads `count` bytes at `position`, at most eight, as a little-endian word padded with zeros.
   ///
   /// - Precondition: they are in the span.
   @inline(__always)
@@ -88,7 +88,7 @@ extension RawSpan {
       "no bytes of the text")
     let unused = UInt64(truncatingIfNeeded: (8 &- count) &* 8)
     if position <= byteCount &- 8 {
-      // SAFETY: 0 ≤ position ≤ byteCount - 8. The bytes after the last one are shifted out and in.
+      // SAFETY: 0 ≤ position ≤ byteCount - 8. The two shifts clear the excess bytes.
       return count == 0 ? 0 : unsafe (word(unchecked: position) &<< unused) &>> unused
     }
     if byteCount >= 8 {
@@ -111,7 +111,7 @@ extension RawSpan {
     return unsafe word(unchecked: slice.end &- 8) &>> UInt64(truncatingIfNeeded: 64 &- count &* 8)
   }
 
-  /// The position of the first occurrence of a byte that is not 0 in a slice.
+  /// Returns the position of the first occurrence of `byte` in a slice; `byte` must not be 0.
   @inline(__always)
   func firstPosition(of byte: UInt8, in slice: JSONSlice) -> Int? {
     var position: Int = slice.start
@@ -130,9 +130,9 @@ extension RawSpan {
     slice.count == other.byteCount && matches(other, at: slice.start)
   }
 
-  /// Whether the bytes of `other` stand at `position`.
+  /// Returns whether the bytes of `other` occur at `position`.
   ///
-  /// - Precondition: so many bytes are in the span from there on.
+  /// - Precondition: the span has at least `other.byteCount` bytes from `position` on.
   @inline(__always)
   func matches(_ other: RawSpan, at position: Int) -> Bool {
     let count = other.byteCount
