@@ -1,20 +1,20 @@
-/// Why some EDN or Fressian cannot be read.
+/// An error in EDN or Fressian input.
 enum DataFault: Error, Equatable, Sendable {
-  /// The bytes end within a value. More of a file may help.
+  /// The input ends inside a value; reading more of the file may help.
   case ended
   /// The data has a form that Maelstrom never writes.
   case malformed
   /// Values are nested deeper than `DataLimits.depthMax`.
   case tooDeep
-  /// A string or a number is larger than any that Maelstrom takes from a node.
+  /// A string or a number is larger than any that Maelstrom accepts from a node.
   case tooLong
 }
 
 /// The limits of the EDN and Fressian readers.
 enum DataLimits {
-  /// As deep as `JSONScanner` goes, which reads what they write.
+  /// The nesting limit, equal to that of `JSONScanner`, which parses the readers' output.
   static let depthMax = 1000
-  /// Bytes of a whole number of any size: Maelstrom reads numbers of up to 1,000 digits.
+  /// The maximum size in bytes of a big integer; Maelstrom reads numbers of up to 1,000 digits.
   static let integerByteCountMax = 512
   /// The largest magnitude of a time in nanoseconds: 73 years, so that differences of times do not overflow.
   static let timeMax: Int64 = 1 << 61

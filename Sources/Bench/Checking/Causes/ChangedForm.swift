@@ -22,7 +22,7 @@ enum ChangedForm {
     return nil
   }
 
-  /// The same description, worded as the cause of an anomaly.
+  /// Describes an integer in another form as the cause of an anomaly; `nil` for any other value.
   static func cause(of value: [UInt8]?) -> String? {
     guard let value, let text = text(of: value) else { return nil }
     let isString = value.first == UInt8(ascii: "\"")

@@ -4,7 +4,7 @@ package struct Circumstances: OptionSet, Sendable {
 
   package init(rawValue: UInt16) { self.rawValue = rawValue }
 
-  // The history shows these.
+  // Circumstances that the history shows.
 
   package static let severalNodes: Circumstances = .init(rawValue: 1 << 0)
   /// Operations of several clients ran at the same time.
@@ -12,7 +12,7 @@ package struct Circumstances: OptionSet, Sendable {
   /// Some operations were refused with a definite error.
   package static let refusals: Circumstances = .init(rawValue: 1 << 2)
 
-  // Only the network shows these; see `RunConditions`.
+  // Circumstances that only the network shows; see `RunConditions`.
 
   /// Some messages of nodes did not arrive.
   package static let lostMessages: Circumstances = .init(rawValue: 1 << 3)

@@ -2,7 +2,7 @@
 ///
 /// All times are nanoseconds from the start of the run.
 package struct RunConditions: Sendable {
-  /// Those of the circumstances that only the network shows.
+  /// The circumstances that only the network shows.
   package var circumstances: Circumstances = []
   /// The periods from the arrival of a message until the next message that was lost, in order.
   package var connectedPeriods: [ClosedRange<Int64>] = []

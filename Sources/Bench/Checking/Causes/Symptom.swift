@@ -1,4 +1,4 @@
-/// A property of one example of an anomaly that speaks for some causes and against others.
+/// A property of one example of an anomaly that supports some causes and rules out others.
 package enum Symptom: Sendable {
   // Where and when. Unless a check sets one of a pair, the operations in the evidence decide.
 

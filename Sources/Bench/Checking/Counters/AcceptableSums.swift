@@ -1,15 +1,15 @@
 import Platform
 
-// Which sums a counter may show when all adds have ended.
+// The values that a counter may have after all adds have completed.
 //
-// Each acknowledged add counts; each add whose outcome is unknown may count or not. So the acceptable
-// values are the sum of the former, plus each sum of some of the latter. Maelstrom keeps them as ranges
-// and doubles the ranges for each unknown add. Here a value is a bit, and an add of d ORs the bits with
-// themselves moved by d. Two shortcuts:
-// 1. A negative delta is taken to count, and then may be taken back: all moves go upwards.
-// 2. Equal deltas are taken together. m adds of d make 0, d, … m·d; so do one add of d, one of 2d, one
-//    of 4d and so on, and one of what is left of m. There are ten deltas, so that the moves are few
-//    however many adds are unknown.
+// Every acknowledged add counts, and an add with an unknown outcome may or may not count. The acceptable
+// values are therefore the sum of the former plus any subset sum of the latter. Maelstrom stores them as
+// ranges and doubles the ranges for each unknown add. Here each value is a bit, and an add of d ORs the bit
+// set with itself shifted by d. There are two optimizations:
+// 1. A negative delta is assumed to count and may then be undone, so all shifts go upwards.
+// 2. Equal deltas are grouped. m adds of d yield 0, d, … m·d, as do one add each of d, 2d, 4d and so on,
+//    plus one for the remainder of m. There are ten deltas, so few shifts are needed however many adds are
+//    unknown.
 
 /// The values that a final read may show.
 struct AcceptableSums: Equatable {
@@ -43,11 +43,11 @@ struct AcceptableSums: Equatable {
     }
   }
 
-  /// ORs the bits with themselves, moved up.
+  /// ORs the bit set with itself, shifted up by `distance`.
   private mutating func addMoved(by distance: Int) {
     let wordDistance = distance / 64
     let bitDistance = UInt64(distance % 64)
-    // From the top down, so that no word is read after it was changed.
+    // Iterate from the top down, so that no word is read after it has been changed.
     for target in words.indices.reversed() where target >= wordDistance {
       let source = target - wordDistance
       var moved = words[source] << bitDistance
@@ -59,7 +59,7 @@ struct AcceptableSums: Equatable {
   /// The least and the greatest sum.
   var bounds: ClosedRange<Int64> { least...least + Int64(span) }
 
-  /// Whether a final read may show this.
+  /// Whether a final read may return `value`.
   func contains(_ value: Int64) -> Bool {
     let (place, hasOverflown) = value.subtractingReportingOverflow(least)
     guard !hasOverflown, 0 <= place, place <= span else { return false }

@@ -1,4 +1,4 @@
-/// What a run about a counter can have got wrong.
+/// The anomalies of the counter workloads.
 package enum CounterAnomaly: String, AnomalyKind {
   // In the order of the report: an anomaly comes before those that it can cause.
   case impossibleRead = "impossible-read"

@@ -6,9 +6,9 @@
 typealias CounterFindings = Findings<CounterAnomaly>
 
 extension CounterHistory {
-  /// Judges a run of the g-counter or pn-counter workload as Maelstrom's checker does, and beyond it.
+  /// Judges a run of the g-counter or pn-counter workload with Maelstrom's checks and stricter ones.
   ///
-  /// - Complexity: O(operations), but for the sorting of adds by their beginnings.
+  /// - Complexity: O(operations), apart from sorting the adds by invocation time.
   package func judge(
     requests: (any RecordedLines)? = nil, replies: (any RecordedLines)? = nil,
     isCutShort: Bool = false

@@ -1,7 +1,7 @@
-// What happened in a run of the g-counter or the pn-counter workload: the operations, 48 bytes each.
-// A g-counter is a pn-counter whose deltas are never negative.
+// The history of a g-counter or pn-counter run takes 48 bytes per operation. A g-counter is a pn-counter
+// whose deltas are never negative.
 
-/// The record of a run: the load fills it, and the checker reads it afterwards.
+/// The history of a counter run, which the load generator records and the checker reads.
 package struct CounterHistory: ExplainedHistory {
   package private(set) var operations = Operations<CounterDetail>()
   /// Whether a negative delta is among the adds.
@@ -13,7 +13,7 @@ package struct CounterHistory: ExplainedHistory {
 
   /// Appends an add.
   ///
-  /// - Precondition: `delta` is less than a million, either way; the generator's are below 6.
+  /// - Precondition: the magnitude of `delta` is below one million; generated deltas are below 6.
   package mutating func appendAdd(_ ended: EndedOperation, delta: Int64) {
     precondition(delta.magnitude < 1_000_000, "deltas are small")
     if delta < 0 { canFall = true }

@@ -1,17 +1,17 @@
-/// What a client of the g-counter and pn-counter workloads sets out to do.
+/// The kinds of operations of the g-counter and pn-counter workloads.
 package enum CounterOperationKind: UInt8, OperationKind {
   case add, read
 
   package var name: String { self == .add ? "add" : "read" }
 }
 
-/// What an operation on a counter was about.
+/// The workload-specific data of a counter operation.
 package struct CounterDetail: OperationDetail {
   package typealias Kind = CounterOperationKind
 
   /// An add's delta; the value of a read that was ok.
   let value: Int64
-  /// Whether a read is of the final phase, the only ones that Maelstrom looks at.
+  /// Whether this is a read of the final phase; Maelstrom checks only those.
   let isFinal: Bool
 }
 

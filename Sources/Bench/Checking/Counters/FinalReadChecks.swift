@@ -7,7 +7,7 @@ struct FinalReadChecks {
   let history: CounterHistory
   let acceptable: AcceptableSums
   private let finalReads: [Int]
-  /// By node, the sum of the adds that it acknowledged.
+  /// The sum of the acknowledged adds of each node.
   private var acknowledged: [UInt32: Int] = [:]
   private let definite: Int64
 

@@ -1,7 +1,7 @@
 import Platform
 
-// Reads are ordered by completion and adds by invocation: a read can include exactly the adds that
-// began before it ended. A client does one thing at a time, so its reads never overlap.
+// Reads are ordered by completion and adds by invocation: a read can include exactly the adds that began
+// before it ended. A client runs one operation at a time, so its reads never overlap.
 
 /// Checks every read that was ok.
 struct RunningReadChecks {

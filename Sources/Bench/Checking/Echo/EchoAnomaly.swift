@@ -1,10 +1,10 @@
-/// What a run of the echo workload can have got wrong.
+/// The anomalies of the echo workload.
 ///
 /// Maelstrom has one error for both: *Expected a message with :echo … But received …*.
 package enum EchoAnomaly: String, AnomalyKind {
-  /// What came back is not what was sent.
+  /// The echoed value differs from the one that was sent.
   case wrongEcho = "wrong-echo"
-  /// Nothing came back.
+  /// No value was echoed.
   case noEcho = "no-echo"
 
   package var consequence: AnomalyConsequence { .invalid }

@@ -1,6 +1,6 @@
-// Maelstrom's checker (`maelstrom.workload.echo`) pairs each invocation with its completion and
-// compares what was sent with `:echo` of what came back. An operation that was refused brought nothing back,
-// which differs from all that is sent. One whose outcome is unknown is not looked at.
+// Maelstrom's checker (`maelstrom.workload.echo`) pairs each invocation with its completion and compares
+// the value sent with the completion's `:echo`. A refused operation has no such value, so it never matches.
+// An operation with an unknown outcome is ignored.
 
 extension EchoHistory {
   /// Judges a run of the echo workload as Maelstrom's checker does.
@@ -49,7 +49,7 @@ extension EchoHistory {
       ], symptoms: symptoms(of: operation, answeredWith: String(decoding: value, as: UTF8.self)))
   }
 
-  /// Where a wrong value may come from.
+  /// Classifies a wrong value by its likely origin.
   ///
   /// - Complexity: O(operations).
   private func symptoms(of operation: EchoOperation, answeredWith value: String) -> Set<Symptom> {

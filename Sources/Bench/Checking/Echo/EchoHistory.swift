@@ -1,9 +1,9 @@
 import Platform
 
-// What happened in a run of the echo workload: what each request asked to be echoed, and what came
-// back. Nearly every reply carries what was sent, so only what differs is kept, as it stood.
+// Nearly every reply carries the value that was sent, so the history stores only the values that differ,
+// verbatim.
 
-/// Everything that a run of the echo workload did.
+/// The history of an echo run: the value of each request and of its reply.
 package struct EchoHistory {
   package private(set) var operations = Operations<EchoDetail>()
   /// The echoes that differ from their requests, as the JSON of the reply.
@@ -13,9 +13,9 @@ package struct EchoHistory {
 
   package var count: Int { operations.count }
 
-  /// Appends an echo, in the order in which they complete or are given up.
+  /// Appends an echo; operations are appended in the order in which they complete or time out.
   ///
-  /// - Parameter received: what an operation that is ok brought back.
+  /// - Parameter received: the echoed value; ignored unless the operation is ok.
   package mutating func appendEcho(
     _ ended: EndedOperation, number: UInt32, received: ReceivedEcho
   ) {
@@ -27,39 +27,39 @@ package struct EchoHistory {
     operations.append(ended, .echo, EchoDetail(number: number, differing: place))
   }
 
-  /// What an operation brought back: nothing unless it was ok.
+  /// The value that an operation received; `nil` unless it was ok.
   package func received(by operation: EchoOperation) -> ReceivedEcho? {
     guard operation.outcome == .ok else { return nil }
     let place = operation.detail.differing
     return place == EchoDetail.same ? .same : .other(differing[Int(place)])
   }
 
-  /// What the workload asks to be echoed, in words.
+  /// The string that the workload sends for `number`.
   package static func value(_ number: UInt32) -> String { "Please echo \(number)" }
 }
 
-/// What a reply carried instead of what was sent.
+/// The value of a reply, compared with that of its request.
 package enum ReceivedEcho: Equatable, Sendable {
   case same
   /// Another value, in JSON.
   case other([UInt8])
 }
 
-/// What a client of the echo workload set out to do.
+/// The kinds of operations of the echo workload.
 package enum EchoOperationKind: UInt8, OperationKind {
   case echo
 
   package var name: String { "echo" }
 }
 
-/// What an operation of the echo workload was about, as `EchoHistory` keeps it.
+/// The workload-specific data of an echo operation.
 package struct EchoDetail: OperationDetail {
   package typealias Kind = EchoOperationKind
 
-  /// For `differing`: the value that was sent came back.
+  /// The value of `differing` for a correct echo.
   static let same = UInt32.max
 
-  /// The number in what was sent.
+  /// The number in the string that was sent.
   let number: UInt32
   /// The index of the reply's value in `EchoHistory.differing`.
   let differing: UInt32
@@ -69,7 +69,7 @@ package struct EchoDetail: OperationDetail {
 package typealias EchoOperation = Operation<EchoDetail>
 
 extension EchoOperation {
-  /// The number in what was sent.
+  /// The number in the string that was sent.
   package var number: UInt32 { detail.number }
 }
 

@@ -22,7 +22,7 @@ package struct Anomaly: Sendable {
   package var shownCause: String?
   /// The conditions under which a correct node has this anomaly too.
   var excuse: Excuse?
-  /// Whether it comes first in its judgement; a terminal shows only one example of each other one.
+  /// Whether this is the first anomaly of its judgement; a terminal shows only one example of the others.
   var isLeading: Bool = true
 
   package init(

@@ -1,9 +1,9 @@
-/// A way in which a run of one workload can be wrong; its raw values are Jepsen's names.
+/// A kind of anomaly of one workload; the raw values are Jepsen's names.
 package protocol AnomalyKind: RawRepresentable, CaseIterable, Hashable, Sendable
 where RawValue == String {
-  /// What it does to the verdict.
+  /// The effect on the verdict.
   var consequence: AnomalyConsequence { get }
-  /// Whether it says that something is still missing when the run ends.
+  /// Whether the anomaly means that something is still missing at the end of the run.
   ///
   /// Such an anomaly is dropped if the run was cut short.
   var isOfTheEnd: Bool { get }
@@ -19,20 +19,19 @@ extension AnomalyKind {
   package var gist: String? { nil }
 }
 
-/// What an anomaly does to the verdict, as Maelstrom judges.
+/// The effect of an anomaly on Maelstrom's verdict.
 package enum AnomalyConsequence: Equatable, Sendable {
   case invalid
-  /// Maelstrom cannot say whether the run is valid, for this reason; a rule that was broken elsewhere
-  /// still makes it invalid.
+  /// Maelstrom cannot decide whether the run is valid, for the given reason.
   ///
-  /// `endsAnalysis`: Maelstrom's workload checker throws at this anomaly and loses its other
-  /// findings.
+  /// Another violation still makes the run invalid, unless `endsAnalysis` is set: then Maelstrom's workload
+  /// checker throws at this anomaly and loses its other findings.
   case unknown(because: String, endsAnalysis: Bool = false)
-  /// Maelstrom accepts it, but no correct node does it.
+  /// Maelstrom accepts the anomaly, although no correct node has it.
   ///
-  /// A strict judgement holds it against the node.
+  /// A strict judgement counts it as a violation.
   case beyond
-  /// Nothing: it is a hint, and not held against the node.
+  /// No effect: the anomaly is a hint, not a violation.
   case none
 
   /// The remark that follows an anomaly's name; empty if the verdict says enough.

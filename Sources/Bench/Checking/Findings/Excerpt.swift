@@ -1,13 +1,13 @@
 import Platform
 
-/// The part of a line that an explanation shows: the bytes that matter, and some around them.
+/// The part of a line that an explanation shows: the marked bytes and their context.
 struct Excerpt: Equatable, Sendable {
-  /// Characters that a terminal can show.
+  /// The printable text.
   let text: String
-  /// Bytes of the line that were cut away before and after `text`.
+  /// The number of bytes omitted before and after `text`.
   let cutBefore: Int
   let cutAfter: Int
-  /// The Unicode scalars of `text` that matter.
+  /// The range of Unicode scalars in `text` to highlight.
   let mark: Range<Int>?
 
   var elisionBefore: String { cutBefore == 0 ? "" : "[\(cutBefore) bytes] … " }
@@ -25,7 +25,7 @@ struct Excerpt: Equatable, Sendable {
       return (whole, wholeMark)
     }
     let scalars = Array(text.unicodeScalars)
-    // A long place is marked where it begins.
+    // Only the start of a long range is marked.
     let marked = mark.map { $0.prefix(max(columnCount / 3, 1)) } ?? 0..<0
     var shown = marked
     // Two columns are reserved for the ellipses.
@@ -53,18 +53,18 @@ struct Excerpt: Equatable, Sendable {
 }
 
 extension Excerpt {
-  /// Lines up to this length are shown whole: most requests and many replies.
+  /// Lines up to this length, which includes most requests and many replies, are shown in full.
   private static let wholeByteCountMax = 140
-  /// Bytes of a longer line that are shown before and after the place that matters.
+  /// The number of context bytes on each side of the mark in a longer line.
   private static let shownByteCountAround = 56
-  /// Bytes that are shown of a longer line in which no place matters.
+  /// The number of bytes shown of a longer line without a mark.
   private static let shownByteCountMax = 112
-  /// Bytes that are marked of a place that is itself long, such as a record with a long payload.
+  /// The maximum length of a mark, for long values such as a record with a large payload.
   private static let markedByteCountMax = 24
-  /// Cutting away fewer bytes than this would save nothing: to say so takes as much room.
+  /// Omitting fewer bytes than this saves nothing, because the elision takes as much room.
   private static let cutByteCountMin = 16
 
-  /// The part of a line around the bytes that matter.
+  /// Creates an excerpt of `bytes` around the range to mark.
   init(_ bytes: [UInt8], around place: Range<Int>?) {
     let marked: Range<Int>? = place.map {
       Self.wholeCharacters($0.prefix(Self.markedByteCountMax), of: bytes)
@@ -81,7 +81,7 @@ extension Excerpt {
     }
   }
 
-  /// What is shown of a line of `byteCount` bytes.
+  /// The range to show of a line of `byteCount` bytes.
   private static func window(around place: Range<Int>?, of byteCount: Int) -> Range<Int> {
     if byteCount <= wholeByteCountMax { return 0..<byteCount }
     guard let place else { return 0..<shownByteCountMax }
@@ -91,7 +91,7 @@ extension Excerpt {
     return window
   }
 
-  /// The window without the parts of characters at its two ends.
+  /// Shrinks the window so that it has no partial UTF-8 sequence at either end.
   private static func wholeCharacters(_ window: Range<Int>, of bytes: [UInt8]) -> Range<Int> {
     func isContinuation(_ index: Int) -> Bool {
       index < bytes.count && bytes[index] & 0b1100_0000 == 0b1000_0000

@@ -1,6 +1,6 @@
-/// An operation as a stretch of time, for a drawing of operations that have no order.
+/// The time interval of an operation, for a diagram of concurrent operations.
 package struct ExplainedInterval: Equatable, Sendable {
-  /// What it did, in a few words: `read returns 3`.
+  /// A short description, such as `read returns 3`.
   package var text: String
   package var client: UInt32
   package var node: UInt16

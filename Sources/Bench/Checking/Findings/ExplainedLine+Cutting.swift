@@ -1,8 +1,8 @@
 import Platform
 
 extension ExplainedLine {
-  /// Shows the part of a line around the place that matters, in characters that a terminal can
-  /// show, and marks the place; takes note of the message's type.
+  /// Sets the text to a printable excerpt of `bytes` with `place` marked, and records the message's type
+  /// and peer.
   package mutating func show(_ bytes: [UInt8], around place: Range<Int>?) {
     func string(at path: JSONStep...) -> ArraySlice<UInt8>? {
       JSONStep.find(path, in: bytes).map { bytes[$0].dropFirst().dropLast() }

@@ -1,12 +1,12 @@
 import Platform
 
-/// Turns findings into explanations: fetches the lines of each, and marks the places that matter.
+/// Turns findings into explanations by fetching their lines and marking the relevant bytes.
 struct Explainer {
   let history: any ExplainedHistory
   let requests: (any RecordedLines)?
   let replies: (any RecordedLines)?
 
-  /// The lines come in time order; those of one time stay in the order of the evidence.
+  /// Explains a finding with lines sorted by time; lines with equal times stay in the order of the evidence.
   func explain(_ finding: Finding) -> Explanation {
     let lines = finding.evidence.map { line(of: $0, in: history) }
     var explanation: Explanation = Explanation(
@@ -16,7 +16,7 @@ struct Explainer {
     return explanation
   }
 
-  /// The finding's own symptoms, and where and when its operations ran if it does not say so.
+  /// The finding's own symptoms, plus the node and timing symptoms of its operations if it has none.
   private func symptoms(of finding: Finding, in history: some ExplainedHistory) -> Set<Symptom> {
     var symptoms: Set<Symptom> = finding.symptoms
     let numbers: [Int] = finding.evidence.map(\.operation)

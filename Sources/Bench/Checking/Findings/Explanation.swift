@@ -1,4 +1,4 @@
-/// One line of an explanation: what went over a pipe, when, and where to look.
+/// One line of an explanation: a message, its time and the part to highlight.
 package struct ExplainedLine: Equatable, Sendable {
   package enum Direction: String, Sendable {
     case request, reply
@@ -22,23 +22,23 @@ package struct ExplainedLine: Equatable, Sendable {
 
   /// Nanoseconds from the start of the run.
   package var time: Int64
-  /// The client's life; see `Operation.client`.
+  /// The client's incarnation; see `Operation.client`.
   package var client: UInt32
   package var direction: Direction
-  /// The line, or the part of it around the place that matters.
+  /// The line, or an excerpt around the mark.
   package var text: String
-  /// Bytes of the line that were cut away before and after `text`.
+  /// The number of bytes omitted before and after `text`.
   package var cutBefore: Int
   package var cutAfter: Int
-  /// The Unicode scalars of `text` that matter, counted from 0; nil when no single place does.
+  /// The range of Unicode scalars in `text` to highlight, if any.
   package var mark: Range<Int>?
-  /// What to see at the mark, in a few words; empty when there is nothing to say.
+  /// A short annotation of the mark; may be empty.
   package var note: String
-  /// The `type` of the message; empty if the line was not kept.
+  /// The `type` of the message; empty if the line was not recorded.
   package var type = ""
-  /// The node that the client asks, by its number.
+  /// The index of the client's node.
   package var node = 0
-  /// For a request, its marked value and its key, which identify the messages that pass it on.
+  /// For a request, its marked value and its key, which identify the messages that forward it.
   package var subject: Subject?
   /// The route of a message between nodes, which has no client.
   package var route: Route?
@@ -63,27 +63,27 @@ package struct ExplainedLine: Equatable, Sendable {
 }
 
 extension ExplainedLine {
-  /// A line that was sent between nodes, or between a node and a service.
+  /// Creates a line for a message between nodes, or between a node and a service.
   package init(_ route: Route, time: Int64, note: String) {
     self.init(time: time, client: 0, direction: .request, text: "", note: note)
     self.route = route
   }
 
-  /// The sender, and the receiver if that is no client: `c4 ->`, `c4 <-`, `n1 -> n2`, `n1 -x n2` if it is
-  /// lost.
+  /// The parties and direction: `c4 ->` or `c4 <-` for a client, `n1 -> n2` between nodes, and `n1 -x n2`
+  /// for a lost message.
   package var parties: String {
     if let route { return "\(route.source) \(route.isLost ? "-x" : "->") \(route.destination)" }
     return "c\(client) \(direction == .request ? "->" : "<-")"
   }
 }
 
-/// One finding, in words that need no knowledge of the checker.
+/// A description of one finding that needs no knowledge of the checker.
 package struct Explanation: Equatable, Sendable {
   /// What happened here, in one sentence.
   package var summary: String
   /// The lines that prove it, in time order.
   package var lines: [ExplainedLine]
-  /// A few other messages that went between the same nodes meanwhile, in time order.
+  /// A few other messages exchanged by the same nodes during that time, in time order.
   package var surroundings: [ExplainedLine] = []
   /// The operations involved, if their overlap matters.
   package var intervals: [ExplainedInterval]

@@ -1,6 +1,6 @@
-/// A place in one of an operation's lines, and what to see there.
+/// An annotated location in one of an operation's lines.
 struct Evidence {
-  /// The operation's number in the history.
+  /// The operation's index in the history.
   var operation: Int
   var place: LinePlace
   /// A few words for the caret; may be empty.
@@ -13,7 +13,7 @@ struct Evidence {
   }
 }
 
-/// One place where a history breaks a rule, before its lines have been fetched.
+/// One occurrence of an anomaly, before its lines have been fetched.
 struct Finding {
   var summary: String
   var evidence: [Evidence]

@@ -3,8 +3,8 @@
 ///     findings.add(.duplicate, describeDuplicate(id))
 ///     findings.add(.pollSkip, following: origin, describeSkip(place))
 ///
-/// A node that is wrong in every reply makes tens of millions of anomalies, so only the kept
-/// findings are put into words. A finding that follows from another anomaly is only counted.
+/// A node that is wrong in every reply produces tens of millions of anomalies, so only the retained
+/// findings are described. A finding that follows from another anomaly is only counted.
 struct Findings<Kind: AnomalyKind> {
   /// The findings of one kind.
   private struct Tally {
@@ -24,15 +24,15 @@ struct Findings<Kind: AnomalyKind> {
     }
   }
 
-  /// How many of each kind are kept to be explained.
+  /// The number of findings of each kind that are retained for explanation.
   private static var keptCount: Int { 3 }
 
-  /// The kinds that occurred, in the order in which they did.
+  /// The kinds that occurred, in order of first occurrence.
   private(set) var kinds: [Kind] = []
   /// One tally for each of these kinds.
   private var tallies: [Tally] = []
 
-  /// Counts an anomaly, and keeps it if it is among the first few of its kind.
+  /// Counts a finding, and retains it if it is among the first few of its kind.
   ///
   /// - Parameter origin: the reported anomaly of which this one is only a consequence, if any.
   mutating func add(
@@ -41,9 +41,9 @@ struct Findings<Kind: AnomalyKind> {
     if count(kind, following: origin) { keep(kind, finding()) }
   }
 
-  /// Counts an anomaly.
+  /// Counts a finding.
   ///
-  /// - Returns: whether it is to be kept.
+  /// - Returns: whether the caller should pass it to `keep(_:_:)`.
   mutating func count(_ kind: Kind, following origin: Kind? = nil) -> Bool {
     let index: Int = index(of: kind)
     if let origin, origin != kind {
@@ -54,12 +54,12 @@ struct Findings<Kind: AnomalyKind> {
     return tallies[index].ownCount <= Self.keptCount
   }
 
-  /// Keeps an anomaly that was counted.
+  /// Retains a finding that has already been counted.
   mutating func keep(_ kind: Kind, _ finding: Finding) {
     tallies[index(of: kind)].kept.append(finding)
   }
 
-  /// The findings of a kind that were kept.
+  /// The retained findings of a kind.
   func kept(_ kind: Kind) -> [Finding] {
     kinds.firstIndex(of: kind).map { tallies[$0].kept } ?? []
   }
@@ -80,7 +80,7 @@ struct Findings<Kind: AnomalyKind> {
     }
   }
 
-  /// Records the conditions under which a correct node has a kind that was found.
+  /// Records the conditions under which a correct node has this kind of anomaly too, if it was found.
   mutating func excuse(_ kind: Kind, by excuse: Excuse) {
     if let index: Int = kinds.firstIndex(of: kind) { tallies[index].excuse = excuse }
   }
@@ -109,13 +109,13 @@ struct Findings<Kind: AnomalyKind> {
     return traced.origins.map { Anomaly.Origin(kind: $0.kind, count: $0.count) }
   }
 
-  /// Judges the run in whose history this was found.
+  /// Judges the run that these findings belong to.
   ///
   /// - Parameters:
-  ///   - requests: the lines that explain what was found, as far as they were kept; so are `replies`.
-  ///   - isCutShort: whether the run ended before everything had been read. What is missing then is no
-  ///     fault.
-  ///   - consequence: what a kind does to the verdict of this run.
+  ///   - requests: the recorded requests, used for explanations together with `replies`.
+  ///   - isCutShort: whether the run ended before the final reads were complete. Missing values are then
+  ///     not a violation.
+  ///   - consequence: the effect of each kind on the verdict of this run.
   func judgement<History: ExplainedHistory>(
     on history: History, requests: (any RecordedLines)?, replies: (any RecordedLines)?,
     isCutShort: Bool, consequence: (Kind) -> AnomalyConsequence = { $0.consequence }

@@ -1,4 +1,4 @@
-// A judgement in words, for a terminal.
+// Formats a judgement for a terminal.
 
 extension Judgement {
   /// The report as lines for a terminal: the verdict and its reasons, then each kind of anomaly
@@ -69,19 +69,19 @@ extension ExplainedLine {
     return "\(microseconds < 0 ? "-" : "")\(abs(microseconds) / 1_000_000).\(zeros)\(fraction)"
   }
 
-  /// The part of the line before `text`, when there is one: how much was cut away.
+  /// The marker for the bytes omitted before `text`; empty if there are none.
   package var elisionBefore: String { excerpt.elisionBefore }
-  /// The part of the line after `text`, when there is one: how much was cut away.
+  /// The marker for the bytes omitted after `text`; empty if there are none.
   package var elisionAfter: String { excerpt.elisionAfter }
 
   private var excerpt: Excerpt {
     Excerpt(text: text, cutBefore: cutBefore, cutAfter: cutAfter, mark: mark)
   }
 
-  /// The line for a terminal: when and between whom, what was said, and below it the marks and the note.
+  /// Formats the line for a terminal: time, parties and message, with the carets and the note below.
   ///
-  /// If the line is too wide, its envelope is left out, since the arrow names both parties. A body
-  /// that is still too wide gets a row of its own, and is cut only if it exceeds that too.
+  /// If the line is too wide, its envelope is left out, since the arrow names both parties. A body that is
+  /// still too wide gets a row of its own, and is truncated only if it exceeds that too.
   package func text(columnCount: Int? = nil) -> String {
     let margin: String = columnCount ?? .max < 70 ? "  " : "     "
     var head: String = "\(margin)\(seconds) s  \(parties)  "

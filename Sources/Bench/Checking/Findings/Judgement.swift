@@ -1,26 +1,26 @@
-// From what was found to a verdict, as Maelstrom's checkers combine (`merge-valid` in jepsen.checker:
-// invalid outweighs unknown, and unknown outweighs valid):
+// Findings are combined into a verdict as in Maelstrom (`merge-valid` in jepsen.checker: invalid outweighs
+// unknown, and unknown outweighs valid):
 //
-// 1. *Invalid* if some kind of operation was tried and never succeeded (`stats`; crashes apart, as
+// 1. *Invalid* if some kind of operation was tried and never succeeded (`stats`; crashes are excluded, as
 //    in `stats-checker` of jepsen.tests.kafka).
-// 2. *Unknown* if there was an anomaly at which Jepsen's workload checker throws, and says nothing
-//    of those that it had found; they are reported here all the same.
-// 3. *Invalid* if there was an anomaly that counts.
-// 4. *Unknown* if there was something that the workload checker cannot decide.
+// 2. *Unknown* if an anomaly makes Jepsen's workload checker throw and lose its other findings. Those
+//    findings are still reported here.
+// 3. *Invalid* if an anomaly is a violation.
+// 4. *Unknown* if the workload checker cannot decide.
 // 5. *Valid* otherwise.
 //
-// If a run was cut short, neither unread values nor a kind of operation without a success count
-// against it, and its verdict is at best unknown.
+// If a run was cut short, neither unread values nor a kind of operation without a success count against it,
+// and its verdict is at best unknown.
 
-/// What Maelstrom would say of a run.
+/// The verdict that Maelstrom would give for a run.
 package enum Verdict: String, Sendable {
   case valid, invalid, unknown
 }
 
-/// What the checker has to say of a whole run.
+/// The result of checking a run.
 package struct Judgement: Sendable {
   package var verdict: Verdict
-  /// Why the verdict is not `valid`, a plain sentence each; empty when it is.
+  /// The reasons why the verdict is not `valid`, one sentence each; empty if it is valid.
   package var reasons: [String]
   /// The kinds that occurred, in their workload's order; those that only follow from others last.
   package var anomalies: [Anomaly]
@@ -28,9 +28,9 @@ package struct Judgement: Sendable {
   package var allowed: [Anomaly] = []
   /// The share of operations that were ok, not counting crashes; 1 if there were none.
   package var availability: Double
-  /// The same share as Maelstrom computes it: a crash counts as an operation that was not ok.
+  /// The share of ok operations as Maelstrom computes it: a crash counts as an operation that was not ok.
   package var okFraction: Double
-  /// What Maelstrom's checker of the workload reports beside its verdict, under its names.
+  /// The figures that Maelstrom's workload checker reports beside its verdict, under Maelstrom's names.
   package var figures: [(name: String, value: String)] = []
   /// For each stable value, the milliseconds until every read found it, in ascending order.
   package var stableLatencies: [Int64] = []
@@ -46,9 +46,11 @@ package struct Judgement: Sendable {
   /// The anomalies that Maelstrom accepts, although no correct node has them.
   package var beyond: [Anomaly] { anomalies.filter { $0.consequence == .beyond } }
 
+  /// Derives the verdict from the anomalies and the operation counts.
+  ///
   /// - Parameters:
-  ///   - counts: how the operations of each kind ended.
-  ///   - names: what the first kinds are called, those that can succeed; see `OperationKind.timed`.
+  ///   - counts: the outcomes of the operations of each kind.
+  ///   - names: the names of the leading kinds, which can succeed; see `OperationKind.timed`.
   package init(
     anomalies: [Anomaly], counts: [OperationCounts], names: [String], isCutShort: Bool = false
   ) {
@@ -112,15 +114,14 @@ package struct Judgement: Sendable {
     return anomalies.first { $0.kind.rawValue == anomaly.origins[0].kind.rawValue } ?? anomaly
   }
 
-  /// Does not hold it against the node that no operation of some kind succeeded.
+  /// Recomputes the verdict without the rule that every kind of operation must succeed once.
   package mutating func allowFailedKinds() {
     guard hasFailedKind else { return }
     hasFailedKind = false
     (verdict, reasons) = Self.verdict(of: anomalies)
   }
 
-  /// Notes that Maelstrom's checker of the workload fails, for a reason that is not in the history: what
-  /// it had found is lost.
+  /// Records that Maelstrom's workload checker fails, and loses its findings, for a reason outside the history.
   package mutating func endAnalysis(because reason: String) {
     reasons.append(reason)
     guard !hasFailedKind else { return }

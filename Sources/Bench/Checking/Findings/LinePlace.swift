@@ -1,7 +1,7 @@
-/// A place in the body of one of an operation's requests or replies.
+/// A location in the body of one of an operation's requests or replies.
 package struct LinePlace: Equatable {
   let direction: ExplainedLine.Direction
-  /// The path from the body; empty if no part of the line stands out.
+  /// The path from the body; empty if no part of the line is marked.
   let steps: [JSONStep]
   /// Which of the operation's exchanges the line belongs to, counted from 0.
   var exchange = 0
@@ -14,7 +14,7 @@ package struct LinePlace: Equatable {
     LinePlace(direction: .reply, steps: steps)
   }
 
-  /// The bytes of `line` that matter, or nil if the line is not of the expected form.
+  /// The range of this location in `line`, or `nil` if the path is empty or not found.
   package func find(in line: [UInt8]) -> Range<Int>? {
     steps.isEmpty ? nil : JSONStep.find([.member("body")] + steps, in: line)
   }

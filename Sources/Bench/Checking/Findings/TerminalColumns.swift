@@ -1,10 +1,10 @@
 import Libc
 
-/// How many columns of a terminal a text takes, so that a caret stands under what it means.
+/// Measures the display width of text, so that carets line up with what they mark.
 ///
-/// East Asian characters and emoji take two, combining marks none, all others one. The standard
-/// library does not know a character's width (Unicode Standard Annex #11), so the blocks that are
-/// wide throughout are listed here; terminals differ in the rest.
+/// East Asian characters and emoji take two columns, combining marks none, and all others one. The standard
+/// library does not provide character widths (Unicode Standard Annex #11), so the blocks that are entirely
+/// wide are listed here; terminals disagree about the rest.
 package enum TerminalColumns {
   private static let wide: [ClosedRange<UInt32>] = [
     0x1100...0x115F,  // Hangul Jamo
@@ -36,8 +36,8 @@ package enum TerminalColumns {
 }
 
 extension TerminalColumns {
-  /// How many columns a line takes at most if nothing is known of the terminal: one fewer than
-  /// the usual 80, since some terminals go on to the next line when the last column is filled.
+  /// The default line width: one less than the usual 80, because some terminals wrap as soon as the last
+  /// column is filled.
   package static let usual = 79
   /// The narrowest and the widest layout.
   private static let range = 40...100
@@ -52,18 +52,17 @@ extension TerminalColumns {
     columnCount.map { min(max($0, range.lowerBound), range.upperBound) } ?? usual
   }
 
-  /// How many columns a line can take at most on the terminal that is open as `descriptor`; `nil` if
-  /// none is.
+  /// The maximum line width of the terminal that is open as `descriptor`; `nil` if it is not a terminal.
   package static func ofTerminal(_ descriptor: Int32) -> Int? {
     var size = winsize()
-    // SAFETY: the request stores one `winsize`, which lives through the call.
+    // SAFETY: the request writes one `winsize`, which stays alive during the call.
     guard isatty(descriptor) == 1, unsafe ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0,
       size.ws_col > 0
     else { return nil }
     return max(Int(size.ws_col) - 1, range.lowerBound)
   }
 
-  /// The beginning of a text that fits so many columns, with a `…` if something is left out.
+  /// Truncates `text` to `columnCount` columns, ending with `…` if anything is omitted.
   package static func cut(_ text: String, to columnCount: Int) -> String {
     guard count(of: text.unicodeScalars) > columnCount else { return text }
     var kept = ""
@@ -74,9 +73,9 @@ extension TerminalColumns {
     return kept + "…"
   }
 
-  /// A sentence after a head, broken at spaces; the lines after the first are indented.
+  /// Wraps a sentence at spaces, after `head`; continuation lines are indented.
   ///
-  /// A word that fits no line stands whole on its own.
+  /// A word that is longer than a line is not broken.
   package static func wrapped(
     _ sentence: String, head: String, indent: Int, columnCount: Int = usual
   ) -> String {

@@ -1,7 +1,7 @@
-/// An array that grows by whole chunks, so that an append never moves what is there already.
+/// An array that grows in fixed-size chunks, so that an append never moves existing elements.
 ///
-/// A plain array doubles: at tens of millions of elements one append copies hundreds of megabytes.
-/// The bench measures latencies while it fills these arrays, and must not stall itself.
+/// A plain array doubles its capacity: at tens of millions of elements, one append copies hundreds of
+/// megabytes. The bench measures latencies while it fills these arrays, so it must not stall.
 package struct Chunks<Element>: RandomAccessCollection {
   /// Elements in one chunk: a power of two, so that an index splits by a shift and a mask.
   private static var chunkCountLog2: Int { 14 }
@@ -22,7 +22,7 @@ package struct Chunks<Element>: RandomAccessCollection {
     endIndex += 1
   }
 
-  /// Goes from chunk to chunk, and need not find the chunk of each element.
+  /// Iterates chunk by chunk, which avoids a chunk lookup for each element.
   package func makeIterator() -> FlattenSequence<[[Element]]>.Iterator {
     chunks.joined().makeIterator()
   }

@@ -4,13 +4,13 @@ package protocol ExplainedHistory {
 
   var operations: Operations<Detail> { get }
 
-  /// When a line of an operation went over the pipe.
+  /// The time at which a line of an operation was sent or received.
   func time(of place: LinePlace, in operation: Operation<Detail>) -> Int64
 
-  /// Describes a line that was not kept, from the history alone.
+  /// Describes a line that was not recorded, from the history alone.
   func retell(_ place: LinePlace, in operation: Operation<Detail>) -> String
 
-  /// What the workload calls a kind of operation.
+  /// The workload's name for a kind of operation.
   func name(of kind: Detail.Kind) -> String
 
   /// Judges the run as Maelstrom's checker does; see `Findings.judgement`.

@@ -1,20 +1,20 @@
 import FastJSON
 import Platform
 
-/// The values in a run's replies that its generator did not make.
+/// Interns the values in a run's replies that the generator did not produce.
 ///
-/// A history keeps 32 bits of each value. The generator's own are small numbers and stand for themselves;
-/// whatever else a node returned gets a number when it is first seen.
+/// A history stores 32 bits for each value. Generated values are small numbers and represent themselves;
+/// any other value that a node returned is assigned a number when it is first seen.
 package struct InventedValues {
-  /// Invented values have the numbers from here on.
+  /// The number of the first invented value.
   package static let firstNumber: UInt32 = 1 << 31
-  /// The number of `null`, in histories of registers: what is read of a key that was never written.
+  /// The number of `null` in register histories, which a read of an unwritten key returns.
   package static let null: UInt32 = .max
 
   private var numbers: [[UInt8]: UInt32] = [:]
   private var values: [[UInt8]] = []
 
-  /// The number of an invented value, which is given as JSON; equal bytes, equal number.
+  /// Interns an invented value, given as JSON; equal bytes get the same number.
   mutating func number(of value: [UInt8]) -> UInt32 {
     if let number = numbers[value] { return number }
     let number = Self.firstNumber + UInt32(values.count)
@@ -23,12 +23,12 @@ package struct InventedValues {
     return number
   }
 
-  /// The bytes of an invented value; nil for a number of the generator's, and for `null`.
+  /// The bytes of an invented value; `nil` for a generated value and for `null`.
   subscript(number: UInt32) -> [UInt8]? {
     number < Self.firstNumber || number == Self.null ? nil : values[Int(number - Self.firstNumber)]
   }
 
-  /// Any value as a line shows it, cut if it is long.
+  /// The printable form of any value, truncated if it is long.
   func text(of number: UInt32) -> String {
     if let value = self[number] { return PrintableText.of(value, byteCountMax: 40) }
     return number == Self.null ? "null" : String(number)

@@ -1,13 +1,13 @@
-/// What a client of a workload can set out to do; its names are Maelstrom's.
+/// The kinds of operations of a workload, with Maelstrom's names.
 package protocol OperationKind: RawRepresentable, CaseIterable, Hashable, Sendable
 where RawValue == UInt8, AllCases == [Self] {
-  /// Maelstrom's name of it, and Jepsen's `f`.
+  /// Maelstrom's name for the kind, which is Jepsen's `f`.
   var name: String { get }
 
   /// The kinds that take time and can succeed, in the order in which they are reported.
   ///
-  /// They are the first of all cases, whose raw values count up from 0. What is not among them
-  /// (kafka's crash) is in the history and in no figure.
+  /// They are a prefix of `allCases`, whose raw values count up from 0. Other kinds (kafka's crash) appear
+  /// in the history but not in the statistics.
   static var timed: [Self] { get }
 }
 
@@ -22,16 +22,16 @@ package protocol OperationDetail: Sendable {
   associatedtype Kind: OperationKind
 }
 
-/// How an operation ended, as `doc/protocol.md` § Errors divides errors.
+/// The outcome of an operation, with errors classified as in `doc/protocol.md` § Errors.
 package enum Outcome: UInt8, Sendable {
-  /// Every reply was the one hoped for.
+  /// Every reply indicated success.
   case ok
   /// A definite error: the operation did not happen and never will.
   case fail
   /// Anything else: a timeout, an indefinite error, a malformed reply, the end of the run.
   case info
 
-  /// Jepsen's name for it.
+  /// Jepsen's name for the outcome.
   package var name: String { self == .ok ? "ok" : self == .fail ? "fail" : "info" }
 }
 
@@ -41,27 +41,27 @@ package struct Operation<Detail: OperationDetail>: Sendable {
   package let invoked: Int64
   package let completed: Int64
   package let detail: Detail
-  /// Counts the lives of clients: a client that comes back under a new name has a new number.
+  /// The client's incarnation: a client that restarts under a new name has a new number.
   ///
-  /// On the wire it is called `c` and this number.
+  /// Its name on the wire is `c` followed by this number.
   package let client: UInt32
   /// The index of its first exchange in the history.
   let firstExchange: UInt32
-  /// The node that was asked, by its place in the list of nodes.
+  /// The index of the node that received the request.
   package let node: UInt16
   package let exchangeCount: UInt8
   package let kind: Detail.Kind
   package let outcome: Outcome
 }
 
-/// The fields of an ended operation that all workloads share.
+/// The fields of a completed operation that all workloads share.
 package struct EndedOperation: Sendable {
   package var client: UInt32
   package var node: UInt16
   package var outcome: Outcome
   package var invoked: Int64
   package var completed: Int64
-  /// The lines of its request, if it made one, and of a second that followed.
+  /// The operation's first exchange, if it sent a request, and a second exchange that followed.
   package var lines: Exchange?
   package var laterLines: Exchange?
 
@@ -79,7 +79,7 @@ package struct EndedOperation: Sendable {
   }
 }
 
-/// Where a request and its reply begin in the spools: a byte position, negative when there is none.
+/// The byte positions of a request and its reply in the spools; negative for a missing line.
 package struct Exchange: Sendable {
   package var request: Int64
   package var reply: Int64

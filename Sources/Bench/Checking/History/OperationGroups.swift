@@ -1,4 +1,4 @@
-/// The numbers of operations, grouped by client or by key, each group in the history's order.
+/// Operation indices grouped by client or by key, each group in history order.
 struct OperationGroups {
   /// The index in `numbers` at which each group begins, and the end of the last group.
   fileprivate let starts: [Int]

@@ -1,17 +1,17 @@
-// What every history has, in a form that is small enough to keep whole.
+// The part of a history that all workloads share, compact enough to stay in memory.
 //
-// The load side appends one operation when it completes or is given up. What a checker judges is in
-// the operation itself, or in what its workload keeps beside; what only an explanation needs (the
-// lines that went over the pipes) stays in two `Spool`s on disk, and here are the positions.
+// The load generator appends an operation when it completes or times out. The data that a checker needs is
+// in the operation or in its workload's side tables. The raw lines, which only explanations need, stay in
+// two `Spool`s on disk, and the history stores their positions.
 //
-//     operations   48 bytes each   kind, outcome, client, node, times, and what it was about
+//     operations   48 bytes each   kind, outcome, client, node, times, and workload-specific data
 //     exchanges    16 bytes each   where a request and its reply begin in the spools
 //
-// Times are nanoseconds since the start of the run and may be equal, as when one clock reading
-// serves a batch. An invocation is stamped before its line is written, a completion after its line
-// was read; so `a.completed < b.invoked` proves that a came first, and equal times prove nothing.
+// Times are nanoseconds since the start of the run and may be equal, for example when one clock reading
+// serves a batch. An invocation is timestamped before its line is written, and a completion after its line
+// is read. So `a.completed < b.invoked` proves that a came first, and equal times prove nothing.
 
-/// The operations of a run, in the order in which they completed or were given up, with their lines.
+/// The operations of a run and their exchanges, in the order in which they completed or timed out.
 package struct Operations<Detail: OperationDetail>: RandomAccessCollection {
   private var operations = Chunks<Operation<Detail>>()
   private var exchanges = Chunks<Exchange>()
@@ -43,7 +43,7 @@ package struct Operations<Detail: OperationDetail>: RandomAccessCollection {
     (0..<Int(operation.exchangeCount)).map { exchanges[Int(operation.firstExchange) + $0] }
   }
 
-  /// How the operations of each kind ended, by the kind's raw value.
+  /// The outcome counts of each kind of operation, indexed by the kind's raw value.
   ///
   /// - Complexity: O(count).
   package func countsByKind() -> [OperationCounts] {
@@ -53,7 +53,7 @@ package struct Operations<Detail: OperationDetail>: RandomAccessCollection {
   }
 }
 
-/// How many operations of one kind ended how.
+/// The number of operations of one kind with each outcome.
 package struct OperationCounts: Equatable, Sendable {
   package var ok = 0
   package var fail = 0

@@ -1,5 +1,4 @@
-// What is said of each anomaly: what it does to the verdict, the rule that it breaks, and what usually
-// causes it.
+// The effect of each anomaly on the verdict, the rule that it breaks, and its short description.
 
 extension KafkaAnomaly {
   package var consequence: AnomalyConsequence {

@@ -1,8 +1,8 @@
-/// What a run can have got wrong, under the names that Jepsen's `jepsen.tests.kafka` gives it.
+/// The anomalies of the kafka workload, with the names from `jepsen.tests.kafka`.
 ///
 /// The cases are in the order of the report: an anomaly comes before those that it can cause.
 package enum KafkaAnomaly: String, AnomalyKind {
-  /// The node had records before the first request: whatever else is odd comes from that.
+  /// The node had records before the first request, which explains all other anomalies.
   case earlierRecords = "earlier-records"
   /// A value was polled that was never sent: Jepsen's checker then gives up, and the verdict is unknown.
   case noWriter = "no-writer-of"
@@ -17,9 +17,9 @@ package enum KafkaAnomaly: String, AnomalyKind {
   case lostWrite = "lost-write"
   case unseen
   case nonmonotonicSend = "nonmonotonic-send"
-  /// A poll named a key with an empty list, and none ever showed a record of it: Jepsen's checker takes
-  /// the last of no records and fails.
+  /// A poll named a key with an empty list, and no poll returned a record of it: Jepsen's checker then
+  /// takes the last element of an empty list and fails.
   case emptyList = "empty-list"
-  /// Reported, and never held against a node, as in Jepsen.
+  /// Reported, but never a violation, as in Jepsen.
   case realtimeWriteCycle = "G0-realtime"
 }

@@ -2,15 +2,15 @@ import Platform
 
 /// One record in the reply to a poll.
 struct PolledPlace {
-  /// The poll's number in the history.
+  /// The poll's index in the history.
   var operation: Int
-  /// The number of the run that holds the record.
+  /// The index of the run that holds the record.
   var run: Int
-  /// Its place in that run, from 0.
+  /// The record's index in that run.
   var step: UInt32
 }
 
-/// The words and the evidence that the checks have in common.
+/// The descriptions and evidence that the kafka checks share.
 protocol KafkaDescribing {
   var history: KafkaHistory { get }
   var table: ValueTable { get }
@@ -28,7 +28,7 @@ extension KafkaDescribing {
     "key \"\(PrintableText.of(history.keyNames[Int(key)]))\""
   }
 
-  /// The name of a value: `value 9`, or its bytes if it is none of the generator's.
+  /// The name of a value: `value 9`, or its bytes if the generator did not produce it.
   func name(_ id: ValueID, _ key: KeyNumber) -> String {
     let value = table.value(of: id, key: key)
     guard let payload = history.inventedPayload(value) else { return "value \(value)" }
@@ -45,7 +45,7 @@ extension KafkaDescribing {
     table.hasOffset[Int(id)] ? "offset \(table.offset[Int(id)])" : "an unknown offset"
   }
 
-  /// The request and the reply of the send of a value; nothing for a value that was never sent.
+  /// The request and the reply of a value's send; empty if the value was never sent.
   func sending(_ id: ValueID, note: String = "", requestNote: String? = nil)
     -> [Evidence]
   {
@@ -78,7 +78,7 @@ extension KafkaDescribing {
     return Evidence(number, .pollReply, note)
   }
 
-  /// A record in the reply to a poll.
+  /// The evidence that marks a record in a poll reply.
   func reading(_ place: PolledPlace, note: String) -> Evidence {
     let key = history.runs[place.run].key
     var ordinal = Int(place.step)
@@ -90,12 +90,12 @@ extension KafkaDescribing {
       place.operation, .record(key: history.keyNames[Int(key)], ordinal: ordinal), note)
   }
 
-  /// A record in the reply to a poll.
+  /// The record at a position in a poll reply.
   func record(at place: PolledPlace) -> ShownRecord {
     history.record(place.step, of: history.runs[place.run])
   }
 
-  /// The first few of some offsets: `offsets 3, 4`.
+  /// Formats the first few offsets: `offsets 3, 4`.
   func list(offsets: [Int64]) -> String {
     let shown: String = offsets.prefix(5).map { String($0) }.joined(separator: ", ")
     let rest: String = offsets.count > 5 ? " … (\(offsets.count) in all)" : ""
@@ -114,8 +114,7 @@ extension KafkaDescribing {
     Evidence(number, .requestedOffset(key: history.keyNames[Int(key)]), note)
   }
 
-  /// What shows that a value stands at an offset: its acknowledgement, or the first poll that
-  /// showed it.
+  /// The evidence that a value is at an offset: its acknowledgement, or the first poll that returned it.
   func standing(_ id: ValueID, _ key: KeyNumber, at offset: Int64, note: String)
     -> [Evidence]
   {

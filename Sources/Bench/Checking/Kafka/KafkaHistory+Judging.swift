@@ -1,12 +1,12 @@
-// From a history to a report.
+// The pipeline from a history to a judgement:
 //
 //     KafkaHistory ─▶ ValueTable ─▶ VersionOrder of each key ─▶ LogChecks
 //                     │                 └─▶ index, KafkaOrigins ─▶ ClientChecks
 //                     └─▶ ReadChecks                      │
 //                                     Findings ◀──────────┘─▶ KafkaCauses ─▶ Explainer ─▶ Judgement
 //
-// Every step is linear in the operations and polled records, but for the sorting of logs whose
-// offsets are not in the order of their values.
+// Every step is linear in the operations and polled records, except for sorting the logs whose offsets are
+// not in the order of their values.
 
 typealias KafkaFindings = Findings<KafkaAnomaly>
 

@@ -1,4 +1,4 @@
-/// Maelstrom's names of the errors that nodes answer with (`doc/protocol.md` § Errors).
+/// Maelstrom's names for error codes (`doc/protocol.md` § Errors).
 package enum ErrorName {
   /// The name of a code; `nil` if Maelstrom has none for it.
   package static func of(_ code: Int64) -> String? {

@@ -12,7 +12,7 @@ package enum JSONStep: Equatable {
 }
 
 extension JSONStep {
-  /// The bytes of the value to which some steps lead, or nil if there is none.
+  /// The byte range of the value at `path`, or `nil` if there is none.
   package static func find(_ path: [JSONStep], in line: [UInt8]) -> Range<Int>? {
     var value = JSONSlice(start: 0, end: line.count)
     for step in path {

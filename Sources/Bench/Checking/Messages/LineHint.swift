@@ -3,7 +3,7 @@ import Platform
 
 /// Hints for a line that is not a message; most recognise how a language prints a value.
 package enum LineHint {
-  /// What is wrong with a line that is no JSON, or no object; `nil` if it looks like nothing known.
+  /// A hint for a line that is not a JSON object; `nil` if it matches no known pattern.
   package static func text(for wholeLine: RawSpan) -> String? {
     let line = wholeLine.extracting(first: 4096).copy
     if line.starts(with: [0xEF, 0xBB, 0xBF]) { return "the line begins with a byte-order mark" }
@@ -17,7 +17,7 @@ package enum LineHint {
     }?.hint
   }
 
-  /// Patterns of lines, the surest first.
+  /// The line patterns, the most reliable first.
   private static let forms: [(pattern: String, hint: String)] = [
     (#""src".*[^\\]"src""#, "two messages stand on one line: \(oneAtATime)"),
     (#"^\s*"\{?\\?"#, "this is a string that holds JSON: it was encoded twice"),

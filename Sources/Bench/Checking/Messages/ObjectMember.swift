@@ -1,7 +1,7 @@
 import FastJSON
 import Platform
 
-/// Takes JSON objects and arrays apart.
+/// Splits JSON objects and arrays into their members and elements.
 package enum ObjectMember {
   /// The names and values of all members, in order; empty if the text is not an object.
   package static func all(of object: RawSpan) -> [(name: String, value: [UInt8])] {
@@ -33,7 +33,7 @@ package enum ObjectMember {
     return elements
   }
 
-  /// The value of a member, as it stands there; of equal names the last one counts.
+  /// The raw JSON of a member's value; if a name is repeated, the last member counts.
   package static func value(_ name: StaticString, of object: RawSpan) -> [UInt8]? {
     var scanner = JSONScanner(object)
     var value: JSONSlice?

@@ -1,11 +1,11 @@
 import FastJSON
 import Platform
 
-/// Why a reply is refused: what stands in its body, and what should.
+/// Explains why a reply is rejected, by comparing its body with what is expected.
 package struct RefusedReply {
   package let members: [(name: String, value: [UInt8])]
 
-  /// Reads the body of a line that is a message.
+  /// Parses the body of a message line.
   package init(_ line: RawSpan) {
     let body = ObjectMember.value("body", of: line) ?? []
     members = ObjectMember.all(of: body.bytes)
@@ -34,7 +34,7 @@ package struct RefusedReply {
       ? nil : "in_reply_to is \(number) and must be \(messageID)"
   }
 
-  /// What an error says, instead of the reply that was hoped for.
+  /// Describes an error that was received instead of the expected reply.
   package var error: String {
     "it is an error, code \(value("code") ?? "missing"), \(value("text") ?? "without a text")"
   }

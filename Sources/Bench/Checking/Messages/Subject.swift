@@ -1,13 +1,13 @@
-// Nodes pass values on in formats of their own, among offsets, counters and ids that are small
-// numbers too. A number counts as the value only where the structure of the message ties it to the
-// key, in one of three ways:
+// Nodes forward values in their own formats, next to offsets, counters and ids that are also small numbers.
+// A number counts as the value only where the structure of the message ties it to the key, in one of three
+// ways:
 //
 //     {"key":"log-5","to":[2,9]}     a member named `key` names the key
 //     {"5":[[0,2],[1,9]]}            the key is the name of a member
 //     [["w",5,9]]                    the key begins a tuple
 //
-// One token is never both the key and the value. In doubt a message does not match: an explanation
-// without a message is still true, and one with a wrong message is not.
+// One token is never both the key and the value. An ambiguous message does not match: an explanation that
+// omits a message is still true, but one with a wrong message is not.
 
 /// A value that a client wrote, as a message between nodes would carry it.
 package struct Subject: Equatable, Hashable, Sendable {
@@ -15,7 +15,7 @@ package struct Subject: Equatable, Hashable, Sendable {
   package let value: [UInt8]
   /// The key's characters; `nil` if the request has none.
   package let key: [UInt8]?
-  /// Whether the value is a record of a log, which has an offset that must not be taken for it.
+  /// Whether the value is a log record, whose offset must not be mistaken for the value.
   let isRecord: Bool
 
   package init(value: [UInt8], key: [UInt8]?, isRecord: Bool = true) {
@@ -24,7 +24,7 @@ package struct Subject: Equatable, Hashable, Sendable {
     self.isRecord = isRecord
   }
 
-  /// The value at a place in a request; `nil` if that place holds no written value.
+  /// Extracts the value at a location in a request; `nil` if that location holds no written value.
   init?(at place: LinePlace, in line: [UInt8]) {
     let keyPath: [JSONStep]?
     switch place.steps {

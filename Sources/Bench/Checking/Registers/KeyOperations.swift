@@ -1,24 +1,24 @@
 import Platform
 
-// The operations of one key, ready to be put in order.
+// Prepares the operations of one key for linearization.
 //
-// Failed operations and unanswered reads have no effect and are left out. An ok operation is
-// *required*: it takes effect between its beginning and its end. One with an unknown outcome is
-// *optional*: it takes effect at any time after its beginning, or never.
+// Failed operations and unanswered reads have no effect and are left out. An ok operation is *required*: it
+// takes effect between its invocation and its completion. One with an unknown outcome is *optional*: it
+// takes effect at any time after its invocation, or never.
 
-/// One operation on a register, as far as an order is concerned.
+/// The fields of a register operation that linearization needs.
 struct KeyOperation {
   let number: UInt32
   let kind: RegisterOperationKind
   let first: RegisterValue
   let second: RegisterValue
   let invoked: Int64
-  /// When it had taken effect; `Int64.max` if that is unknown.
+  /// The time by which the operation had taken effect; `Int64.max` if that is unknown.
   var ended: Int64
 
   var isRequired: Bool { ended != .max }
 
-  /// The value after it; nil if it cannot take effect.
+  /// The register's value after the operation; `nil` if it cannot take effect on `value`.
   func apply(to value: RegisterValue) -> RegisterValue? {
     switch kind {
     case .read:
@@ -30,7 +30,7 @@ struct KeyOperation {
   }
 }
 
-/// The operations that can matter, grouped by key.
+/// The required and optional operations, grouped by key.
 struct OperationsByKey {
   private let groups: OperationGroups
   private let history: RegisterHistory
@@ -43,7 +43,7 @@ struct OperationsByKey {
     }
   }
 
-  /// The operations of a key, in the order of their beginnings.
+  /// The operations of a key, in invocation order.
   func operations(of key: UInt32) -> [KeyOperation] {
     let operations = groups[Int(key)].map { number in
       let operation = history.operations[Int(number)]

@@ -2,39 +2,39 @@ import Platform
 
 // Just-in-time linearization (Lowe, "Testing for linearizability", 2017) of one key.
 //
-// The beginnings and ends of the operations are gone through in time order, with all possibilities of
-// what may have taken effect so far:
+// Invocations and completions are processed in time order, while tracking every possibility of which
+// operations have taken effect so far:
 //
 //     w1  |-----------|             possibilities when r ends, if r read 1:
 //     w2     |-----------|          {w1}   {w2, w1}
 //     r         |---|
 //
-// 1. When an operation begins, it is open: it has a slot, one bit, until it ends.
-// 2. When it ends it must have taken effect. Possibilities in which it has are kept. From the others,
-//    open operations are made to take effect, in every order, until it has: not earlier than needed,
-//    for whatever else is open can take effect later as well.
-// 3. If no possibility is left, there is no order.
+// 1. An invocation opens an operation, which occupies a slot (one bit) until it completes.
+// 2. At its completion the operation must have taken effect. Possibilities in which it has are retained.
+//    The others are extended by applying open operations, in every order, until it has. Nothing is applied
+//    earlier than necessary, because the other open operations can still take effect later.
+// 3. If no possibility is left, the history is not linearizable.
 //
-// Three shortcuts:
-// - A read takes effect as soon as the value is what it returned: it changes nothing, so that it could
-//   only lose by waiting.
-// - What is covered by something that was seen already is not followed (`PossibilitySet`).
-// - Of optional operations that do the same the first takes effect first: they are all open for good.
+// There are three optimizations:
+// - A read takes effect as soon as the register holds the value that it returned. It changes nothing, so
+//   delaying it cannot help.
+// - A possibility that is covered by one already seen is not explored (`PossibilitySet`).
+// - Identical optional operations take effect in invocation order, since they all stay open forever.
 //
-// With n writes open at once there are up to 2ⁿ possibilities, so that this is for a few clients a key,
-// which is what the workload has. It gives up beyond a limit on the possibilities, and beyond a limit on its
-// work that is linear in the operations.
+// With n concurrent writes there are up to 2ⁿ possibilities, so this suits a few clients per key, as in the
+// workload. The search gives up at a limit on the possibilities, and at a limit on its work that is linear
+// in the operations.
 
-/// Puts the operations of one key into an order, if there is one.
+/// Decides whether the operations of one key are linearizable.
 struct Linearizer {
   enum Result: Equatable {
     case orderly
-    /// No order has this operation take effect before it ended; its place among the operations.
+    /// No linearization lets the operation at this index take effect before its completion.
     case stuck(at: Int)
     case undecided
   }
 
-  /// Possibilities at one moment, and operations open at once, beyond which it gives up.
+  /// The limits on simultaneous possibilities and open operations, beyond which the search gives up.
   private static let possibilityCountMax = 20_000
   private static let slotCount = 64
 
@@ -59,11 +59,11 @@ struct Linearizer {
 
   private var comparisonCount: Int { seen.comparisonCount + kept.comparisonCount }
 
-  /// Looks for an order.
+  /// Searches for a linearization.
   ///
   /// - Parameters:
-  ///   - operations: in the order of their beginnings.
-  ///   - values: what the register may hold at first.
+  ///   - operations: the operations in invocation order.
+  ///   - values: the possible initial values of the register.
   mutating func run(_ operations: [KeyOperation], from values: [RegisterValue]) -> Result {
     current = values.map { Possibility(value: $0, done: 0, used: 0) }
     comparisonLimit = comparisonCount + baseBudget
@@ -90,7 +90,7 @@ struct Linearizer {
 
   /// Opens an operation.
   ///
-  /// - Returns: false if there are too many.
+  /// - Returns: `false` if too many operations are open.
   private mutating func begin(_ operation: KeyOperation, slot: inout UInt8) -> Bool {
     guard operation.isRequired else {
       optional.append(operation)
@@ -111,16 +111,16 @@ struct Linearizer {
     return true
   }
 
-  /// Ends an operation: keeps the possibilities in which it has taken effect.
+  /// Completes an operation and retains the possibilities in which it has taken effect.
   ///
-  /// - Returns: false if there are too many.
+  /// - Returns: `false` if the search exceeds its limits.
   private mutating func end(slot: UInt64) -> Bool {
     let bit: UInt64 = 1 << slot
     defer {
       openReads &= ~bit
       openWrites &= ~bit
     }
-    // Mostly every possibility has it in effect, and nothing else changes.
+    // Fast path: the operation has already taken effect in every possibility.
     if current.allSatisfy({ $0.done & bit != 0 }) {
       for index in current.indices { current[index].done &= ~bit }
       return true
@@ -151,7 +151,7 @@ struct Linearizer {
     }
   }
 
-  /// Makes each open operation take effect that can.
+  /// Extends a possibility by each open operation that can take effect next.
   private mutating func explore(_ possibility: Possibility, _ bit: UInt64) {
     var rest = openWrites & ~possibility.done
     while rest != 0 {

@@ -1,12 +1,11 @@
-// One way in which the operations that have begun may have taken effect so far: the value that the
-// register then has, which of the required operations that are open have taken effect, and which of the
-// optional ones.
+// A possibility consists of the register's value, the open required operations that have taken effect, and
+// the optional operations that have taken effect.
 //
-// Of two possibilities with the same value and the same open writes in effect, one *covers* the other
-// if at least as many open reads are satisfied and only such optional operations have taken effect as
-// in the other: whatever can follow the other can follow it. So the other need not be kept. That is
-// what makes operations without an answer bearable: n of them could or could not have happened in 2ⁿ
-// ways, but an order that did without one covers all that used it to the same end.
+// Of two possibilities with the same value and the same open writes in effect, A *covers* B if A satisfies
+// every open read that B does and uses only optional operations that B uses. Every continuation of B is
+// then a continuation of A, so B can be dropped. This makes unanswered operations tractable: n of them
+// allow 2ⁿ combinations, but an order that does not use one covers all orders that use it to reach the same
+// state.
 
 /// One way in which the operations so far may have taken effect.
 struct Possibility: Equatable {
@@ -17,7 +16,7 @@ struct Possibility: Equatable {
   var used: UInt64
 }
 
-/// Possibilities of which none covers another that came after it.
+/// A set of possibilities in which none is covered by one that was inserted earlier.
 struct PossibilitySet {
   private static let none = UInt32.max
 
@@ -26,7 +25,7 @@ struct PossibilitySet {
   private var heads: [UInt32] = Array(repeating: none, count: 16)
   private var previous: [UInt32] = []
 
-  /// How many possibilities `insert` has looked at since the set was made.
+  /// The number of comparisons that `insert` has made since the set was created.
   private(set) var comparisonCount: Int = 0
 
   var count: Int { elements.count }
@@ -38,10 +37,10 @@ struct PossibilitySet {
     previous.removeAll(keepingCapacity: true)
   }
 
-  /// The open reads among the slots; they do not tell elements apart in the table.
+  /// The slots of the open reads, which are excluded from the hash key.
   var reads: UInt64 = 0
 
-  /// Adds a possibility, unless one that is there covers it.
+  /// Adds a possibility, unless an existing one covers it.
   ///
   /// - Returns: whether it was added.
   mutating func insert(_ added: Possibility) -> Bool {

@@ -1,4 +1,4 @@
-/// What a run of the lin-kv workload can have got wrong.
+/// The anomalies of the lin-kv workload.
 package enum RegisterAnomaly: String, AnomalyKind {
   case notLinearizable = "not-linearizable"
   case undecided

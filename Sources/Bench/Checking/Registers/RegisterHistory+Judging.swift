@@ -1,15 +1,14 @@
-// Key by key, as Jepsen's `independent` does: the order of one key's operations says nothing of
-// another's.
+// Each key is checked separately, as with Jepsen's `independent`: the order of one key's operations does
+// not constrain another's.
 //
 //     RegisterHistory ─▶ OperationsByKey ─▶ Linearizer ─▶ UnorderableStretch ─▶ Findings ─▶ Judgement
 //
-// Sources: `maelstrom.workload.lin-kv`, jepsen.tests.linearizable-register, `cas-register` in
-// knossos.model.
+// Sources: `maelstrom.workload.lin-kv`, jepsen.tests.linearizable-register, `cas-register` in knossos.model.
 
 typealias RegisterFindings = Findings<RegisterAnomaly>
 
 extension RegisterHistory {
-  /// Judges a run of the lin-kv workload as Maelstrom's checker does, and beyond it.
+  /// Judges a run of the lin-kv workload with Maelstrom's checks and stricter ones.
   package func judge(
     requests: (any RecordedLines)? = nil, replies: (any RecordedLines)? = nil,
     isCutShort: Bool = false
@@ -46,7 +45,7 @@ struct RegisterChecks {
     }
   }
 
-  /// Finds reads of null that began after something had surely been written.
+  /// Finds reads of null that were invoked after a write had definitely taken effect.
   private func findNullReads(
     _ operations: [KeyOperation], _ key: UInt32, _ findings: inout RegisterFindings
   ) {
@@ -88,9 +87,9 @@ struct RegisterChecks {
       intervals: shown.map { interval(of: history.operations[$0]) })
   }
 
-  /// Where the value may come from that an operation found, though no order allows it.
+  /// Classifies the likely origin of a value that an operation observed although no order allows it.
   ///
-  /// - Parameter numbers: the operations that have no order, including this one.
+  /// - Parameter numbers: the operations that cannot be linearized, including this one.
   /// - Complexity: O(operations).
   private func symptoms(of last: RegisterOperation, among numbers: [Int]) -> Set<Symptom> {
     let found: RegisterValue = last.detail.first
@@ -140,7 +139,7 @@ struct RegisterChecks {
     }
   }
 
-  /// Both lines of an operation: it took effect between them.
+  /// The request and the reply of an operation, which took effect between the two.
   private func lines(of number: Int) -> [Evidence] {
     let operation = history.operations[number]
     switch operation.kind {

@@ -1,11 +1,11 @@
 import FastJSON
 
-// What happened in a run of the lin-kv workload: the operations, 48 bytes each. Keys and values are
-// small integers that the generator makes; whatever else a read returned has a number of its own.
+// The history of a lin-kv run takes 48 bytes per operation. Keys and values are small generated integers;
+// any other value that a read returns is interned.
 
-/// The record of a run: the load fills it, and the checker reads it afterwards.
+/// The history of a lin-kv run, which the load generator records and the checker reads.
 package struct RegisterHistory: ExplainedHistory {
-  /// The value of a register that was never written; what a read of null returns.
+  /// The value of a register that was never written, which a read returns as null.
   package static let unset: RegisterValue = InventedValues.null
 
   package private(set) var operations = Operations<RegisterDetail>()
@@ -17,12 +17,12 @@ package struct RegisterHistory: ExplainedHistory {
 
   package var count: Int { operations.count }
 
-  /// The number of a value that is none of the generator's; equal bytes, equal number.
+  /// Interns a value that the generator did not produce; equal bytes get the same number.
   package mutating func inventedValue(_ value: [UInt8]) -> RegisterValue {
     inventedValues.number(of: value)
   }
 
-  // MARK: Operations, in the order in which they complete or are given up
+  // MARK: Operations, in the order in which they complete or time out
 
   /// Appends a read; the value of one that was not ok is ignored.
   package mutating func appendRead(_ ended: EndedOperation, key: UInt32, value: RegisterValue) {
@@ -48,7 +48,7 @@ package struct RegisterHistory: ExplainedHistory {
 
   // MARK: Explaining
 
-  /// A value as a line shows it.
+  /// The printable form of a value.
   package func name(_ value: RegisterValue) -> String { inventedValues.text(of: value) }
 
   /// The cause of a wrong read, if its value is a number in another form.

@@ -1,4 +1,4 @@
-/// What a client of the lin-kv workload sets out to do.
+/// The kinds of operations of the lin-kv workload.
 package enum RegisterOperationKind: UInt8, OperationKind {
   case read, write, compareAndSet
 
@@ -15,14 +15,14 @@ package enum RegisterOperationKind: UInt8, OperationKind {
 /// `RegisterHistory.inventedValue(_:)`.
 package typealias RegisterValue = UInt32
 
-/// What an operation on a register was about.
+/// The workload-specific data of a register operation.
 package struct RegisterDetail: OperationDetail {
   package typealias Kind = RegisterOperationKind
 
   let key: UInt32
-  /// What a read returned, what a write writes, what a cas compares with.
+  /// The result of a read, the value of a write, or the expected value of a cas.
   let first: RegisterValue
-  /// What a cas sets.
+  /// The new value of a cas.
   let second: RegisterValue
 }
 
@@ -32,10 +32,10 @@ package typealias RegisterOperation = Operation<RegisterDetail>
 extension RegisterOperation {
   /// The register's number.
   package var key: UInt32 { detail.key }
-  /// What a read returned, if it was ok.
+  /// The result of a read that was ok.
   package var readValue: RegisterValue { detail.first }
-  /// What a write writes and a cas sets.
+  /// The new value of a write or a cas.
   package var newValue: RegisterValue { kind == .write ? detail.first : detail.second }
-  /// What a cas compares with.
+  /// The expected value of a cas.
   package var expectedValue: RegisterValue { detail.first }
 }

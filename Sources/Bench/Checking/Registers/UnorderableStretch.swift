@@ -1,25 +1,25 @@
 import Platform
 
-// The shortest stretch of operations that cannot be ordered, whatever the register held before.
+// Finds the shortest sequence of operations that is not linearizable from any initial value.
 //
-// The linearizer is stuck at one operation after perhaps thousands; most of those have nothing to do
-// with it. So the stretch is made as short as it can be while it still has no order:
+// The linearizer may fail at an operation that follows thousands of unrelated ones, so the counterexample
+// is minimized:
 //
-// 1. Of the required operations, by their ends, only the last n up to that one are kept as required,
-//    and the register may hold anything at first that could have been written. n is doubled until
-//    there is no order, then halved in on. More operations are never easier to order, so that this
+// 1. Only the last n required operations, by completion, up to the failing one stay required, and the
+//    register may initially hold any value that could have been written. n is doubled until linearization
+//    fails and is then narrowed by binary search. More operations are never easier to linearize, so this
 //    finds the least n.
-// 2. Then each of these is left out in turn, and stays out if there still is no order.
+// 2. Each of these operations is then removed in turn, and stays removed if linearization still fails.
 //
-// What is not required is optional if it overlaps the stretch: a write that is left out may take effect
-// within it. So what is found cannot be ordered with the help of any other operation either. A read
-// that is left out has no effect and is gone.
+// An operation that is no longer required becomes optional if it overlaps the sequence, because a removed
+// write may take effect within it. So no other operation can make the result linearizable. A removed read
+// has no effect and is dropped.
 
-/// Operations of one key that have no order.
+/// A minimized set of operations on one key that is not linearizable.
 struct UnorderableStretch {
-  /// Their places among the key's operations, in the order of their beginnings.
+  /// Their indices among the key's operations, in invocation order.
   private(set) var places: [Int]
-  /// Whether the stretch lacks an order only because the register was unset at first.
+  /// Whether the operations fail to linearize only because the register was initially unset.
   private(set) var isFromTheStart: Bool
 
   private static let leftOutCountMax = 200
@@ -28,7 +28,7 @@ struct UnorderableStretch {
   private let end: Int64
   private let values: [RegisterValue]
 
-  /// Finds the stretch that ends where the linearizer was stuck.
+  /// Finds the sequence that ends with the operation at which the linearizer failed.
   init(_ operations: [KeyOperation], stuckAt place: Int) {
     self.operations = operations
     let end = operations[place].ended
@@ -67,7 +67,7 @@ struct UnorderableStretch {
     places = stretch.sorted(on: \.self)
   }
 
-  /// Whether these operations have no order, all others being optional.
+  /// Whether these operations are not linearizable when all others are optional.
   private func hasNoOrder(_ required: ArraySlice<Int>) -> Bool {
     let isRequired = Set(required.map { operations[$0].number })
     let start = required.map { operations[$0].invoked }.min() ?? end
@@ -75,13 +75,13 @@ struct UnorderableStretch {
     for place in operations.indices where operations[place].invoked <= end {
       var operation = operations[place]
       if !isRequired.contains(operation.number) {
-        // Before the start it can only have made what the register may hold anyway.
+        // A write that ended before the start only produces one of the possible initial values.
         guard operation.kind != .read, isFromTheStart || operation.ended >= start else { continue }
         operation.ended = .max
       }
       chosen.append(operation)
     }
-    // This runs up to some hundred times, and giving up only makes the stretch longer.
+    // This runs up to a few hundred times, and giving up only makes the counterexample longer.
     var linearizer: Linearizer = Linearizer(baseBudget: 2_000_000)
     let result = linearizer.run(chosen, from: isFromTheStart ? [RegisterHistory.unset] : values)
     if case .stuck = result { return true }

@@ -1,15 +1,15 @@
 import Platform
 
-// Checks each read by itself, and against the same client's previous read.
+// Checks each read in isolation, and against the same client's previous read.
 //
-// A client does one thing at a time and asks one node, so its earlier read had ended when its next one
-// began, and that node had told everything in it already.
+// A client runs one operation at a time against one node, so its earlier read completed before its next one
+// began, and that node had already returned every value in it.
 //
-// A value that a client misses vanished from its node's lists between its two reads. So each loss
-// of a node is kept with the range of reads that listed the value. A client searches the losses
-// since its previous read for a value that it had read and that is still missing.
+// A value that a client misses vanished from its node's lists between the two reads. So each loss on a node
+// is stored with the range of reads that listed the value. The check searches the losses since the client's
+// previous read for a value that the client had read and that is still missing.
 
-/// Checks reads for values that were never added, for duplicates, and for what has vanished again.
+/// Checks reads for values that were never added, are duplicated, or have vanished.
 struct ClientReadChecks: SetDescribing {
   let history: SetHistory
   let replies: (any RecordedLines)?
@@ -27,7 +27,7 @@ struct ClientReadChecks: SetDescribing {
   /// A value that vanished from the lists of a node.
   private struct Loss {
     let element: SetElement
-    /// The first read that listed it, and the first that did not any more, by their places.
+    /// The indices, among the node's reads, of the first that listed it and the first that no longer did.
     let listedSince: Int
     let vanishedAt: Int
   }
@@ -67,7 +67,7 @@ struct ClientReadChecks: SetDescribing {
 
   // MARK: Values that were never sent
 
-  /// The elements of a read's list, as JSON; empty if its line was not kept.
+  /// The elements of a read's list, as JSON; empty if its line was not recorded.
   private func list(of oddity: SetHistory.Oddity) -> [[UInt8]] {
     let exchanges = history.operations.exchanges(of: history.operations[Int(oddity.operation)])
     guard let line: [UInt8] = exchanges.first.flatMap({ replies?.line(at: $0.reply) }),
@@ -76,12 +76,12 @@ struct ClientReadChecks: SetDescribing {
     return JSONChild.all(of: list, in: line).map { Array(line[$0.range]) }
   }
 
-  /// The first value in a read that had not been sent, as it stands there.
+  /// The raw JSON of the first value in a read that had not been sent.
   private func invented(_ oddity: SetHistory.Oddity) -> [UInt8]? {
     oddity.invented.flatMap { list(of: oddity).dropFirst(Int($0)).first }
   }
 
-  /// Notes what the first invented value shows: numbers in another form, or values of an earlier run.
+  /// Records the cause that the first invented value reveals: numbers in another form, or an earlier run.
   func noteCause(in findings: inout SetFindings) {
     guard let oddity = history.oddities.first(where: { $0.invented != nil }) else { return }
     findings.note(

@@ -1,12 +1,12 @@
-// Whether all nodes have the same in the end.
+// Checks that all nodes have the same values at the end of the run.
 //
-// A node's last read counts only if it was ok and no add began after it. An earlier read may stem from
-// the middle of a partition, and says nothing about the end. A node has not converged if its
-// last read lacks a value that another node's last read has, and that was known before it began.
-// Maelstrom notices only if the read that began last of all lacks it: which node answers that one is
-// luck, so that a node that never learns of a value passes more often than not.
+// A node's last read counts only if it was ok and no add began after it. An earlier read may have run
+// during a partition, and says nothing about the final state. A node has not converged if its last read
+// lacks a value that another node's last read has, and that was known before the read began. Maelstrom
+// detects this only if the last read of the whole run lacks the value. Which node serves that read is
+// random, so a node that never receives a value usually passes.
 
-/// Finds values that a node never got to know.
+/// Finds values that never reached a node.
 struct ConvergenceChecks: SetDescribing {
   let history: SetHistory
   let states: ElementStates

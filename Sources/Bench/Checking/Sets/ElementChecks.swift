@@ -1,6 +1,6 @@
 import Platform
 
-/// Finds what is lost and what is stale, and takes the figures that Maelstrom reports.
+/// Finds lost and stale elements, and computes the figures that Maelstrom reports.
 struct ElementChecks: SetDescribing {
   let history: SetHistory
   let states: ElementStates
@@ -50,7 +50,7 @@ struct ElementChecks: SetDescribing {
     case neverRead
   }
 
-  /// What became of an element; latencies in milliseconds, from when it was known.
+  /// Classifies an element; latencies are in milliseconds from the time at which it became known.
   private func fate(of element: SetElement) -> Fate {
     let known = states.known[Int(element)]
     guard known != ElementStates.none else { return .neverRead }
@@ -70,7 +70,7 @@ struct ElementChecks: SetDescribing {
     number == ElementStates.none ? nil : (history.operations[Int(number)].invoked, number)
   }
 
-  /// Whole milliseconds between an element's being known and just after a read began.
+  /// The whole milliseconds from `known` until just after the invocation of a read.
   private static func latency(from known: Int64, until read: Int64?) -> Int64 {
     max((read.map { $0 + 1 } ?? 0) - known, 0) / 1_000_000
   }

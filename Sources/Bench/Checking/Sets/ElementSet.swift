@@ -1,9 +1,9 @@
-/// A set of elements, kept as one bit for each.
+/// A set of elements, stored as a bit set.
 struct ElementSet {
-  /// Bit i of word w stands for element 64 w + i.
+  /// Bit i of word w represents element 64 w + i.
   private(set) var words: [UInt64] = []
 
-  /// Makes room for the elements below `count`.
+  /// Reserves capacity for the elements below `count`.
   mutating func reserve(_ count: UInt32) {
     let wordCount = (Int(count) + 63) / 64
     if words.count < wordCount {
@@ -16,7 +16,7 @@ struct ElementSet {
     return word < words.count && words[word] & 1 << UInt64(element & 63) != 0
   }
 
-  /// Inserts an element for which there is room; returns whether it was there already.
+  /// Inserts an element within the reserved capacity, and returns whether it was already present.
   mutating func insert(_ element: SetElement) -> Bool {
     let word = Int(element >> 6)
     let bit: UInt64 = 1 << UInt64(element & 63)
@@ -24,7 +24,7 @@ struct ElementSet {
     return words[word] & bit != 0
   }
 
-  /// Makes the set what it was after a change.
+  /// Inserts or removes the elements of a change.
   mutating func apply(_ change: SetChange) {
     reserve(change.elements.upperBound)
     for element in change.elements {
@@ -42,7 +42,7 @@ struct ElementSet {
     for place in other.words.indices { words[place] |= other.words[place] }
   }
 
-  /// The elements below `limit` of this set that another one lacks, in their order.
+  /// Calls `body`, in ascending order, with each element below `limit` that is not in `other`.
   func forEach(notIn other: ElementSet, below limit: UInt32, _ body: (SetElement) -> Void) {
     for (place, word) in words.enumerated() where place * 64 < Int(limit) {
       var rest = place < other.words.count ? word & ~other.words[place] : word
@@ -54,7 +54,7 @@ struct ElementSet {
     }
   }
 
-  /// The elements as runs of neighbours.
+  /// The elements as ranges of consecutive values.
   var runs: [Range<SetElement>] {
     var runs: [Range<SetElement>] = []
     forEach(notIn: ElementSet(), below: .max) { element in
@@ -67,9 +67,9 @@ struct ElementSet {
     return runs
   }
 
-  /// Takes over the content of another set and leaves that one empty, with its room.
+  /// Replaces the contents with those of `other`, and empties `other` while keeping its capacity.
   ///
-  /// - Parameter body: called with the runs of neighbours that came, and of those that vanished.
+  /// - Parameter body: called with each range of consecutive elements that appeared or vanished.
   /// - Complexity: O(words + runs).
   mutating func becomeContent(
     of other: inout ElementSet, _ body: (Range<SetElement>, _ hasVanished: Bool) -> Void
@@ -89,7 +89,7 @@ struct ElementSet {
     if let vanished { body(vanished, true) }
   }
 
-  /// Extends the open run through the bits of a word, and passes on each run that ends.
+  /// Extends the open run with the bits of a word, and calls `body` with each run that ends.
   private static func forEachRun(
     of bits: UInt64, _ place: Int, _ open: inout Range<SetElement>?,
     _ body: (Range<SetElement>) -> Void

@@ -1,22 +1,22 @@
 import Platform
 
-// What set-full knows of each element at the end of a run.
+// The state that set-full tracks for each element, at the end of a run.
 //
-// Jepsen goes through all elements at each read. Here the reads of one node are gone through after those
-// of another, and only where an element comes or vanishes something is done for it:
+// Jepsen visits all elements at each read. Here the reads are processed one node at a time, and an element
+// is visited only when it appears or vanishes:
 //
 //     reads of n0     r0   r1   r2   r3   r4   r5
-//     element 7       ·    ─────────────    ·     ·      listed by r1 to r3, missing in r0 and in r4 on
+//     element 7       ·    ─────────────    ·     ·      listed by r1 to r3, missing in r0 and from r4 on
 //
-// - *known*: the first operation, by completion, that acknowledged or listed it: an add, or a read in
-//   which it came.
-// - *last present*, *last absent*: of all reads that listed it, or lacked it though it had been made, the
-//   one that began last. For each stretch of reads in which nothing changed for the element that is the
-//   read of the stretch that began last (`LatestReads`).
+// - *known*: the first operation, by completion, that acknowledged or listed the element: an add, or a read
+//   in which it appeared.
+// - *last present*, *last absent*: the last-invoked read that listed the element, or that lacked it after
+//   it was created. Within a sequence of reads in which the element does not change, only the last-invoked
+//   read is a candidate (`LatestReads`).
 //
-// Two reads that began at one time are taken to have begun in the order in which they ended.
+// Reads with equal invocation times are ordered by completion.
 
-/// For each element: what made it known, and which reads found it, and missed it, last.
+/// For each element: the operation that made it known, and the last reads that listed and lacked it.
 struct ElementStates {
   static let none = UInt32.max
 
@@ -24,7 +24,7 @@ struct ElementStates {
   private(set) var lastPresent: [UInt32]
   private(set) var lastAbsent: [UInt32]
 
-  /// Reads a whole history.
+  /// Computes the states from a complete history.
   ///
   /// - Complexity: O(operations + changes + nodes * elements).
   init(_ history: SetHistory) {
@@ -54,7 +54,7 @@ struct ElementStates {
     }
   }
 
-  /// Goes through the reads of one node.
+  /// Updates `lastPresent` and `lastAbsent` from the reads of one node.
   private mutating func findLast(_ history: SetHistory, _ reads: [UInt32]) {
     var stretches = [Stretch](repeating: Stretch(start: 0, isListed: false), count: known.count)
     var madeCount = 0
@@ -78,7 +78,7 @@ struct ElementStates {
     for element in 0..<madeCount { note(element, stretches[element], latest, history) }
   }
 
-  /// Reads one after another, of one node, that all list an element or all lack it.
+  /// Consecutive reads of one node that all list an element or all lack it.
   private struct Stretch {
     private let startAndSide: UInt32
 
@@ -88,7 +88,7 @@ struct ElementStates {
     var isListed: Bool { startAndSide & 1 == 1 }
   }
 
-  /// Notes a stretch that ends with the latest of the reads.
+  /// Records a sequence of reads that ends with the most recently appended one.
   private mutating func note(
     _ element: Int, _ stretch: Stretch, _ latest: LatestReads, _ history: SetHistory
   ) {
@@ -111,10 +111,10 @@ struct ElementStates {
   }
 }
 
-/// Says which of the latest reads, from any one on, began last.
+/// Finds the last-invoked read in any suffix of a sequence of reads.
 ///
-/// Only a read that began later than all after it is ever the answer, and the others are dropped: what
-/// stays is as long as there are clients that read at once.
+/// Only a read that was invoked later than all its successors can be the answer, so the others are dropped.
+/// The stack is therefore no longer than the number of concurrent readers.
 struct LatestReads {
   struct Read {
     let place: Int
@@ -124,7 +124,7 @@ struct LatestReads {
 
   private var reads: [Read] = []
 
-  /// Appends a read, whose place is higher than all before it.
+  /// Appends a read, whose index `place` must be higher than all previous ones.
   mutating func append(_ place: Int, _ number: UInt32, invoked: Int64) {
     while let last = reads.last, (last.invoked, last.number) < (invoked, number) {
       reads.removeLast()
@@ -132,9 +132,9 @@ struct LatestReads {
     reads.append(Read(place: place, number: number, invoked: invoked))
   }
 
-  /// Of the reads from a place on, the one that began last.
+  /// The last-invoked read among those from index `place` on.
   ///
-  /// - Precondition: there is one.
+  /// - Precondition: such a read exists.
   func latest(from place: Int) -> Read {
     reads[lowerBound(in: reads.indices) { reads[$0].place < place }]
   }

@@ -1,10 +1,9 @@
-/// What a run about a growing set can have got wrong, under the names of Jepsen's set-full if it has
-/// one.
+/// The anomalies of the grow-only set workloads, with the names of Jepsen's set-full where it has one.
 package enum SetAnomaly: String, AnomalyKind {
   // In the order of the report: an anomaly comes before those that it can cause.
   case invented
   case lost
-  /// Jepsen's checker then knows nothing to be there, and says `unknown`.
+  /// No element is known to be present, so Jepsen's checker returns `unknown`.
   case nothingStable = "no-stable-element"
   case readWentBack = "read-went-back"
   case notConverged = "not-converged"

@@ -14,7 +14,7 @@ struct SetFigures: Sendable {
       ("attempt-count", String(attemptCount)), ("stable-count", String(stableLatencies.count)),
       ("lost-count", String(lostLatencies.count)), ("never-read-count", String(neverReadCount)),
       ("stale-count", String(staleCount)),
-      // Jepsen's checker means to count what a read lists twice, and never finds any.
+      // Jepsen's checker is meant to count duplicates within a read, but never finds any.
       ("duplicated-count", "0"),
     ]
     if !stableLatencies.isEmpty {
@@ -26,7 +26,7 @@ struct SetFigures: Sendable {
     return named
   }
 
-  /// The quantiles that Jepsen tells, as it picks them: `{0 0, 0.5 12, 0.95 80, 0.99 97, 1 103}`.
+  /// Formats the quantiles that Jepsen reports, chosen as it does: `{0 0, 0.5 12, 0.95 80, 0.99 97, 1 103}`.
   private static func quantiles(of sorted: [Int64]) -> String {
     let told = [("0", 0), ("0.5", 500), ("0.95", 950), ("0.99", 990), ("1", 1000)].map {
       "\($0.0) \(sorted[min(sorted.count - 1, sorted.count * $0.1 / 1000)])"

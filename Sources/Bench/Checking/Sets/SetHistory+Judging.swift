@@ -1,23 +1,23 @@
-// Jepsen's set-full, whose words these are, and what it lets pass.
+// The checks of Jepsen's set-full, in its terms, plus checks for anomalies that it accepts.
 //
 //     SetHistory ─▶ ElementStates ─▶ ElementChecks ─┐
 //          ├──────▶ ClientReadChecks ───────────────┼─▶ Findings ─▶ Explainer ─▶ Judgement
 //          └──────▶ ConvergenceChecks ──────────────┘
 //
 // An element is
-// - *stable* if some read found it, and the one that began last of those that missed it began before
-//   the one that began last of those that found it;
-// - *lost* if it was known, and the last read that missed it began after that, and after the last that
-//   found it;
+// - *stable* if some read found it, and the last-invoked read that missed it began before the last-invoked
+//   read that found it;
+// - *lost* if it was known, and the last read that missed it began after it became known and after the last
+//   read that found it;
 // - *never read* otherwise.
-// The run is invalid if an element is lost, else unknown if none is stable, else valid. A value that
-// was never added and is read is not looked at; nor are duplicates, which the checker means to find
-// and does not (it compares `(< count 1)`).
+// The run is invalid if an element is lost, otherwise unknown if none is stable, and otherwise valid.
+// Jepsen ignores values that are read but were never added. It also misses duplicates, although it is meant
+// to find them (it tests `(< count 1)`).
 //
 // Sources: `set-full` in jepsen.checker; `maelstrom.workload.broadcast`, `maelstrom.workload.g-set`.
 
 extension SetHistory {
-  /// Judges a run about a growing set as Maelstrom's checker does, and beyond it.
+  /// Judges a run of a grow-only set workload with Maelstrom's checks and stricter ones.
   package func judge(
     requests: (any RecordedLines)? = nil, replies: (any RecordedLines)? = nil,
     isCutShort: Bool = false
@@ -41,7 +41,7 @@ extension SetHistory {
 
 typealias SetFindings = Findings<SetAnomaly>
 
-/// The words and the evidence that the checks have in common.
+/// The descriptions and evidence that the set checks share.
 protocol SetDescribing {
   var history: SetHistory { get }
 }
@@ -56,7 +56,7 @@ extension SetDescribing {
     return add.map { [Evidence($0, place, "\(element) is added")] } ?? []
   }
 
-  /// What made an element known: the reply to its add, or a read that listed it.
+  /// The evidence that an element is known: the reply to its add, or a read that listed it.
   func knowing(_ number: UInt32, _ element: SetElement) -> Evidence {
     let operation = history.operations[Int(number)]
     return operation.kind == .add
@@ -77,7 +77,7 @@ extension SetDescribing {
       Int(number), .reply(), "\(node(number)) lacks \(element)")
   }
 
-  /// What became of an element that a read lacks, although it had been known since `known`.
+  /// The symptoms of an element that a read lacks, although it was known since operation `known`.
   ///
   /// - Complexity: O(operations + changes).
   func symptoms(ofMissing element: SetElement, in number: UInt32, known: UInt32) -> Set<Symptom> {
@@ -101,7 +101,7 @@ extension SetDescribing {
     if origin == read.node { return [.notStored] }
     var symptoms: Set<Symptom> = [.notReceived]
     if holds.isEmpty {
-      // Without a later read of the node that took the value, either may be true.
+      // Without a later read of the node that received the add, either symptom may apply.
       guard let origin, !readSince.contains(origin) else { return [.notStored] }
       symptoms.insert(.notStored)
     }

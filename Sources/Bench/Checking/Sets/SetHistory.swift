@@ -1,17 +1,17 @@
-// What happened in a run of a workload about a growing set: broadcast, g-set.
+// The storage of the history of a grow-only set workload (broadcast, g-set):
 //
-//     operations   48 bytes each   what every operation has; an add's element, a read's changes
-//     changes       8 bytes each   in what a read differs from the one before it by the same node
+//     operations   48 bytes each   the common fields; an add's element, a read's changes
+//     changes       8 bytes each   how a read differs from the previous read of the same node
 //     oddities     12 bytes each   reads that listed an element twice, or one that had not been added
 //
-// A read lists everything there is, so the lists of a run grow with the square of its length. But a node
-// mostly says again what it has said before. Kept is what is new in each list, and what has vanished, as
-// runs of neighbouring elements: in a system that converges each element comes once to each node,
-// however often it is read. So the memory grows with operations and nodes, and not with what is listed.
+// A read lists the whole set, so the total size of a run's lists is quadratic in its length. But a node's
+// reply mostly repeats its previous one. The history stores only the elements that appeared or vanished, as
+// ranges of consecutive elements. In a system that converges, each element appears once on each node,
+// however often it is read. So memory grows with operations and nodes, not with the size of the replies.
 
-/// The record of a run: the load fills it, and the checker reads it afterwards.
+/// The history of a set run, which the load generator records and the checker reads.
 package struct SetHistory: ExplainedHistory {
-  /// A read whose list is odd in itself.
+  /// A read whose list has a duplicate or an element that had not been added.
   package struct Oddity: Sendable {
     package var operation: UInt32
     package var repeated: UInt32?
@@ -22,7 +22,7 @@ package struct SetHistory: ExplainedHistory {
   package private(set) var operations = Operations<SetDetail>()
   package private(set) var changes = Chunks<SetChange>()
   package private(set) var oddities = Chunks<Oddity>()
-  /// How many elements have been made.
+  /// The number of elements that have been created.
   package private(set) var createdCount: UInt32 = 0
   /// How many adds have ended; fewer than `createdCount` if a replay skips element numbers.
   package private(set) var addCount: Int = 0
@@ -34,8 +34,7 @@ package struct SetHistory: ExplainedHistory {
   /// The list from the last call of `take`, until its read is appended.
   private var taken = ElementSet()
   private var isTaken = false
-  /// The places in that list of the first element that was there already, and of the first that had not
-  /// been added.
+  /// The indices in that list of the first duplicate, and of the first element that had not been added.
   private var repeated: UInt32?
   private var invented: UInt32?
 
@@ -45,23 +44,24 @@ package struct SetHistory: ExplainedHistory {
 
   package var count: Int { operations.count }
 
-  /// Makes the element of an add that begins now.
+  /// Creates the element for an add that is being invoked.
   package mutating func makeElement() -> SetElement {
     createdCount += 1
     taken.reserve(createdCount)
     return createdCount - 1
   }
 
-  // MARK: Operations, in the order in which they complete or are given up
+  // MARK: Operations, in the order in which they complete or time out
 
   package mutating func appendAdd(_ ended: EndedOperation, element: SetElement) {
     addCount += 1
     operations.append(ended, .add, SetDetail(first: element, changeCount: 0, createdCount: 0))
   }
 
-  /// Takes the list in the reply to the read that is appended next.
+  /// Records the list of the read that is appended next.
   ///
-  /// - Parameter list: the values in any order; one below 0 for what is no integer of 64 bits.
+  /// - Parameter list: the values in any order; a negative value represents anything that is not a 64-bit
+  ///   integer.
   package mutating func take(_ list: [Int64]) {
     if isTaken { taken = ElementSet() }
     taken.reserve(createdCount)
@@ -79,7 +79,7 @@ package struct SetHistory: ExplainedHistory {
     }
   }
 
-  /// Appends a read; one that was ok with the list that was taken.
+  /// Appends a read; if it was ok, its result is the list that was passed to `take`.
   ///
   /// - Complexity: O(changes + elements / 64).
   package mutating func appendRead(_ ended: EndedOperation) {
@@ -115,7 +115,7 @@ package struct SetHistory: ExplainedHistory {
 
   // MARK: Reading back
 
-  /// The numbers of the reads that were ok, by node, in the order of their replies.
+  /// The indices of the ok reads, by node, in the order of their replies.
   func readsByNode() -> [[UInt32]] {
     var reads: [[UInt32]] = Array(repeating: [], count: latestLists.count)
     for (number, operation) in operations.enumerated()
@@ -127,9 +127,9 @@ package struct SetHistory: ExplainedHistory {
 
   func latestList(ofNode node: Int) -> ElementSet { latestLists[node] }
 
-  /// What a read listed.
+  /// Reconstructs the list of a read, for an explanation.
   ///
-  /// - Complexity: O(operations + changes) before it: for explanations.
+  /// - Complexity: O(operations + changes) up to that read.
   func list(ofRead number: Int) -> ElementSet {
     var list = ElementSet()
     let node = operations[number].node

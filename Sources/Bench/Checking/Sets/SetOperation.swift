@@ -1,4 +1,4 @@
-/// What an operation on a growing set was about, as `SetHistory` keeps it.
+/// The workload-specific data of a set operation.
 package struct SetDetail: OperationDetail {
   package typealias Kind = SetOperationKind
 
@@ -6,7 +6,7 @@ package struct SetDetail: OperationDetail {
   let first: UInt32
   /// A read's count of changes.
   let changeCount: UInt32
-  /// How many elements had been made when a read's reply came.
+  /// The number of elements that had been created when a read's reply arrived.
   let createdCount: UInt32
 }
 
@@ -20,16 +20,16 @@ extension Operation where Detail == SetDetail {
   }
 }
 
-/// An element of a set: the generator counts them up from 0, in the order in which they are made.
+/// An element of a set; the generator numbers elements from 0 in order of creation.
 package typealias SetElement = UInt32
 
-/// Neighbouring elements in which the lists of two reads differ, one after the other by the same node.
+/// A range of consecutive elements in which two successive reads of one node differ.
 package struct SetChange: Equatable, Sendable {
   private let start: SetElement
-  /// Twice their count, and one more if they have vanished.
+  /// Twice the number of elements, plus one if they have vanished.
   private let countAndSide: UInt32
 
-  /// - Parameter hasVanished: whether the first read listed them, and not the second one.
+  /// - Parameter hasVanished: whether the first read listed the elements and the second did not.
   init(_ elements: Range<SetElement>, hasVanished: Bool) {
     start = elements.lowerBound
     countAndSide = UInt32(elements.count) << 1 | (hasVanished ? 1 : 0)

@@ -1,4 +1,4 @@
-/// What a client of a workload about a growing set sets out to do.
+/// The kinds of operations of the grow-only set workloads.
 package enum SetOperationKind: UInt8, OperationKind {
   case add, read
 

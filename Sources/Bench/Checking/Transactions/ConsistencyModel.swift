@@ -1,7 +1,7 @@
-// Which anomalies a consistency model forbids, as Elle concludes it (`elle.consistency-model`): each
-// model forbids what it names itself and what all weaker ones forbid.
+// The anomalies that each consistency model forbids, as in Elle (`elle.consistency-model`): a model forbids
+// its own anomalies and those of all weaker models.
 
-/// What a database promises, under Maelstrom's names for `--consistency-models`.
+/// A consistency model, with Maelstrom's name for it in `--consistency-models`.
 package enum ConsistencyModel: String, CaseIterable, Comparable, Sendable {
   // From the weakest to the strongest.
   case readUncommitted = "read-uncommitted"

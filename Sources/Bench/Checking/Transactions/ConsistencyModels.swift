@@ -1,8 +1,8 @@
-/// Models that were asked for together.
+/// The consistency models that were requested together.
 ///
-/// Each of those that are judged forbids all that the weaker ones forbid, so that the strongest says all.
+/// Each checked model forbids everything that the weaker ones forbid, so only the strongest matters.
 package struct ConsistencyModels: Equatable, Sendable {
-  /// As they were given.
+  /// The names as they were given.
   package let names: [String]
   package let strongest: ConsistencyModel
 
@@ -14,9 +14,9 @@ package struct ConsistencyModels: Equatable, Sendable {
     self.strongest = strongest
   }
 
-  /// Reads names with commas between, with blanks or without; `nil` if one is unknown.
+  /// Parses comma-separated names, with or without spaces; `nil` if a name is unknown.
   ///
-  /// Maelstrom wants a blank on either side of a comma.
+  /// Maelstrom requires a space on either side of a comma.
   package init?(_ text: String) {
     let names = text.split(separator: ",", omittingEmptySubsequences: false).map { word in
       word.split(separator: " ").joined(separator: " ")
@@ -26,10 +26,9 @@ package struct ConsistencyModels: Equatable, Sendable {
     self.init(names: names, strongest: strongest)
   }
 
-  /// The other names of `elle.consistency-model`, each with the strongest model that it implies and that
-  /// is judged.
+  /// The other names in `elle.consistency-model`, each with the strongest checked model that it implies.
   ///
-  /// Models of single objects forbid transactions nothing; here they forbid the least that there is.
+  /// Single-object models forbid no transactional anomaly; here they map to the weakest model.
   private static let implied: [(model: ConsistencyModel, names: String)] = [
     (
       .readUncommitted,

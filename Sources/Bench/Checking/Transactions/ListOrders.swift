@@ -1,7 +1,6 @@
-// In which order the elements of each list were appended: as the longest read of the list that was ok
-// has them. What was appended and is in no such read comes last, in an unknown order. That holds for
-// transactions with an unknown outcome, too: Elle takes each for one that happened, and only those that
-// were refused for ones that did not (`previously-appended-element` in elle.list-append).
+// The version order of each list is given by its longest ok read. Appends that this read does not contain
+// come last, in an unknown order. That includes transactions with an unknown outcome: Elle assumes that
+// they committed, and that only refused ones did not (`previously-appended-element` in elle.list-append).
 
 /// The order of each list.
 struct ListOrders {
@@ -11,10 +10,10 @@ struct ListOrders {
     var writer: UInt32
   }
 
-  /// The step that read each key's list at its longest; -1 if none did.
+  /// The step with the longest read of each key; -1 if the key was never read.
   private(set) var longest: [Int]
   private let history: TransactionHistory
-  /// For each place of the table of writers, where its element stands in its list.
+  /// For each slot of `WriterTable`, the position of its element in its list.
   private var position: [UInt32]
   private var unread: [UInt32: [Unread]] = [:]
   /// Whether the longest read of some list has an element that no transaction appended.
@@ -64,11 +63,11 @@ struct ListOrders {
     return index < 0 ? 0..<0 : history.steps[index].list
   }
 
-  /// Where the element of a place of the table of writers stands in its list.
+  /// The position in its list of the element in a slot of `WriterTable`.
   func position(_ place: Int) -> Int? {
     position[place] == WriterTable.none ? nil : Int(position[place])
   }
 
-  /// What was appended to a key and is not in its longest list.
+  /// The appends to a key that are not in its longest list.
   func unread(of key: UInt32) -> [Unread] { unread[key] ?? [] }
 }

@@ -1,4 +1,4 @@
-/// What a run of a transaction workload can have got wrong, under Elle's names if it has one.
+/// The anomalies of the transaction workloads, with Elle's names where it has one.
 ///
 /// The cases are in the order of the report: an anomaly comes before those that it can cause.
 package enum TransactionAnomaly: String, AnomalyKind {
@@ -34,14 +34,14 @@ package enum TransactionAnomaly: String, AnomalyKind {
   /// The effect on the verdict if the model is unknown.
   package var consequence: AnomalyConsequence { .none }
 
-  /// What it does to the verdict on a run that was to keep a model.
+  /// The effect on the verdict of a run that is checked against `model`.
   package func consequence(under model: ConsistencyModel, _ style: TransactionStyle)
     -> AnomalyConsequence
   {
     if model.forbids(self) { return .invalid }
     switch self {
     case .emptyGraph:
-      // Maelstrom's txn-rw-register makes a fault of what Elle leaves open.
+      // Maelstrom's txn-rw-register treats as invalid what Elle leaves unknown.
       return style == .registers
         ? .invalid
         : .unknown(because: "No transaction depends on another: Elle then has nothing to judge.")

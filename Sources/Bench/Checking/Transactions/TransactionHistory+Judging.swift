@@ -1,24 +1,24 @@
 import Platform
 
-// Elle's anomalies, as Maelstrom's txn-rw-register and txn-list-append ask for them, each in time that
-// is linear in the steps.
+// Checks for the Elle anomalies that Maelstrom's txn-rw-register and txn-list-append request, each in time
+// linear in the steps.
 //
 //     TransactionHistory ─▶ WriterTable ─▶ RegisterStepChecks, or ListOrders ─▶ ListStepChecks
 //                               └────────▶ RegisterDependencies, or ListDependencies
 //                                              └─▶ TransactionGraph ─▶ CycleSearch
 //
-// All anomalies are looked for, and the `ConsistencyModel` decides which make a run invalid. Those
-// that no model allows are reported as beyond Maelstrom's checks. Those that the model allows are
-// only counted, since a correct node has them too.
+// All anomalies are searched for, and the `ConsistencyModel` decides which make a run invalid. Those that
+// no model allows are reported as beyond Maelstrom's checks. Those that the model allows are only counted,
+// since a correct node has them too.
 //
-// Cycles through one client's own order (`G1c-process` and its kin) are reported as real-time
-// cycles, since real time includes that order.
+// Cycles through one client's own order (`G1c-process` and similar) are reported as real-time cycles, since
+// real time includes that order.
 //
 // Sources: `elle.rw-register`, `elle.list-append`, `elle.txn`; `maelstrom.workload.txn-rw-register`,
 // `maelstrom.workload.txn-list-append`.
 
 extension TransactionHistory {
-  /// Judges a run of a transaction workload as Maelstrom's checker does, and beyond it.
+  /// Judges a run of a transaction workload with Maelstrom's checks and stricter ones.
   package func judge(
     requests: (any RecordedLines)? = nil, replies: (any RecordedLines)? = nil,
     isCutShort: Bool = false
@@ -42,7 +42,7 @@ extension TransactionHistory {
       search.run(into: &findings)
       isEmpty = search.isEmpty
     }
-    // The order of time is part of Elle's graph if the model asks for it.
+    // Real-time edges are part of Elle's graph if the model requires them.
     run.run(isEmpty: isEmpty && !time.areAny, into: &findings.all)
     func consequence(of kind: TransactionAnomaly) -> AnomalyConsequence {
       kind == .invented && elleGivesUp
@@ -56,7 +56,7 @@ extension TransactionHistory {
     var judgement = findings.all.judgement(
       on: self, requests: requests, replies: replies, isCutShort: isCutShort
     ) { kind in
-      // An empty graph leaves the verdict open only if nothing else makes the run invalid.
+      // An empty graph makes the verdict unknown only if nothing else makes the run invalid.
       let consequence = consequence(of: kind)
       return kind == .emptyGraph && isInvalid && consequence != .invalid ? .none : consequence
     }
@@ -70,7 +70,7 @@ extension TransactionHistory {
     _ writers: WriterTable, _ time: TimeDependencies, _ findings: inout TransactionFindings
   ) -> Bool {
     RegisterStepChecks(history: self, writers: writers).run(into: &findings)
-    // If the orders of values contradict each other, Elle uses none of them.
+    // If the version orders are cyclic, Elle uses none of them.
     var dependencies = RegisterDependencies(
       history: self, writers: writers,
       hasVersionOrder: !findings.all.kinds.contains(.cyclicVersions),

@@ -1,26 +1,26 @@
 import FastJSON
 
-// What happened in a run of a transaction workload.
+// The storage of a transaction history:
 //
-//     operations   48 bytes each   what every operation has, and which steps are its own
+//     operations   48 bytes each   the common fields, and the range of the transaction's steps
 //     steps        12 bytes each   reads and writes; those of the reply if the transaction was ok
-//     elements      4 bytes each   what reads of lists returned
+//     elements      4 bytes each   the elements that list reads returned
 
-/// The record of a run: the load fills it, and the checker reads it afterwards.
+/// The history of a transaction run, which the load generator records and the checker reads.
 package struct TransactionHistory: ExplainedHistory {
-  /// Null: what a read returns of a key that was never written.
+  /// Null, which a read returns for a key that was never written.
   package static let unset: TransactionValue = InventedValues.null
 
   package let style: TransactionStyle
-  /// What the database has promised to keep.
+  /// The consistency model that the history is checked against.
   package var model: ConsistencyModel
   package private(set) var operations = Operations<TransactionDetail>()
   private(set) var steps = Chunks<TransactionStep>()
   private(set) var elements = Chunks<TransactionValue>()
   package private(set) var keyNames: [Int64] = []
-  /// The numbers of keys: of small names by their place, of others in a dictionary.
+  /// The number of each key: small names index an array, and the others are in a dictionary.
   ///
-  /// A generator's keys count up from 0, and each is looked up for each step that is about it.
+  /// Generated keys count up from 0, and every step looks up its key.
   private var smallKeyNumbers: [UInt32] = []
   private var otherKeyNumbers: [Int64: UInt32] = [:]
   private var inventedValues = InventedValues()
@@ -53,12 +53,12 @@ package struct TransactionHistory: ExplainedHistory {
     return number
   }
 
-  /// The number of a value that is none of the generator's; equal bytes, equal number.
+  /// Interns a value that the generator did not produce; equal bytes get the same number.
   package mutating func inventedValue(_ value: [UInt8]) -> TransactionValue {
     inventedValues.number(of: value)
   }
 
-  /// A value as a line shows it.
+  /// The printable form of a value.
   func name(_ value: TransactionValue) -> String { inventedValues.text(of: value) }
 
   /// The cause of a wrong read, if its value is a number in another form.
@@ -66,19 +66,20 @@ package struct TransactionHistory: ExplainedHistory {
     ChangedForm.cause(of: inventedValues[value])
   }
 
-  // MARK: One transaction after another
+  // MARK: Appending transactions
 
   private var openStep = 0
 
-  /// Starts the steps of a transaction, those of its reply if that is ok, else of its request.
+  /// Starts the steps of a transaction: those of its reply if it is ok, otherwise those of its request.
   package mutating func beginSteps() { openStep = steps.count }
 
   package mutating func appendWrite(key: UInt32, value: TransactionValue) {
     steps.append(TransactionStep(key: key, written: value))
   }
 
-  /// Appends a read of a register, or one of a list that returned null (`unset`); of a read whose outcome
-  /// is unknown the value is ignored.
+  /// Appends a register read, or a list read that returned null (`unset`).
+  ///
+  /// The value is ignored if the transaction's outcome is unknown.
   package mutating func appendRead(key: UInt32, value: TransactionValue) {
     steps.append(TransactionStep(key: key, read: value, count: 0))
   }
@@ -101,8 +102,7 @@ package struct TransactionHistory: ExplainedHistory {
 
   // MARK: Explanations
 
-  /// Appends the steps of a transaction as JSON, in the form that they have on the wire; what was read
-  /// is told of one that was ok.
+  /// Appends the steps of a transaction as JSON in wire format; read results are null unless it was ok.
   package func appendSteps(of operation: TransactionOperation, to emitter: inout JSONEmitter) {
     emitter.beginArray()
     for index in operation.steps {

@@ -1,4 +1,4 @@
-/// What a client of the txn workloads sets out to do.
+/// The kinds of operations of the transaction workloads.
 package enum TransactionOperationKind: UInt8, OperationKind {
   case txn
 
@@ -14,13 +14,13 @@ package enum TransactionStyle: Sendable {
 /// one of `TransactionHistory.inventedValue(_:)`.
 package typealias TransactionValue = UInt32
 
-/// What a transaction was about: a range of `TransactionHistory.steps`.
+/// The workload-specific data of a transaction: a range of `TransactionHistory.steps`.
 package struct TransactionDetail: OperationDetail {
   package typealias Kind = TransactionOperationKind
 
   let firstStep: UInt32
   let stepCount: UInt32
-  /// Whether the reply lists other steps than the request did.
+  /// Whether the steps of the reply differ from those of the request.
   let isAltered: Bool
 }
 
@@ -35,9 +35,9 @@ extension TransactionOperation {
 
 /// One read or write of a transaction: Elle's micro-operation.
 package struct TransactionStep: Equatable, Sendable {
-  /// The key's place in `TransactionHistory.keyNames`.
+  /// The key's index in `TransactionHistory.keyNames`.
   let key: UInt32
-  /// The value written or read; of a list, where it begins in `TransactionHistory.elements`.
+  /// The value written or read; for a list read, its start index in `TransactionHistory.elements`.
   let value: UInt32
   private let countAndKind: UInt32
 
@@ -53,7 +53,7 @@ package struct TransactionStep: Equatable, Sendable {
     countAndKind = count
   }
 
-  /// Whether it writes, or appends.
+  /// Whether the step is a write or an append.
   var isWrite: Bool { countAndKind >> 31 == 1 }
 
   var isNull: Bool { !isWrite && value == TransactionHistory.unset }

@@ -1,8 +1,8 @@
-// Which transaction wrote each value of each key.
+// Maps each value of each key to the transaction that wrote it.
 //
-// The generator numbers the values of a key 1, 2, 3 …, so all values of a run fit in plain arrays,
-// key after key, with one *place* for each write. A value outside that range, which only an altered
-// reply has, gets a place at the end and is found through a dictionary.
+// The generator numbers the values of a key 1, 2, 3 …, so all values of a run fit into dense arrays, in key
+// order, with one slot (`place`) for each write. A value outside that range, which only an altered reply
+// has, gets a slot at the end and is found through a dictionary.
 
 /// For each value that was written: the transaction that wrote it, and whether it wrote that key again.
 struct WriterTable {
@@ -12,7 +12,7 @@ struct WriterTable {
   private var strayPlaces: [UInt64: UInt32] = [:]
   private(set) var writer: [UInt32]
   private(set) var isFinal: [Bool]
-  /// Two transactions that wrote one value to one key, the first that were found.
+  /// The first pair of transactions found to have written the same value to the same key.
   private(set) var twice: (first: UInt32, second: UInt32, key: UInt32, value: TransactionValue)?
 
   /// - Complexity: O(steps).
@@ -56,7 +56,7 @@ struct WriterTable {
     UInt64(key) << 32 | UInt64(value)
   }
 
-  /// The place of a value of a key; nil if it was never written.
+  /// The slot of a value of a key; `nil` if it has none, in which case it was never written.
   func place(_ key: UInt32, _ value: TransactionValue) -> Int? {
     let start = firstPlace[Int(key)]
     if value &- 1 < firstPlace[Int(key) + 1] - start { return Int(start + value - 1) }

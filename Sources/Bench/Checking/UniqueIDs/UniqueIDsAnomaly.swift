@@ -1,4 +1,4 @@
-/// What a run of the unique-ids workload can have got wrong.
+/// The anomalies of the unique-ids workload.
 package enum UniqueIDsAnomaly: String, AnomalyKind {
   case duplicated
   /// Ids of several types, or several objects: Jepsen's checker looks for the least and the greatest,

@@ -1,7 +1,7 @@
 import Platform
 
-// Each id is looked up in a hash table of all before it: one pass, in the order of completion. The
-// table holds numbers of operations, so that an id takes four bytes in it at half its load.
+// One pass, in completion order, looks up each id in a hash table of the earlier ones. The table holds
+// four-byte operation indices and is at most half full.
 //
 // Sources: `unique-ids` in jepsen.checker; `maelstrom.workload.unique-ids`.
 
@@ -33,9 +33,9 @@ struct UniqueIDsChecks {
   private static let none = UInt32.max
 
   let history: UniqueIDsHistory
-  /// By the first operation that got an id: the others that got it too.
+  /// The later operations that received a duplicated id, keyed by the first operation that received it.
   private(set) var repetitions: [UInt32: [UInt32]] = [:]
-  /// The first two operations whose ids have no order.
+  /// The first two operations whose ids cannot be compared.
   private(set) var incomparable: (UInt32, UInt32)?
   private var table: [UInt32]
   private let mask: Int
@@ -72,7 +72,7 @@ struct UniqueIDsChecks {
     table[place] = number
   }
 
-  /// The first byte of a value, the same for all of one type.
+  /// Maps the first byte of a JSON value to a byte that identifies its type.
   private static func type(_ first: UInt8) -> UInt8 {
     switch first {
     case UInt8(ascii: "f"): UInt8(ascii: "t")
@@ -81,7 +81,7 @@ struct UniqueIDsChecks {
     }
   }
 
-  /// Notes an id's type: null compares with every type, an object not even with other objects.
+  /// Records an id's type: null is comparable with every type, and an object not even with another object.
   private mutating func note(_ type: UInt8, _ number: UInt32) {
     guard incomparable == nil, type != UInt8(ascii: "n") else { return }
     if let firstTyped, firstTyped.type != type || type == UInt8(ascii: "{") {

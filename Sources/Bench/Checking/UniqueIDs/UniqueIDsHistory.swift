@@ -1,15 +1,15 @@
 import NodeServices
 import Platform
 
-// What happened in a run of the unique-ids workload.
+// The storage of a unique-ids history:
 //
-//     operations   48 bytes each      what every operation has, and where its id begins
-//     words         8 bytes each      the ids, each as its canonical spelling in whole words, padded with zeros
+//     operations   48 bytes each      the common fields, and where the id begins
+//     words         8 bytes each      the ids in canonical form, each padded with zeros to whole words
 //
-// An id may be any JSON value. It is kept in the spelling that equal ids share (`CanonicalJSON`), so that
-// two ids are equal exactly if their bytes are; one that is nested too deep to be spelled, as it came.
+// An id may be any JSON value. It is stored in canonical form (`CanonicalJSON`), so two ids are equal if
+// and only if their bytes are. An id that is nested too deeply to canonicalize is stored verbatim.
 
-/// The record of a run: the load fills it, and the checker reads it afterwards.
+/// The history of a unique-ids run, which the load generator records and the checker reads.
 package struct UniqueIDsHistory: ExplainedHistory {
   package private(set) var operations = Operations<UniqueIDsDetail>()
   private var words = Chunks<UInt64>()
@@ -18,7 +18,7 @@ package struct UniqueIDsHistory: ExplainedHistory {
 
   package var count: Int { operations.count }
 
-  /// Keeps the id in a reply, as JSON, until its operation is appended.
+  /// Stores the id of a reply, given as JSON, and returns the detail for its operation.
   ///
   /// - Precondition: `id` is not empty.
   package mutating func keep(_ id: RawSpan) -> UniqueIDsDetail {
@@ -41,7 +41,7 @@ package struct UniqueIDsHistory: ExplainedHistory {
     return UniqueIDsDetail(firstWord: firstWord, byteCount: UInt32(canonical.byteCount))
   }
 
-  /// Appends an operation; one that was ok with the id that was kept of its reply.
+  /// Appends an operation; `id` is the result of `keep(_:)`, and is ignored unless the operation was ok.
   package mutating func append(_ ended: EndedOperation, id: UniqueIDsDetail = .none) {
     operations.append(ended, .generate, ended.outcome == .ok ? id : .none)
   }
@@ -64,12 +64,12 @@ package struct UniqueIDsHistory: ExplainedHistory {
     return true
   }
 
-  /// The first byte of an operation's id, which tells its JSON type.
+  /// The first byte of an operation's id, which identifies its JSON type.
   func firstByteOfID(of operation: UniqueIDsOperation) -> UInt8 {
     UInt8(truncatingIfNeeded: words[operation.detail.firstWord])
   }
 
-  /// The canonical spelling of an operation's id.
+  /// The canonical form of an operation's id.
   package func id(of operation: UniqueIDsOperation) -> [UInt8] {
     (0..<Int(operation.detail.byteCount)).map { index in
       let word = words[operation.detail.firstWord + index / 8]

@@ -1,11 +1,11 @@
-/// What a client of the unique-ids workload sets out to do.
+/// The kinds of operations of the unique-ids workload.
 package enum UniqueIDsOperationKind: UInt8, OperationKind {
   case generate
 
   package var name: String { "generate" }
 }
 
-/// What an operation of the unique-ids workload was about: where `UniqueIDsHistory` keeps its id.
+/// The workload-specific data of a unique-ids operation: the location of its id in `UniqueIDsHistory`.
 package struct UniqueIDsDetail: OperationDetail {
   package typealias Kind = UniqueIDsOperationKind
 

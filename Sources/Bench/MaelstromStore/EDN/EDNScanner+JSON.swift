@@ -11,17 +11,17 @@ import Platform
 // | `#some.Record{…}` | what follows the tag |
 
 extension EDNScanner {
-  /// A list or a map that has begun.
+  /// An open list or map.
   private struct Container {
     let end: UInt8
     let isMap: Bool
-    /// Whether a map's next piece is a name, and not a value.
+    /// Whether a map's next token is a name rather than a value.
     var isNameDue: Bool
   }
 
-  /// Reads the value that comes next, and writes it as JSON.
+  /// Reads the next value and writes it as JSON.
   ///
-  /// - Throws: `DataFault`; a part of the value has been written then.
+  /// - Throws: `DataFault`, in which case part of the value may already have been written.
   mutating func convertValue(to json: inout JSONEmitter) throws(DataFault) {
     var open: [Container] = []
     repeat {
@@ -70,7 +70,7 @@ extension EDNScanner {
       let string = try skipString()
       json.name(utf8: unescaped(string.contents).bytes)
     } else if first == UInt8(ascii: "#") {
-      // A tagged value or a set has no form as a name.
+      // A tagged value or a set cannot be a JSON member name.
       throw .malformed
     } else {
       let name = try token()
@@ -111,7 +111,7 @@ extension EDNScanner {
   private static let `true` = Array("true".utf8)
   private static let `false` = Array("false".utf8)
 
-  /// Writes a number as it stands, without the N of one that is large.
+  /// Writes a number verbatim, without the `N` suffix of a big integer.
   private func convertNumber(_ text: RawSpan, to json: inout JSONEmitter) throws(DataFault) {
     let isLarge = text.byte(at: text.byteCount - 1) == UInt8(ascii: "N")
     let digits = isLarge ? text.extracting(droppingLast: 1) : text
@@ -125,7 +125,7 @@ extension EDNScanner {
     json.raw(digits)
   }
 
-  /// The text of a string; what follows a backslash stands for itself, but for five letters.
+  /// Unescapes a string; except for `n`, `t`, `r`, `f` and `b`, an escaped character represents itself.
   private func unescaped(_ contents: Range<Int>) -> [UInt8] {
     let text = bytes.extracting(contents).copy
     var unescaped: [UInt8] = []

@@ -1,12 +1,12 @@
 import Platform
 
-// EDN is Clojure's notation for data. What Maelstrom writes of it has the values of JSON, and beside them
-// keywords (`:send`), symbols, sets (`#{1 2}`), lists (`(1 2)`) and tags (`#jepsen.history.Op{…}`).
-// `EDNScanner+JSON.swift` turns values into JSON, so that only one kind of data has to be read further on.
+// EDN is Clojure's data notation. The subset that Maelstrom writes has the values of JSON, plus keywords
+// (`:send`), symbols, sets (`#{1 2}`), lists (`(1 2)`) and tags (`#jepsen.history.Op{…}`).
+// `EDNScanner+JSON.swift` converts values to JSON, so that later stages handle only one format.
 //
 // Source: https://github.com/edn-format/edn
 
-/// Walks over a text of EDN, and takes the members of a map one by one.
+/// Scans EDN text, and iterates over the members of a map.
 ///
 ///     var scanner = EDNScanner(line)
 ///     try scanner.beginMap()
@@ -44,9 +44,9 @@ struct EDNScanner: ~Copyable, ~Escapable {
     return first == UInt8(ascii: ":") ? name.lowerBound + 1..<name.upperBound : name
   }
 
-  /// Skips a value, and looks only at where it ends.
+  /// Skips a value without validating more than is needed to find its end.
   ///
-  /// - Returns: where it stands.
+  /// - Returns: the byte range of the value.
   @discardableResult
   mutating func skipValue() throws(DataFault) -> Range<Int> {
     _ = try next()
@@ -72,9 +72,9 @@ struct EDNScanner: ~Copyable, ~Escapable {
     }
   }
 
-  // MARK: Pieces
+  // MARK: Tokens
 
-  /// The byte with which the next piece begins; spaces and commas mean nothing.
+  /// Skips white space and commas, and returns the first byte of the next token.
   mutating func next() throws(DataFault) -> UInt8 {
     while position < bytes.byteCount {
       let byte = bytes.byte(at: position)
@@ -92,7 +92,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
 
   /// Skips a string.
   ///
-  /// - Returns: what stands between its quotes, and whether there are escapes in it.
+  /// - Returns: the range between its quotes, and whether it contains escapes.
   mutating func skipString() throws(DataFault) -> (contents: Range<Int>, hasEscapes: Bool) {
     let start = position + 1
     var hasEscapes = false
@@ -111,7 +111,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
     throw .ended
   }
 
-  /// Skips `#` and the tag after it; of a set, over `#` alone.
+  /// Skips `#` and the tag after it, or only the `#` of a set.
   ///
   /// - Returns: whether a set follows.
   @discardableResult

@@ -1,9 +1,9 @@
 import FastJSON
 import Platform
 
-// Fressian is Clojure's binary form for data: a byte that says what comes, and then that. Maelstrom's
-// journal of messages has what JSON has, and beside it keywords and two kinds of records. Names come in
-// full once, and are put into a cache; after that a byte or two say which of the cache is meant.
+// Fressian is Clojure's binary data format: each value is a type code followed by its payload. Maelstrom's
+// network journal has the values of JSON, plus keywords and two kinds of records. A name is written in full
+// once and added to a cache; later occurrences are one- or two-byte references to the cache.
 //
 //     EF DC "ev" 04  00  7E 03 50 BC 28 20 DF  CD CA F7 CD DE "send"      event 0, its time, :send
 //     EF DD "msg" 04  00  CD DC "c0"  CD DC "n0"                          message 0 from c0 to n0
@@ -15,15 +15,15 @@ import Platform
 struct FressianCaches {
   /// The names in all files of the journal.
   let table: NameTable
-  /// Names by their places; `nil` while the name is being read.
+  /// The names by cache index; `nil` while a name is being read.
   var names: [NameNumber?] = []
-  /// The kinds of records by their places.
+  /// The kinds of records by cache index.
   var records: [FressianRecord] = []
 }
 
 /// A kind of record in a journal.
 enum FressianRecord: Sendable {
-  /// Something that happened to a message: id, time, type, message.
+  /// The sending or receipt of a message: id, time, type, message.
   case event
   /// A message: id, source, destination, body.
   case message
@@ -45,7 +45,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     self.addsNames = addsNames
   }
 
-  // MARK: Pieces
+  // MARK: Primitives
 
   private mutating func byte() throws(DataFault) -> UInt8 {
     guard position < bytes.byteCount else { throw .ended }
@@ -60,7 +60,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return position - Int(count)..<position
   }
 
-  /// An integer of so many bytes, the highest first, with what its code says of the bits above them.
+  /// Reads a big-endian integer of `byteCount` bytes; `high` holds the upper bits from its code.
   private mutating func integer(_ high: Int64, _ byteCount: Int) throws(DataFault) -> Int64 {
     var value = high
     for index in try take(Int64(byteCount)) { value = value << 8 | Int64(bytes.byte(at: index)) }
@@ -72,7 +72,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return value
   }
 
-  /// The same; `nil` if something else stands, which is left there.
+  /// Reads an integer; returns `nil` and consumes nothing if the next value has another type.
   mutating func integerIfAny() throws(DataFault) -> Int64? {
     let start = position
     if let value = try integer(after: byte()) { return value }
@@ -80,7 +80,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return nil
   }
 
-  /// The integer that a code begins; `nil` if it begins something else.
+  /// Reads the integer that starts with `code`; `nil` if `code` starts another type.
   private mutating func integer(after code: UInt8) throws(DataFault) -> Int64? {
     let code = Int64(code)
     return switch code {
@@ -97,11 +97,11 @@ struct FressianScanner: ~Copyable, ~Escapable {
     }
   }
 
-  /// The bytes of the string that a code begins.
+  /// Reads the string that starts with `code`, and returns its bytes.
   private mutating func string(after code: UInt8) throws(DataFault) -> [UInt8] {
     var text: [UInt8] = []
     var code = code
-    // A long string comes in parts, of which only the last has another code.
+    // A long string is split into chunks, of which only the last has a different code.
     while code == 0xE2 {
       text += bytes.extracting(try take(integer())).copy
       code = try byte()
@@ -141,7 +141,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     }
   }
 
-  /// A string or a keyword that may stand in the cache, as the names of clients and of members do.
+  /// Reads a string or a keyword that may be cached, such as the name of a client or a member.
   mutating func name(_ caches: inout FressianCaches) throws(DataFault) -> NameNumber {
     try name(after: byte(), &caches)
   }
@@ -156,7 +156,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     case 0x80...0x9F: return try cached(Int64(code - 0x80), caches)
     case 0xCC: return try cached(integer(), caches)
     case 0xCD:
-      // The name takes its place before it is read, since a keyword holds a name itself.
+      // Reserve the cache slot before reading the name, because a keyword contains a name itself.
       let place = caches.names.count
       if addsNames { caches.names.append(nil) }
       let name = try name(&caches)
@@ -214,7 +214,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
 
   /// Enters a map; its names and values come next, up to `isAtEnd`.
   ///
-  /// - Returns: how many names and values there are; `nil` if a byte after them tells the end.
+  /// - Returns: the total number of names and values; `nil` if an end marker terminates them.
   mutating func beginMap() throws(DataFault) -> Int64? {
     guard try byte() == 0xC0 else { throw .malformed }
     return try listCount(after: byte())
@@ -243,16 +243,16 @@ struct FressianScanner: ~Copyable, ~Escapable {
 
   // MARK: Any value
 
-  /// A list or a map that has begun.
+  /// An open list or map.
   private struct Container {
     let isMap: Bool
-    /// How many pieces are left; `nil` if a byte after them tells the end.
+    /// The number of remaining items; `nil` if an end marker terminates them.
     var count: Int64?
-    /// Whether a map's next piece is a name, and not a value.
+    /// Whether a map's next item is a name rather than a value.
     var isNameDue: Bool
   }
 
-  /// Reads the value that comes next, and writes it as JSON.
+  /// Reads the next value and writes it as JSON.
   mutating func convertValue(
     to json: inout JSONEmitter, _ caches: inout FressianCaches
   ) throws(DataFault) {
@@ -315,7 +315,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     }
   }
 
-  /// The bytes of a whole number of any size, two's complement, the highest first.
+  /// Reads the bytes of a big integer, in big-endian two's complement.
   private mutating func largeInteger() throws(DataFault) -> [UInt8] {
     let code = try byte()
     let count: Int64
@@ -329,7 +329,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return bytes.extracting(try take(count)).copy
   }
 
-  /// Skips the value that comes next; names in it are put into the cache.
+  /// Skips the next value, adding the names in it to the cache.
   mutating func skipValue(_ caches: inout FressianCaches) throws(DataFault) {
     var open: [Int64?] = []
     repeat {

@@ -1,6 +1,6 @@
-/// Whole numbers of any size, as the JVM writes them.
+/// Formats the JVM's arbitrary-precision integers.
 enum LargeInteger {
-  /// The decimal digits of a number in two's complement, the highest byte first.
+  /// The decimal digits of a number in big-endian two's complement.
   ///
   /// - Complexity: O(n²) in its bytes.
   static func digits(of bytes: [UInt8]) -> [UInt8] {

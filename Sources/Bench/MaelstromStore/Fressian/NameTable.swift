@@ -1,6 +1,6 @@
 import Platform
 
-/// The number of a name: of a client, a node, a type of message, a member of a body.
+/// An interned name of a client, a node, a message type or a body member.
 typealias NameNumber = UInt32
 
 /// The names that the journal's reader looks for; their numbers are the same in every table.
@@ -15,7 +15,7 @@ enum KnownName: String, CaseIterable {
   var number: NameNumber { NameNumber(Self.allCases.firstIndex(of: self) ?? 0) }
 }
 
-/// The names that stand in a journal, each once.
+/// Interns the names in a journal.
 final class NameTable {
   private var numbers: [[UInt8]: NameNumber] = [:]
   private var valueNumbers: [[UInt8]: NameNumber] = [:]
@@ -25,7 +25,7 @@ final class NameTable {
     for name in KnownName.allCases { _ = number(of: Array(name.rawValue.utf8)) }
   }
 
-  /// The number of a name; equal bytes, equal number.
+  /// Interns a name; equal bytes get the same number.
   func number(of name: [UInt8]) -> NameNumber {
     if let number = numbers[name] { return number }
     let number = NameNumber(names.count)
@@ -43,7 +43,7 @@ final class NameTable {
     return number
   }
 
-  /// Whether a number stands for JSON text rather than for the characters of a string.
+  /// Whether a number represents JSON text rather than the characters of a string.
   func isJSON(_ number: NameNumber) -> Bool {
     !valueNumbers.isEmpty && valueNumbers[names[Int(number)]] == number
   }

@@ -1,9 +1,9 @@
-// Java writes a character beyond U+FFFF as the two halves of a surrogate pair, each in three bytes of its
-// own: ED A0…AF xx, ED B0…BF xx. UTF-8 has one sequence of four bytes for it.
+// Java encodes a character above U+FFFF as a surrogate pair with three bytes for each half: ED A0…AF xx, ED
+// B0…BF xx. UTF-8 uses one four-byte sequence instead.
 
-/// Strings of the JVM as UTF-8.
+/// Converts JVM strings to UTF-8.
 enum SurrogatePairs {
-  /// The text with the halves of each pair joined; a half alone stays as it is.
+  /// Replaces each surrogate pair with its UTF-8 sequence; a lone surrogate is left unchanged.
   static func joined(_ text: [UInt8]) -> [UInt8] {
     guard text.contains(0xED) else { return text }
     var joined: [UInt8] = []
@@ -25,7 +25,7 @@ enum SurrogatePairs {
     return joined
   }
 
-  /// The ten bits of a half that begins at an index.
+  /// The ten payload bits of the surrogate at `index`.
   private static func half(_ second: UInt8, _ text: [UInt8], _ index: Int) -> UInt32? {
     guard index + 2 < text.count, text[index] == 0xED, text[index + 1] & 0xF0 == second else {
       return nil

@@ -1,25 +1,25 @@
 import Checking
 import Platform
 
-/// One operation of a history, without what it was about.
+/// One operation of a history, without its value.
 struct IndexedOperation {
   let process: Int32
   let name: OperationName
   let invoked: Int64
   var completed: Int64 = .max
-  /// How it ended; `nil` while it has not.
+  /// The outcome; `nil` until the operation completes.
   var outcome: Outcome?
   /// Why it did not succeed.
   var error: OperationError.Kind?
-  /// Whether it asks a node something.
+  /// Whether the operation sends a request to a node.
   var asks: Bool
-  /// What was asked and answered for it.
+  /// The range of its requests in the worker's calls.
   var calls: Range<Int> = 0..<0
   /// The worker whose calls these are.
   var worker = 0
 }
 
-/// All operations of a history in the order of their invocations, and the partitions between them.
+/// All operations of a history in invocation order, and the network partitions of the run.
 struct HistoryIndex {
   /// An operation that did not succeed, with the details that its line gives.
   struct Failure {
@@ -88,7 +88,7 @@ struct HistoryIndex {
     }
   }
 
-  /// Puts the calls of an operation beside it.
+  /// Associates an operation with its calls.
   mutating func connect(_ number: Int, to calls: Range<Int>, of worker: Int) {
     operations[number].calls = calls
     operations[number].worker = worker

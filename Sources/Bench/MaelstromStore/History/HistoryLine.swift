@@ -1,7 +1,7 @@
 import Checking
 import Platform
 
-/// What an operation of a history does: Jepsen's `:f`.
+/// The kind of an operation in a history: Jepsen's `:f`.
 enum OperationName: String {
   case echo, generate, broadcast, read, add, write, cas, txn, send, poll, assign, crash
   case startPartition = "start-partition"
@@ -10,30 +10,30 @@ enum OperationName: String {
   case ignored = "debug-topic-partitions"
 }
 
-/// One line of a history: the beginning of an operation, or its end.
+/// One line of a history: the invocation or the completion of an operation.
 struct HistoryLine {
-  /// How the operation ended; `nil` if this line begins it.
+  /// The outcome; `nil` for an invocation.
   let outcome: Outcome?
   /// The process; `nil` for the nemesis.
   let process: Int32?
   let name: OperationName
   /// Nanoseconds from the start of the run.
   var time: Int64
-  /// Where the line's value stands, as EDN.
+  /// The byte range of the line's EDN value.
   let value: Range<Int>
   let error: Range<Int>?
-  /// Whether it is among the last reads, which the verdict rests on.
+  /// Whether this is one of the final reads, on which the verdict depends.
   var isFinal = false
-  /// Whether an assign begins every key from its start again, and asks the node nothing.
+  /// Whether an assign rewinds every key to its start, which sends no request to the node.
   var seeksToBeginning = false
   /// The line's `:index`, which counts the lines of a complete history from 0.
   var index: Int?
 }
 
 extension HistoryLine {
-  /// Reads a line of `history.edn`.
+  /// Parses a line of `history.edn`.
   ///
-  /// Members stand in any order, and some have names of their own that are of no interest here.
+  /// Members may appear in any order, and unknown members are ignored.
   init(_ line: RawSpan) throws(DataFault) {
     var type: String?
     var name: OperationName?
@@ -47,7 +47,7 @@ extension HistoryLine {
     guard Self.endsWithBrace(line) else { throw .ended }
     var scanner = EDNScanner(line)
     try scanner.beginMap()
-    // An exception may hold names that no reader of EDN can take; what stands before it counts all the same.
+    // An exception may contain names that are not valid EDN; the members before it are still used.
     while let member = try? scanner.nextName() {
       guard let found = try? scanner.skipValue() else { break }
       switch line.extracting(member) {
@@ -110,7 +110,7 @@ extension HistoryLine {
 /// Lets a switch compare bytes with literals.
 private func ~= (text: StaticString, bytes: RawSpan) -> Bool {
   guard bytes.byteCount == text.utf8CodeUnitCount else { return false }
-  // SAFETY: a literal is never freed, and has as many bytes as it says.
+  // SAFETY: a literal is never freed, and the guard shows that it has `bytes.byteCount` bytes.
   let literal = unsafe UnsafeRawBufferPointer(start: text.utf8Start, count: bytes.byteCount)
   return unsafe bytes.isEqual(to: literal.bytes)
 }

@@ -27,7 +27,7 @@ struct HistorySource {
 
   /// Reads the whole file, and passes each line to `body` with its bytes.
   ///
-  /// Times are adjusted to increase strictly, because Maelstrom's checkers go by the order of the lines.
+  /// Times are adjusted to increase strictly, because Maelstrom's checkers use the order of the lines.
   @discardableResult
   func forEachLine(_ body: (HistoryLine, RawSpan) -> Void) -> Defects {
     var defects: Defects = Defects()

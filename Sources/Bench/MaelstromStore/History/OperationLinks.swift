@@ -1,21 +1,22 @@
 import Platform
 
-// No file says which messages belong to which operation. But each of Maelstrom's workers does one
+// No file records which messages belong to which operation. But each of Maelstrom's workers runs one
 // operation at a time, and one journal file has its messages in order:
 //
 //     operations of processes 1, 11, 21 …     send     poll              send     assign …
 //     requests in one file                    send     poll  commit      send     list_committed_offsets …
 //
-// So a file belongs to the worker whose operations make the same row, and the k-th request to the k-th
-// operation. If several rows are alike, that one is taken whose times are nearest.
+// So a file belongs to the worker whose operations form the same sequence of types, and the k-th request
+// belongs to the k-th operation. If several workers match, the one with the closest times is chosen.
 
 /// Finds the messages of each operation.
 struct OperationLinks {
   /// How many operations of a worker are compared by their times.
   private static let comparedCountMax = 200
 
-  /// How many workers there are; a process that ends without a result goes on under a number that is
-  /// higher by so many.
+  /// The number of workers.
+  ///
+  /// A process with an indeterminate operation is replaced by one whose number is higher by this amount.
   let concurrency: Int
   /// The journal's time minus the history's time.
   private(set) var clock: Int64 = 0
@@ -31,7 +32,7 @@ struct OperationLinks {
     for (number, operation) in index.operations.enumerated() where operation.asks {
       workers[Int(operation.process) % self.concurrency, default: []].append(number)
     }
-    // No request is earlier than its operation, whichever that is.
+    // No request is sent before its operation is invoked, whichever operation that is.
     let sent = files.enumerated().flatMap { file, firsts in
       firsts.map { journal.calls[file][$0].sentAt }
     }.sorted(on: \.self)
@@ -41,7 +42,7 @@ struct OperationLinks {
     for file in files.indices.sorted(on: { -files[$0].count }) {
       let calls = journal.calls[file]
       let firsts = files[file]
-      // The nearest worker is nearly always the right one, so few rows are compared in full.
+      // The closest worker is nearly always the right one, so few sequences are compared in full.
       let candidates: [(distance: Int64, key: Int, value: [Int])] =
         workers
         .filter { $0.value.count == firsts.count || !journal.isComplete || index.isPartial }
@@ -60,12 +61,12 @@ struct OperationLinks {
     setClock(index, journal)
   }
 
-  /// The places of those requests that begin an operation; a commit belongs to the poll before it.
+  /// The indices of the requests that begin an operation; a commit belongs to the poll before it.
   private static func firsts(of calls: [NetJournal.Call]) -> [Int] {
     calls.indices.filter { calls[$0].type != KnownName.commitOffsets.number }
   }
 
-  /// How far the times of a worker's operations are from those of a file's requests, on average.
+  /// The mean difference, in microseconds, between a worker's invocations and a file's requests.
   private func distance(
     _ numbers: [Int], _ firsts: [Int], _ calls: [NetJournal.Call], _ index: HistoryIndex
   ) -> Int64 {
@@ -78,8 +79,7 @@ struct OperationLinks {
     return sum / Int64(max(1, min(numbers.count, firsts.count, Self.comparedCountMax)))
   }
 
-  /// The least number of workers with which each process but the first ones takes the place of one that had
-  /// ended without a result.
+  /// Infers the least number of workers for which every process but the initial ones replaces a crashed one.
   private static func concurrency(of operations: [IndexedOperation], least: Int) -> Int {
     var begun: [Int32: Int64] = [:]
     var crashed: [Int32: Int64] = [:]
@@ -89,7 +89,7 @@ struct OperationLinks {
     }
     let greatest = Int(begun.keys.max() ?? 0)
     let later = begun.sorted { -Int($0.key) }
-    // The greatest process either is one of the first, or replaces one that crashed.
+    // The highest process is either an initial one or the replacement of one that crashed.
     let candidates: [Int] = crashed.keys.map { greatest - Int($0) }.filter { $0 >= least }.sorted()
     for concurrency in candidates {
       let isRight = later.allSatisfy { process, time in
@@ -100,7 +100,7 @@ struct OperationLinks {
     return max(least, greatest + 1)
   }
 
-  /// No request is sent before its operation began: the least difference is the nearest to the truth.
+  /// Estimates the clock offset as the least delay from an invocation to its request, which never precedes it.
   private mutating func setClock(_ index: HistoryIndex, _ journal: NetJournal) {
     let differences = index.operations.lazy.filter { !$0.calls.isEmpty }.map {
       journal.calls[$0.worker][$0.calls.lowerBound].sentAt - $0.invoked

@@ -1,6 +1,6 @@
 import Platform
 
-/// Which client a process of the history is on the wire, and which node it asks.
+/// Maps each process of the history to its client number on the wire and to its node.
 struct ProcessParties {
   private var clients: [Int32: UInt32] = [:]
   private var nodes: [Int: UInt16] = [:]
@@ -21,7 +21,7 @@ struct ProcessParties {
       clients[operation.process] = call.client
       nodes[Int(operation.process) % concurrency] = journal.nodeNumber(call.node)
     }
-    // A process that never asked for anything has no name on the wire; it gets one that no other has.
+    // A process that sent no request has no name on the wire, so it gets an unused number.
     var next = (journal.calls.lazy.joined().map(\.client).max() ?? 0) + 1
     for process in silent.sorted(on: \.self) where clients[process] == nil {
       clients[process] = next

@@ -3,18 +3,18 @@ import Platform
 
 /// A partition of the cluster.
 struct StoredPartition {
-  /// Jepsen's name of its shape: `majorities-ring`.
+  /// Jepsen's name for its shape, such as `majorities-ring`.
   let shape: String
-  /// For each node that does not hear all others, whom it does not hear.
+  /// For each affected node, the nodes whose messages it does not receive.
   private(set) var unheard: [String: [String]] = [:]
   /// Nanoseconds from the start of the run.
   let start: Int64
   /// `nil` if it was never healed.
   private(set) var end: Int64?
 
-  /// Notes a line about the nemesis.
+  /// Applies a nemesis line to the list of partitions.
   ///
-  /// There are two for each partition: the first names its shape, the second says who is cut off from whom.
+  /// Two lines start each partition: the first names its shape, and the second lists the dropped links.
   static func note(_ line: HistoryLine, _ bytes: RawSpan, in partitions: inout [StoredPartition]) {
     let value = bytes.extracting(line.value)
     if line.name == .stopPartition {
@@ -30,7 +30,7 @@ struct StoredPartition {
     }
   }
 
-  /// Reads `[:isolated {"n1" #{"n0"}}]`: n1 hears nothing from n0.
+  /// Parses `[:isolated {"n1" #{"n0"}}]`, which means that n1 receives nothing from n0.
   private static func unheard(_ value: RawSpan) throws -> [String: [String]] {
     var json = JSONEmitter()
     var edn = EDNScanner(value)

@@ -1,13 +1,13 @@
 import FastJSON
 import Platform
 
-/// Something that happened to a message: what a journal says of it, without the message's body.
+/// The sending or receipt of a message, without the message's body.
 struct JournalEvent {
   /// The event's number, which counts from 0 over all files of the journal.
   let id: Int64
-  /// Nanoseconds of a clock that began at any time.
+  /// The time in nanoseconds since an arbitrary origin.
   let time: Int64
-  /// Whether the message was sent; else it was received.
+  /// Whether the message was sent rather than received.
   let isSend: Bool
   /// The message's number, the same when it is sent and when it is received.
   let message: Int64
@@ -21,7 +21,7 @@ struct JournalEvent {
 }
 
 extension FressianScanner {
-  /// Reads the event that comes next.
+  /// Reads the next event.
   mutating func event(_ caches: inout FressianCaches) throws(DataFault) -> JournalEvent {
     var event = try eventHead(&caches)
     var pieceCount = try beginMap()
@@ -38,7 +38,7 @@ extension FressianScanner {
     return event
   }
 
-  /// Reads the event that comes next, and writes its message as a line of JSON has it.
+  /// Reads the next event, and writes its message as JSON in wire format.
   mutating func convertMessage(
     to json: inout JSONEmitter, _ caches: inout FressianCaches
   ) throws(DataFault) {

@@ -1,10 +1,9 @@
 import FastJSON
 import Platform
 
-/// One file of the journal: what one thread of Maelstrom has sent and received.
+/// One file of the journal, with the messages that one thread of Maelstrom sent and received.
 ///
-/// Nothing of it is kept in memory but the names that it has put into its caches; with these any event can be
-/// read again from where it begins.
+/// Only the file's caches stay in memory; with them, any event can be read again from its position.
 final class JournalFile {
   /// The size of the first read for an event; few events are longer.
   private static let usualByteCount = 4096
@@ -12,7 +11,7 @@ final class JournalFile {
   let path: String
   private let file: StoreFile
   private var caches: FressianCaches
-  /// Bytes at the end that are no whole event: the run was ended, or is going on.
+  /// The size of an incomplete event at the end, if the run was interrupted or is still in progress.
   private(set) var tornByteCount = 0
   /// The position of malformed data, at which reading stopped.
   private(set) var faultOffset: Int?
@@ -25,7 +24,7 @@ final class JournalFile {
 
   var byteCount: Int { file.byteCount }
 
-  /// Reads the whole file once, and hands over each event with the place where it begins.
+  /// Reads the whole file once, and calls `body` with each event and its position.
   func forEachEvent(_ body: (JournalEvent, Int) -> Void) {
     var window = FileWindow(file)
     while true {
@@ -54,7 +53,7 @@ final class JournalFile {
     return try? scanner.eventHead(&caches)
   }
 
-  /// The message of the event that begins at a place, as a line of JSON; `nil` if there is none.
+  /// The message of the event at a position, as a line of JSON; `nil` if there is none.
   func line(at offset: Int) -> [UInt8]? {
     var count = Self.usualByteCount
     while true {

@@ -1,27 +1,27 @@
 import Checking
 import Platform
 
-// Maelstrom records each message twice, when it is sent and when it is received, in one file for
-// each thread: a worker's clients, a node's input, its output, a service. We read all files once,
-// and keep only who asked whom, when, and the positions of the lines.
+// Maelstrom records each message twice, when it is sent and when it is received, in one file for each
+// thread: a worker's clients, a node's input, its output, or a service. Each file is read once, and only
+// the senders, receivers, times and positions of the messages stay in memory.
 
-/// What went over the network in a run of Maelstrom.
+/// The network messages of a Maelstrom run.
 package final class NetJournal {
-  /// Somebody who sends and receives.
+  /// A sender or receiver of messages.
   enum Party: Equatable {
     case client(UInt32)
     case node
     case service
   }
 
-  /// What a client asked, and what came back.
+  /// A client's request and its reply.
   struct Call {
     let client: UInt32
     let node: NameNumber
     let type: NameNumber
     let sentAt: Int64
     let request: Int64
-    /// When the reply was sent by the node and got by the client, and its line.
+    /// When the node sent the reply, when the client received it, and the position of its line.
     var answeredAt: Int64?
     var receivedAt: Int64?
     var reply = Exchange.noLine
@@ -42,7 +42,7 @@ package final class NetJournal {
     var receivedAt: Int64?
   }
 
-  /// What a node said to a client that had not asked for it.
+  /// A message from a node to a client that matches no request.
   struct Stray {
     let client: UInt32
     let node: NameNumber
@@ -54,15 +54,15 @@ package final class NetJournal {
 
   private let files: [JournalFile]
   let names = NameTable()
-  /// What the clients of each worker asked, in order; setting up the nodes is left out.
+  /// The requests of each worker's clients, in order, excluding the setup of the nodes.
   private(set) var calls: [[Call]] = []
-  /// What the nodes were asked before the load: `init`, and `topology` if there is one.
+  /// The setup requests that precede the load: `init`, and `topology` if the workload has it.
   private(set) var setups: [Call] = []
-  /// What answered no request, in the order in which it was sent.
+  /// The messages to clients that match no request, in the order in which they were sent.
   private(set) var strays: [Stray] = []
-  /// In the order in which they were sent.
+  /// The messages between nodes and services, in the order in which they were sent.
   private(set) var messages: [Message] = []
-  /// By node, when it last said something, and where that stands.
+  /// The time and position of the last message that each node sent.
   private(set) var lastSaid: [NameNumber: (time: Int64, line: Int64)] = [:]
   /// Nodes with names of another form than `n3`, in the order of their numbers.
   private(set) var otherNodes: [NameNumber] = []
@@ -75,7 +75,7 @@ package final class NetJournal {
     return calls.lazy.joined().count { $0.type != commit }
   }
 
-  /// What the journal's clock showed when the run began, once that is known.
+  /// The journal's time at the start of the run, once that is known.
   var clock: Int64 = 0
 
   /// Whether the journal has every message of the run.
@@ -117,7 +117,7 @@ package final class NetJournal {
     let node: NameNumber
     var answeredAt: Int64?
     var receivedAt: Int64?
-    /// The line as its client got it, if it did.
+    /// The position of the reply as the client received it, or else as it was sent.
     var line: Int64
     let isError: Bool
   }
@@ -239,7 +239,7 @@ package final class NetJournal {
 
   // MARK: Names
 
-  /// Names a request of a client; a client counts its requests from 1.
+  /// Combines a client and a `msg_id` into one key; a client numbers its requests from 1.
   private static func name(_ client: UInt32, _ number: Int64) -> UInt64 {
     UInt64(client) << 32 | UInt64(UInt32(truncatingIfNeeded: number))
   }
@@ -267,8 +267,7 @@ package final class NetJournal {
     return .node
   }
 
-  /// The number of a node, as the checkers call it: that in its name, `n3`; of one with another name, its place
-  /// among those.
+  /// The checkers' number for a node: 3 for `n3`, or its index in `otherNodes` if it has another name.
   func nodeNumber(_ name: NameNumber) -> UInt16 {
     let bytes = names[name]
     if bytes.first == UInt8(ascii: "n"),
@@ -279,12 +278,12 @@ package final class NetJournal {
     return UInt16(otherNodes.firstIndex(of: name) ?? 0)
   }
 
-  /// The low bits of a line's position are its position in its file; the high bits number the file.
+  /// The low bits of a line's position are its byte offset in its file; the high bits are the file's index.
   private static let offsetBitCount = 44
 }
 
 extension NetJournal: RecordedLines {
-  /// The line of a message, by the number that the calls have of it.
+  /// The message at a position, such as that of a call's request or reply, as a line of JSON.
   package func line(at position: Int64) -> [UInt8]? {
     place(position).flatMap { $0.file.line(at: $0.offset) }
   }

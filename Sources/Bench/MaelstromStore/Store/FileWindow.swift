@@ -4,7 +4,7 @@
 /// The part of a file that is being read.
 struct FileWindow {
   private static let blockByteCount = 1 << 18
-  /// No message is larger: Maelstrom takes strings of 20 million characters.
+  /// The maximum window size, which exceeds any message: Maelstrom accepts strings of 20 million characters.
   private static let byteCountMax = 1 << 28
 
   private let file: StoreFile
@@ -17,10 +17,10 @@ struct FileWindow {
     self.file = file
   }
 
-  /// What is in the window.
+  /// The bytes in the window.
   var bytes: ArraySlice<UInt8> { block[start...] }
 
-  /// Moves the window's beginning on.
+  /// Advances the start of the window by `count` bytes.
   mutating func drop(_ count: Int) {
     start += count
     offset += count
@@ -28,7 +28,7 @@ struct FileWindow {
 
   /// Reads more of the file, so that the window at least doubles.
   ///
-  /// - Returns: whether there was more, and the window may grow.
+  /// - Returns: `false` at the end of the file, or if the window has reached its maximum size.
   mutating func grow() -> Bool {
     let count = block.count - start
     guard count < Self.byteCountMax else { return false }

@@ -10,7 +10,7 @@ struct LogRecord {
   /// The lines of the record, with LF between them.
   let bytes: [UInt8]
 
-  /// The index after the bracket that ends the thread's name.
+  /// The index of the bracket that ends the thread's name.
   private var threadEnd: Int? {
     Self.isDated(bytes[...]) ? bytes.prefix(160).firstIndex(of: UInt8(ascii: "]")) : nil
   }

@@ -1,10 +1,10 @@
 import Platform
 
-// `results.edn` is one map over many lines, and `:valid?` at its end is the verdict. A part of the analysis that
-// has failed says `:valid? :unknown`, and why in `:error`; the whole says `:unknown` then, though the workload
-// may have been found valid.
+// `results.edn` is one map that spans many lines, and its final `:valid?` is the verdict. A part of the
+// analysis that failed has `:valid? :unknown`, with the reason in `:error`. The overall verdict is then
+// `:unknown`, even if the workload was found valid.
 
-/// What Maelstrom says of a run.
+/// Maelstrom's verdict on a run.
 struct MaelstromVerdict {
   /// A part of the analysis that failed.
   struct Failure {
@@ -13,13 +13,13 @@ struct MaelstromVerdict {
     let reason: String
   }
 
-  /// `true`, `false` or `unknown`, of the whole run.
+  /// The verdict on the whole run: `true`, `false` or `unknown`.
   private(set) var overall = "unknown"
-  /// The same of the workload's own checker.
+  /// The verdict of the workload's checker: `true`, `false` or `unknown`.
   private(set) var workload: String?
-  /// Other checkers that found fault: `stats`, `availability`.
+  /// The other checkers that found the run invalid, such as `stats` and `availability`.
   private(set) var otherFaults: [String] = []
-  /// What the workload's checker found, by its names.
+  /// The names of the anomalies that the workload's checker found.
   private(set) var anomalies: [String] = []
   private(set) var failures: [Failure] = []
   /// How many operations completed.
@@ -61,7 +61,7 @@ struct MaelstromVerdict {
         anomalies += Self.text(value, text).split { " ():[]#{},\n".contains($0) }
           .filter { $0 != "nil" }.map { PrintableText.of(String($0), byteCountMax: 60) }
       default:
-        // The graphs that gnuplot draws are parts of a part.
+        // The results of the gnuplot graphs are nested inside `perf`.
         if part == "perf" { try readPart(part, text.extracting(value)) }
       }
     }
@@ -80,8 +80,9 @@ struct MaelstromVerdict {
     return PrintableText.of(line.replacing("\\\"", with: "\"").utf8, byteCountMax: 300)
   }
 
-  /// The messages of the exceptions in `{:via [{:type …, :message "…"} …] …}`, the outermost first; of one
-  /// without a message its type.
+  /// The messages of the exceptions in `{:via [{:type …, :message "…"} …] …}`, the outermost first.
+  ///
+  /// An exception without a message is represented by its type.
   private static func messages(_ error: RawSpan) throws(DataFault) -> [String] {
     var messages: [String] = []
     var scanner = EDNScanner(error)

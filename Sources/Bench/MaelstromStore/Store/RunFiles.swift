@@ -18,7 +18,7 @@ struct RunFiles {
   /// Why the log or the results cannot be read, a sentence each.
   private(set) var problems: [String] = []
 
-  /// - Throws: `StoreError` if a file that stands alone cannot be read.
+  /// - Throws: `StoreError` if a standalone file cannot be read.
   init(_ location: RunLocation, reportProgress: TextFile.ProgressHandler?) throws(StoreError) {
     func open(_ path: String) throws(TextFileError) -> TextFile {
       try TextFile(path, isRewindable: true, reportProgress: reportProgress)

@@ -5,11 +5,11 @@ import Platform
 // reached its analysis. Copies of a store often have a broken link, or a text file with the link's
 // target (Git on Windows).
 
-/// The place where the files of a stored run are.
+/// The location of a stored run's files.
 package enum RunLocation: Equatable, Sendable {
   /// The directory of a run.
   case directory(String)
-  /// A history or a log that stands alone, which may be a pipe.
+  /// A standalone history or log, which may be a pipe.
   case file(String)
 
   package var path: String {
@@ -88,7 +88,7 @@ package enum RunLocation: Equatable, Sendable {
     runFileNames.contains { Paths.statusOfLink("\(directory)/\($0)") != nil }
   }
 
-  /// Returns the run that a directory is, or that it is one of the subdirectories of.
+  /// Returns the directory if it is a run, or the enclosing run if it is one of a run's subdirectories.
   private static func run(containing directory: String) -> String? {
     let components: [Substring] = (Paths.resolved(directory) ?? "").split(separator: "/")
     // `independent/KEY` of lin-kv has a history.edn of its own, which lacks the keys.
@@ -119,7 +119,7 @@ package enum RunLocation: Equatable, Sendable {
 
   private static func linkTarget(_ path: String) -> String? {
     var buffer: [CChar] = Array(repeating: 0, count: 4096)
-    // SAFETY: readlink writes at most `buffer.count` bytes, and the path lives through the call.
+    // SAFETY: readlink writes at most `buffer.count` bytes, and the path stays alive during the call.
     let count: Int = unsafe readlink(path, &buffer, buffer.count)
     guard count > 0 else { return nil }
     return String(decoding: buffer[..<count].map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)

@@ -120,7 +120,7 @@ struct RunLog: Sendable {
     )
   }
 
-  /// Notes a node that exited, as in `Node n0 crashed with exit status 3`.
+  /// Records a node that exited, as in `Node n0 crashed with exit status 3`.
   private mutating func readExit(_ line: Substring) {
     guard let phrase: Range<String.Index> = line.firstRange(of: " crashed with exit status ") else {
       return

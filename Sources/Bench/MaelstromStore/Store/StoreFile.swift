@@ -1,7 +1,7 @@
 import Libc
 import Platform
 
-/// A file that Maelstrom has left, open to be read at any place.
+/// A file of a Maelstrom run, open for random-access reads.
 final class StoreFile: Sendable {
   private let descriptor: Int32
 
@@ -15,18 +15,18 @@ final class StoreFile: Sendable {
 
   deinit { close(descriptor) }
 
-  /// The names in a folder, in any order; none if it cannot be read.
+  /// The names in a directory, in any order; empty if it cannot be read.
   static func names(in folder: String) -> [String] { (try? Paths.names(in: folder)) ?? [] }
 
-  /// Up to `count` bytes from a place on; fewer only at the end of the file, or if it cannot be read.
+  /// Reads up to `count` bytes at `offset`; returns fewer only at the end of the file or on an error.
   func read(at offset: Int, count: Int) -> [UInt8] {
     Descriptor.bytes(count, from: descriptor, at: offset)
   }
 
-  /// How many bytes the file has.
+  /// The size of the file in bytes.
   var byteCount: Int {
     var status = stat()
-    // SAFETY: `status` lives through the call.
+    // SAFETY: `status` stays alive during the call.
     return unsafe fstat(descriptor, &status) == 0 ? Int(status.st_size) : 0
   }
 }

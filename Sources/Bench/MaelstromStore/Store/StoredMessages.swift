@@ -2,13 +2,12 @@ import Cluster
 import NodeServices
 import Platform
 
-/// What went between the nodes in a run of Maelstrom, and the partitions that struck, as an explanation of a
-/// run of our own has them.
+/// The messages between nodes and the injected partitions of a Maelstrom run, in the form used for live runs.
 package struct StoredMessages {
   package let endpoints: EndpointNumbers
   package let log: DeliveryLog
   package let faults: [InjectedFault]
-  /// Whether it is certain that there were none.
+  /// Whether it is certain that the nodes sent no messages to each other or to a service.
   package let areNone: Bool
   /// Whether it is certain that every message arrived.
   package let haveAllArrived: Bool
@@ -33,7 +32,7 @@ package struct StoredMessages {
       else { continue }
       let sent = Instant(nanoseconds: UInt64(max(0, message.sentAt - journal.clock)))
       let received = message.receivedAt.map { UInt64(max(0, $0 - journal.clock)) }
-      // A message that never arrived was cut off, or was still on its way when the run ended.
+      // A message that never arrived was dropped by a partition, or was in flight when the run ended.
       log.append(
         message.receivedAt == nil ? .lostToCut : .arrived, link: from * endpoints.count + to,
         tag: UInt64(message.line), sentAt: sent,

@@ -125,8 +125,9 @@ package final class StoredRun {
     return problems.prefix(3) + others
   }
 
-  /// The nodes whose stderr may show what went wrong: those that exited or went silent, or all nodes if
-  /// there are no such nodes and Maelstrom has no verdict.
+  /// The nodes whose stderr may show what went wrong.
+  ///
+  /// These are the nodes that exited or went silent, or all nodes if none did and Maelstrom has no verdict.
   package var nodesToHear: [String] {
     let troubled: [String] = (log?.ended ?? []).map(\.node) + troubleFinder.silentNodeNames
     if !troubled.isEmpty || verdict != nil { return Array(Set(troubled)).sorted() }

@@ -128,7 +128,7 @@ package struct VerdictComparison: Sendable {
       + (isExplained ? ", for \(found.joined(separator: ", "))." : ".")
   }
 
-  /// Describes an analysis that failed, and what it had found all the same.
+  /// Describes an analysis that failed, and the workload's verdict if it has one.
   private static func describeFailure(_ theirs: MaelstromVerdict, _ run: StoredRun) -> String {
     var text: String = "Maelstrom says unknown, because its own analysis failed"
     if let failure: MaelstromVerdict.Failure = theirs.failures.first {

@@ -1,13 +1,13 @@
 import Checking
 import Platform
 
-/// An error that a node answered with.
+/// An error reply from a node.
 struct ErrorReply {
-  /// Its code, what that means, and its text: `11 temporarily-unavailable "not now"`.
+  /// The error's code, name and text: `11 temporarily-unavailable "not now"`.
   let text: String
   private let code: Int64?
 
-  /// Reads a line; `nil` if it is no error.
+  /// Parses a line; `nil` if it is not an error reply.
   init?(_ line: [UInt8]) {
     func member(_ name: String) -> ArraySlice<UInt8>? {
       LinePlace.reply(.member(name)).find(in: line).map { line[$0] }
@@ -28,7 +28,7 @@ struct ErrorReply {
     text = (code.map { "\($0) " } ?? "") + description
   }
 
-  /// Whether a correct node answers so: it says that a key has no value, or another one than a cas expects.
+  /// Whether a correct node returns this error: the key does not exist, or the precondition of a cas failed.
   func isUsual(for request: String) -> Bool {
     code == 20 && ["read", "cas"].contains(request) || code == 22 && request == "cas"
   }

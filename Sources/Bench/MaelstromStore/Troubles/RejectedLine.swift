@@ -1,7 +1,7 @@
 import Checking
 import Platform
 
-// One thread of Maelstrom reads a node's stdout. It ends at the first line that is not a message between
+// One thread of Maelstrom reads a node's stdout. It stops at the first line that is not a message between
 // existing parties, and leaves only a warning in `jepsen.log`:
 //
 //     Node n0 printed a line to STDOUT which was not well-formed JSON:⏎ LINE ⏎Did you mean …
@@ -11,7 +11,7 @@ import Platform
 //     nth not supported on this type: Character
 //     Don't know how to create ISeq from: java.lang.Integer
 //
-// The last two come from `keywordize-keys-1`, which takes the line and its body for maps.
+// The last two come from `keywordize-keys-1`, which assumes that the line and its body are maps.
 
 /// The line after which Maelstrom stopped reading a node's stdout.
 struct RejectedLine: Sendable {

@@ -1,8 +1,8 @@
 import Checking
 import Platform
 
-// The history says which operations failed and why. The journal adds their messages, as far as it has
-// them: an interrupted run loses the end of each journal file, and a short run all of it.
+// The history records which operations failed and why. The journal adds their messages if it has them: an
+// interrupted run loses the end of each journal file, and a short run loses all of it.
 
 extension RunTroubles {
   /// How many error replies are read to group them by their text.

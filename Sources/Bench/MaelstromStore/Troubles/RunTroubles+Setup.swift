@@ -32,7 +32,7 @@ extension RunTroubles {
     return crash.contains("error=13,") ? "--bin is not an executable file; see chmod +x." : nil
   }
 
-  /// Describes what came instead of an `init_ok` or a `topology_ok`; `nil` if it came.
+  /// Describes what was received instead of an `init_ok` or a `topology_ok`; `nil` if nothing is wrong.
   private func describeSetup(_ call: Call) -> (explanation: Explanation, cause: String)? {
     let name = journal.names.text(of: call.node)
     let type = journal.names.text(of: call.type)
@@ -59,7 +59,7 @@ extension RunTroubles {
           lines: [request(call, ""), reply.line]), reply.cause
       )
     }
-    // If the run was interrupted, the node may not have had its time.
+    // If the run was interrupted, the node may not have had enough time.
     guard journal.isComplete, log == nil || log?.crash != nil else { return nil }
     let hasSpoken = journal.lastSaid[call.node] != nil
     return (
@@ -72,14 +72,14 @@ extension RunTroubles {
     )
   }
 
-  /// What was meant as the answer to a request, and is none.
+  /// A message that was meant as the reply to a request, but has a wrong `dest` or `in_reply_to`.
   struct MisdirectedReply {
     let line: ExplainedLine
     let reason: String
     let cause: String
   }
 
-  /// What a node said that seems to be meant as the answer to a request, and why it is none.
+  /// Finds a message that appears to be meant as the reply to a request, and explains why it does not count.
   func misdirectedReply(to call: Call) -> MisdirectedReply? {
     let times = call.sentAt...call.sentAt + Self.patience
     let stray = journal.strays.first {
@@ -110,7 +110,7 @@ extension RunTroubles {
       cause: "A reply goes to the src of its request.")
   }
 
-  /// How long Maelstrom waits for an answer at most.
+  /// The longest time that Maelstrom waits for a reply.
   private static let patience: Int64 = 10_000_000_000
   private static let inReplyTo: [JSONStep] = [.member("body"), .member("in_reply_to")]
 }

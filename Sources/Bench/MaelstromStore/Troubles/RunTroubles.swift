@@ -1,8 +1,8 @@
 import Checking
 import Platform
 
-// An invalid run often has a cause that no rule of the workload names, and that beginners miss: a
-// node exited, Maelstrom stopped reading it, or it answered with errors. These troubles are reported
+// An invalid run often has a cause that no rule of the workload names, and that beginners miss: a node
+// exited, Maelstrom stopped reading its output, or it replied with errors. These problems are reported
 // first.
 
 /// Finds what went wrong between the nodes and Maelstrom.
@@ -19,7 +19,7 @@ struct RunTroubles {
   let parties: ProcessParties
   let log: RunLog?
 
-  /// Returns the troubles, the most fundamental first.
+  /// Returns the problems, the most fundamental first.
   func anomalies() -> [Anomaly] {
     let silent: [Silence] = silentNodes()
     let explainedNodes: Set<NameNumber> = Set(silent.map(\.node) + endedNodes)
@@ -179,7 +179,7 @@ struct RunTroubles {
     return line
   }
 
-  /// Any message that a node sent.
+  /// Returns the explanation line for any message that a node sent.
   func said(
     _ place: Int64, at time: Int64, _ note: String, marking path: [JSONStep] = []
   ) -> ExplainedLine? {

@@ -1,14 +1,14 @@
 import FastJSON
 import Platform
 
-// Maelstrom compares each message with a schema, and prints what is wrong as a map of EDN:
+// Maelstrom validates each message against a schema, and prints the mismatches as an EDN map:
 //
 //     {:id missing-required-key, :value disallowed-key}
 //     {:type (not (= "echo_ok" "echo")), :offset (not (integer? "3"))}
 
-/// What Maelstrom's schema has against a message, in plain words.
+/// Translates Maelstrom's schema errors into plain English.
 enum SchemaFault {
-  /// Describes what a map of faults says; one of another form stands there as it is.
+  /// Describes a map of schema errors; input of any other form is returned in printable form.
   static func text(of faults: some Sequence<UInt8>) -> String {
     let bytes = Array(faults)
     let map = bytes.bytes
@@ -32,7 +32,7 @@ enum SchemaFault {
     if fault == "missing-required-key" { return "\(member) is missing" }
     if fault == "disallowed-key" { return "the key \"\(member)\" is one too many" }
     if fault.hasPrefix("(named ") { return sentence(member, String(fault.dropFirst(7))) }
-    // The fault may lie further in: [nil (not (integer? "3"))].
+    // The error may be nested: [nil (not (integer? "3"))].
     guard let start = fault.firstRange(of: "(not (") else { return "\(member): \(fault)" }
     let isWhole = start.lowerBound == fault.startIndex
     if !isWhole, let form = forms[member] { return "\(member) must have \(form)" }
@@ -55,7 +55,7 @@ enum SchemaFault {
     return "\(member): \(fault)"
   }
 
-  /// The expected forms of members whose faults are nested.
+  /// The expected forms of members whose errors are nested.
   private static let forms = [
     "msgs": "a list of pairs [offset, message] for each key",
     "txn": "steps such as [\"r\", 1, null]",
@@ -67,7 +67,7 @@ enum SchemaFault {
     "java.lang.String": "a string", "number?": "a number",
   ]
 
-  /// A value as JSON writes it; a long one is only named, as `a-clojure.lang.PersistentVector`.
+  /// Converts a value to JSON; Maelstrom prints only the type of a long one: `a-clojure.lang.PersistentVector`.
   private static func value(_ edn: String) -> String {
     if edn.hasPrefix("a-clojure.lang.Persistent") {
       return edn.contains("Map") ? "an object" : "a list"

@@ -1,6 +1,6 @@
 import Checking
 
-/// What went wrong between a node and Maelstrom, before any rule of a workload is asked.
+/// A problem between a node and Maelstrom, independent of the workload's rules.
 enum StoreAnomaly: String, AnomalyKind {
   case nodeEnded = "node-ended"
   case nodeNotHeard = "node-not-heard"
@@ -10,7 +10,7 @@ enum StoreAnomaly: String, AnomalyKind {
   case malformedReply = "malformed-reply"
   case unanswered = "no-answer"
   case errorReply = "error"
-  /// A transaction tells of a key in another form than it was asked.
+  /// The reply to a transaction names a key with a different type than its request.
   case keyOfOtherType = "key-of-other-type"
 
   var consequence: AnomalyConsequence {
@@ -21,7 +21,7 @@ enum StoreAnomaly: String, AnomalyKind {
       .unknown(
         because: "A reply names a key that is no integer, and Elle wants all to be of one type.",
         endsAnalysis: true)
-    // A partition is enough for these.
+    // A partition alone can cause these.
     case .unanswered, .errorReply: .none
     }
   }

@@ -2,10 +2,10 @@ import Checking
 import FastJSON
 import Platform
 
-/// Fills the history of a workload, line by line.
+/// Builds the history of a workload, line by line.
 struct HistoryFilling: ~Copyable {
   private(set) var history: any StoredHistory
-  /// How many operations had values that cannot be, and count as without a result.
+  /// The number of operations with invalid values, whose outcome counts as unknown.
   private(set) var unreadableCount = 0
   /// How many polls succeeded with records that no file has.
   private(set) var pollWithoutRecordsCount: Int = 0
@@ -29,13 +29,13 @@ struct HistoryFilling: ~Copyable {
     self.pollRecords = pollRecords
   }
 
-  /// Takes the next line of the history.
+  /// Processes the next line of the history.
   mutating func take(_ line: HistoryLine, _ bytes: RawSpan) {
     guard let process = line.process else { return }
     do {
       if line.outcome == nil {
         if let lost = open.removeValue(forKey: process), lost.name.changesAnything {
-          // The line that told its end could not be read.
+          // The completion line of the process's previous operation could not be read.
           try endWithoutResult(lost, process, at: line.time)
         }
         let number = begunCount
@@ -67,7 +67,7 @@ struct HistoryFilling: ~Copyable {
     }
   }
 
-  /// Appends what has not ended: nobody knows what became of it.
+  /// Appends the operations that never completed, with an unknown outcome.
   mutating func finish() {
     for (process, operation) in open.sorted(on: \.value.number) {
       try? endWithoutResult(operation, process, at: index.end + 1)
@@ -99,7 +99,7 @@ struct HistoryFilling: ~Copyable {
     let indexed = index.operations[operation.number]
     let lines = indexed.calls.prefix(2).map { place in
       let call = journal.calls[indexed.worker][place]
-      // A reply that came later was heard by nobody.
+      // A reply that arrived after the operation completed had no effect on it.
       let isHeard = call.receivedAt.map { $0 - journal.clock <= time } ?? false
       return Exchange(
         request: call.request, reply: isHeard ? call.reply : Exchange.noLine)
@@ -119,7 +119,7 @@ struct HistoryFilling: ~Copyable {
 }
 
 extension OperationName {
-  /// Whether others can see that it happened.
+  /// Whether the operation has effects that other operations can observe.
   fileprivate var changesAnything: Bool {
     switch self {
     case .echo, .generate, .read, .poll: false

@@ -2,7 +2,7 @@ import Checking
 import FastJSON
 import Platform
 
-/// The operations of the echo workload: `"Please echo 96"`, and the whole body that came back.
+/// The operations of the echo workload: `"Please echo 96"`, and the whole body of the reply.
 struct StoredEchoes: StoredHistory {
   private(set) var history = EchoHistory()
 

@@ -2,27 +2,27 @@ import Checking
 import FastJSON
 import Platform
 
-/// The operations of one workload, as its checker takes them.
+/// Converts the stored operations of one workload into the history that its checker reads.
 ///
-/// Values come as JSON, which is what went over the wire but for a few frames.
+/// Values are passed as JSON, which matches the wire format apart from some framing.
 protocol StoredHistory {
   associatedtype History: ExplainedHistory
 
-  /// What was appended.
+  /// The history built so far.
   var history: History { get }
 
-  /// Notes that an operation begins.
+  /// Records the invocation of an operation.
   mutating func begin(_ operation: BegunOperation) throws(JSONError)
 
-  /// Appends an operation that has ended.
+  /// Appends a completed operation.
   ///
-  /// - Parameter value: what an operation brought back that was ok.
-  /// - Throws: if the value is none that a reply can have; nothing has been appended then.
+  /// - Parameter value: the result, if the operation was ok.
+  /// - Throws: `JSONError` if no reply can have this value; nothing is appended in that case.
   mutating func end(
     _ operation: BegunOperation, _ ended: EndedOperation, value: RawSpan
   ) throws(JSONError)
 
-  /// Judges what was appended.
+  /// Judges the history built so far.
   func judge(_ lines: NetJournal, isCutShort: Bool) -> Judgement
 }
 
@@ -34,19 +34,19 @@ extension StoredHistory {
   }
 }
 
-/// An operation that is under way.
+/// An operation that is in progress.
 struct BegunOperation {
   let number: Int
   let name: OperationName
-  /// What was asked, as JSON.
+  /// The value of the invocation, as JSON.
   let value: [UInt8]
   let isFinal: Bool
-  /// When the reply to its first request came, if one did.
+  /// When the reply to its first request arrived, if a second request followed.
   var repliedAt: Int64?
 }
 
 extension JSONScanner {
-  /// A value that is one of a generator's numbers, `null`, or anything else.
+  /// Reads a value and classifies it as a number in the generator's form, `null`, or anything else.
   mutating func storedNumber() throws(JSONError) -> StoredNumber {
     switch try peek() {
     case .null:
@@ -90,7 +90,7 @@ extension JSONScanner {
   }
 }
 
-/// A value as the checkers know it.
+/// A value, classified as the checkers need it.
 enum StoredNumber: Equatable {
   case number(UInt32)
   case null

@@ -1,6 +1,6 @@
 import Checking
 
-/// The operations of the unique-ids workload: each brings back an id, which may be any value.
+/// The operations of the unique-ids workload: each returns an id, which may be any value.
 struct StoredIDs: StoredHistory {
   private(set) var history = UniqueIDsHistory()
 

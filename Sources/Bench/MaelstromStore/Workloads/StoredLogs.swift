@@ -48,7 +48,7 @@ struct StoredLogs: StoredHistory {
     history.appendSend(ended, key: key, value: asked.value, offset: offset)
   }
 
-  /// Reads `[["send","9",1]]`, or `[["send","9",[0,1]]]` of one that was ok.
+  /// Reads `[["send","9",1]]`, or `[["send","9",[0,1]]]` if the send was ok.
   private static func send(_ value: RawSpan, isOK: Bool) throws(JSONError) -> Send {
     var scanner = JSONScanner(value)
     try scanner.enterArray()

@@ -4,7 +4,7 @@ import Platform
 
 /// The operations of broadcast and of g-set: elements that count up from 0, and lists of them.
 struct StoredSet: StoredHistory {
-  /// How many elements may be missing in a row, since their lines cannot be read.
+  /// The limit on consecutive elements that are missing because their lines cannot be read.
   private static var gapCountMax: UInt32 { 1000 }
 
   private(set) var history: SetHistory
@@ -51,7 +51,7 @@ struct StoredSet: StoredHistory {
       do throws(JSONError) {
         list.append(try scanner.integer())
       } catch {
-        // What is no integer of 64 bits is no element.
+        // A value that is not a 64-bit integer is not an element.
         scanner.move(to: mark)
         try scanner.skipValue()
         list.append(-1)

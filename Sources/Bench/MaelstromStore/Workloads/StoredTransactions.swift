@@ -5,25 +5,25 @@ import Platform
 /// The operations of txn-rw-register and txn-list-append: `[[:r 9 [1 2]] [:append 8 5]]`.
 struct StoredTransactions: StoredHistory {
   private(set) var history: TransactionHistory
-  /// The first whose reply names a key as a string.
+  /// The first transaction whose reply names a key as a string.
   private var firstWithOtherKeys: EndedOperation?
 
   init(_ style: TransactionStyle, promising model: ConsistencyModel) {
     history = TransactionHistory(style, promising: model)
   }
 
-  /// A read or a write, as a line tells it.
+  /// A read or a write, as it appears in a line.
   private struct Step {
     let isWrite: Bool
     let key: Int64
-    /// Whether the key stands there as a string.
+    /// Whether the key is written as a string.
     let isKeyString: Bool
     /// Whether the value is null, which Elle distinguishes from an empty list.
     let isNull: Bool
-    /// What is written or read; of a list, its elements.
+    /// The value written or read, or the elements of a list.
     var values: [StoredNumber]
 
-    /// Whether the reply to a request tells this step of it.
+    /// Whether this step of a reply matches a step of the request.
     func answers(_ asked: Step) -> Bool {
       isWrite == asked.isWrite && key == asked.key && (!isWrite || values == asked.values)
     }

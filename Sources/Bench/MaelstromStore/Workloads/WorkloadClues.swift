@@ -15,12 +15,12 @@ package enum StoredWorkload: String, CaseIterable, Sendable {
   case kafka
 }
 
-/// What the operations of a history say about its workload, which no file names for sure.
+/// Infers the workload from the operations of a history, since no file names it reliably.
 struct WorkloadClues {
   private(set) var workload: StoredWorkload?
   private var hasAdd = false
 
-  /// Notes a line until it is certain which workload it is of.
+  /// Examines a line, unless the workload is already known.
   mutating func note(_ line: HistoryLine, _ bytes: RawSpan) {
     guard workload == nil else { return }
     let value = bytes.extracting(line.value)
@@ -31,10 +31,10 @@ struct WorkloadClues {
     case .broadcast: workload = .broadcast
     case .send, .poll, .assign, .crash: workload = .kafka
     case .write, .cas: workload = .linKV
-    // Only registers are asked for by a key.
+    // Only register reads have a key in their invocation.
     case .read where line.outcome == nil && isList: workload = .linKV
     case .add: hasAdd = true
-    // Counters of both kinds are judged in one way.
+    // Both kinds of counters are judged in the same way.
     case .read where line.outcome == .ok && hasAdd: workload = isList ? .growOnlySet : .counter
     case .txn:
       let text = String(decoding: value.copy, as: UTF8.self)

@@ -1,18 +1,18 @@
 import Platform
 
-// A node that is started on the directory of an earlier run shows that run's records below the new
-// ones. To the checker they look like duplicates and like values that were never sent.
+// A node that is started on the directory of an earlier run returns that run's records below the new ones.
+// To the checker they look like duplicates and like values that were never sent.
 //
-//     offset   0   1   2   3 │ 4   5        a poll shows value 3 at offset 2,
+//     offset   0   1   2   3 │ 4   5        a poll returns value 3 at offset 2,
 //     value    1   2   3   4 │ 1   2        though this run has sent only 1 and 2
 
-/// Finds records that were there before the first request.
+/// Finds records that existed before the first request.
 struct EarlierRecords: KafkaDescribing {
   let history: KafkaHistory
   let table: ValueTable
 
-  /// Finds the first generator's value that a poll showed before it was sent, below every offset
-  /// that this run was given for its key.
+  /// Finds the first value in the generator's form that a poll returned before it was sent, below every
+  /// offset acknowledged for its key in this run.
   func find() -> Finding? {
     for key in table.irregular.keys.sorted(on: \.self) {
       let acknowledged = table.ids(of: key).filter { isAcknowledged($0) }

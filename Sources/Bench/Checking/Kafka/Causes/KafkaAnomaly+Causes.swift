@@ -131,7 +131,7 @@ extension KafkaAnomaly {
     .restart(),
   ]
 
-  /// The causes of a record that one poll skips and that exists all the same.
+  /// The causes of a poll that skips an existing record.
   private static let gapCauses: [Cause] = [
     Cause(
       "a send is assigned an offset below one that a poll has already returned", when: [.late],

@@ -1,9 +1,9 @@
 import Platform
 
-// One mistake of a node usually shows as several anomalies. If the records reveal the mistake, it
-// is reported instead of each anomaly's usual causes.
+// One bug in a node usually produces several anomalies. If the records reveal the bug, it is reported
+// instead of each anomaly's usual causes.
 
-/// Finds what is wrong with the offsets of a whole run.
+/// Diagnoses systematic offset bugs from a whole run.
 struct KafkaCauses: KafkaDescribing {
   /// The anomalies that wrong offsets produce; the first that occurred is the one to explain.
   private static let ofOffsets: [KafkaAnomaly] = [
@@ -116,7 +116,7 @@ struct KafkaCauses: KafkaDescribing {
 
   // MARK: Offsets in send_ok
 
-  /// Explains a run in which every acknowledged offset is the same distance from the polled one.
+  /// Explains a run in which every acknowledged offset differs from the polled one by the same amount.
   private func causeOfShift() -> String? {
     // How much higher the offset in the `send_ok` is.
     var shift: Int64?

@@ -12,7 +12,7 @@ struct KafkaOrigins {
     let end: UInt32
   }
 
-  /// The values whose index means nothing: they have several offsets, or were never sent.
+  /// The values whose index is meaningless, because they have several offsets or were never sent.
   var misplaced: [ValueID: KafkaAnomaly] = [:]
   /// The gap that directly follows a value in its log.
   var gaps: [ValueID: Gap] = [:]

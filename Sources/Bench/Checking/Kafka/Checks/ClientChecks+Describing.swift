@@ -1,4 +1,4 @@
-// The sentences for what `ClientChecks` finds, and the places in lines that prove them.
+// The descriptions and evidence for the findings of `ClientChecks`.
 
 extension ClientChecks {
   func describeNonmonotonicSend(_ first: ValueID, _ second: ValueID, by number: Int) -> Finding {
@@ -105,7 +105,7 @@ extension ClientChecks {
     return PolledPlace(operation: number, run: run, step: history.runs[run].count - 1)
   }
 
-  /// The record before another of the same key and reply.
+  /// The preceding record of the same key in the same reply.
   private func before(_ place: PolledPlace) -> PolledPlace {
     var place = place
     if place.step == 0 {
@@ -121,7 +121,7 @@ extension ClientChecks {
       after: index[Int(a)], before: index[Int(b)])
   }
 
-  /// What shows that the first of the skipped offsets exists.
+  /// The evidence that the first skipped offset exists.
   private func proof(_ skipped: [VersionOrder.Place], _ key: KeyNumber) -> [Evidence] {
     guard let first = skipped.first else { return [] }
     return standing(first.id, key, at: first.offset, note: "offset \(first.offset) exists")

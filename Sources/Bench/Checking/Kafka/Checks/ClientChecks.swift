@@ -1,28 +1,28 @@
-// What can be said of each client's operations in their order: `poll-skip`, `nonmonotonic-poll`,
-// `nonmonotonic-send`, and inside single replies `int-poll-skip`, `int-nonmonotonic-poll`.
+// Checks on the sequence of each client's operations: `poll-skip`, `nonmonotonic-poll` and
+// `nonmonotonic-send`, and within one reply `int-poll-skip` and `int-nonmonotonic-poll`.
 //
-// Two values of a key that a client meets one after the other must stand next to each other in the
-// key's version order. A step of more than 1 in the index is a skip, of less than 1 a step back.
-// Nothing is said of a value that has no index.
+// Two values of a key that a client reads in succession must be adjacent in the key's version order. An
+// index step greater than 1 is a skip, and one less than 1 is a step back. Values without an index are not
+// checked.
 //
-// A reply lists runs of a key's `ShownLog`. A prefix sum counts the steps in that log that are not
-// exactly 1, so one subtraction shows that a run has none.
+// A reply lists runs of a key's `ShownLog`. A prefix sum counts the steps in that log that are not exactly
+// 1, so one subtraction shows that a run has none.
 //
-// What a client knows of its positions is kept over an assign for the keys that it still has, and
-// forgotten for all others. An operation that was not ok moves nothing, except that an indefinite
-// send is remembered as sent. (`int-send-skip` and `int-nonmonotonic-send` are about two sends in
-// one transaction. Maelstrom's operations have one micro-operation, so they cannot arise.)
+// An assign preserves a client's positions in the keys that stay assigned and discards all others. An
+// operation that was not ok changes no position, except that an indefinite send counts as sent.
+// (`int-send-skip` and `int-nonmonotonic-send` concern two sends in one transaction. Maelstrom's operations
+// have one micro-operation, so they cannot arise.)
 //
-// Sources: `poll-skip+nonmonotonic-cases`, `int-poll-skip+nonmonotonic-cases` and
-// `nonmonotonic-send-cases` in jepsen.tests.kafka.
+// Sources: `poll-skip+nonmonotonic-cases`, `int-poll-skip+nonmonotonic-cases` and `nonmonotonic-send-cases`
+// in jepsen.tests.kafka.
 
-/// Checks what each client met, operation by operation.
+/// Checks the operations of each client in order.
 struct ClientChecks: KafkaDescribing {
   let history: KafkaHistory
   let table: ValueTable
-  /// Where each value stands in its log; see `VersionOrder.enter(into:)`.
+  /// The index of each value in its log; see `VersionOrder.enter(into:)`.
   let index: [UInt32]
-  /// For each place in `ValueTable.shownIDs`, how many steps up to there are wrong.
+  /// For each position in `ValueTable.shownIDs`, the number of wrong steps up to that position.
   private let wrongStepCounts: [UInt32]
   private let origins: KafkaOrigins
   /// For the current client's polls, the keys whose records are out of order; filled on demand.
@@ -35,7 +35,7 @@ struct ClientChecks: KafkaDescribing {
   private var exactStartCount = 0
   private var lateStartCount = 0
   private var otherStartCount = 0
-  /// The current client's last poll whose commit was refused: what often explains a skip.
+  /// The current client's last poll whose commit did not succeed, which often explains a skip.
   private(set) var uncommittedPoll: Int?
 
   init(_ history: KafkaHistory, _ table: ValueTable, index: [UInt32], origins: KafkaOrigins) {
@@ -146,7 +146,7 @@ struct ClientChecks: KafkaDescribing {
     }
   }
 
-  /// Notes where a poll began a key, which the client reads from the start or goes on with.
+  /// Counts whether a poll started at the expected record: the first of the key, or the one after `last`.
   private mutating func countStart(_ last: Positions.Position?, _ first: ValueID) {
     let start = index[Int(first)]
     guard start != ValueTable.none else { return }
@@ -198,8 +198,7 @@ struct ClientChecks: KafkaDescribing {
     findings.add(.intPollSkip, following: disorder, describeSkipInside(a, b, at: place))
   }
 
-  /// Checks the step from the last value of one poll to the first of a later one, listed at
-  /// `place`.
+  /// Checks the step from the last value of one poll to the first value of a later one, listed at `place`.
   private mutating func checkBetween(
     _ last: Int, _ a: ValueID, _ b: ValueID, at place: PolledPlace, _ findings: inout KafkaFindings
   ) {
@@ -244,7 +243,7 @@ struct ClientChecks: KafkaDescribing {
     return keys
   }
 
-  /// How far it is from one value to the next in their log; 1 if one of them has no index.
+  /// The index distance from `a` to `b` in their log; 1 if either has no index.
   private func step(from a: ValueID, to b: ValueID) -> Int {
     let from = index[Int(a)]
     let to = index[Int(b)]

@@ -1,4 +1,4 @@
-// The sentences for what `LogChecks` finds, and the places in lines that prove them.
+// The descriptions and evidence for the findings of `LogChecks`.
 
 extension LogChecks {
   func describeDuplicate(_ id: ValueID) -> Finding {
@@ -49,7 +49,7 @@ extension LogChecks {
     return hasRival ? .concurrent : .sequential
   }
 
-  /// Describes the places that share an offset, of which the one at `position` is the first.
+  /// Describes the values that share an offset; `position` is that of the first in the version order.
   func describeInconsistentOffset(at position: Int) -> Finding {
     let key: KeyNumber = order.key
     let offset: Int64 = order.places[position].offset

@@ -1,10 +1,9 @@
 import Platform
 
-// What can be said of each log by itself: `duplicate`, `inconsistent-offsets`, `lost-write`,
-// `unseen`, `G0-realtime`.
+// Checks on each log in isolation: `duplicate`, `inconsistent-offsets`, `lost-write`, `unseen` and
+// `G0-realtime`.
 //
-// Sources: `duplicate-cases`, `version-orders`, `lost-write-cases` and `unseen` in
-// jepsen.tests.kafka.
+// Sources: `duplicate-cases`, `version-orders`, `lost-write-cases` and `unseen` in jepsen.tests.kafka.
 
 /// Checks one key's log.
 struct LogChecks: KafkaDescribing {
@@ -12,7 +11,7 @@ struct LogChecks: KafkaDescribing {
   let table: ValueTable
   let order: VersionOrder
 
-  /// The first and last index of each value that stands at several offsets; nearly always empty.
+  /// The first and last index of each value that appears at several offsets; nearly always empty.
   let spans: [ValueID: ClosedRange<UInt32>]
   /// For each index, the anomaly of its offset; empty if each offset has one value that was sent.
   private var offsetOrigins: [KafkaAnomaly?] = []
@@ -44,7 +43,7 @@ struct LogChecks: KafkaDescribing {
   private static func spans(of order: VersionOrder) -> [ValueID: ClosedRange<UInt32>] {
     var spans: [ValueID: ClosedRange<UInt32>] = [:]
     for place in order.places {
-      // The places go up, so the last one seen is the highest.
+      // The entries are in ascending order, so the last one is the highest.
       let first = spans[place.id]?.lowerBound ?? place.index
       spans[place.id] = first...place.index
     }
@@ -53,7 +52,7 @@ struct LogChecks: KafkaDescribing {
 
   /// Checks one key.
   ///
-  /// - Complexity: O(n) in its places.
+  /// - Complexity: O(n) in the entries of its version order.
   func run(into findings: inout KafkaFindings, origins: inout KafkaOrigins) {
     findDuplicates(&findings)
     findInconsistentOffsets(&findings)
@@ -76,14 +75,14 @@ struct LogChecks: KafkaDescribing {
     }
   }
 
-  /// One value at several offsets: a send was applied twice.
+  /// Finds values that appear at several offsets, as when a send is applied twice.
   private func findDuplicates(_ findings: inout KafkaFindings) {
     for id in spans.keys.sorted(on: \.self) {
       findings.add(.duplicate, following: origin(of: id), describeDuplicate(id))
     }
   }
 
-  /// Several values at one offset, counted once for each such offset.
+  /// Finds offsets that hold several values; each such offset counts once.
   private func findInconsistentOffsets(_ findings: inout KafkaFindings) {
     for position in order.places.indices.dropFirst()
     where !order.isChosen(position) && order.isChosen(position - 1) {
@@ -93,12 +92,12 @@ struct LogChecks: KafkaDescribing {
     }
   }
 
-  /// Acknowledged values that no poll returned, though one came as far.
+  /// Finds acknowledged values that no poll returned, although a poll reached their offset.
   ///
-  /// A value at several offsets need not have been read below the highest, and, having been read,
-  /// proves no more than that a poll came as far as the lowest.
+  /// A value at several offsets is checked only at its highest offset. A read of such a value proves only
+  /// that a poll reached its lowest offset.
   ///
-  /// - Returns: for each of these values, the anomaly under which its loss is explained.
+  /// - Returns: for each lost value, the anomaly under which its loss is explained.
   private func findLostWrites(_ findings: inout KafkaFindings) -> [ValueID: KafkaAnomaly] {
     let read = order.places.lazy.filter { isRead($0.id) }
     guard let bound = read.map({ firstIndex($0) }).max() else { return [:] }
@@ -111,19 +110,19 @@ struct LogChecks: KafkaDescribing {
     return lost
   }
 
-  /// Acknowledged values that no poll returned at all.
+  /// Finds acknowledged values that no poll returned.
   private func findUnseen(lost: [ValueID: KafkaAnomaly], _ findings: inout KafkaFindings) {
     for id in table.ids(of: order.key) where isUnseen(id) {
       findings.add(.unseen, following: lost[id], describeUnseen(id))
     }
   }
 
-  /// Sends that were acknowledged before a send was begun that then got a lower offset.
+  /// Finds sends that were acknowledged before the invocation of a send with a lower offset.
   ///
-  /// With one micro-operation each, a cycle of version order and real time always comes down to
-  /// such a pair: see `ReadChecks`.
+  /// With one micro-operation per operation, every cycle of version order and real time reduces to such a
+  /// pair; see `ReadChecks`.
   private func findRealtimeWriteCycles(_ findings: inout KafkaFindings) {
-    // The send of the lower offsets that was invoked last.
+    // The most recently invoked send among those with lower offsets.
     var latest: KafkaOperation?
     var latestID: ValueID = 0
     for position in order.places.indices where order.isChosen(position) {
@@ -143,7 +142,7 @@ struct LogChecks: KafkaDescribing {
 
   // MARK: Facts
 
-  /// The anomaly that a value has in itself: it was never sent, or it has several offsets.
+  /// The anomaly of the value itself, if it was never sent or has several offsets.
   func origin(of id: ValueID) -> KafkaAnomaly? {
     if table.writer[Int(id)] == ValueTable.none { return .noWriter }
     return spans[id] == nil ? nil : .duplicate

@@ -1,7 +1,7 @@
-/// Where one client stands in each key: the last value that it read there, or sent.
+/// One client's position in each key: the last value that it read or sent.
 ///
-/// One array entry a key serves all clients, one after another: an entry counts only if it carries
-/// the current stamp, so that forgetting everything is O(1).
+/// All clients reuse one array with an entry per key. An entry is valid only if it carries the current
+/// stamp, so clearing is O(1).
 struct Positions {
   struct Position {
     /// The last value; `nil` after a reply with an empty list for the key.
@@ -36,15 +36,15 @@ struct Positions {
     entries[Int(key)] = Entry(stamp: stamp, id: id ?? ValueTable.none, operation: UInt32(operation))
   }
 
-  /// Forgets everything, for the next client.
+  /// Removes all positions, for the next client.
   mutating func removeAll() {
     stamp += 1
     isEmpty = true
   }
 
-  /// Forgets every key that is not in `keys`.
+  /// Removes the position of every key that is not in `keys`.
   ///
-  /// - Complexity: O(keys); O(1) if nothing is known.
+  /// - Complexity: O(keys); O(1) if there are no positions.
   mutating func keep(_ keys: KeySet, of history: KafkaHistory) {
     guard !isEmpty else { return }
     let old = stamp

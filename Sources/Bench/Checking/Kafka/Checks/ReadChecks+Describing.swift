@@ -1,4 +1,4 @@
-// The sentences for what `ReadChecks` finds, and the places in lines that prove them.
+// The descriptions and evidence for the findings of `ReadChecks`.
 
 extension ReadChecks {
   func describeNoWriter(_ id: ValueID, _ key: KeyNumber) -> Finding {

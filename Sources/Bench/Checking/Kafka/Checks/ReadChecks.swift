@@ -1,31 +1,30 @@
-// What can be said of each value that was read: `G1a`, `G1c-realtime`, `no-writer-of`; and of keys of which
-// none was: `empty-list`. (`lost-write-cases` in jepsen.tests.kafka looks for the highest index that was read
-// of each key that a poll named, and fails if there is none.)
+// Checks on each value that was read (`G1a`, `G1c-realtime`, `no-writer-of`), and on keys from which no
+// value was read (`empty-list`). `lost-write-cases` in jepsen.tests.kafka looks for the highest index read
+// of each key that a poll named, and fails if there is none.
 //
-// Jepsen hands `G1c` and its kin to Elle: a graph of operations with an edge from the send of a
-// value to each poll that read it (wr), and from each operation to those that began after it had
-// ended (real time, which includes each client's own order); a cycle is an anomaly. Maelstrom does
-// not ask for edges between sends (`:ww-deps` is not set), and its operations have one
-// micro-operation each. Of such a graph it can be shown that it has a cycle exactly if some value
-// was read before its send began, so that no graph is needed:
+// Jepsen delegates `G1c` and related anomalies to Elle. Elle builds a graph of operations with an edge from
+// the send of a value to each poll that read it (wr), and from each operation to those invoked after it
+// completed (real time, which includes each client's own order). A cycle is an anomaly. Maelstrom does not
+// request edges between sends (`:ww-deps` is not set), and its operations have one micro-operation each.
+// Such a graph has a cycle if and only if some value was read before its send was invoked, so no graph is
+// needed:
 //
-// 1. If a poll had ended before the send of what it read began, wr and real time make a cycle of
-//    two.
-// 2. If not, put every send at the time at which it was invoked and every poll at the time at which
-//    it completed. A wr edge then never goes back in time, for (1) does not occur. A real-time edge
-//    goes strictly forward, since what it leaves had completed before what it enters was invoked. A
-//    cycle would need a real-time edge (wr edges alone lead from sends to polls and end there), so
-//    it would have to go forward and come back: there is none.
+// 1. If a poll completed before the send of a value that it read was invoked, wr and real time form a cycle
+//    of length two.
+// 2. Otherwise, assign every send its invocation time and every poll its completion time. A wr edge then
+//    never goes back in time, because (1) does not occur. A real-time edge goes strictly forward, because
+//    its source completed before its target was invoked. A cycle needs a real-time edge (wr edges only lead
+//    from sends to polls), so it would have to go forward in time and return, which is impossible.
 //
-// With edges between sends in the order of their offsets (ww), the same argument holds with each
-// send moved to the latest invocation at or below its offset; `LogChecks.findRealtimeWriteCycles`
-// counts the sends that had completed by then. Jepsen reports those as `G0-realtime` where it
-// looks, and never holds them against a system.
+// With edges between sends in offset order (ww), the argument still holds if each send is assigned the
+// latest invocation at or below its offset; `LogChecks.findRealtimeWriteCycles` counts the sends that had
+// completed by then. Where Jepsen looks for these, it reports them as `G0-realtime` and never treats them
+// as violations.
 //
 // Sources: `g1a-cases`, `wr-graph`, `cycles!` and `allowed-error-types` in jepsen.tests.kafka;
 // `realtime-graph` in elle.core.
 
-/// Checks what was read, value by value.
+/// Checks each value that was read.
 struct ReadChecks: KafkaDescribing {
   let history: KafkaHistory
   let table: ValueTable
@@ -59,7 +58,7 @@ struct ReadChecks: KafkaDescribing {
       return
     }
     let writer = history.operations[Int(writerNumber)]
-    // The first reader to complete: if it was not before the send, none was.
+    // If the first reader to complete does not precede the send, no reader does.
     if history.operations[Int(readerNumber)].completed < writer.invoked {
       findings.add(.realtimeCycle, describeRealtimeCycle(id, key))
     }

@@ -1,7 +1,6 @@
 import Platform
 
-// What an explanation asks of the history: when a line went over the pipe, and what it said where it
-// was not kept.
+// Support for explanations: the time of a line, and a description of a line that was not recorded.
 
 extension KafkaHistory: ExplainedHistory {
   package func time(of place: LinePlace, in operation: KafkaOperation) -> Int64 {
@@ -34,7 +33,7 @@ extension KafkaHistory: ExplainedHistory {
     "key \"\(PrintableText.of(key))\""
   }
 
-  /// A record of a poll as a reply writes it: `[7,8]`.
+  /// Formats a polled record as in a reply: `[7,8]`.
   private func record(_ key: String, _ ordinal: Int, in operation: KafkaOperation) -> String {
     var ordinal = UInt32(ordinal)
     for index in operation.polled.range {

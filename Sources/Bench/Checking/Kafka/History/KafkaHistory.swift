@@ -1,15 +1,15 @@
-// What happened in a run of the kafka workload.
+// The storage of a kafka history:
 //
-//     operations   48 bytes each   what every operation has; a send's key, value and offset; which
-//                                  runs a poll returned, which keys an assign named
-//     shown        12 bytes each   records that polls have shown, by key, each once (`ShownLog`)
-//     runs         12 bytes each   what a reply listed: stretches of that
-//     keySets       4 bytes each   keys of the assigns
+//     operations   48 bytes each   the common fields; a send's key, value and offset; the runs that
+//                                  a poll returned; the keys that an assign named
+//     shown        12 bytes each   the polled records by key, deduplicated (`ShownLog`)
+//     runs         12 bytes each   the ranges of `shown` that each reply listed
+//     keySets       4 bytes each   the keys of the assigns
 //
-// The records of a poll are appended when its reply is read, which is before its operation completes
-// (a commit follows). The records of operations that then failed stay unused.
+// The records of a poll are appended when its reply is read, which is before the operation completes
+// because a commit follows. The records of operations that then fail stay unused.
 
-/// A key's place in `KafkaHistory.keyNames`.
+/// A key's index in `KafkaHistory.keyNames`.
 public typealias KeyNumber = UInt32
 
 /// The generator's number of a value: 1, 2, 3 … for each key.
@@ -17,11 +17,11 @@ public typealias KeyNumber = UInt32
 /// See also `KafkaHistory.inventedValue(_:)`.
 public typealias ValueNumber = UInt32
 
-/// The record of a run: the load fills it, and the checker reads it afterwards.
+/// The history of a kafka run, which the load generator records and the checker reads.
 package struct KafkaHistory {
   package private(set) var operations = Operations<KafkaDetail>()
   package private(set) var runs = Chunks<PolledRun>()
-  /// What polls have shown of each key.
+  /// The records that polls have returned for each key.
   package private(set) var shown: [ShownLog] = []
   package private(set) var keySets = Chunks<KeyNumber>()
   package private(set) var keyNames: [String] = []
@@ -34,7 +34,7 @@ package struct KafkaHistory {
 
   // MARK: Names and values
 
-  /// Numbers a key that the generator made, counting up from 0.
+  /// Adds a key and returns its number; numbers count up from 0.
   package mutating func addKey(_ name: String) -> KeyNumber {
     let number = KeyNumber(keyNames.count)
     keyNames.append(name)
@@ -43,20 +43,19 @@ package struct KafkaHistory {
     return number
   }
 
-  /// The number of a key in a reply; a name that the generator did not make gets a number of its own.
+  /// The number of a key in a reply; an unknown name is added as a new key.
   package mutating func key(named name: String) -> KeyNumber {
     keyNumbers[name] ?? addKey(name)
   }
 
-  /// The number of a polled payload that is none of the generator's forms; equal bytes, equal
-  /// number.
+  /// Interns a polled payload that is not in the generator's form; equal bytes get the same number.
   ///
-  /// A payload that has the generator's form but was not sent to its key is found by the checker.
+  /// The checker detects payloads that have the generator's form but were not sent to their key.
   package mutating func inventedValue(_ payload: [UInt8]) -> ValueNumber {
     inventedPayloads.number(of: payload)
   }
 
-  /// The bytes of an invented payload, or nil for a number of the generator's.
+  /// The bytes of an invented payload, or `nil` for a generated value.
   package func inventedPayload(_ value: ValueNumber) -> [UInt8]? { inventedPayloads[value] }
 
   // MARK: The records of a reply
@@ -65,7 +64,7 @@ package struct KafkaHistory {
 
   /// Starts the records of one poll's reply.
   ///
-  /// Replies are taken one after another, never interleaved.
+  /// Replies must be appended one at a time, never interleaved.
   package mutating func beginPolled() {
     openRuns = runs.count
   }
@@ -80,7 +79,7 @@ package struct KafkaHistory {
     }
   }
 
-  /// Notes that the reply named a key with an empty list.
+  /// Records that the reply named a key with an empty list.
   ///
   /// Jepsen's checker counts that as a read, and forgets the client's position in that key.
   package mutating func appendPolledNothing(key: KeyNumber) {
@@ -92,7 +91,7 @@ package struct KafkaHistory {
     PolledRecords(start: UInt32(openRuns), count: UInt32(runs.count - openRuns))
   }
 
-  // MARK: Operations, in the order in which they complete or are given up
+  // MARK: Operations, in the order in which they complete or time out
 
   package mutating func appendSend(
     _ ended: EndedOperation, key: KeyNumber, value: ValueNumber, offset: Int64
@@ -115,7 +114,7 @@ package struct KafkaHistory {
       ended, .assign, KafkaDetail(third: 0, first: keys.start, second: keys.count))
   }
 
-  /// Appends the end of a client's life: indefinite, as in Maelstrom, and without a line.
+  /// Appends a client crash, which has no lines and, as in Maelstrom, an indefinite outcome.
   package mutating func appendCrash(client: UInt32, node: UInt16 = 0, at time: Int64) {
     operations.append(
       EndedOperation(
@@ -123,7 +122,7 @@ package struct KafkaHistory {
       .crash, KafkaDetail(third: 0, first: 0, second: 0))
   }
 
-  /// Keeps the keys of an assign that is about to be appended.
+  /// Stores the keys of an assign that is about to be appended.
   package mutating func keySet(_ keys: [KeyNumber]) -> KeySet {
     let start = keySets.count
     for key in keys { keySets.append(key) }
@@ -132,7 +131,7 @@ package struct KafkaHistory {
 
   // MARK: Reading back
 
-  /// The record at a place in a run, from 0.
+  /// The record at a zero-based index in a run.
   package func record(_ step: UInt32, of run: PolledRun) -> ShownRecord {
     shown[Int(run.key)].records[Int(run.start) + Int(step)]
   }

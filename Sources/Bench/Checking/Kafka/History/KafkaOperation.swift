@@ -1,4 +1,4 @@
-/// What a client of the kafka workload set out to do.
+/// The kinds of operations of the kafka workload.
 package enum KafkaOperationKind: UInt8, OperationKind {
   case send, poll, assign, crash
 
@@ -14,7 +14,7 @@ package enum KafkaOperationKind: UInt8, OperationKind {
   }
 }
 
-/// What an operation of the kafka workload was about, as `KafkaHistory` keeps it.
+/// The workload-specific data of a kafka operation.
 package struct KafkaDetail: OperationDetail {
   package typealias Kind = KafkaOperationKind
 
@@ -51,7 +51,7 @@ package struct KeySet: Equatable, Sendable {
 
   static let everyKey: UInt32 = .max
 
-  /// The keys 0 ..< `count`: what a client of the final phase reads, without listing them.
+  /// The keys `0 ..< count`, without storing them; a client of the final phase reads these.
   package static func all(below count: Int) -> KeySet {
     KeySet(start: everyKey, count: UInt32(count))
   }

@@ -18,7 +18,7 @@ extension LinePlace {
   /// The list of a key in a `poll_ok`.
   static func list(key: String) -> Self { .reply(.member("msgs"), .member(key)) }
 
-  /// One record in that list, counted from 0.
+  /// One record, by its zero-based index in the list of a key in a `poll_ok`.
   static func record(key: String, ordinal: Int) -> Self {
     .reply(.member("msgs"), .member(key), .element(ordinal))
   }

@@ -1,10 +1,9 @@
-/// Records of one key that a reply lists one after the other: a stretch of what has been shown of that
-/// key (`ShownLog`).
+/// Consecutive records of one key in a reply, as a range of that key's `ShownLog`.
 ///
-/// A count of 0 is a key that the reply named with an empty list.
+/// A count of 0 means that the reply named the key with an empty list.
 package struct PolledRun: Equatable, Sendable {
   package let key: KeyNumber
-  /// Where the first one stands in the key's `ShownLog`.
+  /// The index of the first record in the key's `ShownLog`.
   package let start: UInt32
   package let count: UInt32
 

@@ -1,30 +1,30 @@
 import Platform
 
-// Polls show the same records again and again: every client reads every key that it has, and all of them
-// once more at the end. So the records are kept once a key, in the order in which replies first listed
-// them, and what a reply lists is a few stretches of that: `PolledRun`.
+// Polls return the same records many times: every client reads all its keys, and every key is read once
+// more at the end. So the records are stored once per key, in the order in which replies first listed them,
+// and a reply is stored as a few ranges of that array (`PolledRun`).
 //
-//     shown     offset   3  5  6  9 | 7  9        the first four go up, and are searched by halves
+//     shown     offset   3  5  6  9 | 7  9        the first four ascend, so binary search applies
 //               value    1  3  2  5 | 4  5
-//     a poll    [5,3],[6,2],[9,5]                 one run: places 1 to 3
+//     a poll    [5,3],[6,2],[9,5]                 one run: indices 1 to 3
 //     a poll    [5,3],[9,5]                       two runs: 1 to 1, 3 to 3
 //
-// A correct log is one ascending row, whichever client polls it. A faulty node's other records
-// follow the ascending part. Only the latest of them are searched, so a log that looks different
-// each time costs time in proportion to its replies.
+// A correct log is one ascending sequence, whichever client polls it. A faulty node's other records follow
+// the ascending prefix. Only the most recent of them are searched, so a log that differs in every reply
+// costs time proportional to the size of its replies.
 
-/// One record as replies list it.
+/// One record of a poll reply.
 ///
-/// It is inlinable, since the load makes tens of millions of them, and a call into another module for each
-/// would cost a tenth of its time.
+/// Its members are inlinable because the load generator creates tens of millions of records, and a
+/// cross-module call for each would cost a tenth of its time.
 public struct ShownRecord: Equatable, Sendable {
   /// The generator's number of the value.
   public let value: ValueNumber
-  // Two halves, so that a record takes 12 bytes and not 16.
+  // The offset is split into halves so that a record takes 12 bytes instead of 16.
   @usableFromInline let offsetHigh: UInt32
   @usableFromInline let offsetLow: UInt32
 
-  /// A record as `[offset, value]` has it.
+  /// Creates a record from the pair `[offset, value]`.
   @inlinable
   public init(offset: Int64, value: ValueNumber) {
     self.value = value
@@ -33,26 +33,25 @@ public struct ShownRecord: Equatable, Sendable {
     offsetLow = UInt32(truncatingIfNeeded: bits)
   }
 
-  /// Its offset.
+  /// The record's offset in its log.
   @inlinable
   public var offset: Int64 { Int64(bitPattern: UInt64(offsetHigh) << 32 | UInt64(offsetLow)) }
 }
 
-/// What replies have shown of the log of one key.
+/// The records that poll replies have listed for one key.
 package struct ShownLog: Sendable {
-  /// How many of the latest records are looked through for one that is out of order.
+  /// How many of the most recent records are searched for an out-of-order record.
   private static let searchedCountMax = 16
 
   package private(set) var records: [ShownRecord] = []
   /// The length of the prefix of `records` whose offsets ascend.
   private var risingCount = 0
 
-  /// Finds the longest run of records that matches the list from `place` on, and appends new
-  /// records.
+  /// Finds the longest run of records that matches `list` from index `place` on, and appends new records.
   ///
-  /// - Returns: where the stretch stands in `records`.
-  /// - Precondition: the list has a record at `place`.
-  /// - Complexity: O(its length), and O(log n) for a search in a log of n.
+  /// - Returns: the range of the run in `records`.
+  /// - Precondition: `place` is a valid index of `list`.
+  /// - Complexity: O(length of the run), plus O(log n) for each search in a log of n records.
   mutating func take(_ list: [ShownRecord], from place: Int) -> Range<Int> {
     let start = self.place(of: list[place]) ?? records.count
     var end = start
@@ -77,7 +76,7 @@ package struct ShownLog: Sendable {
     records.append(record)
   }
 
-  /// Where a record stands, if it is found.
+  /// The index of a record in `records`, if it is found.
   private func place(of record: ShownRecord) -> Int? {
     let isRising = risingCount == records.count
     if isRising, record.offset > records.last?.offset ?? .min { return nil }

@@ -1,20 +1,19 @@
-// Which operation sent each value, at which offset it stands, and whether a poll returned it.
+// The table records which operation sent each value, its offset, and whether a poll returned it.
 //
-// The generator numbers the values of a key 1, 2, 3 …, so all values of a run fit side by side in
-// plain arrays: key 0's values, then key 1's, and so on. A value is known by its place in these
-// arrays, its `ValueID`, and what is known of it is one array access away.
+// The generator numbers the values of a key 1, 2, 3 …, so all values of a run fit into dense arrays: key
+// 0's values, then key 1's, and so on. A value is identified by its index in these arrays, its `ValueID`,
+// so each lookup is one array access.
 //
 //     firstID    0       3          8  …          one for each key, and the end
 //     value      1 2 3 | 1 2 3 4 5 | 1 2 …
 //     writer     op op op op …                    and so on, one column for each fact
 //
-// Filling the table is two passes: the sends, then the polls that were ok. What a poll shows that another
-// has shown before it, at the same offset, adds nothing; so each place of a `ShownLog` is entered once,
-// by the first poll that shows it. Nearly every record only repeats what is known (the value stands where
-// its send was told). The exceptions are kept apart:
-// - an *irregular place*: a value that was seen at another offset than its first known one;
-// - a *stray*: a value that was polled and never sent to that key. It gets an id after the
-//   regular ones.
+// The table is filled in two passes: the sends, then the ok polls. A record that an earlier poll returned
+// at the same offset adds nothing, so each entry of a `ShownLog` is processed once, for the first poll that
+// returned it. Nearly every record only confirms the acknowledged offset. The exceptions are stored
+// separately:
+// - an *irregular place*: a value that was seen at an offset other than its first known one;
+// - a *stray*: a value that was polled but never sent to that key. Its id follows the regular ones.
 
 /// The dense number of one value of one key.
 typealias ValueID = UInt32
@@ -25,7 +24,7 @@ struct IrregularPlace: Hashable {
   var offset: Int64
 }
 
-/// What is known of each value of each key.
+/// The writer, first reader and offset of each value of each key.
 struct ValueTable {
   /// Marks the absence of an id, an operation or an index in a column.
   static let none: UInt32 = .max
@@ -33,7 +32,7 @@ struct ValueTable {
   /// The id of each key's value 1, and at the end the first id that belongs to no key.
   private var firstID: [ValueID] = []
 
-  /// The operation that sent the value, whatever became of it.
+  /// The operation that sent the value, whatever its outcome.
   private(set) var writer: [UInt32] = []
   /// The first operation, by completion, that was ok and read the value.
   private(set) var firstReader: [UInt32] = []
@@ -41,7 +40,7 @@ struct ValueTable {
   private(set) var offset: [Int64] = []
   private(set) var hasOffset: [Bool] = []
 
-  /// The id of each record in the `ShownLog`s, key after key; `none` if no ok poll showed it.
+  /// The id of each record in the `ShownLog`s, in key order; `none` if no ok poll returned it.
   private(set) var shownIDs: [ValueID] = []
   /// For each key, the first poll that was ok and named it with an empty list.
   private var emptyPoll: [UInt32] = []
@@ -50,7 +49,7 @@ struct ValueTable {
   /// For each key, the end of its prefix of `shownIDs` that is completely filled.
   private var enteredEnds: [Int] = []
 
-  /// The irregular places by key, with the operation that showed each first.
+  /// The irregular places by key, and the first operation that returned each.
   private(set) var irregular: [KeyNumber: [IrregularPlace]] = [:]
   private(set) var irregularWitness: [IrregularPlace: UInt32] = [:]
 
@@ -58,7 +57,7 @@ struct ValueTable {
   private(set) var strays: [(key: KeyNumber, value: ValueNumber)] = []
   private var strayIDs: [UInt64: ValueID] = [:]
 
-  /// Reads a whole history.
+  /// Builds the table from a complete history.
   ///
   /// - Complexity: O(operations + runs + values).
   init(_ history: KafkaHistory) {
@@ -90,7 +89,7 @@ struct ValueTable {
       ? ids.lowerBound + (value - 1) : strayIDs[Self.strayName(key, value)]
   }
 
-  /// Where the records of a run stand in `shownIDs`.
+  /// The range of a run's records in `shownIDs`.
   func places(of run: PolledRun) -> Range<Int> {
     let start = firstShown[Int(run.key)] + Int(run.start)
     return start..<start + Int(run.count)
@@ -183,14 +182,14 @@ struct ValueTable {
     addPlace(id, polledOffset, key, number)
   }
 
-  /// Enters a record that is not where it was known to be.
+  /// Adds a record whose offset is new or differs from the known one.
   private mutating func addPlace(
     _ id: Int, _ polledOffset: Int64, _ key: KeyNumber, _ number: UInt32
   ) {
     if !hasOffset[id] {
       offset[id] = polledOffset
       hasOffset[id] = true
-      // A stray is not among its key's ids, so its first place is noted like an irregular one.
+      // A stray is not among its key's ids, so its first offset is recorded as irregular.
       guard id >= regularCount else { return }
     }
     let place = IrregularPlace(id: ValueID(id), offset: polledOffset)

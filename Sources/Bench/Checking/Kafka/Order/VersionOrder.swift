@@ -1,17 +1,16 @@
-// The order of a key's values: Jepsen's "version order".
+// The order of a key's values, which Jepsen calls the version order.
 //
-// All known places of a key (a value at an offset: acknowledged, or shown by a poll that was ok)
-// are sorted by offset. Then the offsets are replaced by an *index*, 0, 1, 2 …: holes vanish, so
-// that "the next record" means the next that is known to exist. Two values at one offset share its
-// index, and only one of them, the smaller, is then taken to stand there; the other stands nowhere.
-// (Jepsen takes the first of a hash set, that is: any.) A value at two offsets stands at the
-// higher.
+// All known entries of a key (a value at an offset, acknowledged or returned by an ok poll) are sorted by
+// offset. Each offset is then mapped to a dense *index*, 0, 1, 2 …, so "the next record" means the next one
+// known to exist. Two values at one offset share its index, but only the smaller is chosen to occupy it;
+// the other gets no index there. (Jepsen takes the first element of a hash set, which is arbitrary.) A
+// value at two offsets gets the index of the higher one.
 //
 //     offset   3   4   7   7   9
 //     value    1   2   4   6   3
 //     index    0   1   2   2   3        value 6: none
 
-/// One key's places in the order of their offsets.
+/// The values of one key in offset order.
 struct VersionOrder {
   struct Place {
     var offset: Int64
@@ -22,9 +21,9 @@ struct VersionOrder {
   let key: KeyNumber
   private(set) var places: [Place] = []
 
-  /// Sorts the places of `key`.
+  /// Sorts the entries of `key`.
   ///
-  /// - Complexity: O(n log n) in their count, O(n) if they are in order already.
+  /// - Complexity: O(n log n) in the entries, or O(n) if they are already sorted.
   init(of key: KeyNumber, in table: ValueTable) {
     self.key = key
     let ids = table.ids(of: key)
@@ -46,19 +45,19 @@ struct VersionOrder {
     }
   }
 
-  /// Whether `places[position]` is the one that counts among those at its offset.
+  /// Whether `places[position]` is the chosen entry among those at its offset.
   func isChosen(_ position: Int) -> Bool {
     position == 0 || places[position - 1].index != places[position].index
   }
 
-  /// Enters the index of each value of this key, under its id.
+  /// Stores the index of each value of this key in `index`, by value id.
   func enter(into index: inout [UInt32]) {
     for position in places.indices where isChosen(position) {
       index[Int(places[position].id)] = places[position].index
     }
   }
 
-  /// The places that stand between two indices, both excluded, one for each offset.
+  /// The chosen entries strictly between two indices, one for each offset.
   func chosenPlaces(after lower: UInt32, before upper: UInt32) -> [Place] {
     places.indices.filter {
       isChosen($0) && lower < places[$0].index && places[$0].index < upper

@@ -1,11 +1,11 @@
-// What can be said of each read of a list by itself, and of each list.
+// Checks on individual list reads and on each list.
 
 /// Checks the transactions of txn-list-append one by one.
 struct ListStepChecks: TransactionDescribing {
   let history: TransactionHistory
   let writers: WriterTable
   let orders: ListOrders
-  /// For each place of the table of writers, the last read that was seen to have its element.
+  /// For each slot of `WriterTable`, the last read found to contain its element.
   private var seenBy: [Int]
 
   init(_ history: TransactionHistory, _ writers: WriterTable, _ orders: ListOrders) {
@@ -63,7 +63,7 @@ struct ListStepChecks: TransactionDescribing {
     }
   }
 
-  /// Compares a read with all that the transaction did with the key before, `earlier` being the last of it.
+  /// Compares a read with the transaction's previous steps on the key, of which `earlier` is the last.
   private func checkAgain(
     _ index: Int, _ earlier: Int, _ number: Int, _ operation: TransactionOperation,
     _ findings: inout TransactionFindings
@@ -166,7 +166,7 @@ struct ListStepChecks: TransactionDescribing {
     return isRefused && findings.isReported(.abortedRead) ? .abortedRead : nil
   }
 
-  /// Looks for an append of the same transaction that the reader did not see.
+  /// Finds fractured reads: the reader saw one append of a transaction but missed another.
   private func checkWhole(
     _ index: Int, _ number: Int, _ operation: TransactionOperation,
     _ findings: inout TransactionFindings
@@ -191,7 +191,7 @@ struct ListStepChecks: TransactionDescribing {
 
   // MARK: One list
 
-  /// Looks for an append that was kept after one that was refused.
+  /// Finds dirty updates: a committed append that follows a refused one.
   private func checkRefused(_ key: UInt32, _ findings: inout TransactionFindings) {
     var isAfterRefused: Bool = false
     for index in orders.order(of: key) {

@@ -1,4 +1,4 @@
-// What can be said of each read of a register by itself, and of each value.
+// Checks on individual register reads and on each value.
 
 /// Checks the transactions of txn-rw-register one by one.
 struct RegisterStepChecks: TransactionDescribing {
@@ -48,7 +48,7 @@ struct RegisterStepChecks: TransactionDescribing {
     where history.steps[earlier].key == step.key {
       let before = history.steps[earlier]
       guard before.value != step.value else { return }
-      // With null Elle compares nothing.
+      // Elle does not compare a read with an earlier null.
       let kind: TransactionAnomaly =
         before.value == TransactionHistory.unset ? .unrepeatableRead : .internal
       findings.add(kind, of: step.key, in: number, describeOwn(number, earlier, index))
@@ -92,7 +92,7 @@ struct RegisterStepChecks: TransactionDescribing {
     }
   }
 
-  /// Looks for a write of the same transaction that the reader surely did not see.
+  /// Finds fractured reads: the reader saw one write of a transaction but definitely missed another.
   private func checkWhole(
     _ index: Int, _ number: Int, _ operation: TransactionOperation, _ writerNumber: Int,
     _ findings: inout TransactionFindings
@@ -105,7 +105,7 @@ struct RegisterStepChecks: TransactionDescribing {
         let read = history.firstRead(of: written.key, in: operation)
       else { continue }
       let value = history.steps[read].value
-      // Null comes before every value, and what the writer had read before what it then wrote.
+      // Null precedes every value, and the value that the writer read precedes the one that it wrote.
       let replaced = history.firstRead(of: written.key, in: writer).map { history.steps[$0].value }
       if value == TransactionHistory.unset || (value == replaced && value != written.value) {
         findings.add(
@@ -128,7 +128,7 @@ struct RegisterStepChecks: TransactionDescribing {
   }
 
   private func describeCyclicVersions(_ cycle: [Int]) -> Finding {
-    // Each place is the step of a write; its transaction had read the one before.
+    // Each element is the index of a write step, whose transaction had read the preceding value.
     let told = cycle.map { history.name(history.steps[$0].value) }
     let key = cycle.first.map { name(history.steps[$0].key) } ?? ""
     return Finding(
@@ -143,13 +143,13 @@ struct RegisterStepChecks: TransactionDescribing {
 
 /// The transactions that read a value of a key first and then wrote the key.
 struct UpdateTable {
-  /// Stands for the first updater of a value once its lost update has been reported.
+  /// Replaces the first updater of a value once its lost update has been reported.
   private static let reported = WriterTable.none - 1
 
   private let writers: WriterTable
-  /// The first updater of each value, by its place in `writers`, and then of each key's null.
+  /// The first updater of each value, by its slot in `writers`, followed by that of each key's null.
   private var updates: [UInt32]
-  /// The same for values that were never written.
+  /// The first updater of each value that was never written.
   private var strays: [UInt64: UInt32] = [:]
 
   init(_ history: TransactionHistory, _ writers: WriterTable) {
@@ -158,10 +158,9 @@ struct UpdateTable {
       repeating: WriterTable.none, count: writers.writer.count + history.keyNames.count)
   }
 
-  /// Notes an update.
+  /// Records that a transaction updated a value.
   ///
-  /// - Returns: the transaction that had updated the same value before, the first time that there is
-  ///   one.
+  /// - Returns: the value's first updater if this is its second update; otherwise `nil`.
   mutating func note(_ key: UInt32, _ value: TransactionValue, by number: UInt32) -> UInt32? {
     if value == TransactionHistory.unset {
       return Self.note(&updates[writers.writer.count + Int(key)], number)
@@ -179,9 +178,9 @@ struct UpdateTable {
   }
 }
 
-/// Values of a key that replaced each other in a circle.
+/// Finds cycles in the version order of a key.
 enum VersionCycles {
-  /// Finds the circles; each as the places of the steps that wrote its values, the replaced one first.
+  /// Finds the cycles, each as the indices of the steps that wrote its values, the replaced value first.
   ///
   /// - Complexity: O(steps).
   static func find(_ history: TransactionHistory, _ writers: WriterTable) -> [[Int]] {
@@ -206,7 +205,7 @@ enum VersionCycles {
 
   private static func circles(_ replaced: [UInt32]) -> [[Int]] {
     var circles: [[Int]] = []
-    // Which walk came by; a walk that meets itself has found a circle.
+    // The walk that visited each value; a walk that meets itself has found a cycle.
     var walk = [UInt32](repeating: WriterTable.none, count: replaced.count)
     for start in replaced.indices where walk[start] == WriterTable.none {
       var place = start

@@ -1,4 +1,4 @@
-/// The words and the evidence that the checks have in common.
+/// The descriptions and evidence that the transaction checks share.
 protocol TransactionDescribing {
   var history: TransactionHistory { get }
   var writers: WriterTable { get }
@@ -54,7 +54,7 @@ extension TransactionDescribing {
     history.style == .lists ? Array(history.elements[read.list]) : read.isNull ? [] : [read.value]
   }
 
-  /// A read that does not fit a step of its own transaction before it.
+  /// Describes a read that contradicts an earlier step of its own transaction.
   func describeOwn(_ number: Int, _ earlier: Int, _ index: Int) -> Finding {
     let before: TransactionStep = history.steps[earlier]
     let did: String =
@@ -70,7 +70,7 @@ extension TransactionDescribing {
       ], symptoms: symptoms(ofOwn: number, earlier, index))
   }
 
-  /// Who wrote the values by which a read differs from an earlier step of its transaction.
+  /// Classifies the values by which a read differs from an earlier step of its transaction.
   private func symptoms(ofOwn number: Int, _ earlier: Int, _ index: Int) -> Set<Symptom> {
     let operation: TransactionOperation = history.operations[number]
     let before: TransactionStep = history.steps[earlier]
@@ -107,7 +107,7 @@ extension TransactionDescribing {
     return symptoms
   }
 
-  /// A read of a value that no transaction wrote to its key.
+  /// Describes a read of a value that no transaction wrote to its key.
   func describeInvented(_ number: Int, _ index: Int, _ value: TransactionValue) -> Finding {
     let key: UInt32 = history.steps[index].key
     let text: String = history.name(value)
@@ -121,7 +121,7 @@ extension TransactionDescribing {
     return finding
   }
 
-  /// Whether the node of a read may not have had any write of its key yet.
+  /// Whether the node of a read may not yet have received any write of its key.
   ///
   /// - Complexity: O(steps).
   private func isUnwritten(_ index: Int, _ number: Int) -> Bool {
@@ -135,7 +135,7 @@ extension TransactionDescribing {
       }
   }
 
-  /// A read of a value that should have been invisible; `what` says what its writer did.
+  /// Describes a read of a value that should have been invisible; `what` says what its writer did.
   func describeRead(
     _ number: Int, _ index: Int, _ value: TransactionValue, of writer: Int, _ what: String
   ) -> Finding {
@@ -152,7 +152,7 @@ extension TransactionDescribing {
       evidence: evidence + [reading(number, index, "read here")])
   }
 
-  /// A transaction of which one write was read and another was not.
+  /// Describes a reader that saw one write of a transaction and missed another.
   func describeFractured(_ number: Int, _ seen: Int, _ missed: Int, of writer: Int) -> Finding {
     let (first, second) = (history.steps[seen].key, history.steps[missed].key)
     return Finding(

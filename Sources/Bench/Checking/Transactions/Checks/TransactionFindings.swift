@@ -41,9 +41,9 @@ struct TransactionFindings {
     blame(number, for: root)
   }
 
-  /// Counts a cycle through some transactions.
+  /// Counts a cycle through the given transactions.
   ///
-  /// - Returns: whether it is to be explained.
+  /// - Returns: whether the cycle should be explained.
   mutating func countCycle(_ kind: TransactionAnomaly, through numbers: [Int]) -> Bool {
     let origin: TransactionAnomaly? = numbers.lazy.compactMap { [origins] in
       origins.isEmpty ? nil : origins[$0]

@@ -1,22 +1,21 @@
-// Transactions are numbered in the order in which they ended. A dependency goes forward if it leads to a
-// greater number, as nearly all do; one goes backward if a value was read or replaced before its writer
-// heard that it was written.
+// Transactions are numbered in completion order. A dependency goes forward if it leads to a higher number,
+// as nearly all do. It goes backward if a value was read or replaced before its write was acknowledged.
 //
 //     numbers   1   2   3   4   5   6   7   8   9
 //                   ◀───────────┘                       5 before 2, and 6 before 4:
-//                           ◀───────┘                   together the stretch 2...6
+//                           ◀───────┘                   together the interval 2...6
 //
-// A cycle comes back from its greatest number to its least by backward dependencies, whose stretches
-// overlap or touch. So it lies within one stretch that they make together, and everything else can be left
-// aside. The real-time dependencies always go forward; a time node is where its transaction is.
+// A cycle returns from its highest number to its lowest through backward dependencies, whose intervals
+// overlap or touch. So it lies within one merged interval, and everything else can be ignored. Real-time
+// dependencies always go forward; a time node has the position of its transaction.
 
-/// The stretches of a history in which a cycle can be.
+/// The intervals of a history that can contain a cycle.
 struct BackwardStretches {
   private static let none = UInt32.max
 
-  /// For each transaction, the start of its stretch.
+  /// For each transaction, the start of its interval.
   private var starts: [UInt32] = []
-  /// The transactions whose ends are time nodes, in their order.
+  /// The transactions whose completions are time nodes, in order.
   private var ended: [UInt32] = []
   private let transactionCount: Int
   /// Whether there is any dependency other than a real-time one.
@@ -28,7 +27,7 @@ struct BackwardStretches {
   init(_ source: some DependencySource) {
     let history = source.history
     transactionCount = history.count
-    // For each transaction, the greatest from which a dependency leads back to it.
+    // For each transaction, the highest number from which a dependency leads back to it.
     var reach: [UInt32] = []
     var hasDependencies = false
     let count = history.count
@@ -54,7 +53,7 @@ struct BackwardStretches {
     }
   }
 
-  /// Whether two nodes lie in one stretch.
+  /// Whether two nodes lie in the same interval.
   func areTogether(_ first: UInt32, _ second: UInt32) -> Bool {
     let start = start(of: first)
     return start != Self.none && start == self.start(of: second)

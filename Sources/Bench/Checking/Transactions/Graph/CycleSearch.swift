@@ -1,21 +1,19 @@
 import Platform
 
-// Cycles of transactions that each must come before the next, named as Elle names them by what they are
-// made of: writes over writes alone (G0), also reads of writes (G1c), one write over what was read
-// (G-single), several that do not follow one another (G-nonadjacent), any (G2-item); and the same with
-// the order of time, if the model asks for it.
+// Dependency cycles are named as in Elle, by their edges: only ww (G0), ww and wr (G1c), exactly one rw
+// (G-single), several rw of which no two are adjacent (G-nonadjacent), or any rw (G2-item). Each also has a
+// real-time variant, if the model includes real-time order.
 //
-// One pass over all dependencies finds out whether there is any cycle; usually there is none.
-// Otherwise the search is repeated with the dependencies of each anomaly, and reports one short
-// cycle for each component. Real-time cycles are reported only for components that had no other
-// cycle.
+// One pass over all dependencies decides whether there is any cycle; usually there is none. Otherwise the
+// search is repeated with the dependencies of each anomaly, and reports one short cycle for each component.
+// Real-time cycles are reported only for components that had no other cycle.
 
-/// Finds and tells cycles.
+/// Finds and explains dependency cycles.
 struct CycleSearch: TransactionDescribing {
   /// The search in a component visits this many nodes, and some more for each member.
   private static let visitCountMin = 10_000
   private static let visitsPerMember = 4
-  /// A sick run can be one great component, in which a short cycle is soon found or not at all.
+  /// A faulty run can be one large component, in which a short cycle is found quickly or not at all.
   private static let visitCountMax = 400_000
   /// The search stops after this many cycles, and reports the shortest.
   private static let cycleCountMax = 32
@@ -95,7 +93,7 @@ struct CycleSearch: TransactionDescribing {
           continue
         }
         guard isSkew, found == nil, shortest == nil else { continue }
-        // Within a component there is a way back.
+        // A path back always exists within a strongly connected component.
         var enough = Int.max
         found = ways.shortest(from: to, to: from, allowed, budget: &enough).map { [edge] + $0 }
       }
@@ -105,7 +103,7 @@ struct CycleSearch: TransactionDescribing {
     return (name(of: found, isOfTime: kind == .realtimeReadSkew), found)
   }
 
-  /// The name of a cycle with several writes over what was read.
+  /// Classifies a cycle with several rw dependencies.
   private func name(of cycle: [Dependency], isOfTime: Bool) -> TransactionAnomaly {
     let areSkews = cycle.map { $0.kinds.isDisjoint(with: [.writeWrite, .writeRead, .realtime]) }
     let areAdjacent = areSkews.indices.contains {
@@ -117,7 +115,7 @@ struct CycleSearch: TransactionDescribing {
 
   // MARK: Explanations
 
-  /// Finds the keys and values that cause some edges, since the graph does not keep them.
+  /// Finds the keys and values that cause some edges, since the graph does not store them.
   ///
   /// - Returns: dependencies that include those of the edges, sorted by `from`.
   private func reasons(of edges: [Dependency]) -> [Dependency] {

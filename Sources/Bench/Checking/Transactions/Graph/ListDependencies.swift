@@ -1,9 +1,9 @@
-// What the transactions of txn-list-append show of each other.
+// Infers the dependencies of txn-list-append.
 //
-// A list shows in which order its elements were appended, so that all dependencies are known: *ww* from
-// the writer of each element to that of the next; *wr* from the writer of the last element that a read
-// has to its reader; *rw* from a reader to the writer of the element that comes after what it read.
-// What no read has comes after the longest list.
+// A list shows the order in which its elements were appended, so all dependencies are known: *ww* from the
+// writer of each element to the writer of the next; *wr* from the writer of the last element of a read to
+// its reader; *rw* from a reader to the writer of the element that follows what it read. Appends that no
+// read contains follow the longest list.
 
 /// The dependencies between transactions over lists.
 struct ListDependencies: DependencySource {

@@ -1,20 +1,20 @@
-// What the transactions of txn-rw-register show of each other.
+// Infers the dependencies of txn-rw-register.
 //
-// Values are unique, so a read tells which transaction it read from: *wr*. The order of a key's values
-// is not shown, but for one thing: a transaction that reads a value and then writes the key has replaced it
-// (writes follow reads, Elle's `wfr-keys?`, the only inference that Maelstrom asks for). The writer of
-// the value that was read comes before the one that replaced it: *ww*, along the same way as the wr.
-// Readers of a value come before the one that replaced it (*rw*), and readers of null before all that
-// wrote the key. That, and the order of time, matters to serializability alone.
+// Values are unique, so a read identifies its writer: *wr*. The version order of a key is not observable,
+// with one exception: a transaction that reads a value and then writes the key has replaced that value
+// (writes follow reads, Elle's `wfr-keys?`, the only inference that Maelstrom requests). The writer of the
+// value precedes the transaction that replaced it: *ww*, parallel to the wr edge. Readers of a value
+// precede the transaction that replaced it (*rw*), and readers of null precede all writers of the key.
+// These rw edges and the real-time order matter only for serializability.
 //
-// Only transactions that were ok depend on each other; of the writes of one to one key the last counts,
-// and of the reads the first, if it came before any write.
+// Only ok transactions depend on each other. For each key, only a transaction's last write counts, and its
+// first read if no write precedes it.
 
 /// The dependencies between transactions over registers.
 struct RegisterDependencies: DependencySource {
   let history: TransactionHistory
   let writers: WriterTable
-  /// Whether reads followed by writes tell an order; not if they contradict each other.
+  /// Whether to infer a version order from reads followed by writes; `false` if that order is cyclic.
   let hasVersionOrder: Bool
   /// The source of rw dependencies; `nil` leaves them out.
   var replacements: RegisterReplacements?
@@ -59,7 +59,7 @@ struct RegisterDependencies: DependencySource {
 }
 
 extension TransactionHistory {
-  /// Whether a step is the first of its transaction that is about its key.
+  /// Whether a step is its transaction's first step on its key.
   func isFirst(_ index: Int, in operation: TransactionOperation) -> Bool {
     let key = steps[index].key
     for earlier in operation.steps.lowerBound..<index where steps[earlier].key == key {
@@ -76,7 +76,7 @@ extension TransactionHistory {
     return nil
   }
 
-  /// What a transaction read from a key before it wrote to it: the place of the step.
+  /// The index of a transaction's first read of a key; `nil` if there is none or a write precedes it.
   func firstRead(of key: UInt32, in operation: TransactionOperation) -> Int? {
     for index in operation.steps where steps[index].key == key {
       return steps[index].isWrite ? nil : index

@@ -1,10 +1,10 @@
-// What replaced each value of a register, as far as that is known: a transaction that reads a value and then
-// writes the key has replaced it, and null was replaced by every value. As in Elle, that holds even for a
-// value that no transaction wrote.
+// The known successors of each register value. A transaction that reads a value and then writes the key has
+// replaced it, and every value replaces null. As in Elle, this holds even for a value that no transaction
+// wrote.
 //
-// A value has one such successor as a rule, and null as many as its key has writes. If there are more
-// than sixteen, which Maelstrom's generator does not make by itself, the first sixteen are kept: a
-// transaction that read the old value after a later write had ended read it after these had ended, too.
+// A value normally has one successor, and null has one for each write of its key. At most the first sixteen
+// are stored, a limit that Maelstrom's generator does not exceed by default. A transaction that read the
+// old value after a later write had completed also read it after these had completed.
 
 /// For each value of each key, and for null: the transactions that replaced it.
 struct RegisterReplacements {
@@ -17,8 +17,7 @@ struct RegisterReplacements {
   private static let none = UInt32.max
   private static let countMax = 16
 
-  /// The head of each value's linked list, by its place in `WriterTable`, and then of each key's
-  /// null.
+  /// The head of each value's linked list, by its slot in `WriterTable`, followed by that of each key's null.
   private var heads: [UInt32]
   private var counts: [UInt8]
   private var replacements: [Replacement] = []
@@ -66,7 +65,7 @@ struct RegisterReplacements {
     heads[place] = UInt32(replacements.count - 1)
   }
 
-  /// Calls `body` with what replaced a value of a key, which may be null.
+  /// Calls `body` with each replacement of a value of a key; the value may be null.
   func forEach(of value: TransactionValue, _ key: UInt32, _ body: (Replacement) -> Void) {
     var index: UInt32 = self.index(of: value, key).map { heads[$0] } ?? Self.none
     while index != Self.none {

@@ -1,17 +1,17 @@
 import Platform
 
-// The order of time would be a dependency for each two transactions that did not overlap. Instead there
-// is a chain of nodes, one for each end of a transaction in the order of the ends:
+// The real-time order would need an edge for every pair of transactions that did not overlap. Instead, the
+// graph has a chain of time nodes, one for each completion, in completion order:
 //
-//     T1 ──▶ e1 ──▶ e2 ──▶ e3 ──▶         a transaction leads to its own end,
-//                    └──▶ T4               and the last end before it began leads to it
+//     T1 ──▶ e1 ──▶ e2 ──▶ e3 ──▶         a transaction leads to its own completion, and the
+//                    └──▶ T4               last completion before its invocation leads to it
 //
-// so that there is a way from T1 to T4 exactly if T1 had ended before T4 began.
+// So there is a path from T1 to T4 if and only if T1 completed before T4 was invoked.
 
-/// What the order of time shows: a dependency on what had ended before.
+/// The real-time dependencies of each transaction on those that completed before it began.
 struct TimeDependencies {
   private let history: TransactionHistory
-  /// The ends of the transactions that were ok, in their order; empty if time does not matter.
+  /// The completion times of the ok transactions, in order; empty if the model ignores real time.
   private let ends: [Int64]
 
   init(_ history: TransactionHistory) {
@@ -20,7 +20,7 @@ struct TimeDependencies {
     ends = matters ? history.operations.compactMap { $0.outcome == .ok ? $0.completed : nil } : []
   }
 
-  /// How many nodes there are beside the transactions; they come after them.
+  /// The number of time nodes, which are numbered after the transactions.
   var nodeCount: Int { ends.count }
 
   /// Whether any transaction had ended before another one began.

@@ -18,9 +18,9 @@ struct Dependency {
   var to: UInt32
   var kinds: DependencyKinds
   var key: UInt32 = 0
-  /// What was written or read first.
+  /// The value that was written or read first.
   var value: TransactionValue = 0
-  /// What took its place.
+  /// The value that followed it.
   var next: TransactionValue = 0
 }
 
@@ -43,11 +43,12 @@ extension DependencySource {
   }
 }
 
-// Most transactions end in the order in which they depend on each other, and what is in no stretch of the
-// history that goes backwards (`BackwardStretches`) is in no cycle, and left out of the graph.
+// Most transactions complete in dependency order. A transaction outside every backward interval
+// (`BackwardStretches`) is in no cycle, and is left out of the graph.
 //
-// A graph is two passes over the dependencies: one counts those of each node, one puts them side by
-// side. Strongly connected components are Tarjan's, with a stack of its own instead of recursion.
+// The graph is built in two passes over the dependencies: one counts the edges of each node, and one stores
+// them contiguously. Strongly connected components are found with Tarjan's algorithm, using an explicit
+// stack instead of recursion.
 
 /// The dependencies among transactions.
 struct TransactionGraph {
@@ -85,7 +86,7 @@ struct TransactionGraph {
     Int(firstEdge[Int(node)])..<Int(firstEdge[Int(node) + 1])
   }
 
-  /// The strongly connected components of more than one node, by dependencies of some kinds.
+  /// The strongly connected components of more than one node, using only the `allowed` dependencies.
   ///
   /// - Complexity: O(nodes + dependencies).
   func components(_ allowed: DependencyKinds) -> [[UInt32]] {
@@ -95,7 +96,7 @@ struct TransactionGraph {
     var isDone = [Bool](repeating: false, count: nodeCount)
     var next: UInt32 = 0
     var stack: [UInt32] = []
-    // As deep as the run is long, where the order of time leads from each end to the next.
+    // The path can be as long as the run, because real-time edges chain all completions.
     var path: [(node: UInt32, edge: UInt32)] = []
     for root in 0..<UInt32(nodeCount)
     where order[Int(root)] == Self.none && !edges(of: root).isEmpty {
@@ -146,7 +147,7 @@ struct WaySearch {
   private let graph: TransactionGraph
   private(set) var members: [UInt32] = []
   private var areMembers: [Bool]
-  /// From where each node was reached, and by which kinds of dependency.
+  /// The predecessor from which each node was reached, and the kinds of that dependency.
   private var origins: [UInt32]
   private var kinds: [UInt8]
   private var queue: [UInt32] = []
@@ -165,7 +166,7 @@ struct WaySearch {
     for member in members { areMembers[Int(member)] = true }
   }
 
-  /// The members to which a dependency of one of some kinds leads from a node.
+  /// The members of the component that a node reaches by one `allowed` dependency.
   func successors(of node: UInt32, _ allowed: DependencyKinds) -> [UInt32] {
     graph.edges(of: node).compactMap { edge in
       let target = graph.targets[edge]
@@ -173,9 +174,9 @@ struct WaySearch {
     }
   }
 
-  /// A shortest path between two members, by dependencies of some kinds.
+  /// A shortest path between two members, using only the `allowed` dependencies.
   ///
-  /// - Parameter budget: how many nodes may be looked at; it is used up.
+  /// - Parameter budget: the number of nodes that may be visited; decremented for each visit.
   mutating func shortest(
     from start: UInt32, to end: UInt32, _ allowed: DependencyKinds, budget: inout Int
   ) -> [Dependency]? {
