@@ -1,23 +1,22 @@
 import Cluster
 import Platform
 
-// Faults that are injected while the load runs. They come when their schedule says, not when the nodes
-// are ready for them.
+// Fault injection during the load. Faults follow their schedule, whether or not the nodes are ready.
 //
-// When the load is over, nodes that were stopped or ended go on at once: what they were asked last would
-// else be answered too late, or not at all. Cuts stay until every client has its reply or has given up,
-// as in Maelstrom. Then the network is healed for the final phase; if a workload has none, Maelstrom's
-// test is over, and so is ours.
+// When the load ends, paused nodes are resumed and killed nodes are restarted at once; otherwise their last
+// requests would be answered too late, or not at all. Partitions stay until every client has its reply or has
+// timed out, as in Maelstrom. Then the network is healed for the final phase. If the workload has no final
+// phase, the run ends there, as Maelstrom's test does.
 
 extension Bench {
   /// How long SIGSTOP may take to stop a node.
   private static let pauseDelayNanoseconds: UInt64 = 50_000_000
-  /// On a busy machine, a write that was under way may still end later than that.
+  /// The number of reads after that delay at which a node is reported; a write in progress may finish late.
   private static let pausedReadCountMax: Int = 3
 
-  /// Starts the schedule of faults, with the load.
+  /// Starts the fault schedule when the load starts.
   mutating func beginFaults() {
-    // A sequence of its own: the network draws from the seed, too.
+    // Use a separate random sequence, because the network also draws from the seed.
     var seeds = SplitMix64(seed: ~seed)
     schedule = FaultSchedule(
       options.faults, nodeCount: nodes.count, start: clock.now(), seed: seeds.next())
@@ -34,16 +33,16 @@ extension Bench {
     while (0..<nodes.count).contains(where: { nodes[$0].initDeadline != nil }), !isOver { turn() }
   }
 
-  /// Ends whatever fault is still under way.
+  /// Ends all active faults.
   ///
-  /// Maelstrom heals the network even if nothing is cut; the bench does not.
+  /// Maelstrom heals the network even if there is no partition; the bench does not.
   mutating func healNetwork() {
     setTime()
     endFaults(Set(FaultKind.allCases))
     schedule = nil
   }
 
-  /// Ends the faults of some kinds that are under way; none of them begins any more.
+  /// Ends the active faults of the given kinds, and removes those kinds from the schedule.
   private mutating func endFaults(_ kinds: Set<FaultKind>) {
     schedule?.end(kinds)
     for fault in injectedFaults where fault.end == nil && kinds.contains(fault.event.kind) {
@@ -111,7 +110,7 @@ extension Bench {
     load.outboxes[node].removeAll()
   }
 
-  /// Starts a node that was ended, with all it has learnt forgotten, unless it has kept it on disk.
+  /// Restarts a killed node, which has lost all state that it did not persist.
   private mutating func restart(_ node: Int) {
     guard !nodes[node].isRunning, !nodes[node].isGone else { return }
     do {

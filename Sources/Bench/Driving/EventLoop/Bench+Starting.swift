@@ -13,7 +13,7 @@ extension Bench {
   private static let availableByteCountMin: Int = 64 << 20
   /// Clusters larger than this take long enough to start that a progress line is shown.
   private static let quickNodeCountMax: Int = 100
-  /// How long the nodes of a cluster are observed after `init`, to catch what they send right after `init_ok`.
+  /// How long the nodes of a cluster are observed after `init`, to catch messages that follow `init_ok`.
   private static let observationNanoseconds: UInt64 = 20_000_000
 
   // MARK: Processes
@@ -28,7 +28,7 @@ extension Bench {
         + "(ulimit -n) is \(Quantity.grouped(limit))")
   }
 
-  /// Starts all nodes; if one cannot be started, those before it are ended.
+  /// Starts all nodes; if one cannot be started, those already running are killed.
   static func startNodes(
     _ names: NodeNames, _ options: Options, program: String
   ) throws(BenchFailure) -> PerNode<NodeUnderTest> {
@@ -93,7 +93,7 @@ extension Bench {
     for fault in faultsOfInitialization { progress.report(fault) }
   }
 
-  /// Waits until every node has answered a request without which there is no run.
+  /// Waits until every node has answered a request that the run depends on.
   ///
   /// A node that fails after its answer does not prevent the run. The verdict reports it.
   private mutating func waitForAnswers(
@@ -120,14 +120,14 @@ extension Bench {
     load.mutedNodes[node] && latestFault(of: node)?.kind == .secondInitOK
   }
 
-  /// The latest fault of a node that may have kept its answer from being read.
+  /// The node's latest protocol violation that may have prevented its answer from being read.
   private func latestFault(of node: Int) -> ProtocolFault? {
     faultsOfInitialization.last { fault in
       fault.node == nodes[node].name && fault.kind != .earlyMessage && !fault.kind.isAdvisory
     }
   }
 
-  /// Ends the nodes, and explains why one has not answered a request, with what it wrote instead.
+  /// Stops the nodes, and explains why one has not answered a request, quoting what it wrote instead.
   private mutating func failure(
     of node: Int, toAnswer request: String, withinSeconds seconds: UInt64
   ) -> BenchFailure {
@@ -163,7 +163,7 @@ extension Bench {
         "did not answer \(request) within \(seconds) s"
       }
     endNodes()
-    // Nothing is read after the line that ended the run, so that what stands there is not unfinished.
+    // Reading stops at the line that ended the run, so the remaining input is not an unterminated line.
     var words: String = answer == nil ? unfinishedLineInWords(node) : ""
     if let flood: ProtocolFault = faultsOfInitialization.first(where: { $0.kind == .flood }) {
       words += "; there was a flood of messages: \(flood.detail)"
@@ -173,7 +173,7 @@ extension Bench {
     return BenchFailure("\(nodes[node].name) \(manner)\(words)")
   }
 
-  /// Whether a node still wants a processor, and has to share each one with many others.
+  /// Whether a node is runnable but starved of processor time.
   private func isStarved(_ node: Int) -> Bool {
     let table: ProcessTable = ProcessTable()
     guard nodes[node].process.isWorking(in: table) else { return false }

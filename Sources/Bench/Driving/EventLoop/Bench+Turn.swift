@@ -2,21 +2,24 @@ import Libc
 import Cluster
 import Platform
 
-// One turn of the bench's loop, and what is looked after between turns.
+// One iteration, or turn, of the event loop, and the periodic checks between turns.
 
 extension Bench {
-  /// How often timeouts, progress and the nodes themselves are looked after.
+  /// The interval at which timeouts, progress and the nodes' processes are checked.
   static let tickNanoseconds: UInt64 = 20_000_000
-  /// How many bytes may wait for a node in the middle of a block: a third of the clients' requests or so.
+  /// The outbox size that triggers a write while a block is handled: about a third of the clients' requests.
   ///
-  /// Written so early, bench and node work at the same time; with a whole block in one piece they take turns.
+  /// Writing early lets the bench and the node work in parallel; with one write per block they would
+  /// alternate.
   private var flushByteCount: Int { min(40 * options.clientCount, 16 << 10) }
-  /// How long a node that closed its stdin or stdout has to end.
+  /// How long a node that closed its stdin or stdout is given to exit.
   private static let endingNanoseconds: UInt64 = 1_000_000_000
   /// How long a line may stay unfinished before its missing newline is reported.
   private static let silenceNanoseconds: UInt64 = 1_000_000_000
 
-  /// - Parameter deadline: when the turn has to be over.
+  /// Runs one turn of the event loop.
+  ///
+  /// - Parameter deadline: the latest time until which the turn may sleep.
   mutating func turn(until deadline: Instant = .distantFuture) {
     let start = setTime()
     load.beginDue()
@@ -26,7 +29,7 @@ extension Bench {
     }
     load.deliverDue()
     flushAll()
-    // Asked before reading, since a node may have written just before it went to sleep.
+    // Check this before reading, because a node may have written just before it went to sleep.
     let mayRelease = isHeldMessageDue
     let replyCount: Int = load.awaitedReplyCount
     var hasRead = false
@@ -50,7 +53,7 @@ extension Bench {
     if clock.now() >= nextTick { tick() }
   }
 
-  /// Handles the lines that have been read of a node.
+  /// Handles the lines that have been read from a node.
   private mutating func takeLines(of node: Int) {
     setTime()
     let flushByteCount = flushByteCount
@@ -63,7 +66,7 @@ extension Bench {
     flush(node)
   }
 
-  /// Tells the load what time it is.
+  /// Advances the load's clock to the current time, and returns that time.
   @discardableResult
   mutating func setTime() -> Instant {
     let now = clock.now()
@@ -71,7 +74,7 @@ extension Bench {
     return now
   }
 
-  /// Reads once from a node; returns whether anything came.
+  /// Reads once from a node's stdout; returns whether any bytes were read.
   private mutating func fillInput(of node: Int) -> Bool {
     do {
       switch try nodes[node].input.fill(from: nodes[node].process.output) {
@@ -79,7 +82,7 @@ extension Bench {
         nodes[node].latestReadAt = clock.now()
         return true
       case .nothing:
-        // Whatever it had started has been ended with it, so nothing more comes.
+        // The node's child processes were killed with it, so no more output can arrive.
         if nodes[node].process.hasEnded { outputHasEnded(of: node, "it ended") }
       case .endOfStream: outputHasEnded(of: node, "its stdout ended")
       }
@@ -91,7 +94,8 @@ extension Bench {
 
   /// Handles the lines that a node wrote before it ended.
   mutating func readRest(of node: Int) {
-    // A process that the kill did not reach may write without end. The rest cannot exceed a pipe's capacity.
+    // A process that survived the kill may write forever. The remaining output cannot exceed a pipe's
+    // capacity.
     let end: Int64 = nodes[node].input.position + Int64(Descriptor.pipeByteCountMax)
     while nodes[node].input.position < end,
       case .bytes? = try? nodes[node].input.fill(from: nodes[node].process.output)
@@ -111,7 +115,7 @@ extension Bench {
     guard !nodes[node].isGone, nodes[node].inputClosedAt == nil,
       load.outboxes[node].write(to: nodes[node].process.input)
     else {
-      // What it said before it went is still in the pipe: the end of stdout tells, or a tick.
+      // Its last output is still in the pipe. The end of stdout or a later tick reports the failure.
       if nodes[node].inputClosedAt == nil { nodes[node].inputClosedAt = clock.now() }
       load.outboxes[node].removeAll()
       return
@@ -120,8 +124,7 @@ extension Bench {
 
   // MARK: Sleep
 
-  /// Sleeps until there is something to do: a node says something or can be written to, an
-  /// operation or a message is due, or the next tick.
+  /// Sleeps until a node's pipe is ready, or an operation, a message or the next tick is due.
   private mutating func waitForSomething(turnBeganAt start: Instant, until deadline: Instant) {
     let now = clock.now()
     var until = min(nextTick, deadline)
@@ -191,13 +194,13 @@ extension Bench {
     lookAfterRestarts()
   }
 
-  /// When all that a node had said was last handled, by the clock of `Patience`.
+  /// The time up to which all of a node's output has been handled, by the clock of `Patience`.
   func drainedAt(_ node: Int) -> Instant {
-    // A node that floods its own pipe is itself the reason why its replies wait there.
+    // If a node floods its own pipe, the delay of its replies counts against it.
     isHeard(node) && !load.traffic[node].isFlooding ? nodes[node].drain.time : patience.now
   }
 
-  /// Reads what the nodes have said on stderr, and looks whether they live and listen.
+  /// Reads the nodes' stderr, and checks whether each node has exited or closed its stdin.
   mutating func lookAfterNodes() {
     for node in 0..<nodes.count {
       nodes[node].beginLogPieces()
@@ -216,10 +219,10 @@ extension Bench {
     for node in 0..<nodes.count { nodes[node].process.notePeakMemory() }
   }
 
-  /// How many nodes say nothing more.
+  /// The number of nodes that will produce no more output.
   var goneCount: Int { (0..<nodes.count).count { nodes[$0].isGone } }
 
-  /// A node that forgets its newlines seems not to answer at all.
+  /// Reports an unterminated line, because a node that omits newlines appears not to answer at all.
   private mutating func noteMissingNewline(of node: Int, _ now: Instant) {
     guard isHeard(node), !nodes[node].input.unfinishedLine.bytes.isEmpty,
       load.faults.count(of: .noNewline) == 0,
@@ -242,18 +245,19 @@ extension Bench {
     if let fault = load.note(kind, of: node, detail, behind: &nodes[node].input) { tell(fault) }
   }
 
-  /// Reports a fault at once; a fault during `init` is kept until it is known whether the run starts.
+  /// Reports a protocol violation at once, or defers it during `init` until it is known whether the run
+  /// starts.
   mutating func tell(_ fault: ProtocolFault) {
     guard areNodesInitialized else { return faultsOfInitialization.append(fault) }
-    // A correct node may answer late once it has been cut off or paused.
+    // A correct node may answer late once it has been partitioned or paused.
     if fault.kind != .lateReply || injectedFaults.isEmpty { progress.report(fault) }
   }
 
-  /// Nothing more comes on a node's stdout: it has ended, as a rule.
+  /// Handles the end of a node's stdout, which usually means that the node has exited.
   private mutating func outputHasEnded(of node: Int, _ reason: String) {
     nodes[node].isGone = true
-    // The end of a pipe is seen a moment before the process can be waited for, and a node may say
-    // much on stderr before it ends. If one node has closed its stdout and lived on, the others are not waited for.
+    // A pipe closes shortly before its process can be waited for, and a node may write a lot to stderr before
+    // it exits. Once one node has closed its stdout and kept running, the others are not waited for.
     let isFirst: Bool = load.faults.count(of: .outputClosed) == 0
     let deadline = clock.now() + (isFirst ? Self.endingNanoseconds : 0)
     var ending = nodes[node].process.endingIfAny()
@@ -271,7 +275,7 @@ extension Bench {
 }
 
 extension NodeProcess.Ending {
-  /// How it ended, in two words.
+  /// The exit status or the signal, as text.
   var text: String {
     switch cause {
     case .exit(let status): "exit status \(status)"

@@ -3,32 +3,30 @@ import Checking
 import Cluster
 import Platform
 
-/// One run: starts the nodes, drives them, and hands back what happened.
+/// A single run, which starts the nodes, drives the load and returns the results.
 ///
-/// One thread does everything but the spools' writing, so that the nodes have a core nearly to
-/// themselves. A turn of its loop writes what waits, reads a block of each node, and deals with the
-/// lines in it; every reply that ends an operation appends the next request. Requests of many clients
-/// thus share one write(2), and replies one read(2). Only when nothing is there to read does the loop
-/// sleep in poll(2).
+/// One thread does everything except write the spools, so that the nodes have a core almost to themselves.
+/// Each turn of its loop writes the pending output, reads a block from each node, and handles the lines in
+/// it; every reply that completes an operation appends the next request. Requests of many clients thus share
+/// one write(2), and replies one read(2). The loop sleeps in poll(2) only when there is nothing to read.
 package struct Bench: ~Copyable {
-  /// How long Maelstrom rests before its final phase.
+  /// How long Maelstrom waits for recovery before its final phase.
   ///
-  /// Late replies come in this time, if they come; without requests that were given up there is nothing
-  /// to rest for.
+  /// Late replies arrive in this period, if at all. The bench waits only if `purposeOfRest` gives a reason.
   private static let restNanoseconds: UInt64 = 10_000_000_000
-  /// The shortest rest whose second half is checked for needless messages.
+  /// The shortest recovery period whose second half is checked for needless messages.
   private static let quietNanoseconds: UInt64 = 2_000_000_000
-  /// How many messages a second each node may send when there is nothing new.
+  /// How many messages per second each node may send when there are no new updates.
   ///
-  /// Nodes that ask each other now and then what they lack send about one.
+  /// Nodes that run periodic anti-entropy send about one.
   private static let restlessRate = 2.0
-  /// How long second replies, which follow the first at once, are waited for.
+  /// How long to wait for duplicate replies, which follow the first reply at once.
   private static let momentNanoseconds: UInt64 = 500_000_000
-  /// How long the final phase begins polls, as Maelstrom clips it.
+  /// How long the final phase may start new polls; Maelstrom has the same limit.
   package var finalPhaseNanoseconds: UInt64 = 10_000_000_000
   /// How much longer than expected a phase may last by the wall clock.
   private static let phaseMarginNanoseconds: UInt64 = 20_000_000_000
-  /// A bound on those limits, for tests.
+  /// An upper bound on the wall-clock limit of any phase, for tests.
   var phaseNanosecondsMax: UInt64 = .max
   private let passByAddress = PassByAddress()
   let options: Options
@@ -41,12 +39,12 @@ package struct Bench: ~Copyable {
   var sleeper = Sleeper()
   var patience = Patience()
   var nextTick: Instant = 0
-  /// The faults to come, while the load runs.
+  /// The schedule of faults to inject while the load runs.
   var schedule: FaultSchedule?
   var injectedFaults: [InjectedFault] = []
   /// Whether all nodes have answered `init`.
   var areNodesInitialized = false
-  /// The faults from before that, which have not been reported yet.
+  /// The protocol violations during `init`, which have not been reported yet.
   var faultsOfInitialization: [ProtocolFault] = []
   /// The wall-clock limit of the current phase, unless the phase ends by the wall clock anyway.
   private(set) var phaseLimit: PhaseLimit?
@@ -54,7 +52,7 @@ package struct Bench: ~Copyable {
   var expiredPhase: PhaseLimit?
   var trafficIntervalStart: Instant = 0
   var latestTimeoutAt: Instant?
-  /// How often the bench was asked to end before the load had ended.
+  /// The number of interrupts received before the load ended.
   private var interruptCountOfLoad = 0
   private var isCutShort = false
   /// How the bench crashed, if it did.
@@ -63,11 +61,11 @@ package struct Bench: ~Copyable {
   private var outcomes: [NodeOutcome] = []
 
   /// Starts the nodes of a run.
-  /// - Throws: `BenchFailure` when one cannot be started, or the spools cannot be made.
+  /// - Throws: `BenchFailure` if a node cannot be started or the spools cannot be created.
   package init(
     _ options: Options, _ workload: AnyWorkload, program: String, seed: UInt64
   ) throws(BenchFailure) {
-    // A node that ends while requests are written to it must not end the bench.
+    // Writing to a node that has exited must not terminate the bench.
     signal(SIGPIPE, SIG_IGN)
     try Self.reserveDescriptors(nodeCount: options.nodeCount)
     let load = try Self.makeLoad(options, workload, seed: seed)
@@ -98,8 +96,8 @@ package struct Bench: ~Copyable {
     }
   }
 
-  /// Drives the nodes through the whole run and ends them.
-  /// - Throws: `BenchFailure` when one does not answer `init`.
+  /// Drives the nodes through the whole run and stops them.
+  /// - Throws: `BenchFailure` if a node does not answer `init`.
   package mutating func run() throws(BenchFailure) {
     try initialize()
     drive()
@@ -110,7 +108,7 @@ package struct Bench: ~Copyable {
     load.giveUpAll()
     lookAfterNodes()
     endNodes()
-    // A crash while it is judged then finds all lines in the files.
+    // Flush the spools, so that their files are complete if the bench crashes during checking.
     load.requestSpool.settle()
     load.replySpool.settle()
     progress.finish()
@@ -127,13 +125,13 @@ package struct Bench: ~Copyable {
     }
   }
 
-  /// Keeps the spools' files if the bench crashes and cannot judge the run.
+  /// Preserves the spools' files if the bench crashes and cannot check the run.
   func keepLinesAfterCrash() {
     load.requestSpool.keepAfterCrash(as: "requests")
     load.replySpool.keepAfterCrash(as: "replies")
   }
 
-  /// Finishes a run that crashed, so that its record can be judged.
+  /// Finishes a run that crashed, so that its history can be checked.
   mutating func rescue(from signal: Int32) {
     crash = "it was ended by signal \(signal), \(SignalText.of(signal))"
     isCutShort = true
@@ -166,10 +164,9 @@ package struct Bench: ~Copyable {
       crash: crash)
   }
 
-  /// Whether nothing more can be heard from the nodes, the run was interrupted again, or it is out of time.
+  /// Whether the run must end because of a lost node, a further interrupt or a phase's time limit.
   ///
-  /// A node that is gone or muted ends the run, unless it is to go on; without any node, there is no
-  /// going on.
+  /// A node that is gone or muted ends the run, unless `keepsGoing` is set and another node remains.
   var isOver: Bool {
     if load.isOver || isInterruptedAgain || expiredPhase != nil { return true }
     guard goneCount > 0 || load.isMuted else { return false }
@@ -177,13 +174,14 @@ package struct Bench: ~Copyable {
       || (0..<nodes.count).allSatisfy { nodes[$0].isGone || load.mutedNodes[$0] }
   }
 
-  /// Whether what a node says is listened to.
+  /// Whether the bench reads a node's output.
   func isHeard(_ node: Int) -> Bool {
     nodes[node].isRunning && !nodes[node].isGone && !load.mutedNodes[node]
   }
 
-  /// Whether the run is to be judged as it is: the first interruption ends the load alone, and everything
-  /// is read once more.
+  /// Whether an interrupt has arrived since the load ended, so that the run must be checked at once.
+  ///
+  /// The first interrupt ends only the load; the final phase still runs.
   private var isInterruptedAgain: Bool {
     load.phase != .main && Interrupt.count > interruptCountOfLoad
   }
@@ -199,7 +197,7 @@ package struct Bench: ~Copyable {
     var runQueueSeconds: [Double]
   }
 
-  /// Returns `nil` in the runs that shrinking tries, which have no use for the figures.
+  /// Measures processor use; returns `nil` in shrinking trials, which do not need the figures.
   private mutating func measureProcessorUse() -> ProcessorUse? {
     guard options.haste == nil else { return nil }
     let table: ProcessTable = trackProcesses()
@@ -211,7 +209,7 @@ package struct Bench: ~Copyable {
         + (0..<nodes.count).map { nodes[$0].process.runQueueSeconds(in: table) })
   }
 
-  /// Looks for the processes that the nodes have started, and returns the table in which it looked.
+  /// Finds the processes that the nodes have started, and returns the process table that it read.
   @discardableResult
   mutating func trackProcesses() -> ProcessTable {
     let table: ProcessTable = ProcessTable()
@@ -231,7 +229,7 @@ package struct Bench: ~Copyable {
       start: patience.elapsed)
   }
 
-  /// The load, from the first operation to the end of the last.
+  /// Runs the load, from the first invocation to the last completion.
   private mutating func drive() {
     let before: ProcessorUse? = measureProcessorUse()
     notePeakMemory()
@@ -262,10 +260,9 @@ package struct Bench: ~Copyable {
       zip(after.runQueueSeconds, before.runQueueSeconds).map { $0 - $1 }.max() ?? 0
   }
 
-  /// Lets the nodes come together after faults, and waits for late replies as long as Maelstrom rests, and
-  /// for second ones a moment.
+  /// Waits for the nodes to recover from faults and for late replies, as Maelstrom does.
   ///
-  /// When they come to clients that have crashed since, the node is muted.
+  /// Duplicate replies are awaited only briefly. A reply to a client that has since crashed mutes its node.
   private mutating func rest() {
     var nanoseconds: UInt64 = 0
     if load.faults.count(of: .unexpectedReply) + load.faults.count(of: .lateReply) > 0 {
@@ -279,13 +276,13 @@ package struct Bench: ~Copyable {
     }
     let start = clock.now()
     while clock.now() < start + nanoseconds / 2, !isOver { turn() }
-    // By now everything new has come to everybody, or nearly.
+    // By now, nearly all updates should have reached all nodes.
     let counts = load.network.counts
     while clock.now() < start + nanoseconds, !isOver { turn() }
     if nanoseconds >= Self.quietNanoseconds { noteRestlessness(since: counts, nanoseconds / 2) }
   }
 
-  /// Names the node that has said most to other nodes, if they have all said much.
+  /// Reports the node that sent the most messages to its peers, if the cluster exceeds `restlessRate`.
   private mutating func noteRestlessness(since before: NetworkCounts, _ nanoseconds: UInt64) {
     let counts = (0..<nodes.count).map { node in
       (0..<nodes.count).reduce(0) { sum, other in
@@ -305,7 +302,7 @@ package struct Bench: ~Copyable {
         + "\(Quantity.grouped(counts[most])) of them by this node")
   }
 
-  /// The reason to rest before the final phase; `nil` if there is no reason, or no such phase.
+  /// The reason to wait before the final phase; `nil` if there is no reason, or no such phase.
   private var purposeOfRest: String? {
     if load.workload.facts.finalSubject == nil { return nil }
     if !injectedFaults.isEmpty { return "the nodes to recover" }
@@ -319,7 +316,7 @@ package struct Bench: ~Copyable {
     setTime()
     load.beginFinalPhase()
     let start = clock.now()
-    // The time in which the bench reads what it has got is not the node's.
+    // The time that the bench spends handling replies does not count against the node.
     let deadline = patience.now + finalPhaseNanoseconds
     // The longer the load was, the more there is to read.
     limitPhase(
@@ -336,12 +333,12 @@ package struct Bench: ~Copyable {
   }
 }
 
-/// What happened in a run, as the checker needs it.
+/// The record of a run that the checker needs.
 package struct RunRecord {
-  /// The workload, which has the history.
+  /// The workload, which holds the history.
   package let workload: AnyWorkload
   package let requests: Spool
   package let replies: Spool
-  /// What became of messages between nodes.
+  /// The delivery log of messages between nodes.
   package let messages: DeliveryLog
 }

@@ -2,18 +2,18 @@ import Libc
 import Platform
 import Synchronization
 
-/// How often the bench was asked to end: by Ctrl-C, SIGTERM, or SIGHUP when its terminal is closed.
+/// Counts requests to terminate the bench: Ctrl-C, SIGTERM, or SIGHUP when its terminal is closed.
 ///
-/// The first time asks the load to end, and the run to be judged; once the load has ended, or the
-/// second time, the run is judged as it is, at once. The third time ends the bench, as a program
-/// would that did not listen, and `Watchdog` ends the nodes. Ctrl-\ does so the first time.
+/// The first interrupt ends the load, and the run is then checked as usual. A second one, or one after the
+/// load has ended, skips to checking at once. The third terminates the bench with the signal's default
+/// action, and `Watchdog` kills the nodes. Ctrl-\ does so the first time.
 package enum Interrupt {
-  /// The number of requests that ends the bench at once.
+  /// The number of interrupts that terminates the bench at once.
   private static let lastCount = 3
 
   private static let requestCount = Atomic(0)
 
-  /// How often it was asked so far.
+  /// The number of interrupts so far.
   package static var count: Int { requestCount.load(ordering: .relaxed) }
 
   package static func listen() {
@@ -21,8 +21,8 @@ package enum Interrupt {
     _ = count
     let signals = [SIGINT, SIGTERM, SIGHUP, SIGQUIT]
     for signal in signals {
-      // SAFETY: each value lives through its calls. A handler is compared as a number, for it is one
-      // if the signal is ignored.
+      // SAFETY: each value outlives the calls that use it. The handler is compared as an integer, because
+      // SIG_IGN is the integer 1.
       var action = sigaction()
       unsafe sigaction(signal, nil, &action)
       // nohup(1) asks for SIGHUP to be ignored.
@@ -37,8 +37,7 @@ package enum Interrupt {
     SignalMask.change(SIG_UNBLOCK, signals)
   }
 
-  /// A handler may only do what is safe between any two instructions: atomic operations,
-  /// signal(2) and raise(3); signal-safety(7).
+  /// The signal handler, which uses only atomics, signal(2) and raise(3); see signal-safety(7).
   private static let handle: @convention(c) (Int32) -> Void = { number in
     let count = Interrupt.requestCount.wrappingAdd(1, ordering: .relaxed).newValue
     guard number == SIGQUIT || count >= Interrupt.lastCount else { return }

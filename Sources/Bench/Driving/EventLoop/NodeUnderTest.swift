@@ -3,18 +3,18 @@ import Platform
 
 /// One node as the event loop sees it: its process, its output so far, and its state.
 struct NodeUnderTest: ~Copyable {
-  /// How many pieces of a node's stderr are read between two ticks: 50 MB a second.
+  /// The maximum number of reads from a node's stderr between two ticks, which allows 50 MB per second.
   ///
-  /// A node that writes more waits, as it would for a disk.
+  /// A node that writes more blocks, as it would on a disk.
   private static let logPieceCountMax = 16
 
   let name: String
   var process: NodeProcess
   var input = InputBuffer()
-  /// Up to when all that it has written has been handled.
+  /// Tracks the time up to which all of its output has been handled.
   var drain = Drain()
   private(set) var log: NodeLog
-  /// How many more pieces of its stderr are read before the next tick.
+  /// The number of reads from its stderr that remain before the next tick.
   private(set) var logPieceCount = 0
   /// When something was last read from its stdout.
   var latestReadAt: Instant = 0
@@ -24,20 +24,20 @@ struct NodeUnderTest: ~Copyable {
   var pausedAt: Instant?
   /// How many reads have returned output although it had been paused for a while.
   var readCountWhilePaused: Int = 0
-  /// When a write found that it reads its stdin no more.
+  /// When a write found its stdin closed.
   var inputClosedAt: Instant?
-  /// Whether it has been started and not ended since.
+  /// Whether it has been started and not killed since.
   var isRunning = true
-  /// Until when it has to answer `init`, after it was started again.
+  /// The deadline for its answer to `init` after a restart.
   var initDeadline: Instant?
   private(set) var startCount = 1
   /// The usage of its earlier processes.
   private var earlierUsage = NodeProcess.Usage()
-  /// Whether nothing more comes from it: it has ended, or closed its stdout.
+  /// Whether it will produce no more output, as when it has exited or closed its stdout.
   var isGone = false
   /// Whether there may be something to read.
   ///
-  /// After a sleep it is known where there is something; else all are asked.
+  /// After a sleep, poll(2) has reported which pipes are readable; otherwise all of them are read.
   var mayHaveOutput = true
 
   init(name: String, _ process: consuming NodeProcess, _ log: NodeLog) {
@@ -46,20 +46,19 @@ struct NodeUnderTest: ~Copyable {
     self.log = log
   }
 
-  /// Reads the node's stderr once, and lets it be read on until the next tick.
+  /// Resets the budget of stderr reads for this tick, and reads once.
   mutating func beginLogPieces() {
     logPieceCount = Self.logPieceCountMax
     readLogPiece()
   }
 
-  /// Reads the node's stderr for as long as there is something in it, or as much as is read between two
-  /// ticks.
+  /// Reads the node's stderr until it is empty or one tick's budget is used up.
   mutating func readLog() {
     logPieceCount = Self.logPieceCountMax
     while logPieceCount > 0, readLogPiece() {}
   }
 
-  /// Reads once from the node's stderr; returns whether anything came.
+  /// Reads once from the node's stderr; returns whether any bytes were read.
   @discardableResult
   mutating func readLogPiece() -> Bool {
     guard let errors = process.errors else { return false }
@@ -69,14 +68,14 @@ struct NodeUnderTest: ~Copyable {
     return count > 0
   }
 
-  /// The processor time that it has used so far, in seconds; `nil` if that cannot be known.
+  /// The processor time that it has used so far, in seconds; `nil` if that is unknown.
   func processorSeconds(in table: ProcessTable) -> Double? {
     process.processorSeconds(in: table).map {
       $0 + earlierUsage.userSeconds + earlierUsage.systemSeconds
     }
   }
 
-  /// Takes a new process in the place of one that has ended.
+  /// Replaces the terminated process with a new one.
   mutating func run(_ process: consuming NodeProcess) {
     readLog()
     earlierUsage = earlierUsage.adding(self.process.end().usage)
@@ -90,7 +89,7 @@ struct NodeUnderTest: ~Copyable {
     startCount += 1
   }
 
-  /// Ends the node, and takes what is left of what it said on stderr.
+  /// Kills the node, and reads the rest of its stderr.
   mutating func end(in table: ProcessTable) -> NodeProcess.Ending {
     let ending = process.end(in: table)
     readLog()

@@ -2,9 +2,9 @@ import Cluster
 import Foundation
 import Platform
 
-/// Why a file cannot be run as a node, in words that say what to do.
+/// Explains why a file cannot be run as a node, and how to fix that.
 package enum ProgramFault {
-  /// What is wrong with a program before it is started; `nil` when nothing is to be seen.
+  /// Describes what is wrong with a program before it is started; `nil` if no problem is apparent.
   package static func text(of path: String) -> String? {
     guard FileManager.default.fileExists(atPath: path) else { return "there is no such file" }
     let isFolder = (try? FileManager.default.contentsOfDirectory(atPath: path)) != nil
@@ -13,11 +13,11 @@ package enum ProgramFault {
       ? nil : "it may not be run; chmod +x \(path) allows it"
   }
 
-  /// Why a program that is there could not be started.
+  /// Describes why an existing program could not be started.
   package static func text(of error: SystemError, _ path: String) -> String {
     switch error.number {
     case ENOENT:
-      // The file is there, so what is missing is what its first line names.
+      // The file exists, so the missing file is the interpreter in its first line.
       guard let interpreter = Script.interpreter(of: path) else { return error.description }
       let remark = interpreter.hasSuffix("\\r") ? ": its lines end as on Windows, with \\r\\n" : ""
       return "its first line names \(interpreter), and there is no such program\(remark)"
@@ -29,7 +29,7 @@ package enum ProgramFault {
     }
   }
 
-  /// A likely reason why a program ended at once, if there is one.
+  /// A likely reason why a program exited immediately, if there is one.
   static func textOfEnding(_ path: String) -> String? {
     Script.isText(at: path) && Script.interpreter(of: path) == nil
       ? "its first line names no interpreter, such as #!/usr/bin/env python3, so that /bin/sh ran "

@@ -1,7 +1,7 @@
 import Cluster
 import Platform
 
-/// What came of a run, before it has been judged.
+/// The results of a run, before its history is checked.
 package struct RunResult: Sendable {
   package let options: Options
   package let workload: WorkloadFacts
@@ -13,19 +13,19 @@ package struct RunResult: Sendable {
   package var failures = FailedRequests()
   package let secondReading: SecondReading
   package let final: FinalPhaseFigures
-  /// How many messages there were, final phase and all.
+  /// The message counts, including the final phase.
   package var network = NetworkCounts(nodeCount: 1)
-  /// The kinds of messages between nodes, by their numbers.
+  /// The names of the kinds of messages between nodes, indexed by kind.
   package var messageKinds: [String] = []
   package var injectedFaults: [InjectedFault] = []
-  /// What became of each node, by its number.
+  /// The outcome of each node, indexed by node.
   package let nodes: [NodeOutcome]
   package let isInterrupted: Bool
-  /// Whether the bench was asked to end before everything had been read.
+  /// Whether the run ended before the final phase was complete.
   package var isCutShort = false
   /// The phase that reached its wall-clock limit and so ended the run, if any.
   package var expiredPhase: PhaseLimit?
-  /// How the bench crashed, if it did: what was recorded until then is all there is.
+  /// How the bench crashed, if it did; the record ends at the crash.
   package var crash: String?
 }
 
@@ -38,13 +38,13 @@ package struct PhaseLimit: Sendable {
   let start: Instant
 }
 
-/// What became of a node.
+/// How a node's process ended.
 package struct NodeOutcome: Sendable {
   package let name: String
   package let ending: NodeProcess.Ending
   /// How often it was started.
   package var startCount = 1
-  /// The last lines of its standard error, when it ended before the bench ended it.
+  /// The last lines of its standard error, if it ended before the bench stopped it.
   package let lastWords: [String]
 }
 
@@ -52,8 +52,8 @@ package struct FinalPhaseFigures: Equatable, Sendable {
   package var seconds = 0.0
   /// How many items of the workload's `FinalSubject` there were.
   package var subjectCount = 0
-  /// How many clients read it.
+  /// The number of clients that took part in the final phase.
   package var readerCount = 0
-  /// How many of these read all of it.
+  /// The number of those clients that read everything.
   package var finishedReaderCount = 0
 }

@@ -11,7 +11,7 @@
 /// Recording is one shift and one increment; the counters take a quarter of a megabyte and never
 /// grow.
 package struct LatencyRecorder: Sendable {
-  /// Values from here on, some 18 minutes in nanoseconds, share the last counter.
+  /// Values of more than this many bits, about 18 minutes in nanoseconds, share the last counter.
   private static let bitCountMax = 40
   private static let subBucketBitCount = 10
   private static let counterCount = (bitCountMax - subBucketBitCount + 1) << subBucketBitCount
@@ -24,7 +24,7 @@ package struct LatencyRecorder: Sendable {
 
   package init() {}
 
-  /// The mean of what was recorded, in nanoseconds; zero when nothing was.
+  /// The mean latency in nanoseconds; zero if none was recorded.
   package var mean: Double { count == 0 ? 0 : sum / Double(count) }
 
   /// Counts one latency in nanoseconds.
@@ -50,23 +50,22 @@ package struct LatencyRecorder: Sendable {
     maximum = max(maximum, other.maximum)
   }
 
-  /// The least latency, in nanoseconds, that this share of the recorded ones did not exceed; `nil` if
-  /// none was recorded.
+  /// The latency at a quantile, in nanoseconds; `nil` if none was recorded.
   ///
-  /// Off by less than 1/1,024, and never above the maximum.
+  /// The relative error is below 1/1,024, and the result never exceeds the maximum.
   package func valueIfAny(at quantile: Double) -> UInt64? { count == 0 ? nil : value(at: quantile) }
 
-  /// The same, but zero if none was recorded.
+  /// The latency at a quantile, in nanoseconds; zero if none was recorded.
   package func value(at quantile: Double) -> UInt64 { values(at: [quantile])[0] }
 
-  /// The latencies at several quantiles, which must rise, in one pass over the counters.
+  /// The latencies at several quantiles in ascending order, computed in one pass over the counters.
   package func values(at quantiles: [Double]) -> [UInt64] {
     guard count > 0 else { return quantiles.map { _ in 0 } }
     var results: [UInt64] = []
     var passed = 0
     var index = 0
     for quantile in quantiles {
-      // The rank is rounded so that a product such as 0.9 × 10 does not end a hair above 9.
+      // Allow for rounding error, so that a product such as 0.9 × 10 gives rank 9 and not 10.
       let exact = quantile * Double(count)
       let rank = min(max(Int((exact - exact.ulp * 4).rounded(.up)), 1), count)
       while passed + Int(counters[index]) < rank {

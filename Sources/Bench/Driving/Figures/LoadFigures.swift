@@ -1,9 +1,9 @@
 import Checking
 import Platform
 
-/// What is counted while the load runs.
+/// The statistics of the load.
 package struct LoadFigures: Sendable {
-  /// Operations of one kind that ended, with their latencies.
+  /// The completed operations of one kind, with their latencies.
   package struct Tally: Sendable {
     /// Maelstrom's name of the kind.
     package let name: String
@@ -11,7 +11,7 @@ package struct LoadFigures: Sendable {
     package var latencies = LatencyRecorder()
   }
 
-  /// One for each kind that is counted, at its raw value.
+  /// One tally for each kind of operation, indexed by the kind's raw value.
   package private(set) var tallies: [Tally]
   /// When the load began and when its latest operation ended.
   let startedAt: Instant
@@ -22,12 +22,11 @@ package struct LoadFigures: Sendable {
   package var requestByteCount = 0
   package var replyByteCount = 0
   package var timeoutCount = 0
-  /// Operations of an open loop that were due and for which no client became free.
+  /// Operations of an open loop that were due but never started, because no client was free.
   package var neverBegunCount = 0
-  /// Processor time of the load alone, in seconds: of the node, all its processes and threads, and of
-  /// the bench's one thread that drives it.
+  /// The processor time during the load, in seconds, of the nodes and of the bench's event loop thread.
   ///
-  /// `nil` if the system does not tell.
+  /// The nodes' time covers all their processes and threads, and is `nil` if the system does not report it.
   package var nodeProcessorSeconds: Double?
   var benchProcessorSeconds = 0.0
   /// The longest time that a thread of a node or of the bench waited for a processor during the load.
@@ -54,10 +53,10 @@ package struct LoadFigures: Sendable {
   /// The tally of a kind; `nil` when the workload has none of this name.
   package subscript(_ name: String) -> Tally? { tallies.first { $0.name == name } }
 
-  /// How long operations took from the first beginning to the last end, in seconds.
+  /// The time from the start of the load to the last completion, in seconds.
   package var seconds: Double { max(endedAt.seconds(since: startedAt), 1e-9) }
 
-  /// How operations of all kinds ended.
+  /// The outcomes of the operations of all kinds.
   package var counts: OperationCounts {
     tallies.reduce(into: OperationCounts()) { sum, tally in
       sum.ok += tally.counts.ok
@@ -73,18 +72,17 @@ package struct LoadFigures: Sendable {
 
   package var rate: Double { Double(operationCount) / seconds }
 
-  /// The share that succeeded; 1 when none were tried.
+  /// The fraction of operations that succeeded; 1 if there were none.
   package var availability: Double {
     operationCount == 0 ? 1 : Double(counts.ok) / Double(operationCount)
   }
 
-  /// Requests and replies for each operation.
+  /// The number of requests and replies per operation.
   package var messagesPerOperation: Double {
     Double(requestCount + replyCount) / Double(max(operationCount, 1))
   }
 
-  /// How much of a core the node kept busy, and how much the bench; more than 1 for several
-  /// threads.
+  /// The processor utilisation of the nodes and of the bench, in cores; several threads can exceed 1.
   package var nodeBusyShare: Double? { nodeProcessorSeconds.map { $0 / seconds } }
   package var benchBusyShare: Double { benchProcessorSeconds / seconds }
 

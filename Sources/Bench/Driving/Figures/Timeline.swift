@@ -1,19 +1,19 @@
 import Checking
 import Platform
 
-/// What happened in each second of the load.
+/// The statistics of each second of the load.
 package struct Timeline: Sendable {
   /// One second.
   package struct Interval: Equatable, Sendable {
-    /// Operations that ended in it, by kind.
+    /// The number of operations that completed in the interval, by kind.
     package var counts: [Int] = []
-    /// Those among them that did not succeed.
+    /// The number of those operations that did not succeed.
     package var errorCount = 0
     /// Latencies of the second in nanoseconds.
     package var p50: UInt64 = 0
     package var p99: UInt64 = 0
     package var maximum: UInt64 = 0
-    /// How long it was: a second, or less for the last one.
+    /// The interval's length: one second, or less for the last one.
     package var seconds = 1.0
 
     package var operationCount: Int { counts.reduce(0, +) }
@@ -21,11 +21,11 @@ package struct Timeline: Sendable {
 
   private static let intervalNanoseconds: UInt64 = 1_000_000_000
 
-  /// The seconds that are over.
+  /// The completed intervals.
   private(set) var intervals: [Interval] = []
   private var current: Interval
   private var latencies = LatencyRecorder()
-  /// When the second under way began.
+  /// When the current interval began.
   private var start: Instant
 
   /// - Parameters:
@@ -43,18 +43,18 @@ package struct Timeline: Sendable {
     latencies.record(nanoseconds)
   }
 
-  /// Ends the seconds that are over at `now`.
-  /// - Returns: whether there was one.
+  /// Closes the intervals that have ended by `now`.
+  /// - Returns: whether any interval was closed.
   mutating func advance(to now: Instant) -> Bool {
     let closedCount = intervals.count
     while now.since(start) >= Self.intervalNanoseconds { close(seconds: 1) }
     return intervals.count > closedCount
   }
 
-  /// Ends the last second, which is not a whole one.
+  /// Closes the last, partial interval.
   ///
-  /// A tail too short to give a rate is left out. The last operation may have ended before the
-  /// second under way began: then there is no tail.
+  /// A tail too short to give a rate is dropped. There is no tail if the last operation completed before the
+  /// current interval began.
   mutating func finish(at now: Instant) {
     _ = advance(to: now)
     let seconds = now.seconds(since: start)

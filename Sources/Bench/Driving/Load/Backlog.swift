@@ -7,7 +7,7 @@ struct Backlog<Element> {
 
   mutating func append(_ element: Element) { elements.append(element) }
 
-  /// Takes the first; O(1) on average.
+  /// Removes and returns the first element, in amortised O(1).
   mutating func removeFirst() -> Element? {
     guard head < elements.count else { return nil }
     let element = elements[head]

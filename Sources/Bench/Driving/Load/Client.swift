@@ -1,25 +1,25 @@
 import Checking
 import Platform
 
-/// One client: a name, and the operation that it has under way.
+/// A client, with its name and its operation in progress.
 ///
-/// A client is synchronous, as Maelstrom's are: it has at most one request under way. An operation
-/// is one request, or two.
+/// A client is synchronous, as in Maelstrom: it has at most one outstanding request. An operation consists of
+/// one or two requests.
 struct Client {
-  /// Where it stands in the final phase.
+  /// A client's state in the final phase.
   enum FinalStanding: Equatable {
     case takesNoPart, underWay, done
   }
 
   /// The number in its name: 7 for `c7`.
   ///
-  /// A client that comes back after a crash has a new one.
+  /// The client that replaces a crashed one has a new number.
   let name: Int
-  /// The number of the node that it asks.
+  /// The index of the node that it sends requests to.
   let node: Int
   /// The `msg_id` of its latest request.
   var messageID = 0
-  /// What it waits for; `nil` while it is idle.
+  /// Its outstanding request; `nil` while it is idle.
   var request: ClientRequest?
   /// When that request was made.
   var requestedAt: Instant = 0
@@ -27,28 +27,28 @@ struct Client {
   /// When its operation was due, and when it began.
   var dueAt: Instant = 0
   var invokedAt: Int64 = 0
-  /// The lines of its operation: its request's, and those of a second that may follow.
+  /// The spool positions of its operation's first request and reply, and of the second pair, if any.
   var lines = Exchange()
   var laterLines: Exchange?
 
-  /// Of a written run, the number of the last operation that begins before its own has ended.
+  /// In a replay, the index of the last operation that may begin before this client's operation completes.
   var overlapEnd = 0
 
-  /// Whether it gave up and does nothing more: another takes its place at the next operation.
+  /// Whether it has crashed with an indeterminate outcome; it is replaced before the next operation.
   var isGone = false
   var finalStanding = FinalStanding.takesNoPart
-  /// When it goes on in the final phase, after a pause.
+  /// When it resumes after a pause in the final phase.
   var resumesAt: Instant?
   /// In an open loop, the operations that became due while it was busy.
   var waiting = Backlog<DueOperation>()
 
-  /// The client that takes this one's place when its life has ended.
+  /// Returns the client that replaces this one after a crash.
   func successor(named name: Int) -> Client {
     Client(
       name: name, node: node, finalStanding: finalStanding, resumesAt: resumesAt, waiting: waiting)
   }
 
-  /// Counts the next request.
+  /// Increments `msg_id`, and returns the sender of the next request.
   mutating func nextSender() -> RequestSender {
     messageID += 1
     return RequestSender(name: name, node: node, messageID: messageID)
@@ -75,20 +75,19 @@ struct RequestID: Hashable {
   let messageID: Int64
 }
 
-/// All clients, found by slot and by name.
+/// All clients, indexed by slot and by name.
 ///
-/// A client that is replaced leaves its slot to the next.
+/// A client that is replaced passes its slot on to its successor.
 struct Clients {
   private(set) var slotOfName: [Int32]
   private var clients: [Client]
 
-  /// The first clients after those that sent `init`, which were as many as there are nodes: c1, c2, …
-  /// of one node, c3, c4, … of three.
+  /// Creates the first clients, numbered after those that sent `init`, of which there is one per node.
   ///
-  /// - Parameter hasSetup: whether as many again send a request after it.
+  /// Their names are c1, c2, … with one node, and c3, c4, … with three. Client i and its successors use node
+  /// i modulo the number of nodes, as in Maelstrom.
   ///
-  /// Client i goes to node i modulo the number of nodes, as Maelstrom's do, and so do its
-  /// successors.
+  /// - Parameter hasSetup: whether another client per node sends a setup request after `init`.
   init(count: Int, nodeCount: Int, hasSetup: Bool = false) {
     let firstName = hasSetup ? 2 * nodeCount : nodeCount
     clients = (0..<count).map { Client(name: firstName + $0, node: $0 % nodeCount) }
@@ -102,22 +101,22 @@ struct Clients {
     _modify { yield &clients[slot] }
   }
 
-  /// The slot of a client; `nil` when it is gone or never was.
+  /// The slot of a client; `nil` if it was replaced or never had one.
   func slot(named name: Int) -> Int? {
     guard name < slotOfName.count, slotOfName[name] >= 0 else { return nil }
     return Int(slotOfName[name])
   }
 
-  /// Whether a client of this name lives or has lived.
+  /// Whether a client with this name exists or has existed.
   func haveSeen(name: Int) -> Bool { name < slotOfName.count }
 
-  /// A new name for a client that has no slot: one that does nothing but send `init`.
+  /// Allocates a name for a client that has no slot and only sends `init`.
   mutating func nameOfPassingClient() -> Int {
     slotOfName.append(-1)
     return slotOfName.count - 1
   }
 
-  /// Ends a client's life and puts one with a new name in its place.
+  /// Replaces a client with one that has a new name.
   mutating func replace(_ slot: Int) {
     slotOfName[clients[slot].name] = -1
     clients[slot] = clients[slot].successor(named: slotOfName.count)

@@ -1,7 +1,7 @@
 import Platform
 
-// The final phase: after the load, clients read the nodes' state, a few at a time. A client pauses if
-// it got nothing new, or no good answer.
+// The final phase: after the load, clients read the nodes' state, a few at a time. A client pauses if its
+// operation failed or returned nothing new.
 
 extension Load {
   private static let pauseNanoseconds: UInt64 = 200_000_000
@@ -23,21 +23,22 @@ extension Load {
     continueFinal(slot)
   }
 
-  /// How many clients have done all that they had to.
+  /// The number of clients that have completed their final reads.
   var finishedReaderCount: Int {
     (0..<clients.count).count { clients[$0].finalStanding == .done }
   }
 
   /// Whether every client that takes part is done.
   ///
-  /// In haste it is over when none has anything under way: what there was to read has been read.
+  /// In a shrinking trial with a short timeout, the phase also ends once no request is outstanding, unless
+  /// `waitsForMissing` is set.
   var isFinalPhaseOver: Bool {
     if finishedReaderCount == finalReaderCount { return true }
     guard let haste = options.haste, haste.replyTimeoutNanoseconds != nil else { return false }
     return !haste.waitsForMissing && outstandingCount == 0
   }
 
-  /// Goes on with a client whose operation is over, unless it pauses.
+  /// Starts the next final operation of an idle client, unless it is paused.
   mutating func continueFinal(_ slot: Int) {
     guard clients[slot].finalStanding == .underWay, clients[slot].resumesAt == nil, !isOver
     else { return }
@@ -57,14 +58,14 @@ extension Load {
     }
   }
 
-  /// Lets a client wait before it goes on.
+  /// Pauses a client before its next final operation.
   mutating func pauseFinal(_ slot: Int) {
     clients[slot].resumesAt = now + Self.pauseNanoseconds
   }
 
-  /// Goes on with the clients whose pause is over.
+  /// Resumes the clients whose pause has ended.
   ///
-  /// O(clients); called some times a second.
+  /// O(clients); called on each tick.
   mutating func resumeFinal() {
     guard !isOver else { return }
     for slot in 0..<clients.count {

@@ -4,10 +4,10 @@ import FastJSON
 import NodeServices
 import Platform
 
-// What nodes say to each other and to services. Maelstrom delivers the message that it has read, with
-// its number in the whole test as `id`, in a line of its own making. Here the sender's line, which has
-// been checked as strictly, is passed on after the `id`: an object with the same members, but for an
-// `id` that its sender gave it.
+// Messages from nodes to other nodes and to services. Maelstrom parses each message and serialises it again,
+// with its sequence number in the test as `id`. The bench checks the sender's line just as strictly, and
+// forwards it with the `id` prepended. The result has the same members, except for any `id` that the sender
+// set.
 
 extension Load {
   /// Services ignore a node that has left this many bytes of its input unread.
@@ -15,7 +15,7 @@ extension Load {
   /// Otherwise a node that asks for a large value in a loop would fill the bench's memory.
   private static let unreadByteCountMax: Int = 256 << 20
 
-  /// Passes the message that is being handled on to a node or a service.
+  /// Forwards the current message to a node or a service.
   mutating func forward(
     _ line: InputBuffer.Line, _ defect: ReplyReader.Defect?, to destination: Endpoint
   ) {
@@ -39,7 +39,7 @@ extension Load {
     }
   }
 
-  /// The message on a line: all of it, unless it is known that something follows it there.
+  /// Returns the message on a line, without any trailing bytes that the reader found.
   @_lifetime(copy line)
   private static func message(
     of line: InputBuffer.Line, _ defect: ReplyReader.Defect?
@@ -52,8 +52,7 @@ extension Load {
 
   // MARK: Arrival
 
-  /// Delivers the messages that are due: to a node's outbox, or to a service, which answers through the
-  /// network.
+  /// Delivers the messages that are due to nodes' outboxes, and to services, which reply through the network.
   mutating func deliverDue() {
     while let request = network.deliver(
       until: now, to: &outboxes, ignoringRequestsBefore: forsakenRequests, options.trace)
@@ -83,10 +82,10 @@ extension Load {
     scratch.append(Array(parties.utf8).bytes)
     scratch.append(body.bytes)
     scratch.append("}")
-    // Behind the requests of clients, so that an explanation finds it.
+    // Record the line in the request spool, where explanations look for it.
     let position = requestSpool.appendLine(scratch.bytes)
     options.trace.sent(scratch.bytes)
-    // Without its quotes.
+    // Strip the quotes.
     let type = (ObjectMember.value("type", of: body.bytes) ?? []).dropFirst().dropLast()
     let kind = messageKinds.kind(ofType: Array(type).bytes)
     network.send(
@@ -103,7 +102,7 @@ struct ServiceRequest {
 }
 
 extension ClusterNetwork {
-  /// Sends the line that a buffer holds, which has no newline yet.
+  /// Sends the line in a buffer, which must not end with a newline.
   mutating func send(
     _ buffer: inout ByteBuffer, from source: Endpoint, to destination: Endpoint, at now: Instant,
     kind: MessageKind = .other, tag: UInt64 = 0
@@ -113,10 +112,9 @@ extension ClusterNetwork {
 
   /// Appends the messages that have arrived by now to their nodes' outboxes.
   ///
-  /// - Parameter forsakenRequests: for each node, up to where requests are of clients that do not wait any
-  ///   more: the node was ended before they had arrived, and its next life must not answer them.
-  /// - Returns: the first message that has arrived at a service; `nil` when everything has been handed
-  ///   out.
+  /// - Parameter forsakenRequests: for each node, the spool position before which client requests are
+  ///   dropped. The node was killed before they arrived, and its next incarnation must not answer them.
+  /// - Returns: the first message that has arrived at a service; `nil` once all due messages are delivered.
   mutating func deliver(
     until now: Instant, to outboxes: inout PerNode<ByteBuffer>,
     ignoringRequestsBefore forsakenRequests: [UInt64], _ trace: MessageTrace

@@ -2,18 +2,18 @@ import Checking
 import Cluster
 import Platform
 
-// How a node's life begins: a client of its own sends `init`, which tells it its name and those of all
-// nodes, and must get `init_ok` within 10 s. Some workloads have another client send a request more
-// (`Workload.setup`), when all nodes know their names.
+// Initialisation of a node: a dedicated client sends `init`, with the node's name and the names of all nodes,
+// and must get `init_ok` within 10 s. Once all nodes are initialised, some workloads send a setup request
+// from another client (`Workload.setup`).
 
 /// The state of a node's latest `init` or setup request.
 struct Initialization: Equatable {
   enum Standing: Equatable {
-    /// It was sent none.
+    /// No request has been sent.
     case none
     case underWay
     case done
-    /// The client got something else.
+    /// The client received something other than the expected reply.
     case failed(answer: String)
   }
 
@@ -36,8 +36,9 @@ extension Load {
   /// Half of that is allowed here, because the bench may have read `init_ok` late.
   private static let earlyNanoseconds: UInt64 = 500_000_000
 
-  /// Appends the `init` request for a node: of the client with its number when it is started first, of
-  /// one with a new name later.
+  /// Appends the `init` request for a node.
+  ///
+  /// At the first start the client has the node's number; after a restart it has a new name.
   mutating func requestInitialization(of node: Int) {
     let client = phase == .initial ? node : clients.nameOfPassingClient()
     initializations[node] = Initialization(client: client, standing: .underWay)
@@ -57,7 +58,7 @@ extension Load {
     return true
   }
 
-  /// Writes the only request that a client makes.
+  /// Sends the single request of an `init` or setup client.
   private mutating func ask(
     _ node: Int, _ type: StaticString, _ members: String, from client: Int
   ) {
@@ -65,15 +66,14 @@ extension Load {
     sendAtOnce(type, sender) { $0.append(Array(members.utf8).bytes) }
   }
 
-  /// The first node whose client got something else than it waits for.
+  /// The first node whose `init` or setup request got an unexpected reply.
   var nodeOfFailedInitialization: Int? {
     initializations.firstIndex {
       if case .failed = $0.standing { true } else { false }
     }
   }
 
-  /// Takes a line as the answer to `init` or to the setup request; returns false if the client waits
-  /// for neither.
+  /// Handles a line as the reply to `init` or the setup request; returns false if the client awaits neither.
   mutating func takeInitialization(_ line: InputBuffer.Line, to client: Int) -> Bool {
     guard
       let node = initializations.firstIndex(where: {
@@ -102,7 +102,7 @@ extension Load {
       && now.since(state.answeredAt ?? now) < Self.earlyNanoseconds
   }
 
-  /// Notes an answer that a node sends to a node, where a client waits for it.
+  /// Fails the initialisation if a node sends its reply to a node instead of the waiting client.
   mutating func noteStrayAnswer(_ line: InputBuffer.Line, of node: Int) {
     guard [.initOK, .topologyOK].contains(reply.kind), initializations[node].standing == .underWay
     else { return }
@@ -110,7 +110,7 @@ extension Load {
     initializations[node].standing = .failed(answer: "\(reason)\n\(text(of: line))")
   }
 
-  /// Why a line is not the answer that was awaited from a node; `nil` if it is.
+  /// Explains why a line is not the expected reply from a node; `nil` if it is.
   private func refusal(
     of line: InputBuffer.Line, from node: Int, _ awaited: ReplyKind
   ) -> String? {
@@ -126,7 +126,7 @@ extension Load {
   }
 }
 
-/// Why the bench could not do its work; no verdict on the node.
+/// An error that prevents the bench from running, and implies no verdict on the node.
 package struct BenchFailure: Error, Equatable, CustomStringConvertible {
   package let description: String
 

@@ -2,37 +2,35 @@ import Platform
 
 // The open loop with even pacing: operations are due at fixed times, whatever the node does.
 //
-// Operation n is due n / rate seconds after the start, is drawn then, and belongs to client n modulo
-// the number of clients. So which client does what, and when that is due, depends on the seed and on
-// nothing that happens: a seed repeats it. (What a poll asks for does depend on what was polled
-// before, a commit on its poll, and the keys that one assign in three adds on what has not been
-// polled yet.)
+// Operation n is due n / rate seconds after the start, is generated then, and belongs to client n modulo the
+// number of clients. So which client does what, and when, depends only on the seed, and a seed reproduces it.
+// (A poll's offsets do depend on earlier polls, a commit on its poll, and the keys that one assign in three
+// adds on what has not been polled yet.)
 //
-// A client is synchronous. While it waits for a reply, what is due for it waits in a queue, and its
-// latency counts from when it was due; so does that of an operation whose client waits for a reply
-// that never comes. With clients that are taken as they become free, as Jepsen does it, the others
-// would take those over, and a stall of one client would not be seen.
+// A client is synchronous. While it waits for a reply, even one that never comes, its due operations are
+// queued, and their latency counts from when they were due. If any free client took the next operation, as in
+// Jepsen, the other clients would take those over and hide the stall.
 
-/// An operation that is due for a client that is busy; the workload knows which.
+/// An operation that is due for a busy client; the workload stores its contents.
 struct DueOperation {
   let dueAt: Instant
-  /// How often the client crashes before.
+  /// How many times the client crashes before the operation.
   let crashCount: Int
 }
 
 extension Load {
-  /// How many operations may wait for their clients; what is due beyond is drawn once there is room.
+  /// The maximum number of queued operations; further due operations are generated once there is room.
   ///
-  /// A node that stands still must not fill the bench's memory.
+  /// A stalled node must not fill the bench's memory.
   private static let waitingCountMax = 1_000_000
 
-  /// How many operations are looked through for one whose client is free.
+  /// How many upcoming operations are searched for one whose client is free.
   private static let lookAheadCount = 64
 
-  /// When there is something to begin next; `nil` when there is nothing.
+  /// When the next operation can begin; `nil` if there is none.
   ///
-  /// What is due for a client that is busy begins with the reply that it waits for, and needs no
-  /// timer. O(1): of the operations to come, a bounded number are looked at.
+  /// An operation of a busy client begins when the pending reply arrives, and needs no timer. O(1), because
+  /// the search through upcoming operations is bounded.
   var nextDueTime: Instant? {
     if let pacer { return mayBegin && !pacer.isBlocked ? pacer.dueAt : nil }
     guard let rate = options.ratePerSecond, rate > 0, mayDraw else { return nil }
@@ -43,7 +41,7 @@ extension Load {
     return due < endsAt ? due : nil
   }
 
-  /// Draws what is due by now, and begins what the clients are free for.
+  /// Generates the operations that are due, and begins those whose client is free.
   mutating func drawDue(rate: Double) {
     while rate > 0, mayDraw {
       let dueAt = dueTime(ofOperation: drawnCount, rate: rate)
@@ -53,7 +51,7 @@ extension Load {
       var crashCount = 0
       while !workload.draw(slot, Int64(clamping: dueAt.nanoseconds)) { crashCount += 1 }
       let operation = DueOperation(dueAt: dueAt, crashCount: crashCount)
-      // As a rule nothing waits: a client that was free took up what waited for it.
+      // The queue is usually empty, because a client takes its next queued operation as soon as it is free.
       if clients[slot].request == nil, clients[slot].waiting.isEmpty,
         !suspendedNodes[clients[slot].node]
       {
@@ -65,14 +63,14 @@ extension Load {
     }
   }
 
-  /// Begins the first operation that waits for a client, which is free.
+  /// Begins the first queued operation of a free client.
   mutating func beginWaiting(_ slot: Int) {
     guard mayBegin, let operation = clients[slot].waiting.removeFirst() else { return }
     waitingCount -= 1
     begin(operation, slot)
   }
 
-  /// Begins the first operation that was drawn for a client.
+  /// Begins the oldest operation that was generated for a client.
   private mutating func begin(_ operation: DueOperation, _ slot: Int) {
     replaceIfGone(slot)
     for _ in 0..<operation.crashCount { crash(slot) }

@@ -1,5 +1,5 @@
 extension Load {
-  /// Ends the seconds that are over; says whether one ended.
+  /// Closes the timeline's elapsed intervals; returns whether there was one.
   mutating func advanceTimeline() -> Bool {
     !phase.isFinal && timeline.advance(to: now)
   }

@@ -3,11 +3,11 @@ import Cluster
 import NodeServices
 import Platform
 
-// What a line from a node means. The order of the questions is Maelstrom's: is it a message, do
-// both parties exist; and if it goes to a client, does that wait for it, is it an error, is its body of
-// the right form.
+// Handling of a line from a node. The checks follow Maelstrom's order: is it a message, and do its source and
+// destination exist; then, if it goes to a client, is the client waiting for it, is it an error, and is its
+// body well-formed.
 
-/// The result of handling a line: its fault, if that is among the first of its kind.
+/// The result of handling a line: its protocol violation, if that is among the first of its kind.
 struct TakenLine {
   let fault: ProtocolFault?
 }
@@ -15,8 +15,8 @@ struct TakenLine {
 extension Load {
   /// Handles the next line that has been read from a node; `nil` if there is none.
   ///
-  /// A line borrows the buffer that it lies in, so it is got here and not by the bench, whose other
-  /// parts could not be touched meanwhile.
+  /// A line borrows its buffer, so it is fetched here. If `Bench` fetched it, the borrow would block access
+  /// to the bench's other properties.
   mutating func takeLine(from input: inout InputBuffer, of node: Int) -> TakenLine? {
     guard let read = input.nextLine() else { return nil }
     let position = replySpool.appendLine(read.bytes)
@@ -24,9 +24,9 @@ extension Load {
     return TakenLine(fault: take(line, of: node))
   }
 
-  /// Handles one line from a node, which stands at its position in the spool.
+  /// Handles one line from a node; the line's position is its position in the spool.
   ///
-  /// - Returns: a fault in it, when it is among the first of its kind.
+  /// - Returns: the line's protocol violation, if that is among the first of its kind.
   mutating func take(_ line: InputBuffer.Line, of node: Int) -> ProtocolFault? {
     let isSampled = secondReading.isDue(byteCount: line.bytes.byteCount)
     let defect = ReplyReader.read(line.bytes, from: nodes, into: &reply, workload.readMember)
@@ -62,7 +62,7 @@ extension Load {
       }
       if let slot = clients.slot(named: name) { return deliver(line, of: node, to: slot) ?? fault }
       if takeInitialization(line, to: name) { return fault }
-      // The clients of the setup request stay to the end, and wait for nothing more.
+      // The setup clients exist until the end of the run, but expect no further replies.
       if setupClients.contains(name) { return add(.unexpectedReply, "", line, of: node) }
       guard clients.haveSeen(name: name) else {
         return add(.unknownDestination, "c\(name)", line, of: node)
@@ -91,13 +91,13 @@ extension Load {
     return fault
   }
 
-  /// Reads a line without the faults that Maelstrom passes over.
+  /// Handles a line after repairing the defects that Maelstrom tolerates.
   private mutating func takeMended(_ line: InputBuffer.Line, of node: Int) -> ProtocolFault? {
     let text = MendedLine.text(of: line.bytes.copy)
     return take(InputBuffer.Line(bytes: text.bytes, position: line.position), of: node)
   }
 
-  /// Notes a fault with its line, and whether the node is mute from now on.
+  /// Records a protocol violation with its line, and mutes the node if the violation requires that.
   private mutating func add(
     _ kind: ProtocolFaultKind, _ detail: String, _ line: InputBuffer.Line, of node: Int
   ) -> ProtocolFault? {
@@ -149,7 +149,7 @@ extension Load {
     return fault
   }
 
-  /// Notes what the workload found wrong with a reply.
+  /// Records the violations that the workload found in a reply.
   private mutating func addReplyFaults(
     _ line: InputBuffer.Line, of node: Int
   ) -> ProtocolFault? {

@@ -3,27 +3,27 @@ import Cluster
 import NodeServices
 import Platform
 
-/// The load's state and its rules, apart from pipes and clocks, for all workloads: which client acts
-/// next, whose reply a line is, and what is counted.
+/// The state machine of the load for all workloads, independent of pipes and clocks.
 ///
-/// The event loop tells it the time and hands it lines; it appends requests to `outboxes`. A client
-/// whose operation is over begins the next at once (closed loop), or waits until one of its own is
-/// due (open loop; see Load+OpenLoop.swift and Pacer.swift). Reading a reply and appending the next request allocates
-/// nothing once warm, but for what a workload draws.
+/// It decides which client acts next, matches replies to requests, and collects the statistics. The event
+/// loop passes it the time and the nodes' lines; it appends requests to `outboxes`. A client whose operation
+/// has completed begins the next at once (closed loop), or waits until one is due (open loop; see
+/// Load+OpenLoop.swift and Pacer.swift). After warm-up, reading a reply and appending the next request
+/// allocates nothing, except in the workload's generator.
 package struct Load: ~Copyable {
   enum Phase {
-    /// The nodes are told their names, and no client asks anything.
+    /// The nodes are being initialised, and no operation has begun.
     case initial
-    /// Operations are begun.
+    /// Clients begin operations.
     case main
-    /// None are begun; those under way may end.
+    /// No new operations begin; outstanding ones may complete.
     case draining
     /// Every client reads everything from the start.
     case final
-    /// The polls of the final phase that are under way may end.
+    /// The outstanding polls of the final phase may complete.
     case finalDraining
 
-    /// Whether what ends now is left out of the figures: polls over everything would drown them.
+    /// Whether operations are excluded from the statistics, which the final reads would distort.
     var isFinal: Bool { self == .final || self == .finalDraining }
   }
 
@@ -32,11 +32,11 @@ package struct Load: ~Copyable {
   let nodes: NodeNames
   let workload: AnyWorkload
   var clients: Clients
-  /// What waits to be written to each node.
+  /// The pending output for each node.
   var outboxes: PerNode<ByteBuffer>
   var writer: RequestWriter
   var reply: ReadReply
-  /// What its workload finds wrong with the reply that is being taken.
+  /// The violations that the workload has found in the current reply.
   var replyFaults: [ProtocolFaultKind] = []
   var faults = ProtocolFaults()
   /// Requests that were answered with an error or not at all.
@@ -46,15 +46,15 @@ package struct Load: ~Copyable {
   /// explanations.
   let requestSpool: Spool
   let replySpool: Spool
-  /// What is under way between nodes and services.
+  /// The messages in flight between nodes and services.
   var network: ClusterNetwork
   var services: Services
   /// Messages that are held back.
   package var holding: Holding
   var messageKinds = MessageKinds()
-  /// A line on its way into the network.
+  /// A buffer for the line that is about to enter the network.
   var scratch = ByteBuffer()
-  /// Whether requests may have to wait in the network, too.
+  /// Whether client requests also pass through the simulated network.
   let delaysClients: Bool
   /// For each node, the spool's position when it was last killed; earlier requests that are still in
   /// the network must not reach its next process.
@@ -63,23 +63,23 @@ package struct Load: ~Copyable {
   var directMessageCount = 0
   /// How many replies have reached a client that was waiting for them.
   var awaitedReplyCount: Int = 0
-  /// What each node has written lately.
+  /// The recent message counts of each node.
   var traffic: [NodeTraffic]
   /// The requests that have timed out and have not been answered since.
   var timedOutRequests: Set<RequestID> = []
 
   var phase = Phase.initial
-  /// How each node has taken the `init` that it was sent last.
+  /// The state of each node's latest `init` or setup request.
   var initializations: [Initialization]
   /// The names of the clients that send the workload's setup request.
   let setupClients: Range<Int>
-  /// Which nodes said something after which Maelstrom would not hear them any more.
+  /// For each node, whether it wrote something after which Maelstrom would stop reading its output.
   private(set) var mutedNodes: [Bool]
-  /// Whether some node did.
+  /// Whether any node is muted.
   private(set) var isMuted = false
-  /// Which nodes are down for a while: their clients begin nothing.
+  /// For each node, whether it is temporarily down, so that its clients begin no operations.
   private(set) var suspendedNodes: [Bool]
-  /// How many clients have a request under way.
+  /// The number of clients with an outstanding request.
   var outstandingCount = 0
   var figures: LoadFigures
   var timeline: Timeline
@@ -88,15 +88,15 @@ package struct Load: ~Copyable {
 
   private(set) var now: Instant = 0
   private(set) var latestStamp: Int64 = -1
-  /// The time by which replies are late.
+  /// The current time by the timeout clock, `Patience`.
   private var patience: Instant = 0
-  /// When nodes were last seen at work by a run in haste, by the same clock.
+  /// When a shrinking trial last saw a node working, by the timeout clock.
   var nodesWorkedAt: Instant = 0
   private(set) var startedAt: Instant = 0
   private(set) var endsAt = Instant.distantFuture
   var begunCount = 0
   var writtenProgress = WrittenProgress()
-  /// The operations of an open loop that have been given to clients, and those that still wait.
+  /// The numbers of open-loop operations that have been generated, and that are still queued.
   var drawnCount = 0
   var waitingCount = 0
   /// The schedule under random pacing; `nil` under even pacing and in a closed loop.
@@ -170,28 +170,27 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Ends the figures and the timeline: every operation of the load has ended.
+  /// Completes the timeline after the last operation of the load has ended.
   mutating func endMainPhase() {
     timeline.finish(at: figures.endedAt)
   }
 
   // MARK: Time
 
-  /// Says what time it is.
+  /// Sets the current time.
   ///
-  /// What happens until the next call happens at this time.
+  /// All events until the next call take place at this time.
   ///
-  /// - Parameter patience: the time by which replies are late; see `Patience`.
+  /// - Parameter patience: the current time by the timeout clock; see `Patience`.
   mutating func advance(to now: Instant, patience: Instant) {
     self.now = now
     self.patience = patience
   }
 
-  /// A time for the history.
+  /// Returns a strictly increasing timestamp for the history.
   ///
-  /// What one read brought has arrived at one time, and is handled piece by piece; each piece
-  /// gets a nanosecond of its own, so that the order is kept: a request made after a reply was
-  /// handled is later than that reply.
+  /// All lines from one read arrive at the same time, but are handled in sequence. Each event gets its own
+  /// nanosecond to preserve that order: a request made after a reply was handled is later than that reply.
   mutating func stamp() -> Int64 {
     let next = latestStamp == .max ? .max : latestStamp + 1
     latestStamp = max(Int64(clamping: now.nanoseconds), next)
@@ -203,10 +202,10 @@ package struct Load: ~Copyable {
     phase == .main && now < endsAt && begunCount < options.operationCount ?? .max && !isOver
   }
 
-  /// Whether the run ends before its time, because of what a node said.
+  /// Whether the run ends early because a node was muted.
   var isOver: Bool { isMuted && !options.keepsGoing }
 
-  /// Notes that Maelstrom would not hear a node any more.
+  /// Records that Maelstrom would stop reading a node's output.
   mutating func mute(_ node: Int) {
     mutedNodes[node] = true
     isMuted = true
@@ -214,8 +213,9 @@ package struct Load: ~Copyable {
 
   // MARK: Beginning operations
 
-  /// Begins what is due: in a closed loop, at the start, an operation for each client; in an open
-  /// loop what its clients are free for.
+  /// Begins the operations that are due and have a free client.
+  ///
+  /// In a closed loop, that is one operation per client at the start.
   mutating func beginDue() {
     if let run = options.written { return beginWritten(run) }
     if pacer != nil {
@@ -227,7 +227,7 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Gives a client whose operation is over its next one, if there is any.
+  /// Starts an idle client's next operation, if there is one.
   mutating func becomeIdle(_ slot: Int) {
     guard !suspendedNodes[clients[slot].node] else { return }
     switch phase {
@@ -239,7 +239,7 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Draws a client's next operation and begins it.
+  /// Generates a client's next operation and begins it.
   mutating func beginOperation(_ slot: Int) {
     replaceIfGone(slot)
     var time = stamp()
@@ -261,30 +261,30 @@ package struct Load: ~Copyable {
     makeRequest(request, slot)
   }
 
-  /// Ends a client's life.
+  /// Crashes a client and replaces it.
   ///
-  /// The history alone takes note of it: a crash sends no message.
+  /// Only the history records the crash; no message is sent.
   mutating func crash(_ slot: Int) {
     let time = stamp()
     workload.noteCrash(clients[slot].moment(.info, at: time))
     replace(slot)
   }
 
-  /// Has another client take the place of one that gave up, before the next operation.
+  /// Replaces a client whose last operation was indeterminate, before its next operation.
   ///
-  /// Until then the old one can still be answered, as in Jepsen (`jepsen.generator.interpreter`), and no
-  /// node is muted for that.
+  /// Until then the old client can still receive a reply, as in Jepsen (`jepsen.generator.interpreter`), and
+  /// such a reply does not mute the node.
   mutating func replaceIfGone(_ slot: Int) {
     if clients[slot].isGone { replace(slot) }
   }
 
-  /// Has a client with a new name take the place of one whose life has ended.
+  /// Replaces a client with one that has a new name.
   private mutating func replace(_ slot: Int) {
     clients.replace(slot)
     workload.replaceClient(slot)
   }
 
-  /// Appends a request of an operation; the operation has its times already.
+  /// Appends a request of an operation whose times are already set.
   mutating func makeRequest(_ request: ClientRequest, _ slot: Int) {
     let position = Int64(requestSpool.byteCount)
     if request.isLater {
@@ -306,8 +306,7 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Writes a request for its node, with what `write` appends as its members; returns the length of its
-  /// line.
+  /// Appends a request to its node's outbox, with the members from `write`; returns the length of the line.
   @discardableResult
   mutating func sendAtOnce(
     _ type: StaticString, _ sender: RequestSender, _ write: (inout ByteBuffer) -> Void
@@ -343,8 +342,9 @@ package struct Load: ~Copyable {
 
   // MARK: Ending operations
 
-  /// Ends a client's operation; if the outcome is unknown, the client is gone, unless the workload
-  /// keeps clients.
+  /// Completes a client's operation.
+  ///
+  /// An indeterminate outcome crashes the client, unless the workload reuses clients.
   mutating func endOperation(_ slot: Int, outcome: Outcome) {
     guard let request = clients[slot].request else { return }
     clients[slot].request = nil
@@ -361,7 +361,7 @@ package struct Load: ~Copyable {
     if outcome != .ok, phase.isFinal { pauseFinal(slot) }
   }
 
-  /// The request of a client that fails now.
+  /// Describes a client's current request, which has just failed.
   func failedRequest(_ slot: Int) -> FailedRequests.Request {
     let client = clients[slot]
     return FailedRequests.Request(
@@ -369,11 +369,11 @@ package struct Load: ~Copyable {
       begun: client.invokedAt, ended: Int64(clamping: now.nanoseconds))
   }
 
-  /// Gives up on requests to a node that have waited too long.
+  /// Times out the overdue requests to a node.
   ///
-  /// O(clients of the node); called some times a second.
+  /// O(clients of the node); called on each tick.
   ///
-  /// - Parameter drainedAt: when all that the node had said was last handled, by the clock of
+  /// - Parameter drainedAt: the time up to which all of the node's output has been handled, by the clock of
   ///   `Patience`. A reply that waits in the pipe while the bench is busy is not late.
   mutating func giveUpOverdue(of node: Int, drainedAt: Instant) {
     for slot in stride(from: node, to: clients.count, by: nodes.count) {
@@ -387,14 +387,14 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Keeps the clients of a node that goes down from beginning operations until `resume`.
+  /// Prevents the clients of a node that goes down from beginning operations until `resume`.
   ///
-  /// Maelstrom's clients wait five seconds for each reply, and go on asking a node that is down.
+  /// Maelstrom's clients wait five seconds for each reply, and keep sending requests to a node that is down.
   mutating func suspend(_ node: Int) {
     suspendedNodes[node] = true
   }
 
-  /// Ends what the clients of a node have under way: it may have happened or not.
+  /// Ends the outstanding operations of a node's clients, which may or may not have taken effect.
   mutating func giveUp(of node: Int) {
     forsakenRequests[node] = UInt64(requestSpool.byteCount)
     for slot in stride(from: node, to: clients.count, by: nodes.count) {
@@ -403,7 +403,7 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Lets the clients of a node go on.
+  /// Lets the clients of a node begin operations again.
   mutating func resume(_ node: Int) {
     suspendedNodes[node] = false
     for slot in stride(from: node, to: clients.count, by: nodes.count)
@@ -412,7 +412,7 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Gives up on everything under way: no answer will come.
+  /// Ends all outstanding operations as indeterminate, because no reply will arrive.
   mutating func giveUpAll() {
     stopBeginning()
     for slot in 0..<clients.count where clients[slot].request != nil {
@@ -420,7 +420,7 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Notes a fault that is in no message, with the node's unfinished line.
+  /// Records a protocol violation that is not tied to a message, with the node's unterminated line.
   mutating func note(
     _ kind: ProtocolFaultKind, of node: Int, _ detail: String, behind input: inout InputBuffer
   ) -> ProtocolFault? {

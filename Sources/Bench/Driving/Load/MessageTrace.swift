@@ -1,7 +1,6 @@
 import Platform
 
-/// Shows messages on standard error, as `--log-net-send` and `--log-net-recv` ask for it: all that are sent,
-/// and all that arrive.
+/// Logs sent and received messages to standard error, for `--log-net-send` and `--log-net-recv`.
 package struct MessageTrace: Equatable, Sendable {
   package var showsSent = false
   package var showsReceived = false
@@ -9,7 +8,7 @@ package struct MessageTrace: Equatable, Sendable {
   func sent(_ line: RawSpan) { if showsSent { Self.show("send", line) } }
   func received(_ line: RawSpan) { if showsReceived { Self.show("recv", line) } }
 
-  /// A message that is there at once.
+  /// Logs a message that is delivered as soon as it is sent.
   func passed(_ line: RawSpan) {
     sent(line)
     received(line)

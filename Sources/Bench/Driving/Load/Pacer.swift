@@ -20,7 +20,7 @@ package enum Pacing: String, CaseIterable, Sendable {
   case even
   /// Jepsen's random gaps. Latency counts from the request.
   case random
-  /// The same gaps, with consecutive operations started together.
+  /// Jepsen's random gaps, with consecutive operations started together.
   case bursts
 }
 

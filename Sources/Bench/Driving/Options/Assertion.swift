@@ -1,8 +1,7 @@
 /// A condition on a run's figures, such as `p99<5ms`, that fails the run when it does not hold.
 package struct Assertion: Equatable, Sendable {
   package enum Metric: Equatable, Sendable {
-    /// The latency, in nanoseconds, below which this share of operations stayed, of this kind or of
-    /// all.
+    /// The latency in nanoseconds at a quantile, for one kind of operation or for all.
     case latency(kind: String?, quantile: Double)
     /// Operations completed each second.
     case rate
@@ -12,7 +11,7 @@ package struct Assertion: Equatable, Sendable {
     case errors
     /// Messages of nodes and services for each operation: Maelstrom's `:net :servers :msgs-per-op`.
     case messagesPerOperation
-    /// How long values took, in nanoseconds, until every read found them: `:stable-latencies`.
+    /// The time in nanoseconds until every read contained a value: Maelstrom's `:stable-latencies`.
     case stableLatency(quantile: Double)
     /// The node's peak resident memory in bytes.
     case memory
@@ -30,7 +29,7 @@ package struct Assertion: Equatable, Sendable {
   package let text: String
   package let metric: Metric
   let comparison: Comparison
-  /// In nanoseconds, bytes, or plain.
+  /// The bound in nanoseconds, in bytes or without a unit, depending on the metric.
   let bound: Double
 
   package init(text: String, metric: Metric, comparison: Comparison, bound: Double) {

@@ -1,27 +1,27 @@
 import Cluster
 import NodeServices
 
-/// What a run is asked to do: every option of the command line, with its default.
+/// The configuration of a run: every command-line option, with its default.
 package struct Options: Equatable, Sendable {
   /// The largest cluster.
   ///
   /// The network has a link for each pair of nodes.
   package static let nodeCountMax: Int = 1000
 
-  /// The node's program; `nil` is the workload's own, beside the bench's executable.
+  /// The node's program; `nil` selects the workload's built-in node, next to the bench's executable.
   package var program: String?
-  /// What the node is given on its command line.
+  /// The user's command-line arguments for the node.
   package var programArguments: [String] = []
 
   /// Operations due each second; `nil` is a closed loop, as fast as the node answers.
   package var ratePerSecond: Double?
   /// How operations are spread over time, if there is a rate.
   package var pacing: Pacing = .even
-  /// How long operations are begun; the final phase comes after it.
+  /// How long new operations begin; the final phase follows.
   package var timeLimitSeconds = 10.0
-  /// How many operations are begun at most; `nil` leaves the end to the clock.
+  /// The maximum number of operations; with `nil`, only the time limit ends the load.
   package var operationCount: Int?
-  /// How many clients there are, each with at most one request under way.
+  /// The number of clients, each with at most one outstanding request.
   package var concurrency = Concurrency.clients(100)
   package var clientCount: Int {
     get {
@@ -32,39 +32,38 @@ package struct Options: Equatable, Sendable {
     }
     set { concurrency = .clients(newValue) }
   }
-  /// Where the generator begins; `nil` draws a seed from the system.
+  /// The generator's seed; `nil` takes a random one from the system.
   package var seed: UInt64?
-  /// What the clients do, and how it is judged.
+  /// The workload, which defines the clients' operations and the checker.
   package var workload = WorkloadName.kafka
   package var keys = KeyOptions()
   package var kafka = KafkaOptions()
   package var sets = SetOptions()
   package var transactions = TransactionOptions()
-  /// How many nodes there are, and what is between them.
+  /// The number of nodes and the behaviour of the network between them.
   package var network = NetworkOptions(nodeCount: 1)
   package var nodeCount: Int {
     get { network.nodeCount }
     set { network.nodeCount = newValue }
   }
-  /// Which faults strike them while the load runs.
+  /// The faults to inject while the load runs.
   package var faults = FaultOptions()
-  /// How long the bench rests before the final phase, in seconds; `nil` leaves it to whether there is
-  /// something to rest for.
+  /// The recovery period before the final phase, in seconds; with `nil`, the bench waits only if necessary.
   package var recoverySeconds: Double?
-  /// How far seq-kv may be behind.
+  /// How stale the reads of seq-kv may be.
   package var staleness = SequentialStore.Staleness.maelstrom
-  /// Whether a run goes on without a node that has ended or that Maelstrom would not hear any more.
+  /// Whether the run continues after a node has exited or has been muted.
   package var keepsGoing = false
 
-  /// The file with the run that is played, and that run.
+  /// The path of the replay file, and its parsed contents.
   package var replayPath: String?
   package var written: WrittenRun?
-  /// The messages between nodes that go on only when nothing else happens.
+  /// The messages between nodes that are held back until the cluster is otherwise idle.
   package var held: HeldMessages?
-  /// Whether a smaller run is looked for that fails the same way, and how long, in seconds.
+  /// Whether to search for a smaller run with the same failure, and for how many seconds.
   package var isShrunk = false
   package var shrinkSeconds = 30.0
-  /// Set for the many short runs that shrinking tries.
+  /// The settings of a shrinking trial; `nil` in an ordinary run.
   package var haste: Haste?
 
   /// Whether anomalies that Maelstrom ignores make a run invalid.
@@ -83,7 +82,7 @@ package struct Options: Equatable, Sendable {
 
   package init() {}
 
-  /// What the node's program is given on its command line.
+  /// All command-line arguments of the node's program.
   package var nodeArguments: [String] {
     (program == nil ? workload.program.arguments : []) + programArguments
   }
@@ -106,7 +105,7 @@ package enum Availability: Equatable, Sendable {
 /// How many clients there are.
 package enum Concurrency: Equatable, Sendable {
   case clients(Int)
-  /// So many times the number of nodes: `4n`.
+  /// A multiple of the number of nodes, such as `4n`.
   case clientsPerNode(Int)
 
   package func clientCount(nodeCount: Int) -> Int {

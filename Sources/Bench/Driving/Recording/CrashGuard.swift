@@ -2,33 +2,30 @@ import Libc
 import Synchronization
 import Platform
 
-// A crash of the bench must not lose what was recorded: an hour of load, and perhaps the one case in
-// a million.
+// A crash of the bench must not lose the history, which may hold an hour of load and a rare anomaly.
 //
-// The load runs on a thread of its own, and the main thread waits for its end. A trap, or a signal
-// of its kind from outside, is handled on the thread that it strikes:
+// The load runs on its own thread, and the main thread waits for it. A trap, or an equivalent signal from
+// outside, is handled on the thread that receives it:
 //
-// 1. on the load's thread: the main thread is told, and the thread stays where it
-//    is for ever. The main thread goes on with what was recorded up to there: it judges it, and says
-//    that the bench has failed.
-// 2. on any other thread, or when that goes wrong, too: the files with the lines
-//    get a name, which is said, and the process ends as it would have.
+// 1. On the load's thread, the handler notifies the main thread and blocks forever. The main thread checks
+//    the history recorded so far, and reports that the bench has failed.
+// 2. On any other thread, or if case 1 fails too, the spool files are given names, the names are printed, and
+//    the process terminates with the signal's default action.
 //
-// A crash for lack of memory leaves none to judge with; see `OutOfMemory`.
+// After a crash for lack of memory, there is no memory to check the history with; see `OutOfMemory`.
 //
-// Why this may be done: the thread that crashed does not run any more, and the write and read of the
-// pipe order what it did before what the main thread does. What it was in the middle of may be half
-// done; a trap comes before the change that it forbids, so that what it leaves is whole as a rule,
-// and where it is not, case 2 is what remains. Nothing is written over: a verdict on such a run is
-// never one on the node alone.
+// This is safe because the crashed thread never runs again, and the write and read of the pipe order its
+// actions before those of the main thread. An update may be half done. But a trap precedes the change that it
+// forbids, so the state is usually consistent; if it is not, case 2 applies. The crash is never hidden: the
+// verdict on such a run is never one on the node alone.
 //
-// Considered: a second process that watches this one and judges in its place. It would survive
-// SIGKILL, too, but everything recorded would have to be shared with it all the time.
+// A supervising process would also survive SIGKILL, but the whole history would have to be shared with it
+// continuously.
 
-/// Runs the load so that the process outlives its crash.
+/// Runs the load so that the process survives a crash in it.
 enum CrashGuard {
   private static let signals = [SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGSYS]
-  /// How long the rest may take after a crash: what the dead thread held might be waited for.
+  /// The time limit for the work after a crash, which may block on a lock that the crashed thread holds.
   private static let rescueSeconds: UInt32 = 300
   private static let alternateStackByteCount = 64 << 10
 
@@ -37,12 +34,12 @@ enum CrashGuard {
   /// The pipe on which the main thread waits for the number of a signal.
   private static let writeEnd = Atomic<Int32>(-1)
 
-  /// Runs `body` on a thread of its own to its end, or until it crashes.
+  /// Runs `body` on its own thread until it returns or crashes.
   ///
   /// Called once, by the main thread.
   ///
-  /// - Returns: the signal that ended it; `nil` when it ended by itself.
-  /// - Throws: `SystemError` when there can be no such thread.
+  /// - Returns: the signal that ended `body`; `nil` if it returned.
+  /// - Throws: `SystemError` if the thread cannot be created.
   static func run(_ body: @escaping () -> Void) throws(SystemError) -> Int32? {
     let pipe = try PipeEnds()
     writeEnd.store(pipe.writeEnd, ordering: .relaxed)
@@ -55,7 +52,7 @@ enum CrashGuard {
     }
 
     var signal: Int32 = 0
-    // SAFETY: four bytes, which live through the call.
+    // SAFETY: `signal` has four bytes and outlives the call.
     while unsafe read(pipe.readEnd, &signal, 4) < 0, errno == EINTR {}
     if signal == 0 {
       thread.join()
@@ -65,9 +62,9 @@ enum CrashGuard {
     return signal
   }
 
-  /// Readies the load's thread: a stack of its own for the handler, as its own may be full.
+  /// Gives the load's thread an alternate stack for the handler, because its own stack may have overflowed.
   private static func begin() {
-    // SAFETY: the memory is as large as is said, belongs to this thread and is never freed.
+    // SAFETY: the allocation has the stated size, belongs to this thread and is never freed.
     var stack = unsafe stack_t()
     unsafe stack.ss_sp = malloc(alternateStackByteCount)
     unsafe stack.ss_size = alternateStackByteCount
@@ -75,11 +72,11 @@ enum CrashGuard {
     loadThread.store(SystemThread.current.word, ordering: .sequentiallyConsistent)
   }
 
-  /// Tells the main thread how the load's thread ended: by a signal, or by itself (0).
+  /// Notifies the main thread that the load's thread ended by a signal, or normally (0).
   private static func end(_ signal: Int32) {
     loadThread.store(0, ordering: .sequentiallyConsistent)
     var signal = signal
-    // SAFETY: four bytes, which live through the call.
+    // SAFETY: `signal` has four bytes and outlives the call.
     unsafe _ = write(writeEnd.load(ordering: .relaxed), &signal, 4)
   }
 
@@ -95,9 +92,9 @@ enum CrashGuard {
     SignalMask.change(SIG_UNBLOCK, signals)
   }
 
-  /// Only what is safe between any two instructions; signal-safety(7).
+  /// The signal handler, which makes only async-signal-safe calls; see signal-safety(7).
   ///
-  /// SAFETY: the kernel hands over what it says of the signal, which lives until the handler returns.
+  /// SAFETY: the kernel provides `info`, which is valid until the handler returns.
   private static let handle:
     @convention(c) (
       Int32, UnsafeMutablePointer<siginfo_t>?, UnsafeMutableRawPointer?

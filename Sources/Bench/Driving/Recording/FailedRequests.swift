@@ -2,12 +2,12 @@ import Checking
 import FastJSON
 import Platform
 
-// Requests that got no good answer: an error, or nothing in time. Libraries for nodes send what a handler
-// throws as an error, so that a mistake in a node's program is mostly told there.
+// Requests that got an error reply or timed out. Node libraries turn an exception in a handler into an error
+// reply, so a bug in a node often shows up there.
 
-/// What clients got in the place of replies, with the first request of each kind.
+/// The errors and timeouts that clients saw, with the first request of each kind.
 package struct FailedRequests: Sendable {
-  /// Requests that failed alike.
+  /// Requests that failed with the same code and text.
   package struct Kind: Sendable {
     /// The error's code; `nil` if it is no integer.
     package let code: Int64?
@@ -17,17 +17,17 @@ package struct FailedRequests: Sendable {
     package let first: Request
   }
 
-  /// A request, with where its lines begin in the spools.
+  /// A request, with the positions of its lines in the spools.
   package struct Request: Sendable {
     package let client: Int
     package let node: Int
     package let lines: Exchange
-    /// When it was made, or its operation began, and when its reply came or was given up.
+    /// When its operation began, and when its reply arrived or it timed out.
     package let begun: Int64
     package let ended: Int64
   }
 
-  /// How many errors are told apart; a node may write another text each time.
+  /// The maximum number of distinct errors; a node may write a different text each time.
   private static let kindCountMax = 50
 
   package private(set) var errors: [Kind] = []
@@ -36,7 +36,7 @@ package struct FailedRequests: Sendable {
 
   /// Counts an error.
   ///
-  /// - Parameter text: where the error's own words stand in the line.
+  /// - Parameter text: the location of the error's text in the line.
   mutating func addError(
     code: Int64?, text: JSONSlice?, in line: RawSpan, _ request: @autoclosure () -> Request
   ) {
@@ -52,7 +52,7 @@ package struct FailedRequests: Sendable {
     }
   }
 
-  /// Notes a request that was not answered in time.
+  /// Records a request that timed out.
   mutating func addUnanswered(_ request: Request) {
     // Requests that time out together are reported in the order of their clients.
     if request.lines.request < unanswered?.lines.request ?? .max { unanswered = request }

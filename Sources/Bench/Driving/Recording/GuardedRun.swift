@@ -1,7 +1,7 @@
-/// A run of the bench that is taken up where it crashed.
+/// A run of the bench that recovers from a crash of the load.
 ///
-/// The bench is touched by the load's thread until that has ended or crashed, and by the main thread
-/// before and afterwards; see `CrashGuard`.
+/// The load's thread accesses the bench until it ends or crashes; the main thread accesses it before and
+/// afterwards. See `CrashGuard`.
 package final class GuardedRun {
   package private(set) var bench: Bench
   private var failure: BenchFailure?
@@ -11,7 +11,7 @@ package final class GuardedRun {
     self.bench = bench
   }
 
-  /// Runs the bench; what came of it is in `bench` then, also after a crash.
+  /// Runs the bench, leaving the results in `bench` even after a crash.
   /// - Throws: `BenchFailure` when the node does not answer `init`.
   package func run() throws(BenchFailure) {
     let signal: Int32?

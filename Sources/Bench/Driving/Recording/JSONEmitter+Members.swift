@@ -1,6 +1,6 @@
 import FastJSON
 
-/// Members of the object that is open, name and value in one call; `nil` is written as null.
+/// Writes the name and value of a member of the current object in one call; `nil` is written as null.
 extension JSONEmitter {
   package mutating func member(_ name: StaticString, _ value: String?) {
     self.name(name)
@@ -29,7 +29,7 @@ extension JSONEmitter {
     endArray()
   }
 
-  /// A member that is an object.
+  /// Writes a member whose value is an object.
   package mutating func object(_ name: StaticString, _ members: (inout JSONEmitter) -> Void) {
     self.name(name)
     beginObject()
@@ -37,7 +37,7 @@ extension JSONEmitter {
     endObject()
   }
 
-  /// A member that is a list of objects, one for each element.
+  /// Writes a member whose value is an array with one object for each element.
   package mutating func objects<Element>(
     _ name: StaticString, _ elements: some Sequence<Element>,
     _ members: (inout JSONEmitter, Element) -> Void

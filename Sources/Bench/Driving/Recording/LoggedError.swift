@@ -2,7 +2,7 @@ import Checking
 import FastJSON
 import Platform
 
-/// An error with which a node answered, in the operation log.
+/// Writes a node's error reply to the operation log.
 enum LoggedError {
   /// Appends the code and the text of a line that is an error, as the member `error`.
   static func append(_ line: [UInt8]?, to emitter: inout JSONEmitter) {

@@ -13,12 +13,12 @@ import Platform
 //    a partition, that message is shown. An explanation with one node considers all other nodes.
 // 4. For a value that was stored twice, the two messages that stored it are shown instead.
 //
-// `Subject` decides whether a message carries a value. A node that packs its values is not understood;
-// the messages are shown for people to read, and no verdict rests on them.
+// `Subject` decides whether a message carries a value. It does not recognise values that a node has packed
+// into another encoding. The messages are only shown to the user; no verdict depends on them.
 
-/// Finds the messages between nodes that had a part in what an explanation tells.
+/// Finds the messages between nodes that are relevant to an explanation.
 package struct MessageTeller {
-  /// How many messages are read for one value at most, and how many of an explanation are told.
+  /// The maximum numbers of messages that are read for one value, and that are shown in one explanation.
   static let readCountMax = 4_000
   private static let toldCountMax = 8
   /// How many messages are shown after a request that was not answered.
@@ -27,10 +27,10 @@ package struct MessageTeller {
   private static let retryDistanceMax: Int = 20_000
   /// How many messages after a request to a service are searched for its reply.
   private static let replyDistanceMax: Int = 1_000
-  /// How many of the other messages are shown, at the beginning and at the end of the time in question.
+  /// How many other messages are shown at each end of the period that an explanation covers.
   private static let surroundingCount = 5
 
-  /// What became of messages, by when they were sent.
+  /// The delivery log, sorted by send time.
   let log: [DeliveryLog.Entry]
   let endpoints: EndpointNumbers
   /// The lines of clients and services, and the lines of nodes.
@@ -47,7 +47,7 @@ package struct MessageTeller {
     self.replies = replies
   }
 
-  /// Puts the messages that had a part in them into all explanations.
+  /// Adds the relevant messages to all explanations.
   package func tell(in anomalies: inout [Anomaly]) {
     guard !log.isEmpty else { return }
     for anomaly in anomalies.indices {
@@ -74,7 +74,7 @@ package struct MessageTeller {
     guard let first = explanation.lines.first, let last = explanation.lines.last else { return }
     let time = instant(first.time)...instant(last.time)
     var subjects: [Subject] = []
-    /// For each message that is told, the index of its subject.
+    /// For each message that is shown, the index of its subject.
     var told: [Int: Int] = [:]
     var repeats: Set<Int> = []
     for line in explanation.lines {
@@ -89,7 +89,7 @@ package struct MessageTeller {
       for place in places where told[place] == nil { told[place] = subjects.count }
       subjects.append(subject)
     }
-    // What happened at one node, and reached no other node, is explained without them.
+    // An anomaly that involves one node, and reached no other, is explained without messages.
     guard nodes.count > 1 || !told.isEmpty else { return }
     let places = told.keys.sorted(on: \.self).prefix(Self.toldCountMax)
     explanation.lines += places.map {
@@ -100,7 +100,7 @@ package struct MessageTeller {
     explanation.surroundings = surroundings(of: Set(places), among: nodes, in: time)
   }
 
-  /// Messages between the same nodes and services that are not told, the first and the last of them.
+  /// The first and last of the remaining messages between the same nodes and services.
   private func surroundings(
     of told: Set<Int>, among nodes: Set<Int>, in time: ClosedRange<Instant>
   ) -> [ExplainedLine] {
@@ -120,7 +120,7 @@ package struct MessageTeller {
 
   private func instant(_ time: Int64) -> Instant { Instant(nanoseconds: UInt64(max(time, 0))) }
 
-  /// The messages by which a value came to some nodes and to services, or would have.
+  /// The messages that carried a value to the given nodes and to services, or were lost on the way.
   private func news(
     of subject: Subject, from line: ExplainedLine, to nodes: Set<Int>, until end: Instant
   ) -> Set<Int> {
@@ -130,7 +130,7 @@ package struct MessageTeller {
     func knownSince(_ party: Int) -> Instant {
       party == line.node ? start : arrivals[party].map { log[$0].endedAt } ?? .distantFuture
     }
-    /// By receiver, the first message that named the value and was lost, and the first of all to a cut.
+    /// By receiver, the first lost message with the value, and the first of any content lost to a partition.
     var losses: [Int: Int] = [:]
     var cuts: [Int: Int] = [:]
     var readCount = 0
@@ -220,7 +220,7 @@ package struct MessageTeller {
     return (isAnswer ? requests : replies).line(at: Int64(entry.tag))
   }
 
-  /// A message as an explanation has it; without a subject as one that only went by.
+  /// Converts a message to a line of an explanation; without a subject, the line is only context.
   private func explain(_ entry: DeliveryLog.Entry, _ subject: Subject?, isRepeat: Bool = false)
     -> ExplainedLine
   {

@@ -2,27 +2,24 @@ import Checking
 import Dispatch
 import Foundation
 
-/// Lines that went one way over the nodes' pipes, kept on disk until the run has been explained.
+/// The lines of one direction of the nodes' pipes, stored on disk until the run has been explained.
 ///
-/// Bytes are collected in a block; a full block is written by another thread while the next one is
-/// filled, so that the load waits neither for the disk nor for the kernel's copying, which takes a
-/// quarter of its time otherwise. Positions count bytes from the start of the stream, so a line's
-/// position is known before it is written out.
+/// Bytes are collected in a block. Another thread writes a full block while the next one is filled, so that
+/// the load waits neither for the disk nor for the kernel's copying, which would take a quarter of its time.
+/// Positions count bytes from the start of the stream, so a line's position is known before it is written.
 ///
-/// A spool never disturbs the run: lines that the disk did not take are reported as not kept.
+/// A spool never disturbs the run: lines that could not be written are reported as unavailable.
 @safe
 package final class Spool: RecordedLines {
-  /// Bytes collected before a write: large enough that the system call costs nothing beside the
-  /// copy.
+  /// The size of a block, large enough that the cost of the system call is negligible next to the copy.
   private static let blockByteCount = 1 << 20
 
-  /// Touched by the work of `writer` only, and by others while no such work is under way.
+  /// Accessed on the `writer` queue, and elsewhere only while that queue is idle.
   private let file: SpoolFile
   private let writer = DispatchQueue(label: "spool")
   /// Signalled when the block that is not being filled has been written.
   private let isSpareFree = DispatchSemaphore(value: 1)
-  // Both blocks are this spool's alone, from here to `deinit`, but for the time in which the
-  // writer has one of them.
+  // The spool owns both blocks until `deinit`, except while the writer has one of them.
   private var block = UnsafeMutableRawBufferPointer.allocate(
     byteCount: blockByteCount, alignment: 64)
   private var spare = UnsafeMutableRawBufferPointer.allocate(
@@ -30,7 +27,7 @@ package final class Spool: RecordedLines {
   /// Bytes at the front of `block` that wait to be written.
   private var waitingByteCount = 0
 
-  /// Bytes of the stream so far, kept or not: the position of the next byte.
+  /// The length of the stream so far, retained or not, which is the position of the next byte.
   private(set) var byteCount = 0
 
   /// Opens an empty spool in `directory` that keeps the first and the last bytes of its stream.
@@ -47,7 +44,7 @@ package final class Spool: RecordedLines {
 
   deinit {
     writer.sync {}
-    // SAFETY: the writer has nothing left to write, so that no other thread uses them.
+    // SAFETY: the writer has finished, so no other thread uses the blocks.
     unsafe block.deallocate()
     unsafe spare.deallocate()
   }
@@ -60,7 +57,7 @@ package final class Spool: RecordedLines {
     var rest = bytes
     while !rest.isEmpty {
       let count = min(rest.byteCount, Self.blockByteCount - waitingByteCount)
-      // SAFETY: waitingByteCount + count ≤ blockByteCount, and `count` bytes are at hand. The writer
+      // SAFETY: waitingByteCount + count ≤ blockByteCount, and `rest` has at least `count` bytes. The writer
       // has the other block.
       unsafe rest.extracting(first: count).withUnsafeBytes { source in
         unsafe UnsafeMutableRawBufferPointer(rebasing: block[waitingByteCount...])
@@ -73,7 +70,7 @@ package final class Spool: RecordedLines {
     return position
   }
 
-  /// Appends a line, which has no newline yet, and returns the position of its first byte.
+  /// Appends a line and a newline, and returns the position of the line's first byte.
   @discardableResult
   func appendLine(_ line: RawSpan) -> Int {
     let position = append(line)
@@ -89,7 +86,8 @@ package final class Spool: RecordedLines {
   /// Waits for the spare block, swaps the two, and hands the filled one to the writer.
   private func handOver() {
     isSpareFree.wait()
-    // SAFETY: both are the writer's until it signals: the file always, the block by the exchange.
+    // SAFETY: only the writer uses the file and the filled block until it signals; the swap hands the block
+    // over.
     nonisolated(unsafe) let file = file
     let filled = unsafe block[..<waitingByteCount]
     nonisolated(unsafe) let full = unsafe UnsafeRawBufferPointer(rebasing: filled)
@@ -101,10 +99,10 @@ package final class Spool: RecordedLines {
     }
   }
 
-  /// Has the file kept, under a name with these words in it, when the bench crashes.
+  /// Preserves the file if the bench crashes, under a name that contains `words`.
   func keepAfterCrash(as words: String) { file.keepAfterCrash(as: words) }
 
-  /// Writes out what has been collected, and waits until it has been.
+  /// Flushes the buffered bytes, and waits until they are written.
   func settle() {
     if waitingByteCount > 0 { handOver() }
     writer.sync {}
@@ -112,9 +110,9 @@ package final class Spool: RecordedLines {
 
   // MARK: Reading
 
-  /// The line that begins at `position`, without its newline; nil if it was not kept whole.
+  /// The line that begins at `position`, without its newline; `nil` if any part of it was not retained.
   ///
-  /// The last line of a stream may lack its newline: it is then returned as far as it goes.
+  /// The last line of a stream is returned even if it has no newline.
   package func line(at position: Int64) -> [UInt8]? {
     settle()
     var line: [UInt8] = []

@@ -4,18 +4,19 @@
 //     kept      [ the whole head      )              [ the last `tail` bytes )
 //     file      [ head                | ring of `tail` bytes, written over and over ]
 //
-// A minute at full speed puts some 20 GB through the pipes. To keep them all would cost a second of
-// kernel time for each GB, all of it spent on fresh pages of the page cache, and in the end waits
-// for the disk; pages that are written over cost a tenth of that (1.3 against 10 GB/s with `dd`).
-// What goes wrong mostly does so early and again and again, or is seen at the end.
+// A minute at full speed puts about 20 GB through the pipes. Retaining all of it would cost a second of
+// kernel time per GB, spent on fresh pages of the page cache, and would eventually block on the disk.
+// Overwriting pages costs a tenth of that (1.3 against 10 GB/s with `dd`). Most anomalies occur early and
+// repeatedly, or are observed at the end.
 
 import Libc
 import Foundation
 import Platform
 
-/// The file of a spool: what reaches it, and where in it the byte at a position of the stream lies.
+/// The file behind a spool, which maps positions in the stream to offsets in the file.
 ///
-/// It has no name and goes away with the process, unless that crashes (`KeptFiles`). When the disk refuses a write it keeps what it has.
+/// It has no name and disappears with the process, unless that crashes (`KeptFiles`). If a write fails, the
+/// file retains its contents and accepts no more.
 final class SpoolFile {
   private let descriptor: Int32
   private let directory: String
@@ -32,13 +33,13 @@ final class SpoolFile {
   /// - Throws: `POSIXError` when the file cannot be made.
   init(directory: String, headByteCount: Int, tailByteCount: Int) throws {
     precondition(headByteCount >= 0 && tailByteCount > 0, "a spool keeps at least something")
-    // A file that was made without a name can be given one, but not every file system can do so.
+    // A file that was created without a name can be linked later, but not every file system supports that.
     var opened = Paths.openFile(
       directory, O_RDWR | O_CLOEXEC | System.unnamedFileFlags, mode: 0o600)
     isNameable = opened >= 0
     if opened < 0 {
       var template = Array((directory + "/stress-spool-XXXXXX").utf8CString)
-      // SAFETY: the path ends with a zero, and mkstemp writes into this array, which lives on.
+      // SAFETY: the path is null-terminated, and mkstemp writes within this array, which outlives the call.
       opened = unsafe mkstemp(&template)
       guard opened >= 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
       // The nodes that are started later must not inherit it.
@@ -55,7 +56,7 @@ final class SpoolFile {
     close(descriptor)
   }
 
-  /// Has the file kept, under a name with these words in it, when the bench crashes.
+  /// Preserves the file if the bench crashes, under a name that contains `words`.
   func keepAfterCrash(as words: String) {
     guard isNameable else { return }
     KeptFiles.add(descriptor, name: "\(directory)/stress-\(getpid())-\(words).ndjson")
@@ -66,7 +67,7 @@ final class SpoolFile {
     var rest = bytes
     while !rest.isEmpty, !isBroken {
       let (offset, room) = place(of: writtenByteCount)
-      // SAFETY: the buffer is the span's, which is alive.
+      // SAFETY: the buffer belongs to the span, which outlives the call.
       let count = unsafe rest.extracting(first: room).withUnsafeBytes {
         unsafe pwrite(descriptor, $0.baseAddress, $0.count, off_t(offset))
       }
@@ -79,7 +80,7 @@ final class SpoolFile {
     }
   }
 
-  /// Some kept bytes from `position` on, or nil if that byte was not kept.
+  /// Reads a chunk that starts at `position`; `nil` if that byte was not retained.
   func piece(at position: Int) -> [UInt8]? {
     let isInHead = position >= 0 && position < min(headByteCount, writtenByteCount)
     let isInTail =
@@ -92,7 +93,7 @@ final class SpoolFile {
     return piece.isEmpty ? nil : piece
   }
 
-  /// Where the byte at a position of the stream lies in the file, and how many lie there in a row.
+  /// The file offset of a position in the stream, and the number of contiguous bytes from there.
   private func place(of position: Int) -> (offset: Int, room: Int) {
     if position < headByteCount { return (position, headByteCount - position) }
     let place = (position - headByteCount) % tailByteCount

@@ -1,4 +1,4 @@
-/// Gives clients their slots, as few as there can be: a slot belongs to one node.
+/// Assigns clients to as few slots as possible; each slot belongs to one node.
 package struct ClientSlots {
   let nodeCount: Int
   private var slots: [Int: Int] = [:]
@@ -6,7 +6,7 @@ package struct ClientSlots {
 
   package init(nodeCount: Int) { self.nodeCount = nodeCount }
 
-  /// The slot of a client that asks a node.
+  /// The slot of a client that sends requests to `node`.
   package mutating func slot(of client: Int, node: Int) -> Int {
     if let slot = slots[client] { return slot }
     let slot = node + counts[node, default: 0] * nodeCount

@@ -2,18 +2,17 @@ import Libc
 import Cluster
 import Platform
 
-/// The settings for one of the many runs that shrinking tries: it prints nothing, and may have a short
-/// timeout based on earlier runs.
+/// The settings of a shrinking trial, which prints nothing and may have a short timeout based on earlier
+/// runs.
 ///
-/// So a slow node may seem wrong. A failure found in haste is played again with more patience.
+/// A slow node may therefore appear to fail, so a failure found in a trial is replayed with longer timeouts.
 package struct Haste: Equatable, Sendable {
-  /// How long a client waits for a reply while the nodes do nothing; `nil` if a run takes its time, as any
-  /// run does.
+  /// How long a client waits for a reply while the nodes are idle; `nil` for the ordinary timeout.
   ///
-  /// While they work, or wait for a processor, it waits as long as in any run: how busy the machine is must not
-  /// matter.
+  /// While a node is running or runnable, the ordinary timeout applies, so that the machine's load does not
+  /// affect the result.
   package var replyTimeoutNanoseconds: UInt64?
-  /// Whether the final phase goes on while something is missing; else it is over when nothing is under way.
+  /// Whether the final phase continues while values are missing, or ends once no request is outstanding.
   var waitsForMissing: Bool
 
   package init(replyTimeoutNanoseconds: UInt64? = nil, waitsForMissing: Bool = false) {
@@ -34,7 +33,7 @@ extension Load {
 }
 
 extension Bench {
-  /// Notes that nodes are at work, if a client is about to give up on them in haste.
+  /// Records that the nodes are still working, if a request of a shrinking trial is about to time out.
   mutating func noteWorkInHaste() {
     guard options.haste?.replyTimeoutNanoseconds != nil else { return }
     let isAnyOverdue = (0..<load.clients.count).contains { slot in

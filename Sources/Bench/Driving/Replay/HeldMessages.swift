@@ -2,14 +2,14 @@ import Cluster
 import NodeServices
 import Platform
 
-// Whether nodes go wrong may depend on which of two messages comes first. So the network can hold messages
-// back: each goes on when nothing else happens any more. Whatever else was to happen has happened before it
-// arrives, and it does so each time.
+// A bug may depend on which of two messages arrives first, so the network can hold messages back. A held
+// message is released only when the cluster is otherwise idle. It thus arrives after all other activity, in
+// every run.
 
-/// A message between nodes, or to a service, by its place among all that went the same way.
+/// Identifies a message to a node or a service by its index among the messages on the same link.
 package struct HeldMessage: Hashable, Sendable {
   package let way: Way
-  /// 0 for the first.
+  /// The zero-based index on the link.
   package var number: Int
 
   package struct Way: Hashable, Sendable {
@@ -17,7 +17,7 @@ package struct HeldMessage: Hashable, Sendable {
     package let destination: Endpoint
   }
 
-  /// As a file has it: `n0 lin-kv 3` is the third message of n0 to lin-kv.
+  /// The notation in a replay file: `n0 lin-kv 3` is the third message from n0 to lin-kv.
   package var text: String { "\(way.source.name) \(way.destination.name) \(number + 1)" }
 
   package init(way: Way, number: Int) {
@@ -25,7 +25,7 @@ package struct HeldMessage: Hashable, Sendable {
     self.number = number
   }
 
-  /// Reads such a text; `nil` if it names no message between these nodes.
+  /// Parses the notation of a replay file; `nil` if it names no message between these nodes.
   package init?(_ text: String, between nodes: NodeNames) {
     let words = text.split(separator: " ").map(String.init)
     guard words.count == 3, let source = nodes.node(named: Array(words[0].utf8).bytes),
@@ -41,14 +41,14 @@ package struct HeldMessage: Hashable, Sendable {
 
 /// Which messages are held back.
 package enum HeldMessages: Equatable, Sendable {
-  /// Such a share, by chance.
+  /// A random fraction of the messages.
   case some(Chance, seed: UInt64)
   case these([HeldMessage])
 }
 
-/// What has been held back in a run.
+/// The state of the held messages in a run.
 package struct Holding {
-  /// A message that waits, with all that the network wants to know of it.
+  /// A held message, with everything that the network needs to send it.
   fileprivate struct Waiting {
     let message: HeldMessage
     let line: [UInt8]
@@ -56,25 +56,25 @@ package struct Holding {
     let tag: UInt64
   }
 
-  /// For how long nothing must have happened before one goes on.
+  /// How long the cluster must be quiet before a message is released.
   fileprivate static let quietNanoseconds: UInt64 = 30_000_000
-  /// The same while a node works or waits for a processor; some nodes never sleep.
+  /// How long the cluster must be quiet if a node is running or runnable; some nodes never sleep.
   fileprivate static let busyNanoseconds: UInt64 = 500_000_000
 
   fileprivate var random = SplitMix64(seed: 0)
   fileprivate var waiting: [Waiting] = []
   fileprivate var latestAt: Instant = 0
   fileprivate var counts: [HeldMessage.Way: Int] = [:]
-  /// All messages so far, each with how many operations had begun.
+  /// All messages so far, each with the number of operations that had begun when it was sent.
   fileprivate var sent: [(way: HeldMessage.Way, begunCount: Int)] = []
-  /// Those that were held back, by their place in `sent`.
+  /// The indices in `sent` of the messages that were held back.
   fileprivate var held: [Int] = []
 
   init(_ messages: HeldMessages?) {
     if case .some(_, let seed)? = messages { random = SplitMix64(seed: seed) }
   }
 
-  /// Whether some message waits.
+  /// Whether any message is being held.
   var isUnderWay: Bool { !waiting.isEmpty }
 
   /// All messages that were sent.
@@ -99,7 +99,7 @@ package struct Holding {
 }
 
 extension Load {
-  /// Holds the message of a node back, if it is one of those.
+  /// Holds a node's message back if the options select it; returns whether it was held.
   mutating func hold(
     _ text: RawSpan, from source: Endpoint, to destination: Endpoint, _ kind: MessageKind,
     tag: UInt64
@@ -124,7 +124,7 @@ extension Load {
     return true
   }
 
-  /// For how long held messages have been all that is under way; 0 if there are none.
+  /// How long nothing but held messages has been pending; 0 if there are none.
   fileprivate var quietNanoseconds: UInt64 {
     guard holding.isUnderWay, network.inFlightCount == 0 else { return 0 }
     return now.since(max(holding.latestAt, Instant(nanoseconds: UInt64(clamping: latestStamp))))

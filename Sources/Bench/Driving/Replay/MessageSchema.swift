@@ -2,7 +2,7 @@ import Checking
 import FastJSON
 import Platform
 
-/// The requests that a replay file may contain, and the places of keys and values in messages.
+/// The requests that a replay file may contain, and the locations of keys and values in messages.
 struct MessageSchema {
   /// What a member of a body holds.
   enum Role {

@@ -14,7 +14,7 @@ package struct ReplayReader {
 
   private typealias Members = [(name: String, value: [UInt8])]
 
-  /// The load looks at every client for each request.
+  /// A limit is needed because the load scans all clients for each request.
   private static let clientCountMax: Int = 10_000
   private static let overlapMax: Int = 1_000_000
   private static let pauseMillisecondsMax: Int = 1_000_000

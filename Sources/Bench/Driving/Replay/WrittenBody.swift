@@ -32,7 +32,7 @@ package struct WrittenBody: Equatable, Sendable {
     self.init(body, keepsOffsets: false)
   }
 
-  /// The value of a member, as it stands there.
+  /// The JSON text of a member's value.
   package subscript(name: StaticString) -> [UInt8]? { ObjectMember.value(name, of: text.bytes) }
 
   /// The elements of a member that is an array; none if it is not.
@@ -55,7 +55,7 @@ package struct WrittenBody: Equatable, Sendable {
     parsedInteger(text).flatMap { range.contains($0) ? $0 : nil }
   }
 
-  /// A key's name in quotes, which is its number.
+  /// Parses the quoted name of a key, which is its number.
   static func key(_ text: [UInt8]) -> Int? {
     guard text.count > 2, text.first == UInt8(ascii: "\""), text.last == UInt8(ascii: "\"") else {
       return nil

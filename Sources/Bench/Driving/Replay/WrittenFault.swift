@@ -1,12 +1,12 @@
 import Cluster
 import Platform
 
-/// A fault of a written run: it begins before one operation, and ends before a later one or with the load.
+/// A fault in a replay, which begins before one operation and ends before a later one or with the load.
 package struct WrittenFault: Equatable, Sendable {
   package let kind: FaultKind
-  /// Links that are cut, as `n0 n1` for what n0 sends to n1; of other faults nodes.
+  /// The partitioned links, such as `n0 n1` for messages from n0 to n1, or the nodes of any other fault.
   package var targets: [String]
-  /// The operations that begin meanwhile.
+  /// The operations that begin while the fault is active.
   ///
   /// If there are none, the fault ends as soon as it has begun.
   package var operations: Range<Int>
@@ -17,7 +17,7 @@ package struct WrittenFault: Equatable, Sendable {
     self.operations = operations
   }
 
-  /// What is done to the cluster; `nil` if that is nothing, or a target is none.
+  /// The event to inject; `nil` if there are no targets or one is invalid.
   package func event(between nodes: NodeNames) -> FaultEvent? {
     let struck = targets.compactMap { target in
       let names = target.split(separator: " ").compactMap {
@@ -67,22 +67,21 @@ extension WrittenRun {
   }
 }
 
-/// How far a written run has come.
+/// The progress of a replay.
 struct WrittenProgress {
-  /// How many operations were ready to begin, and since when the last of them is.
+  /// How many operations have become ready to begin, and when the last one did.
   fileprivate var readyCount = 0
   fileprivate var readyAt: Instant = 0
-  /// What is done to the cluster before that one begins.
+  /// The fault events to inject before that operation begins.
   fileprivate var dueEvents: [FaultEvent] = []
   fileprivate var faultSteps: [Int: [WrittenRun.FaultStep]] = [:]
-  /// The nodes that were restarted, until they have answered `init`, and the time when they must have.
+  /// The restarted nodes that may not have answered `init` yet, and their deadline.
   fileprivate var startingNodes: [Int] = []
   fileprivate var startDeadline: Instant = 0
 }
 
 extension Load {
-  /// Whether the next operation of a written run, which no other blocks, has to wait for a fault, a restart
-  /// or its pause.
+  /// Whether the next, unblocked operation of a replay must wait for a fault, a restart or its pause.
   mutating func isWaiting(_ run: WrittenRun) -> Bool {
     let number = begunCount
     if writtenProgress.readyCount == number {
@@ -102,7 +101,7 @@ extension Load {
       && writtenProgress.startingNodes.contains { suspendedNodes[$0] }
   }
 
-  /// When the pause before the next written operation ends.
+  /// When the pause before the next operation of a replay ends.
   var nextWrittenTime: Instant? {
     guard let run = options.written, mayBegin, writtenProgress.readyCount > begunCount,
       begunCount < run.operations.count
@@ -113,7 +112,7 @@ extension Load {
     return end > now ? end : nil
   }
 
-  /// Returns the next event of a written run that is due.
+  /// Returns the next fault event of a replay that is due.
   ///
   /// No event is due while a node restarts.
   mutating func nextWrittenEvent() -> FaultEvent? {

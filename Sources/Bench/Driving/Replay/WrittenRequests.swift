@@ -1,7 +1,7 @@
 import Checking
 import Platform
 
-// How each workload begins an operation that is written down, as `Workload.begin` begins one that was drawn.
+// How each workload begins an operation from a replay; `Workload.begin` does so for generated operations.
 
 extension KafkaWorkload {
   mutating func begin(
@@ -72,7 +72,7 @@ extension SetWorkload {
     if body.type == "read" { return begin(.read, by: &client, at: time) }
     guard body.type == "\(words.add)", let element = body.integer(words.elementMember)
     else { return nil }
-    // Elements are made one after the other; those between were left out of the list.
+    // Elements are created in sequence, so also create those that the replay skips.
     while history.createdCount <= element { _ = begin(.add, by: &client, at: time) }
     client.element = SetElement(element)
     return .add

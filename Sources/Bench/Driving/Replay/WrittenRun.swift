@@ -2,29 +2,29 @@ import Checking
 import Cluster
 import Platform
 
-// A run can be written down: who asks what of which node, and after which replies. Such a list makes the
-// same requests each time, where a seed makes others as soon as a reply comes in another order.
+// A replay lists which client sends which request to which node, and after which replies. It makes the same
+// requests every time, whereas a seed produces different ones as soon as replies arrive in another order.
 //
-// Operations begin in the order of the list. Each waits for the replies to all before it, but for those that
-// it overlaps:
+// Operations begin in the order of the list. Each waits for the replies to all earlier ones, except those
+// that it overlaps:
 //
 //     0  c1  send 1   overlap 2     ├──────────┤
 //     1  c2  send 2                   ├──┤
 //     2  c3  poll                          ├─────┤      after the reply to 1, not to 0
 //     3  c1  poll                                  ├─┤
 //
-// What follows from replies need not be written down: which offsets a poll asks for, what is committed,
-// and the final phase. If faults struck, they stand between the operations, and so does the time that passed.
+// Whatever follows from replies can be omitted: the offsets of a poll, the commits, and the final phase.
+// Injected faults are listed between the operations, along with the time that passed.
 
-/// The operations of a run, one after the other.
+/// The operations and faults of a replay, in order.
 package struct WrittenRun: Equatable, Sendable {
   package struct Operation: Equatable, Sendable {
-    /// The slot of its client, which asks the node of the slot modulo the number of nodes.
+    /// The slot of its client, whose node is the slot modulo the number of nodes.
     package var client: Int
     package var body: WrittenBody
-    /// How many of those that follow begin before it has ended.
+    /// How many of the following operations may begin before it completes.
     package var overlap: Int
-    /// How many milliseconds it waits when nothing else hinders it.
+    /// How many milliseconds it waits once nothing else blocks it.
     package var pause: Int
 
     package init(client: Int, body: WrittenBody, overlap: Int = 0, pause: Int = 0) {
@@ -40,13 +40,13 @@ package struct WrittenRun: Equatable, Sendable {
 
   package init(operations: [Operation] = []) { self.operations = operations }
 
-  /// How many clients there are, each node with at least one.
+  /// The number of clients, which is at least the number of nodes.
   package func clientCount(nodeCount: Int) -> Int {
     max((operations.map(\.client).max() ?? 0) + 1, nodeCount)
   }
 }
 
-/// What the history has of an operation of any workload.
+/// The parts of a history's operation that are common to all workloads.
 package struct RecordedOperation {
   package let client: UInt32
   package let node: UInt16
@@ -57,7 +57,7 @@ package struct RecordedOperation {
 }
 
 extension Load {
-  /// Begins the operations of a written run whose turn has come.
+  /// Begins the operations of a replay that are ready.
   mutating func beginWritten(_ run: WrittenRun) {
     while mayBegin {
       let number = begunCount

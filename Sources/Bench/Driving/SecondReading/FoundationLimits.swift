@@ -1,8 +1,7 @@
-/// What JSON may say and Foundation's JSON refuses or changes, taken out of a text.
+/// Replaces the parts of a valid JSON document that Foundation rejects or alters.
 ///
-/// RFC 8259 leaves limits to each reader (§6, §8.2, §9), so a text that Foundation refuses is no
-/// sign that FastJSON read wrongly. These are its limits, found by reading random texts with it and
-/// with FastJSON:
+/// RFC 8259 leaves limits to each parser (§6, §8.2, §9), so a document that Foundation rejects does not
+/// indicate a bug in FastJSON. These limits were found by parsing random documents with both:
 ///
 /// 1. A surrogate escape outside of a pair: it becomes `\ufffd`.
 /// 2. A number beyond what a `Double` can hold: it becomes `0`.
@@ -10,13 +9,13 @@
 /// 4. A byte order mark (U+FEFF) at the start of a string or after an escape, which it leaves out:
 ///    it becomes U+FFFD.
 ///
-/// Each part that is replaced keeps its length, so that a position in the text stays what it was.
-/// Nothing else is touched: a text that is no JSON is none afterwards.
+/// Each replacement has the length of the original, so positions do not change. Nothing else is modified, and
+/// invalid JSON stays invalid.
 enum FoundationLimits {
   private static let depthMax = 512
   private static let space = UInt8(ascii: " ")
 
-  /// The text as Foundation can read it.
+  /// Returns the document in a form that Foundation can parse.
   ///
   /// - Complexity: O(n).
   static func mended(_ text: some Sequence<UInt8>) -> [UInt8] {
@@ -43,7 +42,7 @@ enum FoundationLimits {
     return bytes
   }
 
-  /// Puts a zero there, and spaces before it.
+  /// Overwrites a range with spaces followed by the digit 0.
   private static func replace(_ range: Range<Int>, in bytes: inout [UInt8]) {
     for index in range { bytes[index] = space }
     bytes[range.upperBound - 1] = UInt8(ascii: "0")
@@ -57,7 +56,7 @@ enum FoundationLimits {
     return end
   }
 
-  /// Steps over the string whose quote stands at `start`, and replaces its lone surrogates and marks.
+  /// Skips the string whose opening quote is at `start`, replacing lone surrogates and byte order marks.
   private static func mendString(_ bytes: inout [UInt8], after start: Int) -> Int {
     var index = start + 1
     mendMark(&bytes, at: index)

@@ -4,19 +4,20 @@ import Foundation
 import NodeServices
 import Platform
 
-/// Reads a sample of the lines once more with Foundation's JSON and compares, so that a fault in
-/// the scanner that node and bench share cannot hide itself.
+/// Cross-checks a sample of the lines with Foundation's JSON parser.
 ///
-/// What the two may read differently by RFC 8259 is no difference: see `FoundationLimits`.
+/// This exposes bugs in the scanner, which the node and the bench share. Differences that RFC 8259 permits
+/// are ignored; see `FoundationLimits`.
 package struct SecondReading: Sendable {
   typealias BodyDifference = ([String: Any], _ text: [UInt8], _ right: ReplyFields) -> String?
 
-  /// The first lines are all read twice, then one in so many: Foundation takes some 50 µs a line.
+  /// The first lines are all cross-checked, and then one in 4,096, because Foundation takes about 50 µs a
+  /// line.
   private static let wholeCount = 200
   private static let sampleMask = 4095
-  /// How many bytes are read twice at most: so many, and one of so many that came.
+  /// The budget of bytes to cross-check: a fixed amount, plus a fraction of the bytes received.
   ///
-  /// Foundation reads some 50 MB a second; long lines must not take the bench's time.
+  /// Foundation parses about 50 MB per second, and long lines must not slow the bench down.
   private static let wholeByteCount = 1 << 18
   private static let byteSampleShift = 9
 
@@ -25,10 +26,10 @@ package struct SecondReading: Sendable {
   private var comparedByteCount = 0
   /// How many lines were read twice.
   package private(set) var comparedCount = 0
-  /// What the two readings differ in, for the first line in which they do.
+  /// The first difference between the two parsers, if any.
   package private(set) var disagreement: String?
 
-  /// Counts a line of so many bytes and says whether it is one of the sample.
+  /// Counts a line of the given length, and returns whether it belongs to the sample.
   mutating func isDue(byteCount: Int) -> Bool {
     lineCount &+= 1
     self.byteCount &+= byteCount
@@ -37,7 +38,7 @@ package struct SecondReading: Sendable {
     return comparedByteCount + byteCount <= allowance
   }
 
-  /// Compares what was made of a line with what Foundation makes of it.
+  /// Compares the bench's parse of a line with Foundation's.
   ///
   /// - Parameter bodyDifference: see `ReplyBody.difference`.
   mutating func compare(
@@ -57,7 +58,7 @@ package struct SecondReading: Sendable {
     let text = FoundationLimits.mended(line.copy)
     let root = try? JSONSerialization.jsonObject(with: Data(text))
     guard let message = root as? [String: Any], let body = message["body"] as? [String: Any] else {
-      // An empty body passes for an object.
+      // A null body counts as an empty object.
       let isEmpty = (root as? [String: Any])?["body"] is NSNull && reply.present.isEmpty
       return isEmpty ? nil : "Foundation reads no message"
     }
@@ -89,7 +90,7 @@ package struct SecondReading: Sendable {
     return .client(number)
   }
 
-  /// The number that is written like this: digits alone, and no zero before others.
+  /// Parses a canonical number: only digits, without leading zeros.
   static func number(_ text: String) -> Int? {
     guard text.utf8.count <= 18, let number = parsedInteger(Array(text.utf8)), number >= 0,
       String(number) == text
@@ -97,7 +98,7 @@ package struct SecondReading: Sendable {
     return number
   }
 
-  /// Whether a value that stands in a text is the one that Foundation has read there.
+  /// Whether the value in a slice of a document equals the one that Foundation has parsed.
   static func isEqual(_ slice: JSONSlice, of text: [UInt8], to other: Any?) -> Bool {
     let ours = try? JSONSerialization.jsonObject(
       with: Data(text[slice.start..<slice.end]), options: .fragmentsAllowed)

@@ -6,11 +6,11 @@ import Synchronization
 
 /// The bench's own standard error.
 ///
-/// Its reader may be slow, or may have stopped: a pager, a terminal with Ctrl-S. The bench has
-/// replies to read meanwhile. So another thread writes, in order, and of what the node says no more
-/// waits for it than a bound; what is beyond is left out, and how much that was is said.
+/// Its reader may be slow or stopped, such as a pager or a terminal after Ctrl-S, while the bench has replies
+/// to read. So another thread does the writing, in order. The queue of node output is bounded; excess lines
+/// are dropped, and their number is reported.
 package enum ErrorStream {
-  /// Bytes of the node's that may wait to be written.
+  /// The maximum number of queued bytes of node output.
   private static let passedByteCountMax = 1 << 20
 
   private static let writer = DispatchQueue(label: "standard error")
@@ -28,9 +28,9 @@ package enum ErrorStream {
     writer.async { put("\r\(PrintableText.of(text))\u{1B}[K") }
   }
 
-  /// Writes a sentence of the bench's, perhaps with lines of a node's below it.
+  /// Writes a message from the bench, which may be followed by lines from a node.
   ///
-  /// On a terminal the first line is broken at spaces, and so is what ends with a full stop.
+  /// On a terminal, the first line and all lines that end with a full stop are word-wrapped.
   package static func tell(_ text: String) {
     let columnCount = TerminalColumns.ofTerminal(STDERR_FILENO)
     let lines = "stress: \(text)".split(separator: "\n", omittingEmptySubsequences: false)
@@ -43,7 +43,7 @@ package enum ErrorStream {
     write(told.joined(separator: "\n") + "\n")
   }
 
-  /// Passes on a line of the node's, with its newline, unless too much waits already.
+  /// Forwards a node's line, including its newline, unless the queue is full.
   static func pass(_ line: String) {
     let byteCount = line.utf8.count
     guard passedByteCount.load(ordering: .relaxed) + byteCount <= passedByteCountMax else {
@@ -71,7 +71,7 @@ package enum ErrorStream {
       } catch {
         switch error.number {
         case EINTR: break
-        // Another program has set the terminal, which is shared, not to block.
+        // Another program has put the shared terminal into non-blocking mode.
         case EAGAIN: Descriptor.wait(STDERR_FILENO, for: POLLOUT, timeout: -1)
         default: return
         }

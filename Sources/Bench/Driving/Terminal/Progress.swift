@@ -2,12 +2,11 @@ import Libc
 import Checking
 import Cluster
 
-/// Says on standard error how the run is going: one line, rewritten each second, on a terminal, and
-/// a line each second elsewhere.
+/// Shows progress on standard error each second, rewriting one line on a terminal and adding lines elsewhere.
 ///
-/// A fault is told at once, also when progress is not wanted.
+/// A protocol violation is reported at once, even if progress is turned off.
 package struct Progress: Sendable {
-  /// What one line says.
+  /// The figures of one progress line.
   struct Snapshot: Equatable, Sendable {
     var elapsedSeconds: Int
     /// Operations that ended in the latest second.
@@ -22,7 +21,7 @@ package struct Progress: Sendable {
   }
 
   private let isQuiet: Bool
-  /// Whether not even faults are told.
+  /// Whether protocol violations are suppressed too.
   private let isMute: Bool
   private let isTerminal: Bool
   private var isLineOpen = false
@@ -42,20 +41,20 @@ package struct Progress: Sendable {
     write(TerminalColumns.cut(text, to: TerminalColumns.available(on: 2)))
   }
 
-  /// Tells a fault in full.
+  /// Reports a protocol violation in full.
   mutating func report(_ fault: ProtocolFault) {
     if isMute { return }
     finish()
     ErrorStream.write(Self.text(fault, columnCount: TerminalColumns.ofTerminal(2)) + "\n")
   }
 
-  /// Leaves the line that was rewritten as it is.
+  /// Ends the progress line, so that it stays on the screen.
   package mutating func finish() {
     if isLineOpen { ErrorStream.write("\n") }
     isLineOpen = false
   }
 
-  /// The line of one second, cut where it would be longer than a terminal is wide.
+  /// Formats the progress line, truncated to the terminal's width.
   static func line(_ snapshot: Snapshot, columnCount: Int = TerminalColumns.usual) -> String {
     let seconds = String(snapshot.elapsedSeconds).leftPadded(to: 4)
     let isQuietSecond = snapshot.rate == 0
@@ -77,7 +76,7 @@ package struct Progress: Sendable {
     return TerminalColumns.cut(line, to: columnCount)
   }
 
-  /// A fault in words; if the width of a terminal is given, sentences are broken at spaces.
+  /// Describes a protocol violation, word-wrapped if a terminal's width is given.
   package static func text(_ fault: ProtocolFault, columnCount: Int? = nil) -> String {
     func fitted(_ sentence: String, indent: Int) -> String {
       guard let columnCount else { return String(repeating: " ", count: indent) + sentence }

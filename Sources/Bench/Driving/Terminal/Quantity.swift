@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// Figures in a form for people: three significant digits and a unit, or digits in groups.
+/// Formats figures for display, with three significant digits and a unit, or with grouped digits.
 package enum Quantity {
   /// A duration in nanoseconds: `840 ns`, `12.3 µs`, `4.56 ms`, `1.20 s`.
   package static func duration(_ nanoseconds: UInt64) -> String {
@@ -14,7 +14,7 @@ package enum Quantity {
 
   /// A size in bytes: `512 B`, `1.20 MB`.
   ///
-  /// Units of a thousand.
+  /// The units are powers of 1,000.
   package static func size(_ byteCount: Int) -> String {
     if byteCount < 1000 { return "\(byteCount) B" }
     var value = Double(byteCount)
@@ -25,7 +25,7 @@ package enum Quantity {
     return "\(byteCount) B"
   }
 
-  /// A whole number with its thousands apart: `1,234,567`.
+  /// An integer with thousands separators: `1,234,567`.
   package static func grouped(_ number: Int) -> String {
     var groups: [String] = []
     var rest = number.magnitude
@@ -38,14 +38,13 @@ package enum Quantity {
     return (number < 0 ? "-" : "") + groups.joined(separator: ",")
   }
 
-  /// The whole number below a value, as near as there is one: a figure of an absurd run must not end
-  /// the bench.
+  /// Truncates a value to an integer, clamping it so that an extreme figure cannot crash the bench.
   package static func whole(_ value: Double) -> Int {
     if value.isNaN { return 0 }
     return Int(exactly: value.rounded(.towardZero)) ?? (value < 0 ? .min : .max)
   }
 
-  /// A whole number in few characters: in groups up to 99,999, then `123 k`, `1.23 M`, `4.56 G`.
+  /// An integer in compact form: grouped up to 99,999, then `123 k`, `1.23 M`, `4.56 G`.
   package static func compact(_ number: Int) -> String {
     guard number.magnitude > 99_999 else { return grouped(number) }
     var value = Double(number)
@@ -56,12 +55,12 @@ package enum Quantity {
     return grouped(number)
   }
 
-  /// So many a second: in groups, with a fraction where that is all there is.
+  /// A rate per second with grouped digits; a fractional rate below 1,000 is shown exactly.
   package static func rate(_ value: Double) -> String {
     value == value.rounded() || value >= 1000 ? grouped(whole(value)) : value.exactText
   }
 
-  /// So many of something: `1 kill`, `1,200 kills`.
+  /// A count with its noun: `1 kill`, `1,200 kills`.
   package static func counted(_ count: Int, _ noun: String) -> String {
     "\(grouped(count)) \(noun)\(count == 1 ? "" : "s")"
   }
@@ -73,18 +72,18 @@ package enum Quantity {
 
   /// A share as a percentage: `100 %`, `99.98 %`.
   ///
-  /// Never rounded up to all or down to none.
+  /// The result is never rounded up to 100 % or down to 0 %.
   package static func share(_ value: Double) -> String {
     if value == 1 || value == 0 { return value == 1 ? "100 %" : "0 %" }
     return fixed(min(max(value * 100, 0.01), 99.99), digits: 2) + " %"
   }
 
-  /// A number with so many digits after the point.
+  /// A number with a fixed count of decimal places.
   package static func fixed(_ value: Double, digits: Int) -> String {
     String(format: "%.\(digits)f", value)
   }
 
-  /// Three significant digits for what lies between 1 and 1,000.
+  /// Formats a value between 1 and 1,000 with three significant digits.
   private static func significant(_ value: Double) -> String {
     fixed(value, digits: value < 9.995 ? 2 : value < 99.95 ? 1 : 0)
   }

@@ -1,10 +1,10 @@
 extension String {
-  /// Spaces before it, up to a width in characters.
+  /// Returns the string padded with leading spaces to a width in characters.
   package func leftPadded(to width: Int) -> String {
     String(repeating: " ", count: max(width - count, 0)) + self
   }
 
-  /// Spaces after it, up to a width in characters.
+  /// Returns the string padded with trailing spaces to a width in characters.
   package func rightPadded(to width: Int) -> String {
     self + String(repeating: " ", count: max(width - count, 0))
   }

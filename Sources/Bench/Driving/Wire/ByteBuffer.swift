@@ -1,48 +1,48 @@
 import Libc
 import Platform
 
-/// Bytes on their way out, in one block that grows and is then kept.
+/// A growable, reusable buffer of outgoing bytes.
 ///
-/// Lines are appended at the end and written from the start; when all is written the block is
-/// empty again. What has been written makes room for more where it is at least half of the block: so
-/// a reader that is always behind costs no more memory than it is behind. A request costs no
-/// allocation once the block has found its size.
+/// Lines are appended at the end and written from the start; once all are written, the buffer is empty again.
+/// Written bytes are reclaimed when they fill at least half of the buffer, so a reader that always lags costs
+/// memory only in proportion to its lag. Once the buffer has reached its working size, a request allocates
+/// nothing.
 @safe
 struct ByteBuffer: ~Copyable {
   private var base: UnsafeMutablePointer<UInt8>
   private var capacity: Int
-  /// How many bytes have been appended, those already written included, as far as they are kept.
+  /// The number of bytes in the buffer, including written ones that have not been reclaimed.
   private(set) var count = 0
   private var writtenCount = 0
 
   init(capacity: Int = 1 << 16) {
-    // SAFETY: the memory is this buffer's alone until `deinit`.
+    // SAFETY: this buffer owns the memory exclusively until `deinit`.
     unsafe base = .allocate(capacity: capacity)
     self.capacity = capacity
   }
 
   deinit {
-    // SAFETY: this is the only owner, and its life ends here.
+    // SAFETY: this is the only owner, and it is being destroyed.
     unsafe base.deallocate()
   }
 
   /// How many bytes still wait to be written.
   var pendingCount: Int { count - writtenCount }
 
-  /// What was appended, as far as it is kept.
+  /// The contents, including written bytes that have not been reclaimed.
   var bytes: RawSpan {
     @_lifetime(borrow self)
     get {
-      // SAFETY: the first `count` bytes have been written; the span borrows the buffer, so that they
-      // are neither moved nor written to.
+      // SAFETY: the first `count` bytes are initialised. The span borrows the buffer, so they are neither
+      // moved nor modified.
       let span = unsafe RawSpan(_unsafeStart: base, byteCount: count)
       return unsafe _overrideLifetime(span, borrowing: self)
     }
   }
 
-  /// The last so many bytes that were appended.
+  /// The last `byteCount` bytes that were appended.
   ///
-  /// - Precondition: as many wait to be written.
+  /// - Precondition: at least that many bytes are pending.
   @_lifetime(borrow self)
   func latest(_ byteCount: Int) -> RawSpan {
     precondition(byteCount >= 0 && byteCount <= pendingCount)
@@ -59,8 +59,8 @@ struct ByteBuffer: ~Copyable {
   mutating func append(_ text: StaticString) {
     let length = text.utf8CodeUnitCount
     reserve(length)
-    // SAFETY: there is room for `length` bytes after `count`, and as many in the text, which is
-    // pointed to, or `utf8Start` would have stopped.
+    // SAFETY: there is room for `length` bytes after `count`, and the text has that many. It has a pointer
+    // representation, or `utf8Start` would trap.
     unsafe (base + count).update(from: text.utf8Start, count: length)
     count &+= length
   }
@@ -82,10 +82,10 @@ struct ByteBuffer: ~Copyable {
     put(decimal: value)
   }
 
-  /// Appends a member of an object whose name and value are numbers, after another one if it is not the
-  /// first: `"12":345` or `,"12":345`.
+  /// Appends an object member whose name and value are numbers: `"12":345`, or `,"12":345` unless it is
+  /// first.
   ///
-  /// A poll of a cluster names hundreds of keys, and each is one piece for the buffer.
+  /// A poll of a cluster names hundreds of keys, and this needs only one capacity check for each.
   mutating func appendMember(_ name: Int, _ value: Int, isFirst: Bool) {
     reserve(44)
     if !isFirst { put(UInt8(ascii: ",")) }
@@ -96,17 +96,17 @@ struct ByteBuffer: ~Copyable {
     put(decimal: value)
   }
 
-  /// Writes a byte for which there is room.
+  /// Appends a byte into reserved space.
   private mutating func put(_ byte: UInt8) {
     // SAFETY: the caller has reserved at least this byte.
     unsafe base[count] = byte
     count &+= 1
   }
 
-  /// Writes a number in decimal for which there is room.
+  /// Appends a number in decimal into reserved space.
   private mutating func put(decimal value: Int) {
-    // SAFETY: 20 bytes hold any number, 19 digits and a sign, and the caller has reserved as many. All
-    // is written within them.
+    // SAFETY: any `Int` fits in 20 bytes, 19 digits and a sign, and the caller has reserved that many. All
+    // writes stay within them.
     var magnitude = value.magnitude
     if value < 0 { put(UInt8(ascii: "-")) }
     var position = count &+ decimalLength(magnitude)
@@ -120,7 +120,7 @@ struct ByteBuffer: ~Copyable {
     unsafe base[position &- 1] = UInt8(truncatingIfNeeded: magnitude) | 0x30
   }
 
-  /// Takes back a newline that was appended last.
+  /// Removes the trailing newline.
   mutating func removeNewline() {
     precondition(latest(1).byte(at: 0) == UInt8(ascii: "\n"))
     count &-= 1
@@ -131,8 +131,8 @@ struct ByteBuffer: ~Copyable {
     writtenCount = 0
   }
 
-  /// Writes what waits to a descriptor that does not block.
-  /// - Returns: false if the descriptor takes no more, as when its reader has closed it.
+  /// Writes the pending bytes to a non-blocking descriptor.
+  /// - Returns: false if the descriptor has failed, as when its reader has closed it.
   mutating func write(to descriptor: Int32) -> Bool {
     while writtenCount < count {
       do throws(SystemError) {
@@ -158,14 +158,14 @@ struct ByteBuffer: ~Copyable {
   @inline(never)
   private mutating func grow(_ additionalCount: Int) {
     if writtenCount > 0, writtenCount >= capacity / 2 {
-      // SAFETY: written ≤ count ≤ capacity; memmove allows that the two overlap.
+      // SAFETY: writtenCount ≤ count ≤ capacity, and memmove allows the ranges to overlap.
       unsafe _ = memmove(base, base + writtenCount, pendingCount)
       count -= writtenCount
       writtenCount = 0
       if capacity &- count >= additionalCount { return }
     }
     let larger = max(capacity * 2, count + additionalCount)
-    // SAFETY: the new memory has room for what the old one holds, and takes its place.
+    // SAFETY: the new allocation has room for the contents of the old one, and replaces it.
     let block = UnsafeMutablePointer<UInt8>.allocate(capacity: larger)
     unsafe block.update(from: base, count: count)
     unsafe base.deallocate()

@@ -2,9 +2,9 @@
 enum LongNumber {
   static let digitCountMax = 1_000
 
-  /// Whether some number of a line has more digits.
+  /// Whether any number in a line has more than `digitCountMax` digits.
   ///
-  /// Such a number covers one of every thousand bytes, so that mostly no others are looked at.
+  /// Such a number must cover one of every thousand bytes, so usually only those bytes are examined.
   static func isIn(_ line: RawSpan) -> Bool {
     for position in stride(from: digitCountMax, to: line.byteCount, by: digitCountMax)
     where isPartOfNumber(line.byte(at: position)) && isPartOfNumber(line.byte(at: position - 1)) {

@@ -1,9 +1,8 @@
-/// A line of a node as Maelstrom's readers take it, which pass over two faults.
+/// Repairs the two defects in a node's line that Maelstrom's parsers tolerate.
 ///
-/// Java reads U+FFFD in the place of bytes that are not UTF-8, and Jackson takes control characters that
-/// stand unescaped in strings.
+/// Java replaces invalid UTF-8 with U+FFFD, and Jackson accepts unescaped control characters in strings.
 enum MendedLine {
-  /// The line as it should have been written.
+  /// Returns the repaired line.
   static func text(of line: [UInt8]) -> [UInt8] {
     var mended: [UInt8] = []
     var isInString = false

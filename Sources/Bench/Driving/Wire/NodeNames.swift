@@ -2,10 +2,10 @@ import Platform
 
 /// The names of the nodes under test, as Maelstrom gives them: n0, n1, n2 and so on.
 ///
-/// Everything that writes or reads such a name asks here.
+/// All code that formats or parses such a name uses this type.
 package struct NodeNames: Equatable, Sendable {
   private static let prefix = UInt8(ascii: "n")
-  /// No name of ours has more digits.
+  /// The maximum number of digits in a node's name.
   private static let digitCountMax = 5
 
   let count: Int
@@ -23,7 +23,7 @@ package struct NodeNames: Equatable, Sendable {
       return nil
     }
     if name.byteCount == 2 {
-      // One digit: every line of most runs.
+      // Fast path for one digit, which covers every line of most runs.
       let digit = Int(name.byte(at: 1)) - 0x30
       return digit >= 0 && digit < min(count, 10) ? digit : nil
     }

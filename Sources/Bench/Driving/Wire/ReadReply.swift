@@ -2,29 +2,28 @@ import Cluster
 import FastJSON
 import NodeServices
 
-/// The fields of one line from a node, whether or not they fit the request.
+/// The fields of one line from a node, whether or not they match the request.
 ///
-/// One value is used again for every line. What only the workload knows of a body stands in a
-/// `ReplyBody`.
+/// One value is reused for every line. The workload-specific members of a body are in a `ReplyBody`.
 struct ReadReply {
   let format: ReplyFormat
   var source = Party.stranger
   var destination = Party.stranger
-  /// Where the text of the body's `type` stands, between its quotes; `nil` when it has none.
+  /// The location of the body's `type`, without its quotes; `nil` if it has none.
   var type: JSONSlice?
-  /// Whether the message has a body, and no `id`: most have an `id` only from the network.
+  /// Whether the message has a body and no `id`; usually only the network adds an `id`.
   var hasUsualEnvelope = true
   var kind = ReplyKind.other
-  /// The fields that are there.
+  /// The fields that are present.
   var present: ReplyFields = []
-  /// The fields that are there with a value of the wrong form.
+  /// The fields that are present with a malformed value.
   var wrong: ReplyFields = []
   var inReplyTo: Int64 = 0
-  /// An error's code; `nil` when it is no integer.
+  /// An error's code; `nil` if it is not an integer.
   var code: Int64?
-  /// Where an error's text stands; `nil` when it has none.
+  /// The location of an error's text; `nil` if it has none.
   var text: JSONSlice?
-  /// In how many lines the body did not look as it was guessed to look.
+  /// The number of lines to clients that missed the fast path.
   var missedGuessCount = 0
 
   init(_ format: ReplyFormat) { self.format = format }
@@ -46,22 +45,23 @@ struct ReadReply {
     text = nil
   }
 
-  /// Notes a field; of equal names the last one counts.
+  /// Records a field; if a name is repeated, the last occurrence counts.
   mutating func note(_ field: ReplyFields, isRight: Bool) {
     present.insert(field)
     if isRight { wrong.remove(field) } else { wrong.insert(field) }
   }
 
-  /// Whether a field is there and of the right form.
+  /// Whether a field is present and well-formed.
   func hasRight(_ field: ReplyFields) -> Bool { present.contains(field) && !wrong.contains(field) }
 
-  /// Whether Maelstrom's schema takes the body for a reply of this kind; `RefusedReply.reason` says why not.
+  /// Whether Maelstrom's schema accepts the body as a reply of this kind; `RefusedReply.reason` explains why
+  /// not.
   ///
   /// In the schemas of `maelstrom.workload` each reply has its own fields and `in_reply_to`, may
   /// have `msg_id`, and nothing else.
   func hasForm(of expected: ReplyKind) -> Bool {
     guard kind == expected else { return false }
-    // Maelstrom looks at nothing but the type of an init_ok.
+    // Maelstrom checks only the type of an init_ok.
     if expected == .initOK { return true }
     let own = expected.fields.union([.type, .inReplyTo])
     return present.subtracting(.messageID) == own && wrong.isEmpty
@@ -69,7 +69,7 @@ struct ReadReply {
 }
 
 extension Party {
-  /// The same party as the network knows it; `nil` for a stranger.
+  /// The party's endpoint in the network; `nil` for an unknown name.
   var endpoint: Endpoint? {
     switch self {
     case .client(let name): .client(name)
@@ -80,7 +80,7 @@ extension Party {
   }
 }
 
-/// A name as it stands in `src` or `dest`.
+/// A name in `src` or `dest`.
 enum Party: Equatable {
   /// A name of the form c7.
   case client(Int)
@@ -91,9 +91,9 @@ enum Party: Equatable {
   case stranger
 }
 
-/// What the replies of a workload look like.
+/// The schema of a workload's replies.
 struct ReplyFormat: Sendable {
-  /// Their types, beside `error` and `init_ok`, which all workloads have.
+  /// The reply types, including `error` and `init_ok`, which all workloads have.
   let kinds: [ReplyKind]
   /// The workload's own fields, with their names.
   let fieldNames: [(ReplyFields, String)]
@@ -117,7 +117,7 @@ enum ReplyKind: WireName {
   case sendOK = "send_ok", pollOK = "poll_ok"
   case commitOffsetsOK = "commit_offsets_ok", listCommittedOffsetsOK = "list_committed_offsets_ok"
   case txnOK = "txn_ok"
-  /// Any that the workload does not have.
+  /// Any type that the workload does not define.
   case other = "another"
 
   /// The `type` on the wire.
@@ -147,7 +147,7 @@ struct WireName: ExpressibleByStringLiteral, Equatable {
   static func == (left: WireName, right: WireName) -> Bool { "\(left.text)" == "\(right.text)" }
 }
 
-/// The fields that a body can have; `other` is any that the protocol does not know.
+/// The fields that a body can have; `other` is any field that the protocol does not define.
 struct ReplyFields: OptionSet, Equatable {
   let rawValue: UInt16
 
@@ -158,7 +158,7 @@ struct ReplyFields: OptionSet, Equatable {
   static let text = ReplyFields(rawValue: 16)
   static let other = ReplyFields(rawValue: 32)
 
-  /// The one value of a reply that has one, whatever its workload calls it.
+  /// The value of a single-valued reply, whatever its name in the workload.
   static let value = ReplyFields(rawValue: 64)
   static let offset = ReplyFields(rawValue: 128)
   static let messages = ReplyFields(rawValue: 256)
@@ -168,23 +168,23 @@ struct ReplyFields: OptionSet, Equatable {
 
 /// The workload's own members of a reply.
 ///
-/// One value is used again for every line; its arrays keep their room. What it has of a field that the line
-/// lacks is left from an earlier line, and means nothing.
+/// One value is reused for every line, and its arrays keep their capacity. A field that the current line
+/// lacks holds stale data from an earlier line.
 protocol ReplyBody {
   var format: ReplyFormat { get }
 
-  /// Reads the value of a member if its name is one of the workload's; else reads nothing.
+  /// Reads a member's value if the workload defines its name, and otherwise reads nothing.
   ///
-  /// - Returns: the field, and whether the value has its form; `nil` for a name that is none of its
-  ///   own.
-  /// - Throws: an error for what is not JSON, and, where `reader` guesses, for what only looks other
-  ///   than was guessed.
+  /// - Returns: the field, and whether its value is well-formed; `nil` if the workload does not define the
+  ///   name.
+  /// - Throws: `JSONError` for invalid JSON, and, if `reader` is on the fast path, for valid JSON that misses
+  ///   it.
   mutating func read(
     _ name: JSONString, _ scanner: inout JSONScanner, _ reader: ReplyReader
   ) throws(JSONError) -> (field: ReplyFields, isRight: Bool)?
 
   /// The part of the body that Foundation reads differently, if any.
   ///
-  /// - Parameter right: the workload's fields that are there with the right form.
+  /// - Parameter right: the workload's fields that are present and well-formed.
   func difference(from body: [String: Any], in text: [UInt8], right: ReplyFields) -> String?
 }

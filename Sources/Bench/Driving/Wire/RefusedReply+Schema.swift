@@ -3,7 +3,7 @@ import FastJSON
 import Platform
 
 extension RefusedReply {
-  /// What Maelstrom's schema has against a reply, which has a defect.
+  /// Explains why Maelstrom's schema rejects a malformed reply.
   func reason(_ reply: ReadReply, expecting expected: ReplyKind) -> String {
     guard reply.kind == expected else {
       guard let type = value("type") else {
@@ -32,7 +32,7 @@ extension RefusedReply {
       + (wrong == "msgs" ? wrongRecord : "")
   }
 
-  /// The first record of a poll that is no pair of an offset and a message.
+  /// Describes the first record of a poll that is not a pair of an offset and a message.
   private var wrongRecord: String {
     let keys = members.last { $0.name == "msgs" }?.value ?? []
     for (key, list) in ObjectMember.all(of: keys.bytes) {

@@ -4,43 +4,40 @@ import FastJSON
 import NodeServices
 import Platform
 
-/// Reads lines from a node as strictly as Maelstrom does, and says what it would stumble over.
+/// Parses a node's lines as strictly as Maelstrom does, and reports what Maelstrom would reject.
 ///
-/// A line passes two gates in Maelstrom. `maelstrom.process/parse-msg` and `net/check-message` look
-/// at the envelope; whatever they refuse ends the thread that reads the node, which is mute from
-/// then on. The body is looked at by the client that waits for it, against the schema of the reply
-/// that its request calls for (`ReadReply.hasForm`).
+/// Maelstrom checks a line twice. `maelstrom.process/parse-msg` and `net/check-message` check the envelope; a
+/// failure ends the thread that reads the node, which is muted from then on. The waiting client checks the
+/// body against the schema of the reply to its request (`ReadReply.hasForm`).
 ///
-/// A body may be guessed to look as bodies mostly do. If it does not, the line is read again from
-/// its start without guessing; a node whose lines always miss is soon left in peace.
+/// A fast path handles the common layout of a body. On a miss, the line is parsed again from its start on the
+/// slow path. After repeated misses, the fast path is disabled.
 ///
-/// Names and strings may be written with escapes wherever they stand.
+/// Names and strings may contain escapes anywhere.
 ///
-/// Where Maelstrom's reading differs from RFC 8259:
-/// 1. It reads the first JSON value of a line and never looks at what follows. Here that is a fault,
-///    but an ignored one.
-/// 2. Of two equal names in an object the last one counts, whatever the others carried.
-/// 3. `null` passes for an empty list of records (schema takes nil for a sequence) and for an empty
-///    body, but not for `msgs` itself. A message without a body has an empty one.
-/// 4. Bytes that are not UTF-8 are read as U+FFFD, and control characters may stand unescaped in
-///    strings, so that neither ends a reading. `read` says that there are some; its caller mends the
-///    line (`MendedLine`) and reads again.
+/// Maelstrom's parsing differs from RFC 8259 as follows:
+/// 1. It parses the first JSON value of a line and ignores the rest. The bench reports trailing bytes as a
+///    violation that does not affect Maelstrom's verdict.
+/// 2. If an object repeats a name, the last occurrence counts, whatever the others contain.
+/// 3. `null` is accepted as an empty list of records (the schema accepts nil as a sequence) and as an empty
+///    body, but not as `msgs` itself. A message without a body has an empty one.
+/// 4. Invalid UTF-8 is read as U+FFFD, and strings may contain unescaped control characters, so neither stops
+///    the parser. `read` reports them; its caller repairs the line (`MendedLine`) and parses it again.
 /// 5. Values may be nested 1,000 levels deep, and numbers may have 1,000 digits (Jackson's
 ///    `StreamReadConstraints`).
 struct ReplyReader {
-  /// Reads a member of a body that only the workload knows; see `ReplyBody.read`.
+  /// Reads a workload-specific member of a body; see `ReplyBody.read`.
   typealias MemberReading = (JSONString, inout JSONScanner, ReplyReader) throws(JSONError) -> (
     field: ReplyFields, isRight: Bool
   )?
 
-  /// What keeps a line from being a message.
+  /// The reason why a line is not a valid message.
   struct Defect: Equatable {
     let kind: ProtocolFaultKind
     let detail: String
   }
 
-  /// Reads a line of one of these nodes into `reply`, whose fields have a meaning only when nothing
-  /// is returned.
+  /// Parses a node's line into `reply`, whose fields are valid if the result is `nil` or only trailing bytes.
   static func read(
     _ line: RawSpan, from nodes: NodeNames, into reply: inout ReadReply, _ readMember: MemberReading
   ) -> Defect? {
@@ -49,7 +46,7 @@ struct ReplyReader {
         return try ReplyReader(nodes: nodes, guesses: true).read(line, &reply, readMember)
       } catch {
         let defect = readWithoutGuess(line, from: nodes, into: &reply, readMember)
-        // What nodes say to each other has bodies of any look, and is no reason to stop.
+        // Messages between nodes have arbitrary bodies, so they do not count as misses.
         if case .client = reply.destination { reply.missedGuessCount += 1 }
         return defect
       }
@@ -76,14 +73,14 @@ struct ReplyReader {
     }
   }
 
-  /// How many levels a scanner reads beyond those that Maelstrom does.
+  /// How many more levels of nesting the scanner supports than Maelstrom does.
   private static let excessDepth = JSONScanner.maximumDepth - 1_000
 
-  /// After so many lines that did not look as guessed, guessing costs more than it brings.
+  /// The number of misses after which the fast path costs more than it saves.
   private static let missedGuessCountMax = 100
 
   private let nodes: NodeNames
-  /// Whether a body may be guessed to look as most do.
+  /// Whether the body is parsed on the fast path.
   let guesses: Bool
 
   private func read(
@@ -136,12 +133,12 @@ struct ReplyReader {
     return Defect(kind: .trailingBytes, detail: JSONError(.trailingBytes, at: end).description)
   }
 
-  /// Where something other than whitespace stands, from a position on.
+  /// The position of the first byte that is not whitespace, at or after `position`.
   private static func firstByte(of line: RawSpan, from position: Int) -> Int? {
     (position..<line.byteCount).first { ![0x20, 0x09, 0x0D].contains(line.byte(at: $0)) }
   }
 
-  /// A name in the envelope, of which each line has two; `nil` when the value is no string.
+  /// Reads the value of `src` or `dest`; returns `nil` if it is not a string.
   @inline(__always)
   private func readParty(
     _ scanner: inout JSONScanner
@@ -232,8 +229,8 @@ struct ReplyReader {
 
   // MARK: Numbers
 
-  /// An integer; `nil` when the value is anything else, a fraction or an exponent included, or does
-  /// not fit 64 bits.
+  /// Reads an integer; returns `nil` for any other value, including a fraction, an exponent or a 64-bit
+  /// overflow.
   func readInteger(_ scanner: inout JSONScanner) throws(JSONError) -> Int64? {
     guard try scanner.peek() == .number else {
       try scanner.skipValue()
@@ -241,12 +238,12 @@ struct ReplyReader {
     }
     let slice = try scanner.value()
     let digits = scanner.bytes.extracting(slice)
-    // Eighteen digits without a sign need no look at overflow: nearly every number.
+    // Up to 18 digits without a sign cannot overflow, which covers nearly every number.
     if let number = Self.canonicalNumber(digits) { return Int64(number) }
     return parsedInteger(digits.copy).map { Int64($0) }
   }
 
-  /// The number whose decimal form these bytes are: digits, and no zero before others.
+  /// Parses a canonical decimal number: only digits, without leading zeros.
   static func canonicalNumber(_ digits: RawSpan) -> Int? {
     let count = digits.byteCount
     guard 1...18 ~= count else { return nil }
@@ -261,7 +258,7 @@ struct ReplyReader {
   }
 }
 
-/// What was found of each key of a message; of equal keys the last one counts.
+/// The state of each member of an envelope; if a name is repeated, the last occurrence counts.
 private struct EnvelopeMembers {
   enum Member {
     case missing, right, wrong
@@ -273,7 +270,7 @@ private struct EnvelopeMembers {
   var id = Member.missing
   var extraKey: String?
 
-  /// What keeps it from being a message; `nil` when nothing.
+  /// The reason why the envelope is invalid; `nil` if it is valid.
   var defect: String? {
     if source == .right && destination == .right && body != .wrong && id != .wrong
       && extraKey == nil

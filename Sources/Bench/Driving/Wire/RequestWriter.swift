@@ -7,7 +7,7 @@ import Platform
 /// request's own fields first, then `type`, then `msg_id` (what Maelstrom usually does; its
 /// protocol promises no order).
 struct RequestWriter: Sendable {
-  /// What stands in a line to each node between the sender's name and the body's members.
+  /// For each node, the bytes of a request between the sender's name and the body's members.
   private let middles: [[UInt8]]
   /// The envelope's `id` of the next line: Maelstrom counts the messages of the whole test.
   private(set) var nextID = 0
@@ -25,7 +25,7 @@ struct RequestWriter: Sendable {
     buffer.append(middle.bytes)
   }
 
-  /// Begins a line with its number, to which more members are added.
+  /// Begins a line with its `id`; the caller appends the other members.
   mutating func appendID(to buffer: inout ByteBuffer) {
     buffer.append("{\"id\":")
     buffer.append(decimal: nextID)
@@ -33,9 +33,9 @@ struct RequestWriter: Sendable {
     buffer.append(",")
   }
 
-  /// Appends a node's message as its receiver gets it: after a number that the network gives it.
+  /// Appends a node's message as its receiver gets it, with the network's `id` first.
   ///
-  /// - Parameter hasUsualEnvelope: whether it has a body, and no `id` of its sender's, which would be left out.
+  /// - Parameter hasUsualEnvelope: whether it has a body and no `id` from its sender, which would be dropped.
   mutating func append(_ message: RawSpan, hasUsualEnvelope: Bool, to buffer: inout ByteBuffer) {
     appendID(to: &buffer)
     guard !hasUsualEnvelope else { return buffer.append(Self.members(of: message)) }
@@ -60,7 +60,7 @@ struct RequestWriter: Sendable {
     return message.extracting(droppingFirst: position + 1)
   }
 
-  /// Ends a line with the body's type and number.
+  /// Ends a line with the body's `type` and `msg_id`.
   func endLine(type: StaticString, _ sender: RequestSender, to buffer: inout ByteBuffer) {
     let hasMembers = buffer.bytes.byte(at: buffer.count - 1) != UInt8(ascii: "{")
     buffer.append(hasMembers ? ",\"type\":\"" : "\"type\":\"")

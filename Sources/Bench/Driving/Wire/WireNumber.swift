@@ -2,16 +2,16 @@ import FastJSON
 import Foundation
 import Platform
 
-/// A value of a reply that should be one of the generator's numbers, null, or something else.
+/// A value in a reply, which may be one of the generator's numbers, null, or something else.
 struct WireNumber: Equatable {
-  /// The number where it is one that a generator can have made.
+  /// The number, if a generator could have produced it.
   let number: UInt32?
-  /// Where the value stands in its line; `nil` for null.
+  /// The location of the value in its line; `nil` for null.
   let slice: JSONSlice?
 
   static let null = WireNumber(number: nil, slice: nil)
 
-  /// Greater numbers are no generator's.
+  /// The largest number that a generator produces.
   private static let numberMax: Int64 = (1 << 31) - 1
 
   private init(number: UInt32?, slice: JSONSlice?) {
@@ -19,13 +19,13 @@ struct WireNumber: Equatable {
     self.slice = slice
   }
 
-  /// An integer that is not negative.
+  /// Creates a value from a non-negative integer.
   init(_ number: Int64, at slice: JSONSlice) {
     self.init(
       number: number <= Self.numberMax ? UInt32(truncatingIfNeeded: number) : nil, slice: slice)
   }
 
-  /// Any value.
+  /// Creates a value from any JSON in a line.
   init(of slice: JSONSlice, in line: RawSpan) {
     let bytes = line.extracting(slice)
     if let number = ReplyReader.canonicalNumber(bytes) {
@@ -37,7 +37,7 @@ struct WireNumber: Equatable {
 
   private static let nullBytes = Array("null".utf8)
 
-  /// Whether Foundation has read the same.
+  /// Whether Foundation has parsed the same value.
   func isEqual(to other: Any, in text: [UInt8]) -> Bool {
     guard let slice else { return other is NSNull }
     if let number { return other as? Int64 == Int64(number) }

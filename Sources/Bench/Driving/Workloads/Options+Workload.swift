@@ -1,12 +1,12 @@
 extension Options {
-  /// Makes the workload that was chosen.
+  /// Creates the selected workload.
   package func makeWorkload(seed: UInt64) -> AnyWorkload {
     let workload: AnyWorkload = makeGeneratedWorkload(seed: seed)
     if let written { workload.prepare(toPlay: written, self) }
     return workload
   }
 
-  /// This is the only place that knows all workloads by their types.
+  /// Creates the concrete workload for the selected name.
   private func makeGeneratedWorkload(seed: UInt64) -> AnyWorkload {
     switch workload {
     case .kafka: AnyWorkload(KafkaWorkload(kafka, keys, clientCount: clientCount, seed: seed))

@@ -3,7 +3,7 @@ import FastJSON
 /// The name and form of the only value in a workload's replies.
 protocol ReplyValueForm {
   static var name: StaticString { get }
-  /// Whether Maelstrom takes nothing but an integer for it.
+  /// Whether Maelstrom requires the value to be an integer.
   static var isInteger: Bool { get }
   /// The types of the replies.
   static var kinds: [ReplyKind] { get }
@@ -13,7 +13,7 @@ protocol ReplyValueForm {
 struct ValueReply<Form: ReplyValueForm>: ReplyBody {
   var format: ReplyFormat { ReplyFormat(Form.kinds, [(.value, "\(Form.name)")]) }
 
-  /// Where the value stands in the line; nowhere, if it must be an integer.
+  /// The location of the value in the line; unused if it must be an integer.
   var value = JSONSlice(start: 0, end: 0)
   /// The value, if it must be an integer.
   var integer: Int64 = 0

@@ -15,7 +15,7 @@ import FastJSON
 /// Only a workload's own code and `WorkloadSession` are compiled for each workload. The load is compiled
 /// once, and calls them through `AnyWorkload`. All times are those of the history's clock.
 protocol Workload: ~Copyable {
-  /// One operation as the generator draws it.
+  /// One operation as the generator produces it.
   associatedtype Step
   /// The kinds of requests. If each operation is one request, these are the kinds of operations.
   associatedtype Request
@@ -25,53 +25,54 @@ protocol Workload: ~Copyable {
 
   var facts: WorkloadFacts { get }
 
-  /// Makes the value that all replies are read into.
+  /// Creates the value that all replies are parsed into.
   func makeBody() -> Body
 
-  /// Tells the load how to send and count a request.
+  /// Describes a request, so that the load can send and count it.
   func describe(_ request: Request) -> ClientRequest
 
   /// The outcome of an operation that got an error, or timed out.
   ///
-  /// - Parameter isDefinite: whether the error's code says that it did not happen and never will.
+  /// - Parameter isDefinite: whether the error code means that the operation did not and will not take
+  ///   effect.
   func outcome(of request: Request, isDefinite: Bool) -> Outcome
 
   /// The request, if any, that each node gets between `init` and the load.
   ///
-  /// A node that is started again later is not asked again, as in Maelstrom.
+  /// A restarted node does not get it again, as in Maelstrom.
   func setup(of nodes: NodeNames) -> SetupRequest?
 
   // MARK: The load
 
-  /// Decides whether a client crashes, and comes back under a new name, before its next operation.
+  /// Decides whether a client crashes, and restarts under a new name, before its next operation.
   mutating func crashesClient(at time: Int64) -> Bool
 
-  /// Draws what a client does next.
+  /// Generates the next operation.
   mutating func next() -> Step
 
-  /// Begins an operation that was drawn, and returns its first request.
+  /// Begins a generated operation, and returns its first request.
   mutating func begin(_ step: Step, by client: inout ClientState, at time: Int64) -> Request
 
-  /// Begins an operation that is written down; `nil` if the body is none of this workload's.
+  /// Begins an operation from a replay; returns `nil` if the body is not a request of this workload.
   mutating func begin(_ body: WrittenBody, by client: inout ClientState, at time: Int64) -> Request?
 
-  /// Appends the members of a request's body, but `type` and `msg_id`.
+  /// Appends the members of a request's body, except `type` and `msg_id`.
   ///
-  /// The client does not change; passed otherwise, it would be copied for each request.
+  /// The client is not modified; it is `inout` only to avoid a copy for each request.
   func write(_ request: Request, of client: inout ClientState, to buffer: inout ByteBuffer)
 
-  /// Takes a reply of the expected type and form.
+  /// Handles a reply of the expected type and form.
   ///
   /// - Parameters:
   ///   - time: when it was read.
-  ///   - faults: what is wrong with it, though its form is right.
-  /// - Returns: the next request of the same operation; `nil` when that is over, and ok.
+  ///   - faults: receives the violations in the reply, although it is well-formed.
+  /// - Returns: the next request of the same operation; `nil` if the operation has completed successfully.
   mutating func take(
     _ body: Body, to request: Request, of client: inout ClientState, in line: InputBuffer.Line,
     at time: Int64, faults: inout [ProtocolFaultKind]
   ) -> Request?
 
-  /// The particulars of a violation that `take` has just reported; empty if its rule says it all.
+  /// The details of a violation that `take` has just reported; empty if its rule needs none.
   ///
   /// - Parameter requests: the requests that have been sent so far.
   func detail(of violation: ProtocolFaultKind, requests: any RecordedLines) -> String
@@ -90,10 +91,10 @@ protocol Workload: ~Copyable {
   /// Begins the final phase, and returns how many clients take part.
   mutating func beginFinalPhase(clientCount: Int) -> Int
 
-  /// Readies a client for it; `place` counts those that take part.
+  /// Prepares a client for the final phase; `place` is its index among the participants.
   mutating func joinFinalPhase(_ client: inout ClientState, place: Int)
 
-  /// Says what a client of the final phase does next.
+  /// Returns a client's next step in the final phase.
   ///
   /// - Parameters:
   ///   - moment: the client and the time, for an operation that takes no time.
@@ -105,10 +106,10 @@ protocol Workload: ~Copyable {
 
   // MARK: The judgement
 
-  /// Everything that the run did.
+  /// The history of the run.
   var history: History { get }
 
-  /// Appends what an operation was about, as members of its line in the operation log.
+  /// Appends an operation's details as members of its line in the operation log.
   static func appendDetail(
     of operation: Operation<History.Detail>, in history: History, to emitter: inout JSONEmitter)
 }
@@ -141,30 +142,30 @@ package struct SetupRequest {
 package struct FinalSubject: Equatable, Sendable {
   /// Its name in the plural: `keys`.
   package let name: String
-  /// The same with how it is read: `keys from start to end`.
+  /// Its name with a description of how it is read: `keys from start to end`.
   package let text: String
 }
 
 /// What a client does next in the final phase.
 enum FinalStep<Step> {
   case operation(Step)
-  /// It waits a moment: there was nothing new.
+  /// The client pauses briefly, because it found nothing new.
   case pause
-  /// It has done all that it had to.
+  /// The client has completed its final reads.
   case done
 }
 
 /// A workload's own state for one client.
 protocol WorkloadClientState {
   init()
-  /// The state of the client that replaces one whose life has ended.
+  /// Creates the state of the client that replaces a crashed one.
   init(succeeding: Self)
-  /// Tells the client its place among all, before it does anything; its successor learns it from the
-  /// client.
+  /// Assigns the client its slot before its first operation; a successor copies the slot from its
+  /// predecessor.
   mutating func take(place: Int)
 }
 
-/// Most clients know nothing that outlives them, and need not know their place.
+/// Most clients pass no state to their successors, and do not need their slot.
 extension WorkloadClientState {
   init(succeeding predecessor: Self) { self.init() }
   mutating func take(place: Int) {}

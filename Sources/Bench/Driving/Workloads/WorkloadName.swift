@@ -45,7 +45,7 @@ package struct WorkloadFacts: Equatable, Sendable {
   package let soundness: String
   /// Whether a client keeps its name when the outcome of its operation is unknown.
   ///
-  /// Jepsen calls such clients reusable. The others are replaced, and a late reply to one mutes the node.
+  /// Jepsen calls such clients reusable. Other clients are replaced, and a late reply to one mutes the node.
   var keepsClients = false
   var replyTimeoutNanoseconds: UInt64 = 5_000_000_000
 

@@ -2,7 +2,7 @@ import Checking
 import Cluster
 import FastJSON
 
-/// A workload in a run, with what it knows of each client.
+/// A workload during a run, with its state for each client.
 ///
 /// The load numbers the clients by their slots.
 final class WorkloadSession<W: Workload & ~Copyable> {
@@ -10,15 +10,16 @@ final class WorkloadSession<W: Workload & ~Copyable> {
     var state = W.ClientState()
     /// Its latest request.
     var request: W.Request?
-    /// In an open loop, the steps that were drawn for it while it was busy.
+    /// In an open loop, the steps that were generated for it while it was busy.
     var waiting = Backlog<W.Step>()
   }
 
-  // SAFETY: only the functions of an `AnyWorkload` touch these, one at a time, for none of them calls
-  // another and a load runs on one thread. So no two accesses overlap.
+  // SAFETY: only the functions of an `AnyWorkload` and its replay support (AnyWorkload+Replay.swift) access
+  // these. None of them calls another during an access, and a load runs on one thread, so no two accesses
+  // overlap.
   @safe @exclusivity(unchecked) var workload: W
   @safe @exclusivity(unchecked) var clients: [Client] = []
-  /// What only the workload knows of the reply that was read last.
+  /// The workload-specific members of the latest reply.
   @safe @exclusivity(unchecked) var body: W.Body
 
   init(_ workload: consuming W) {
@@ -31,7 +32,7 @@ final class WorkloadSession<W: Workload & ~Copyable> {
     ask(workload.begin(step, by: &clients[slot].state, at: time), slot)
   }
 
-  /// Notes what a client asks, and tells the load of it.
+  /// Records a client's request, and returns its description for the load.
   fileprivate func ask(_ request: W.Request, _ slot: Int) -> ClientRequest {
     clients[slot].request = request
     return workload.describe(request)
@@ -44,15 +45,15 @@ final class WorkloadSession<W: Workload & ~Copyable> {
   }
 }
 
-/// What the load knows of a request.
+/// The workload-independent description of a request.
 package struct ClientRequest {
   /// Its `type` on the wire.
   let type: StaticString
   /// The number of the kind of operation that it is part of.
   let kind: Int
-  /// The reply that is hoped for.
+  /// The expected kind of reply.
   let reply: ReplyKind
-  /// Whether it is the second of its operation.
+  /// Whether it is the second request of its operation.
   let isLater: Bool
 
   init(_ type: StaticString, of kind: some OperationKind, reply: ReplyKind, isLater: Bool = false) {
@@ -63,7 +64,7 @@ package struct ClientRequest {
   }
 }
 
-/// A workload as the load sees it, whichever it is: functions that were compiled for it.
+/// A type-erased workload: a table of functions that are specialised for the concrete type.
 ///
 /// An operation makes few of these indirect calls, so they cost next to nothing.
 package final class AnyWorkload {
@@ -74,17 +75,15 @@ package final class AnyWorkload {
   /// The `WorkloadSession` that the functions share.
   let session: AnyObject
 
-  /// Makes the clients, whose slots count up from 0.
+  /// Creates the clients, whose slots count up from 0.
   package let makeClients: (_ count: Int) -> Void
-  /// Draws what a client does next and begins it, at a time of the history's clock; `nil` if the client
-  /// crashes first.
+  /// Generates and begins a client's next operation; returns `nil` if the client crashes first.
   let beginNext: (_ slot: Int, _ time: Int64) -> ClientRequest?
-  /// Draws and queues a client's operation that is due at a time; returns false if the client crashes
-  /// instead.
+  /// Generates and queues an operation that is due at `time`; returns false if the client crashes instead.
   let draw: (_ slot: Int, _ time: Int64) -> Bool
-  /// Begins the first operation that was drawn for a client and waits.
+  /// Begins a client's oldest queued operation.
   let beginDrawn: (_ slot: Int, _ time: Int64) -> ClientRequest
-  /// Begins an operation that is written down; `nil` if it is none of this workload's.
+  /// Begins an operation from a replay; returns `nil` if it is not a request of this workload.
   package var beginWritten: (_ slot: Int, _ time: Int64, WrittenBody) -> ClientRequest?
   /// Appends the members of the request that a client makes; see `Workload.write`.
   var write: (_ slot: Int, inout ByteBuffer) -> Void
@@ -93,18 +92,18 @@ package final class AnyWorkload {
   let readMember: ReplyReader.MemberReading
   /// Compares the latest body with Foundation's reading; see `ReplyBody.difference`.
   let bodyDifference: SecondReading.BodyDifference
-  /// Has a client take the reply that was read last; see `Workload.take`.
+  /// Passes the latest reply to a client; see `Workload.take`.
   var take:
     (_ slot: Int, InputBuffer.Line, _ time: Int64, inout [ProtocolFaultKind]) -> ClientRequest?
-  /// How the operation of a client ends that got an error or nothing; see `Workload.outcome`.
+  /// The outcome of a client's operation after an error or a timeout; see `Workload.outcome`.
   let outcome: (_ slot: Int, _ isDefinite: Bool) -> Outcome
-  /// Puts the operation of a client into the history.
+  /// Appends a client's operation to the history.
   var end: (_ slot: Int, EndedOperation) -> Void
   /// See `Workload.detail`.
   let detail: (ProtocolFaultKind, _ requests: any RecordedLines) -> String
-  /// Puts into the history that a client's life has ended.
+  /// Records a client's crash in the history.
   let noteCrash: (EndedOperation) -> Void
-  /// Has a new client take the place of one whose life has ended.
+  /// Replaces a client's state with that of its successor.
   let replaceClient: (_ slot: Int) -> Void
 
   /// See `Workload`.
@@ -115,7 +114,7 @@ package final class AnyWorkload {
   let finalSubjectCount: () -> Int
 
   package let operationCount: () -> Int
-  /// What the history has of an operation, by its number.
+  /// Returns the history's record of the operation at an index.
   package let recorded: (Int) -> RecordedOperation
   package var judge:
     (_ requests: any RecordedLines, _ replies: any RecordedLines, _ isCutShort: Bool) ->

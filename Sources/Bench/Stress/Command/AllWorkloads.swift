@@ -4,8 +4,8 @@ import Driving
 import Foundation
 import Platform
 
-// Each workload runs in a process of its own, one after the other: it is this program with `-w NAME`, so
-// that a run here is the same as one by itself, and one that crashes ends no other.
+// The workloads run in sequence, each in its own process of this program with `-w NAME`. A run is thus
+// identical to a standalone one, and a crash in one does not affect the others.
 
 /// `stress all`: a short run of every workload, and a table of the results.
 struct AllWorkloads {
@@ -31,10 +31,10 @@ struct AllWorkloads {
     }
   }
 
-  /// Runs them all, and prints a line for each as soon as it is known.
+  /// Runs all workloads, and prints a line for each as soon as it finishes.
   ///
-  /// - Returns: the exit status: that of the worst run, where an invalid one is worse than an unknown one.
-  /// - Throws: `BenchFailure` if a node is missing.
+  /// - Returns: the exit status of the worst run, where invalid is worse than unknown.
+  /// - Throws: `BenchFailure` if a node's program is missing.
   func run() throws(BenchFailure) -> Int32 {
     for options in runs { _ = try options.programPath() }
     try StressCommand.startWatchdog()

@@ -1,9 +1,9 @@
 import CommandOptions
 
-/// A challenge of Fly.io's Gossip Glomers, or a workload of Maelstrom's that they leave out.
+/// A challenge of Fly.io's Gossip Glomers, or a Maelstrom workload that the challenges omit.
 struct GossipChallenge: Sendable {
   let name: String
-  /// The options for Maelstrom that set it.
+  /// The Maelstrom options that define the challenge.
   let words: String
   /// Conditions beyond the workload's rules, written as for `--assert`.
   var conditions: [String] = []

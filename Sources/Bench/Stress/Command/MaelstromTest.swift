@@ -6,18 +6,18 @@ import Platform
 // Command lines from Maelstrom's documentation and Fly.io's pages run unchanged, with `maelstrom`
 // replaced by `stress`. The word `test` selects Maelstrom's defaults and its parsing rules:
 //
-// - the last of several values of an option counts;
-// - an option of another workload is passed over;
-// - words between the options go to the node, as those after `--` do.
+// - if an option is repeated, the last value counts;
+// - an option of another workload is ignored;
+// - arguments between the options go to the node, like those after `--`.
 
 /// The options of `stress test`.
 struct MaelstromTest: Equatable, Sendable {
   var options: Options
-  /// How many runs there are, one after the other, as long as they are valid.
+  /// The number of consecutive runs, which stop at the first failure.
   var runCount = 1
-  /// The nodes that were named one by one.
+  /// The node names that were given explicitly.
   var nodeNames: [String] = []
-  /// Options that mean nothing here.
+  /// The options that were given but are ignored here.
   var passedOver: [String] = []
 
   private static let defaults = {
@@ -31,10 +31,10 @@ struct MaelstromTest: Equatable, Sendable {
     return MaelstromTest(options: options)
   }()
 
-  /// Reads the words after `test`.
+  /// Parses the arguments after `test`.
   ///
-  /// - Returns: `nil` if the help was asked for, which is printed.
-  /// - Throws: `UsageError` if Maelstrom would not take them either.
+  /// - Returns: `nil` if help was requested, which is then printed.
+  /// - Throws: `UsageError` if Maelstrom would also reject the arguments.
   static func parse(_ words: [String]) throws(UsageError) -> MaelstromTest? {
     switch try table.parse(words) {
     case .help, .version:
@@ -42,8 +42,8 @@ struct MaelstromTest: Equatable, Sendable {
       return nil
     case .run(var test):
       if !test.nodeNames.isEmpty { test.options.nodeCount = test.nodeNames.count }
-      // With a latency of a gap or more, operations overlap in the network anyway. Bursts would then only
-      // flatter the figures that such runs are about: stable latencies and messages per operation.
+      // If the latency is at least the mean gap, operations overlap in the network anyway. Bursts would then
+      // only improve, artificially, what such runs measure: stable latencies and messages per operation.
       let latencyInGaps: Double =
         test.options.network.latency / 1000 * (test.options.ratePerSecond ?? 0)
       if latencyInGaps >= 1, !CommandLineWords.contain("--pacing", in: words) {

@@ -2,11 +2,9 @@ import Driving
 import Foundation
 import Platform
 
-/// The package's own nodes, which are programs beside the bench's.
+/// Locates the package's own nodes, whose executables are next to the bench's.
 ///
-/// `swift run stress` builds the bench and its default node.
-///
-/// Other nodes are built on first use.
+/// `swift run stress` builds the bench and its default node. Other nodes are built on first use.
 enum OwnProgram {
   /// The path of a program.
   ///

@@ -7,8 +7,7 @@ import Platform
 
 /// The command: options in, exit status out.
 enum StressCommand {
-  /// Exit statuses: those of sysexits.h for a command line that makes no sense, Maelstrom's
-  /// otherwise.
+  /// The exit statuses: EX_USAGE of sysexits.h for an invalid command line, and Maelstrom's otherwise.
   enum Status {
     static let valid: Int32 = 0
     static let invalid: Int32 = 1
@@ -61,7 +60,7 @@ enum StressCommand {
     return Status.valid
   }
 
-  /// Runs a command line of Maelstrom's, as often as it asks for or until a run fails.
+  /// Runs a Maelstrom command line the requested number of times, or until a run fails.
   ///
   /// - Parameter writesFilesOnSuccess: whether a successful run replaces the output files too.
   /// - Returns: the last run, after the first run with a remark if there is one.
@@ -100,9 +99,9 @@ enum StressCommand {
     return conclude(run.bench.result, run.bench.record, writesFilesOnSuccess: writesFilesOnSuccess)
   }
 
-  /// Makes sure that the processes which are started from now on end with the bench.
+  /// Ensures that all processes started from now on are killed when the bench exits.
   static func startWatchdog() throws(BenchFailure) {
-    // A process that ends while the bench writes to it must not end the bench.
+    // Writing to a process that has exited must not terminate the bench.
     signal(SIGPIPE, SIG_IGN)
     do {
       try Watchdog.start()
@@ -119,7 +118,7 @@ enum StressCommand {
     if case .file(let path) = options.standardError { try OutputFile.check(path) }
   }
 
-  /// Judges a run, prints the summary and writes the requested files.
+  /// Checks a run's history, prints the summary and writes the requested files.
   private static func conclude(_ result: RunResult, _ record: RunRecord, writesFilesOnSuccess: Bool)
     -> RunJudgement
   {
@@ -132,7 +131,7 @@ enum StressCommand {
     if let overload: String = judgement.overload, !options.isQuiet || !isValid {
       print(TerminalColumns.wrapped(overload, head: "", indent: 0, columnCount: width) + "\n")
     }
-    // Why a node ended explains what is missing from then on.
+    // The reason why a node exited may explain the anomalies that follow.
     for node in result.nodes where !node.lastWords.isEmpty {
       print(
         "\(node.name)'s last lines on stderr:\n" + node.lastWords.joined(separator: "\n") + "\n")
@@ -182,7 +181,7 @@ enum StressCommand {
 }
 
 extension Options {
-  /// The node's program: the one that was named, or the workload's own beside the bench's.
+  /// The node's program: the one given with `--bin`, or the workload's built-in node.
   /// - Throws: `BenchFailure` when there is no such program.
   func programPath() throws(BenchFailure) -> String {
     if let program {

@@ -2,7 +2,7 @@ import Driving
 import FastJSON
 import Platform
 
-/// What a comparison needs of a run's result, as `--json` has written it.
+/// The parts of a `--json` result that a comparison needs.
 struct ComparedRun {
   /// The whole document is held in memory.
   private static let byteCountMax: Int = 256_000_000
@@ -18,7 +18,7 @@ struct ComparedRun {
   /// The nodes' processor time per operation.
   let microseconds: Double?
   let peakMemory: Double?
-  /// How often each anomaly and each protocol fault was found, in the order of the file.
+  /// The count of each anomaly and each protocol violation, in the order of the file.
   let findings: [(kind: String, count: Double)]
   /// The whole seconds of the timeline; its last interval is usually shorter.
   let seconds: [JSONValue]

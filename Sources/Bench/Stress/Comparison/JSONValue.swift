@@ -12,9 +12,9 @@ enum JSONValue: Equatable, Sendable {
   case array([JSONValue])
   case object([String: JSONValue])
 
-  /// Reads a text that is one value.
+  /// Parses a document that consists of one value.
   ///
-  /// - Throws: `JSONError` if it is none.
+  /// - Throws: `JSONError` if the document is not valid JSON.
   init(parsing text: RawSpan) throws(JSONError) {
     var scanner = JSONScanner(text)
     self = try Self.read(&scanner)
@@ -49,7 +49,7 @@ enum JSONValue: Equatable, Sendable {
     }
   }
 
-  /// The value of a member of an object; of equal names the last one counts.
+  /// The value of an object's member; if a name is repeated, the last occurrence counts.
   subscript(name: String) -> JSONValue? { members?[name] }
 
   var members: [String: JSONValue]? { if case .object(let members) = self { members } else { nil } }
@@ -60,7 +60,7 @@ enum JSONValue: Equatable, Sendable {
   var number: Double? { if case .number(let number) = self { number.value } else { nil } }
 }
 
-/// A number as it is written; equal to every other that means the same: `0`, `0.0` and `0e1`.
+/// A number in its original spelling, compared by value: `0`, `0.0` and `0e1` are equal.
 struct JSONNumber: Equatable, Sendable {
   let text: String
 

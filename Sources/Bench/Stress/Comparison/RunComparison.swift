@@ -1,17 +1,17 @@
 import Checking
 import Driving
 
-// No two runs are identical, so a difference counts only against the spread within each run. The mean of
-// a run's n seconds has a standard error of their deviation over √n. A difference below three times the
-// combined standard error is called noise. Neighbouring seconds are correlated, and other programs come
-// and go, so a small difference may still be chance; many alternating runs tell more than two.
+// No two runs are identical, so a difference is measured against the variation within each run. The mean of a
+// run's n seconds has a standard error of their standard deviation over √n. A difference below three times
+// the combined standard error is reported as noise. Adjacent seconds are correlated and the machine's load
+// varies, so a small difference may still be chance; many alternating runs are more reliable than two.
 
 /// Two results side by side: what changed, by how much, and what is noise.
 struct RunComparison {
   private static let uncertaintyCount = 3.0
   /// Fewer seconds give no estimate of the spread.
   private static let intervalCountMin = 3
-  /// Members of `run` that are no option.
+  /// The members of `run` that are not options.
   private static let runFigures: Set = ["command", "seconds", "final_phase", "interrupted"]
 
   /// The cells are a name and the two values.

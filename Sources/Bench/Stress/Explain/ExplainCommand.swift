@@ -5,13 +5,14 @@ import Libc
 import MaelstromStore
 import Platform
 
-/// `stress explain [PATH]`: explains a run of Maelstrom from its files.
+/// `stress explain [PATH]`: explains a Maelstrom run from its files.
 enum ExplainCommand {
   static let name = "explain"
 
-  /// Explains a run, and writes the page that was asked for; its verdict is the exit status.
+  /// Explains a run, writes the requested page, and returns the verdict's exit status.
   ///
-  /// - Throws: `UsageError` for a command line that makes no sense; else what cannot be read or written.
+  /// - Throws: `UsageError` for an invalid command line, or an error for a file that cannot be read or
+  ///   written.
   static func run(_ words: [String]) throws -> Int32 {
     switch try ExplainOptions.table.parse(words) {
     case .help: print(ExplainOptions.table.help)

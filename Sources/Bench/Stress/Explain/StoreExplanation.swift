@@ -4,16 +4,16 @@ import Driving
 import MaelstromStore
 import Platform
 
-/// A run of Maelstrom, judged and explained.
+/// A Maelstrom run with its verdict and explanations.
 struct StoreExplanation {
-  /// For how many nodes stderr is shown at most, and how many lines for each.
+  /// The maximum numbers of nodes whose stderr is shown, and of lines for each.
   private static let nodeCountTold = 5
   private static let lineCountTold = 10
 
   let run: StoredRun
   /// Problems that are independent of the workload.
   let troubles: [Anomaly]
-  /// What breaks a rule of the workload.
+  /// The checker's findings for the workload.
   let judgement: Judgement
   let comparison: VerdictComparison
   let faults: [InjectedFault]

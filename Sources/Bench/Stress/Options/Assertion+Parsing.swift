@@ -3,13 +3,13 @@ import Driving
 import Platform
 
 extension Assertion {
-  /// Reads a condition.
+  /// Parses a condition.
   ///
-  /// The grammar is `[kind.]metric operator number[unit]`, with spaces wherever one likes them:
-  /// kind is one of the workload's, such as send, and goes with latencies; a time's unit is ns, us, ms
-  /// or s, a size's B, kB, MB or GB.
+  /// The grammar is `[kind.]metric operator number[unit]`, and spaces are ignored. The kind is one of the
+  /// workload's operations, such as send, and applies to latencies. The unit of a time is ns, us, ms or s,
+  /// and that of a size is B, kB, MB or GB.
   ///
-  /// - Throws: `UsageError` that says which part makes no sense.
+  /// - Throws: `UsageError` that names the invalid part.
   init(parsing text: String) throws(UsageError) {
     let compact = text.filter { $0 != " " }
     guard let start = compact.firstIndex(where: { "<>=".contains($0) }) else {
@@ -25,7 +25,7 @@ extension Assertion {
     self.init(text: text, metric: metric, comparison: comparison, bound: bound)
   }
 
-  /// The option as errors name it.
+  /// The option as it appears in error messages.
   static func option(_ text: String) -> String { "--assert \"\(PrintableText.of(text))\"" }
 
   private static func metric(_ name: String, in text: String) throws(UsageError) -> Metric {

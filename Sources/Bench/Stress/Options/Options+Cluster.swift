@@ -81,7 +81,7 @@ extension Options {
 }
 
 extension OptionForm<Set<FaultKind>> {
-  /// Kinds of faults, each once, with commas between.
+  /// A comma-separated list of distinct fault kinds.
   fileprivate static var faultKinds: OptionForm {
     OptionForm(
       expectation: "some of \(FaultKind.allCases.map(\.rawValue).joined(separator: ", "))",

@@ -22,8 +22,8 @@ extension Options {
 enum ShellWord {
   /// The word, quoted if a shell would otherwise interpret it.
   ///
-  /// Characters that a terminal would obey, or that cannot be seen, are written as escapes in
-  /// `$'…'` (POSIX.1-2024 § Shell, 2.2.4).
+  /// Control characters and invisible characters are written as escapes in `$'…'` (POSIX.1-2024 § Shell,
+  /// 2.2.4).
   static func quoted(_ word: String) -> String {
     if !word.isEmpty, word.unicodeScalars.allSatisfy(needsNoQuotes) { return word }
     guard word.unicodeScalars.contains(where: PrintableText.isEscaped) else {

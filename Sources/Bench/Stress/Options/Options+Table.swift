@@ -153,7 +153,7 @@ extension Options {
     if given.contains("--log-stderr"), given.contains("--stderr") {
       throw UsageError(message: "--log-stderr and --stderr exclude each other")
     }
-    // A device takes several texts one after the other, a file only the last.
+    // Several outputs may share a device, but they would overwrite each other in a file.
     let files = [
       ("--stderr", options.errorsPath), ("--report", options.reportPath),
       ("--history", options.historyPath), ("--json", options.resultPath),
@@ -167,7 +167,7 @@ extension Options {
     }
   }
 
-  /// Throws if an option or a condition is another workload's.
+  /// Throws if an option or a condition belongs to another workload.
   private static func checkWorkload(_ options: Options, given: Set<String>) throws(UsageError) {
     for option in rows where given.contains(option.name) {
       let owners = WorkloadName.allCases.filter { $0.sections.contains(option.section) }
@@ -189,7 +189,7 @@ extension Options {
 }
 
 extension OptionForm<Double> {
-  /// Operations a second, or none.
+  /// A rate in operations per second, which may be 0.
   fileprivate static var rate: OptionForm {
     let some = number(0.001...10_000_000)
     return OptionForm(

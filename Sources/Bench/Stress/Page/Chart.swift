@@ -68,7 +68,7 @@ struct Chart {
         let point = one.points[index]
         let next = index + 1 < count ? one.points[index + 1].x : xEnd
         let ceiling = floor[index] + point.y
-        // A gap between bars as long as there are few.
+        // Leave a gap between the bars if there are few.
         let gap = count <= 120 ? 1.0 : 0
         let barWidth = max(position(next) - position(point.x) - gap, 0.5)
         path +=

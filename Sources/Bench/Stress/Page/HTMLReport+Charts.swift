@@ -27,7 +27,7 @@ extension HTMLReport {
     """
   }
 
-  /// The style of a kind of operations, by its place among them.
+  /// The CSS class of a kind of operation, by its index.
   private static func style(ofKind kind: Int) -> String { "kind\(kind)" }
 
   /// When each interval begins, in seconds, and when the last one ends.

@@ -3,8 +3,8 @@ import Cluster
 import Driving
 import Foundation
 
-// What the run did wrong: the rules, how often each was broken, and the first few times with the
-// lines that went over the pipes.
+// The findings of a run: the rules, how often each was violated, and the first few violations with their
+// messages.
 
 extension HTMLReport {
   var findings: String {

@@ -2,8 +2,7 @@ import Checking
 import Driving
 import Foundation
 
-/// A run as one page of HTML that needs nothing else: no network, no script, its charts drawn as
-/// SVG, light or dark as the reader's system is.
+/// A run as a self-contained HTML page with SVG charts, no scripts, and a light and a dark theme.
 struct HTMLReport {
   let judgement: RunJudgement
   /// The smallest run that fails in the same way, if it was looked for and found.

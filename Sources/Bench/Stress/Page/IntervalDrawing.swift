@@ -43,7 +43,7 @@ struct IntervalDrawing {
     _ interval: ExplainedInterval, from start: Double, to end: Double, row: Int, isLast: Bool
   ) -> String {
     let top = row * Self.rowHeight
-    // A text begins, ends or is centred with its bar, so that it stays within the drawing.
+    // Align each label with the start, middle or end of its bar, so that it stays within the drawing.
     let middle = (start + end) / 2
     let (anchor, place) =
       middle < 35 ? ("start", start) : middle > 65 ? ("end", end) : ("middle", middle)

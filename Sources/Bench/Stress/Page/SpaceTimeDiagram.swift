@@ -3,9 +3,9 @@ import Cluster
 import Driving
 import Platform
 
-// Time goes down, and each client, node and service is a line. What goes wrong in microseconds may show
-// itself seconds later; so every moment at which something was sent or arrived has a row of its own, with
-// its time beside it, and rows are equally far apart.
+// Time runs downwards, and each client, node and service is a vertical line. A race of microseconds may
+// become visible only seconds later, so each send and each arrival has its own row, labelled with its time,
+// and the rows are evenly spaced.
 //
 //                  c4      n1      n2    lin-kv
 //     1.074462 s    ├─send──▶┊      ┊       ┊
@@ -13,10 +13,10 @@ import Platform
 //     1.080420 s    ┊        ┊      ┊       ▼
 //     1.081002 s    ┊        ├──ping─✕      ┊
 //
-// A message that takes time goes from one row to a later one. What only went by is pale. Spans in which
-// links were cut, or a node was down, lie behind the lines of the nodes concerned.
+// A message with latency ends in a later row. Messages that are only context are pale. Partitions and periods
+// in which a node was down are shaded behind the affected nodes.
 
-/// What happened around an anomaly, as a picture of the messages and their times.
+/// A space-time diagram of the messages around an anomaly.
 struct SpaceTimeDiagram {
   struct Arrow: Equatable {
     let source: String
@@ -34,7 +34,7 @@ struct SpaceTimeDiagram {
   private static let rowHeight = 27.0
 
   let arrows: [Arrow]
-  /// The faults that struck meanwhile.
+  /// The faults that were active during the diagram's period.
   let faults: [InjectedFault]
   /// Clients, nodes and services from left to right, each client beside its node.
   let parties: [String]
@@ -43,7 +43,7 @@ struct SpaceTimeDiagram {
   /// For each arrow its first and its last row.
   private let rows: [(start: Int, end: Int)]
 
-  /// `nil` for what happened at one node alone.
+  /// Returns `nil` if the explanation involves only one node and no messages between nodes.
   init?(_ explanation: Explanation, _ faults: [InjectedFault]) {
     guard
       Set(explanation.lines.map(\.node)).count > 1
@@ -124,7 +124,7 @@ struct SpaceTimeDiagram {
       """
   }
 
-  /// A cut of links lies behind all nodes; what strikes single nodes lies behind their lines.
+  /// Shades a partition behind all nodes, and a fault of individual nodes behind their lines.
   private func band(_ fault: InjectedFault) -> String {
     let top = border(at: fault.start)
     let bottom = fault.end.map(border) ?? height
@@ -195,7 +195,7 @@ struct SpaceTimeDiagram {
 }
 
 extension SpaceTimeDiagram.Arrow {
-  /// How much of a value stands beside the arrow.
+  /// The longest value that is shown next to an arrow.
   private static let valueCharacterCountMax = 12
 
   fileprivate init(_ line: ExplainedLine, isPassing: Bool) {

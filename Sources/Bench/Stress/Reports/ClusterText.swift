@@ -4,7 +4,7 @@ import Driving
 // Descriptions of injected faults and of the traffic between nodes.
 
 extension FaultEvent {
-  /// What it does, in a few words: `majority: n0 and n2 apart from n1`.
+  /// A short description of the event, such as `n0, n2 stopped`.
   var text: String {
     switch self {
     case .partition(let grudge): "\(grudge.shape.rawValue): \(Self.text(of: grudge.links))"
@@ -22,7 +22,7 @@ extension FaultEvent {
     nodes.isEmpty ? "nobody" : nodes.map { "n\($0)" }.joined(separator: ", ")
   }
 
-  /// For each node that does not hear all others, whom it does not hear.
+  /// Lists, for each partitioned node, the nodes that it cannot receive from.
   private static func text(of links: Links) -> String {
     let deaf = (0..<links.endpointCount).compactMap { node -> String? in
       let unheard = (0..<links.endpointCount).filter { links.contains(from: $0, to: node) }
@@ -34,7 +34,7 @@ extension FaultEvent {
 
 /// How many faults of each kind were injected.
 enum InjectedFaultCounts {
-  /// In words: `3 partitions, 1 of them without effect; 2 kills`; `nil` when there was none.
+  /// Describes the counts: `3 partitions, 1 of them without effect; 2 kills`; `nil` if there were no faults.
   static func text(_ faults: [InjectedFault]) -> String? {
     let parts = FaultKind.allCases.compactMap { kind -> String? in
       let ofKind = faults.filter { $0.event.kind == kind }

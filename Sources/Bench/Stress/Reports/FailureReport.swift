@@ -4,14 +4,14 @@ import Platform
 
 /// The failed requests of one kind.
 struct FailureReport: Sendable {
-  /// The error's code; `nil` for a request without a reply, and for a code that is no integer.
+  /// The error code; `nil` for a timeout, or if the code is not an integer.
   let code: Int64?
   /// What the code means, or `no reply`.
   let name: String
-  /// The error's own words.
+  /// The error's text.
   let text: String?
   let count: Int
-  /// The first of them.
+  /// The explanation of the first such request.
   let explanation: Explanation
 
   /// Whether a correct node may return this error, such as a failed precondition.
@@ -27,7 +27,7 @@ struct FailureReport: Sendable {
 
   static let noReply = "no reply"
 
-  /// The failure for a terminal: its name, how often it was, and the lines of the first.
+  /// Formats the failure for a terminal: its name, its count, and the messages of the first occurrence.
   func text(columnCount: Int?) -> String {
     let sentence = explanation.summary.isEmpty ? "" : " \(explanation.summary)"
     let width = columnCount.map { min($0, 100) } ?? TerminalColumns.usual
@@ -39,11 +39,11 @@ struct FailureReport: Sendable {
 }
 
 extension FailedRequests {
-  /// All kinds of failures, the most frequent first, but those without a reply before all.
+  /// Reports all kinds of failures: timeouts first, and then errors by descending frequency.
   ///
   /// - Parameters:
-  ///   - timeoutCount: how many requests were not answered in time.
-  ///   - teller: knows what the nodes said meanwhile.
+  ///   - timeoutCount: how many requests timed out.
+  ///   - teller: provides the messages between nodes during the first request that timed out.
   func reports(
     requests: any RecordedLines, replies: any RecordedLines, timeoutCount: Int,
     _ teller: @autoclosure () -> MessageTeller

@@ -13,8 +13,8 @@ import FastJSON
 ///     {"client":"c2","f":"echo","type":"info",…,"value":"Please echo 6",
 ///      "error":{"code":13,"text":"no handler for echo"}}
 ///
-/// `f` and `type` are Jepsen's words; times are nanoseconds since the run began. What follows them is
-/// the workload's: kafka's, and in the last lines that of echo. An error is told as the node sent it.
+/// `f` and `type` are Jepsen's terms; times are nanoseconds since the run began. The remaining members depend
+/// on the workload; the examples show kafka and echo. An error is written as the node sent it.
 enum OperationLog {
   private static let blockByteCount = 1 << 20
 

@@ -44,7 +44,7 @@ struct OutputFile: ~Copyable {
     if descriptor >= 0 { close(descriptor) }
   }
 
-  /// Says before a run whether the file can be written after it, and changes nothing.
+  /// Checks before a run that the file can be written, without modifying it.
   ///
   /// - Throws: `BenchFailure` that names the file and says why it cannot be written.
   static func check(_ path: String) throws(BenchFailure) {
@@ -61,7 +61,7 @@ struct OutputFile: ~Copyable {
 
   /// Closes the file and puts it in place; if that fails, the old file remains.
   private mutating func finish() throws(BenchFailure) {
-    // Some file systems tell only here that the disk is full.
+    // Some file systems report a full disk only on close.
     let isClosed = close(descriptor) == 0
     descriptor = -1
     if !isClosed { throw Self.failure(path) }
@@ -107,7 +107,7 @@ struct OutputFile: ~Copyable {
   private static func replaceable(_ path: String) -> String? {
     guard !path.hasPrefix("/dev/"), !path.hasPrefix("/proc/") else { return nil }
     guard let status = Paths.status(path) else {
-      // A link to nothing makes the file that it names.
+      // Writing through a dangling symbolic link creates its target.
       return Paths.statusOfLink(path) == nil ? path : nil
     }
     // A file that may not be written to must not be replaced either.

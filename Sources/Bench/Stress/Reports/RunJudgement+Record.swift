@@ -4,7 +4,7 @@ import Driving
 import Platform
 
 extension RunJudgement {
-  /// Judges a run, and adds the relevant messages between nodes to each explanation.
+  /// Checks a run's history, and adds the relevant messages between nodes to each explanation.
   init(of result: RunResult, _ record: RunRecord) {
     let clock = MonotonicClock()
     var check = record.workload.judge(record.requests, record.replies, result.isCutShort)

@@ -8,7 +8,7 @@ import Driving
 extension RunJudgement {
   // MARK: Tolerated violations
 
-  /// The protocol faults that Maelstrom tolerates although no correct node has them.
+  /// The protocol violations that Maelstrom tolerates although no correct node commits them.
   var toleratedFaults: [ProtocolFaultKind] { result.faults.kinds.filter(\.isToleratedViolation) }
 
   /// The names of all tolerated violations, with their counts.
@@ -67,7 +67,7 @@ extension RunJudgement {
   /// With a median latency of this many nanoseconds, timeouts are the tail of a queue.
   private static let queueingNanoseconds: UInt64 = 1_000_000_000
 
-  /// Says that the machine, the bench or the nodes could not keep up, if that affected the run.
+  /// Reports that the machine, the bench or the nodes could not keep up, if that affected the run.
   var overload: String? {
     let figures: LoadFigures = result.figures
     guard figures.operationCount > 0, result.faults.count(of: .flood) == 0 else { return nil }
@@ -81,7 +81,7 @@ extension RunJudgement {
     if let shortfall, figures.benchBusyShare >= Self.benchBusyShareMin {
       return "The bench could not keep up: \(shortfall)."
     }
-    // Clients also wait for a node that is cut off or paused, or that has dropped their requests.
+    // Clients also wait for a node that is partitioned or paused, or that has dropped their requests.
     guard result.injectedFaults.isEmpty else { return nil }
     let subject: String = result.options.nodeCount == 1 ? "The node" : "The nodes"
     if figures.timeoutCount == 0 { return shortfall.map { "\(subject) could not keep up: \($0)." } }

@@ -2,11 +2,12 @@ import Checking
 import Cluster
 import Driving
 
-/// A run with its verdict, which combines the checker's, protocol faults and `--assert` conditions.
+/// A run with its verdict, which combines the checker's verdict, protocol violations and `--assert`
+/// conditions.
 struct RunJudgement: Sendable {
   let result: RunResult
   let check: Judgement
-  /// How many operations the checker judged, including those of the final phase.
+  /// The number of operations checked, including those of the final phase.
   let operationCount: Int
   let verdictOfMaelstrom: Verdict
   /// Maelstrom's verdict, except that a strict run also fails for anomalies that Maelstrom accepts.
@@ -27,8 +28,7 @@ struct RunJudgement: Sendable {
   /// A condition with its measured value.
   struct Condition: Sendable {
     let assertion: Assertion
-    /// The figure in the metric's own unit; `nil` when nothing happened that could be measured, and
-    /// then the condition does not hold.
+    /// The value in the metric's unit; `nil` if there was nothing to measure, which fails the condition.
     let value: Double?
 
     var holds: Bool { value.map(assertion.holds) ?? false }
@@ -59,7 +59,7 @@ struct RunJudgement: Sendable {
     result.options.assertions.map { Condition(assertion: $0, value: value(of: $0.metric)) }
   }
 
-  /// Why the bench cannot vouch for its own work; `nil` if it can.
+  /// Why the bench's own results are unreliable; `nil` if they are sound.
   var benchFailure: String? {
     result.crash.map { "\($0); what it had recorded until then was judged." }
       ?? disagreement.map { "FastJSON and Foundation read a line differently: \($0)" }
@@ -94,10 +94,10 @@ struct RunJudgement: Sendable {
 
   var isSuccess: Bool { exitStatus == StressCommand.Status.valid }
 
-  /// Adds to the checker's verdict what it cannot know.
+  /// Combines the checker's verdict with the availability requirement and the protocol violations.
   ///
-  /// A node that ended early fails Maelstrom's test whatever else is said. One that was muted has
-  /// not been heard to the end, so a verdict of valid would say more than is known.
+  /// A node that exited early always fails Maelstrom's test. The output of a muted node was not read to the
+  /// end, so the run cannot be called valid.
   private static func combine(
     _ check: Judgement, _ availability: Availability?, _ faults: ProtocolFaults
   ) -> (verdict: Verdict, reasons: [String]) {
@@ -177,14 +177,14 @@ extension Availability {
 }
 
 extension ProtocolFaults {
-  /// The names of the nodes whose faults have this consequence, as far as they were kept.
+  /// The names of the nodes whose retained violations have this consequence.
   fileprivate func names(causing consequence: ProtocolFaultKind.Consequence) -> String {
     kept.filter { $0.kind.consequence == consequence }.map(\.node).distinct.joined(separator: ", ")
   }
 }
 
 extension RunJudgement.Condition {
-  /// The figure in the unit of its metric, or what is missing for one.
+  /// The value in the metric's unit, or the reason why there is none.
   var valueText: String {
     guard let value else {
       return switch assertion.metric {

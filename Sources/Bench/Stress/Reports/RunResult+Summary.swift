@@ -38,7 +38,7 @@ extension RunResult {
     return count / (count + Double(figures.neverBegunCount))
   }
 
-  /// The same in words: `162 of the 1,000 operations a second that were asked for (16 %)`.
+  /// Describes the reached rate: `162 of the 1,000 operations a second that were asked for (16 %)`.
   var rateText: String? {
     guard let rate: Double = options.ratePerSecond, let share: Double = reachedRateShare else {
       return nil

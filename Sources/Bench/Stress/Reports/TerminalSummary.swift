@@ -3,7 +3,7 @@ import Cluster
 import Driving
 import Platform
 
-/// The summary of a run: what fits a screen.
+/// A one-screen summary of a run.
 struct TerminalSummary {
   let judgement: RunJudgement
   /// How wide a line may be.

@@ -125,7 +125,7 @@ extension Options {
     return options
   }
 
-  /// The options that play a written run, with no random operations.
+  /// The options that play a replay, with no generated operations.
   func playing(_ run: WrittenRun) -> Options {
     var options = self
     options.written = run
@@ -143,7 +143,7 @@ extension Options {
 }
 
 extension Options {
-  /// The file that plays the written run of these options.
+  /// The contents of the replay file for these options.
   var replayFile: String {
     var head = Options()
     head.workload = workload

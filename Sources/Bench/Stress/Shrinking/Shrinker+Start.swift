@@ -2,12 +2,12 @@ import Checking
 import Driving
 import Platform
 
-// Where the search begins: the shortest run that fails and can be written down.
+// The starting point of the search: the shortest failing run that can be converted to a replay.
 
 extension Shrinker {
-  /// How many operations a second there are in new runs with faults.
+  /// The operations per second in new runs with faults.
   private static let struckRate = 30.0
-  /// A longer run is not written down.
+  /// The maximum number of operations of a run that is converted to a replay.
   private static let writtenCountMax = 3000
 
   /// The options of the original run without what a trial does not need.
@@ -32,13 +32,13 @@ extension Shrinker {
     case calm
     /// A few messages are held back.
     case held
-    /// As in the original run, but for faults.
+    /// The network of the original run, without its faults.
     case original
-    /// Faults strike, and there is time for the nodes to notice.
+    /// Faults are injected, and the nodes have time to react.
     case struck
   }
 
-  /// Finds a run that can be written down: a new one, as short as possible, or the one that failed.
+  /// Finds a failing replay, from a new run that is as short as possible or from the original run.
   mutating func begin(with record: RunRecord) -> Bool {
     if let run: WrittenRun = original.options.written {
       var options: Options = hurried.playing(run)
@@ -47,7 +47,7 @@ extension Shrinker {
     }
     let originalCount = original.figures.operationCount
     var seed = original.seed
-    // A run that fails now and then is better than none.
+    // A run that fails intermittently is better than none.
     for least in [0.3, 0] {
       for count in Self.startCounts where count < originalCount && !isOver {
         for conditions in Conditions.allCases where isPossible(conditions) {
@@ -61,7 +61,7 @@ extension Shrinker {
             of: trial.record, trial.result.figures, nodeCount: trial.options.nodeCount,
             trial.result.injectedFaults)
           guard take([options(run)], least: least) != nil else { continue }
-          // Most faults need no message to be held back.
+          // Most failures do not depend on a held message.
           var free = options(self.run)
           free.held = hasMessages ? .these([]) : nil
           if conditions == .held { _ = take([free]) }
@@ -86,7 +86,7 @@ extension Shrinker {
     }
   }
 
-  /// A new run of so many operations.
+  /// The options of a new run with `count` operations.
   private func options(count: Int, _ conditions: Conditions, seed: UInt64) -> Options {
     var options = hurried
     options.seed = seed
@@ -132,7 +132,7 @@ extension Shrinker {
       restSeconds *= 4
       smallest?.options.recoverySeconds = restSeconds
     }
-    // What was enough a few times may not be enough the next time.
+    // Add a margin, because a period that sufficed a few times may be too short the next time.
     restSeconds *= 2
     smallest?.options.recoverySeconds = restSeconds
     return true

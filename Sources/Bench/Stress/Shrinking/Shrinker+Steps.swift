@@ -2,26 +2,27 @@ import Cluster
 import Driving
 import Platform
 
-// The steps by which a written run is made smaller. Each takes what still fails.
+// The shrinking steps for a replay. Each step accepts a candidate only if it still fails.
 
 extension Shrinker {
-  /// After this many groups in a row prove necessary, the rest of that size are skipped: such a fault
-  /// usually depends on the number of requests.
+  /// After this many consecutive groups prove necessary, the rest of that size are skipped.
+  ///
+  /// Such a failure usually depends on the number of requests.
   private static let neededCountMax = 30
   /// How many random subsets of each size are tried.
   private static let choiceCount = 8
   /// Runs up to this length are examined operation by operation.
   private static let shortRunCountMax = 20
-  /// So many messages are held back, one at a time, to see whether it makes a difference.
+  /// The maximum number of messages that are held back, one at a time, to test their effect.
   private static let triedMessageCountMax = 40
   /// How much the failure rate must rise to justify a longer pause or another held message.
   private static let gainMin = 0.2
 
-  /// Takes each candidate in turn that still fails.
+  /// Accepts each candidate in turn that still fails.
   ///
   /// The candidates are regenerated after each success, and those already rejected are skipped.
   ///
-  /// - Parameter least: how often it has to fail.
+  /// - Parameter least: the required failure rate.
   private mutating func takeAll(
     least: Double? = nil, _ candidates: (Shrinker) -> some Collection<Options>
   ) {
@@ -40,21 +41,21 @@ extension Shrinker {
     }
   }
 
-  /// Leaves out all operations that have something in common: their type, client, node or key.
+  /// Removes all operations that share a type, client, node or key.
   mutating func leaveOutKinds() {
     takeAll { shrinker in
       let nodeCount = shrinker.smallest?.options.nodeCount ?? 1
       let traits = shrinker.run.operations.map { $0.traits(nodeCount: nodeCount) }
       let choices = Set(traits.joined()).filter { trait in !traits.allSatisfy { $0.contains(trait) }
       }
-      // Only a few of these runs are played before all are made anew.
+      // Build the candidates lazily, because only a few are played before all are regenerated.
       return choices.sorted().lazy.map { trait in
         shrinker.options { number, _ in !traits[number].contains(trait) }
       }
     }
   }
 
-  /// Leaves operations out: halves, and less and less at a time.
+  /// Removes groups of operations of decreasing size, starting with halves.
   mutating func shorten() {
     var size = run.operations.count / 2
     while size > 0, !isOver {
@@ -63,7 +64,7 @@ extension Shrinker {
     }
   }
 
-  /// Leaves out consecutive operations, or consecutive ones of one type.
+  /// Removes consecutive operations, or consecutive operations of one type.
   mutating func leaveOutAnyGroup() {
     let operations = run.operations
     guard (3...Self.shortRunCountMax).contains(operations.count), share > 0.9 else { return }
@@ -88,7 +89,7 @@ extension Shrinker {
     }
   }
 
-  /// Leaves out random halves, quarters and so on, until one choice still fails.
+  /// Removes random halves, quarters and so on, until one candidate still fails.
   mutating func leaveOutByChance() {
     let count = run.operations.count
     guard count > Self.shortRunCountMax, share > 0.9 else { return }
@@ -105,7 +106,7 @@ extension Shrinker {
     }
   }
 
-  /// Leaves out groups of a size, from the end on.
+  /// Removes groups of `size` operations, starting from the end.
   mutating func leaveOut(_ size: Int) {
     var end = run.operations.count
     var neededCount = 0
@@ -120,7 +121,7 @@ extension Shrinker {
     }
   }
 
-  /// Leaves out single steps of transactions.
+  /// Removes single steps from transactions.
   mutating func shortenTransactions() {
     var place = run.operations.count - 1
     while place >= 0, run.operations.count <= Self.shortRunCountMax, !isOver {
@@ -166,7 +167,7 @@ extension Shrinker {
     }
   }
 
-  /// Takes a run if it fails clearly more often than the smallest so far.
+  /// Accepts a run if it fails clearly more often than the smallest so far.
   private mutating func takeIfSurer(_ candidate: Options) -> Bool {
     let trials = failingTrials(of: candidate, count: sampleCount)
     guard Double(trials.count) / Double(sampleCount) > share + Self.gainMin else { return false }

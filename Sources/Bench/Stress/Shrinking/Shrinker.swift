@@ -2,37 +2,37 @@ import Checking
 import Driving
 import Platform
 
-// The search, as QuickCheck and delta debugging do it (Zeller and Hildebrandt, "Simplifying and Isolating
-// Failure-Inducing Input", 2002), on runs of real processes:
+// The search follows QuickCheck and delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating
+// Failure-Inducing Input", 2002), applied to runs of real processes:
 //
-// 1. Any smaller run that fails the same way is the start: a new one of few operations and clients, without
-//    faults and latency if possible, or else the one that failed (Shrinker+Start.swift).
-// 2. Its operations are written down. It is made simpler: one client, one node, one key, one request at a
-//    time, fewer and shorter faults (Shrinker+Steps.swift).
-// 3. Operations are left out: all of a kind, halves, quarters, and so on down to single ones, as long as it
-//    helps. In the end any few that stand together are tried, or of many some by chance: a node that goes
-//    wrong with every fifth poll may need five less at once.
-// 4. It is played a few times with more patience. Only what fails then is told.
+// 1. It starts from any smaller run with the same failure: a new one with few operations and clients, without
+//    faults and latency if possible, or else the original run (Shrinker+Start.swift).
+// 2. That run is converted to a replay and simplified: one client, one node, one key, one request at a time,
+//    fewer and shorter faults (Shrinker+Steps.swift).
+// 3. Operations are removed while that helps: all of one kind, then halves, quarters, and so on down to
+//    single ones. Finally, small consecutive groups are tried, or random subsets of a long run, because a
+//    node that fails on every fifth poll may need five removed at once.
+// 4. The result is replayed a few times with longer timeouts, and is reported only if it still fails.
 //
-// Several runs are tried at once. Nodes are not deterministic: a run that fails only sometimes is
-// repeated, and kept if it goes on failing. While every run has failed, a step is accepted after one
-// trial, and a few such steps are then proven together.
+// Several trials run in parallel. Nodes are not deterministic, so a run that fails only sometimes is
+// repeated, and kept if it continues to fail. As long as every run has failed, a step is accepted after one
+// trial, and a few such steps are then verified together.
 
-/// Looks for the smallest run that fails as a run did.
+/// Searches for the smallest run that fails in the same way as the original.
 struct Shrinker {
   /// The lengths of the new runs that are tried first.
   static let startCounts = [30, 100, 300, 1000, 3000]
-  /// How often a run is tried at most to see whether it fails.
+  /// The maximum number of trials to find out whether a run fails.
   private static let tryCountMax = 60
   /// How often the result is replayed, depending on its length.
   private static let confirmationCount = (short: 10, long: 3)
-  /// So many steps are taken at most before they are proven.
+  /// The maximum number of accepted steps before they are verified.
   private static let unprovenCountMax = 5
-  /// How often they have to fail then.
+  /// The failure rate that this verification requires.
   private static let steadyShare = 0.75
 
   let original: RunResult
-  /// The anomaly or protocol fault to reproduce.
+  /// The anomaly or protocol violation to reproduce.
   let complaint: String
   /// Whether the complaint is that something is missing or late, which more time might cure.
   ///
@@ -41,17 +41,17 @@ struct Shrinker {
   private let deadline: Instant
   let width: Int
   private var progress: Progress
-  /// How many operations there were, from the original run on.
+  /// The operation counts of the successively smaller runs, starting with the original.
   private var counts: [Int]
   var smallest: Trial?
-  /// In how many of how many runs the smallest one failed.
+  /// The number of failures of the smallest run, and the number of its trials.
   var failures = (count: 1, of: 1)
   /// The latest run that failed repeatedly, and the number of steps taken since.
   private var proven: Trial?
   private var unprovenCount = 0
-  /// Whether a proof has failed; from then on each step is proven by itself.
+  /// Whether a verification has failed; from then on, each step is verified individually.
   private(set) var hasFaltered = false
-  /// How long nodes get to tell each other everything.
+  /// How long the nodes are given to converge, in seconds.
   var restSeconds = 0.05
   var random: SplitMix64
 
@@ -114,7 +114,7 @@ struct Shrinker {
         } while run.operations.count < count && !isOver
       }
       if let small = confirm() { return small }
-      // It only looked wrong, since it was given too little time.
+      // The failure was spurious, because the nodes had too little time to converge.
       restSeconds *= 10
       smallest = nil
       proven = nil
@@ -127,10 +127,10 @@ struct Shrinker {
 
   var isOver: Bool { Interrupt.count > 0 || MonotonicClock.now > deadline }
 
-  /// The run that is the smallest so far.
+  /// The smallest run so far.
   var run: WrittenRun { smallest?.options.written ?? WrittenRun() }
 
-  /// Whether a run fails as the original did; one that was interrupted says nothing.
+  /// Whether a trial fails like the original; an interrupted trial does not count.
   func fails(_ trial: Trial?) -> Bool {
     guard let trial, !trial.result.isInterrupted else { return false }
     return trial.judgement.complaints.contains(complaint)
@@ -145,13 +145,13 @@ struct Shrinker {
   /// How many times a run is played to estimate how often it fails.
   var sampleCount: Int { max(width, 4) }
 
-  /// How often the smallest run fails: 1 for always.
+  /// The failure rate of the smallest run, from 0 to 1.
   var share: Double { Double(failures.count) / Double(failures.of) }
 
-  /// Tries some runs, and takes the first that fails, and does so about as often as the smallest so far.
+  /// Tries the candidates, and accepts the first that fails about as often as the smallest run so far.
   ///
   /// - Parameter least: the required failure rate; if given, it is checked at once.
-  /// - Returns: its place.
+  /// - Returns: the index of the accepted candidate, if any.
   mutating func take(_ candidates: [Options], least: Double? = nil) -> Int? {
     if share > 0.9 {
       let trials = Trial.playAll(candidates, program: original.program)
@@ -167,7 +167,7 @@ struct Shrinker {
     }
   }
 
-  /// Accepts a failed run if it goes on failing, which is assumed for a run of one client.
+  /// Accepts a failed run if it fails repeatedly, which is assumed for a run with one client.
   private mutating func verify(_ trial: Trial?, _ least: Double?) -> Bool {
     guard let trial, fails(trial) else { return false }
     if trial.options.clientCount == 1 || trial.options.written == nil {
@@ -220,7 +220,7 @@ struct Shrinker {
 
   mutating func accept(_ trial: Trial) {
     smallest = trial
-    // What was held back by chance is held back again.
+    // Turn the randomly held messages into a fixed list, so that they are held again.
     if case .some? = trial.options.held {
       trial.options.held = .these(trial.holding.messages { _ in true })
     }
@@ -230,12 +230,12 @@ struct Shrinker {
     progress.note(SmallRun.path(counts))
   }
 
-  /// The smallest run so far with other operations.
+  /// The options of the smallest run so far, with another replay.
   func options(_ run: WrittenRun) -> Options {
     (smallest?.options ?? original.options).playing(run)
   }
 
-  /// The smallest run so far with some of its operations.
+  /// The options of the smallest run so far, with a subset of its operations.
   func options(keeping isKept: (Int, WrittenRun.Operation) -> Bool) -> Options {
     let nodeCount = smallest?.options.nodeCount ?? 1
     var options = options(run.keeping(nodeCount: nodeCount, isKept))
@@ -247,12 +247,12 @@ struct Shrinker {
     return options
   }
 
-  /// Whether nodes said anything to each other, or to services.
+  /// Whether the nodes sent any messages to each other or to services.
   var hasMessages: Bool { original.network.servers.sent > 0 }
 
   // MARK: The result
 
-  /// Plays the smallest run with more patience, and says how often it fails.
+  /// Replays the smallest run with longer timeouts, and measures how often it fails.
   private mutating func confirm() -> SmallRun? {
     guard let smallest else { return nil }
     var told = smallest
@@ -274,7 +274,7 @@ struct Shrinker {
       if Interrupt.count > 0 { return confirm() }
       failures = (trials.count, count)
       guard let trial = trials.first else {
-        // The latest steps were taken by luck.
+        // The latest steps were accepted by chance.
         guard unprovenCount > 0, let proven else { return nil }
         hasFaltered = true
         goBack(to: proven)

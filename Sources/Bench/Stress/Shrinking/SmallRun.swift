@@ -8,17 +8,17 @@ import Platform
 struct SmallRun {
   let trial: Trial
   let complaint: String
-  /// How many operations there were on the way, from the original run on.
+  /// The operation counts of the successively smaller runs, starting with the original.
   let counts: [Int]
-  /// In how many of how many runs it failed.
+  /// The number of failures, and the number of trials.
   let failures: (count: Int, of: Int)
 
-  /// So many lines are left out at least: fewer are shown.
+  /// The minimum number of lines to omit; a shorter excess is shown in full.
   private static let leftOutCountMin = 4
   private static let shownCountMax = 12
   private static let arrow = "  ⇒  "
 
-  /// `1,248 operations → 96 → 11 → 4`, each at most half of the one before, but for the last.
+  /// Formats `1,248 operations → 96 → 11 → 4`; each count but the last is at most half of the one before.
   static func path(_ counts: [Int]) -> String {
     var shown: [Int] = []
     for (place, count) in counts.enumerated() {
@@ -40,7 +40,7 @@ struct SmallRun {
     return anomaly
   }
 
-  /// The first way in which a node broke the protocol: if not the complaint, it may well be the cause.
+  /// The first protocol violation, which is either the complaint or a likely cause of it.
   private var fault: ProtocolFault? {
     let faults = trial.result.faults.kept
     return faults.first { $0.kind.name == complaint } ?? faults.first
@@ -50,7 +50,7 @@ struct SmallRun {
     "\(Self.path(counts)); fails in \(failures.count) of \(failures.of) runs"
   }
 
-  /// What fits a screen: the operations, what is wrong, and how to see it again.
+  /// A one-screen summary: the operations, the failure, and the commands that reproduce it.
   func text(columnCount: Int) -> String {
     let lines = operations.flatMap { line in
       // In a short list, a long operation takes two lines.
@@ -71,7 +71,7 @@ struct SmallRun {
         ? "\nIt does not fail each time: play it more than once.\n" : "")
   }
 
-  /// The same as a part of a page.
+  /// The summary as a section of the HTML report.
   var html: String {
     """
     <section><h2>The smallest run that fails like this</h2>
@@ -97,7 +97,7 @@ struct SmallRun {
     return [text(replay)] + (isOfOneNode ? ["\(text(alone)) < \(Self.requestsName)"] : [])
   }
 
-  /// Whether the node asks nobody, so that it can be played without the bench.
+  /// Whether the run has one node that uses no services, so that it can be reproduced without the bench.
   private var isOfOneNode: Bool {
     trial.options.nodeCount == 1 && trial.result.network.servers.sent == 0
   }
@@ -113,7 +113,7 @@ struct SmallRun {
     try OutputFile.write(String(decoding: lines, as: UTF8.self), to: Self.requestsName)
   }
 
-  /// The operations in order, each with its reply; the middle of many is left out.
+  /// The operations in order, each with its reply; the middle of a long list is omitted.
   private var operations: [String] {
     let record = trial.record
     let run = trial.options.written ?? WrittenRun()
@@ -126,7 +126,7 @@ struct SmallRun {
       ]
     }
     lines += run.events(before: run.operations.count)
-    // A node may fall silent when everything is read in the end.
+    // A node may stop answering during the final phase.
     if let last = trial.result.failures.unanswered,
       !asked.contains(where: { $0.lines?.request == last.lines.request })
     {
@@ -145,7 +145,7 @@ struct SmallRun {
       + held
   }
 
-  /// What a client asked, and what it got.
+  /// Formats a client's request and its reply.
   private func text(_ client: Int, _ node: Int, _ lines: Exchange) -> String {
     "c\(client)\(trial.options.nodeCount == 1 ? "" : " → n\(node)")  "
       + "\(Self.short(trial.record.requests.line(at: lines.request)))\(Self.arrow)"
@@ -171,7 +171,7 @@ struct SmallRun {
 }
 
 extension WrittenRun {
-  /// What happens before an operation, in words.
+  /// Describes the faults and the pause before an operation.
   func events(before number: Int) -> [String] {
     let pause = operations.indices.contains(number) ? operations[number].pause : 0
     return (faultSteps[number] ?? []).map { fault, isBeginning in

@@ -55,7 +55,7 @@ final class Trial {
 }
 
 extension RunJudgement {
-  /// The names of the faults and anomalies that keep the run from being valid, fatal ones first.
+  /// The names of the violations and anomalies that keep the run from being valid, fatal ones first.
   var complaints: [String] {
     func faults(_ consequences: [ProtocolFaultKind.Consequence]) -> [String] {
       result.faults.kinds.filter { consequences.contains($0.consequence) }.map(\.name)

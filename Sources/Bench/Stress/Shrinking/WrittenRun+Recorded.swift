@@ -4,7 +4,7 @@ import Driving
 import Platform
 
 extension WrittenRun {
-  /// The operations that a run began before its final phase, and the faults that struck meanwhile.
+  /// Creates a replay from the operations before a run's final phase, and the faults injected meanwhile.
   init(
     of record: RunRecord, _ figures: LoadFigures, nodeCount: Int, _ faults: [InjectedFault] = []
   ) {
@@ -59,7 +59,7 @@ extension RunRecord {
 }
 
 extension FaultEvent {
-  /// What it strikes, as a written fault has it.
+  /// The event's targets, in the notation of a replay.
   fileprivate var targets: [String] {
     func text(_ links: Links) -> [String] {
       (0..<links.endpointCount).flatMap { source in

@@ -2,13 +2,13 @@ import Checking
 import Driving
 import FastJSON
 
-// The ways to make a written run simpler: fewer operations, milder faults, one key, shorter transactions.
+// The simplifications of a replay: fewer operations, milder faults, one key, shorter transactions.
 
 extension WrittenRun {
   /// Up to this many pauses are removed one by one.
   private static let singlePauseCountMax = 10
 
-  /// The operations that are chosen, by number; clients that have nothing more to do go, too.
+  /// Returns the replay with only the selected operations, and without the clients that become idle.
   func keeping(nodeCount: Int, _ isKept: (Int, Operation) -> Bool) -> WrittenRun {
     var keptBefore = [0]
     for (number, operation) in operations.enumerated() {
@@ -19,7 +19,7 @@ extension WrittenRun {
     kept.faults = faults.compactMap {
       $0.during(keptBefore[$0.operations.lowerBound]..<keptBefore[$0.operations.upperBound])
     }
-    // As much time passes as before.
+    // Carry the pauses of removed operations forward, so that the same time passes.
     var pause = 0
     for (number, operation) in operations.enumerated() {
       pause += operation.pause
@@ -67,9 +67,10 @@ extension WrittenRun {
     return runs
   }
 
-  /// The same run with one key for all, and values from 1 on; `nil` if it is that already, or has no keys.
+  /// The run with a single key and values numbered from 1; `nil` if that is unchanged or impossible.
   ///
-  /// Such a run is easier to read, and a node that counts for each key goes on counting whatever is left out.
+  /// Such a run is easier to read, and a node's per-key counter keeps advancing whichever operations are
+  /// removed.
   var ofOneKey: WrittenRun? {
     var run = self
     var valueCount = 0
@@ -82,7 +83,7 @@ extension WrittenRun {
 }
 
 extension WrittenRun.Operation {
-  /// What it may have in common with others.
+  /// The properties that it may share with other operations.
   func traits(nodeCount: Int) -> [String] {
     let key = body["key"].map { "key " + String(decoding: $0, as: UTF8.self) }
     return [body.type, "client \(client)", "node \(client % nodeCount)"] + [key].compactMap(\.self)
@@ -99,7 +100,7 @@ extension WrittenFault {
     return fault.targets.isEmpty ? nil : fault
   }
 
-  /// The same fault while other operations run; `nil` if it has lost all its operations.
+  /// The fault moved to another range of operations; `nil` if it has lost all its operations.
   func during(_ operations: Range<Int>) -> WrittenFault? {
     guard !operations.isEmpty || self.operations.isEmpty else { return nil }
     return WrittenFault(kind: kind, targets: targets, operations: operations)
@@ -119,7 +120,7 @@ extension WrittenBody {
     }
   }
 
-  /// The same request of key 0, with the next value; `nil` if values are no numbers.
+  /// The request with key 0 and the next value; `nil` if it has explicit offsets or a non-integer payload.
   fileprivate func ofOneKey(_ valueCount: inout Int) -> WrittenBody? {
     switch type {
     case "send":

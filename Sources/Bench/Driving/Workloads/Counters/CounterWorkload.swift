@@ -6,8 +6,8 @@ import Platform
 /// Maelstrom's g-counter and pn-counter workloads: `doc/workloads.md` § G-counter and § PN-counter,
 /// `maelstrom.workload.g-counter`, `maelstrom.workload.pn-counter`.
 ///
-/// Half of what is drawn adds a number from -5 to 4, and half reads. A counter that only grows leaves the
-/// negative ones out, so that two of three of its operations read.
+/// Half of the generated operations add a number from -5 to 4, and half read. A grow-only counter discards
+/// the negative numbers, so two thirds of its operations are reads.
 struct CounterWorkload: ~Copyable, Workload {
   typealias Request = CounterOperationKind
 
@@ -38,7 +38,7 @@ struct CounterWorkload: ~Copyable, Workload {
     }
   }
 
-  /// Maelstrom's client of these workloads does not look at an error's code: anything may have happened.
+  /// Maelstrom's client for these workloads ignores the error code, so every failure is indeterminate.
   func outcome(of request: Request, isDefinite: Bool) -> Outcome { .info }
 
   mutating func next() -> CounterStep {
@@ -98,7 +98,7 @@ struct CounterWorkload: ~Copyable, Workload {
     return .operation(.read)
   }
 
-  /// An operation in the operation log: `"delta":3`, or `"value":17` and `"final":true` of a read.
+  /// Appends `"delta":3` for an add to the operation log, or `"value":17` and `"final":true` for a read.
   static func appendDetail(
     of operation: CounterOperation, in history: CounterHistory, to emitter: inout JSONEmitter
   ) {
@@ -114,18 +114,18 @@ enum CounterStep: Equatable, Sendable {
   case read
 }
 
-/// What a client of a workload about a counter knows.
+/// The state of a client of a counter workload.
 struct CounterClient: WorkloadClientState {
-  /// What its add adds, or what its read returned.
+  /// The delta of its add, or the result of its read.
   var value: Int64 = 0
-  /// Whether it has begun its read of the final phase: there is one, however it ends.
+  /// Whether it has begun its final read, which is not retried.
   var hasReadFinally = false
 
   init() {}
   init(succeeding predecessor: CounterClient) { hasReadFinally = predecessor.hasReadFinally }
 }
 
-/// What a reply about a counter carries: its value.
+/// The body of a reply in a counter workload: the counter's value.
 typealias CounterReply = ValueReply<CounterValueForm>
 
 enum CounterValueForm: ReplyValueForm {

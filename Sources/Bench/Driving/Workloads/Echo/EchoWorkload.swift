@@ -3,8 +3,8 @@ import Cluster
 import FastJSON
 import Platform
 
-// The smallest workload there is: one kind of operation, one request each, no options, no final
-// phase. It shows what a workload must say, and that nothing of kafka is in what drives it.
+// The smallest workload: one kind of operation with one request, no options and no final phase. It shows the
+// minimum that a workload must implement.
 
 /// Maelstrom's echo workload: `doc/workloads.md` § Echo and `maelstrom.workload.echo`.
 struct EchoWorkload: ~Copyable, Workload {
@@ -26,7 +26,7 @@ struct EchoWorkload: ~Copyable, Workload {
     ClientRequest("echo", of: request, reply: .echoOK)
   }
 
-  /// Draws what is to be echoed: `Please echo N` with a number from 0 to 127.
+  /// Generates the number N, from 0 to 127, of the text `Please echo N`.
   mutating func next() -> UInt32 { UInt32(truncatingIfNeeded: random.next() & 127) }
 
   mutating func begin(_ number: UInt32, by client: inout EchoClient, at time: Int64) -> Request {
@@ -50,7 +50,7 @@ struct EchoWorkload: ~Copyable, Workload {
     return nil
   }
 
-  /// Whether a value is the string that was sent, however it is written.
+  /// Whether a value is the string that was sent, regardless of escapes.
   private static func isEcho(_ value: RawSpan, of number: UInt32) -> Bool {
     var scanner = JSONScanner(value)
     guard let kind = try? scanner.peek(), kind == .string, let text = try? scanner.string() else {
@@ -63,8 +63,7 @@ struct EchoWorkload: ~Copyable, Workload {
     history.appendEcho(ended, number: client.number, received: client.received)
   }
 
-  /// An operation in the operation log: `"value":"Please echo 5","echo":…`, the second member where
-  /// something came back.
+  /// Appends `"value":"Please echo 5"` to the operation log, and `"echo":…` if a value was returned.
   static func appendDetail(
     of operation: EchoOperation, in history: EchoHistory, to emitter: inout JSONEmitter
   ) {
@@ -79,13 +78,13 @@ struct EchoWorkload: ~Copyable, Workload {
   }
 }
 
-/// What a client of the echo workload knows: what it sent, and what came back.
+/// The state of an echo client: the value that it sent and the value that it received.
 struct EchoClient: WorkloadClientState {
   var number: UInt32 = 0
   var received = ReceivedEcho.same
 }
 
-/// What a reply of the echo workload carries: a value of any form.
+/// The body of a reply in the echo workload: any JSON value.
 typealias EchoReply = ValueReply<EchoValueForm>
 
 enum EchoValueForm: ReplyValueForm {

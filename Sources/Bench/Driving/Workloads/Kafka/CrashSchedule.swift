@@ -1,14 +1,15 @@
 import Platform
 
-/// When clients crash, as `crash-client-gen` of `jepsen.tests.kafka` has it: the first at once, then one
-/// after the other at random, so that each crashes every so many seconds on average.
+/// The schedule of client crashes, as in `crash-client-gen` of `jepsen.tests.kafka`.
 ///
-/// It has a random sequence of its own: what clients ask does not depend on the time.
+/// The first crash is immediate. The others follow at random intervals, so that each client crashes once per
+/// `secondsPerClient` on average. The schedule has its own random sequence, so that the requests do not
+/// depend on timing.
 struct CrashSchedule: Sendable {
   private var random: SplitMix64
   /// Nanoseconds from one crash to the next on average; `nil` if no client crashes.
   private let meanGap: Double?
-  /// When it was asked first, from which it counts.
+  /// The time of the first query, at which the schedule starts.
   private var start: Int64?
   private var next = 0.0
 
@@ -17,7 +18,7 @@ struct CrashSchedule: Sendable {
     meanGap = seconds > 0 && clientCount > 0 ? seconds * 1e9 / Double(clientCount) : nil
   }
 
-  /// Whether a client crashes that is about to begin an operation at this time.
+  /// Whether a client that is about to begin an operation at this time crashes.
   mutating func isDue(at time: Int64) -> Bool {
     guard let meanGap else { return false }
     let start = start ?? time

@@ -1,41 +1,40 @@
 import Checking
 
-/// What a client of the kafka workload knows: what it reads, and what its operation is about.
+/// The state of a kafka client: its assigned keys and its current operation.
 struct KafkaClient: WorkloadClientState {
   /// The key and value of its send, and the offset that it was given.
   var key = 0
   var value = 0
   var offset: Int64 = 0
   var keysToAssign: [Int] = []
-  /// What its poll returned, and the highest offset of each key in it.
+  /// The records that its poll returned, and the highest offset of each key among them.
   var polled = PolledRecords.none
   var highestPolled: [KeyPosition] = []
   /// When the reply to its poll was read, or the poll was begun.
   var polledAt: Int64 = 0
 
-  /// What it polls: its keys, each with the offset that it reads next.
+  /// Its assigned keys, each with the offset that it reads next.
   var positions: [KeyPosition] = []
 
   /// The commits that its last request checks: each key with the offset after the committed one.
   var committed: [KeyPosition] = []
 
-  /// Where it stands in the final phase.
+  /// Its progress in the final phase.
   var finalReading: FinalReading?
 
   init() {}
 
-  /// In the final phase the new one begins the group of keys again that the old one was at.
+  /// In the final phase, the successor restarts the group of keys that its predecessor was reading.
   init(succeeding predecessor: KafkaClient) {
     finalReading = predecessor.finalReading
     finalReading?.keysLeft = nil
   }
 
-  /// Moves forward in a key, never back.
+  /// Advances the client's offset in a key; the offset never decreases.
   ///
-  /// Replies mostly list keys in the order in which they were asked for, so the search begins at
-  /// `cursor`, where the one before ended, and goes round. A key that was not asked for is read
-  /// from now on, too, as Maelstrom's client does.
-  /// - Complexity: O(1) for keys in order, O(keys) otherwise.
+  /// Replies usually list keys in the order of the request, so the search starts at `cursor`, where the
+  /// previous one ended, and wraps around. A key that was not requested is also polled from now on, as in
+  /// Maelstrom's client.
   mutating func move(key: Int, to offset: Int64, target: Int64, cursor: inout Int) {
     var index = cursor
     for _ in positions.indices {
@@ -54,7 +53,7 @@ struct KafkaClient: WorkloadClientState {
   }
 }
 
-/// A key with an offset in it: where a client reads next, or what it commits.
+/// A key with an offset, which is the next one that a client reads or the one that it commits.
 struct KeyPosition: Equatable, Sendable {
   let key: Int
   var offset: Int64

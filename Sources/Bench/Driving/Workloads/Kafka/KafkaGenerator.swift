@@ -1,18 +1,17 @@
 import Platform
 
-/// Decides what the clients do, as the generator of Jepsen's kafka workload does it.
+/// Generates the clients' operations, like the generator of Jepsen's kafka workload.
 ///
 /// From `jepsen.tests.kafka` and `elle.list-append`, with transactions of one micro-operation:
 ///
-/// - A number of keys are live, and are replaced when they have had their writes (`LiveKeys`).
-/// - Half the operations send and half poll. A send takes a live key and its next value.
-/// - One operation in 64 is an assign of one live key. One assign in three adds every key for which
-///   an offset was acknowledged that is higher than every offset polled.
-/// - Where a share of operations is to crash clients, it draws that too.
+/// - A fixed number of keys are active, and each is replaced after its maximum of writes (`LiveKeys`).
+/// - Half the operations are sends and half are polls. A send takes an active key and its next value.
+/// - One operation in 64 is an assign of one active key. One assign in three adds every key with an
+///   acknowledged offset above all of its polled offsets.
+/// - If a crash ratio is set, the generator also decides which operations crash their client.
 ///
-/// The decisions depend on the seed and on nothing but the replies: against a node that answers in
-/// the order in which it was asked, a closed loop makes the same requests each time, up to where
-/// the clock ends it.
+/// The operations depend only on the seed and the replies. Against a node that answers in request order, a
+/// closed loop makes the same requests every time, up to the time limit.
 struct KafkaGenerator: Sendable {
   /// An operation.
   enum Step: Equatable, Sendable {
@@ -29,20 +28,20 @@ struct KafkaGenerator: Sendable {
   private let crashChance: Chance
 
   private(set) var liveKeys: LiveKeys
-  /// What is known of each key, by its number.
+  /// The highest offsets of each key, indexed by key.
   private var marks: [Marks]
   /// The keys with acknowledged offsets above every polled one.
   private(set) var unpolledKeys: [Int] = []
 
-  /// The highest offsets known of a key; -1 if there is none.
+  /// The highest known offsets of a key; -1 if there is none.
   private struct Marks {
-    /// Acknowledged, since the key was last polled to its end.
+    /// The highest acknowledged offset since the key was last polled to its end.
     var sent: Int64 = -1
-    /// Polled, since the key was last polled to its end.
+    /// The highest polled offset since the key was last polled to its end.
     var polled: Int64 = -1
-    /// Acknowledged or polled, ever.
+    /// The highest offset that was ever acknowledged or polled.
     var seen: Int64 = -1
-    /// Where the key stands in `unpolledKeys`, or -1.
+    /// The key's index in `unpolledKeys`, or -1.
     var unpolledIndex: Int32 = -1
   }
 
@@ -55,7 +54,7 @@ struct KafkaGenerator: Sendable {
     marks = Array(repeating: Marks(), count: keys.count)
   }
 
-  /// How many keys have come to life.
+  /// The number of keys created so far.
   var keyCount: Int { marks.count }
 
   /// Creates all keys up to this one.
@@ -68,10 +67,10 @@ struct KafkaGenerator: Sendable {
     marks[key].seen < 0 ? nil : marks[key].seen
   }
 
-  /// Draws whether the client crashes before its next step.
+  /// Decides at random whether the client crashes before its next step.
   mutating func drawCrash() -> Bool { random.chance(crashChance) }
 
-  /// Draws the next step.
+  /// Generates the next step.
   ///
   /// O(1), but O(unpolled keys) for an assign that adds them.
   mutating func next() -> Step {
@@ -83,15 +82,15 @@ struct KafkaGenerator: Sendable {
     return .send(key: liveKeys.names[place], value: value)
   }
 
-  /// Notes that a send was acknowledged.
+  /// Records that a send was acknowledged.
   mutating func acknowledge(key: Int, offset: Int64) {
     marks[key].sent = max(marks[key].sent, offset)
     updateUnpolled(key, offset)
   }
 
-  /// Notes the highest offset that a poll returned for a key.
+  /// Records the highest offset that a poll returned for a key.
   ///
-  /// Keys that were not written are left aside: no assign asks for them.
+  /// Unknown keys are ignored, because no assign requests them.
   mutating func polled(key: Int, offset: Int64) {
     guard key < marks.count else { return }
     marks[key].polled = max(marks[key].polled, offset)

@@ -1,7 +1,7 @@
 import FastJSON
 import Foundation
 
-// The second reading of kafka's replies: what Foundation has read, held against what FastJSON has.
+// Cross-checks FastJSON's parse of a kafka reply against Foundation's.
 
 extension KafkaReply {
   func difference(from body: [String: Any], in text: [UInt8], right: ReplyFields) -> String? {

@@ -1,9 +1,8 @@
 import FastJSON
 
-// Nearly all of a run's bytes are records whose payload is a small number, so a list of records is
-// guessed to be `[[0,1],[1,2]]`, byte by byte. If it is anything else, or written with spaces,
-// the line is read again from its start without guessing; a node whose lines always miss is soon
-// left in peace.
+// Nearly all bytes of a run are records whose payload is a small number, so the fast path matches a list of
+// the form `[[0,1],[1,2]]` byte by byte. For any other form, or with spaces, the line is parsed again from
+// its start on the slow path. After repeated misses, the fast path is disabled.
 
 extension KafkaReply {
   mutating func read(
@@ -23,7 +22,7 @@ extension KafkaReply {
   }
 
   /// Reads `{key: [[offset, msg], …], …}`.
-  /// - Returns: whether it has that form; records are read up to where it has not.
+  /// - Returns: whether the value has that form; malformed records are skipped.
   private mutating func readMessages(
     _ scanner: inout JSONScanner, _ reader: ReplyReader
   ) throws(JSONError) -> Bool {
@@ -59,9 +58,9 @@ extension KafkaReply {
     return polledKeys.allSatisfy(\.isRight)
   }
 
-  /// Reads `[]` or `[[offset,number],[offset,number]]`, written like that.
+  /// The fast path, which matches exactly `[]` or `[[offset,number],[offset,number]]`.
   ///
-  /// - Throws: an error, also if the list is right and only looks different.
+  /// - Throws: `JSONError` on a miss, even if the list is valid.
   private mutating func guessRecords(
     _ scanner: inout JSONScanner
   ) throws(JSONError) {
@@ -108,7 +107,7 @@ extension KafkaReply {
     return Record(offset: offset, payload: payload)
   }
 
-  /// Reads `{key: offset, …}` and says whether the value is that.
+  /// Reads `{key: offset, …}`, and returns whether the value has that form.
   private func readOffsets(
     _ scanner: inout JSONScanner, _ reader: ReplyReader
   ) throws(JSONError) -> Bool {

@@ -1,6 +1,6 @@
 import FastJSON
 
-/// What a reply of the kafka workload carries: a `send_ok` its offset, a `poll_ok` its records.
+/// The body of a kafka reply: the offset of a `send_ok`, or the records of a `poll_ok`.
 struct KafkaReply: ReplyBody {
   /// One key of `msgs`, with its records: a range of `records`.
   struct PolledKey: Equatable {
@@ -8,16 +8,16 @@ struct KafkaReply: ReplyBody {
     let key: Int?
     let firstRecord: Int
     var recordCount: Int
-    /// Whether its records all have the right form.
+    /// Whether all of its records are well-formed.
     var isRight = true
   }
 
   /// One `[offset, msg]` of `msgs`.
   struct Record: Equatable {
     let offset: Int64
-    /// Where the payload stands in the line.
+    /// The location of the payload in the line.
     let payload: JSONSlice
-    /// The payload when it is a number of a few digits and was guessed to be one.
+    /// The payload, if the fast path matched it as a small integer.
     var integer: Int64?
   }
 
@@ -36,9 +36,9 @@ struct KafkaReply: ReplyBody {
     records.removeAll(keepingCapacity: true)
   }
 
-  /// Forgets the records of a key that is named again later in `msgs`: the last name counts.
+  /// Drops the records of a key that is repeated later in `msgs`, because the last occurrence counts.
   ///
-  /// A node names keys in a rising order as a rule, and then there is nothing to be done.
+  /// Nodes usually list keys in ascending order, which rules out repeats.
   mutating func keepLastOfEqualKeys() {
     var highest = -1
     let isRising = polledKeys.allSatisfy { polled in

@@ -1,23 +1,22 @@
 import Checking
 
-// The final phase: every client crashes, comes back, reads every key from the start, and polls
-// until it has seen the highest offset that is known of each.
+// The final phase: every client crashes, restarts, reads every key from the start, and polls until it has
+// seen the highest known offset of each.
 //
-// What is different from Maelstrom, and why:
-// 1. Maelstrom assigns all keys at once. A run that is a hundred times longer has tens of
-//    thousands, and a poll over all of them would be a line of a megabyte. Here a client assigns
-//    the keys in groups, one after another: up to 2,048 keys and some 64 MB of records there is no
-//    difference. The clients begin at different groups, so that everything has been read once as
-//    early as can be.
-// 2. Ten clients read at a time, and the next begins when one is done: with hundreds at once, a
-//    slow node would answer polls over everything after more than 5 s, when clients have given up.
-// 3. If all clients together would read more than 8 million records, or 2 GB of them, fewer
-//    clients read: two at least. One complete reading decides what was never seen.
-// 4. Maelstrom's clients pause between polls. Here they pause when a poll brought nothing.
-// 5. The last client to have read everything asks for the committed offsets, at which Maelstrom never looks.
-//    Nothing else is under way then, so that they have to be what it committed.
+// The differences from Maelstrom, and their reasons:
+// 1. Maelstrom assigns all keys at once. A run that is a hundred times longer has tens of thousands, and a
+//    poll of all of them would be a line of a megabyte. Here a client assigns the keys in groups, one after
+//    another; up to 2,048 keys and about 64 MB of records there is no difference. The clients start at
+//    different groups, so that everything is read once as early as possible.
+// 2. Ten clients read at a time, and the next starts when one is done. With hundreds at once, a slow node
+//    would take more than 5 s to answer such large polls, and the clients would time out.
+// 3. If all clients together would read more than 8 million records, or 2 GB, fewer clients read, but at
+//    least two. One complete read decides which values are unseen.
+// 4. Maelstrom's clients pause between polls. Here they pause only after an empty poll.
+// 5. The last client to finish lists the committed offsets, which Maelstrom never checks. No other operation
+//    is in progress then, so they must match what it committed.
 
-/// Where a client stands in the final phase.
+/// A client's progress in the final phase.
 struct FinalReading {
   /// Which group of keys it reads.
   var group: Int
@@ -26,7 +25,7 @@ struct FinalReading {
   /// How many keys of its group it has not read to their end; `nil` until the group is assigned.
   var keysLeft: Int?
 
-  /// Notes that a key is read up to another offset.
+  /// Records that the client's offset in a key has advanced.
   mutating func move(from previous: Int64, to next: Int64, target: Int64) {
     if let keysLeft, previous <= target && next > target { self.keysLeft = keysLeft - 1 }
   }
@@ -48,10 +47,10 @@ extension KafkaWorkload {
     return min(max(Self.groupByteCountMax / max(keyByteCount, 1), 1), Self.groupKeyCountMax)
   }
 
-  /// How many records there are to read: at least one, to divide by.
+  /// The number of records to read, but at least 1 because it is a divisor.
   private var recordCount: Int { max(acknowledgedCount, 1) }
 
-  /// About how many bytes one takes in a reply.
+  /// The approximate size of a record in a reply, in bytes.
   private var recordByteCount: Int {
     12 + (options.payload == .integer ? 0 : options.payloadByteCount)
   }
@@ -97,8 +96,7 @@ extension KafkaWorkload {
     return .operation(.poll)
   }
 
-  /// Ends the reading of a client; the last one asks for the committed offsets of the keys that it read
-  /// last.
+  /// Ends a client's final reads; the last client to finish lists the committed offsets of its last keys.
   private mutating func endReading(
     of client: inout KafkaClient
   ) -> FinalStep<KafkaGenerator.Step> {

@@ -2,14 +2,14 @@ import Checking
 import FastJSON
 import Platform
 
-/// What an operation of kafka was about, in the operation log.
+/// Writes the details of a kafka operation to the operation log.
 ///
 ///     "key":"5","value":3,"offset":2      a send; one that was not acknowledged has no offset
 ///     "msgs":{"5":[[0,1],[1,2],[2,3]]}    a poll
 ///     "keys":["5","6"]                    an assign
 ///
-/// Values are numbers, also if payloads were strings or objects: the first send to a key carries
-/// 1. A payload that was never sent stands as it was.
+/// Values are numbers even if the payloads were strings or objects; the first send to a key has the value 1.
+/// A payload that was never sent is written verbatim.
 extension KafkaWorkload {
   static func appendDetail(
     of operation: KafkaOperation, in history: KafkaHistory, to emitter: inout JSONEmitter

@@ -3,8 +3,8 @@ import Cluster
 import FastJSON
 import Platform
 
-// What a client makes of a reply: the records of a poll go into the history and move the client
-// past them; an assign gives it other keys.
+// A client's handling of replies. A poll's records are added to the history and advance the client's offsets;
+// an assign replaces its keys.
 
 extension KafkaWorkload {
   mutating func take(
@@ -16,7 +16,7 @@ extension KafkaWorkload {
     case .poll:
       client.polledAt = time
       takeRecords(reply, of: &client, in: line, faults: &faults)
-      // Maelstrom's client commits what it polled, if that was anything.
+      // Maelstrom's client commits after each nonempty poll.
       return client.highestPolled.isEmpty ? nil : .commitOffsets
     case .commitOffsets: break
     case .listCommittedOffsets:
@@ -28,7 +28,7 @@ extension KafkaWorkload {
 
   // MARK: Polls
 
-  /// Puts the records of a poll into the history and moves the client past them.
+  /// Adds the records of a poll to the history, and advances the client's offsets past them.
   private mutating func takeRecords(
     _ reply: KafkaReply, of client: inout KafkaClient, in line: InputBuffer.Line,
     faults: inout [ProtocolFaultKind]
@@ -46,7 +46,7 @@ extension KafkaWorkload {
         continue
       }
       let highest = takeRecords(of: polled, in: reply, KeyNumber(truncatingIfNeeded: key), line)
-      // `txn-offsets` starts from 0, so that is the least that is committed.
+      // `txn-offsets` starts from 0, so no lower offset is committed.
       client.highestPolled.append(KeyPosition(key: key, offset: max(highest, 0)))
       client.move(
         key: key, to: max(highest, -1) &+ 1, target: target(ofKey: key), cursor: &cursor)
@@ -84,11 +84,11 @@ extension KafkaWorkload {
 
   // MARK: Assigns
 
-  /// The client reads the keys of its assign from now on: those that it had from where it was, the
-  /// others from 0.
+  /// Replaces the client's keys with those of its assign; retained keys keep their offsets, and new ones
+  /// start at 0.
   ///
-  /// Maelstrom's client means to begin at the committed offset, but looks for it beside `offsets`
-  /// in the reply and never finds it.
+  /// Maelstrom's client is meant to start at the committed offset, but looks for it outside `offsets` in the
+  /// reply and never finds it.
   private func assign(_ client: inout KafkaClient) {
     // If polls miss records, an assign names every key with such a record: thousands in a long run.
     var offsets: [Int: Int64] = [:]

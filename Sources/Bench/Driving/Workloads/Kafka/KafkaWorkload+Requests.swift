@@ -18,7 +18,7 @@ extension KafkaWorkload {
     }
   }
 
-  /// A key's name is its number in decimal.
+  /// Appends a request's members; a key's name is its number in decimal.
   func write(_ request: KafkaRequest, of client: inout KafkaClient, to buffer: inout ByteBuffer) {
     switch request {
     case .send:

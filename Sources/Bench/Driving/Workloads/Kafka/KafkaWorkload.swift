@@ -18,20 +18,20 @@ struct KafkaWorkload: ~Copyable, Workload {
   private var crashes: CrashSchedule
   var history = KafkaHistory()
   var payloads: PolledValueReader
-  /// The records of one key of the reply that is being taken.
+  /// The records of one key in the current reply.
   var polledRecords: [ShownRecord] = []
   /// Sends that were acknowledged.
   private(set) var acknowledgedCount = 0
-  /// What the final phase reads, once it has begun.
+  /// The keys that the final phase reads, once it has begun.
   var finalKeys: [Int] = []
-  /// How many clients have not read all of it yet.
+  /// The number of clients that have not finished their final reads.
   var readingCount = 0
   /// The first commit that the final check found missing, and the first that it found too low.
   var wrongCommits: [WrongCommit] = []
   /// Whether every commit of the final phase was acknowledged.
   private(set) var areFinalCommitsKnown = true
 
-  /// - Parameter clientCount: how many clients crash now and then.
+  /// - Parameter clientCount: the number of clients, which scales the rate of crashes.
   init(
     _ options: KafkaOptions, _ keys: KeyOptions = KeyOptions(), clientCount: Int = 0, seed: UInt64
   ) {

@@ -1,7 +1,7 @@
-/// What a send carries.
+/// The form of a send's payload.
 ///
-/// The value number n of a key is always rendered as the same bytes, so that a record in a poll
-/// tells which send it came from, and any change to it is seen.
+/// Value n of a key is always rendered as the same bytes, so a polled record identifies its send, and any
+/// corruption is detected.
 ///
 /// - `int`: n
 /// - `string`: `"n "` and text with escapes, two-, three- and four-byte characters
@@ -13,14 +13,14 @@ package enum PayloadShape: String, CaseIterable, Equatable, Sendable {
   case json
   case mixed
 
-  /// The pieces of the filling, which a careless node gets wrong.
+  /// The tokens of the padding, chosen to expose bugs in a node's string handling.
   ///
-  /// Each stands by itself.
+  /// Each is valid on its own.
   private static let tokens: [StaticString] = [
     "a", "stress ", "\\\"", "é", "\\\\", "kafka", "€", "\\n", "\\u0000", "😀", "/", "\\ud83d\\ude00",
   ]
 
-  /// Appends the payload of a value, at least as many bytes as asked for when it has a filling.
+  /// Appends the payload of a value; a string or an object is padded to at least `byteCount` bytes.
   func append(value: Int, byteCount: Int, to buffer: inout ByteBuffer) {
     switch resolved(for: value) {
     case .string:
@@ -42,7 +42,7 @@ package enum PayloadShape: String, CaseIterable, Equatable, Sendable {
     }
   }
 
-  /// The shape of one value: what `mixed` is for it.
+  /// The concrete shape of a value, which resolves `mixed`.
   func resolved(for value: Int) -> PayloadShape {
     guard self == .mixed else { return self }
     return switch value % 3 {

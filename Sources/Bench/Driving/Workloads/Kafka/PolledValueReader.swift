@@ -4,12 +4,12 @@ import FastJSON
 import NodeServices
 import Platform
 
-/// Tells which value a polled payload is.
+/// Maps a polled payload back to its value number.
 ///
-/// The number is read from the payload, the payload that belongs to this number is rendered, and
-/// the two are compared byte by byte. A node that writes JSON anew may change the order of an
-/// object's keys, escapes and whitespace; such a payload is compared by meaning (`CanonicalJSON`). What
-/// was found so is kept, as a node writes the same value the same way each time.
+/// The reader extracts the number, renders the payload of that number, and compares the two byte by byte. A
+/// node that re-serialises JSON may change member order, escapes and whitespace; such a payload is compared
+/// semantically (`CanonicalJSON`). These results are cached, because a node writes a value the same way each
+/// time.
 struct PolledValueReader: ~Copyable {
   private let shape: PayloadShape
   private let byteCount: Int
@@ -22,7 +22,7 @@ struct PolledValueReader: ~Copyable {
     byteCount = workload.payloadByteCount
   }
 
-  /// The number of the value whose payload this is, sent or not; `nil` when it is none of ours.
+  /// The value number of a payload, whether or not it was sent; `nil` if the generator cannot produce it.
   mutating func value(of payload: RawSpan) -> ValueNumber? {
     if shape == .integer { return number(in: payload) }
     if let value = leadingNumber(of: payload), equalsRendering(of: value, payload) { return value }
@@ -33,7 +33,7 @@ struct PolledValueReader: ~Copyable {
     return value
   }
 
-  /// The same for a payload that is an integer.
+  /// The value number of an integer payload; `nil` if the generator cannot produce it.
   func value(of integer: Int64) -> ValueNumber? {
     let isOurs =
       shape == .integer || shape == .mixed && shape.resolved(for: Int(integer)) == .integer
@@ -41,8 +41,8 @@ struct PolledValueReader: ~Copyable {
       ? ValueNumber(truncatingIfNeeded: integer) : nil
   }
 
-  /// Where the bytes begin that tell the number: at the start of an integer, after the quote of a
-  /// string, after `{"n":` of an object.
+  /// Parses the number at the start of an integer, after the quote of a string, or after `{"n":` in an
+  /// object.
   private func leadingNumber(of payload: RawSpan) -> ValueNumber? {
     guard payload.byteCount > 0 else { return nil }
     let start =

@@ -1,16 +1,16 @@
 import Platform
 
-/// The keys that take writes, as `elle.txn/wr-txns` has them.
+/// The active keys, which receive writes, as in `elle.txn/wr-txns`.
 ///
-/// Each is half as popular as the one before, so the first takes half of all. Keys are named 0, 1, 2, …
-/// in the order in which they come to life, and their values 1, 2, 3, … A key that has had its number
-/// of writes gives its place, and its popularity, to a fresh one.
+/// Each is half as likely as the one before, so the first gets half of all accesses. Keys are named 0, 1, 2,
+/// … in order of creation, and their values are 1, 2, 3, … After its maximum number of writes, a key is
+/// replaced by a fresh one with the same index and probability.
 struct LiveKeys: Sendable {
   /// Their names, most popular first.
   private(set) var names: [Int]
-  /// How many keys have come to life.
+  /// The number of keys created so far.
   private var bornCount: Int
-  /// How many values each was given.
+  /// The number of writes to each active key.
   private var writeCounts: [Int]
   private let writesPerKeyMax: Int
 
@@ -21,8 +21,9 @@ struct LiveKeys: Sendable {
     writesPerKeyMax = options.writesPerKeyMax
   }
 
-  /// Draws the place of a key, each with half the chance of the one before: the number of zeros at the
-  /// end of a random word, drawn again when there is no such place.
+  /// Draws the index of a key, each with half the probability of the one before.
+  ///
+  /// The index is the number of trailing zeros of a random word, redrawn if it is out of range.
   func drawPlace(_ random: inout SplitMix64) -> Int {
     while true {
       let place = random.next().trailingZeroBitCount
@@ -30,9 +31,9 @@ struct LiveKeys: Sendable {
     }
   }
 
-  /// Has a fresh key take a place if the one that is there has had all its writes.
+  /// Replaces the key at an index with a fresh one if it has reached its maximum number of writes.
   ///
-  /// - Returns: whether it had.
+  /// - Returns: whether the key was replaced.
   mutating func replaceIfFull(at place: Int) -> Bool {
     guard writeCounts[place] == writesPerKeyMax else { return false }
     names[place] = bornCount
@@ -41,7 +42,7 @@ struct LiveKeys: Sendable {
     return true
   }
 
-  /// The next value of the key at a place.
+  /// Returns the next value of the key at an index.
   mutating func nextValue(at place: Int) -> Int {
     writeCounts[place] += 1
     return writeCounts[place]

@@ -1,9 +1,8 @@
-/// Which clients work on which key, as `independent/concurrent-generator` and
-/// `jepsen.tests.linearizable-register` have it for a cluster of n nodes.
+/// Assigns keys to clients, like `independent/concurrent-generator` and `jepsen.tests.linearizable-register`.
 ///
-/// Clients form groups of 2n: one reader and one writer for each node. A group works on one key until 20
-/// processes have touched it, then takes the next that is free. A client whose operation ended with an
-/// unknown outcome goes on as another process.
+/// In a cluster of n nodes, clients form groups of 2n: one reader and one writer for each node. A group works
+/// on one key until 20 processes have used it, then takes the next unused key. A client whose operation was
+/// indeterminate continues as a new process.
 package struct LinKVGroups: Sendable {
   private static let processCountMax = 20
 
@@ -22,10 +21,10 @@ package struct LinKVGroups: Sendable {
   /// How many clients are in a group.
   package static func clientCount(nodeCount: Int) -> Int { 2 * nodeCount }
 
-  /// Whether the client at a place reads; otherwise it writes.
+  /// Whether the client in a slot is a reader; otherwise it is a writer.
   func isReader(place: Int) -> Bool { place % (2 * nodeCount) < nodeCount }
 
-  /// The key that the client at a place works on.
+  /// The current key of the client in a slot.
   mutating func key(ofPlace place: Int) -> UInt32 {
     let group = place / (2 * nodeCount)
     while groups.count <= group {
@@ -35,11 +34,11 @@ package struct LinKVGroups: Sendable {
     return groups[group].key
   }
 
-  /// Notes that the client at a place goes on as another process.
+  /// Records that the client in a slot continues as a new process.
   mutating func replaceProcess(atPlace place: Int) {
     let group = place / (2 * nodeCount)
     groups[group].processCount += 1
-    // With more than ten nodes a group is larger than that, and Maelstrom has it do nothing at all.
+    // With more than ten nodes a group exceeds the limit from the start, and in Maelstrom it does nothing.
     guard groups[group].processCount > max(Self.processCountMax, 2 * nodeCount) else { return }
     groups[group] = Group(key: keyCount, processCount: 2 * nodeCount)
     keyCount += 1

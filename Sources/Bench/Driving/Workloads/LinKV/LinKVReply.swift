@@ -1,6 +1,6 @@
 import FastJSON
 
-/// What a reply of the lin-kv workload carries: a `read_ok` its value.
+/// The body of a lin-kv reply: the value of a `read_ok`.
 struct LinKVReply: ReplyBody {
   var format: ReplyFormat { ReplyFormat([.readOK, .writeOK, .casOK], [(.value, "value")]) }
 

@@ -13,10 +13,10 @@ struct LinKVWorkload: ~Copyable, Workload {
 
   typealias Request = RegisterOperationKind
 
-  /// Values are 0, 1, … below it.
+  /// The number of distinct values, which count from 0.
   private static let valueCount: UInt64 = 5
 
-  /// Ten times the latency, and a second at least.
+  /// The timeout: ten times the latency, but at least one second.
   private let replyTimeoutNanoseconds: UInt64
   private var random: SplitMix64
   private var groups: LinKVGroups
@@ -47,12 +47,12 @@ struct LinKVWorkload: ~Copyable, Workload {
     }
   }
 
-  /// A read that got no answer has changed nothing, and has failed.
+  /// A read has no side effects, so it counts as failed even after a timeout.
   func outcome(of request: Request, isDefinite: Bool) -> Outcome {
     isDefinite || request == .read ? .fail : .info
   }
 
-  /// Draws a write once in three times, else a cas.
+  /// Generates a write with probability 1/3, and otherwise a cas.
   mutating func next() -> Step {
     if random.next().multipliedFullWidth(by: 3).high == 0 { return .write(drawValue()) }
     return .compareAndSet(from: drawValue(), to: drawValue())
@@ -117,7 +117,7 @@ struct LinKVWorkload: ~Copyable, Workload {
     if ended.outcome == .info { groups.replaceProcess(atPlace: client.place) }
   }
 
-  /// An operation in the operation log: `"key":3,"value":1`, or `"key":3,"from":1,"to":4` of a cas.
+  /// Appends `"key":3,"value":1` to the operation log, or `"key":3,"from":1,"to":4` for a cas.
   static func appendDetail(
     of operation: RegisterOperation, in history: RegisterHistory, to emitter: inout JSONEmitter
   ) {
@@ -135,7 +135,7 @@ struct LinKVWorkload: ~Copyable, Workload {
   }
 }
 
-/// What a client of the lin-kv workload knows: its place, and what its operation is about.
+/// The state of a lin-kv client: its slot and its current operation.
 struct LinKVClient: WorkloadClientState {
   private(set) var place = 0
   var key: UInt32 = 0

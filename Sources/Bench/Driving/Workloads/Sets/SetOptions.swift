@@ -1,6 +1,6 @@
-/// The shape of the work in the workloads about a growing set.
+/// The parameters of the grow-only set workloads.
 package struct SetOptions: Equatable, Sendable {
-  /// The neighbours that the nodes are told of: in the broadcast workload alone.
+  /// The topology that is sent to the nodes; only the broadcast workload uses it.
   package var topology = Topology.grid
   /// The share of operations that read.
   package var readRatio = 0.5

@@ -1,11 +1,11 @@
 import FastJSON
 import Foundation
 
-// A read lists all values there are, so nearly all bytes of a run are lists of small numbers. A list is
-// guessed to be `[0,1,2]`; where it is anything else, or written with spaces, the line is read again
-// from its start without guessing.
+// A read lists all values, so nearly all bytes of a run are lists of small numbers. The fast path matches the
+// form `[0,1,2]`. For any other form, or with spaces, the line is parsed again from its start on the slow
+// path.
 
-/// What the reply to a read lists.
+/// The body of a reply to a read: a list of values.
 struct SetReply: ReplyBody {
   /// The name of the member that holds the list.
   let listMember: StaticString
@@ -15,7 +15,7 @@ struct SetReply: ReplyBody {
     ReplyFormat([.readOK, addReply, .topologyOK], [(.value, "\(listMember)")], hasLists: true)
   }
 
-  /// The values, in the order of the list; -1, which is never added, in the place of what is no integer.
+  /// The values in list order; a non-integer is stored as -1, which is never added.
   private(set) var list: [Int64] = []
 
   mutating func read(
@@ -28,7 +28,7 @@ struct SetReply: ReplyBody {
     case .array:
       try scanner.beginArray()
       while try scanner.nextElement() { list.append(try reader.readInteger(&scanner) ?? -1) }
-    // Maelstrom takes null for an empty list.
+    // Maelstrom accepts null as an empty list.
     case .null: try scanner.null()
     default:
       try scanner.skipValue()
@@ -37,9 +37,9 @@ struct SetReply: ReplyBody {
     return (.value, true)
   }
 
-  /// Reads `[]` or `[0,1,2]`, written like that.
+  /// The fast path, which matches exactly `[]` or `[0,1,2]`.
   ///
-  /// - Throws: an error, also if the list is right and only looks different.
+  /// - Throws: `JSONError` on a miss, even if the list is valid.
   private mutating func guessList(_ scanner: inout JSONScanner) throws(JSONError) {
     var guess = JSONGuess(scanner.bytes, from: scanner.position)
     if !guess.advance(over: "[]") {

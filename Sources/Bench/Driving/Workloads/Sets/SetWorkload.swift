@@ -3,14 +3,13 @@ import Cluster
 import FastJSON
 import Platform
 
-// Two workloads of Maelstrom ask the same things under different names: values are given to the nodes,
-// and every node is to list all of them in the end. `broadcast` tells the nodes first who their
-// neighbours are; `g-set` does not.
+// Two of Maelstrom's workloads make the same requests under different names: clients add values, and every
+// node must eventually list all of them. `broadcast` first sends the nodes their topology; `g-set` does not.
 //
-// A read lists everything that was ever added, so the bytes of a run grow with the square of its length.
-// Maelstrom's runs of a few thousand operations do not feel it; for longer ones there is `--read-ratio`.
+// A read lists everything that was ever added, so the bytes of a run grow with the square of its length. That
+// does not matter for Maelstrom's runs of a few thousand operations; longer runs can lower `--read-ratio`.
 
-/// A workload about a growing set: `maelstrom.workload.broadcast`, `maelstrom.workload.g-set`.
+/// The grow-only set workloads: `maelstrom.workload.broadcast` and `maelstrom.workload.g-set`.
 struct SetWorkload: ~Copyable, Workload {
   typealias Request = SetOperationKind
 
@@ -52,8 +51,8 @@ struct SetWorkload: ~Copyable, Workload {
     }
   }
 
-  /// Maelstrom's broadcast client knows that a read changes nothing; its g-set client ignores even an
-  /// error's code.
+  /// Maelstrom's broadcast client treats a read as free of side effects; its g-set client ignores even error
+  /// codes.
   func outcome(of request: Request, isDefinite: Bool) -> Outcome {
     isBroadcast && (isDefinite || request == .read) ? .fail : .info
   }
@@ -99,12 +98,12 @@ struct SetWorkload: ~Copyable, Workload {
 
   // MARK: The final phase: every client reads once
 
-  /// Elements in the replies of all last reads together, beyond which fewer clients read.
+  /// The limit on the total number of elements in all final reads; above it, fewer clients read.
   private static let listedCountMax = 100_000_000
 
   var finalSubjectCount: Int { history.addCount }
 
-  /// All clients, or as many as do not take too long; at least one of each node, as the first are.
+  /// Returns how many clients read: as many as the limit allows, but at least the first client of each node.
   mutating func beginFinalPhase(clientCount: Int) -> Int {
     min(max(Self.listedCountMax / max(Int(history.createdCount), 1), nodeCount), clientCount)
   }
@@ -117,9 +116,10 @@ struct SetWorkload: ~Copyable, Workload {
     return .operation(.read)
   }
 
-  /// An operation in the operation log: `"value":7` of one that adds; of a read its node, and in what its
-  /// list differs from that of the read before it by the same node: `"node":"n0","new":[[0,6],[8,9]]`,
-  /// first and last of neighbouring values, and `"gone"` where some have vanished.
+  /// Appends an operation's details to the operation log.
+  ///
+  /// An add has `"value":7`. A read has its node and the difference from that node's previous read, as
+  /// inclusive ranges: `"node":"n0","new":[[0,6],[8,9]]`, and `"gone"` if values have disappeared.
   static func appendDetail(
     of operation: Operation<SetDetail>, in history: SetHistory,
     to emitter: inout JSONEmitter
@@ -148,11 +148,11 @@ struct SetWorkload: ~Copyable, Workload {
   }
 }
 
-/// What a client of a workload about a set knows.
+/// The state of a client of a set workload.
 struct SetClient: WorkloadClientState {
-  /// What its add adds.
+  /// The element of its add.
   var element: SetElement = 0
-  /// Whether it has begun its read of the final phase: there is one, however it ends.
+  /// Whether it has begun its final read, which is not retried.
   var hasReadFinally = false
 
   init() {}

@@ -1,8 +1,8 @@
 /// The neighbours of each node, as Maelstrom's `--topology` arranges them.
 ///
-/// It is a proposal: nodes may talk to whom they like.
+/// The topology is only a suggestion: a node may send to any other node.
 package enum Topology: String, CaseIterable, Sendable {
-  /// Rows of as many nodes as there are rows, or nearly; up to four neighbours.
+  /// A square or nearly square grid, with up to four neighbours per node.
   case grid
   case line
   /// All nodes are neighbours of each other.

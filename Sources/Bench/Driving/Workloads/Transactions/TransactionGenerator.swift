@@ -1,6 +1,6 @@
 import Platform
 
-/// A read or a write that a client is to ask for.
+/// A micro-operation of a generated transaction: a read or a write.
 struct PlannedStep: Equatable, Sendable {
   let key: Int32
   /// What is written; 0 for a read.
@@ -9,11 +9,11 @@ struct PlannedStep: Equatable, Sendable {
   var isWrite: Bool { value != 0 }
 }
 
-/// Draws transactions as `elle.txn/wr-txns` does: of any length up to the greatest alike, half reads and
-/// half writes.
+/// Generates transactions like `elle.txn/wr-txns`, with uniformly distributed lengths and half of the steps
+/// writes.
 ///
-/// A write that falls on a key which has had all of its writes is drawn again, once a fresh key has taken
-/// that one's place.
+/// If a write selects a key that has reached its maximum of writes, a fresh key replaces it and the step is
+/// redrawn.
 struct TransactionGenerator: Sendable {
   private var random: SplitMix64
   private(set) var keys: LiveKeys

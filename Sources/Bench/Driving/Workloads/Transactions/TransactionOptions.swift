@@ -1,8 +1,8 @@
 import Checking
 
-/// What transactions are made of, and what is asked of them.
+/// The parameters of the transaction workloads, and the consistency models to check.
 package struct TransactionOptions: Equatable, Sendable {
-  /// How many reads and writes one has at most.
+  /// The maximum number of reads and writes in a transaction.
   package var lengthMax = 4
   package var models = ConsistencyModels.default
 }

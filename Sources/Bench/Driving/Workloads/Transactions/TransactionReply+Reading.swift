@@ -1,7 +1,7 @@
 import FastJSON
 
-// The list is guessed to be written without spaces, as `[["r",5,3],["w",5,4]]`. If it is not, the line
-// is read again from its start without guessing.
+// The fast path matches a list without spaces, such as `[["r",5,3],["w",5,4]]`. On a miss, the line is parsed
+// again from its start on the slow path.
 
 extension TransactionReply {
   mutating func read(
@@ -16,7 +16,7 @@ extension TransactionReply {
       return (.txn, true)
     case .array: return (.txn, try readSteps(&scanner, reader))
     case .null:
-      // Maelstrom's schema takes it for an empty list.
+      // Maelstrom's schema accepts null as an empty list.
       try scanner.null()
       return (.txn, true)
     default:
@@ -27,7 +27,7 @@ extension TransactionReply {
 
   // MARK: Guessing
 
-  /// - Throws: an error, also if the list is right and only looks different.
+  /// - Throws: `JSONError` on a miss of the fast path, even if the list is valid.
   private mutating func guessSteps(_ scanner: inout JSONScanner) throws(JSONError) {
     var guess = JSONGuess(scanner.bytes, from: scanner.position)
     if !guess.advance(over: "[]") {

@@ -1,11 +1,11 @@
 import FastJSON
 import Foundation
 
-/// What a `txn_ok` carries: the steps of the transaction, with what was read.
+/// The body of a `txn_ok`: the steps of the transaction, with the values that were read.
 struct TransactionReply: ReplyBody {
   struct Step: Equatable {
     let isWrite: Bool
-    /// `nil` when it is no integer.
+    /// The key; `nil` if it is not an integer.
     let key: Int64?
     /// What was written or read, as a range of `values`: one value, or those of a list.
     var values: Range<Int>
@@ -30,7 +30,7 @@ struct TransactionReply: ReplyBody {
     for (step, other) in zip(steps, theirs) {
       let name = step.isWrite ? "\(writeName)" : "r"
       let list = step.isList ? other[2] as? [Any] ?? [] : [other[2]]
-      // Foundation takes 1.0 and true for integers too.
+      // Foundation also converts 1.0 and true to integers.
       guard other[0] as? String == name, step.key == nil || other[1] as? Int64 == step.key,
         list.count == step.values.count,
         zip(values[step.values], list).allSatisfy({ $0.isEqual(to: $1, in: text) })

@@ -11,7 +11,7 @@ struct TransactionWorkload: ~Copyable, Workload {
   private let hasLists: Bool
   private var generator: TransactionGenerator
   private(set) var history: TransactionHistory
-  /// The list that is being taken from a reply.
+  /// A buffer for the list in the current reply.
   private var list: [TransactionValue] = []
 
   init(hasLists: Bool, _ options: TransactionOptions, _ keys: KeyOptions, seed: UInt64) {
@@ -64,7 +64,7 @@ struct TransactionWorkload: ~Copyable, Workload {
 
   // MARK: Replies
 
-  /// Takes the steps of the reply into the history, as Elle does, whatever was asked for.
+  /// Adds the steps of the reply to the history even if they differ from the request, as Elle does.
   mutating func take(
     _ body: TransactionReply, to request: Request, of client: inout TransactionClient,
     in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
@@ -126,7 +126,7 @@ struct TransactionWorkload: ~Copyable, Workload {
     history.appendTransaction(ended, isAltered: client.isAltered)
   }
 
-  /// An operation in the operation log: `"txn":[["r",5,3],["w",5,4]]`.
+  /// Appends `"txn":[["r",5,3],["w",5,4]]` to the operation log.
   static func appendDetail(
     of operation: TransactionOperation, in history: TransactionHistory,
     to emitter: inout JSONEmitter
@@ -142,8 +142,7 @@ extension ProtocolFaultKind {
     verdictOfMaelstrom: "Elle wants all keys to be of one type: its verdict is unknown.")
 }
 
-/// What a client of a transaction workload knows: what it asked for, and whether the reply told
-/// something else.
+/// The state of a transaction client: its requested steps, and whether the reply differed from them.
 struct TransactionClient: WorkloadClientState {
   var steps: [PlannedStep] = []
   var isAltered = false

@@ -19,7 +19,7 @@ struct UniqueIDsWorkload: ~Copyable, Workload {
     ClientRequest("generate", of: request, reply: .generateOK)
   }
 
-  /// Asks for an id: there is nothing to draw.
+  /// Returns the only kind of request, which has no random part.
   mutating func next() -> Request { .generate }
 
   mutating func begin(
@@ -44,7 +44,7 @@ struct UniqueIDsWorkload: ~Copyable, Workload {
     history.append(ended, id: client.id)
   }
 
-  /// An operation in the operation log: `"id":…`, where one was given.
+  /// Appends `"id":…` to the operation log if an ID was returned.
   static func appendDetail(
     of operation: UniqueIDsOperation, in history: UniqueIDsHistory, to emitter: inout JSONEmitter
   ) {
@@ -54,12 +54,12 @@ struct UniqueIDsWorkload: ~Copyable, Workload {
   }
 }
 
-/// What a client of the unique-ids workload knows: where the history keeps the id that it was given.
+/// The state of a unique-ids client: the location in the history of the ID that it received.
 struct UniqueIDsClient: WorkloadClientState {
   var id = UniqueIDsDetail.none
 }
 
-/// What a reply of the unique-ids workload carries: an id of any form.
+/// The body of a unique-ids reply: an ID, which may be any JSON value.
 typealias UniqueIDsReply = ValueReply<UniqueIDsValueForm>
 
 enum UniqueIDsValueForm: ReplyValueForm {
