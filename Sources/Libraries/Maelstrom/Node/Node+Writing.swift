@@ -11,7 +11,9 @@ extension Node {
     if maySpeak {
       try output.lines.line(body, from: opening, to: destination, messageID: messageID)
     } else {
-      try held.line(body, from: opening, to: destination, messageID: messageID)
+      var emitter: JSONEmitter = JSONEmitter(capacity: 64)
+      try emitter.line(body, from: [], to: destination, messageID: messageID)
+      held.append(emitter.bytes.copy)
     }
   }
 
@@ -19,8 +21,11 @@ extension Node {
   func beginToSpeak() {
     guard !maySpeak else { return }
     maySpeak = true
-    output.lines.literal(held.bytes)
-    held.removeAll(keepingCapacity: 0)
+    for line in held {
+      output.lines.literal(opening.bytes)
+      output.lines.literal(line.bytes)
+    }
+    held = []
   }
 
   /// Replies to a message, unless no reply is expected.

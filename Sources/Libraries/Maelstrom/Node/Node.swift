@@ -51,7 +51,9 @@ public actor Node {
   var calls = CallTable()
   var output: NodeOutput = NodeOutput()
   /// Lines to nodes and services that are buffered until `maySpeak` is set.
-  var held = JSONEmitter(capacity: 64)
+  ///
+  /// They lack their `opening`, which is not known before `init`.
+  var held: [[UInt8]] = []
   var maySpeak = false
   /// The start of each line, up to the value of `dest`; empty before `init`.
   var opening: [UInt8] = []
@@ -123,8 +125,8 @@ public actor Node {
 
   /// Sends a message with the given type and members to a node or a service, without expecting a reply.
   ///
-  /// Messages sent right after `init` are buffered; see `NodeOptions.speaksAtOnce`. If a member cannot be
-  /// encoded, the message is dropped and reported on standard error.
+  /// Messages sent before or right after `init` are buffered; see `NodeOptions.speaksAtOnce`. If a member
+  /// cannot be encoded, the message is dropped and reported on standard error.
   ///
   /// - Complexity: O(n) in the bytes of the message.
   public func send(
@@ -136,8 +138,8 @@ public actor Node {
 
   /// Sends a message with the given body to a node or a service, without expecting a reply.
   ///
-  /// Messages sent right after `init` are buffered; see `NodeOptions.speaksAtOnce`. If a member cannot be
-  /// encoded, the message is dropped and reported on standard error.
+  /// Messages sent before or right after `init` are buffered; see `NodeOptions.speaksAtOnce`. If a member
+  /// cannot be encoded, the message is dropped and reported on standard error.
   public func send(_ body: Body, to destination: String) {
     do {
       try write(body, to: destination, messageID: nil)

@@ -55,6 +55,12 @@ import Testing
     #expect(output.count == 1 && output[0].utf8.count > 3 << 20)
   }
 
+  @Test func aMessageSentBeforeInitLeavesWithTheNameOfTheNode() throws {
+    let node = try Transcript(isInitialized: false) { $0.send(Body("hello", ["n": 1]), to: "n1") }
+    #expect(node.initialize().count == 1)
+    #expect(node.wait(.seconds(2)) == [#"{"src":"n0","dest":"n1","body":{"type":"hello","n":1}}"#])
+  }
+
   @Test func aMessageThatAsksNothingIsNotAnswered() throws {
     #expect(try echo().send(#"{"type":"echo","echo":1}"#).isEmpty)
   }
