@@ -150,7 +150,7 @@ extension JSONError.Kind {
     case .tooDeep: "nested too deeply"
     case .unexpectedEnd: "the text ends too early"
     case .trailingBytes: "something follows the value"
-    case .misplacedCall: "the scanner was asked for what does not come here"
+    case .misplacedCall: "a scanner method was called out of order"
     }
   }
 }
