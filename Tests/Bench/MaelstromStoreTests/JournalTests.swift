@@ -33,6 +33,13 @@ import Testing
     return (writer.bytes, lines)
   }
 
+  @Test(arguments: [
+    (["n5", "n1"], [5, 1]), (["node1", "node2"], [0, 1]), (["a", "n0"], [0, 1]),
+  ])
+  func nodesGetDistinctNumbersWhateverTheirNames(names: [String], numbers: [Int]) {
+    #expect(NetJournal.numbers(ofNodes: names).map { Int($0) } == numbers)
+  }
+
   @Test func eventsAreReadAgainFromWhereTheyBegin() throws {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(20) {

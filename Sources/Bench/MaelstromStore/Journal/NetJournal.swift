@@ -64,8 +64,8 @@ package final class NetJournal {
   private(set) var messages: [Message] = []
   /// The time and position of the last message that each node sent.
   private(set) var lastSaid: [NameNumber: (time: Int64, line: Int64)] = [:]
-  /// Nodes with names of another form than `n3`, in the order of their numbers.
-  private(set) var otherNodes: [NameNumber] = []
+  /// The checkers' number of each node that a client has called.
+  private var nodeNumbers: [NameNumber: UInt16] = [:]
   /// When the last message of a client was sent.
   var end: Int64 { calls.compactMap { $0.last?.sentAt }.max() ?? 0 }
 
@@ -190,8 +190,9 @@ package final class NetJournal {
     if eventCount == 0 || lastEventID != eventCount - 1 || !problems.isEmpty { isComplete = false }
     connect(&replies)
     connect(receipts)
-    let asked = Set(calls.lazy.joined().map(\.node))
-    otherNodes = asked.filter { names[$0].first != UInt8(ascii: "n") }.sorted(on: \.self)
+    let nodes: [NameNumber] = Set(calls.lazy.joined().map(\.node)).sorted(on: \.self)
+    let numbers: [UInt16] = Self.numbers(ofNodes: nodes.map { names.text(of: $0) })
+    for (node, number) in zip(nodes, numbers) { nodeNumbers[node] = number }
   }
 
   private func connect(_ replies: inout [UInt64: Reply]) {
@@ -267,15 +268,15 @@ package final class NetJournal {
     return .node
   }
 
-  /// The checkers' number for a node: 3 for `n3`, or its index in `otherNodes` if it has another name.
-  func nodeNumber(_ name: NameNumber) -> UInt16 {
-    let bytes = names[name]
-    if bytes.first == UInt8(ascii: "n"),
-      let number = UInt16(String(decoding: bytes.dropFirst(), as: UTF8.self)), number < 1000
-    {
-      return number
+  /// Returns the checkers' number for a node that a client has called.
+  func nodeNumber(_ name: NameNumber) -> UInt16 { nodeNumbers[name] ?? 0 }
+
+  /// Returns a distinct number for each name: 3 for `n3` if all names have that form, and otherwise its index.
+  static func numbers(ofNodes names: [String]) -> [UInt16] {
+    let numbers: [UInt16] = names.compactMap { name in
+      UInt16(name.dropFirst()).flatMap { $0 < 1000 && name == "n\($0)" ? $0 : nil }
     }
-    return UInt16(otherNodes.firstIndex(of: name) ?? 0)
+    return numbers.count == names.count ? numbers : names.indices.map { UInt16(clamping: $0) }
   }
 
   /// The low bits of a line's position are its byte offset in its file; the high bits are the file's index.
