@@ -70,7 +70,9 @@ struct AllWorkloads {
     Watchdog.track(process.processIdentifier)
     let complaints = (try? errors.fileHandleForReading.readToEnd()) ?? Data()
     process.waitUntilExit()
-    let status = process.terminationStatus
+    // For a run that a signal has ended, `terminationStatus` is the number of the signal.
+    let status: Int32 =
+      process.terminationReason == .exit ? process.terminationStatus : StressCommand.Status.unknown
     guard let text = try? TextFile.contents(of: path),
       let document = try? JSONValue(parsing: text.bytes)
     else {
