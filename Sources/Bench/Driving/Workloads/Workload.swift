@@ -140,10 +140,16 @@ package struct SetupRequest {
 
 /// What the clients of a workload read in the final phase.
 package struct FinalSubject: Equatable, Sendable {
+  /// Its name in the singular: `key`.
+  let noun: String
+  /// How it is read, if that needs saying: ` from start to end`.
+  var manner: String = ""
+
   /// Its name in the plural: `keys`.
-  package let name: String
-  /// Its name with a description of how it is read: `keys from start to end`.
-  package let text: String
+  package var name: String { noun + "s" }
+
+  /// Describes this many of them: `30 keys from start to end`.
+  package func text(count: Int) -> String { Quantity.counted(count, noun) + manner }
 }
 
 /// What a client does next in the final phase.

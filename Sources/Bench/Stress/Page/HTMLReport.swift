@@ -114,8 +114,8 @@ struct HTMLReport {
     guard let subject = result.workload.finalSubject else { return "" }
     let final = result.final
     return """
-       At the end \(final.finishedReaderCount) of \(final.readerCount) clients read \
-      \(Quantity.grouped(final.subjectCount)) \(subject.text) in \
+       At the end \(final.finishedReaderCount) of \(Quantity.counted(final.readerCount, "client")) read \
+      \(subject.text(count: final.subjectCount)) in \
       \(Quantity.fixed(final.seconds, digits: 2)) s.
       """
   }

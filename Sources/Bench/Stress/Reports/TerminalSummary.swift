@@ -155,7 +155,7 @@ struct TerminalSummary {
     guard final.readerCount > 0, let subject = result.workload.finalSubject else { return "none" }
     let everyone = final.finishedReaderCount == final.readerCount
     return (everyone ? "" : "\(final.finishedReaderCount) of ")
-      + "\(final.readerCount) clients read \(Quantity.grouped(final.subjectCount)) \(subject.text) "
+      + "\(Quantity.counted(final.readerCount, "client")) read \(subject.text(count: final.subjectCount)) "
       + "in \(Quantity.fixed(final.seconds, digits: 2)) s"
   }
 

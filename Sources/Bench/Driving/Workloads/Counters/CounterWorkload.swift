@@ -25,7 +25,7 @@ struct CounterWorkload: ~Copyable, Workload {
     WorkloadFacts(
       workload: canFall ? .pnCounter : .gCounter,
       soundness: "Every last read was the sum of what had been added.",
-      finalSubject: FinalSubject(name: "counters", text: "counter"), finalClientsAtOnce: 100,
+      finalSubject: FinalSubject(noun: "counter"), finalClientsAtOnce: 100,
       readsOnceInTheEnd: true)
   }
 

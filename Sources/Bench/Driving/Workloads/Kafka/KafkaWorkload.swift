@@ -9,7 +9,7 @@ struct KafkaWorkload: ~Copyable, Workload {
     WorkloadFacts(
       workload: .kafka,
       soundness: "Every value that was acknowledged was polled, in order and at one offset.",
-      finalSubject: FinalSubject(name: "keys", text: "keys from start to end"),
+      finalSubject: FinalSubject(noun: "key", manner: " from start to end"),
       finalClientsAtOnce: 10, crashesBeforeFinalPhase: true)
   }
 

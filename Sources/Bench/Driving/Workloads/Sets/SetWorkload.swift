@@ -35,7 +35,7 @@ struct SetWorkload: ~Copyable, Workload {
     WorkloadFacts(
       workload: isBroadcast ? .broadcast : .gSet,
       soundness: "Every value that was acknowledged was found by every last read.",
-      finalSubject: FinalSubject(name: "values", text: "values"), finalClientsAtOnce: 25,
+      finalSubject: FinalSubject(noun: "value"), finalClientsAtOnce: 25,
       readsOnceInTheEnd: true)
   }
 
