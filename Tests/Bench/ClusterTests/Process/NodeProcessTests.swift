@@ -132,7 +132,8 @@ import Testing
   @Test func theMemoryOfTheBenchIsNotTheNodes() throws {
     // More than a shell needs, all of it touched.
     let block = [UInt8](repeating: 1, count: 100_000_000)
-    var node = try shell("echo done; exec sleep 100")
+    // The shell waits by itself: during an exec its peak memory would be next to nothing.
+    var node = try shell("echo done; read -r line")
     #expect(read(node.output) == "done\n")
     #expect(block[block.count / 2] == 1)
     let ending = node.end()
