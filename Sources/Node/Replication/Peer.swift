@@ -184,6 +184,11 @@ extension Peer {
     guard heldByteCount + message.body.count <= options.heldByteCountMax,
       !held.contains(where: { $0.message.number == message.message.number })
     else { return }
+    holdAgain(message)
+  }
+
+  /// Holds a message that `removeHeldMessages` has returned; unlike `hold`, this takes constant time.
+  mutating func holdAgain(_ message: HeldMessage) {
     held.append(message)
     heldByteCount += message.body.count
   }

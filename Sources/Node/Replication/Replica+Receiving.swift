@@ -63,7 +63,9 @@ extension Replica {
     guard peers[index].heldByteCount > 0 else { return }
     for var held in peers[index].removeHeldMessages() {
       let body: [UInt8] = held.body
-      if !apply(&held.message, in: body.bytes, from: index, of: &table) { peers[index].hold(held) }
+      if !apply(&held.message, in: body.bytes, from: index, of: &table) {
+        peers[index].holdAgain(held)
+      }
     }
   }
 
