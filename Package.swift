@@ -10,6 +10,8 @@ let strict: [SwiftSetting] = [
   .enableExperimentalFeature("SuppressedAssociatedTypes"),
   .treatAllWarnings(as: .error),
 ]
+// Command lines and reports run for milliseconds, and take four times as long to compile if optimised.
+let unoptimized: [SwiftSetting] = strict + [.unsafeFlags(["-Onone"])]
 let testing: [SwiftSetting] = [
   .enableExperimentalFeature("SuppressedAssociatedTypes"),
   .treatAllWarnings(as: .error),
@@ -80,32 +82,39 @@ let bench: [Target] = [
   module(
     "Sources/Bench/Stress", isProgram: true,
     uses: [
-      "Checking", "Cluster", "CommandOptions", "Driving", "FastJSON", "MaelstromStore", "Node",
+      "Checking", "Cluster", "CommandOptions", "Driving", "Explaining", "FastJSON",
+      "MaelstromStore", "Node",
       "Platform",
     ],
-    // Command lines and reports take milliseconds to run, and four times as long to compile if optimised.
-    settings: strict + [.unsafeFlags(["-Onone"])]),
+    settings: unoptimized),
   module(
-    "Sources/Bench/Driving", uses: ["Checking", "Cluster", "FastJSON", "NodeServices", "Platform"]),
+    "Sources/Bench/Explaining", uses: ["Checking", "FastJSON", "NodeServices", "Platform"],
+    settings: unoptimized),
+  module(
+    "Sources/Bench/Driving",
+    uses: ["Checking", "Cluster", "Explaining", "FastJSON", "NodeServices", "Platform"]),
   module("Sources/Bench/Cluster", uses: ["FastJSON", "NodeServices", "Platform"]),
   module("Sources/Bench/Checking", uses: ["FastJSON", "NodeServices", "Platform"]),
   module(
     "Sources/Bench/MaelstromStore",
-    uses: ["Checking", "Cluster", "FastJSON", "Libc", "NodeServices", "Platform"]),
+    uses: ["Checking", "Cluster", "Explaining", "FastJSON", "Libc", "NodeServices", "Platform"]),
 
   tests(
     "Tests/Bench/StressTests",
     use: [
-      "Stress", "Checking", "Cluster", "CommandOptions", "Driving", "FaultyNode", "Platform",
+      "Stress", "Checking", "Cluster", "CommandOptions", "Driving", "Explaining", "FaultyNode",
+      "Platform",
       "TestSupport",
     ]),
   tests(
     "Tests/Bench/ClusterTests",
     use: ["Cluster", "FastJSON", "FaultyNode", "NodeServices", "Platform", "TestSupport"]),
-  tests("Tests/Bench/CheckingTests", use: ["Checking", "FastJSON", "Platform", "TestSupport"]),
+  tests(
+    "Tests/Bench/CheckingTests",
+    use: ["Checking", "Explaining", "FastJSON", "Platform", "TestSupport"]),
   tests(
     "Tests/Bench/MaelstromStoreTests",
-    use: ["MaelstromStore", "Checking", "FastJSON", "Platform", "TestSupport"]),
+    use: ["MaelstromStore", "Checking", "Explaining", "FastJSON", "Platform", "TestSupport"]),
   module("Tests/Bench/FaultyNode", isProgram: true, uses: ["Platform"], settings: testing),
 ]
 
@@ -136,7 +145,8 @@ let examples: [Target] = [
   tests(
     "Tests/Examples/ChallengesTests",
     use: [
-      "Challenges", "Checking", "CommandOptions", "FastJSONCoding", "Maelstrom", "Platform",
+      "Challenges", "Checking", "CommandOptions", "Explaining", "FastJSONCoding", "Maelstrom",
+      "Platform",
       "TestSupport",
     ]),
 ]

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Testing
 
@@ -71,7 +72,7 @@ import Testing
     }
     writer.damageNodes(at: 0)
     let run = try writer.read(results: Self.valid)
-    #expect(run.troubles.isEmpty && VerdictComparison(run.judge(), run).verdict == .valid)
+    #expect(run.diagnostics.isEmpty && VerdictComparison(run.judge(), run).verdict == .valid)
     #expect(run.fileProblems.first?.contains("1.fressian is damaged at byte 0") == true)
   }
 

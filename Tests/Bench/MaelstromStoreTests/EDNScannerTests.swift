@@ -35,7 +35,7 @@ import Testing
       "{#{1} 2}", "{#\"a\" 2}",
       String(repeating: "[", count: 2000),
     ] {
-      #expect(throws: DataFault.self, "\(edn.prefix(20))") { try json(edn.utf8) }
+      #expect(throws: DataError.self, "\(edn.prefix(20))") { try json(edn.utf8) }
     }
   }
 

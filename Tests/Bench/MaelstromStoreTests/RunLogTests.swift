@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Testing
 
@@ -100,7 +101,7 @@ import Testing
   func theRejectedLineIsExplained(warning: String, text: String, cause: String) throws {
     let writer = try StoreWriter(.echo(1), .echo(2, type: "info", error: ":net-timeout"))
     let run = try writer.read(results: Self.valid, log: LogText.head() + LogText.rejection(warning))
-    let trouble = try #require(run.troubles.first)
+    let trouble = try #require(run.diagnostics.first)
     #expect(trouble.kind.rawValue == "node-not-heard")
     #expect(trouble.explanations[0].summary.contains(text), "\(trouble.explanations[0].summary)")
     #expect(trouble.cause.contains(cause), "\(trouble.cause)")
@@ -111,7 +112,7 @@ import Testing
     writer.setUp("init")
     let log = LogText.head() + LogText.rejection(Self.reply(to: "c0", "init_ok", 1), second: 21)
     let run = try writer.read(log: log, hasHistory: false)
-    #expect(run.troubles.map(\.cause) == ["The reply came later than 10 s after its request."])
+    #expect(run.diagnostics.map(\.cause) == ["The reply came later than 10 s after its request."])
   }
 
   /// Clients and nodes leave the network at the end, while messages to them are still being sent.
@@ -121,13 +122,13 @@ import Testing
   func aMessageAfterTheLoadIsNotHeldAgainstANode(destination: String, end: String) throws {
     let warning = LogText.rejection(Self.reply(to: destination, "gossip", 1))
     let log = LogText.head() + LogText.info(end) + warning
-    #expect(try StoreWriter(.echo(1)).read(results: Self.valid, log: log).troubles.isEmpty)
+    #expect(try StoreWriter(.echo(1)).read(results: Self.valid, log: log).diagnostics.isEmpty)
   }
 
   @Test func aRunThatWasInterruptedBeforeInitIsExplained() throws {
     let log = LogText.head() + LogText.rejection(Self.notJSON("starting up"))
     let run = try StoreWriter().read(log: log, hasHistory: false)
-    let summaries = run.troubles.flatMap(\.explanations).map(\.summary)
+    let summaries = run.diagnostics.flatMap(\.explanations).map(\.summary)
     #expect(summaries == [#"n0 printed a line that is not JSON: "starting up"."#])
   }
 
@@ -143,7 +144,7 @@ import Testing
     }
     let run = try StoreWriter().read(log: log, hasHistory: false)
     #expect(
-      run.troubles.flatMap(\.explanations).map(\.summary) == [
+      run.diagnostics.flatMap(\.explanations).map(\.summary) == [
         #"n0 answered the echo "Hi" of process 0 at 0.000000 s with {:type "echo_ok", :in_reply_to 1}, "#
           + "which is malformed: echo is missing.",
         #"n1 let the echo "Hi" of process 1 at 0.000000 s time out."#,

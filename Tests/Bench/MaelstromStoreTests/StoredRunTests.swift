@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Testing
 
@@ -34,7 +35,7 @@ import Testing
       writer.wait(seconds: 5)
     }
     let run = try writer.read(results: Self.invalid)
-    let first = try #require(run.troubles.first)
+    let first = try #require(run.diagnostics.first)
     #expect(first.kind.rawValue == "node-not-heard")
     #expect(first.explanations.first?.summary.contains("6 requests went unanswered") == true)
     #expect(run.nodesToHear == ["n0"])
@@ -51,7 +52,7 @@ import Testing
     }
     writer.tearEndOfNodes(byteCount: 200)
     let run = try writer.read(log: Self.log, hasHistory: false)
-    #expect(run.troubles.allSatisfy { $0.kind.rawValue != "node-not-heard" })
+    #expect(run.diagnostics.allSatisfy { $0.kind.rawValue != "node-not-heard" })
   }
 
   @Test func repliesOfAWrongFormAndErrorsAreTold() throws {
@@ -70,13 +71,13 @@ import Testing
     ]
     writer.append(refused)
     let run = try writer.read(results: Self.invalid)
-    let troubles = run.troubles
-    #expect(troubles.map { $0.kind.rawValue } == ["malformed-reply", "error"])
-    #expect(troubles[0].explanations[0].summary.hasSuffix(#"the key "extra" is one too many."#))
+    let diagnostics = run.diagnostics
+    #expect(diagnostics.map { $0.kind.rawValue } == ["malformed-reply", "error"])
+    #expect(diagnostics[0].explanations[0].summary.hasSuffix(#"the key "extra" is one too many."#))
     #expect(
-      troubles[1].explanations[0].summary
+      diagnostics[1].explanations[0].summary
         == #"11 temporarily-unavailable "not now": once, in answer to echo."#)
-    #expect(troubles[1].explanations[0].lines.last?.mark != nil)
+    #expect(diagnostics[1].explanations[0].lines.last?.mark != nil)
   }
 
   /// The log of a test that never began.
@@ -115,7 +116,7 @@ import Testing
     var writer = try StoreWriter()
     writer.setUp("init", saying: reply, to: receiver)
     let run = try writer.read(log: Self.crash, hasHistory: false)
-    let told = try #require(run.troubles.first)
+    let told = try #require(run.diagnostics.first)
     #expect(told.kind.rawValue == "not-started")
     #expect(told.explanations.map(\.summary) == [summary])
     #expect(told.explanations[0].lines.last?.mark != nil || reply == nil)
@@ -133,7 +134,7 @@ import Testing
 
       """
     let run = try StoreWriter().read(log: log, hasHistory: false)
-    let told = try #require(run.troubles.first)
+    let told = try #require(run.diagnostics.first)
     #expect(
       told.explanations[0].summary.hasPrefix(#"Maelstrom says: Cannot run program "./node.py""#))
     #expect(told.cause.contains("chmod"))
@@ -160,7 +161,7 @@ import Testing
     ("{:a (odd)}", "a: (odd)"), ("odd", "odd"),
   ])
   func faultsOfASchemaAreToldInPlainWords(faults: String, text: String) {
-    #expect(SchemaFault.text(of: faults.utf8) == text)
+    #expect(SchemaViolation.text(of: faults.utf8) == text)
   }
 
   @Test func keysThatComeBackAsStringsAreNamed() throws {
@@ -201,7 +202,7 @@ import Testing
     writer.say([("type", .string("echo_ok")), ("in_reply_to", .integer(2))], to: "n0")
     writer.append(.echo(3))
     let run = try writer.read(results: Self.valid)
-    let told = try #require(run.troubles.first)
+    let told = try #require(run.diagnostics.first)
     #expect(
       told.explanations[0].summary
         == "n0 did not answer the echo of c1: dest is n0 and must be c1.")
@@ -264,7 +265,7 @@ import Testing
     writer.append(.echo(3))
     let run = try writer.read(hasHistory: false)
     #expect(run.operationCount == 3)
-    #expect(run.troubles.map { $0.kind.rawValue } == ["no-answer"])
+    #expect(run.diagnostics.map { $0.kind.rawValue } == ["no-answer"])
     #expect(VerdictComparison(run.judge(), run).verdict == .unknown)
   }
 
@@ -287,7 +288,7 @@ import Testing
 
       """
     let run = try writer.read(log: log, nodeLogs: ["n0": "one\nFatal error\n"])
-    let first = try #require(run.troubles.first)
+    let first = try #require(run.diagnostics.first)
     #expect(first.explanations.first?.summary == "n0 exited with status 3.")
     #expect(run.nodesToHear == ["n0"])
     #expect(run.lastLines(of: "n0", countMax: 1) == ["Fatal error"])

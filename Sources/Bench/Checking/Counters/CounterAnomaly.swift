@@ -11,7 +11,7 @@ package enum CounterAnomaly: String, AnomalyKind {
     self == .wrongFinalRead ? .invalid : .beyond
   }
 
-  package var isOfTheEnd: Bool { self == .wrongFinalRead || self == .notConverged }
+  package var needsFinalRead: Bool { self == .wrongFinalRead || self == .notConverged }
 
   package var rule: String {
     switch self {

@@ -25,7 +25,7 @@ package struct CounterHistory: ExplainedHistory {
     operations.append(ended, .read, CounterDetail(value: value, isFinal: isFinal))
   }
 
-  package func retell(_ place: LinePlace, in operation: CounterOperation) -> String {
+  package func reconstructLine(_ place: LineLocation, in operation: CounterOperation) -> String {
     switch (operation.kind, place.direction) {
     case (.add, .request): "add of \(operation.delta)"
     case (.add, .reply): operation.outcome == .ok ? "add_ok" : "error"

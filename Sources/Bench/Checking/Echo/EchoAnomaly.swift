@@ -9,7 +9,7 @@ package enum EchoAnomaly: String, AnomalyKind {
 
   package var consequence: AnomalyConsequence { .invalid }
 
-  package var isOfTheEnd: Bool { self == .noEcho }
+  package var needsFinalRead: Bool { self == .noEcho }
 
   package var rule: String {
     switch self {

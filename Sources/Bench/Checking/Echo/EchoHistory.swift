@@ -74,7 +74,7 @@ extension EchoOperation {
 }
 
 extension EchoHistory: ExplainedHistory {
-  package func retell(_ place: LinePlace, in operation: EchoOperation) -> String {
+  package func reconstructLine(_ place: LineLocation, in operation: EchoOperation) -> String {
     if place.direction == .request { return "echo of \"\(Self.value(operation.number))\"" }
     return switch received(by: operation) {
     case .same: "echo_ok"

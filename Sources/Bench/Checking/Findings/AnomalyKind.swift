@@ -6,7 +6,7 @@ where RawValue == String {
   /// Whether the anomaly means that something is still missing at the end of the run.
   ///
   /// Such an anomaly is dropped if the run was cut short.
-  var isOfTheEnd: Bool { get }
+  var needsFinalRead: Bool { get }
   /// The rule that was broken, in one sentence.
   var rule: String { get }
   /// The possible causes, the most common first.

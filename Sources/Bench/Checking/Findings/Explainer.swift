@@ -46,7 +46,7 @@ struct Explainer {
     guard let position = isRequest ? exchange?.request : exchange?.reply,
       let lines = isRequest ? requests : replies, let bytes = lines.line(at: position)
     else {
-      line.text = "(the line was not kept) \(history.retell(place, in: operation))"
+      line.text = "(the line was not kept) \(history.reconstructLine(place, in: operation))"
       return line
     }
     line.time = lines.time(at: position) ?? line.time

@@ -2,11 +2,11 @@
 struct Evidence {
   /// The operation's index in the history.
   var operation: Int
-  var place: LinePlace
+  var place: LineLocation
   /// A few words for the caret; may be empty.
   var note: String
 
-  init(_ operation: Int, _ place: LinePlace, _ note: String = "") {
+  init(_ operation: Int, _ place: LineLocation, _ note: String = "") {
     self.operation = operation
     self.place = place
     self.note = note

@@ -55,7 +55,7 @@ package struct Judgement: Sendable {
     anomalies: [Anomaly], counts: [OperationCounts], names: [String], isCutShort: Bool = false
   ) {
     let operationCount = counts.reduce(0) { $0 + $1.count }
-    let anomalies = isCutShort ? anomalies.filter { !$0.kind.isOfTheEnd } : anomalies
+    let anomalies = isCutShort ? anomalies.filter { !$0.kind.needsFinalRead } : anomalies
     self.anomalies = anomalies.filter { !$0.isFollowOn } + anomalies.filter(\.isFollowOn)
     for index in self.anomalies.indices.dropFirst() { self.anomalies[index].isLeading = false }
     (verdict, reasons) = Self.verdict(of: anomalies)

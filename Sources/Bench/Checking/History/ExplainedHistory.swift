@@ -5,10 +5,10 @@ package protocol ExplainedHistory {
   var operations: Operations<Detail> { get }
 
   /// The time at which a line of an operation was sent or received.
-  func time(of place: LinePlace, in operation: Operation<Detail>) -> Int64
+  func time(of place: LineLocation, in operation: Operation<Detail>) -> Int64
 
   /// Describes a line that was not recorded, from the history alone.
-  func retell(_ place: LinePlace, in operation: Operation<Detail>) -> String
+  func reconstructLine(_ place: LineLocation, in operation: Operation<Detail>) -> String
 
   /// The workload's name for a kind of operation.
   func name(of kind: Detail.Kind) -> String
@@ -22,7 +22,7 @@ package protocol ExplainedHistory {
 extension ExplainedHistory {
   package func name(of kind: Detail.Kind) -> String { kind.name }
 
-  package func time(of place: LinePlace, in operation: Operation<Detail>) -> Int64 {
+  package func time(of place: LineLocation, in operation: Operation<Detail>) -> Int64 {
     place.direction == .request ? operation.invoked : operation.completed
   }
 }

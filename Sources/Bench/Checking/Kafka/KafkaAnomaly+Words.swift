@@ -23,7 +23,7 @@ extension KafkaAnomaly {
     }
   }
 
-  package var isOfTheEnd: Bool { self == .unseen || self == .emptyList }
+  package var needsFinalRead: Bool { self == .unseen || self == .emptyList }
 
   /// The rule that was broken, in one sentence.
   package var rule: String {

@@ -25,7 +25,7 @@ package struct Subject: Equatable, Hashable, Sendable {
   }
 
   /// Extracts the value at a location in a request; `nil` if that location holds no written value.
-  init?(at place: LinePlace, in line: [UInt8]) {
+  init?(at place: LineLocation, in line: [UInt8]) {
     let keyPath: [JSONStep]?
     switch place.steps {
     case [.member("message")], [.member("element")]: keyPath = nil

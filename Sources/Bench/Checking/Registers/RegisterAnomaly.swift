@@ -14,7 +14,7 @@ package enum RegisterAnomaly: String, AnomalyKind {
     }
   }
 
-  package var isOfTheEnd: Bool { false }
+  package var needsFinalRead: Bool { false }
 
   package var rule: String {
     switch self {

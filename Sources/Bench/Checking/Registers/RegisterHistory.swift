@@ -60,7 +60,7 @@ package struct RegisterHistory: ExplainedHistory {
     inventedValues.append(value, to: &emitter)
   }
 
-  package func retell(_ place: LinePlace, in operation: RegisterOperation) -> String {
+  package func reconstructLine(_ place: LineLocation, in operation: RegisterOperation) -> String {
     let key = "key \(operation.key)"
     if place.direction == .reply {
       guard operation.outcome == .ok else { return "error" }

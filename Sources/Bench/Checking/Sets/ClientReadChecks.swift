@@ -71,7 +71,8 @@ struct ClientReadChecks: SetDescribing {
   private func list(of oddity: SetHistory.Oddity) -> [[UInt8]] {
     let exchanges = history.operations.exchanges(of: history.operations[Int(oddity.operation)])
     guard let line: [UInt8] = exchanges.first.flatMap({ replies?.line(at: $0.reply) }),
-      let list: Range<Int> = LinePlace.reply(.member("\(history.words.listMember)")).find(in: line)
+      let list: Range<Int> = LineLocation.reply(.member("\(history.words.listMember)")).find(
+        in: line)
     else { return [] }
     return JSONChild.all(of: list, in: line).map { Array(line[$0.range]) }
   }

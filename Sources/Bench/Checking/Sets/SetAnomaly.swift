@@ -21,7 +21,7 @@ package enum SetAnomaly: String, AnomalyKind {
     }
   }
 
-  package var isOfTheEnd: Bool {
+  package var needsFinalRead: Bool {
     switch self {
     case .lost, .nothingStable, .stale, .notConverged: true
     case .invented, .repeated, .readWentBack: false

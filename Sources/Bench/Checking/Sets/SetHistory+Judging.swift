@@ -52,7 +52,7 @@ extension SetDescribing {
   /// - Complexity: O(operations).
   func adding(_ element: SetElement) -> [Evidence] {
     let add = history.operations.lastIndex { $0.kind == .add && $0.element() == element }
-    let place = LinePlace.request(.member("\(history.words.elementMember)"))
+    let place = LineLocation.request(.member("\(history.words.elementMember)"))
     return add.map { [Evidence($0, place, "\(element) is added")] } ?? []
   }
 

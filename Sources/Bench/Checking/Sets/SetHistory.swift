@@ -147,7 +147,8 @@ package struct SetHistory: ExplainedHistory {
 
   package func name(of kind: SetOperationKind) -> String { words.name(of: kind) }
 
-  package func retell(_ place: LinePlace, in operation: Operation<SetDetail>) -> String {
+  package func reconstructLine(_ place: LineLocation, in operation: Operation<SetDetail>) -> String
+  {
     let name = words.name(of: operation.kind)
     let reply = operation.outcome == .ok ? "\(name)_ok" : "error"
     guard operation.kind == .read else {

@@ -55,5 +55,5 @@ package enum TransactionAnomaly: String, AnomalyKind {
     }
   }
 
-  package var isOfTheEnd: Bool { self == .emptyGraph || self == .neverReplicated }
+  package var needsFinalRead: Bool { self == .emptyGraph || self == .neverReplicated }
 }

@@ -124,7 +124,8 @@ package struct TransactionHistory: ExplainedHistory {
     emitter.endArray()
   }
 
-  package func retell(_ place: LinePlace, in operation: TransactionOperation) -> String {
+  package func reconstructLine(_ place: LineLocation, in operation: TransactionOperation) -> String
+  {
     if place.direction == .reply, operation.outcome != .ok { return "error" }
     let told = operation.steps.map { index in
       let step = steps[index]

@@ -15,7 +15,7 @@ package enum UniqueIDsAnomaly: String, AnomalyKind {
     }
   }
 
-  package var isOfTheEnd: Bool { false }
+  package var needsFinalRead: Bool { false }
 
   package var rule: String {
     switch self {

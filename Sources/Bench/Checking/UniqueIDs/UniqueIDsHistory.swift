@@ -84,7 +84,7 @@ package struct UniqueIDsHistory: ExplainedHistory {
 
   // MARK: Explaining
 
-  package func retell(_ place: LinePlace, in operation: UniqueIDsOperation) -> String {
+  package func reconstructLine(_ place: LineLocation, in operation: UniqueIDsOperation) -> String {
     place.direction == .request
       ? "generate" : "generate_ok with id \(String(decoding: id(of: operation), as: UTF8.self))"
   }

@@ -52,7 +52,7 @@ package struct ClusterNetwork: ~Copyable {
 
   var cuts: Cuts
   private var latency: LatencyDraw
-  private var mishaps: Mishaps
+  private var linkFaults: LinkFaults
   private var lines = MessageStore()
   private var packets: [Packet] = []
   private var freePackets: [Int32] = []
@@ -79,7 +79,7 @@ package struct ClusterNetwork: ~Copyable {
     isDown = Array(repeating: false, count: endpoints.count)
     var seeds = SplitMix64(seed: seed)
     latency = LatencyDraw(options, seed: seeds.next())
-    mishaps = Mishaps(options, seeds: &seeds)
+    linkFaults = LinkFaults(options, seeds: &seeds)
     receivers = Array(repeating: Receiver(), count: endpoints.count)
     nextTimes = EarliestTable(count: endpoints.count)
     newestArrivals = Array(repeating: 0, count: endpoints.count * endpoints.count)
@@ -123,8 +123,8 @@ package struct ClusterNetwork: ~Copyable {
     let link = sender * endpoints.count + receiver
     counts.count(.sent, link: link, kind: kind)
     let delay = latency.next()
-    var fate = Mishaps.Fate()
-    if case .node = source, case .node = destination { fate = mishaps.next() }
+    var fate = LinkFaults.Fate()
+    if case .node = source, case .node = destination { fate = linkFaults.next() }
     if fate.isLost {
       counts.count(.lostByChance, link: link, kind: kind)
       log.append(.lostByChance, link: link, tag: tag, sentAt: now, endedAt: now)

@@ -7,7 +7,7 @@ package struct MessageCounts: Equatable, Sendable {
   package var delivered = 0
   /// Duplicates that the network created.
   package var duplicated = 0
-  package var lostToCuts = 0
+  package var lostToPartitions = 0
   package var lostByChance = 0
   /// Messages that arrived while their node was down.
   package var lostToKills = 0
@@ -16,14 +16,14 @@ package struct MessageCounts: Equatable, Sendable {
 
   package init() {}
 
-  package var hasLosses: Bool { lostToCuts + lostByChance + lostToKills > 0 }
+  package var hasLosses: Bool { lostToPartitions + lostByChance + lostToKills > 0 }
 
   mutating func count(_ event: MessageEvent) {
     switch event {
     case .sent: sent += 1
     case .delivered: delivered += 1
     case .duplicated: duplicated += 1
-    case .lostToCut: lostToCuts += 1
+    case .lostToCut: lostToPartitions += 1
     case .lostByChance: lostByChance += 1
     case .lostToKill: lostToKills += 1
     case .reordered: reordered += 1
@@ -34,7 +34,7 @@ package struct MessageCounts: Equatable, Sendable {
     total.sent += other.sent
     total.delivered += other.delivered
     total.duplicated += other.duplicated
-    total.lostToCuts += other.lostToCuts
+    total.lostToPartitions += other.lostToPartitions
     total.lostByChance += other.lostByChance
     total.lostToKills += other.lostToKills
     total.reordered += other.reordered

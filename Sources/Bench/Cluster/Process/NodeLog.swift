@@ -27,7 +27,7 @@ package struct NodeLog: Sendable {
   }
 
   /// The node's last lines, or those from the start of its crash report.
-  package var lastWords: [String] { StderrTail.lines(of: end, countMax: Self.lineCountMax) }
+  package var stderrTail: [String] { StderrTail.lines(of: end, countMax: Self.lineCountMax) }
 
   /// Reads one chunk from a descriptor.
   ///

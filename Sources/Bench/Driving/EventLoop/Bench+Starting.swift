@@ -1,3 +1,4 @@
+import Explaining
 import Cluster
 import Libc
 import Platform
@@ -71,7 +72,7 @@ extension Bench {
       return try NodeProcess(
         program: program, arguments: options.nodeArguments, standardError: options.standardError)
     } catch {
-      throw BenchFailure(ProgramFault.text(of: error, program))
+      throw BenchFailure(ProgramError.text(of: error, program))
     }
   }
 
@@ -81,7 +82,7 @@ extension Bench {
   mutating func initialize() throws(BenchFailure) {
     for node in 0..<nodes.count { load.requestInitialization(of: node) }
     try waitForAnswers(to: "init", nanoseconds: Load.initTimeoutNanoseconds)
-    if nodes.count > 1, options.haste == nil {
+    if nodes.count > 1, options.trial == nil {
       let deadline: Instant = clock.now() + Self.observationNanoseconds
       while clock.now() < deadline, !isOver { turn(until: deadline) }
     }
@@ -121,7 +122,7 @@ extension Bench {
   }
 
   /// The node's latest protocol violation that may have prevented its answer from being read.
-  private func latestFault(of node: Int) -> ProtocolFault? {
+  private func latestFault(of node: Int) -> ProtocolViolation? {
     faultsOfInitialization.last { fault in
       fault.node == nodes[node].name && fault.kind != .earlyMessage && !fault.kind.isAdvisory
     }
@@ -134,7 +135,7 @@ extension Bench {
     let ended: String = nodes[node].process.endingIfAny().map { " (\($0.text))" } ?? ""
     var answer: String?
     if case .failed(let line) = load.initializations[node].standing { answer = line }
-    if let fault: ProtocolFault = latestFault(of: node), !nodes[node].isGone {
+    if let fault: ProtocolViolation = latestFault(of: node), !nodes[node].isGone {
       answer = [fault.detail, fault.kind.rule, fault.line].filter { !$0.isEmpty }
         .joined(separator: "\n")
     }
@@ -149,7 +150,7 @@ extension Bench {
         "closed its stdout before it answered \(request)"
       } else if nodes[node].isGone || !ended.isEmpty {
         "ended before it answered \(request)\(ended)"
-          + (ProgramFault.textOfEnding(program).map { "; \($0)" } ?? "")
+          + (ProgramError.textOfEnding(program).map { "; \($0)" } ?? "")
       } else if isStarved(node) {
         "did not answer \(request) within \(seconds) s, because the machine could not keep up: "
           + "\(load.initializations.count { $0.standing == .done }) of "
@@ -165,10 +166,10 @@ extension Bench {
     endNodes()
     // Reading stops at the line that ended the run, so the remaining input is not an unterminated line.
     var words: String = answer == nil ? unfinishedLineInWords(node) : ""
-    if let flood: ProtocolFault = faultsOfInitialization.first(where: { $0.kind == .flood }) {
+    if let flood: ProtocolViolation = faultsOfInitialization.first(where: { $0.kind == .flood }) {
       words += "; there was a flood of messages: \(flood.detail)"
     }
-    let lines: [String] = nodes[node].log.lastWords
+    let lines: [String] = nodes[node].log.stderrTail
     if !lines.isEmpty { words += "; it said:\n" + lines.joined(separator: "\n") }
     return BenchFailure("\(nodes[node].name) \(manner)\(words)")
   }

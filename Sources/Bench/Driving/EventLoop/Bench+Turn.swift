@@ -23,7 +23,7 @@ extension Bench {
   mutating func turn(until deadline: Instant = .distantFuture) {
     let start = setTime()
     load.beginDue()
-    while let event = load.nextWrittenEvent() {
+    while let event = load.nextReplayEvent() {
       apply(event)
       load.beginDue()
     }
@@ -134,7 +134,7 @@ extension Bench {
       precision = .periodic(.nanoseconds(inSeconds: 1 / rate))
     }
     if load.mayBegin, let due = schedule?.nextTime, due < until { until = due }
-    if let due = load.nextWrittenTime, due < until { until = due }
+    if let due = load.nextReplayTime, due < until { until = due }
     if let due = load.network.nextDeadline, due < until {
       until = due
       precision = .periodic(due.since(now))
@@ -171,7 +171,7 @@ extension Bench {
   private mutating func tick() {
     let now = setTime()
     nextTick = now + Self.tickNanoseconds
-    noteWorkInHaste()
+    recordNodeActivity()
     for node in 0..<nodes.count {
       let timeoutCount = load.figures.timeoutCount
       load.giveUpOverdue(of: node, drainedAt: drainedAt(node))
@@ -194,7 +194,7 @@ extension Bench {
     lookAfterRestarts()
   }
 
-  /// The time up to which all of a node's output has been handled, by the clock of `Patience`.
+  /// The time up to which all of a node's output has been handled, by the clock of `TimeoutClock`.
   func drainedAt(_ node: Int) -> Instant {
     // If a node floods its own pipe, the delay of its replies counts against it.
     isHeard(node) && !load.traffic[node].isFlooding ? nodes[node].drain.time : patience.now
@@ -240,14 +240,14 @@ extension Bench {
     note(.silent, of: node)
   }
 
-  mutating func note(_ kind: ProtocolFaultKind, of node: Int, _ detail: String = "") {
+  mutating func note(_ kind: ProtocolViolationKind, of node: Int, _ detail: String = "") {
     setTime()
     if let fault = load.note(kind, of: node, detail, behind: &nodes[node].input) { tell(fault) }
   }
 
   /// Reports a protocol violation at once, or defers it during `init` until it is known whether the run
   /// starts.
-  mutating func tell(_ fault: ProtocolFault) {
+  mutating func tell(_ fault: ProtocolViolation) {
     guard areNodesInitialized else { return faultsOfInitialization.append(fault) }
     // A correct node may answer late once it has been partitioned or paused.
     if fault.kind != .lateReply || injectedFaults.isEmpty { progress.report(fault) }

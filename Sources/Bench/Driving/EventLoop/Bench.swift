@@ -1,3 +1,4 @@
+import Explaining
 import Libc
 import Checking
 import Cluster
@@ -37,7 +38,7 @@ package struct Bench: ~Copyable {
   package var load: Load
   var progress: Progress
   var sleeper = Sleeper()
-  var patience = Patience()
+  var patience = TimeoutClock()
   var nextTick: Instant = 0
   /// The schedule of faults to inject while the load runs.
   var schedule: FaultSchedule?
@@ -45,7 +46,7 @@ package struct Bench: ~Copyable {
   /// Whether all nodes have answered `init`.
   var areNodesInitialized = false
   /// The protocol violations during `init`, which have not been reported yet.
-  var faultsOfInitialization: [ProtocolFault] = []
+  var faultsOfInitialization: [ProtocolViolation] = []
   /// The wall-clock limit of the current phase, unless the phase ends by the wall clock anyway.
   private(set) var phaseLimit: PhaseLimit?
   /// The limit that was reached, which ends the run.
@@ -83,7 +84,7 @@ package struct Bench: ~Copyable {
     self.seed = seed
     self.nodes = nodes
     self.load = load
-    progress = Progress(isQuiet: options.isQuiet, isMute: options.haste != nil)
+    progress = Progress(isQuiet: options.isQuiet, isMute: options.trial != nil)
   }
 
   private static func makeLoad(
@@ -121,7 +122,7 @@ package struct Bench: ~Copyable {
       outcomes.append(
         NodeOutcome(
           name: nodes[node].name, ending: ending, startCount: nodes[node].startCount,
-          lastWords: nodes[node].isGone ? nodes[node].log.lastWords : []))
+          stderrTail: nodes[node].isGone ? nodes[node].log.stderrTail : []))
     }
   }
 
@@ -141,7 +142,7 @@ package struct Bench: ~Copyable {
     outcomes.removeAll()
     for node in 0..<nodes.count {
       let ending = nodes[node].process.end()
-      outcomes.append(NodeOutcome(name: nodes[node].name, ending: ending, lastWords: []))
+      outcomes.append(NodeOutcome(name: nodes[node].name, ending: ending, stderrTail: []))
     }
     progress.finish()
   }
@@ -199,7 +200,7 @@ package struct Bench: ~Copyable {
 
   /// Measures processor use; returns `nil` in shrinking trials, which do not need the figures.
   private mutating func measureProcessorUse() -> ProcessorUse? {
-    guard options.haste == nil else { return nil }
+    guard options.trial == nil else { return nil }
     let table: ProcessTable = trackProcesses()
     let seconds: [Double] = (0..<nodes.count).compactMap { nodes[$0].processorSeconds(in: table) }
     return ProcessorUse(
@@ -220,7 +221,7 @@ package struct Bench: ~Copyable {
 
   /// Bounds the phase that begins now by the wall clock.
   ///
-  /// A phase normally ends by the clock of `Patience`, which stands still while the bench handles replies.
+  /// A phase normally ends by the clock of `TimeoutClock`, which stands still while the bench handles replies.
   /// The limit adds time for a last operation with two requests, and a margin for a slow machine.
   private mutating func limitPhase(_ name: String, expectedNanoseconds: UInt64 = 0) {
     let nanoseconds: UInt64 = expectedNanoseconds + 2 * load.workload.facts.replyTimeoutNanoseconds

@@ -12,7 +12,7 @@ struct NodeUnderTest: ~Copyable {
   var process: NodeProcess
   var input = InputBuffer()
   /// Tracks the time up to which all of its output has been handled.
-  var drain = Drain()
+  var drain = ReadWatermark()
   private(set) var log: NodeLog
   /// The number of reads from its stderr that remain before the next tick.
   private(set) var logPieceCount = 0
@@ -81,7 +81,7 @@ struct NodeUnderTest: ~Copyable {
     earlierUsage = earlierUsage.adding(self.process.end().usage)
     self.process = process
     input = InputBuffer()
-    drain = Drain()
+    drain = ReadWatermark()
     inputClosedAt = nil
     pausedAt = nil
     isRunning = true

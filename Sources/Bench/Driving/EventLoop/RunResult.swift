@@ -9,7 +9,7 @@ package struct RunResult: Sendable {
   package let seed: UInt64
   package let figures: LoadFigures
   package let timeline: [Timeline.Interval]
-  package let faults: ProtocolFaults
+  package let faults: ProtocolViolations
   package var failures = FailedRequests()
   package let secondReading: SecondReading
   package let final: FinalPhaseFigures
@@ -34,7 +34,7 @@ package struct PhaseLimit: Sendable {
   /// What the phase does, as the subject of a sentence.
   package let name: String
   package let nanoseconds: UInt64
-  /// When the phase began, by `Patience.elapsed`.
+  /// When the phase began, by `TimeoutClock.elapsed`.
   let start: Instant
 }
 
@@ -45,7 +45,7 @@ package struct NodeOutcome: Sendable {
   /// How often it was started.
   package var startCount = 1
   /// The last lines of its standard error, if it ended before the bench stopped it.
-  package let lastWords: [String]
+  package let stderrTail: [String]
 }
 
 package struct FinalPhaseFigures: Equatable, Sendable {

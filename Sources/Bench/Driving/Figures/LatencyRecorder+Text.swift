@@ -1,3 +1,5 @@
+import Explaining
+
 extension LatencyRecorder {
   /// The text for a latency that was not measured.
   package static let noText = "–"

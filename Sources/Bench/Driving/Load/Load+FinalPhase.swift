@@ -34,8 +34,8 @@ extension Load {
   /// `waitsForMissing` is set.
   var isFinalPhaseOver: Bool {
     if finishedReaderCount == finalReaderCount { return true }
-    guard let haste = options.haste, haste.replyTimeoutNanoseconds != nil else { return false }
-    return !haste.waitsForMissing && outstandingCount == 0
+    guard let trial = options.trial, trial.replyTimeoutNanoseconds != nil else { return false }
+    return !trial.waitsForMissing && outstandingCount == 0
   }
 
   /// Starts the next final operation of an idle client, unless it is paused.

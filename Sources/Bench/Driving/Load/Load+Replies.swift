@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import NodeServices
@@ -9,7 +10,7 @@ import Platform
 
 /// The result of handling a line: its protocol violation, if that is among the first of its kind.
 struct TakenLine {
-  let fault: ProtocolFault?
+  let fault: ProtocolViolation?
 }
 
 extension Load {
@@ -27,13 +28,13 @@ extension Load {
   /// Handles one line from a node; the line's position is its position in the spool.
   ///
   /// - Returns: the line's protocol violation, if that is among the first of its kind.
-  mutating func take(_ line: InputBuffer.Line, of node: Int) -> ProtocolFault? {
+  mutating func take(_ line: InputBuffer.Line, of node: Int) -> ProtocolViolation? {
     let isSampled = secondReading.isDue(byteCount: line.bytes.byteCount)
     let defect = ReplyReader.read(line.bytes, from: nodes, into: &reply, workload.readMember)
     if isSampled, defect == nil {
       secondReading.compare(line.bytes, from: nodes, with: reply, workload.bodyDifference)
     }
-    var fault: ProtocolFault?
+    var fault: ProtocolViolation?
     if let defect {
       fault = add(defect.kind, defect.detail, line, of: node)
       if defect.kind == .notUTF8 || defect.kind == .controlCharacter {
@@ -92,15 +93,15 @@ extension Load {
   }
 
   /// Handles a line after repairing the defects that Maelstrom tolerates.
-  private mutating func takeMended(_ line: InputBuffer.Line, of node: Int) -> ProtocolFault? {
-    let text = MendedLine.text(of: line.bytes.copy)
+  private mutating func takeMended(_ line: InputBuffer.Line, of node: Int) -> ProtocolViolation? {
+    let text = RepairedLine.text(of: line.bytes.copy)
     return take(InputBuffer.Line(bytes: text.bytes, position: line.position), of: node)
   }
 
   /// Records a protocol violation with its line, and mutes the node if the violation requires that.
   private mutating func add(
-    _ kind: ProtocolFaultKind, _ detail: String, _ line: InputBuffer.Line, of node: Int
-  ) -> ProtocolFault? {
+    _ kind: ProtocolViolationKind, _ detail: String, _ line: InputBuffer.Line, of node: Int
+  ) -> ProtocolViolation? {
     if kind.consequence == .mutesNode { mute(node) }
     return faults.add(
       kind, of: nodes.name(of: node), time: now.nanoseconds, detail: detail, line: line.bytes)
@@ -108,7 +109,7 @@ extension Load {
 
   private mutating func deliver(
     _ line: InputBuffer.Line, of node: Int, to slot: Int
-  ) -> ProtocolFault? {
+  ) -> ProtocolViolation? {
     guard let request = clients[slot].request,
       reply.present.contains(.inReplyTo), !reply.wrong.contains(.inReplyTo),
       reply.inReplyTo == Int64(clients[slot].messageID)
@@ -152,8 +153,8 @@ extension Load {
   /// Records the violations that the workload found in a reply.
   private mutating func addReplyFaults(
     _ line: InputBuffer.Line, of node: Int
-  ) -> ProtocolFault? {
-    var fault: ProtocolFault?
+  ) -> ProtocolViolation? {
+    var fault: ProtocolViolation?
     for kind in replyFaults {
       fault = add(kind, workload.detail(kind, requestSpool), line, of: node) ?? fault
     }
@@ -163,7 +164,7 @@ extension Load {
 
   private mutating func addUnawaitedReply(
     _ line: InputBuffer.Line, of node: Int, to slot: Int
-  ) -> ProtocolFault? {
+  ) -> ProtocolViolation? {
     traffic[node].countMessage(at: line.position)
     let request: RequestID = RequestID(client: clients[slot].name, messageID: reply.inReplyTo)
     if reply.present.contains(.inReplyTo), !reply.wrong.contains(.inReplyTo),

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import NodeServices
@@ -37,8 +38,8 @@ package struct Load: ~Copyable {
   var writer: RequestWriter
   var reply: ReadReply
   /// The violations that the workload has found in the current reply.
-  var replyFaults: [ProtocolFaultKind] = []
-  var faults = ProtocolFaults()
+  var replyFaults: [ProtocolViolationKind] = []
+  var faults = ProtocolViolations()
   /// Requests that were answered with an error or not at all.
   var failures = FailedRequests()
   var secondReading = SecondReading()
@@ -88,14 +89,14 @@ package struct Load: ~Copyable {
 
   private(set) var now: Instant = 0
   private(set) var latestStamp: Int64 = -1
-  /// The current time by the timeout clock, `Patience`.
+  /// The current time by the timeout clock, `TimeoutClock`.
   private var patience: Instant = 0
   /// When a shrinking trial last saw a node working, by the timeout clock.
   var nodesWorkedAt: Instant = 0
   private(set) var startedAt: Instant = 0
   private(set) var endsAt = Instant.distantFuture
   var begunCount = 0
-  var writtenProgress = WrittenProgress()
+  var replayProgress = ReplayProgress()
   /// The numbers of open-loop operations that have been generated, and that are still queued.
   var drawnCount = 0
   var waitingCount = 0
@@ -152,7 +153,7 @@ package struct Load: ~Copyable {
     figures = LoadFigures(of: workload.facts.kindNames, startedAt: now)
     timeline = Timeline(kindCount: workload.facts.kindNames.count, start: now)
     if let rate: Double = options.ratePerSecond, rate > 0, options.pacing != .even,
-      options.written == nil
+      options.replay == nil
     {
       pacer = Pacer(
         rate: rate, hasBursts: options.pacing == .bursts, during: now..<endsAt, seed: pacingSeed)
@@ -181,7 +182,7 @@ package struct Load: ~Copyable {
   ///
   /// All events until the next call take place at this time.
   ///
-  /// - Parameter patience: the current time by the timeout clock; see `Patience`.
+  /// - Parameter patience: the current time by the timeout clock; see `TimeoutClock`.
   mutating func advance(to now: Instant, patience: Instant) {
     self.now = now
     self.patience = patience
@@ -217,7 +218,7 @@ package struct Load: ~Copyable {
   ///
   /// In a closed loop, that is one operation per client at the start.
   mutating func beginDue() {
-    if let run = options.written { return beginWritten(run) }
+    if let run = options.replay { return beginReplayed(run) }
     if pacer != nil {
       beginPaced()
     } else if let rate = options.ratePerSecond {
@@ -374,7 +375,7 @@ package struct Load: ~Copyable {
   /// O(clients of the node); called on each tick.
   ///
   /// - Parameter drainedAt: the time up to which all of the node's output has been handled, by the clock of
-  ///   `Patience`. A reply that waits in the pipe while the bench is busy is not late.
+  ///   `TimeoutClock`. A reply that waits in the pipe while the bench is busy is not late.
   mutating func giveUpOverdue(of node: Int, drainedAt: Instant) {
     for slot in stride(from: node, to: clients.count, by: nodes.count) {
       guard isOverdue(slot, drainedAt: drainedAt) else { continue }
@@ -422,14 +423,14 @@ package struct Load: ~Copyable {
 
   /// Records a protocol violation that is not tied to a message, with the node's unterminated line.
   mutating func note(
-    _ kind: ProtocolFaultKind, of node: Int, _ detail: String, behind input: inout InputBuffer
-  ) -> ProtocolFault? {
+    _ kind: ProtocolViolationKind, of node: Int, _ detail: String, behind input: inout InputBuffer
+  ) -> ProtocolViolation? {
     note(kind, of: node, detail, unfinished: input.unfinishedLine.bytes)
   }
 
   mutating func note(
-    _ kind: ProtocolFaultKind, of node: Int, _ detail: String = "", unfinished: RawSpan
-  ) -> ProtocolFault? {
+    _ kind: ProtocolViolationKind, of node: Int, _ detail: String = "", unfinished: RawSpan
+  ) -> ProtocolViolation? {
     if kind.consequence == .mutesNode { mute(node) }
     return faults.add(
       kind, of: nodes.name(of: node), time: now.nanoseconds, detail: detail,

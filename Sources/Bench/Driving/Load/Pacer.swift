@@ -1,3 +1,4 @@
+import Explaining
 import Platform
 
 // Jepsen's `stagger` draws each gap between two operations uniformly from 0 to 2 / rate. Any free client takes

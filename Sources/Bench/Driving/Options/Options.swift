@@ -57,14 +57,14 @@ package struct Options: Equatable, Sendable {
 
   /// The path of the replay file, and its parsed contents.
   package var replayPath: String?
-  package var written: WrittenRun?
+  package var replay: Replay?
   /// The messages between nodes that are held back until the cluster is otherwise idle.
   package var held: HeldMessages?
   /// Whether to search for a smaller run with the same failure, and for how many seconds.
-  package var isShrunk = false
+  package var shrinks = false
   package var shrinkSeconds = 30.0
   /// The settings of a shrinking trial; `nil` in an ordinary run.
-  package var haste: Haste?
+  package var trial: TrialSettings?
 
   /// Whether anomalies that Maelstrom ignores make a run invalid.
   package var isStrict = false

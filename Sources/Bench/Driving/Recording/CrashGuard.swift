@@ -111,7 +111,7 @@ enum CrashGuard {
         CrashGuard.end(number)
         while true { pause() }
       }
-      KeptFiles.keep()
+      RetainedFiles.keep()
       _ = signal(number, SIG_DFL)
       raise(number)
     }

@@ -15,7 +15,7 @@ import Platform
 
 /// The file behind a spool, which maps positions in the stream to offsets in the file.
 ///
-/// It has no name and disappears with the process, unless that crashes (`KeptFiles`). If a write fails, the
+/// It has no name and disappears with the process, unless that crashes (`RetainedFiles`). If a write fails, the
 /// file retains its contents and accepts no more.
 final class SpoolFile {
   private let descriptor: Int32
@@ -59,7 +59,7 @@ final class SpoolFile {
   /// Preserves the file if the bench crashes, under a name that contains `words`.
   func keepAfterCrash(as words: String) {
     guard isNameable else { return }
-    KeptFiles.add(descriptor, name: "\(directory)/stress-\(getpid())-\(words).ndjson")
+    RetainedFiles.add(descriptor, name: "\(directory)/stress-\(getpid())-\(words).ndjson")
   }
 
   /// Writes the next bytes of the stream.

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import NodeServices
 import Platform
@@ -91,7 +92,7 @@ struct Aliases {
   private var replacements: [Int: (alias: String, literal: String)] = [:]
 
   /// Assigns the aliases of a run; returns `nil` if all its keys and values can stand for themselves.
-  init?(_ run: WrittenRun, _ options: Options) {
+  init?(_ run: Replay, _ options: Options) {
     let workload: WorkloadName = options.workload
     let schema: MessageSchema = MessageSchema(workload)
     let keyForm: Form = workload == .kafka ? Form(prefix: "\"", suffix: "\"") : Form()
@@ -197,7 +198,7 @@ struct Aliases {
   }
 }
 
-extension WrittenRun {
+extension Replay {
   /// Visits the keys and values of all requests.
   fileprivate func forEachLiteral(
     _ schema: MessageSchema, key: ([UInt8]) -> Void, value: ([UInt8], _ key: [UInt8]) -> Void
@@ -211,7 +212,7 @@ extension WrittenRun {
 extension MessageSchema {
   /// Visits the keys and values of a request.
   func forEachLiteral(
-    in body: WrittenBody, key: ([UInt8]) -> Void, value: ([UInt8], _ key: [UInt8]) -> Void
+    in body: ReplayBody, key: ([UInt8]) -> Void, value: ([UInt8], _ key: [UInt8]) -> Void
   ) {
     _ = map(body.text.bytes) { literal in
       key(literal)

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Platform
@@ -6,7 +7,7 @@ import Platform
 
 extension AnyWorkload {
   /// Prepares the workload to play a run.
-  func prepare(toPlay run: WrittenRun, _ options: Options) {
+  func prepare(toPlay run: Replay, _ options: Options) {
     let kafka: WorkloadSession<KafkaWorkload>? = session as? WorkloadSession<KafkaWorkload>
     if let kafka { playOffsetsAsWritten(kafka) }
     guard let aliases: Aliases = Aliases(run, options) else { return }
@@ -21,8 +22,8 @@ extension AnyWorkload {
   private func playOffsetsAsWritten(_ session: WorkloadSession<KafkaWorkload>) {
     // The type of each such request that is in progress, by its client's slot.
     var types: [Int: String] = [:]
-    beginWritten = { [beginWritten] slot, time, body in
-      let request: ClientRequest? = beginWritten(slot, time, body)
+    beginReplayed = { [beginReplayed] slot, time, body in
+      let request: ClientRequest? = beginReplayed(slot, time, body)
       if body["offsets"] != nil { types[slot] = body.type }
       guard body.type == "commit_offsets" else { return request }
       return ClientRequest("commit_offsets", of: KafkaOperationKind.poll, reply: .commitOffsetsOK)
@@ -41,8 +42,8 @@ extension AnyWorkload {
   }
 
   private func translateMessages(_ aliases: Aliases) {
-    beginWritten = { [beginWritten] slot, time, body in
-      WrittenBody(aliases.withAliases(body.text.bytes)).flatMap { beginWritten(slot, time, $0) }
+    beginReplayed = { [beginReplayed] slot, time, body in
+      ReplayBody(aliases.withAliases(body.text.bytes)).flatMap { beginReplayed(slot, time, $0) }
     }
     write = { [write] slot, buffer in
       var body: ByteBuffer = ByteBuffer(capacity: 256)

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import FastJSON
 import Platform
@@ -67,7 +68,7 @@ struct MessageSchema {
   // MARK: Validating requests
 
   /// Returns what is wrong with a request, or `nil` if the workload can play it.
-  func problem(in body: WrittenBody) -> String? {
+  func problem(in body: ReplayBody) -> String? {
     guard let expected: [Member] = requests.first(where: { $0.type == body.type })?.members else {
       let type: String = PrintableText.of(body.type, byteCountMax: 40)
       let hint: String =
@@ -133,7 +134,7 @@ struct MessageSchema {
       let offsets: [(name: String, value: [UInt8])] = ObjectMember.all(of: text.bytes)
       return text.first == UInt8(ascii: "{")
         && Set(offsets.map { Array($0.name.utf8) }).count == offsets.count
-        && offsets.allSatisfy { WrittenBody.integer($0.value, in: WrittenBody.offsets) != nil }
+        && offsets.allSatisfy { ReplayBody.integer($0.value, in: ReplayBody.offsets) != nil }
     case .steps:
       guard let steps: [[UInt8]] = Self.elements(of: text), !steps.isEmpty else { return false }
       return steps.allSatisfy { step in
@@ -142,7 +143,7 @@ struct MessageSchema {
         else { return false }
         return parts[0].elementsEqual((parts[2] == Self.null ? "\"r\"" : writeFunction).utf8)
       }
-    case .delta: return WrittenBody.integer(text, in: deltas) != nil
+    case .delta: return ReplayBody.integer(text, in: deltas) != nil
     }
   }
 

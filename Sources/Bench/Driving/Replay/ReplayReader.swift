@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -23,7 +24,7 @@ package struct ReplayReader {
   private let schema: MessageSchema
   private let payload: PayloadShape?
   private let kafka: KafkaOptions
-  private var run: WrittenRun = WrittenRun()
+  private var run: Replay = Replay()
   private var slots: ClientSlots
   private var nodesOfClients: [Int: Int] = [:]
   /// The index of each fault that has not ended.
@@ -84,7 +85,7 @@ package struct ReplayReader {
   /// Returns the run.
   ///
   /// Faults that have not ended last until its end.
-  package consuming func finish() throws(Refusal) -> WrittenRun {
+  package consuming func finish() throws(Refusal) -> Replay {
     guard !run.operations.isEmpty else { throw Refusal("there is no request") }
     for index in openFaults.values { endFault(at: index) }
     return run
@@ -112,14 +113,14 @@ package struct ReplayReader {
       throw Refusal(
         "there are more clients than the limit of \(Quantity.grouped(Self.clientCountMax))")
     }
-    guard let body: WrittenBody = Self.value("body", in: members).flatMap({ WrittenBody($0) })
+    guard let body: ReplayBody = Self.value("body", in: members).flatMap({ ReplayBody($0) })
     else {
       throw Self.refusal("body", in: members, "an object with a string as its type")
     }
     if let problem: String = schema.problem(in: body) { throw Refusal(problem) }
     try checkValues(of: body)
     run.operations.append(
-      WrittenRun.Operation(
+      Replay.Operation(
         client: slots.slot(of: client, node: node), body: body,
         overlap: try Self.integer(
           "meanwhile", in: members, upTo: Self.overlapMax, unit: "requests"),
@@ -127,7 +128,7 @@ package struct ReplayReader {
           "wait", in: members, upTo: Self.pauseMillisecondsMax, unit: "milliseconds")))
   }
 
-  private mutating func checkValues(of body: WrittenBody) throws(Refusal) {
+  private mutating func checkValues(of body: ReplayBody) throws(Refusal) {
     guard schema.workload != .echo, schema.workload != .linKV else { return }
     var values: [(value: [UInt8], key: [UInt8])] = []
     schema.forEachLiteral(in: body, key: { _ in }, value: { values.append(($0, $1)) })
@@ -159,7 +160,7 @@ package struct ReplayReader {
     guard openFaults[kind] == nil else { throw Refusal("another \(kind.rawValue) has not ended") }
     let targets: [UInt8] = Self.value("of", in: members) ?? []
     let elements: [[UInt8]] = ObjectMember.elements(of: targets.bytes)
-    let fault: WrittenFault = WrittenFault(
+    let fault: ReplayFault = ReplayFault(
       kind: kind, targets: elements.map { Self.string($0) ?? "" },
       operations: run.operations.count..<run.operations.count)
     guard fault.event(between: nodes) != nil else {

@@ -1,3 +1,4 @@
+import Explaining
 import Libc
 import Checking
 import Dispatch
@@ -31,7 +32,7 @@ package enum ErrorStream {
   /// Writes a message from the bench, which may be followed by lines from a node.
   ///
   /// On a terminal, the first line and all lines that end with a full stop are word-wrapped.
-  package static func tell(_ text: String) {
+  package static func report(_ text: String) {
     let columnCount = TerminalColumns.ofTerminal(STDERR_FILENO)
     let lines = "stress: \(text)".split(separator: "\n", omittingEmptySubsequences: false)
     let told = lines.enumerated().map { place, line in

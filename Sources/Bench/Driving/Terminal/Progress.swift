@@ -1,3 +1,4 @@
+import Explaining
 import Libc
 import Checking
 import Cluster
@@ -42,7 +43,7 @@ package struct Progress: Sendable {
   }
 
   /// Reports a protocol violation in full.
-  mutating func report(_ fault: ProtocolFault) {
+  mutating func report(_ fault: ProtocolViolation) {
     if isMute { return }
     finish()
     ErrorStream.write(Self.text(fault, columnCount: TerminalColumns.ofTerminal(2)) + "\n")
@@ -77,7 +78,7 @@ package struct Progress: Sendable {
   }
 
   /// Describes a protocol violation, word-wrapped if a terminal's width is given.
-  package static func text(_ fault: ProtocolFault, columnCount: Int? = nil) -> String {
+  package static func text(_ fault: ProtocolViolation, columnCount: Int? = nil) -> String {
     func fitted(_ sentence: String, indent: Int) -> String {
       guard let columnCount else { return String(repeating: " ", count: indent) + sentence }
       return TerminalColumns.wrapped(

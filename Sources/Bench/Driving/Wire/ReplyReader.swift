@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -22,7 +23,7 @@ import Platform
 /// 3. `null` is accepted as an empty list of records (the schema accepts nil as a sequence) and as an empty
 ///    body, but not as `msgs` itself. A message without a body has an empty one.
 /// 4. Invalid UTF-8 is read as U+FFFD, and strings may contain unescaped control characters, so neither stops
-///    the parser. `read` reports them; its caller repairs the line (`MendedLine`) and parses it again.
+///    the parser. `read` reports them; its caller repairs the line (`RepairedLine`) and parses it again.
 /// 5. Values may be nested 1,000 levels deep, and numbers may have 1,000 digits (Jackson's
 ///    `StreamReadConstraints`).
 struct ReplyReader {
@@ -33,7 +34,7 @@ struct ReplyReader {
 
   /// The reason why a line is not a valid message.
   struct Defect: Equatable {
-    let kind: ProtocolFaultKind
+    let kind: ProtocolViolationKind
     let detail: String
   }
 
@@ -61,7 +62,7 @@ struct ReplyReader {
       return try ReplyReader(nodes: nodes, guesses: false).read(line, &reply, readMember)
     } catch {
       if firstByte(of: line, from: 0) == nil { return Defect(kind: .blankLine, detail: "") }
-      let kind: ProtocolFaultKind =
+      let kind: ProtocolViolationKind =
         switch error.kind {
         case .invalidUTF8: .notUTF8
         // A carriage return ends a line for Java, and with it the message.

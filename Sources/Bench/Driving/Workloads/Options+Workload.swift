@@ -2,7 +2,7 @@ extension Options {
   /// Creates the selected workload.
   package func makeWorkload(seed: UInt64) -> AnyWorkload {
     let workload: AnyWorkload = makeGeneratedWorkload(seed: seed)
-    if let written { workload.prepare(toPlay: written, self) }
+    if let replay { workload.prepare(toPlay: replay, self) }
     return workload
   }
 

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -54,7 +55,7 @@ protocol Workload: ~Copyable {
   mutating func begin(_ step: Step, by client: inout ClientState, at time: Int64) -> Request
 
   /// Begins an operation from a replay; returns `nil` if the body is not a request of this workload.
-  mutating func begin(_ body: WrittenBody, by client: inout ClientState, at time: Int64) -> Request?
+  mutating func begin(_ body: ReplayBody, by client: inout ClientState, at time: Int64) -> Request?
 
   /// Appends the members of a request's body, except `type` and `msg_id`.
   ///
@@ -69,13 +70,13 @@ protocol Workload: ~Copyable {
   /// - Returns: the next request of the same operation; `nil` if the operation has completed successfully.
   mutating func take(
     _ body: Body, to request: Request, of client: inout ClientState, in line: InputBuffer.Line,
-    at time: Int64, faults: inout [ProtocolFaultKind]
+    at time: Int64, faults: inout [ProtocolViolationKind]
   ) -> Request?
 
   /// The details of a violation that `take` has just reported; empty if its rule needs none.
   ///
   /// - Parameter requests: the requests that have been sent so far.
-  func detail(of violation: ProtocolFaultKind, requests: any RecordedLines) -> String
+  func detail(of violation: ProtocolViolationKind, requests: any RecordedLines) -> String
 
   /// Appends an operation to the history; `request` was its last one.
   mutating func end(_ request: Request, of client: inout ClientState, _ ended: EndedOperation)
@@ -118,7 +119,7 @@ protocol Workload: ~Copyable {
 extension Workload where Self: ~Copyable {
   func outcome(of request: Request, isDefinite: Bool) -> Outcome { isDefinite ? .fail : .info }
   func setup(of nodes: NodeNames) -> SetupRequest? { nil }
-  func detail(of violation: ProtocolFaultKind, requests: any RecordedLines) -> String { "" }
+  func detail(of violation: ProtocolViolationKind, requests: any RecordedLines) -> String { "" }
   mutating func crashesClient(at time: Int64) -> Bool { false }
   mutating func noteCrash(_ ended: EndedOperation) {}
 

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 
 /// The workloads by name, for the command line.
@@ -42,7 +43,7 @@ package enum WorkloadName: String, CaseIterable, Sendable {
 package struct WorkloadFacts: Equatable, Sendable {
   let workload: WorkloadName
   /// One sentence that says what a run without an anomaly has shown.
-  package let soundness: String
+  package let validSummary: String
   /// Whether a client keeps its name when the outcome of its operation is unknown.
   ///
   /// Jepsen calls such clients reusable. Other clients are replaced, and a late reply to one mutes the node.

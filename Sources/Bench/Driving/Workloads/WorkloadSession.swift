@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -84,7 +85,7 @@ package final class AnyWorkload {
   /// Begins a client's oldest queued operation.
   let beginDrawn: (_ slot: Int, _ time: Int64) -> ClientRequest
   /// Begins an operation from a replay; returns `nil` if it is not a request of this workload.
-  package var beginWritten: (_ slot: Int, _ time: Int64, WrittenBody) -> ClientRequest?
+  package var beginReplayed: (_ slot: Int, _ time: Int64, ReplayBody) -> ClientRequest?
   /// Appends the members of the request that a client makes; see `Workload.write`.
   var write: (_ slot: Int, inout ByteBuffer) -> Void
 
@@ -94,13 +95,13 @@ package final class AnyWorkload {
   let bodyDifference: SecondReading.BodyDifference
   /// Passes the latest reply to a client; see `Workload.take`.
   var take:
-    (_ slot: Int, InputBuffer.Line, _ time: Int64, inout [ProtocolFaultKind]) -> ClientRequest?
+    (_ slot: Int, InputBuffer.Line, _ time: Int64, inout [ProtocolViolationKind]) -> ClientRequest?
   /// The outcome of a client's operation after an error or a timeout; see `Workload.outcome`.
   let outcome: (_ slot: Int, _ isDefinite: Bool) -> Outcome
   /// Appends a client's operation to the history.
   var end: (_ slot: Int, EndedOperation) -> Void
   /// See `Workload.detail`.
-  let detail: (ProtocolFaultKind, _ requests: any RecordedLines) -> String
+  let detail: (ProtocolViolationKind, _ requests: any RecordedLines) -> String
   /// Records a client's crash in the history.
   let noteCrash: (EndedOperation) -> Void
   /// Replaces a client's state with that of its successor.
@@ -154,7 +155,7 @@ package final class AnyWorkload {
       }
       return session.begin(step, slot, at: time)
     }
-    beginWritten = { slot, time, body in
+    beginReplayed = { slot, time, body in
       session.workload.begin(body, by: &session.clients[slot].state, at: time)
         .map { session.ask($0, slot) }
     }

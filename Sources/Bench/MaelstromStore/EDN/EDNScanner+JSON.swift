@@ -21,8 +21,8 @@ extension EDNScanner {
 
   /// Reads the next value and writes it as JSON.
   ///
-  /// - Throws: `DataFault`, in which case part of the value may already have been written.
-  mutating func convertValue(to json: inout JSONEmitter) throws(DataFault) {
+  /// - Throws: `DataError`, in which case part of the value may already have been written.
+  mutating func convertValue(to json: inout JSONEmitter) throws(DataError) {
     var open: [Container] = []
     repeat {
       var byte = try next()
@@ -58,14 +58,14 @@ extension EDNScanner {
 
   private mutating func begin(
     _ end: Unicode.Scalar, isMap: Bool, _ open: inout [Container], _ json: inout JSONEmitter
-  ) throws(DataFault) {
+  ) throws(DataError) {
     guard open.count < DataLimits.depthMax else { throw .tooDeep }
     position += 1
     open.append(Container(end: UInt8(ascii: end), isMap: isMap, isNameDue: isMap))
     if isMap { json.beginObject() } else { json.beginArray() }
   }
 
-  private mutating func convertName(_ first: UInt8, to json: inout JSONEmitter) throws(DataFault) {
+  private mutating func convertName(_ first: UInt8, to json: inout JSONEmitter) throws(DataError) {
     if first == UInt8(ascii: "\"") {
       let string = try skipString()
       json.name(utf8: unescaped(string.contents).bytes)
@@ -80,7 +80,7 @@ extension EDNScanner {
 
   private mutating func convertScalar(
     _ first: UInt8, to json: inout JSONEmitter
-  ) throws(DataFault) {
+  ) throws(DataError) {
     if first == UInt8(ascii: "\"") {
       let string = try skipString()
       if string.hasEscapes {
@@ -112,7 +112,7 @@ extension EDNScanner {
   private static let `false` = Array("false".utf8)
 
   /// Writes a number verbatim, without the `N` suffix of a big integer.
-  private func convertNumber(_ text: RawSpan, to json: inout JSONEmitter) throws(DataFault) {
+  private func convertNumber(_ text: RawSpan, to json: inout JSONEmitter) throws(DataError) {
     let isLarge = text.byte(at: text.byteCount - 1) == UInt8(ascii: "N")
     let digits = isLarge ? text.extracting(droppingLast: 1) : text
     var scanner = JSONScanner(digits)

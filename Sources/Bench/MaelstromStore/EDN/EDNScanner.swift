@@ -25,7 +25,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   // MARK: Maps
 
   /// Enters the map that comes next, after its tag if it has one.
-  mutating func beginMap() throws(DataFault) {
+  mutating func beginMap() throws(DataError) {
     if try next() == UInt8(ascii: "#") { try skipTag() }
     guard try next() == UInt8(ascii: "{") else { throw .malformed }
     position += 1
@@ -34,7 +34,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   /// The name of the next member, without the colon of a keyword; `nil` at the end of the map.
   ///
   /// The member's value comes next.
-  mutating func nextName() throws(DataFault) -> Range<Int>? {
+  mutating func nextName() throws(DataError) -> Range<Int>? {
     let first = try next()
     if first == UInt8(ascii: "}") {
       position += 1
@@ -48,7 +48,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   ///
   /// - Returns: the byte range of the value.
   @discardableResult
-  mutating func skipValue() throws(DataFault) -> Range<Int> {
+  mutating func skipValue() throws(DataError) -> Range<Int> {
     _ = try next()
     let start = position
     var depth = 0
@@ -75,7 +75,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   // MARK: Tokens
 
   /// Skips white space and commas, and returns the first byte of the next token.
-  mutating func next() throws(DataFault) -> UInt8 {
+  mutating func next() throws(DataError) -> UInt8 {
     while position < bytes.byteCount {
       let byte = bytes.byte(at: position)
       guard Self.isSpace(byte) else { return byte }
@@ -93,7 +93,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   /// Skips a string.
   ///
   /// - Returns: the range between its quotes, and whether it contains escapes.
-  mutating func skipString() throws(DataFault) -> (contents: Range<Int>, hasEscapes: Bool) {
+  mutating func skipString() throws(DataError) -> (contents: Range<Int>, hasEscapes: Bool) {
     let start = position + 1
     var hasEscapes = false
     position = start
@@ -115,7 +115,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   ///
   /// - Returns: whether a set follows.
   @discardableResult
-  mutating func skipTag() throws(DataFault) -> Bool {
+  mutating func skipTag() throws(DataError) -> Bool {
     position += 1
     guard position < bytes.byteCount else { throw .ended }
     let isSet = bytes.byte(at: position) == UInt8(ascii: "{")
@@ -124,7 +124,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   }
 
   /// Skips a number, a keyword, or a symbol.
-  mutating func token() throws(DataFault) -> Range<Int> {
+  mutating func token() throws(DataError) -> Range<Int> {
     let start = position
     while position < bytes.byteCount, !Self.isDelimiter(bytes.byte(at: position)) { position += 1 }
     guard position > start else { throw .malformed }

@@ -47,13 +47,13 @@ struct FressianScanner: ~Copyable, ~Escapable {
 
   // MARK: Primitives
 
-  private mutating func byte() throws(DataFault) -> UInt8 {
+  private mutating func byte() throws(DataError) -> UInt8 {
     guard position < bytes.byteCount else { throw .ended }
     position += 1
     return bytes.byte(at: position - 1)
   }
 
-  private mutating func take(_ count: Int64) throws(DataFault) -> Range<Int> {
+  private mutating func take(_ count: Int64) throws(DataError) -> Range<Int> {
     guard count >= 0 else { throw .malformed }
     guard count <= bytes.byteCount - position else { throw .ended }
     position += Int(count)
@@ -61,19 +61,19 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   /// Reads a big-endian integer of `byteCount` bytes; `high` holds the upper bits from its code.
-  private mutating func integer(_ high: Int64, _ byteCount: Int) throws(DataFault) -> Int64 {
+  private mutating func integer(_ high: Int64, _ byteCount: Int) throws(DataError) -> Int64 {
     var value = high
     for index in try take(Int64(byteCount)) { value = value << 8 | Int64(bytes.byte(at: index)) }
     return value
   }
 
-  mutating func integer() throws(DataFault) -> Int64 {
+  mutating func integer() throws(DataError) -> Int64 {
     guard let value = try integer(after: byte()) else { throw .malformed }
     return value
   }
 
   /// Reads an integer; returns `nil` and consumes nothing if the next value has another type.
-  mutating func integerIfAny() throws(DataFault) -> Int64? {
+  mutating func integerIfAny() throws(DataError) -> Int64? {
     let start = position
     if let value = try integer(after: byte()) { return value }
     position = start
@@ -81,7 +81,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   /// Reads the integer that starts with `code`; `nil` if `code` starts another type.
-  private mutating func integer(after code: UInt8) throws(DataFault) -> Int64? {
+  private mutating func integer(after code: UInt8) throws(DataError) -> Int64? {
     let code = Int64(code)
     return switch code {
     case 0x00...0x3F: code
@@ -98,7 +98,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   /// Reads the string that starts with `code`, and returns its bytes.
-  private mutating func string(after code: UInt8) throws(DataFault) -> [UInt8] {
+  private mutating func string(after code: UInt8) throws(DataError) -> [UInt8] {
     var text: [UInt8] = []
     var code = code
     // A long string is split into chunks, of which only the last has a different code.
@@ -114,7 +114,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return SurrogatePairs.joined(text)
   }
 
-  private mutating func skipString(after code: UInt8) throws(DataFault) {
+  private mutating func skipString(after code: UInt8) throws(DataError) {
     var code = code
     while code == 0xE2 {
       _ = try take(integer())
@@ -142,13 +142,13 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   /// Reads a string or a keyword that may be cached, such as the name of a client or a member.
-  mutating func name(_ caches: inout FressianCaches) throws(DataFault) -> NameNumber {
+  mutating func name(_ caches: inout FressianCaches) throws(DataError) -> NameNumber {
     try name(after: byte(), &caches)
   }
 
   private mutating func name(
     after code: UInt8, _ caches: inout FressianCaches
-  ) throws(DataFault) -> NameNumber {
+  ) throws(DataError) -> NameNumber {
     guard nameDepth < Self.nameDepthMax else { throw .tooDeep }
     nameDepth += 1
     defer { nameDepth -= 1 }
@@ -181,7 +181,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     }
   }
 
-  private func cached(_ place: Int64, _ caches: FressianCaches) throws(DataFault) -> NameNumber {
+  private func cached(_ place: Int64, _ caches: FressianCaches) throws(DataError) -> NameNumber {
     guard place >= 0, place < caches.names.count, let name = caches.names[Int(place)] else {
       throw .malformed
     }
@@ -193,7 +193,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   /// Enters a record of a kind; its fields come next.
   mutating func beginRecord(
     _ kind: FressianRecord, _ caches: inout FressianCaches
-  ) throws(DataFault) {
+  ) throws(DataError) {
     let code = try byte()
     if code == 0xEF {
       let tag = try string(after: byte())
@@ -215,12 +215,12 @@ struct FressianScanner: ~Copyable, ~Escapable {
   /// Enters a map; its names and values come next, up to `isAtEnd`.
   ///
   /// - Returns: the total number of names and values; `nil` if an end marker terminates them.
-  mutating func beginMap() throws(DataFault) -> Int64? {
+  mutating func beginMap() throws(DataError) -> Int64? {
     guard try byte() == 0xC0 else { throw .malformed }
     return try listCount(after: byte())
   }
 
-  private mutating func listCount(after code: UInt8) throws(DataFault) -> Int64? {
+  private mutating func listCount(after code: UInt8) throws(DataError) -> Int64? {
     switch code {
     case 0xE4...0xEB: return Int64(code - 0xE4)
     case 0xEC:
@@ -233,7 +233,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   /// Whether a list with `count` items left ends here; without a count, consumes the end marker.
-  mutating func isAtEnd(_ count: Int64?) throws(DataFault) -> Bool {
+  mutating func isAtEnd(_ count: Int64?) throws(DataError) -> Bool {
     if let count { return count <= 0 }
     guard position < bytes.byteCount else { throw .ended }
     guard bytes.byte(at: position) == 0xFD else { return false }
@@ -255,7 +255,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   /// Reads the next value and writes it as JSON.
   mutating func convertValue(
     to json: inout JSONEmitter, _ caches: inout FressianCaches
-  ) throws(DataFault) {
+  ) throws(DataError) {
     var open: [Container] = []
     repeat {
       guard nameDepth == 0 || json.bytes.byteCount <= DataLimits.cachedValueByteCountMax else {
@@ -293,7 +293,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
 
   private mutating func convertScalar(
     _ code: UInt8, to json: inout JSONEmitter, _ caches: inout FressianCaches
-  ) throws(DataFault) {
+  ) throws(DataError) {
     switch code {
     case 0xF7: json.null()
     case 0xF5: json.boolean(true)
@@ -316,7 +316,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   /// Reads the bytes of a big integer, in big-endian two's complement.
-  private mutating func largeInteger() throws(DataFault) -> [UInt8] {
+  private mutating func largeInteger() throws(DataError) -> [UInt8] {
     let code = try byte()
     let count: Int64
     switch code {
@@ -330,7 +330,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   }
 
   /// Skips the next value, adding the names in it to the cache.
-  mutating func skipValue(_ caches: inout FressianCaches) throws(DataFault) {
+  mutating func skipValue(_ caches: inout FressianCaches) throws(DataError) {
     var open: [Int64?] = []
     repeat {
       if let last = open.last {

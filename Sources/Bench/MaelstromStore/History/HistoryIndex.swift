@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Platform
 
@@ -33,7 +34,7 @@ struct HistoryIndex {
   private static let longFailureCountMax: Int = 100
 
   private(set) var operations: [IndexedOperation] = []
-  private(set) var clues: WorkloadClues = WorkloadClues()
+  private(set) var clues: WorkloadDetector = WorkloadDetector()
   /// The time of the last line.
   private(set) var end: Int64 = 0
   /// The first failures of each kind, by the index of their operation.

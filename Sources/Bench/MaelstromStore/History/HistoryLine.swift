@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Platform
 
@@ -34,7 +35,7 @@ extension HistoryLine {
   /// Parses a line of `history.edn`.
   ///
   /// Members may appear in any order, and unknown members are ignored.
-  init(_ line: RawSpan) throws(DataFault) {
+  init(_ line: RawSpan) throws(DataError) {
     var type: String?
     var name: OperationName?
     var process: String?
@@ -81,7 +82,7 @@ extension HistoryLine {
   }
 
   /// The outcome that a line's `:type` names; `nil` for an invocation.
-  static func outcome(_ type: String) throws(DataFault) -> Outcome? {
+  static func outcome(_ type: String) throws(DataError) -> Outcome? {
     switch type {
     case "invoke": nil
     case "ok": .ok
@@ -92,7 +93,7 @@ extension HistoryLine {
   }
 
   /// The number of a process; `nil` for the nemesis.
-  static func process(_ text: String) throws(DataFault) -> Int32? {
+  static func process(_ text: String) throws(DataError) -> Int32? {
     if text == ":nemesis" { return nil }
     guard let process = Int32(text), process >= 0 else { throw .malformed }
     return process

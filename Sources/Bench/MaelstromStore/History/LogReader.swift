@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 
 // Maelstrom writes each line of the history to jepsen.log as it happens, with tabs between the fields:
@@ -28,7 +29,7 @@ struct LogReader {
     }
     let outcome: Outcome?
     let process: Int32?
-    do throws(DataFault) {
+    do throws(DataError) {
       outcome = try HistoryLine.outcome(String(texts[1].dropFirst()))
       process = try HistoryLine.process(texts[0])
     } catch {

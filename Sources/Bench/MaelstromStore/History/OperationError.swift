@@ -53,7 +53,7 @@ struct OperationError {
         .map { $0.drop { $0 == " " } }.joined(separator: " ")
     }
     return (
-      paragraph(after: "This is malformed because:").map { SchemaFault.text(of: $0.utf8) },
+      paragraph(after: "This is malformed because:").map { SchemaViolation.text(of: $0.utf8) },
       paragraph(after: "but instead received").map { PrintableText.of($0, byteCountMax: 300) }
     )
   }

@@ -22,7 +22,7 @@ struct JournalEvent {
 
 extension FressianScanner {
   /// Reads the next event.
-  mutating func event(_ caches: inout FressianCaches) throws(DataFault) -> JournalEvent {
+  mutating func event(_ caches: inout FressianCaches) throws(DataError) -> JournalEvent {
     var event = try eventHead(&caches)
     var pieceCount = try beginMap()
     while try !isAtEnd(pieceCount) {
@@ -41,7 +41,7 @@ extension FressianScanner {
   /// Reads the next event, and writes its message as JSON in wire format.
   mutating func convertMessage(
     to json: inout JSONEmitter, _ caches: inout FressianCaches
-  ) throws(DataFault) {
+  ) throws(DataError) {
     let event = try eventHead(&caches)
     json.beginObject()
     json.name("id")
@@ -56,7 +56,7 @@ extension FressianScanner {
   }
 
   /// Reads an event up to the body of its message.
-  mutating func eventHead(_ caches: inout FressianCaches) throws(DataFault) -> JournalEvent {
+  mutating func eventHead(_ caches: inout FressianCaches) throws(DataError) -> JournalEvent {
     try beginRecord(.event, &caches)
     let id: Int64 = try integer()
     let time: Int64 = min(max(try integer(), -DataLimits.timeMax), DataLimits.timeMax)
@@ -68,7 +68,7 @@ extension FressianScanner {
   }
 
   /// Reads an integer, or skips any other value that a node may have written there.
-  private mutating func integerOrSkip(_ caches: inout FressianCaches) throws(DataFault) -> Int64? {
+  private mutating func integerOrSkip(_ caches: inout FressianCaches) throws(DataError) -> Int64? {
     if let integer = try integerIfAny() { return integer }
     try skipValue(&caches)
     return nil

@@ -31,7 +31,7 @@ final class JournalFile {
       let (nameCount, recordCount) = (caches.names.count, caches.records.count)
       let bytes = window.bytes
       var scanner = FressianScanner(bytes.bytes, addsNames: true)
-      do throws(DataFault) {
+      do throws(DataError) {
         let event = try scanner.event(&caches)
         body(event, window.offset)
         window.drop(scanner.position)
@@ -60,7 +60,7 @@ final class JournalFile {
       let bytes = file.read(at: offset, count: count)
       var scanner = FressianScanner(bytes.bytes, addsNames: false)
       var json = JSONEmitter()
-      do throws(DataFault) {
+      do throws(DataError) {
         try scanner.convertMessage(to: &json, &caches)
         return json.bytes.copy
       } catch {

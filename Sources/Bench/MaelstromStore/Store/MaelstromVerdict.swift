@@ -25,7 +25,7 @@ struct MaelstromVerdict {
   /// How many operations completed.
   private(set) var operationCount: Int?
 
-  init(_ text: RawSpan) throws(DataFault) {
+  init(_ text: RawSpan) throws(DataError) {
     var hasVerdict: Bool = false
     var scanner = EDNScanner(text)
     try scanner.beginMap()
@@ -43,7 +43,7 @@ struct MaelstromVerdict {
     guard hasVerdict else { throw .malformed }
   }
 
-  private mutating func readPart(_ part: String, _ text: RawSpan) throws(DataFault) {
+  private mutating func readPart(_ part: String, _ text: RawSpan) throws(DataError) {
     guard text.byteCount > 0, text.byte(at: 0) == UInt8(ascii: "{") else { return }
     var scanner = EDNScanner(text)
     try scanner.beginMap()
@@ -83,7 +83,7 @@ struct MaelstromVerdict {
   /// The messages of the exceptions in `{:via [{:type …, :message "…"} …] …}`, the outermost first.
   ///
   /// An exception without a message is represented by its type.
-  private static func messages(_ error: RawSpan) throws(DataFault) -> [String] {
+  private static func messages(_ error: RawSpan) throws(DataError) -> [String] {
     var messages: [String] = []
     var scanner = EDNScanner(error)
     try scanner.beginMap()

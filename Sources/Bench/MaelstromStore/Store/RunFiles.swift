@@ -59,7 +59,7 @@ struct RunFiles {
     do throws(TextFileError) {
       let text: [UInt8] = try TextFile.contents(
         of: path, byteCountMax: Self.resultsByteCountMax, reportProgress: reportProgress)
-      do throws(DataFault) {
+      do throws(DataError) {
         verdict = try MaelstromVerdict(text.bytes)
       } catch {
         let reason: String =

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Platform
 
@@ -111,10 +112,10 @@ package final class StoredRun {
   }
 
   /// The problems between the nodes and Maelstrom, which are reported before the workload's anomalies.
-  package var troubles: [Anomaly] { troubleFinder.anomalies() }
+  package var diagnostics: [Anomaly] { diagnosticsBuilder.anomalies() }
 
-  private var troubleFinder: RunTroubles {
-    RunTroubles(index: index, journal: journal, parties: parties, log: log)
+  private var diagnosticsBuilder: RunDiagnostics {
+    RunDiagnostics(index: index, journal: journal, parties: parties, log: log)
   }
 
   /// Remarks on files that are missing or unreadable, other than the history.
@@ -129,7 +130,7 @@ package final class StoredRun {
   ///
   /// These are the nodes that exited or went silent, or all nodes if none did and Maelstrom has no verdict.
   package var nodesToHear: [String] {
-    let troubled: [String] = (log?.ended ?? []).map(\.node) + troubleFinder.silentNodeNames
+    let troubled: [String] = (log?.ended ?? []).map(\.node) + diagnosticsBuilder.silentNodeNames
     if !troubled.isEmpty || verdict != nil { return Array(Set(troubled)).sorted() }
     return StoreFile.names(in: "\(location.path)/node-logs").sorted().compactMap {
       $0.hasSuffix(".log") ? String($0.dropLast(4)) : nil
@@ -188,7 +189,7 @@ package final class StoredRun {
   }
 
   private func judge(_ history: any StoredHistory) -> Judgement {
-    var filling: HistoryFilling = HistoryFilling(history, index, journal, parties, pollRecords)
+    var filling: HistoryImporter = HistoryImporter(history, index, journal, parties, pollRecords)
     source?.forEachLine { line, bytes in filling.take(line, bytes) }
     filling.finish()
     damage = indexDamage

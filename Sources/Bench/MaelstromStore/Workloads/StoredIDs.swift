@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 
 /// The operations of the unique-ids workload: each returns an id, which may be any value.

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import FastJSON
 import Platform
@@ -107,7 +108,7 @@ struct StoredTransactions: StoredHistory {
       line.node = Int(first.node)
       let place = direction == .request ? first.lines?.request : first.lines?.reply
       if let bytes = lines.line(at: place ?? Exchange.noLine) {
-        line.show(bytes, around: LinePlace.reply(.member("txn")).find(in: bytes))
+        line.show(bytes, around: LineLocation.reply(.member("txn")).find(in: bytes))
       }
       return line
     }

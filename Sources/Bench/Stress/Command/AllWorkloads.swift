@@ -1,3 +1,4 @@
+import Explaining
 import Cluster
 import CommandOptions
 import Driving

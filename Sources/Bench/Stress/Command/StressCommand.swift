@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import CommandOptions
@@ -20,13 +21,13 @@ enum StressCommand {
     do {
       return try perform(CommandLineWords.read())
     } catch let error as UsageError {
-      ErrorStream.tell(error.message)
+      ErrorStream.report(error.message)
       return Status.usage
     } catch {
       // The error may quote lines of a node's output.
       let lines = "\(error)".split(separator: "\n", omittingEmptySubsequences: false)
         .map { PrintableText.of(String($0), byteCountMax: 4000) }
-      ErrorStream.tell(lines.joined(separator: "\n"))
+      ErrorStream.report(lines.joined(separator: "\n"))
       return Status.unknown
     }
   }
@@ -67,10 +68,10 @@ enum StressCommand {
   static func run(
     _ test: MaelstromTest, writesFilesOnSuccess: Bool = true
   ) throws -> [RunJudgement] {
-    for remark in test.remarks { ErrorStream.tell(remark) }
+    for remark in test.remarks { ErrorStream.report(remark) }
     var options: Options = test.options
     // Maelstrom starts the target of a symbolic link, which matters to a program that reads its own name.
-    if let program: String = options.program, ProgramFault.text(of: program) == nil,
+    if let program: String = options.program, ProgramError.text(of: program) == nil,
       let link: stat = Paths.statusOfLink(program), link.st_mode & S_IFMT == S_IFLNK
     {
       options.program = Paths.resolved(program) ?? program
@@ -106,7 +107,7 @@ enum StressCommand {
     do {
       try Watchdog.start()
     } catch {
-      throw BenchFailure("no process can be started: \(ProgramFault.text(of: error, "stress"))")
+      throw BenchFailure("no process can be started: \(ProgramError.text(of: error, "stress"))")
     }
   }
 
@@ -132,9 +133,9 @@ enum StressCommand {
       print(TerminalColumns.wrapped(overload, head: "", indent: 0, columnCount: width) + "\n")
     }
     // The reason why a node exited may explain the anomalies that follow.
-    for node in result.nodes where !node.lastWords.isEmpty {
+    for node in result.nodes where !node.stderrTail.isEmpty {
       print(
-        "\(node.name)'s last lines on stderr:\n" + node.lastWords.joined(separator: "\n") + "\n")
+        "\(node.name)'s last lines on stderr:\n" + node.stderrTail.joined(separator: "\n") + "\n")
     }
     for failure in judgement.toldFailures { print(failure.text(columnCount: columnCount)) }
     // Mere hints appear only in the files.
@@ -152,15 +153,15 @@ enum StressCommand {
         try write()
       } catch {
         judgement.unwrittenFiles.append("\(error)")
-        ErrorStream.tell("\(error)")
+        ErrorStream.report("\(error)")
       }
     }
-    let small = options.isShrunk ? Shrinker.run(judgement, record) : nil
+    let small = options.shrinks ? Shrinker.run(judgement, record) : nil
     if let small {
       print("\n" + small.text(columnCount: width))
       attempt(small.writeFiles)
-    } else if options.isShrunk, !isValid {
-      ErrorStream.tell("no smaller run was found that fails in the same way")
+    } else if options.shrinks, !isValid {
+      ErrorStream.report("no smaller run was found that fails in the same way")
     }
     // A file may be /dev/stdout, and must then follow the summary.
     fflush(nil)
@@ -185,7 +186,7 @@ extension Options {
   /// - Throws: `BenchFailure` when there is no such program.
   func programPath() throws(BenchFailure) -> String {
     if let program {
-      if let fault = ProgramFault.text(of: program) {
+      if let fault = ProgramError.text(of: program) {
         throw BenchFailure("--bin \(program): \(fault)")
       }
       return program

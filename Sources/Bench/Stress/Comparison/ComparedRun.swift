@@ -28,7 +28,7 @@ struct ComparedRun {
     let text: [UInt8]
     do throws(TextFileError) {
       text = try TextFile.contents(
-        of: path, byteCountMax: Self.byteCountMax, reportProgress: ErrorStream.tell)
+        of: path, byteCountMax: Self.byteCountMax, reportProgress: ErrorStream.report)
     } catch {
       throw BenchFailure(error.description)
     }

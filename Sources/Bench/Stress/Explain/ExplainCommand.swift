@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import CommandOptions
 import Driving
@@ -26,10 +27,10 @@ enum ExplainCommand {
     if let path = options.reportPath { try OutputFile.check(path) }
     let location: RunLocation = try RunLocation(options.paths.first)
     if location.path != options.paths.first, location.path + "/" != options.paths.first {
-      ErrorStream.tell("explaining \(PrintableText.of(location.path))")
+      ErrorStream.report("explaining \(PrintableText.of(location.path))")
     }
     let run: StoredRun = try StoredRun(
-      location, models: options.models, reportProgress: ErrorStream.tell)
+      location, models: options.models, reportProgress: ErrorStream.report)
     let explanation = StoreExplanation(run)
     ErrorStream.flush()
     print(explanation.text(columnCount: TerminalColumns.ofTerminal(1)))

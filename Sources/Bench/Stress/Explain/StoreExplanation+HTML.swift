@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Platform
 
@@ -15,7 +16,7 @@ extension StoreExplanation {
       \((sentences + agreement).map { "<p class=\"reason\">\(HTML.escape($0))</p>" }.joined())
       </header>
       <section><h2>What went wrong</h2>
-      \(HTML.lastWords(lastWords))
+      \(HTML.stderrTail(stderrTail))
       \(anomalies.map { $0.html(faults: faults) }.joined(separator: "\n"))
       \(anomalies.isEmpty ? "<p class=\"note\">Nothing.</p>" : "")
       </section>

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Driving
@@ -12,28 +13,28 @@ struct StoreExplanation {
 
   let run: StoredRun
   /// Problems that are independent of the workload.
-  let troubles: [Anomaly]
+  let diagnostics: [Anomaly]
   /// The checker's findings for the workload.
   let judgement: Judgement
   let comparison: VerdictComparison
   let faults: [InjectedFault]
   /// By node, the last lines on stderr.
-  let lastWords: [(node: String, lines: [String])]
+  let stderrTail: [(node: String, lines: [String])]
 
   init(_ run: StoredRun) {
     self.run = run
-    troubles = run.troubles
+    diagnostics = run.diagnostics
     var judgement = run.judge()
     let messages = StoredMessages(run)
     faults = messages.faults
-    MessageTeller(
+    MessageExplainer(
       messages.log, between: messages.endpoints, requests: run.journal, replies: run.journal
     ).review(
       &judgement, faults: faults, hasLosses: !messages.haveAllArrived,
       isSilent: messages.areNone && !run.isUnfinished)
     self.judgement = judgement
     comparison = VerdictComparison(judgement, run)
-    lastWords = run.nodesToHear.prefix(Self.nodeCountTold).compactMap { node in
+    stderrTail = run.nodesToHear.prefix(Self.nodeCountTold).compactMap { node in
       let lines = run.lastLines(of: node, countMax: Self.lineCountTold)
       return lines.isEmpty ? nil : (node: node, lines: lines)
     }
@@ -41,8 +42,8 @@ struct StoreExplanation {
 
   /// The anomalies to show: no mere hints, and no second report that a request had no good reply.
   var anomalies: [Anomaly] {
-    let isTold = !troubles.isEmpty
-    return troubles
+    let isTold = !diagnostics.isEmpty
+    return diagnostics
       + comparison.anomalies.filter {
         $0.consequence != .none
           && !(isTold && $0.consequence == .beyond
@@ -53,7 +54,7 @@ struct StoreExplanation {
   // MARK: Text
 
   func text(columnCount: Int?) -> String {
-    var sections = lastWords.map { node, lines in
+    var sections = stderrTail.map { node, lines in
       "\(node)'s last lines on stderr:\n" + lines.joined(separator: "\n") + "\n"
     }
     sections += anomalies.map { $0.text(columnCount: columnCount) }

@@ -1,3 +1,4 @@
+import Explaining
 import CommandOptions
 import Driving
 
@@ -79,7 +80,7 @@ extension Options {
     .flag(
       "--shrink", .outcome,
       ["look for the smallest run that fails the same way, and write it", "down"],
-      \.isShrunk),
+      \.shrinks),
     .value(
       "--shrink-time", "SECONDS", .outcome, ["how long that may take (30)"],
       .number(1...86_400, of: "seconds"), \.shrinkSeconds),

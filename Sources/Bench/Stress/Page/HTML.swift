@@ -41,7 +41,7 @@ enum HTML {
   }
 
   /// The last lines that some nodes wrote to stderr.
-  static func lastWords(_ nodes: [(node: String, lines: [String])]) -> String {
+  static func stderrTail(_ nodes: [(node: String, lines: [String])]) -> String {
     nodes.filter { !$0.lines.isEmpty }.map { node, lines in
       """
       <details open><summary><b>stderr</b> the last lines of \(escape(node))</summary>

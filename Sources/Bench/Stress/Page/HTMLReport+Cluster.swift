@@ -1,3 +1,4 @@
+import Explaining
 import Cluster
 import Driving
 
@@ -63,7 +64,7 @@ extension HTMLReport {
   private func row(_ name: String, _ counts: MessageCounts) -> [String] {
     let share = judgement.perOperation(counts).map { Quantity.fixed($0, digits: 3) } ?? "–"
     let fates = [
-      counts.delivered, counts.lostToCuts, counts.lostByChance, counts.lostToKills,
+      counts.delivered, counts.lostToPartitions, counts.lostByChance, counts.lostToKills,
       counts.duplicated, counts.reordered,
     ]
     return [name, Quantity.grouped(counts.sent), share] + fates.map(Quantity.grouped)

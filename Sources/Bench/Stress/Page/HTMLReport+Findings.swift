@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Driving
@@ -14,15 +15,15 @@ extension HTMLReport {
     guard !anomalies.isEmpty || !faults.isEmpty || !failures.isEmpty else {
       return """
         <section><h2>Anomalies</h2><p class="note">None. \
-        \(HTML.escape(result.workload.soundness))</p></section>
+        \(HTML.escape(result.workload.validSummary))</p></section>
         """
     }
-    let nodeLog = HTML.lastWords(result.nodes.map { ($0.name, $0.lastWords) })
+    let nodeLog = HTML.stderrTail(result.nodes.map { ($0.name, $0.stderrTail) })
     return "<section><h2>What went wrong</h2>\n"
       + (faults + failures + anomalies).joined(separator: "\n") + "\n\(nodeLog)</section>"
   }
 
-  private func section(_ kind: ProtocolFaultKind) -> String {
+  private func section(_ kind: ProtocolViolationKind) -> String {
     let count = result.faults.count(of: kind)
     let tone = kind.consequence == .isIgnored ? "open" : "bad"
     let kept = result.faults.kept.filter { $0.kind == kind }.map { fault in

@@ -1,3 +1,4 @@
+import Explaining
 import Cluster
 import Driving
 
@@ -61,9 +62,9 @@ extension FaultKind {
 
 extension MessageCounts {
   /// The messages that were lost, duplicated or reordered; `nil` if there were none.
-  var mishapsText: String? {
+  var linkFaultsText: String? {
     let parts = [
-      (lostToCuts, "lost to cuts"), (lostByChance, "lost by chance"),
+      (lostToPartitions, "lost to cuts"), (lostByChance, "lost by chance"),
       (lostToKills, "came to nodes that were down"), (duplicated, "sent twice"),
       (reordered, "overtaken"),
     ].filter { $0.0 > 0 }.map { "\(Quantity.grouped($0.0)) \($0.1)" }

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Driving
 import Platform
@@ -43,10 +44,10 @@ extension FailedRequests {
   ///
   /// - Parameters:
   ///   - timeoutCount: how many requests timed out.
-  ///   - teller: provides the messages between nodes during the first request that timed out.
+  ///   - explainer: provides the messages between nodes during the first request that timed out.
   func reports(
     requests: any RecordedLines, replies: any RecordedLines, timeoutCount: Int,
-    _ teller: @autoclosure () -> MessageTeller
+    _ explainer: @autoclosure () -> MessageExplainer
   ) -> [FailureReport] {
     func line(
       _ request: Request, _ direction: ExplainedLine.Direction, marking path: [JSONStep] = []
@@ -76,7 +77,7 @@ extension FailedRequests {
           ].compactMap(\.self)))
     }
     guard let unanswered else { return errors }
-    let messages = teller().messages(
+    let messages = explainer().messages(
       of: unanswered.node, from: unanswered.begun, until: unanswered.ended)
     let summary =
       "The first was made by c\(unanswered.client); n\(unanswered.node) "

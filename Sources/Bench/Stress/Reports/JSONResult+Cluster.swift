@@ -32,7 +32,8 @@ extension JSONEmitter {
 
   private mutating func append(_ counts: MessageCounts) {
     for (name, count) in [
-      ("sent", counts.sent), ("delivered", counts.delivered), ("lost_to_cuts", counts.lostToCuts),
+      ("sent", counts.sent), ("delivered", counts.delivered),
+      ("lost_to_cuts", counts.lostToPartitions),
       ("lost_by_chance", counts.lostByChance), ("lost_to_kills", counts.lostToKills),
       ("duplicated", counts.duplicated), ("reordered", counts.reordered),
     ] as [(StaticString, Int)] {

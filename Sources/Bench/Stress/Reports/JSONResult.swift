@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import CommandOptions
@@ -160,7 +161,7 @@ extension JSONEmitter {
     }
   }
 
-  fileprivate mutating func append(_ faults: ProtocolFaults) {
+  fileprivate mutating func append(_ faults: ProtocolViolations) {
     objects("protocol_faults", faults.kinds) { emitter, kind in
       emitter.member("kind", kind.name)
       emitter.member("count", faults.count(of: kind))

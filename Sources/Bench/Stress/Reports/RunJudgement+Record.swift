@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Driving
@@ -9,15 +10,15 @@ extension RunJudgement {
     let clock = MonotonicClock()
     var check = record.workload.judge(record.requests, record.replies, result.isCutShort)
     // In a short run, a correct node may refuse all operations of a kind.
-    if result.options.written != nil { check.allowFailedKinds() }
-    func teller() -> MessageTeller {
-      MessageTeller(
+    if result.options.replay != nil { check.allowFailedKinds() }
+    func explainer() -> MessageExplainer {
+      MessageExplainer(
         record.messages, between: result.network.endpoints, requests: record.requests,
         replies: record.replies)
     }
     if !check.anomalies.isEmpty {
       let counts: MessageCounts = result.network.servers
-      teller().review(
+      explainer().review(
         &check, faults: result.injectedFaults, hasLosses: counts.hasLosses,
         isSilent: result.options.nodeCount > 1 && counts.sent == 0)
     }
@@ -26,6 +27,6 @@ extension RunJudgement {
       analysisSeconds: clock.now().seconds(since: 0))
     failures = result.failures.reports(
       requests: record.requests, replies: record.replies, timeoutCount: result.figures.timeoutCount,
-      teller())
+      explainer())
   }
 }

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Driving
@@ -9,12 +10,14 @@ extension RunJudgement {
   // MARK: Tolerated violations
 
   /// The protocol violations that Maelstrom tolerates although no correct node commits them.
-  var toleratedFaults: [ProtocolFaultKind] { result.faults.kinds.filter(\.isToleratedViolation) }
+  var toleratedProtocolViolations: [ProtocolViolationKind] {
+    result.faults.kinds.filter(\.isToleratedViolation)
+  }
 
   /// The names of all tolerated violations, with their counts.
   var toleratedViolations: [(name: String, count: Int)] {
     check.beyond.map { ($0.kind.rawValue, $0.count) }
-      + toleratedFaults.map { ($0.name, result.faults.count(of: $0)) }
+      + toleratedProtocolViolations.map { ($0.name, result.faults.count(of: $0)) }
   }
 
   /// Describes the tolerated violations; `nil` if there are none.
@@ -34,7 +37,7 @@ extension RunJudgement {
       }
       text += "."
     }
-    if toleratedFaults.contains(.earlyMessage) {
+    if toleratedProtocolViolations.contains(.earlyMessage) {
       text += " An early message does break a Maelstrom run in which the peer starts late."
     }
     return text
@@ -47,10 +50,10 @@ extension RunJudgement {
   /// They do not change the verdict.
   var warnings: [String] {
     var warnings: [String] = []
-    if let flood: ProtocolFault = result.faults.kept.first(where: { $0.kind == .flood }) {
+    if let flood: ProtocolViolation = result.faults.kept.first(where: { $0.kind == .flood }) {
       warnings.append("There was a flood of messages: \(flood.detail).")
     }
-    if let fault: ProtocolFault = result.faults.kept.first(where: { $0.kind == .notPaused }) {
+    if let fault: ProtocolViolation = result.faults.kept.first(where: { $0.kind == .notPaused }) {
       warnings.append("Faults did not reach \(fault.node). \(fault.kind.rule)")
     }
     return warnings

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Driving
@@ -99,7 +100,7 @@ struct RunJudgement: Sendable {
   /// A node that exited early always fails Maelstrom's test. The output of a muted node was not read to the
   /// end, so the run cannot be called valid.
   private static func combine(
-    _ check: Judgement, _ availability: Availability?, _ faults: ProtocolFaults
+    _ check: Judgement, _ availability: Availability?, _ faults: ProtocolViolations
   ) -> (verdict: Verdict, reasons: [String]) {
     var check = check
     for kind in faults.kinds where kind.consequence == .leavesVerdictOpen {
@@ -176,9 +177,9 @@ extension Availability {
   }
 }
 
-extension ProtocolFaults {
+extension ProtocolViolations {
   /// The names of the nodes whose retained violations have this consequence.
-  fileprivate func names(causing consequence: ProtocolFaultKind.Consequence) -> String {
+  fileprivate func names(causing consequence: ProtocolViolationKind.Consequence) -> String {
     kept.filter { $0.kind.consequence == consequence }.map(\.node).distinct.joined(separator: ", ")
   }
 }

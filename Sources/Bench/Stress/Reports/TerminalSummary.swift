@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Driving
@@ -110,7 +111,7 @@ struct TerminalSummary {
     guard counts.sent > 0 || isCluster else { return nil }
     let share = Quantity.fixed(judgement.perOperation(counts) ?? 0, digits: 3)
     return "\(Quantity.grouped(counts.sent)) messages of nodes and services, \(share) an operation"
-      + (counts.mishapsText.map { "; \($0)" } ?? "")
+      + (counts.linkFaultsText.map { "; \($0)" } ?? "")
   }
 
   private var usage: String {

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import CommandOptions
@@ -38,7 +39,7 @@ extension Options {
     guard let replayPath else { return self }
     let file: TextFile = try TextFile(
       replayPath, byteCountMax: Self.replayByteCountMax,
-      reportProgress: isQuiet ? nil : { ErrorStream.tell($0) })
+      reportProgress: isQuiet ? nil : { ErrorStream.report($0) })
     do {
       let head: ArraySlice<UInt8>? = try file.nextNonblankLine()
       guard let head else { throw TextFileError(path: replayPath, reason: "is empty") }
@@ -47,9 +48,9 @@ extension Options {
       while let line: ArraySlice<UInt8> = try file.nextNonblankLine() {
         try reader.read(line.bytes)
       }
-      let run: WrittenRun = try reader.finish()
+      let run: Replay = try reader.finish()
       if !isQuiet, run.operations.count >= Self.largeOperationCount {
-        ErrorStream.tell("preparing \(Quantity.counted(run.operations.count, "request"))")
+        ErrorStream.report("preparing \(Quantity.counted(run.operations.count, "request"))")
       }
       return options.playing(run)
     } catch let refusal as Refusal {
@@ -126,13 +127,13 @@ extension Options {
   }
 
   /// The options that play a replay, with no generated operations.
-  func playing(_ run: WrittenRun) -> Options {
+  func playing(_ run: Replay) -> Options {
     var options = self
-    options.written = run
+    options.replay = run
     // Trailing faults take one more turn.
     options.operationCount = run.operations.count + (run.hasTrailingFaults ? 1 : 0)
     options.ratePerSecond = 0
-    options.timeLimitSeconds = haste == nil ? 86_400 : 10
+    options.timeLimitSeconds = trial == nil ? 86_400 : 10
     options.kafka.crashSeconds = 0
     options.kafka.crashRatio = nil
     let count = run.clientCount(nodeCount: nodeCount)
@@ -164,8 +165,8 @@ extension Options {
         emitter.member("held", messages.map(\.text))
       }
     }
-    let run: WrittenRun = written ?? WrittenRun()
-    let steps: [Int: [WrittenRun.FaultStep]] = run.faultSteps
+    let run: Replay = replay ?? Replay()
+    let steps: [Int: [Replay.FaultStep]] = run.faultSteps
     for number in 0...run.operations.count {
       for (fault, isBeginning) in steps[number] ?? [] {
         emitter.line { emitter in
@@ -174,7 +175,7 @@ extension Options {
         }
       }
       guard number < run.operations.count else { break }
-      let operation: WrittenRun.Operation = run.operations[number]
+      let operation: Replay.Operation = run.operations[number]
       emitter.line { emitter in
         emitter.member("src", "c\(firstClient + operation.client)")
         emitter.member("dest", nodes.name(of: operation.client % nodeCount))

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Driving
 import Platform
@@ -22,7 +23,7 @@ extension Shrinker {
     options.recoverySeconds = options.nodeCount > 1 ? restSeconds : 0
     options.held = hasMessages ? .these([]) : nil
     options.faults.kinds = []
-    options.haste = Haste(replyTimeoutNanoseconds: original.patience / 5)
+    options.trial = TrialSettings(replyTimeoutNanoseconds: original.patience / 5)
     return options
   }
 
@@ -40,7 +41,7 @@ extension Shrinker {
 
   /// Finds a failing replay, from a new run that is as short as possible or from the original run.
   mutating func begin(with record: RunRecord) -> Bool {
-    if let run: WrittenRun = original.options.written {
+    if let run: Replay = original.options.replay {
       var options: Options = hurried.playing(run)
       options.held = original.options.held
       return [0.3, 0].contains { !isOver && take([options], least: $0) != nil }
@@ -57,7 +58,7 @@ extension Shrinker {
           }
           guard take(candidates) != nil, let trial = smallest else { continue }
           smallest?.options.faults.kinds = []
-          let run = WrittenRun(
+          let run = Replay(
             of: trial.record, trial.result.figures, nodeCount: trial.options.nodeCount,
             trial.result.injectedFaults)
           guard take([options(run)], least: least) != nil else { continue }
@@ -69,7 +70,7 @@ extension Shrinker {
         }
       }
       guard originalCount <= Self.writtenCountMax else { continue }
-      let run = WrittenRun(
+      let run = Replay(
         of: record, original.figures, nodeCount: original.options.nodeCount,
         original.injectedFaults)
       if !isOver, take([hurried.playing(run)], least: least) != nil { return true }

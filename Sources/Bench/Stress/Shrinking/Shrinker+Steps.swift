@@ -192,7 +192,7 @@ extension Shrinker {
   private mutating func useFewerClients() {
     let nodeCount = smallest?.options.nodeCount ?? 1
     var variants: [Options] = []
-    func add(nodeCount: Int, _ change: (inout WrittenRun.Operation) -> Void) {
+    func add(nodeCount: Int, _ change: (inout Replay.Operation) -> Void) {
       var run = run
       for place in run.operations.indices { change(&run.operations[place]) }
       run.faults = run.faults.compactMap { $0.between(NodeNames(count: nodeCount)) }

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Driving
 import Platform
@@ -60,7 +61,7 @@ struct Shrinker {
     original = result
     self.complaint = complaint
     mayBeLateness =
-      judgement.check.anomalies.first { $0.kind.rawValue == complaint }?.kind.isOfTheEnd ?? true
+      judgement.check.anomalies.first { $0.kind.rawValue == complaint }?.kind.needsFinalRead ?? true
     counts = [result.figures.operationCount]
     // Time is reserved for the confirmation, in which nodes get longer to deliver missing values.
     let lastSeconds =
@@ -128,7 +129,7 @@ struct Shrinker {
   var isOver: Bool { Interrupt.count > 0 || MonotonicClock.now > deadline }
 
   /// The smallest run so far.
-  var run: WrittenRun { smallest?.options.written ?? WrittenRun() }
+  var run: Replay { smallest?.options.replay ?? Replay() }
 
   /// Whether a trial fails like the original; an interrupted trial does not count.
   func fails(_ trial: Trial?) -> Bool {
@@ -170,7 +171,7 @@ struct Shrinker {
   /// Accepts a failed run if it fails repeatedly, which is assumed for a run with one client.
   private mutating func verify(_ trial: Trial?, _ least: Double?) -> Bool {
     guard let trial, fails(trial) else { return false }
-    if trial.options.clientCount == 1 || trial.options.written == nil {
+    if trial.options.clientCount == 1 || trial.options.replay == nil {
       accept(trial)
       markProven(trial)
       return true
@@ -224,19 +225,19 @@ struct Shrinker {
     if case .some? = trial.options.held {
       trial.options.held = .these(trial.holding.messages { _ in true })
     }
-    let count = trial.options.written?.operations.count ?? trial.result.figures.operationCount
+    let count = trial.options.replay?.operations.count ?? trial.result.figures.operationCount
     guard count < counts.last ?? 0 else { return }
     counts.append(count)
     progress.note(SmallRun.path(counts))
   }
 
   /// The options of the smallest run so far, with another replay.
-  func options(_ run: WrittenRun) -> Options {
+  func options(_ run: Replay) -> Options {
     (smallest?.options ?? original.options).playing(run)
   }
 
   /// The options of the smallest run so far, with a subset of its operations.
-  func options(keeping isKept: (Int, WrittenRun.Operation) -> Bool) -> Options {
+  func options(keeping isKept: (Int, Replay.Operation) -> Bool) -> Options {
     let nodeCount = smallest?.options.nodeCount ?? 1
     var options = options(run.keeping(nodeCount: nodeCount, isKept))
     if let smallest, case .these(let messages)? = smallest.options.held, !messages.isEmpty {
@@ -264,7 +265,7 @@ struct Shrinker {
       progress.note("\(SmallRun.path(counts)); is played \(count) times")
       var options = smallest.options
       if mayBeLateness {
-        options.haste = Haste(
+        options.trial = TrialSettings(
           replyTimeoutNanoseconds: original.patience, waitsForMissing: true)
         options.recoverySeconds =
           original.options.recoverySeconds

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Driving
@@ -41,7 +42,7 @@ struct SmallRun {
   }
 
   /// The first protocol violation, which is either the complaint or a likely cause of it.
-  private var fault: ProtocolFault? {
+  private var fault: ProtocolViolation? {
     let faults = trial.result.faults.kept
     return faults.first { $0.kind.name == complaint } ?? faults.first
   }
@@ -116,7 +117,7 @@ struct SmallRun {
   /// The operations in order, each with its reply; the middle of a long list is omitted.
   private var operations: [String] {
     let record = trial.record
-    let run = trial.options.written ?? WrittenRun()
+    let run = trial.options.replay ?? Replay()
     let asked = record.operations(until: trial.result.figures.endedAt)
     var lines = asked.enumerated().flatMap { number, operation in
       let isAlone = asked[..<number].allSatisfy { $0.completed <= operation.invoked }
@@ -170,7 +171,7 @@ struct SmallRun {
   }
 }
 
-extension WrittenRun {
+extension Replay {
   /// Describes the faults and the pause before an operation.
   func events(before number: Int) -> [String] {
     let pause = operations.indices.contains(number) ? operations[number].pause : 0

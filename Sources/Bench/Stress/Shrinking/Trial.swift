@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Driving
@@ -28,7 +29,7 @@ final class Trial {
         options, options.makeWorkload(seed: seed), program: program, seed: seed)
     else { return nil }
     // A single node has no replication to wait for.
-    if options.nodeCount == 1, let timeout = options.haste?.replyTimeoutNanoseconds {
+    if options.nodeCount == 1, let timeout = options.trial?.replyTimeoutNanoseconds {
       bench.finalPhaseNanoseconds = min(bench.finalPhaseNanoseconds, 2 * timeout)
     }
     guard (try? bench.run()) != nil else { return nil }
@@ -57,7 +58,7 @@ final class Trial {
 extension RunJudgement {
   /// The names of the violations and anomalies that keep the run from being valid, fatal ones first.
   var complaints: [String] {
-    func faults(_ consequences: [ProtocolFaultKind.Consequence]) -> [String] {
+    func faults(_ consequences: [ProtocolViolationKind.Consequence]) -> [String] {
       result.faults.kinds.filter { consequences.contains($0.consequence) }.map(\.name)
     }
     func anomalies(_ isMeant: (AnomalyConsequence) -> Bool) -> [String] {
@@ -67,7 +68,8 @@ extension RunJudgement {
         .map { $0.kind.rawValue }
     }
     return faults([.mutesNode, .failsTest]) + anomalies { $0 == .invalid }
-      + (result.options.isStrict ? anomalies { $0 == .beyond } + toleratedFaults.map(\.name) : [])
+      + (result.options.isStrict
+        ? anomalies { $0 == .beyond } + toleratedProtocolViolations.map(\.name) : [])
       + anomalies { if case .unknown = $0 { true } else { false } } + faults([.leavesVerdictOpen])
   }
 }

@@ -1,3 +1,4 @@
+@testable import Explaining
 import Testing
 
 @testable import Checking

@@ -1,3 +1,4 @@
+@testable import Explaining
 import TestSupport
 import Testing
 

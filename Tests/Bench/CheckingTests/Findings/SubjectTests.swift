@@ -1,3 +1,4 @@
+@testable import Explaining
 import Testing
 
 @testable import Checking
@@ -57,7 +58,7 @@ import Testing
   }
 
   @Test func onlyAWrittenValueIsASubject() {
-    func subject(_ body: String, _ place: LinePlace) -> Subject? {
+    func subject(_ body: String, _ place: LineLocation) -> Subject? {
       Subject(at: place, in: Array(#"{"body":\#(body)}"#.utf8))
     }
     #expect(

@@ -1,3 +1,4 @@
+@testable import Explaining
 import Testing
 
 @testable import Checking
@@ -184,7 +185,7 @@ struct KafkaExplanationTests {
       Array(
         #"{"body":{"offset":1},"b\u006fdy":{"offset":2,"msgs":{"5":[[0,1]],"\u0035":[[0,7],[1,8]]},"#
           .utf8) + Array(#""o\u0066fset":3}}"#.utf8)
-    func text(_ place: LinePlace) -> String? {
+    func text(_ place: LineLocation) -> String? {
       place.find(in: line).map { String(decoding: line[$0], as: UTF8.self) }
     }
     #expect(text(.acknowledgedOffset) == "3")

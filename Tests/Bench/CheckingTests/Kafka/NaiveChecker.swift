@@ -1,3 +1,4 @@
+@testable import Explaining
 @testable import Checking
 
 /// The checker's twin: the definitions of jepsen.tests.kafka written down as they stand, with sets

@@ -1,3 +1,4 @@
+@testable import Explaining
 @testable import Checking
 
 /// A small history of the broadcast workload.

@@ -28,7 +28,7 @@ struct NaiveNetwork {
 
   private let options: NetworkOptions
   private var latency: LatencyDraw
-  private var mishaps: Mishaps
+  private var linkFaults: LinkFaults
   private(set) var messages: [Message] = []
   private(set) var sentCount = 0
   private(set) var lostByChanceCount = 0
@@ -38,7 +38,7 @@ struct NaiveNetwork {
     self.options = options
     var seeds = SplitMix64(seed: seed)
     latency = LatencyDraw(options, seed: seeds.next())
-    mishaps = Mishaps(options, seeds: &seeds)
+    linkFaults = LinkFaults(options, seeds: &seeds)
   }
 
   mutating func send(
@@ -53,8 +53,8 @@ struct NaiveNetwork {
     }
     if case .client = source { return add(0, 0) }
     let delay = latency.next()
-    var fate = Mishaps.Fate()
-    if case .node = source, case .node = destination { fate = mishaps.next() }
+    var fate = LinkFaults.Fate()
+    if case .node = source, case .node = destination { fate = linkFaults.next() }
     if fate.isLost { lostByChanceCount += 1 } else { add(fate.holdBack, delay) }
     if let holdBack = fate.copyHoldBack { add(holdBack, latency.next()) }
   }

@@ -30,8 +30,8 @@ import Testing
     network.send("service", from: .service(.linearizable), to: .node(1), at: 1)
     #expect(
       network.arrivals(until: 1).map(\.text).sorted() == ["02", "10", "21", "client", "service"])
-    #expect(network.counts.servers.lostToCuts == 1)
-    #expect(network.counts.link(from: .node(0), to: .node(1))?.lostToCuts == 1)
+    #expect(network.counts.servers.lostToPartitions == 1)
+    #expect(network.counts.link(from: .node(0), to: .node(1))?.lostToPartitions == 1)
   }
 
   /// net.clj `recv!` looks at partitions when it takes a message, before the sleep.
@@ -43,7 +43,7 @@ import Testing
     network.send("waits", from: .node(0), to: .node(1), at: milliseconds(1))
     network.cut(links([(0, 1)]), at: milliseconds(2))
     #expect(network.arrivals(until: .distantFuture).map(\.text) == ["taken"])
-    #expect(network.counts.servers.lostToCuts == 1)
+    #expect(network.counts.servers.lostToPartitions == 1)
   }
 
   /// What is lost is lost at once, and does not make the thread sleep.
@@ -83,7 +83,7 @@ import Testing
     network.send("a", from: .node(0), to: .node(1), at: 0)
     network.cut(links([(0, 1)]), at: milliseconds(cutAt))
     #expect(network.arrivals(until: .distantFuture).count == 1 - lostCount)
-    #expect(network.counts.servers.lostToCuts == lostCount)
+    #expect(network.counts.servers.lostToPartitions == lostCount)
   }
 
   @Test func oneCauseHealsNoOther() {

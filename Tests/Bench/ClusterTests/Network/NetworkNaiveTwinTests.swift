@@ -95,7 +95,7 @@ import Testing
   {
     let counts = network.counts
     func endedCount(_ counts: MessageCounts) -> Int {
-      counts.delivered + counts.lostToCuts + counts.lostByChance + counts.lostToKills
+      counts.delivered + counts.lostToPartitions + counts.lostByChance + counts.lostToKills
     }
     let (all, servers) = (counts.all, counts.servers)
     let (inFlight, loggedCount) = (network.inFlightCount, network.log.entries.count)
@@ -119,7 +119,7 @@ import Testing
     // Of what arrives in the same moment at different receivers, either may be fetched first.
     #expect(arrivals.map(\.description).sorted() == expected.map(\.description).sorted())
     let all = network.counts.all
-    #expect(all.lostToCuts == cutCount)
+    #expect(all.lostToPartitions == cutCount)
     #expect(all.lostToKills == killCount)
     #expect(all.lostByChance == twin.lostByChanceCount)
   }

@@ -13,18 +13,18 @@ import Testing
   }
 
   @Test func aLineWithoutEndIsCutWithAWordOnHowMuch() {
-    let lines = log([String(repeating: "x", count: 10_000), "\nnext\n"]).lastWords
+    let lines = log([String(repeating: "x", count: 10_000), "\nnext\n"]).stderrTail
     #expect(lines == [String(repeating: "x", count: 4096) + "… (5904 bytes more)", "next"])
   }
 
   @Test func whatATerminalWouldObeyIsEscaped() {
     #expect(
-      log(["\u{1B}[2J\tgone\r\n\u{202E}x"]).lastWords == [#"\u001b[2J    gone\r"#, #"\u202ex"#])
+      log(["\u{1B}[2J\tgone\r\n\u{202E}x"]).stderrTail == [#"\u001b[2J    gone\r"#, #"\u202ex"#])
   }
 
   /// Only the end of a piece is looked at, and that must not be seen: against all lines, split.
   @Test func theLastLinesAreTheSameHoweverMuchComesAtOnce() {
-    #expect(log([""]).lastWords == [])
+    #expect(log([""]).stderrTail == [])
     var random = SplitMix64(seed: TestSeed.value)
     for _ in 0..<100 {
       let lines = (0..<random.next() % 100).map { number in
@@ -39,7 +39,7 @@ import Testing
         text = String(text.dropFirst(count))
       }
       let all = expected.last == "" ? expected.dropLast() : expected[...]
-      #expect(log(pieces).lastWords == all.suffix(32).map(String.init), "SEED=\(TestSeed.value)")
+      #expect(log(pieces).stderrTail == all.suffix(32).map(String.init), "SEED=\(TestSeed.value)")
     }
   }
 }

@@ -9,7 +9,7 @@ enum StoreAgreement {
   static func disagreement(onEDN text: RawSpan) -> String? {
     var json = JSONEmitter()
     var reader = EDNScanner(text)
-    do throws(DataFault) { try reader.convertValue(to: &json) } catch { return nil }
+    do throws(DataError) { try reader.convertValue(to: &json) } catch { return nil }
     if let complaint = complaint(json.bytes) { return complaint }
     var skipper = EDNScanner(text)
     guard (try? skipper.skipValue()) != nil, skipper.position == reader.position else {
@@ -24,10 +24,10 @@ enum StoreAgreement {
     var rest = bytes
     while !rest.isEmpty {
       var indexer = FressianScanner(rest, addsNames: true)
-      do throws(DataFault) { _ = try indexer.event(&caches) } catch { return nil }
+      do throws(DataError) { _ = try indexer.event(&caches) } catch { return nil }
       var json = JSONEmitter()
       var reader = FressianScanner(rest, addsNames: false)
-      do throws(DataFault) {
+      do throws(DataError) {
         try reader.convertMessage(to: &json, &caches)
         if let complaint = complaint(json.bytes) { return complaint }
         guard reader.position == indexer.position else {

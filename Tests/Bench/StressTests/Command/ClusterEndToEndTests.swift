@@ -1,3 +1,4 @@
+@testable import Explaining
 import TestSupport
 import Testing
 
@@ -55,7 +56,7 @@ import Testing
     #expect(injected.allSatisfy { $0.end ?? 0 >= $0.start && !$0.event.isWithoutEffect })
     let servers = outcome.result.network.servers
     #expect(servers.sent > 0 && servers.delivered > 0)
-    if kinds.contains(.partition) { #expect(servers.lostToCuts > 0) }
+    if kinds.contains(.partition) { #expect(servers.lostToPartitions > 0) }
   }
 
   /// A node that is ended comes back under its name with nothing in its memory, and the run goes on.
@@ -136,7 +137,7 @@ import Testing
       }
       outcome.expect(.invalid, faults: [.exited: 1])
       #expect(outcome.result.faults.kept.first?.node == "n1")
-      #expect(outcome.result.nodes.map(\.lastWords) == [[], ["enough"], []])
+      #expect(outcome.result.nodes.map(\.stderrTail) == [[], ["enough"], []])
       if keepsGoing {
         // The clients of the others go on; n1's wait for five seconds each.
         #expect(outcome.result.figures.counts.ok > 500)

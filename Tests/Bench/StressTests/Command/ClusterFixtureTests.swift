@@ -1,3 +1,4 @@
+@testable import Explaining
 import Foundation
 import TestSupport
 import Testing
@@ -65,7 +66,7 @@ struct ClusterFixtureTests {
     }
     #expect(outcome.judgement.verdict == .invalid)
     #expect(outcome.anomalies.contains(.lostWrite), "\(outcome.anomalies)")
-    #expect(outcome.result.network.servers.lostToCuts > 0)
+    #expect(outcome.result.network.servers.lostToPartitions > 0)
   }
 }
 

@@ -1,3 +1,4 @@
+@testable import Explaining
 import Foundation
 import TestSupport
 import Testing
@@ -80,8 +81,8 @@ import Testing
   }
 
   @Test(
-    arguments: [("invent", nil), ("invent-key", .foreignKey)] as [(String, ProtocolFaultKind?)])
-  func whatNobodySentLeavesTheVerdictUnknown(fault: String, kind: ProtocolFaultKind?) throws {
+    arguments: [("invent", nil), ("invent-key", .foreignKey)] as [(String, ProtocolViolationKind?)])
+  func whatNobodySentLeavesTheVerdictUnknown(fault: String, kind: ProtocolViolationKind?) throws {
     let outcome = try run(faulty: fault, finalSeconds: 1)
     #expect(outcome.judgement.verdict == .unknown)
     #expect(outcome.judgement.exitStatus == 2)
@@ -95,8 +96,8 @@ import Testing
       ("debug-text", .notJSON, "got request number 300"), ("blank-line", .blankLine, ""),
       ("unknown-destination", .unknownDestination, "c999999"),
       ("extra-top-key", .notAMessage, "\"time\""),
-    ] as [(String, ProtocolFaultKind, String)])
-  func oneBadLineMutesTheNode(fault: String, kind: ProtocolFaultKind, text: String) throws {
+    ] as [(String, ProtocolViolationKind, String)])
+  func oneBadLineMutesTheNode(fault: String, kind: ProtocolViolationKind, text: String) throws {
     let outcome = try run(faulty: fault)
     outcome.expect(.invalid, faults: [kind: 1])
     #expect(outcome.anomalies.contains(.unseen))
@@ -126,9 +127,9 @@ import Testing
     arguments: [
       ("abort", .exited, "signal 6"), ("close-stdout", .outputClosed, "its stdout ended"),
       ("close-stdin", .inputClosed, ""), ("die", .exited, "exit status 3"),
-    ] as [(String, ProtocolFaultKind, String)])
+    ] as [(String, ProtocolViolationKind, String)])
   func aNodeThatStopsToListenOrToSpeakIsInvalid(
-    fault: String, kind: ProtocolFaultKind, detail: String
+    fault: String, kind: ProtocolViolationKind, detail: String
   ) throws {
     let outcome = try run(faulty: fault)
     outcome.expect(.invalid, faults: [kind: 1])

@@ -1,3 +1,4 @@
+@testable import Explaining
 import Testing
 
 @testable import Checking
@@ -10,7 +11,7 @@ struct KafkaRun {
   let judgement: RunJudgement
 
   var result: RunResult { judgement.result }
-  var faults: ProtocolFaults { result.faults }
+  var faults: ProtocolViolations { result.faults }
 
   var anomalies: Set<KafkaAnomaly> {
     Set(judgement.check.anomalies.compactMap { $0.kind as? KafkaAnomaly })
@@ -43,7 +44,7 @@ struct KafkaRun {
 
   /// Checks the verdict and the protocol faults; a valid run must have no anomalies either.
   func expect(
-    _ verdict: Verdict, faults counts: [ProtocolFaultKind: Int] = [:],
+    _ verdict: Verdict, faults counts: [ProtocolViolationKind: Int] = [:],
     at place: SourceLocation = #_sourceLocation
   ) {
     #expect(judgement.verdict == verdict, "\(judgement.reasons)", sourceLocation: place)

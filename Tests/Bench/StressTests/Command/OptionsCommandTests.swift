@@ -54,7 +54,7 @@ import Testing
       for (field, initial) in fields where field.text != initial.text { changed.insert(field.name) }
     }
     // What stands in the file of --replay, and what --shrink sets for its many runs.
-    changed.formUnion(["written", "held", "haste"])
+    changed.formUnion(["replay", "held", "trial"])
     #expect(changed == Set(Self.fields(of: Options()).map(\.name)))
   }
 

@@ -30,7 +30,7 @@ import Testing
     #expect(Progress.line(snapshot, columnCount: 50).count == 50)
   }
 
-  private let fault = ProtocolFault(
+  private let fault = ProtocolViolation(
     kind: .notJSON, node: "n1", time: 1_500_000, detail: "expected a value at byte 0",
     line: "got it")
 

@@ -1,3 +1,4 @@
+@testable import Explaining
 import Testing
 
 @testable import Checking
@@ -15,8 +16,8 @@ struct FailedRequestsTests {
       ended: 2_000_000)
   }
 
-  private func teller(_ log: DeliveryLog = DeliveryLog()) throws -> MessageTeller {
-    MessageTeller(
+  private func explainer(_ log: DeliveryLog = DeliveryLog()) throws -> MessageExplainer {
+    MessageExplainer(
       log, between: EndpointNumbers(nodeCount: 1), requests: try Spool(), replies: try Spool())
   }
 
@@ -34,7 +35,7 @@ struct FailedRequestsTests {
         in: Array(line.utf8).bytes, request(1, reply: position))
     }
     let reports = failures.reports(
-      requests: requests, replies: replies, timeoutCount: 0, try! teller())
+      requests: requests, replies: replies, timeoutCount: 0, try! explainer())
     #expect(
       reports.map(\.title) == [
         #"error 13 (crash): "no handler""#, #"error 22 (precondition-failed): "not 5""#,
@@ -62,7 +63,7 @@ struct FailedRequestsTests {
     failures.addUnanswered(request(4))
     failures.addUnanswered(request(5))
     let reports = failures.reports(
-      requests: try Spool(), replies: try Spool(), timeoutCount: 2, try! teller())
+      requests: try Spool(), replies: try Spool(), timeoutCount: 2, try! explainer())
     #expect(reports.map(\.title) == ["no reply"] && reports[0].count == 2)
     #expect(
       reports[0].explanation.summary

@@ -7,7 +7,7 @@ import Testing
 /// What nodes say to each other and to services, without processes.
 @Suite struct LoadForwardingTests {
   /// What is written to a node because another, n0, says this.
-  private func delivered(_ line: String, to node: Int, fault: ProtocolFaultKind? = nil) throws
+  private func delivered(_ line: String, to node: Int, fault: ProtocolViolationKind? = nil) throws
     -> String
   {
     var load = try Load(nodeCount: 3)

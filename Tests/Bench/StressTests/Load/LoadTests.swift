@@ -1,3 +1,4 @@
+@testable import Explaining
 import Testing
 
 @testable import Checking
@@ -130,7 +131,7 @@ import Testing
     arguments: [
       (
         #"{"src":"n0","dest":"c1","body":{"type":"send_ok","in_reply_to":9,"offset":0}}"#,
-        ProtocolFaultKind.unexpectedReply, false
+        ProtocolViolationKind.unexpectedReply, false
       ),
       (#"{"src":"n0","dest":"c1","body":{"type":"send_ok","offset":0}}"#, .unexpectedReply, false),
       (
@@ -147,8 +148,8 @@ import Testing
       (#"{"src":"n0","dest":"c0","body":{}}"#, .clientGone, true),
       (#"{"src":"n7","dest":"c1","body":{}}"#, .unknownSource, true),
       (#"{"src":"c9","dest":"c1","body":{}}"#, .unknownSource, true), ("hello", .notJSON, true),
-    ] as [(String, ProtocolFaultKind, Bool)])
-  func aLineThatIsNoReplyIsAFault(line: String, kind: ProtocolFaultKind, mutes: Bool) throws {
+    ] as [(String, ProtocolViolationKind, Bool)])
+  func aLineThatIsNoReplyIsAFault(line: String, kind: ProtocolViolationKind, mutes: Bool) throws {
     var load = try load()
     let fault = load.take(line)
     #expect(fault?.kind == kind)
@@ -189,7 +190,7 @@ import Testing
 
   @Test func whatTheNodeDidIsAFaultWithItsUnfinishedLine() throws {
     for (kind, mutes) in [
-      (ProtocolFaultKind.endlessLine, true), (.noNewline, false), (.outputClosed, true),
+      (ProtocolViolationKind.endlessLine, true), (.noNewline, false), (.outputClosed, true),
       (.inputClosed, true), (.exited, false),
     ] {
       var load = try load()

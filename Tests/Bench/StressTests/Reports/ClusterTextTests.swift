@@ -34,9 +34,9 @@ import Testing
   @Test func whatDidNotSimplyArriveIsTold() {
     var counts = MessageCounts()
     counts.sent = 5000
-    #expect(counts.mishapsText == nil)
-    counts.lostToCuts = 1200
+    #expect(counts.linkFaultsText == nil)
+    counts.lostToPartitions = 1200
     counts.reordered = 3
-    #expect(counts.mishapsText == "1,200 lost to cuts, 3 overtaken")
+    #expect(counts.linkFaultsText == "1,200 lost to cuts, 3 overtaken")
   }
 }

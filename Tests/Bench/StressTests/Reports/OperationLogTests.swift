@@ -1,3 +1,4 @@
+@testable import Explaining
 import Foundation
 import TestSupport
 import Testing

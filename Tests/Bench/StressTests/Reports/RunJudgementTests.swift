@@ -1,3 +1,4 @@
+@testable import Explaining
 import Testing
 
 @testable import Checking
@@ -7,7 +8,7 @@ import Testing
 
 @Suite struct RunJudgementTests {
   private func judgement(
-    _ verdict: Verdict, faults: [ProtocolFaultKind] = [], assertions: [String] = []
+    _ verdict: Verdict, faults: [ProtocolViolationKind] = [], assertions: [String] = []
   ) throws -> RunJudgement {
     var run = SampleRun()
     run.addLoad()
@@ -25,9 +26,9 @@ import Testing
       (.valid, [.exited], .invalid, 1), (.unknown, [.exited], .invalid, 1),
       (.unknown, [.notJSON], .invalid, 1), (.valid, [.foreignKey], .unknown, 2),
       (.invalid, [.foreignKey], .unknown, 2),
-    ] as [(Verdict, [ProtocolFaultKind], Verdict, Int32)])
+    ] as [(Verdict, [ProtocolViolationKind], Verdict, Int32)])
   func faultsOfTheProtocolCountBesideTheCheckersVerdict(
-    check: Verdict, faults: [ProtocolFaultKind], verdict: Verdict, status: Int32
+    check: Verdict, faults: [ProtocolViolationKind], verdict: Verdict, status: Int32
   ) throws {
     let judgement = try judgement(check, faults: faults)
     #expect(judgement.verdict == verdict)

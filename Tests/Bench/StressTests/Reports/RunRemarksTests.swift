@@ -1,3 +1,4 @@
+@testable import Explaining
 import Testing
 
 @testable import Checking
@@ -16,15 +17,16 @@ import Testing
   }
 
   @Test(
-    arguments: ProtocolFaultKind.all.filter { $0.consequence == .isIgnored } + [.malformedReply])
-  func aToleratedFaultIsRemarkedAndCountsUnderStrict(kind: ProtocolFaultKind) {
-    let advisory: [ProtocolFaultKind] = [.lateReply, .flood, .notPaused, .restless, .silent]
+    arguments: ProtocolViolationKind.all.filter { $0.consequence == .isIgnored } + [.malformedReply]
+  )
+  func aToleratedFaultIsRemarkedAndCountsUnderStrict(kind: ProtocolViolationKind) {
+    let advisory: [ProtocolViolationKind] = [.lateReply, .flood, .notPaused, .restless, .silent]
     let (lenient, strict) = (judge(kind, isStrict: false), judge(kind, isStrict: true))
     #expect(lenient.exitStatus == 0 && strict.exitStatus == (advisory.contains(kind) ? 0 : 1))
     #expect((lenient.remark?.contains("\(kind.name) (1)") ?? false) != advisory.contains(kind))
   }
 
-  private func judge(_ kind: ProtocolFaultKind, isStrict: Bool) -> RunJudgement {
+  private func judge(_ kind: ProtocolViolationKind, isStrict: Bool) -> RunJudgement {
     run {
       $0.faults.add(kind, of: "n0", time: 0)
       $0.options.isStrict = isStrict

@@ -1,3 +1,4 @@
+@testable import Explaining
 @testable import Checking
 @testable import Cluster
 @testable import Platform
@@ -11,7 +12,7 @@ struct SampleRun {
   var seed: UInt64 = 42
   var figures = LoadFigures(of: WorkloadName.kafka.kindNames, startedAt: 0)
   var timeline = Timeline(kindCount: 3, start: 0)
-  var faults = ProtocolFaults()
+  var faults = ProtocolViolations()
   var final = FinalPhaseFigures()
   var network = NetworkCounts(nodeCount: 1)
   var kinds = MessageKinds()
@@ -27,7 +28,7 @@ struct SampleRun {
       seed: seed, figures: figures, timeline: timeline.intervals, faults: faults,
       secondReading: SecondReading(), final: final, network: network, messageKinds: kinds.names,
       injectedFaults: injectedFaults,
-      nodes: [NodeOutcome(name: "n0", ending: ending, lastWords: ["last words"])],
+      nodes: [NodeOutcome(name: "n0", ending: ending, stderrTail: ["last words"])],
       isInterrupted: true)
     return RunJudgement(check, of: result, operationCount: operationCount, analysisSeconds: 0.25)
   }

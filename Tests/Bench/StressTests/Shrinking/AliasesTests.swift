@@ -1,3 +1,4 @@
+@testable import Explaining
 import Platform
 import Testing
 
@@ -24,9 +25,9 @@ import Testing
     let options = try Options().replaying(([head] + lines).joined(separator: "\n"))
     let workload = options.makeWorkload(seed: 0)
     workload.makeClients(options.clientCount)
-    for (index, (operation, step)) in zip(options.written?.operations ?? [], script).enumerated() {
+    for (index, (operation, step)) in zip(options.replay?.operations ?? [], script).enumerated() {
       let time = Int64(index + 1) * 1_000_000_000
-      #expect(workload.beginWritten(0, time, operation.body) != nil)
+      #expect(workload.beginReplayed(0, time, operation.body) != nil)
       var buffer = ByteBuffer()
       workload.write(0, &buffer)
       let sent = String(decoding: buffer.bytes.copy, as: UTF8.self)
@@ -36,7 +37,7 @@ import Testing
         #"{"src":"n0","dest":"c1","body":{"type":"\#(step.type)_ok"\#(members)}}"#.utf8)
       var reply = ReadReply(workload.replyFormat)
       _ = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply, workload.readMember)
-      var faults: [ProtocolFaultKind] = []
+      var faults: [ProtocolViolationKind] = []
       _ = workload.take(0, InputBuffer.Line(bytes: line.bytes, position: 0), time, &faults)
       workload.end(
         0,

@@ -1,3 +1,4 @@
+@testable import Explaining
 import TestSupport
 import Testing
 
@@ -21,10 +22,10 @@ import Testing
     options.programArguments = ["correct", workload.rawValue]
     options.recoverySeconds = 0.3
     options.isQuiet = true
-    options.haste = Haste()
+    options.trial = TrialSettings()
     let trial = try #require(
       Trial.play(options, program: StressProcess.product("FaultyNode")), "it did not start")
-    let run = WrittenRun(
+    let run = Replay(
       of: trial.record, trial.result.figures, nodeCount: options.nodeCount)
     #expect(run.operations.count == 40)
     return (0..<4).map { _ in
@@ -42,7 +43,7 @@ import Testing
     options.isStrict = true
     options.recoverySeconds = 0
     options = try options.replaying(text)
-    options.haste = Haste()
+    options.trial = TrialSettings()
     return try #require(Trial.play(options, program: StressProcess.product("FaultyNode")))
   }
 
@@ -70,7 +71,7 @@ import Testing
       {"src":"c4","dest":"n0","body":{"type":"broadcast","message":3}}
       """, "broadcast")
     #expect(trial.judgement.complaints.contains("not-converged"))
-    #expect(trial.result.network.servers.lostToCuts == 1)
+    #expect(trial.result.network.servers.lostToPartitions == 1)
     #expect(trial.result.injectedFaults.count == 1)
   }
 
@@ -124,7 +125,7 @@ import Testing
         #expect(trial.judgement.complaints == [])
         #expect(trial.judgement.verdict != .invalid, "\(trial.judgement.reasons)")
         #expect(
-          trial.result.figures.operationCount == trial.options.written?.operations.count)
+          trial.result.figures.operationCount == trial.options.replay?.operations.count)
       }
     }
   }

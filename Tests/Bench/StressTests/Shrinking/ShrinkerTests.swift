@@ -1,3 +1,4 @@
+@testable import Explaining
 import Foundation
 import TestSupport
 import Testing
@@ -49,7 +50,7 @@ import Testing
       options.operationCount = 1200
     }
     options.program = program
-    options.haste = Haste()
+    options.trial = TrialSettings()
     if fault.isOfCuts {
       options.operationCount = 300
       options.ratePerSecond = 100
@@ -57,7 +58,7 @@ import Testing
     }
     if fault.isSilent {
       options.operationCount = 310
-      options.haste = Haste(replyTimeoutNanoseconds: 500_000_000)
+      options.trial = TrialSettings(replyTimeoutNanoseconds: 500_000_000)
     }
     change(&options)
     // A fault that shows only now and then does so with one of the next seeds.
@@ -66,7 +67,7 @@ import Testing
       let trial = try #require(Trial.play(options, program: program))
       guard let small = Shrinker.run(trial.judgement, trial.record) else { continue }
       let run = small.trial.options
-      let isShort = (1...fault.minimum + 2).contains(run.written?.operations.count ?? 0)
+      let isShort = (1...fault.minimum + 2).contains(run.replay?.operations.count ?? 0)
       // Ten clusters at once may be too slow for a cut to strike in time.
       let alwaysFails = fault.isOfCuts || small.failures.count == small.failures.of
       if isShort, alwaysFails, run.network.isInstant { return small }
@@ -148,7 +149,7 @@ import Testing
     var options = try Options.table.parsed([
       "-w=unique-ids", "--count=100", "--shrink-time=10", "--bin", node, "--args=repeat-id",
     ])
-    options.haste = Haste()
+    options.trial = TrialSettings()
     options.isQuiet = true
     let trial = try #require(Trial.play(options, program: node))
     #expect(!trial.judgement.complaints.isEmpty)
@@ -171,7 +172,7 @@ import Testing
       $0.operationCount = 100
       $0.ratePerSecond = 100
     }
-    #expect(small.trial.options.written?.faults.map(\.targets.count) == [1])
+    #expect(small.trial.options.replay?.faults.map(\.targets.count) == [1])
     #expect(small.text(columnCount: 79).contains("partition of n"))
   }
 
@@ -183,7 +184,7 @@ import Testing
       $0.network.distribution = .exponential
       $0.network.delivery = .ideal
     }
-    #expect(small.trial.options.written?.operations.count != 1)
+    #expect(small.trial.options.replay?.operations.count != 1)
     #expect(small.text(columnCount: 79).contains("arrives when nothing else happens"))
   }
 }

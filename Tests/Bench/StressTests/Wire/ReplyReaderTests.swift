@@ -27,7 +27,7 @@ import Testing
 
   @Test(
     arguments: [
-      ("", ProtocolFaultKind.blankLine), ("  \t", .blankLine), ("got it", .notJSON),
+      ("", ProtocolViolationKind.blankLine), ("  \t", .blankLine), ("got it", .notJSON),
       (#"{"src":"n0""#, .notJSON), (#"{"src":"n0","dest":"c1","body":{}"#, .notJSON),
       (#"{"src":"n0","dest":"c1","body":{,}}"#, .notJSON), ("[]", .notAMessage),
       ("17", .notAMessage), ("null", .notAMessage), ("{}", .notAMessage),
@@ -41,8 +41,8 @@ import Testing
       (#"{"src":"n0","dest":"c1","body":{},"id":1.5}"#, .notAMessage),
       (#"{"src":"n0","dest":"c1","body":{},"time":1}"#, .notAMessage),
       (#"{"src":"n0","dest":"c1","body":{}} {}"#, .trailingBytes),
-    ] as [(String, ProtocolFaultKind)])
-  func whatIsNoMessageIsNamed(line: String, kind: ProtocolFaultKind) {
+    ] as [(String, ProtocolViolationKind)])
+  func whatIsNoMessageIsNamed(line: String, kind: ProtocolViolationKind) {
     #expect(read(line).defect?.kind == kind)
   }
 
@@ -211,12 +211,12 @@ import Testing
     // Latin-1: each character is one byte.
     let line = #"{"src":"n0","dest":"c1","body":{"type":"error","text":\#(text)}}"#
     #expect(WorkloadReply(line.unicodeScalars.map { UInt8($0.value) }).defect?.kind == .notUTF8)
-    #expect(ProtocolFaultKind.notUTF8.consequence == .isIgnored)
+    #expect(ProtocolViolationKind.notUTF8.consequence == .isIgnored)
   }
 
   /// Maelstrom takes a tab in a string; a carriage return ends its line.
   @Test func controlCharactersInStringsAreNamedAndMended() {
-    let lines: [(String, ProtocolFaultKind?)] = [
+    let lines: [(String, ProtocolViolationKind?)] = [
       ("\t", .controlCharacter), ("\u{1F}\u{0}", .controlCharacter), ("\r", .notJSON),
       ("\\t", nil), ("\u{7F}", nil), ("\\\"\u{1}", .controlCharacter),
     ]
@@ -224,15 +224,15 @@ import Testing
       let line =
         "\t{\"src\":\"n0\",\"dest\":\"c1\",\"body\":{\"type\":\"error\",\"text\":\"\(text)\"}}"
       #expect(read(line).defect?.kind == kind)
-      let mended = String(decoding: MendedLine.text(of: Array(line.utf8)), as: UTF8.self)
+      let mended = String(decoding: RepairedLine.text(of: Array(line.utf8)), as: UTF8.self)
       #expect((read(mended).defect == nil) == (kind != .notJSON))
       #expect((mended == line) == (kind != .controlCharacter))
     }
-    #expect(MendedLine.text(of: [0x22, 0x01, 0x22, 0x09]) == Array("\"\\u0001\"\t".utf8))
+    #expect(RepairedLine.text(of: [0x22, 0x01, 0x22, 0x09]) == Array("\"\\u0001\"\t".utf8))
   }
 
   @Test func valuesMayBeNestedAThousandLevelsDeep() {
-    for (count, kind) in [(998, nil), (999, .notJSON)] as [(Int, ProtocolFaultKind?)] {
+    for (count, kind) in [(998, nil), (999, .notJSON)] as [(Int, ProtocolViolationKind?)] {
       let value = String(repeating: "[", count: count) + String(repeating: "]", count: count)
       #expect(read(#"{"src":"n0","dest":"c1","body":{"a":\#(value)}}"#).defect?.kind == kind)
     }

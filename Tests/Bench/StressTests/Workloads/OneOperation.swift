@@ -1,3 +1,4 @@
+@testable import Explaining
 import Testing
 
 @testable import Checking
@@ -13,7 +14,7 @@ struct OneOperation<Client> {
   var request: String
   /// Whether there was a reply of the right form.
   var isAnswered = false
-  var faults: [ProtocolFaultKind] = []
+  var faults: [ProtocolViolationKind] = []
   /// The workload's own members in the operation log.
   var logged = ""
 }

@@ -3,13 +3,13 @@ import Platform
 // Support for explanations: the time of a line, and a description of a line that was not recorded.
 
 extension KafkaHistory: ExplainedHistory {
-  package func time(of place: LinePlace, in operation: KafkaOperation) -> Int64 {
+  package func time(of place: LineLocation, in operation: KafkaOperation) -> Int64 {
     if place.direction == .request { return operation.invoked }
     // A poll's own reply comes before the commit that follows it.
     return operation.kind == .poll && place.exchange == 0 ? operation.replied : operation.completed
   }
 
-  package func retell(_ place: LinePlace, in operation: KafkaOperation) -> String {
+  package func reconstructLine(_ place: LineLocation, in operation: KafkaOperation) -> String {
     switch place {
     case .message:
       "send of value \(operation.value) to \(name(keyNames[Int(operation.key)]))"
@@ -20,7 +20,7 @@ extension KafkaHistory: ExplainedHistory {
     }
   }
 
-  private func retellPoll(_ place: LinePlace, in operation: KafkaOperation) -> String {
+  private func retellPoll(_ place: LineLocation, in operation: KafkaOperation) -> String {
     guard place.steps.count > 1, case .member(let key) = place.steps[1] else { return "poll_ok" }
     if place.direction == .request { return "poll of \(name(key))" }
     guard case .element(let ordinal) = place.steps.last else {

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -24,7 +25,7 @@ struct CounterWorkload: ~Copyable, Workload {
   var facts: WorkloadFacts {
     WorkloadFacts(
       workload: canFall ? .pnCounter : .gCounter,
-      soundness: "Every last read was the sum of what had been added.",
+      validSummary: "Every last read was the sum of what had been added.",
       finalSubject: FinalSubject(noun: "counter"), finalClientsAtOnce: 100,
       readsOnceInTheEnd: true)
   }
@@ -71,7 +72,7 @@ struct CounterWorkload: ~Copyable, Workload {
 
   mutating func take(
     _ body: CounterReply, to request: Request, of client: inout CounterClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
+    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
   ) -> Request? {
     if case .read = request { client.value = body.integer }
     return nil

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -17,7 +18,7 @@ struct EchoWorkload: ~Copyable, Workload {
 
   var facts: WorkloadFacts {
     WorkloadFacts(
-      workload: .echo, soundness: "Every request was answered with the value that it carried.")
+      workload: .echo, validSummary: "Every request was answered with the value that it carried.")
   }
 
   func makeBody() -> EchoReply { EchoReply() }
@@ -43,7 +44,7 @@ struct EchoWorkload: ~Copyable, Workload {
 
   mutating func take(
     _ body: EchoReply, to request: Request, of client: inout EchoClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
+    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
   ) -> Request? {
     let value = line.bytes.extracting(body.value)
     client.received = Self.isEcho(value, of: client.number) ? .same : .other(value.copy)

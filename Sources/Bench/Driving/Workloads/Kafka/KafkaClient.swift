@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 
 /// The state of a kafka client: its assigned keys and its current operation.

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import Platform
@@ -9,13 +10,13 @@ struct WrongCommit {
   /// The offset in the reply; `nil` if the reply lacks the key.
   let listed: Int?
 
-  var kind: ProtocolFaultKind { listed == nil ? .forgottenCommit : .lowerCommit }
+  var kind: ProtocolViolationKind { listed == nil ? .forgottenCommit : .lowerCommit }
 }
 
 extension KafkaWorkload {
   /// Compares the committed offsets in a reply with those that a client committed last.
   mutating func checkCommits(
-    of client: inout KafkaClient, in line: InputBuffer.Line, faults: inout [ProtocolFaultKind]
+    of client: inout KafkaClient, in line: InputBuffer.Line, faults: inout [ProtocolViolationKind]
   ) {
     let body: [UInt8] = ObjectMember.value("body", of: line.bytes) ?? []
     let offsets: [UInt8] = ObjectMember.value("offsets", of: body.bytes) ?? []
@@ -28,14 +29,15 @@ extension KafkaWorkload {
     let wrong: [WrongCommit] = client.committed
       .map { WrongCommit(key: $0.key, committed: $0.offset - 1, listed: listed[$0.key]) }
       .filter { commit in commit.listed.map { $0 < commit.committed } ?? true }
-    wrongCommits = ProtocolFaultKind.ofCommits.compactMap { kind in wrong.first { $0.kind == kind }
+    wrongCommits = ProtocolViolationKind.ofCommits.compactMap { kind in
+      wrong.first { $0.kind == kind }
     }
     client.committed.removeAll()
     faults += wrongCommits.map(\.kind)
   }
 
   /// Names the key, the offset and the client of a wrong commit, and quotes its request.
-  func detail(of violation: ProtocolFaultKind, requests: any RecordedLines) -> String {
+  func detail(of violation: ProtocolViolationKind, requests: any RecordedLines) -> String {
     guard let wrong: WrongCommit = wrongCommits.first(where: { $0.kind == violation }) else {
       return ""
     }
@@ -52,7 +54,8 @@ extension KafkaWorkload {
     var line: ExplainedLine = ExplainedLine(
       time: poll.completed, client: poll.client, direction: .request, text: "")
     line.show(
-      bytes, around: LinePlace.request(.member("offsets"), .member("\(wrong.key)")).find(in: bytes))
+      bytes,
+      around: LineLocation.request(.member("offsets"), .member("\(wrong.key)")).find(in: bytes))
     return text + "; the commit was \(line.elisionBefore)\(line.text)\(line.elisionAfter)"
   }
 
@@ -68,15 +71,15 @@ extension KafkaWorkload {
   }
 }
 
-extension ProtocolFaultKind {
-  static let forgottenCommit: ProtocolFaultKind = ProtocolFaultKind(
+extension ProtocolViolationKind {
+  static let forgottenCommit: ProtocolViolationKind = ProtocolViolationKind(
     "forgotten-commit", .isIgnored,
     "An offset was committed, but list_committed_offsets omits its key.",
     verdictOfMaelstrom: ofCommitsInMaelstrom)
-  static let lowerCommit: ProtocolFaultKind = ProtocolFaultKind(
+  static let lowerCommit: ProtocolViolationKind = ProtocolViolationKind(
     "lower-commit", .isIgnored,
     "list_committed_offsets returns a lower offset than the last one that was committed.",
     verdictOfMaelstrom: ofCommitsInMaelstrom)
-  static let ofCommits: [ProtocolFaultKind] = [forgottenCommit, lowerCommit]
+  static let ofCommits: [ProtocolViolationKind] = [forgottenCommit, lowerCommit]
   private static let ofCommitsInMaelstrom: String = "Maelstrom never looks at committed offsets."
 }

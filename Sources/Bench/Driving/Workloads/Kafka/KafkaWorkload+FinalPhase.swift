@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 
 // The final phase: every client crashes, restarts, reads every key from the start, and polls until it has

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -9,7 +10,7 @@ import Platform
 extension KafkaWorkload {
   mutating func take(
     _ reply: KafkaReply, to request: KafkaRequest, of client: inout KafkaClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
+    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
   ) -> KafkaRequest? {
     switch request {
     case .send: client.offset = reply.offset
@@ -31,7 +32,7 @@ extension KafkaWorkload {
   /// Adds the records of a poll to the history, and advances the client's offsets past them.
   private mutating func takeRecords(
     _ reply: KafkaReply, of client: inout KafkaClient, in line: InputBuffer.Line,
-    faults: inout [ProtocolFaultKind]
+    faults: inout [ProtocolViolationKind]
   ) {
     var cursor = 0
     history.beginPolled()
@@ -100,8 +101,8 @@ extension KafkaWorkload {
   }
 }
 
-extension ProtocolFaultKind {
-  static let foreignKey = ProtocolFaultKind(
+extension ProtocolViolationKind {
+  static let foreignKey = ProtocolViolationKind(
     "foreign-key", .leavesVerdictOpen, "A poll returns a key that was never written.",
     verdictOfMaelstrom: "Maelstrom finds values that were never sent: its verdict is unknown.")
 }

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -8,7 +9,7 @@ struct KafkaWorkload: ~Copyable, Workload {
   var facts: WorkloadFacts {
     WorkloadFacts(
       workload: .kafka,
-      soundness: "Every value that was acknowledged was polled, in order and at one offset.",
+      validSummary: "Every value that was acknowledged was polled, in order and at one offset.",
       finalSubject: FinalSubject(noun: "key", manner: " from start to end"),
       finalClientsAtOnce: 10, crashesBeforeFinalPhase: true)
   }

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -32,7 +33,7 @@ struct LinKVWorkload: ~Copyable, Workload {
   var facts: WorkloadFacts {
     WorkloadFacts(
       workload: .linKV,
-      soundness:
+      validSummary:
         "The operations on each key have an order in which each read returns what was written last.",
       keepsClients: true, replyTimeoutNanoseconds: replyTimeoutNanoseconds)
   }
@@ -95,7 +96,7 @@ struct LinKVWorkload: ~Copyable, Workload {
 
   mutating func take(
     _ body: LinKVReply, to request: Request, of client: inout LinKVClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
+    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
   ) -> Request? {
     guard case .read = request else { return nil }
     if let number = body.value.number {

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -34,7 +35,7 @@ struct SetWorkload: ~Copyable, Workload {
   var facts: WorkloadFacts {
     WorkloadFacts(
       workload: isBroadcast ? .broadcast : .gSet,
-      soundness: "Every value that was acknowledged was found by every last read.",
+      validSummary: "Every value that was acknowledged was found by every last read.",
       finalSubject: FinalSubject(noun: "value"), finalClientsAtOnce: 25,
       readsOnceInTheEnd: true)
   }
@@ -83,7 +84,7 @@ struct SetWorkload: ~Copyable, Workload {
 
   mutating func take(
     _ body: SetReply, to request: Request, of client: inout SetClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
+    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
   ) -> Request? {
     if case .read = request { history.take(body.list) }
     return nil

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 
 /// The parameters of the transaction workloads, and the consistency models to check.

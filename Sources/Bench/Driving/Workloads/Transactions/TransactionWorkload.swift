@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -24,7 +25,7 @@ struct TransactionWorkload: ~Copyable, Workload {
   var facts: WorkloadFacts {
     WorkloadFacts(
       workload: hasLists ? .txnListAppend : .txnRWRegister,
-      soundness: "Nothing was read that the consistency model forbids.", keepsClients: true)
+      validSummary: "Nothing was read that the consistency model forbids.", keepsClients: true)
   }
 
   func makeBody() -> TransactionReply { TransactionReply(hasLists: hasLists) }
@@ -67,7 +68,7 @@ struct TransactionWorkload: ~Copyable, Workload {
   /// Adds the steps of the reply to the history even if they differ from the request, as Elle does.
   mutating func take(
     _ body: TransactionReply, to request: Request, of client: inout TransactionClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
+    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
   ) -> Request? {
     history.beginSteps()
     client.isAltered = body.steps.count != client.steps.count
@@ -136,8 +137,8 @@ struct TransactionWorkload: ~Copyable, Workload {
   }
 }
 
-extension ProtocolFaultKind {
-  static let keyOfOtherType = ProtocolFaultKind(
+extension ProtocolViolationKind {
+  static let keyOfOtherType = ProtocolViolationKind(
     "key-of-other-type", .leavesVerdictOpen, "A reply names a key that is no integer.",
     verdictOfMaelstrom: "Elle wants all keys to be of one type: its verdict is unknown.")
 }

@@ -1,3 +1,4 @@
+import Explaining
 import Checking
 import Cluster
 import FastJSON
@@ -10,7 +11,7 @@ struct UniqueIDsWorkload: ~Copyable, Workload {
 
   var facts: WorkloadFacts {
     WorkloadFacts(
-      workload: .uniqueIDs, soundness: "No id was given twice.", keepsClients: true)
+      workload: .uniqueIDs, validSummary: "No id was given twice.", keepsClients: true)
   }
 
   func makeBody() -> UniqueIDsReply { UniqueIDsReply() }
@@ -34,7 +35,7 @@ struct UniqueIDsWorkload: ~Copyable, Workload {
 
   mutating func take(
     _ body: UniqueIDsReply, to request: Request, of client: inout UniqueIDsClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolFaultKind]
+    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
   ) -> Request? {
     client.id = history.keep(line.bytes.extracting(body.value))
     return nil

@@ -1,3 +1,4 @@
+@testable import Explaining
 @testable import Checking
 
 /// A small history of the kafka workload; operations follow one another unless times are given.

@@ -1,3 +1,4 @@
+@testable import Explaining
 @testable import Checking
 @testable import Cluster
 @testable import Platform
@@ -35,7 +36,7 @@ extension Load {
   }
 
   /// Handles a line of the node in its `src`.
-  mutating func take(_ text: String) -> ProtocolFault? {
+  mutating func take(_ text: String) -> ProtocolViolation? {
     let sender = initializations.indices.first { text.contains("\"src\":\"n\($0)\"") }
     return take(InputBuffer.Line(bytes: Array(text.utf8).bytes, position: 0), of: sender ?? 0)
   }
@@ -47,7 +48,7 @@ extension Load {
   @discardableResult
   mutating func answer(
     _ body: String, client: Int = 1, messageID: Int, at now: Instant = 1000
-  ) -> ProtocolFault? {
+  ) -> ProtocolViolation? {
     advance(to: now)
     requests.removeAll()
     return take(#"{"src":"n0","dest":"c\#(client)","body":{"in_reply_to":\#(messageID),\#(body)}}"#)

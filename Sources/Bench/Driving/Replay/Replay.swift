@@ -1,0 +1,90 @@
+import Explaining
+import Checking
+import Cluster
+import Platform
+
+// A replay lists which client sends which request to which node, and after which replies. It makes the same
+// requests every time, whereas a seed produces different ones as soon as replies arrive in another order.
+//
+// Operations begin in the order of the list. Each waits for the replies to all earlier ones, except those
+// that it overlaps:
+//
+//     0  c1  send 1   overlap 2     ├──────────┤
+//     1  c2  send 2                   ├──┤
+//     2  c3  poll                          ├─────┤      after the reply to 1, not to 0
+//     3  c1  poll                                  ├─┤
+//
+// Whatever follows from replies can be omitted: the offsets of a poll, the commits, and the final phase.
+// Injected faults are listed between the operations, along with the time that passed.
+
+/// The operations and faults of a replay, in order.
+package struct Replay: Equatable, Sendable {
+  package struct Operation: Equatable, Sendable {
+    /// The slot of its client, whose node is the slot modulo the number of nodes.
+    package var client: Int
+    package var body: ReplayBody
+    /// How many of the following operations may begin before it completes.
+    package var overlap: Int
+    /// How many milliseconds it waits once nothing else blocks it.
+    package var pause: Int
+
+    package init(client: Int, body: ReplayBody, overlap: Int = 0, pause: Int = 0) {
+      self.client = client
+      self.body = body
+      self.overlap = overlap
+      self.pause = pause
+    }
+  }
+
+  package var operations: [Operation] = []
+  package var faults: [ReplayFault] = []
+
+  package init(operations: [Operation] = []) { self.operations = operations }
+
+  /// The number of clients, which is at least the number of nodes.
+  package func clientCount(nodeCount: Int) -> Int {
+    max((operations.map(\.client).max() ?? 0) + 1, nodeCount)
+  }
+}
+
+/// The parts of a history's operation that are common to all workloads.
+package struct RecordedOperation {
+  package let client: UInt32
+  package let node: UInt16
+  package let invoked: Int64
+  package let completed: Int64
+  /// Its first request, and the reply; `nil` if it made none.
+  package let lines: Exchange?
+}
+
+extension Load {
+  /// Begins the operations of a replay that are ready.
+  mutating func beginReplayed(_ run: Replay) {
+    while mayBegin {
+      let number = begunCount
+      guard number < run.operations.count else {
+        // The trailing faults follow the last reply.
+        if outstandingCount == 0, !isWaiting(run) { stopBeginning() }
+        return
+      }
+      let operation = run.operations[number]
+      let isBlocked: Bool =
+        outstandingCount > 0
+        && (0..<clients.count).contains { slot in
+          clients[slot].request != nil
+            && (slot == operation.client || clients[slot].overlapEnd < number)
+        }
+      guard !isBlocked, !isWaiting(run) else { return }
+      replaceIfGone(operation.client)
+      let isPoll: Bool = operation.body.type == "poll"
+      let positions: [KeyPosition] = isPoll ? pollPositions(of: operation.client) : []
+      guard let request = workload.beginReplayed(operation.client, stamp(), operation.body) else {
+        preconditionFailure("ReplayReader has validated the request")
+      }
+      if !positions.isEmpty { recordSeek(by: operation.client, from: positions) }
+      begunCount += 1
+      clients[operation.client].overlapEnd = number + operation.overlap
+      begin(request, operation.client, dueAt: now, at: stamp())
+    }
+  }
+}

@@ -1,0 +1,128 @@
+import Cluster
+import Platform
+
+/// A fault in a replay, which begins before one operation and ends before a later one or with the load.
+package struct ReplayFault: Equatable, Sendable {
+  package let kind: FaultKind
+  /// The partitioned links, such as `n0 n1` for messages from n0 to n1, or the nodes of any other fault.
+  package var targets: [String]
+  /// The operations that begin while the fault is active.
+  ///
+  /// If there are none, the fault ends as soon as it has begun.
+  package var operations: Range<Int>
+
+  package init(kind: FaultKind, targets: [String], operations: Range<Int>) {
+    self.kind = kind
+    self.targets = targets
+    self.operations = operations
+  }
+
+  /// The event to inject; `nil` if there are no targets or one is invalid.
+  package func event(between nodes: NodeNames) -> FaultEvent? {
+    let struck = targets.compactMap { target in
+      let names = target.split(separator: " ").compactMap {
+        nodes.node(named: Array($0.utf8).bytes)
+      }
+      let count: Int = kind.isOfLinks ? 2 : 1
+      return Set(names).count == count && target.split(separator: " ").count == count ? names : nil
+    }
+    guard !struck.isEmpty, struck.count == targets.count else { return nil }
+    var links = Links(endpointCount: nodes.count)
+    if kind.isOfLinks { for link in struck { links.insert(from: link[0], to: link[1]) } }
+    let numbers = struck.map { $0[0] }
+    return switch kind {
+    case .partition: .partition(Grudge(.one, cutting: links))
+    case .oneWay: .oneWay(OneWayCut(.link, cutting: links))
+    case .services: .cutServices(numbers)
+    case .kill: .kill(numbers)
+    case .pause: .pause(numbers)
+    }
+  }
+}
+
+extension Replay {
+  /// The beginning or the end of a fault.
+  package typealias FaultStep = (fault: ReplayFault, isBeginning: Bool)
+
+  /// Whether a fault begins after the last operation.
+  package var hasTrailingFaults: Bool {
+    faults.contains { $0.operations.lowerBound == operations.count }
+  }
+
+  /// The steps of all faults in order, by the index of the operation that they precede.
+  ///
+  /// Without trailing faults there are no steps after the last operation: the end of the load ends all
+  /// faults.
+  package var faultSteps: [Int: [FaultStep]] {
+    var steps: [Int: [FaultStep]] = [:]
+    for fault in faults where !fault.operations.isEmpty {
+      steps[fault.operations.upperBound, default: []].append((fault, false))
+    }
+    for fault in faults {
+      steps[fault.operations.lowerBound, default: []].append((fault, true))
+      if fault.operations.isEmpty { steps[fault.operations.lowerBound]?.append((fault, false)) }
+    }
+    if !hasTrailingFaults { steps[operations.count] = nil }
+    return steps
+  }
+}
+
+/// The progress of a replay.
+struct ReplayProgress {
+  /// How many operations have become ready to begin, and when the last one did.
+  fileprivate var readyCount = 0
+  fileprivate var readyAt: Instant = 0
+  /// The fault events to inject before that operation begins.
+  fileprivate var dueEvents: [FaultEvent] = []
+  fileprivate var faultSteps: [Int: [Replay.FaultStep]] = [:]
+  /// The restarted nodes that may not have answered `init` yet, and their deadline.
+  fileprivate var startingNodes: [Int] = []
+  fileprivate var startDeadline: Instant = 0
+}
+
+extension Load {
+  /// Whether the next, unblocked operation of a replay must wait for a fault, a restart or its pause.
+  mutating func isWaiting(_ run: Replay) -> Bool {
+    let number = begunCount
+    if replayProgress.readyCount == number {
+      if number == 0 { replayProgress.faultSteps = run.faultSteps }
+      replayProgress.readyCount += 1
+      replayProgress.readyAt = now
+      replayProgress.dueEvents = (replayProgress.faultSteps[number] ?? []).compactMap { step in
+        let event: FaultEvent? = step.fault.event(between: nodes)
+        return step.isBeginning ? event : event?.ending
+      }
+    }
+    return !replayProgress.dueEvents.isEmpty || isAnyNodeRestarting || now < nextReplayTime ?? now
+  }
+
+  private var isAnyNodeRestarting: Bool {
+    now < replayProgress.startDeadline
+      && replayProgress.startingNodes.contains { suspendedNodes[$0] }
+  }
+
+  /// When the pause before the next operation of a replay ends.
+  var nextReplayTime: Instant? {
+    guard let run = options.replay, mayBegin, replayProgress.readyCount > begunCount,
+      begunCount < run.operations.count
+    else { return nil }
+    let end: Instant =
+      replayProgress.readyAt + UInt64(run.operations[begunCount].pause) * 1_000_000
+    // While a node restarts, a time in the past would keep the event loop from sleeping.
+    return end > now ? end : nil
+  }
+
+  /// Returns the next fault event of a replay that is due.
+  ///
+  /// No event is due while a node restarts.
+  mutating func nextReplayEvent() -> FaultEvent? {
+    guard !replayProgress.dueEvents.isEmpty, !isAnyNodeRestarting else { return nil }
+    let event: FaultEvent = replayProgress.dueEvents.removeFirst()
+    replayProgress.startingNodes = []
+    if case .restart(let nodes) = event {
+      replayProgress.startingNodes = nodes
+      replayProgress.startDeadline = now + Self.initTimeoutNanoseconds
+    }
+    return event
+  }
+}

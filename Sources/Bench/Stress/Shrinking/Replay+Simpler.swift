@@ -1,0 +1,159 @@
+import Explaining
+import Checking
+import Driving
+import FastJSON
+
+// The simplifications of a replay: fewer operations, milder faults, one key, shorter transactions.
+
+extension Replay {
+  /// Up to this many pauses are removed one by one.
+  private static let singlePauseCountMax = 10
+
+  /// Returns the replay with only the selected operations, and without the clients that become idle.
+  func keeping(nodeCount: Int, _ isKept: (Int, Operation) -> Bool) -> Replay {
+    var keptBefore = [0]
+    for (number, operation) in operations.enumerated() {
+      keptBefore.append(keptBefore[number] + (isKept(number, operation) ? 1 : 0))
+    }
+    var slots = ClientSlots(nodeCount: nodeCount)
+    var kept = Replay()
+    kept.faults = faults.compactMap {
+      $0.during(keptBefore[$0.operations.lowerBound]..<keptBefore[$0.operations.upperBound])
+    }
+    // Carry the pauses of removed operations forward, so that the same time passes.
+    var pause = 0
+    for (number, operation) in operations.enumerated() {
+      pause += operation.pause
+      guard keptBefore[number + 1] > keptBefore[number] else { continue }
+      var operation = operation
+      operation.pause = pause
+      pause = 0
+      let last = min(number + 1 + operation.overlap, operations.count)
+      operation.overlap = keptBefore[last] - keptBefore[number + 1]
+      operation.client = slots.slot(of: operation.client, node: operation.client % nodeCount)
+      kept.operations.append(operation)
+    }
+    return kept
+  }
+
+  /// Variants of this run, each with a weaker fault or shorter pauses.
+  var milder: [Replay] {
+    var runs: [Replay] = []
+    func add(_ change: (inout Replay) -> Void) {
+      var run = self
+      change(&run)
+      if run != self { runs.append(run) }
+    }
+    add { $0.faults = [] }
+    for divisor in [Int.max, 8, 2] {
+      add { run in
+        for place in run.operations.indices { run.operations[place].pause /= divisor }
+      }
+    }
+    let waiting = operations.indices.filter { operations[$0].pause > 0 }
+    if (2...Self.singlePauseCountMax).contains(waiting.count) {
+      for place in waiting { add { $0.operations[place].pause = 0 } }
+    }
+    for (place, fault) in faults.enumerated() {
+      add { $0.faults = [fault] }
+      add { $0.faults.remove(at: place) }
+      for target in fault.targets.indices where fault.targets.count > 1 {
+        add { $0.faults[place].targets.remove(at: target) }
+      }
+      let (first, end) = (fault.operations.lowerBound, fault.operations.upperBound)
+      for part in [first..<(first + end) / 2, (first + end) / 2..<end] where !part.isEmpty {
+        add { $0.faults[place].operations = part }
+      }
+    }
+    return runs
+  }
+
+  /// The run with a single key and values numbered from 1; `nil` if that is unchanged or impossible.
+  ///
+  /// Such a run is easier to read, and a node's per-key counter keeps advancing whichever operations are
+  /// removed.
+  var ofOneKey: Replay? {
+    var run = self
+    var valueCount = 0
+    for place in operations.indices {
+      guard let body = operations[place].body.ofOneKey(&valueCount) else { return nil }
+      run.operations[place].body = body
+    }
+    return run == self ? nil : run
+  }
+}
+
+extension Replay.Operation {
+  /// The properties that it may share with other operations.
+  func traits(nodeCount: Int) -> [String] {
+    let key = body["key"].map { "key " + String(decoding: $0, as: UTF8.self) }
+    return [body.type, "client \(client)", "node \(client % nodeCount)"] + [key].compactMap(\.self)
+  }
+}
+
+extension ReplayFault {
+  /// The fault limited to these nodes; `nil` if it affects none of them.
+  func between(_ nodes: NodeNames) -> ReplayFault? {
+    var fault = self
+    fault.targets = targets.filter { target in
+      target.split(separator: " ").allSatisfy { nodes.node(named: Array($0.utf8).bytes) != nil }
+    }
+    return fault.targets.isEmpty ? nil : fault
+  }
+
+  /// The fault moved to another range of operations; `nil` if it has lost all its operations.
+  func during(_ operations: Range<Int>) -> ReplayFault? {
+    guard !operations.isEmpty || self.operations.isEmpty else { return nil }
+    return ReplayFault(kind: kind, targets: targets, operations: operations)
+  }
+}
+
+extension ReplayBody {
+  /// Variants of a transaction, each without one of its steps.
+  var lighter: [ReplayBody] {
+    let steps = elements("txn")
+    guard steps.count > 1 else { return [] }
+    return steps.indices.compactMap { left in
+      let rest = steps.indices.filter { $0 != left }.map { steps[$0] }
+      return ReplayBody(
+        Array("{\"type\":\"txn\",\"txn\":[".utf8) + Array(rest.joined(separator: [0x2C]))
+          + Array("]}".utf8))
+    }
+  }
+
+  /// The request with key 0 and the next value; `nil` if it has explicit offsets or a non-integer payload.
+  fileprivate func ofOneKey(_ valueCount: inout Int) -> ReplayBody? {
+    switch type {
+    case "send":
+      guard integer("msg") != nil else { return nil }
+      valueCount += 1
+      return ReplayBody(type, [("key", "\"0\""), ("msg", "\(valueCount)")])
+    case "list_committed_offsets": return ReplayBody(type, [("keys", "[\"0\"]")])
+    case "txn":
+      let steps = elements("txn").map { step in
+        let parts = ObjectMember.elements(of: step.bytes).map {
+          String(decoding: $0, as: UTF8.self)
+        }
+        if parts.first == "\"r\"" { return "[\"r\",0,null]" }
+        valueCount += 1
+        return "[\(parts.first ?? "null"),0,\(valueCount)]"
+      }
+      return ReplayBody(type, [("txn", "[\(steps.joined(separator: ","))]")])
+    default:
+      guard self["offsets"] == nil else { return nil }
+      guard self["key"] != nil else { return self }
+      let members = ObjectMember.all(of: text.bytes).filter { $0.name != "type" }
+      return ReplayBody(
+        type,
+        members.map {
+          ($0.name, $0.name == "key" ? "0" : String(decoding: $0.value, as: UTF8.self))
+        }
+      )
+    }
+  }
+
+  private init?(_ type: String, _ members: [(name: String, value: String)]) {
+    let texts = members.map { "\"\($0.name)\":\($0.value)" }
+    self.init(Array("{\"type\":\"\(type)\",\(texts.joined(separator: ","))}".utf8))
+  }
+}

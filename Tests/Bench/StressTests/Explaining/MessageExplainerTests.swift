@@ -1,0 +1,173 @@
+@testable import Explaining
+import NodeServices
+import Platform
+import Testing
+
+@testable import Checking
+@testable import Cluster
+@testable import Driving
+@testable import Stress
+
+/// Lines in the order in which they were said, at positions that count them.
+private struct SaidLines: RecordedLines {
+  var lines: [String] = []
+
+  func line(at position: Int64) -> [UInt8]? {
+    lines.indices.contains(Int(position)) ? Array(lines[Int(position)].utf8) : nil
+  }
+}
+
+/// A value is sent to n0 at 1 ms, and n2 answers at 9 ms as if there were none.
+@Suite struct MessageExplainerTests {
+  private typealias Message = (
+    from: Endpoint, to: Endpoint, sentAt: Double, endedAt: Double, fate: DeliveryLog.Fate,
+    text: String
+  )
+
+  private func told(_ messages: [Message], replyOf node: Int = 2, symptoms: Set<Symptom> = [])
+    -> Explanation
+  {
+    let endpoints = EndpointNumbers(nodeCount: 3)
+    var log = DeliveryLog()
+    var said = SaidLines()
+    for message in messages {
+      let link =
+        (endpoints.number(of: message.from) ?? 0) * endpoints.count
+        + (endpoints.number(of: message.to) ?? 0)
+      log.append(
+        message.fate, link: link, tag: UInt64(said.lines.count), sentAt: at(message.sentAt),
+        endedAt: at(message.endedAt))
+      let isBody = message.text.hasPrefix(#"{"type""#)
+      let body = isBody ? message.text : #"{"type":"gossip","x":\#(message.text)}"#
+      said.lines.append(#"{"body":\#(body)}"#)
+    }
+    var request = ExplainedLine(time: 1_000_000, client: 3, direction: .request, text: "send")
+    request.subject = Subject(value: Array("7".utf8), key: Array("q".utf8))
+    var reply = ExplainedLine(time: 9_000_000, client: 5, direction: .reply, text: "nothing")
+    reply.node = node
+    var anomalies = [
+      Anomaly(
+        kind: KafkaAnomaly.unseen, count: 1,
+        explanations: [Explanation(summary: "It is missing.", lines: [request, reply])])
+    ]
+    anomalies[0].explanations[0].symptoms = symptoms
+    MessageExplainer(log, between: endpoints, requests: said, replies: said).tell(in: &anomalies)
+    return anomalies[0].explanations[0]
+  }
+
+  private func at(_ milliseconds: Double) -> Instant {
+    Instant(nanoseconds: UInt64(milliseconds * 1e6))
+  }
+
+  private static let news = #"{"q":[7]}"#
+
+  @Test func theWayOfTheValueIsTold() {
+    let explanation = told([
+      (.node(0), .node(2), 0.5, 1.5, .arrived, Self.news),  // before it was sent: another one
+      (.node(0), .node(1), 2, 3, .arrived, #"{"q":[8]}"#),  // of something else
+      (.node(1), .node(2), 2.5, 3.5, .arrived, Self.news),  // n1 does not know of it yet
+      (.node(0), .node(1), 3, 4, .arrived, Self.news),
+      (.node(0), .node(1), 3.5, 4.5, .arrived, Self.news),  // which is no news any more
+      (.node(1), .node(2), 5, 6, .arrived, Self.news),
+      (.node(2), .node(0), 7, 8, .arrived, Self.news),  // who knows
+    ])
+    let lines = explanation.lines
+    #expect(lines.map(\.parties) == ["c3 ->", "n0 -> n1", "n1 -> n2", "c5 <-"])
+    #expect(lines.map(\.time) == [1_000_000, 3_000_000, 5_000_000, 9_000_000])
+    #expect(lines[2].note == "n2 receives the value at 0.006000 s")
+    #expect(lines[2].type == "gossip" && lines[2].mark != nil)
+    #expect(explanation.surroundings.map(\.time) == [2_000_000, 2_500_000, 3_500_000, 7_000_000])
+  }
+
+  @Test func aServiceHearsOfItToo() {
+    let lines = told([
+      (.node(0), .service(.linearizable), 2, 2, .arrived, Self.news),
+      (.service(.linearizable), .node(2), 3, 3, .arrived, Self.news),
+    ]).lines
+    #expect(lines.map(\.parties) == ["c3 ->", "n0 -> lin-kv", "lin-kv -> n2", "c5 <-"])
+    #expect(lines[1].note == "lin-kv receives the value")
+  }
+
+  @Test func aDuplicateShowsBothWritesAndNoneThatWasRefused() {
+    let store = Endpoint.service(.linearizable)
+    func cas(_ id: Int, _ from: String, _ to: String) -> Message {
+      let body = #"{"type":"cas","msg_id":\#(id),"key":"q","from":\#(from),"to":\#(to)}"#
+      return (.node(0), store, Double(id), Double(id), .arrived, body)
+    }
+    let lines = told(
+      [
+        cas(2, "[]", "[7]"),
+        (store, .node(0), 2.5, 2.5, .arrived, #"{"type":"error","code":22,"in_reply_to":2}"#),
+        cas(3, "[6]", "[6,7]"), cas(4, "[6,7]", "[6,7,8]"), cas(5, "[6,7,8]", "[6,7,8,7]"),
+      ], symptoms: [.storedTwice]
+    ).lines.dropFirst().dropLast()
+    #expect(lines.map(\.time) == [3_000_000, 5_000_000])
+    #expect(lines.last?.note == "lin-kv receives the value again")
+  }
+
+  /// Two nodes return only their own writes for eight seconds, and send a message every second.
+  @Test(arguments: [DeliveryLog.Fate.arrived, .lostToCut])
+  func nodesThatWereCutOffAreNotAccused(fate: DeliveryLog.Fate) {
+    var history = TransactionHistory(.registers, promising: .readCommitted)
+    let key = history.key(named: 0)
+    for step in 0..<Int64(100) {
+      let node = UInt16(step % 2)
+      history.beginSteps()
+      if step < 2 { history.appendWrite(key: key, value: UInt32(node) + 1) }
+      history.appendRead(key: key, value: UInt32(node) + 1)
+      let time = (step + 1) * 80_000_000
+      history.appendTransaction(
+        EndedOperation(client: UInt32(node), node: node, invoked: time, completed: time, lines: nil)
+      )
+    }
+    var log = DeliveryLog()
+    for second in 0..<8 {
+      let time = at(Double(second) * 1000)
+      log.append(second == 0 ? .arrived : fate, link: 1, tag: 0, sentAt: time, endedAt: time)
+    }
+    var judgement = history.judge()
+    MessageExplainer(
+      log, between: EndpointNumbers(nodeCount: 2), requests: SaidLines(), replies: SaidLines()
+    ).review(&judgement, faults: [], hasLosses: fate != .arrived, isSilent: false)
+    #expect(judgement.beyond.isEmpty == (fate != .arrived))
+  }
+
+  @Test(arguments: ["read", "cas"])
+  func causesAboutAServiceNeedAWriteToIt(type: String) {
+    let endpoints = EndpointNumbers(nodeCount: 1)
+    var log = DeliveryLog()
+    log.append(
+      .arrived, link: endpoints.number(of: .linearizable), tag: 0, sentAt: at(1), endedAt: at(1))
+    let said = SaidLines(lines: [#"{"body":{"type":"\#(type)"}}"#])
+    var judgement = Judgement(
+      anomalies: [Anomaly(kind: KafkaAnomaly.duplicate, count: 1, explanations: [])], counts: [],
+      names: [])
+    MessageExplainer(log, between: endpoints, requests: said, replies: said)
+      .review(&judgement, faults: [], hasLosses: false, isSilent: false)
+    #expect(judgement.anomalies[0].circumstances.contains(.services) == (type == "cas"))
+  }
+
+  private static let losses: [(DeliveryLog.Fate, String, String?)] = [
+    (.lostToCut, news, "never arrives: the link was cut at 0.003000 s"),
+    (.lostByChance, news, "never arrives: it was lost by chance"),
+    (.lostToKill, news, "never arrives: n2 was down at 0.003000 s"),
+    // Over a link that was cut nothing could have come; of other losses only what names the value counts.
+    (.lostToCut, "0", "never arrives: the link was cut at 0.003000 s"),
+    (.lostByChance, "0", nil),
+  ]
+
+  @Test(arguments: losses.indices)
+  func whatNeverCameIsTold(number: Int) {
+    let (fate, text, note) = Self.losses[number]
+    let lines = told([
+      (.node(0), .node(2), 2, 3, fate, text), (.node(0), .node(2), 3, 4, fate, text),
+    ]).lines
+    #expect(lines.dropFirst().dropLast().map(\.note) == (note.map { [$0] } ?? []))
+    if note != nil { #expect(lines[1].parties == "n0 -x n2") }
+  }
+
+  @Test func whatHappenedAtOneNodeNeedsNoMessages() {
+    let explanation = told([(.node(0), .node(1), 2, 3, .arrived, "0")], replyOf: 0)
+    #expect(explanation.lines.count == 2 && explanation.surroundings.isEmpty)
+  }
+}

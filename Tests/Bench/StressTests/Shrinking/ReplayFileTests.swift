@@ -1,0 +1,192 @@
+@testable import Explaining
+import Foundation
+import Testing
+
+@testable import Checking
+@testable import Driving
+@testable import Stress
+
+/// Runs that are written down, and the files that they stand in.
+struct ReplayFileTests {
+  private static func body(_ text: String) throws -> ReplayBody {
+    try #require(ReplayBody(Array(text.utf8)))
+  }
+
+  private static func run(_ operations: [(client: Int, overlap: Int)]) throws -> Replay {
+    let poll = try body(#"{"type":"poll"}"#)
+    return Replay(
+      operations: operations.map {
+        Replay.Operation(client: $0.client, body: poll, overlap: $0.overlap)
+      })
+  }
+
+  @Test func aRecordedBodyIsKeptWithoutWhatDependsOnTheRun() throws {
+    let line = #"{"body":{"offsets":{"0":3},"key":"0","type":"poll","msg_id":7}}"#
+    let body = try #require(ReplayBody(inLine: Array(line.utf8)))
+    #expect(String(decoding: body.text, as: UTF8.self) == #"{"type":"poll","key":"0"}"#)
+    #expect(ReplayBody(Array("{}".utf8)) == nil && ReplayBody(Array("7".utf8)) == nil)
+  }
+
+  @Test func whatIsLeftOverlapsWhatItOverlapped() throws {
+    let run = try Self.run([(0, 3), (1, 0), (2, 1), (1, 0), (0, 0)])
+    let kept = run.keeping(nodeCount: 1) { number, _ in number != 1 }
+    #expect(kept.operations.map(\.overlap) == [2, 1, 0, 0])
+    // The second client asks later than the third now.
+    #expect(kept.operations.map(\.client) == [0, 1, 2, 0])
+  }
+
+  @Test func aClientThatIsLeftOutLeavesItsSlotToOneOfItsNode() throws {
+    let run = try Self.run([(0, 0), (2, 0), (3, 0), (5, 0)])
+    let kept = run.keeping(nodeCount: 2) { number, _ in number > 0 }
+    #expect(kept.operations.map(\.client) == [0, 1, 3])
+    #expect(kept.clientCount(nodeCount: 2) == 4 && kept.clientCount(nodeCount: 6) == 6)
+  }
+
+  @Test func faultsAndTimeStayWhereTheyWereWhenOperationsGo() throws {
+    var run = try Self.run([(0, 0), (1, 0), (2, 0), (1, 0), (0, 0)])
+    for place in run.operations.indices { run.operations[place].pause = 10 }
+    run.faults = [1..<2, 1..<4, 3..<5].map {
+      ReplayFault(kind: .partition, targets: ["n0 n1"], operations: $0)
+    }
+    let kept = run.keeping(nodeCount: 3) { number, _ in [2, 4].contains(number) }
+    #expect(kept.faults.map(\.operations) == [0..<1, 1..<2])
+    #expect(kept.operations.map(\.pause) == [30, 20])
+  }
+
+  @Test func aMilderRunHasOneThingLess() throws {
+    var run = try Self.run([(0, 0), (1, 0)])
+    #expect(run.milder.isEmpty)
+    run.operations[1].pause = 10
+    run.faults = [ReplayFault(kind: .pause, targets: ["n0", "n1"], operations: 0..<2)]
+    let milder = run.milder
+    #expect(milder.allSatisfy { $0.operations.count == 2 })
+    #expect(milder.map { $0.operations[1].pause } == [10, 0, 1, 5, 10, 10, 10, 10, 10])
+    #expect(milder.map { $0.faults.count } == [0, 1, 1, 1, 0, 1, 1, 1, 1])
+    #expect(Set(milder.flatMap(\.faults).map(\.targets)) == [["n0", "n1"], ["n0"], ["n1"]])
+  }
+
+  @Test(arguments: [
+    (
+      [
+        #"{"type":"send","key":"4","msg":7}"#, #"{"type":"poll"}"#,
+        #"{"type":"list_committed_offsets","keys":["4","5"]}"#,
+        #"{"type":"send","key":"5","msg":7}"#,
+      ],
+      [
+        #"{"type":"send","key":"0","msg":1}"#, #"{"type":"poll"}"#,
+        #"{"type":"list_committed_offsets","keys":["0"]}"#,
+        #"{"type":"send","key":"0","msg":2}"#,
+      ]
+    ),
+    (
+      [#"{"type":"txn","txn":[["r",3,null],["append",4,9],["append",3,9]]}"#],
+      [#"{"type":"txn","txn":[["r",0,null],["append",0,1],["append",0,2]]}"#]
+    ),
+    ([#"{"type":"cas","key":3,"from":1,"to":2}"#], [#"{"type":"cas","key":0,"from":1,"to":2}"#]),
+    ([#"{"type":"send","key":"0","msg":1}"#], nil), ([#"{"type":"add","element":3}"#], nil),
+    ([#"{"type":"send","key":"1","msg":"long text"}"#], nil),
+  ])
+  func allKeysBecomeOne(bodies: [String], ofOneKey: [String]?) throws {
+    let run = Replay(
+      operations: try bodies.map { Replay.Operation(client: 0, body: try Self.body($0)) })
+    let texts = run.ofOneKey?.operations.map { String(decoding: $0.body.text, as: UTF8.self) }
+    #expect(texts == ofOneKey)
+  }
+
+  @Test func aFileSaysAllThatARunNeeds() throws {
+    let text = """
+      {"options":["--workload","broadcast","--node-count","2","--latency","5"]}
+      {"src":"c4","dest":"n0","body":{"type":"broadcast","message":7},"meanwhile":1}
+      {"begin":"partition","of":["n0 n1"]}
+      {"begin":"pause","of":["n1"]}
+      {"src":"c5","dest":"n1","body":{"type":"read"},"wait":20}
+      {"end":"partition"}
+      {"begin":"kill","of":["n0"]}
+      {"end":"kill"}
+      {"src":"c5","dest":"n1","body":{"type":"read"}}
+      {"end":"pause"}
+      {"begin":"kill","of":["n1"]}
+      {"end":"kill"}
+
+      """
+    let options = try Options().replaying(text)
+    #expect(options.workload == .broadcast && options.nodeCount == 2 && options.clientCount == 2)
+    #expect(options.network.latency == 5 && options.replay?.operations.count == 3)
+    #expect(options.replayFile == text)
+  }
+
+  private static let kill = #"{"begin":"kill","of":["n0"]}"#
+  private static let send = #"{"src":"c1","dest":"n0","body":{"type":"send","key":"0","msg":1}}"#
+
+  private static func file(_ lines: String...) -> String {
+    ([#"{"options":[]}"#] + lines).joined(separator: "\n")
+  }
+
+  private static func request(_ body: String, _ rest: String = "") -> String {
+    #"{"src":"c1","dest":"n0","body":{\#(body)}\#(rest)}"#
+  }
+
+  @Test func blankLinesNumbersAndMessageIDsAreAccepted() throws {
+    let line = Self.request(#""type":"poll","msg_id":4"#, #","id":9,"wait":20.0"#)
+    let options = try Options().replaying(
+      "\u{FEFF} \r\n{\"options\":[\"--node-count\",2]}\r\n\r\n\(line)\r\n \t\r\n")
+    #expect(options.nodeCount == 2 && options.replay?.operations.map(\.pause) == [20])
+  }
+
+  private static let wrongFiles: [(String, String)] = [
+    ("", "is empty"), (send, "line 1: the first line must have the options"),
+    (#"{"options":["--bin","x"]}"#, "line 1: --bin is for the command line"),
+    (#"{"options":["--","x"]}"#, "line 1: options has a word that is not an option"),
+    (#"{"options":["--node-count","0"]}"#, "line 1: --node-count takes"),
+    (#"{"options":["--rate",5]}"#, "line 1: --rate has no effect"),
+    (#"{"options":[null]}"#, "line 1: options is [null], and must be an array"),
+    (#"{"options":[],"held":"n0 n0 1"}"#, #"line 1: held is "n0 n0 1", and must be an array"#),
+    (#"{"options":[],"held":["n0 n5 1"]}"#, #"line 1: held has "n0 n5 1""#),
+    (#"{"options":[],"Held":[]}"#, #"line 1: the first line has no member "Held""#),
+    (#"{"options":[]}"#, "line 1: there is no request"),
+    (file("", "{"), "line 3: each line must be one JSON object"),
+    (file(#"{"src":"n1"}"#), #"line 2: src is "n1", and must be a client"#),
+    (file(#"{"src":"c1","dest":"n1"}"#), #"line 2: dest is "n1", and must be a node"#),
+    (file(#"{"src":"c1","dest":"n0"}"#), "line 2: body is missing"),
+    (file(#"{"begin":"rain"}"#), "must be one of partition, kill, pause"),
+    (
+      file(#"{"begin":"kill","of":["n1"]}"#),
+      #"line 2: of is ["n1"], and must be an array of nodes"#
+    ),
+    (file(#"{"begin":"kill","of":["n0",1]}"#), "line 2: of is"),
+    (file(#"{"begin":"partition","of":["n0 n0"]}"#), "must be an array of links"),
+    (file(#"{"end":"kill"}"#), "line 2: no kill has begun"),
+    (file(kill, #"{"end":"kill","wait":5}"#), #"line 3: the end of a fault has no member "wait""#),
+    (file(kill, kill), "line 3: another kill has not ended"),
+    (
+      file(request(#""type":"echo""#)), #"type is "echo", and the requests of kafka are send, poll"#
+    ),
+    (file(request(#""type":"poll""#, #","wait":"2000""#)), #"wait is "2000", and must be a whole"#),
+    (file(request(#""type":"poll""#, #","meanwhile":1.5"#)), "meanwhile is 1.5"),
+    (file(request(#""type":"poll""#, #","Wait":1"#)), #"a request has no member "Wait""#),
+    (file(request(#""type":"poll""#, #","wait":1,"wait":2"#)), "wait is given twice"),
+    (file(request(#""type":"poll","wait":1"#)), #"poll has no member "wait""#),
+    (file(request(#""type":"poll","offsets":{"a":-1}"#)), #"offsets is {"a":-1}, and must be"#),
+    (file(request(#""type":"commit_offsets""#)), "offsets is missing"),
+    (file(request(#""type":"send","key":0,"msg":1"#)), "key is 0, and must be a string"),
+    (file(send, send), #"line 3: 1 is sent a second time to key "0""#),
+  ]
+
+  @Test(arguments: wrongFiles)
+  func aWrongFileIsToldWithItsLine(text: String, reason: String) throws {
+    let error = try #require(throws: (any Error).self) { try Options().replaying(text) }
+    #expect("\(error)".contains(reason), "\(error)")
+  }
+}
+
+extension Options {
+  /// These options with the run of a replay file that holds `text`.
+  func replaying(_ text: String) throws -> Options {
+    let path = NSTemporaryDirectory() + "replay-\(UUID().uuidString)"
+    try text.write(toFile: path, atomically: true, encoding: .utf8)
+    defer { unlink(path) }
+    var options = self
+    options.replayPath = path
+    return try options.readingReplay()
+  }
+}
