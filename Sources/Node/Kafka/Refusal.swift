@@ -1,3 +1,4 @@
+import NodeServices
 import FastJSON
 
 /// Why a request is answered with an error, and what the answer says.
@@ -42,14 +43,14 @@ enum Refusal: Error {
     case message = "msg"
   }
 
-  var code: Int64 {
+  var code: StandardErrorCode {
     switch self {
     case .invalidJSON, .missing, .wrongType, .notAMember, .lineLimitTooLow, .tooLargeToReplicate,
       .keyTooLongToReplicate:
-      12  // malformed-request
-    case .unknownType: 10  // not-supported
+      .malformedRequest
+    case .unknownType: .notSupported
     case .notInitialized, .memoryLimit, .tooManyWait, .noOffsetLeft, .recovering, .conflicted:
-      11  // temporarily-unavailable
+      .temporarilyUnavailable
     }
   }
 }

@@ -49,7 +49,7 @@ extension JSONEmitter {
     _ refusal: Refusal, to request: Request, of text: RawSpan, from opening: borrowing ReplyOpening
   ) {
     beginReply(to: request, of: text, from: opening, "\",\"body\":{\"type\":\"error\",\"code\":")
-    digits(refusal.code)
+    digits(refusal.code.rawValue)
     literal(",\"text\":")
     refusal.emitText(into: &self, of: text)
     endReply(to: request, of: text)

@@ -43,7 +43,7 @@ extension KafkaNode {
         try receive(text.extracting(body.slice), parsed: parsed, from: peer)
       case .refuse(let refusal) where peer != nil:
         // Two nodes that answered each other's errors would never stop.
-        throw .refused(code: refusal.code)
+        throw .refused(code: refusal.code.rawValue)
       default: return false
       }
     } catch {

@@ -85,18 +85,22 @@ package struct Services: Sendable {
       emitter.raw(value.text.bytes)
     case .writeOK: emitter.string("write_ok")
     case .compareAndSetOK: emitter.string("cas_ok")
-    case .keyDoesNotExist: emitError(20, "key does not exist", into: &emitter)
+    case .keyDoesNotExist: emitError(.keyDoesNotExist, "key does not exist", into: &emitter)
     case .preconditionFailed(let current, let expected):
       // `lww-kv` formats the expected value with `str`; the other services use `pr-str`.
       let expected = service == .lastWriteWins ? expected.plainText : expected.clojureText
-      emitError(22, "current value \(current.clojureText) is not \(expected)", into: &emitter)
+      emitError(
+        .preconditionFailed, "current value \(current.clojureText) is not \(expected)",
+        into: &emitter)
     }
   }
 
-  private static func emitError(_ code: Int, _ text: String, into emitter: inout JSONEmitter) {
+  private static func emitError(
+    _ code: StandardErrorCode, _ text: String, into emitter: inout JSONEmitter
+  ) {
     emitter.string("error")
     emitter.name("code")
-    emitter.integer(code)
+    emitter.integer(code.rawValue)
     emitter.name("text")
     emitter.string(text)
   }

@@ -152,7 +152,7 @@ struct DecodedRequest: Equatable {
       kind = "list_committed_offsets"
       add(range, batch, text)
     case .refuse(let refusal):
-      kind = "error \(refusal.code)"
+      kind = "error \(refusal.code.rawValue)"
       var emitter = JSONEmitter()
       refusal.emitText(into: &emitter, of: text)
       payload = emitter.bytes.array

@@ -126,7 +126,8 @@ extension Load {
     if reply.kind == .error {
       let request = failedRequest(slot)
       failures.addError(code: reply.code, text: reply.text, in: line.bytes, request)
-      endOperation(slot, outcome: workload.outcome(slot, isErrorDefinite))
+      let isDefinite: Bool = StandardErrorCode(reply.code)?.isDefinite ?? false
+      endOperation(slot, outcome: workload.outcome(slot, isDefinite))
       becomeIdle(slot)
       return nil
     }
@@ -179,13 +180,5 @@ extension Load {
     if clients[slot].isGone { return "its client gave up waiting for it" }
     guard clients[slot].request != nil else { return "its client waits for nothing" }
     return RefusedReply(line.bytes).reason(answering: clients[slot].messageID) ?? ""
-  }
-
-  /// Whether the error's code says that the operation did not happen; `doc/protocol.md` § Errors.
-  private var isErrorDefinite: Bool {
-    switch reply.code {
-    case 1, 10, 11, 12, 14, 20, 21, 22, 30: true
-    default: false
-    }
   }
 }

@@ -1,3 +1,4 @@
+import NodeServices
 import Explaining
 import Checking
 import Platform
@@ -6,7 +7,7 @@ import Platform
 struct ErrorReply {
   /// The error's code, name and text: `11 temporarily-unavailable "not now"`.
   let text: String
-  private let code: Int64?
+  private let code: StandardErrorCode?
 
   /// Parses a line; `nil` if it is not an error reply.
   init?(_ line: [UInt8]) {
@@ -15,8 +16,8 @@ struct ErrorReply {
     }
     guard member("type")?.elementsEqual(#""error""#.utf8) ?? false else { return nil }
     let code = member("code").map { String(decoding: $0, as: UTF8.self) } ?? "no code"
-    self.code = Int64(code)
-    let name = self.code.flatMap(ErrorName.of).map { " \($0)" } ?? ""
+    self.code = StandardErrorCode(Int64(code))
+    let name = self.code.map { " \($0.name)" } ?? ""
     let told = member("text").map { " " + PrintableText.of($0, byteCountMax: 120) } ?? ""
     text = "\(code)\(name)\(told)"
   }
@@ -25,12 +26,13 @@ struct ErrorReply {
   init(_ error: OperationError) {
     let description: String = error.errorText
     let name: String = String(description.prefix { $0 != " " })
-    code = (0...30).first { ErrorName.of($0) == name }
-    text = (code.map { "\($0) " } ?? "") + description
+    code = StandardErrorCode.allCases.first { $0.name == name }
+    text = (code.map { "\($0.rawValue) " } ?? "") + description
   }
 
   /// Whether a correct node returns this error: the key does not exist, or the precondition of a cas failed.
   func isUsual(for request: String) -> Bool {
-    code == 20 && ["read", "cas"].contains(request) || code == 22 && request == "cas"
+    code == .keyDoesNotExist && ["read", "cas"].contains(request)
+      || code == .preconditionFailed && request == "cas"
   }
 }

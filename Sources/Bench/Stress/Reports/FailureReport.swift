@@ -1,3 +1,4 @@
+import NodeServices
 import Explaining
 import Checking
 import Driving
@@ -16,7 +17,7 @@ struct FailureReport: Sendable {
   let explanation: Explanation
 
   /// Whether a correct node may return this error, such as a failed precondition.
-  var isOrdinary: Bool { [11, 14, 20, 21, 22, 30].contains(code) }
+  var isOrdinary: Bool { StandardErrorCode(code)?.isOrdinary ?? false }
 
   /// `error 13 (crash)`, or `no reply`.
   var label: String {
@@ -66,7 +67,7 @@ extension FailedRequests {
     }
     let errors = self.errors.sorted { -$0.count }.map { kind in
       FailureReport(
-        code: kind.code, name: kind.code.flatMap(ErrorName.of) ?? "unknown",
+        code: kind.code, name: StandardErrorCode(kind.code)?.name ?? "unknown",
         text: kind.text.isEmpty ? nil : PrintableText.of(kind.text, byteCountMax: 400),
         count: kind.count,
         explanation: Explanation(

@@ -1,3 +1,5 @@
+import NodeServices
+
 /// The numeric code of an error reply.
 ///
 /// Maelstrom defines the codes below 1000 (`doc/protocol.md`, *Errors*). Programs can define their own from
@@ -22,57 +24,39 @@ public struct ErrorCode: RawRepresentable, Hashable, Sendable {
   }
 
   /// No reply arrived in time; the operation may have taken effect or may do so later.
-  public static let timeout = ErrorCode(rawValue: 0)
+  public static let timeout: ErrorCode = ErrorCode(.timeout)
   /// The destination node does not exist.
-  public static let nodeNotFound = ErrorCode(rawValue: 1)
+  public static let nodeNotFound: ErrorCode = ErrorCode(.nodeNotFound)
   /// The receiver does not support this type of request.
-  public static let notSupported = ErrorCode(rawValue: 10)
+  public static let notSupported: ErrorCode = ErrorCode(.notSupported)
   /// The receiver cannot serve the request now, but may later.
-  public static let temporarilyUnavailable = ErrorCode(rawValue: 11)
+  public static let temporarilyUnavailable: ErrorCode = ErrorCode(.temporarilyUnavailable)
   /// The request lacks a member, or a member has the wrong type.
-  public static let malformedRequest = ErrorCode(rawValue: 12)
+  public static let malformedRequest: ErrorCode = ErrorCode(.malformedRequest)
   /// The receiver failed; the operation may have taken effect.
-  public static let crash = ErrorCode(rawValue: 13)
+  public static let crash: ErrorCode = ErrorCode(.crash)
   /// The operation was aborted and did not take effect.
-  public static let abort = ErrorCode(rawValue: 14)
+  public static let abort: ErrorCode = ErrorCode(.abort)
   /// The key does not exist.
-  public static let keyDoesNotExist = ErrorCode(rawValue: 20)
+  public static let keyDoesNotExist: ErrorCode = ErrorCode(.keyDoesNotExist)
   /// The key to be created already exists.
-  public static let keyAlreadyExists = ErrorCode(rawValue: 21)
+  public static let keyAlreadyExists: ErrorCode = ErrorCode(.keyAlreadyExists)
   /// A condition of the operation does not hold, such as the old value of a compare-and-swap.
-  public static let preconditionFailed = ErrorCode(rawValue: 22)
+  public static let preconditionFailed: ErrorCode = ErrorCode(.preconditionFailed)
   /// The transaction was aborted because it conflicted with another.
-  public static let transactionConflict = ErrorCode(rawValue: 30)
+  public static let transactionConflict: ErrorCode = ErrorCode(.transactionConflict)
 
   /// Whether the error guarantees that the operation did not and will not take effect.
   ///
   /// As in Maelstrom, timeouts, crashes, program-defined codes and unknown codes are indefinite.
-  public var isDefinite: Bool {
-    switch self {
-    case .nodeNotFound, .notSupported, .temporarilyUnavailable, .malformedRequest, .abort,
-      .keyDoesNotExist, .keyAlreadyExists, .preconditionFailed, .transactionConflict:
-      true
-    default: false
-    }
-  }
+  public var isDefinite: Bool { standardCode?.isDefinite ?? false }
+
+  private init(_ code: StandardErrorCode) { rawValue = Int(code.rawValue) }
+
+  private var standardCode: StandardErrorCode? { StandardErrorCode(Int64(rawValue)) }
 }
 
 extension ErrorCode: CustomStringConvertible {
   /// Maelstrom's name for the code, or "error" followed by the number if it has none.
-  public var description: String {
-    switch self {
-    case .timeout: "timeout"
-    case .nodeNotFound: "node-not-found"
-    case .notSupported: "not-supported"
-    case .temporarilyUnavailable: "temporarily-unavailable"
-    case .malformedRequest: "malformed-request"
-    case .crash: "crash"
-    case .abort: "abort"
-    case .keyDoesNotExist: "key-does-not-exist"
-    case .keyAlreadyExists: "key-already-exists"
-    case .preconditionFailed: "precondition-failed"
-    case .transactionConflict: "txn-conflict"
-    default: "error \(rawValue)"
-    }
-  }
+  public var description: String { standardCode?.name ?? "error \(rawValue)" }
 }
