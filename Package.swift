@@ -107,6 +107,9 @@ let bench: [Target] = [
       "TestSupport",
     ]),
   tests(
+    "Tests/Bench/DrivingTests",
+    use: ["Driving", "Checking", "Cluster", "Explaining", "FastJSON", "Platform", "TestSupport"]),
+  tests(
     "Tests/Bench/ClusterTests",
     use: ["Cluster", "FastJSON", "FaultyNode", "NodeServices", "Platform", "TestSupport"]),
   tests(
@@ -129,6 +132,9 @@ let support: [Target] = [
   module("Sources/Support/Libc", settings: []),
   .systemLibrary(name: "LinuxTimer", path: "Sources/Support/LinuxTimer"),
 
+  tests(
+    "Tests/Support/LinePipelineTests",
+    use: ["LinePipeline", "FastJSON", "Maelstrom", "Platform", "TestSupport"]),
   tests(
     "Tests/Support/NodeServicesTests", use: ["NodeServices", "FastJSON", "Platform", "TestSupport"]),
   tests("Tests/Support/CommandOptionsTests", use: ["CommandOptions"]),

@@ -5,7 +5,6 @@ import Platform
 @testable import Checking
 @testable import Cluster
 @testable import Driving
-@testable import Stress
 
 /// A run of any workload without nodes: what comes in place of their replies is made up, and whatever it
 /// is, the run gets a verdict with its reasons.

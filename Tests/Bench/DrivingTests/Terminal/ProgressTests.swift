@@ -2,7 +2,6 @@ import Testing
 
 @testable import Cluster
 @testable import Driving
-@testable import Stress
 
 @Suite struct ProgressTests {
   @Test func aSecondIsOneLine() {
