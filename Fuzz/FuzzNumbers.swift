@@ -11,7 +11,7 @@ enum FuzzNumbers: FuzzTarget {
       ?? integer(text, bytes, Int64.self) ?? integer(text, bytes, UInt64.self)
       ?? integer(text, bytes, Int128.self)
     let others = double(text, bytes) ?? slice(text, bytes) ?? element(bytes)
-    return widths ?? others ?? guess(text, bytes) ?? guessAgain(text)
+    return widths ?? others ?? matcher(text, bytes) ?? secondMatcher(text)
   }
 }
 
@@ -69,26 +69,26 @@ private func element(_ bytes: [UInt8]) -> String? {
 }
 
 /// Digits are the same with what is remembered of them as without.
-private func guessAgain(_ text: RawSpan) -> String? {
+private func secondMatcher(_ text: RawSpan) -> String? {
   var length = ExpectedLength()
-  var first = JSONGuess(text)
+  var first = JSONMatcher(text)
   let digits = first.plainDigits(&length)
-  var second = JSONGuess(text)
+  var second = JSONMatcher(text)
   let again = second.plainDigits(&length)
-  var plain = JSONGuess(text)
+  var plain = JSONMatcher(text)
   let isNumber = plain.plainInteger() != nil
   let expected = isNumber ? JSONSlice(start: 0, end: plain.position) : nil
   return digits == expected && again == expected ? nil : "digits are remembered wrongly"
 }
 
 /// The guess takes up to fifteen digits without leading zeros, whatever follows them.
-private func guess(_ text: RawSpan, _ bytes: [UInt8]) -> String? {
-  var cursor = JSONGuess(text)
+private func matcher(_ text: RawSpan, _ bytes: [UInt8]) -> String? {
+  var cursor = JSONMatcher(text)
   let digits = bytes.prefix { (0x30...0x39).contains($0) }
   let isRead = (1...15).contains(digits.count) && (digits.count == 1 || digits[0] != 0x30)
   let expected = isRead ? Int64(String(decoding: digits, as: UTF8.self)) : nil
-  let guessed = cursor.plainInteger()
-  guard guessed == expected else { return "guessed \(String(describing: guessed))" }
+  let matched = cursor.plainInteger()
+  guard matched == expected else { return "matched \(String(describing: matched))" }
   let end = isRead ? digits.count : 0
-  return cursor.position == end ? nil : "the guess ends at \(cursor.position), not \(end)"
+  return cursor.position == end ? nil : "the matcher ends at \(cursor.position), not \(end)"
 }

@@ -41,11 +41,17 @@ public struct JSONString: Equatable, Sendable, BitwiseCopyable {
 
 /// The six kinds of value, RFC 8259 §3.
 public enum JSONKind: UInt8, Sendable, BitwiseCopyable {
+  /// An unordered set of named members.
   case object
+  /// A sequence of elements.
   case array
+  /// A Unicode string.
   case string
+  /// An integer or a floating-point number.
   case number
+  /// `true` or `false`.
   case boolean
+  /// `null`.
   case null
 }
 

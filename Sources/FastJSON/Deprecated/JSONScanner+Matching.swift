@@ -1,15 +1,18 @@
-// The scanner's deprecated matching methods. Each forwards to a `JSONGuess`.
+// Former names, and the scanner's deprecated matching methods, each of which forwards to a `JSONMatcher`.
+
+/// The former name of `JSONMatcher`.
+public typealias JSONGuess = JSONMatcher
 
 /// The former name of `ExpectedLength`.
 @available(*, deprecated, renamed: "ExpectedLength")
 public typealias PlainShape = ExpectedLength
 
-@available(*, deprecated, message: "guess with a JSONGuess, and read with a JSONScanner")
+@available(*, deprecated, message: "use JSONMatcher")
 extension JSONScanner {
   /// Skips the bytes of `literal` if exactly these bytes come next.
   @inlinable
   public mutating func advance(over literal: StaticString) -> Bool {
-    guess { $0.advance(over: literal) ? () : nil } != nil
+    match { $0.advance(over: literal) ? () : nil } != nil
   }
 
   /// Whether the bytes of `literal` come next.
@@ -21,79 +24,79 @@ extension JSONScanner {
   /// - Precondition: `position` is in `0...bytes.byteCount`.
   @inlinable
   public mutating func move(to position: Int) {
-    precondition(position >= 0 && position <= bytes.byteCount, "the position is not in the text")
-    goOn(at: position)
+    precondition(position >= 0 && position <= bytes.byteCount, "the position is out of range")
+    resume(at: position)
   }
 
-  /// Reads a plain string as `JSONGuess.plainString()` does.
+  /// Reads the rest of an ASCII string without escapes, or returns nil without moving.
   @inlinable
-  public mutating func plainString() -> JSONSlice? { guess { $0.plainString() } }
+  public mutating func plainString() -> JSONSlice? { match { $0.plainString() } }
 
-  /// Reads a plain string as `JSONGuess.plainString(before:)` does.
+  /// Reads the contents of an ASCII string without escapes and then `literal`, or returns nil without moving.
   @inlinable
   public mutating func plainString(before literal: StaticString) -> JSONSlice? {
-    guess { $0.plainString(before: literal) }
+    match { $0.plainString(before: literal) }
   }
 
-  /// Reads a plain string as `JSONGuess.plainString(_:before:)` does.
+  /// Reads an ASCII string of the predicted length and then `literal`, or returns nil without moving.
   @inlinable
   public mutating func plainString(
     _ shape: inout PlainShape, before literal: StaticString
   ) -> JSONSlice? {
-    guess { $0.plainString(&shape, before: literal) }
+    match { $0.plainString(&shape, before: literal) }
   }
 
-  /// Reads a plain string as `JSONGuess.plainStringAndWord()` does.
+  /// Reads the rest of an ASCII string without escapes, and also returns its first eight bytes as a word.
   @inlinable
   public mutating func plainStringAndWord() -> (slice: JSONSlice, word: UInt64)? {
-    guess { $0.plainStringAndWord() }
+    match { $0.plainStringAndWord() }
   }
 
-  /// Reads a plain string as `JSONGuess.plainStringAndWord(before:)` does.
+  /// Reads an ASCII string without escapes and then `literal`, and also returns its first eight bytes.
   @inlinable
   public mutating func plainStringAndWord(
     before literal: StaticString
   ) -> (slice: JSONSlice, word: UInt64)? {
-    guess { $0.plainStringAndWord(before: literal) }
+    match { $0.plainStringAndWord(before: literal) }
   }
 
-  /// Reads an integer as `JSONGuess.plainInteger()` does.
+  /// Reads an unsigned integer of at most fifteen digits, or returns nil without moving.
   @inlinable
-  public mutating func plainInteger() -> Int64? { guess { $0.plainInteger() } }
+  public mutating func plainInteger() -> Int64? { match { $0.plainInteger() } }
 
-  /// Reads an integer as `JSONGuess.plainDigits(_:)` does.
+  /// Reads the digits of an unsigned integer of at most fifteen digits, or returns nil without moving.
   @inlinable
   public mutating func plainDigits(_ shape: inout PlainShape) -> JSONSlice? {
-    guess { $0.plainDigits(&shape) }
+    match { $0.plainDigits(&shape) }
   }
 
-  /// Reads a member as `JSONGuess.plainMember()` does.
+  /// Reads the rest of a member with an ASCII name and an unsigned integer value, or returns nil without moving.
   @inlinable
-  public mutating func plainMember() -> PlainMember? { guess { $0.plainMember() } }
+  public mutating func plainMember() -> PlainMember? { match { $0.plainMember() } }
 
-  /// Runs `read` on a `JSONGuess` at the cursor, and advances the scanner if it matches.
+  /// Runs `read` on a `JSONMatcher` at the cursor, and advances the scanner if it matches.
   @inlinable
-  mutating func guess<Found>(_ read: (inout JSONGuess) -> Found?) -> Found? {
-    var guess = JSONGuess(bytes, from: cursor, depth: depth)
-    guard let found = read(&guess) else { return nil }
-    goOn(at: guess.position)
-    return found
+  mutating func match<Value>(_ read: (inout JSONMatcher) -> Value?) -> Value? {
+    var matcher = JSONMatcher(bytes, from: cursor, depth: depth)
+    guard let value = read(&matcher) else { return nil }
+    resume(at: matcher.position)
+    return value
   }
 
   /// Resumes scanning at `position`, inferring the state from the last non-whitespace byte before it.
   @usableFromInline
-  mutating func goOn(at position: Int) {
+  mutating func resume(at position: Int) {
     cursor = position
     var last = position &- 1
     while last >= start, bytes.byteOrZero(at: last) <= ASCII.space { last &-= 1 }
     guard last >= start else {
       open = EnclosingContainers(depth: surroundingDepth)
-      due = .value
+      state = .value
       return
     }
     switch bytes.byteOrZero(at: last) {
-    case ASCII.colon, ASCII.comma, ASCII.openBracket: due = .value
-    default: due = dueAfterValue
+    case ASCII.colon, ASCII.comma, ASCII.openBracket: state = .value
+    default: state = stateAfterValue
     }
   }
 }

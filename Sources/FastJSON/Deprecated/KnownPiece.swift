@@ -1,4 +1,4 @@
-/// Up to 32 constant bytes of a learnt document, and what followed them.
+/// Up to 32 constant bytes of a learned document, and what followed them.
 @usableFromInline
 @frozen
 struct KnownPiece<Follower: Equatable & BitwiseCopyable> {
@@ -22,7 +22,7 @@ struct KnownPiece<Follower: Equatable & BitwiseCopyable> {
   /// - Precondition: there are at most 32 bytes.
   @inlinable
   init(_ bytes: RawSpan, then follower: Follower?) {
-    precondition(bytes.byteCount <= Self.byteCountMax, "too long for a piece")
+    precondition(bytes.byteCount <= Self.byteCountMax, "the piece is too long")
     words = bytes.lastWords(at: 0, within: WordBounds(byteCount: bytes.byteCount))
     var mask = SIMD4<UInt64>.zero
     for index in 0..<4 { mask[index] = Word.mask(Swift.max(0, bytes.byteCount - index * 8)) }
@@ -40,7 +40,7 @@ struct KnownPiece<Follower: Equatable & BitwiseCopyable> {
   /// Returns whether the piece's bytes occur at `position`.
   @inlinable
   @inline(__always)
-  func stands(at position: Int, of text: RawSpan, within bounds: WordBounds) -> Bool {
+  func matches(at position: Int, of text: RawSpan, within bounds: WordBounds) -> Bool {
     let different = (text.fourWords(at: position, within: bounds) ^ words) & mask
     return different[0] | different[1] | (different[2] | different[3]) == 0
   }

@@ -15,23 +15,23 @@
 ///
 /// `Follower` describes what follows a piece: a particular value, or the end of the document.
 ///
-///     var place = pieces.start
-///     while let follower = guess.advance(over: pieces, at: &place) {
-///       // Read the value, or be done.
+///     var node = pieces.start
+///     while let follower = matcher.advance(over: pieces, at: &node) {
+///       // Read the value, or stop at the end of the document.
 ///     }
-///     // No text like this one is known: read it in another way, and `learn` it.
+///     // No cached shape matches: parse the document with a scanner, and `learn` it.
 ///
-/// A fully matched document consists of the pieces of *one* learnt document, with other values between them.
-/// It is therefore valid if the learnt one was, provided that each value is validated and is of the same kind
+/// A fully matched document consists of the pieces of *one* learned document, with other values between them.
+/// It is therefore valid if the learned one was, provided that each value is validated and is of the same kind
 /// as before.
 ///
 /// The cache is small. When it is full, a new shape is dropped as long as most documents match; otherwise the
 /// cache is cleared.
-@available(*, deprecated, message: "Match a fixed form with JSONGuess, or use JSONScanner.")
+@available(*, deprecated, message: "Match a fixed form with JSONMatcher, or use JSONScanner.")
 public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
   /// The trie: pieces refer to each other by index, and the first is the empty root.
   @usableFromInline var pieces: [KnownPiece<Follower>]
-  @usableFromInline var worth = WorthOfLearning()
+  @usableFromInline var budget = LearningBudget()
 
   /// The maximum number of cached pieces.
   @inlinable
@@ -68,17 +68,17 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
   @inlinable
   @inline(__always)
   func follower(
-    at place: inout Place, movingOver position: inout Int, of text: RawSpan,
+    at node: inout Place, movingOver position: inout Int, of text: RawSpan,
     within bounds: WordBounds
   ) -> Follower? {
-    while place.index != 0 {
-      let piece = pieces[Int(place.index)]
-      if piece.stands(at: position, of: text, within: bounds) {
+    while node.index != 0 {
+      let piece = pieces[Int(node.index)]
+      if piece.matches(at: position, of: text, within: bounds) {
         position &+= Int(piece.byteCount)
-        place.index = piece.next
+        node.index = piece.next
         if let follower = piece.follower { return follower }
       } else {
-        place.index = piece.alternative
+        node.index = piece.alternative
       }
     }
     return nil
@@ -92,20 +92,20 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
   @inlinable
   public var areWorthTrying: Bool {
     @inline(__always)
-    mutating get { worth.isWorthTrying() }
+    mutating get { budget.shouldTry() }
   }
 
   /// Whether to learn a document that did not match; read it just before calling `learn`.
   @inlinable
   public var areWorthLearning: Bool {
     @inline(__always)
-    mutating get { worth.isWorthLearning() }
+    mutating get { budget.shouldLearn() }
   }
 
-  /// Records that a document matched a learnt shape.
+  /// Records that a document matched a learned shape.
   @inlinable
   @inline(__always)
-  public mutating func haveHelped() { worth.hasHelped() }
+  public mutating func haveHelped() { budget.recordMatch() }
 
   /// Adds the shape of a document to the cache.
   ///
@@ -126,11 +126,11 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
         end = Swift.min(slice.end, start + KnownPiece<Follower>.byteCountMax)
         let piece = KnownPiece(
           text.extracting(start..<end), then: end == slice.end ? follower : nil)
-        guard let place = place(of: piece, after: parent) else {
-          if !worth.isHelping { pieces = [Self.root] }
+        guard let index = insert(piece, after: parent) else {
+          if !budget.isEffective { pieces = [Self.root] }
           return
         }
-        parent = place
+        parent = index
         start = end
       } while end < slice.end
     }
@@ -140,7 +140,7 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
   ///
   /// - Returns: nil if there is no room.
   @inlinable
-  mutating func place(of piece: KnownPiece<Follower>, after parent: Int) -> Int? {
+  mutating func insert(_ piece: KnownPiece<Follower>, after parent: Int) -> Int? {
     var before: Int?
     var index = Int(pieces[parent].next)
     var count = 0
@@ -153,32 +153,32 @@ public struct KnownPieces<Follower: Equatable & BitwiseCopyable> {
       count += 1
     }
     guard count < Self.alternativeCountMax, pieces.count < Self.pieceCountMax else { return nil }
-    let place = pieces.count
+    let newIndex = pieces.count
     var piece = piece
     if let before {
       piece.alternative = pieces[before].alternative
-      pieces[before].alternative = UInt8(place)
+      pieces[before].alternative = UInt8(newIndex)
     } else {
       piece.alternative = pieces[parent].next
-      pieces[parent].next = UInt8(place)
+      pieces[parent].next = UInt8(newIndex)
     }
     pieces.append(piece)
-    return place
+    return newIndex
   }
 }
 
-@available(*, deprecated, message: "Match a fixed form with JSONGuess, or use JSONScanner.")
-extension JSONGuess {
-  /// Advances past the next piece of a learnt document.
+@available(*, deprecated, message: "Match a fixed form with JSONMatcher, or use JSONScanner.")
+extension JSONMatcher {
+  /// Advances past the next piece of a learned document.
   ///
   /// - Returns: the piece's follower, or nil if no alternative matches; the cursor may then have moved.
   /// - Complexity: one 32-byte comparison for each alternative.
   @inlinable
   @inline(__always)
   public mutating func advance<Follower>(
-    over pieces: borrowing KnownPieces<Follower>, at place: inout KnownPieces<Follower>.Place
+    over pieces: borrowing KnownPieces<Follower>, at node: inout KnownPieces<Follower>.Place
   ) -> Follower? {
-    pieces.follower(at: &place, movingOver: &cursor, of: bytes, within: bounds)
+    pieces.follower(at: &node, movingOver: &cursor, of: bytes, within: bounds)
   }
 }
 

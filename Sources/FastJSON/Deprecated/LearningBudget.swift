@@ -1,18 +1,18 @@
 /// A budget that decides whether learning and matching document shapes pays off.
 ///
 /// Learning a document costs as much as scanning several, so it spends credit, and each match earns some.
-/// Without credit nothing is tried or learnt. After 1,024 more documents there is credit for another attempt,
+/// Without credit nothing is tried or learned. After 1,024 more documents there is credit for another attempt,
 /// since the input may have changed.
 @usableFromInline
 @frozen
-struct WorthOfLearning: Sendable {
+struct LearningBudget: Sendable {
   @usableFromInline var credit: Int
-  @usableFromInline var passedCount = 0
+  @usableFromInline var skippedCount = 0
 
   @inlinable
   static var creditMax: Int { 64 }
   @inlinable
-  static var price: Int { 8 }
+  static var cost: Int { 8 }
 
   @inlinable
   init() {
@@ -22,32 +22,32 @@ struct WorthOfLearning: Sendable {
   /// Returns whether to try matching the next document; call it once per document.
   @inlinable
   @inline(__always)
-  mutating func isWorthTrying() -> Bool {
-    if credit >= Self.price { return true }
-    passedCount &+= 1
-    guard passedCount == 1024 else { return false }
-    passedCount = 0
-    credit = 2 * Self.price
+  mutating func shouldTry() -> Bool {
+    if credit >= Self.cost { return true }
+    skippedCount &+= 1
+    guard skippedCount == 1024 else { return false }
+    skippedCount = 0
+    credit = 2 * Self.cost
     return true
   }
 
   /// Returns whether to learn an unmatched document, and if so spends the credit.
   @inlinable
   @inline(__always)
-  mutating func isWorthLearning() -> Bool {
-    guard credit >= Self.price else { return false }
-    credit &-= Self.price
+  mutating func shouldLearn() -> Bool {
+    guard credit >= Self.cost else { return false }
+    credit &-= Self.cost
     return true
   }
 
   /// Records a match.
   @inlinable
   @inline(__always)
-  mutating func hasHelped() {
+  mutating func recordMatch() {
     if credit < Self.creditMax { credit &+= 1 }
   }
 
   /// Whether most recent documents have matched.
   @inlinable
-  var isHelping: Bool { credit >= Self.creditMax / 2 }
+  var isEffective: Bool { credit >= Self.creditMax / 2 }
 }

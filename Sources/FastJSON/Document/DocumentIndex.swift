@@ -6,8 +6,8 @@
 
 /// An index entry: a value of a validated document, and its name if it is a member.
 @usableFromInline
-struct FoundValue {
-  /// The position of the name's first byte, or of its opening quote if `nameByteCount` is `unusualName`.
+struct DocumentEntry {
+  /// The position of the name's first byte, or of its opening quote if `nameByteCount` is `irregularName`.
   @usableFromInline var name: Int
   /// Byte offset of the value.
   @usableFromInline var start: Int
@@ -20,18 +20,18 @@ struct FoundValue {
   @usableFromInline var next: UInt32
 
   /// The `nameByteCount` of an element, and of a name with escapes, non-ASCII bytes or irregular whitespace.
-  @inlinable static var unusualName: UInt32 { .max }
+  @inlinable static var irregularName: UInt32 { .max }
 }
 
 /// A growable array of index entries.
 ///
-/// Invariant: `0 ≤ valueCount ≤ capacity`; `base` points to storage for `capacity` entries in `memory`, and
+/// Invariant: `0 ≤ valueCount ≤ capacity`; `base` points to storage for `capacity` entries in `storage`, and
 /// the first `valueCount` are initialised.
 @safe
 @usableFromInline
-struct FoundValues {
-  private(set) var memory: FoundValueMemory
-  @usableFromInline var base: UnsafeMutablePointer<FoundValue>
+struct DocumentIndex {
+  private(set) var storage: DocumentIndexStorage
+  @usableFromInline var base: UnsafeMutablePointer<DocumentEntry>
   private var capacity: Int
   @usableFromInline var valueCount = 0
   /// How many containers are open.
@@ -45,26 +45,26 @@ struct FoundValues {
   init(byteCount: Int) {
     // Enough for most documents; memory that is not needed is never touched.
     capacity = byteCount / 16 + 8
-    memory = .make(capacity: capacity)
-    unsafe base = memory.base
+    storage = .make(capacity: capacity)
+    unsafe base = storage.base
   }
 
   /// The values, when all containers are closed.
   @inlinable
-  var span: Span<FoundValue> {
+  var span: Span<DocumentEntry> {
     @_lifetime(borrow self)
     get {
-      // SAFETY: the first `valueCount` values are initialised, stay as they are, and live as long as `memory`.
+      // SAFETY: the first `valueCount` values are initialised, stay as they are, and live as long as `storage`.
       let span = unsafe Span(_unsafeStart: base, count: valueCount)
       return unsafe _overrideLifetime(span, borrowing: self)
     }
   }
 
   @inline(__always)
-  private mutating func append(_ value: FoundValue) {
+  private mutating func append(_ value: DocumentEntry) {
     if _slowPath(valueCount == capacity) {
-      memory = unsafe Self.copy(of: base, count: valueCount)
-      unsafe base = memory.base
+      storage = unsafe Self.copy(of: base, count: valueCount)
+      unsafe base = storage.base
       capacity &*= 2
     }
     // SAFETY: valueCount < capacity.
@@ -80,32 +80,32 @@ struct FoundValues {
   @inline(never)
   @unsafe
   private static func copy(
-    of base: UnsafeMutablePointer<FoundValue>, count: Int
-  ) -> FoundValueMemory {
-    precondition(count <= Int(UInt32.max / 2), "a text has fewer than 2^32 members")
-    let larger = FoundValueMemory.make(capacity: count * 2)
+    of base: UnsafeMutablePointer<DocumentEntry>, count: Int
+  ) -> DocumentIndexStorage {
+    precondition(count <= Int(UInt32.max / 2), "the document has too many members")
+    let larger = DocumentIndexStorage.make(capacity: count * 2)
     unsafe larger.base.initialize(from: base, count: count)
     return larger
   }
 }
 
-extension FoundValues: ContainerStack {
+extension DocumentIndex: ContainerStack {
   @inline(__always)
   mutating func addMember(name: JSONSlice, at start: Int) {
     addMember(name: name.start, byteCount: name.count, at: start)
   }
 
   @inline(__always)
-  mutating func addMember(rareName name: JSONString, at start: Int) {
+  mutating func addMember(irregularName name: JSONString, at start: Int) {
     addMember(name: name.slice.start &- 1, byteCount: nil, at: start)
   }
 
   @inline(__always)
   private mutating func addMember(name: Int, byteCount: Int?, at start: Int) {
     append(
-      FoundValue(
+      DocumentEntry(
         name: name, start: start,
-        nameByteCount: byteCount.flatMap { UInt32(exactly: $0) } ?? FoundValue.unusualName,
+        nameByteCount: byteCount.flatMap { UInt32(exactly: $0) } ?? DocumentEntry.irregularName,
         next: UInt32(truncatingIfNeeded: valueCount &+ 1)))
   }
 
@@ -135,7 +135,7 @@ extension FoundValues: ContainerStack {
   }
 }
 
-extension Span<FoundValue> {
+extension Span<DocumentEntry> {
   /// Returns the index of the member with this name in the object at index `object`.
   ///
   /// The name's length and bytes become constants in the caller's code.
@@ -148,7 +148,7 @@ extension Span<FoundValue> {
       let member = self[index]
       if Int(member.nameByteCount) == name.utf8CodeUnitCount {
         if text.matches(name, at: member.name) { return index }
-      } else if member.nameByteCount == FoundValue.unusualName {
+      } else if member.nameByteCount == DocumentEntry.irregularName {
         return self.index(of: name.utf8Span, inObjectAt: object, of: text)
       }
       index = Int(member.next)
@@ -173,7 +173,7 @@ extension Span<FoundValue> {
         {
           return index
         }
-      } else if member.nameByteCount == FoundValue.unusualName,
+      } else if member.nameByteCount == DocumentEntry.irregularName,
         JSONScanner.matchesDecoded(text, text.name(of: member), utf8: name)
       {
         return index
@@ -201,8 +201,8 @@ extension StaticString {
 
 extension RawSpan {
   /// The name of a member.
-  func name(of member: FoundValue) -> JSONString {
-    if member.nameByteCount != FoundValue.unusualName {
+  func name(of member: DocumentEntry) -> JSONString {
+    if member.nameByteCount != DocumentEntry.irregularName {
       let end = member.name &+ Int(member.nameByteCount)
       return JSONString(slice: JSONSlice(start: member.name, end: end), hasEscapes: false)
     }
@@ -219,35 +219,35 @@ extension RawSpan {
     case ASCII.quote: return endOfCheckedString(from: start &+ 1, within: bounds)
     // An empty container.
     case ASCII.openBrace, ASCII.openBracket:
-      return firstToken(from: start &+ 1, within: bounds).place &+ 1
+      return firstToken(from: start &+ 1, within: bounds).position &+ 1
     default:
-      var place = start
-      while place < byteCount, byteOrZero(at: place) != ASCII.comma,
-        byteOrZero(at: place) != ASCII.closeBracket
-      { place &+= 1 }
-      return place
+      var position = start
+      while position < byteCount, byteOrZero(at: position) != ASCII.comma,
+        byteOrZero(at: position) != ASCII.closeBracket
+      { position &+= 1 }
+      return position
     }
   }
 
   /// Returns the position after the closing quote of the string whose contents begin at `start`.
   private func endOfCheckedString(from start: Int, within bounds: WordBounds) -> Int {
-    var place = start
+    var position = start
     while true {
-      while let vector = vector(at: place, within: bounds) {
-        let marks =
-          (vector.equal(to: ASCII.quote) | vector.equal(to: ASCII.backslash)).topBits
-        guard marks == 0 else {
-          place &+= marks.trailingZeroBitCount
+      while let vector = vector(at: position, within: bounds) {
+        let mask =
+          (vector.equal(to: ASCII.quote) | vector.equal(to: ASCII.backslash)).movemask
+        guard mask == 0 else {
+          position &+= mask.trailingZeroBitCount
           break
         }
-        place &+= 16
+        position &+= 16
       }
-      switch byteOrZero(at: place) {
-      case ASCII.quote: return place &+ 1
-      case ASCII.backslash: place &+= 2
+      switch byteOrZero(at: position) {
+      case ASCII.quote: return position &+ 1
+      case ASCII.backslash: position &+= 2
       default:
-        precondition(place < byteCount, "a string that was checked has an end")
-        place &+= 1
+        precondition(position < byteCount, "a validated string must be terminated")
+        position &+= 1
       }
     }
   }
@@ -258,6 +258,6 @@ func checked<Value>(_ read: () throws(JSONError) -> Value) -> Value {
   do {
     return try read()
   } catch {
-    preconditionFailure("a text that was checked is wrong: \(error)")
+    preconditionFailure("a validated document is invalid:  \(error)")
   }
 }

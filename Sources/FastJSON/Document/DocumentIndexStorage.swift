@@ -3,7 +3,7 @@ import Builtin
 /// Storage for index entries, tail-allocated with the object that owns it.
 ///
 /// The generic code of `ManagedBuffer` is slower on short documents.
-final class FoundValueMemory {
+final class DocumentIndexStorage {
   /// The tables that `JSONView.children` has built, by the byte offset of their container.
   ///
   /// It needs no lock, since documents and views are not `Sendable`.
@@ -13,19 +13,19 @@ final class FoundValueMemory {
 
   private init() {}
 
-  static func make(capacity: Int) -> FoundValueMemory {
-    let memory: FoundValueMemory = Builtin.allocWithTailElems_1(
-      self, capacity._builtinWordValue, FoundValue.self)
+  static func make(capacity: Int) -> DocumentIndexStorage {
+    let storage: DocumentIndexStorage = Builtin.allocWithTailElems_1(
+      self, capacity._builtinWordValue, DocumentEntry.self)
     // SAFETY: no initializer has run, so the only stored property is initialised in place, before any use.
-    unsafe UnsafeMutablePointer<[Int: [JSONView.Child]]?>(Builtin.addressof(&memory.children))
+    unsafe UnsafeMutablePointer<[Int: [JSONView.Child]]?>(Builtin.addressof(&storage.children))
       .initialize(to: nil)
-    return memory
+    return storage
   }
 
   /// The start of the storage; the values are trivial and need no destruction.
-  var base: UnsafeMutablePointer<FoundValue> {
+  var base: UnsafeMutablePointer<DocumentEntry> {
     // SAFETY: only `make` creates these objects, with values of this type after them.
-    unsafe UnsafeMutablePointer(Builtin.projectTailElems(self, FoundValue.self))
+    unsafe UnsafeMutablePointer(Builtin.projectTailElems(self, DocumentEntry.self))
   }
 }
 
@@ -34,10 +34,10 @@ final class FoundValueMemory {
 /// SAFETY: only views and their iterators store one. They cannot outlive the document, which owns the memory.
 @safe
 @usableFromInline
-struct BorrowedMemory {
-  private let reference: Unmanaged<FoundValueMemory>
+struct BorrowedStorage {
+  private let reference: Unmanaged<DocumentIndexStorage>
 
-  init(_ memory: FoundValueMemory) { unsafe reference = .passUnretained(memory) }
+  init(_ storage: DocumentIndexStorage) { unsafe reference = .passUnretained(storage) }
 
-  var object: FoundValueMemory { unsafe reference.takeUnretainedValue() }
+  var object: DocumentIndexStorage { unsafe reference.takeUnretainedValue() }
 }

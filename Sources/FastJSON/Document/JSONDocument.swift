@@ -14,8 +14,8 @@
 public struct JSONDocument: ~Escapable {
   /// The bytes of the document.
   public let bytes: RawSpan
-  @usableFromInline let values: FoundValues
-  @usableFromInline let memory: BorrowedMemory
+  @usableFromInline let values: DocumentIndex
+  @usableFromInline let storage: BorrowedStorage
   /// Byte offset of the first byte that is not whitespace.
   @usableFromInline let start: Int
 
@@ -27,18 +27,18 @@ public struct JSONDocument: ~Escapable {
     var scanner = JSONScanner(bytes)
     _ = scanner.skipWhitespace()
     start = scanner.position
-    let values = try scanner.skipListingValues()
+    let values = try scanner.skipAndIndexValue()
     try scanner.end()
     self.bytes = bytes
     self.values = values
-    memory = BorrowedMemory(values.memory)
+    storage = BorrowedStorage(values.storage)
   }
 
   /// The outermost value.
   @inlinable
   public var root: JSONView {
     @_lifetime(borrow self)
-    get { JSONView(bytes, values.span, memory, from: start, at: 0) }
+    get { JSONView(bytes, values.span, storage, from: start, at: 0) }
   }
 
   /// The member of the outermost object that has this name.

@@ -8,23 +8,23 @@ extension JSONView {
   /// A value of a container: its byte offset and its index entry.
   typealias Child = (start: Int, index: Int)
 
-  /// The length up to which a container gets no table.
+  /// The size in bytes up to which a container gets no table.
   private static var shortByteCountMax: Int { 256 }
 
   /// Whether this is a container of more than `shortByteCountMax` bytes.
-  var isLong: Bool { isListed && found[index].end - start > Self.shortByteCountMax }
+  var isLong: Bool { hasEntry && entries[index].end - start > Self.shortByteCountMax }
 
   /// The values of this object or array.
   ///
   /// - Complexity: O(1), except at the first access to a long container.
   var children: [Child] {
-    if let known = memory.object.children?[start] { return known }
+    if let cached = storage.object.children?[start] { return cached }
     var children: [Child] = []
     var values: JSONViewValues = JSONViewValues(of: self)
     while let value = values.next() { children.append((value.start, value.index)) }
     if isLong {
-      if memory.object.children == nil { memory.object.children = [:] }
-      memory.object.children?[start] = children
+      if storage.object.children == nil { storage.object.children = [:] }
+      storage.object.children?[start] = children
     }
     return children
   }
@@ -32,13 +32,13 @@ extension JSONView {
   /// The view of a value of the same document.
   subscript(child child: Child) -> JSONView {
     @_lifetime(copy self)
-    get { JSONView(bytes, found, memory, from: child.start, at: child.index) }
+    get { JSONView(bytes, entries, storage, from: child.start, at: child.index) }
   }
 
   /// The path from the outermost value, found by a binary search on each level.
   var path: String {
     // A document without an index has only one value.
-    guard !found.isEmpty else { return "" }
+    guard !entries.isEmpty else { return "" }
     var path: String = ""
     var view: JSONView = self[at: 0]
     while view.start < start {
@@ -54,7 +54,7 @@ extension JSONView {
       path +=
         view.kind == .object
         ? JSONViewError.step(
-          to: JSONScanner.text(of: bytes.name(of: found[child.index]), of: bytes))
+          to: JSONScanner.text(of: bytes.name(of: entries[child.index]), of: bytes))
         : "[\(candidates.lowerBound)]"
       view = self[child: child]
     }

@@ -12,22 +12,22 @@
 /// container on the path at its first error, so `try?` in a loop does not make the loop quadratic.
 public struct JSONView: ~Escapable {
   @usableFromInline let bytes: RawSpan
-  @usableFromInline let found: Span<FoundValue>
-  @usableFromInline let memory: BorrowedMemory
+  @usableFromInline let entries: Span<DocumentEntry>
+  @usableFromInline let storage: BorrowedStorage
   /// Byte offset of the first byte.
   @usableFromInline let start: Int
-  /// The index of this value in `found`, if it has an entry.
+  /// The index of this value in `entries`, if it has an entry.
   @usableFromInline let index: Int
 
   @inlinable
-  @_lifetime(copy bytes, copy found)
+  @_lifetime(copy bytes, copy entries)
   init(
-    _ bytes: RawSpan, _ found: Span<FoundValue>, _ memory: BorrowedMemory, from start: Int,
+    _ bytes: RawSpan, _ entries: Span<DocumentEntry>, _ storage: BorrowedStorage, from start: Int,
     at index: Int
   ) {
     self.bytes = bytes
-    self.found = found
-    self.memory = memory
+    self.entries = entries
+    self.storage = storage
     self.start = start
     self.index = index
   }
@@ -124,36 +124,36 @@ public struct JSONView: ~Escapable {
   @inlinable
   subscript(at index: Int) -> JSONView {
     @_lifetime(copy self)
-    get { JSONView(bytes, found, memory, from: found[index].start, at: index) }
+    get { JSONView(bytes, entries, storage, from: entries[index].start, at: index) }
   }
 
   /// Returns the index entry of the member with this name.
   @inlinable
   @inline(__always)
   func index(of name: StaticString) throws(JSONViewError) -> Int? {
-    try isListedObject() ? found.index(of: name, inObjectAt: index, of: bytes) : nil
+    try isIndexedObject() ? entries.index(of: name, inObjectAt: index, of: bytes) : nil
   }
 
   private func index(of name: String) throws(JSONViewError) -> Int? {
-    guard try isListedObject() else { return nil }
+    guard try isIndexedObject() else { return nil }
     // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
-    return found.index(of: unsafe name.utf8Span.span.bytes, inObjectAt: index, of: bytes)
+    return entries.index(of: unsafe name.utf8Span.span.bytes, inObjectAt: index, of: bytes)
   }
 
-  /// Whether this value is in `found`; throws if it is not an object.
+  /// Whether this value is in `entries`; throws if it is not an object.
   @inlinable
   @inline(__always)
-  func isListedObject() throws(JSONViewError) -> Bool {
+  func isIndexedObject() throws(JSONViewError) -> Bool {
     guard bytes.byteOrZero(at: start) == ASCII.openBrace else {
       throw mismatch(.expectedObject)
     }
-    return isListed
+    return hasEntry
   }
 
-  /// Whether this value has an entry in `found`; an array element has one only if it is a non-empty
+  /// Whether this value has an entry in `entries`; an array element has one only if it is a non-empty
   /// container.
   @inlinable
-  var isListed: Bool { index < found.count && found[index].start == start }
+  var hasEntry: Bool { index < entries.count && entries[index].start == start }
 
   /// Returns an iterator over the members of this object or the elements of this array.
   ///
@@ -196,19 +196,19 @@ public struct JSONView: ~Escapable {
     return try read { scanner throws(JSONError) in scanner.text(of: try scanner.string()) }
   }
 
-  /// Returns this number as an integer; see `JSONScanner.integer(as:)`.
+  /// Returns this number as an integer, or throws if it has a fraction or an exponent or does not fit `T`.
   @inlinable
   @inline(__always)
   public func integer<T: FixedWidthInteger>(as type: T.Type = Int.self) throws(JSONViewError) -> T {
     let bounds = WordBounds(byteCount: bytes.byteCount)
     let short = bytes.shortInteger(at: start, within: bounds)
     if let value = short.flatMap({ T(exactly: $0.value) }) { return value }
-    return try anyInteger(as: type)
+    return try slowInteger(as: type)
   }
 
   @inlinable
   @inline(never)
-  func anyInteger<T: FixedWidthInteger>(as type: T.Type) throws(JSONViewError) -> T {
+  func slowInteger<T: FixedWidthInteger>(as type: T.Type) throws(JSONViewError) -> T {
     var scanner = JSONScanner(bytes, from: start)
     do {
       return try scanner.integer(as: type)
@@ -231,7 +231,7 @@ public struct JSONView: ~Escapable {
   ///
   /// - Complexity: O(1) for an object or an array; O(n) in the bytes of a string or a number.
   public var slice: JSONSlice {
-    if isListed, found[index].end > 0 { return JSONSlice(start: start, end: found[index].end) }
+    if hasEntry, entries[index].end > 0 { return JSONSlice(start: start, end: entries[index].end) }
     var scanner = JSONScanner(bytes, from: start)
     return checked { () throws(JSONError) in try scanner.value() }
   }

@@ -20,7 +20,7 @@ struct EmitterBuffer: ~Copyable {
   /// An empty buffer for at least `capacity` bytes.
   @usableFromInline
   init(capacity: Int) {
-    precondition(capacity >= 0, "a capacity is not negative")
+    precondition(capacity >= 0, "the capacity must not be negative")
     self.capacity = capacity + Self.slack
     // SAFETY: nothing is read before it is written, since `count` is 0.
     unsafe base = .allocate(byteCount: self.capacity, alignment: 16)
@@ -69,7 +69,7 @@ struct EmitterBuffer: ~Copyable {
 
   /// Removes all bytes, and shrinks the allocation if it has grown beyond `capacity`.
   @inlinable
-  mutating func reset(keeping capacity: Int) {
+  mutating func reset(capacityMax capacity: Int) {
     if self.capacity &- Self.slack > capacity { shrink(to: capacity) }
     count = 0
   }

@@ -41,7 +41,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
   @inline(__always)
   public mutating func literal(_ text: StaticString) {
     let length = text.utf8CodeUnitCount
-    precondition(length <= room, "more than was reserved")
+    precondition(length <= room, "the write exceeds the reserved bytes")
     // SAFETY: the precondition; a literal's bytes live forever.
     unsafe next.copyMemory(from: text.utf8Start, byteCount: length)
     unsafe next += length
@@ -53,7 +53,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
   @inlinable
   @inline(__always)
   public mutating func literal(_ byte: UInt8) {
-    precondition(room > 0, "more than was reserved")
+    precondition(room > 0, "the write exceeds the reserved bytes")
     // SAFETY: the precondition.
     unsafe next.storeBytes(of: byte, as: UInt8.self)
     unsafe next += 1
@@ -69,7 +69,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
   @inline(__always)
   public mutating func copy(_ slice: JSONSlice, of text: RawSpan) {
     let length = slice.count
-    precondition(length <= room, "more than was reserved")
+    precondition(length <= room, "the write exceeds the reserved bytes")
     if UInt(bitPattern: length) <= 16, slice.start >= 0, slice.start <= text.byteCount &- 16 {
       // SAFETY: 0 ≤ start and start + 16 ≤ byteCount. The store may go beyond `limit`, by no more
       // than 16 bytes, which the slack holds.
@@ -88,7 +88,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
   @inline(__always)
   public mutating func copy(_ bytes: RawSpan) {
     let length = bytes.byteCount
-    precondition(length <= room, "more than was reserved")
+    precondition(length <= room, "the write exceeds the reserved bytes")
     // SAFETY: the pointer is used within the closure only, while the span keeps the bytes alive;
     // `source` has `length` readable bytes, and by the precondition there is room.
     unsafe bytes.withUnsafeBytes { source in
@@ -104,7 +104,7 @@ public struct EmitterRun: ~Copyable, ~Escapable {
   @inlinable
   @inline(__always)
   public mutating func word(_ word: UInt64, count: Int) {
-    precondition(count >= 0 && count <= Swift.min(8, room), "more than was reserved")
+    precondition(count >= 0 && count <= Swift.min(8, room), "the write exceeds the reserved bytes")
     // SAFETY: the store may go beyond `limit`, by no more than 8 bytes, which the slack holds.
     unsafe next.storeBytes(of: word.littleEndian, as: UInt64.self)
     unsafe next += count
@@ -155,7 +155,7 @@ extension JSONEmitter {
   @inlinable
   @inline(__always)
   public mutating func run(atMost byteCount: Int, _ fill: (inout EmitterRun) -> Void) {
-    precondition(byteCount >= 0, "a size is not negative")
+    precondition(byteCount >= 0, "the size must not be negative")
     buffer.reserve(byteCount)
     var run = EmitterRun(buffer, atMost: byteCount)
     fill(&run)

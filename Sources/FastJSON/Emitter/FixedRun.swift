@@ -43,7 +43,7 @@ package struct FixedRun: ~Copyable, ~Escapable {
   @inlinable
   @inline(__always)
   mutating func charge(_ byteCount: Int) {
-    precondition(byteCount <= room, "more than was reserved")
+    precondition(byteCount <= room, "the write exceeds the reserved bytes")
     room &-= byteCount
   }
 
@@ -61,7 +61,7 @@ package struct FixedRun: ~Copyable, ~Escapable {
   @inlinable
   @inline(__always)
   package mutating func word(_ word: UInt64, count: Int) {
-    precondition(UInt(bitPattern: count) <= 8, "a word has eight bytes")
+    precondition(UInt(bitPattern: count) <= 8, "the count must be in 0...8")
     charge(8)
     // SAFETY: eight bytes were charged, and `next` advances by no more.
     unsafe next.storeBytes(of: word.littleEndian, as: UInt64.self)
@@ -84,7 +84,7 @@ extension JSONEmitter {
   @inlinable
   @inline(__always)
   package mutating func fixedRun(atMost byteCount: Int, _ fill: (inout FixedRun) -> Void) {
-    precondition(byteCount >= 0, "a size is not negative")
+    precondition(byteCount >= 0, "the size must not be negative")
     buffer.reserve(byteCount)
     var run: FixedRun = FixedRun(buffer, room: byteCount)
     fill(&run)

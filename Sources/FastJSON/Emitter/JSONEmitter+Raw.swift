@@ -50,7 +50,7 @@ extension JSONEmitter {
   /// - Precondition: `count` is in `0...self.count`.
   @inlinable
   public mutating func truncate(to count: Int) {
-    precondition(count >= 0 && count <= buffer.count, "so much has not been emitted")
+    precondition(count >= 0 && count <= buffer.count, "the count is out of range")
     buffer.count = count
   }
 }

@@ -51,7 +51,7 @@ extension JSONEmitter {
     if count < 8 {
       let word = bytes.shortWord
       // The zero padding after the end counts as special.
-      if Word.firstMark(Word.specialInString(word)) == count {
+      if Word.firstSetLane(Word.specialInString(word)) == count {
         run(atMost: 2 &+ 7 &+ 1) { run in
           run.word(opening, count: openingCount)
           run.word(word, count: count)
@@ -116,14 +116,14 @@ extension JSONEmitter {
     run(atMost: SpecialBytes.byteCountMax &* count) { run in
       var special = special
       while special != 0 {
-        let place = start &+ special.trailingZeroBitCount
+        let position = start &+ special.trailingZeroBitCount
         special &= special &- 1
         // A lower position belongs to a UTF-8 sequence that has already been emitted.
-        if place >= index {
-          run.copy(JSONSlice(start: index, end: place), of: bytes)
-          let emitted = SpecialBytes(bytes, at: place)
+        if position >= index {
+          run.copy(JSONSlice(start: index, end: position), of: bytes)
+          let emitted = SpecialBytes(bytes, at: position)
           run.word(emitted.word, count: emitted.count)
-          index = place &+ emitted.readCount
+          index = position &+ emitted.readCount
         }
       }
       if index < end {
@@ -144,11 +144,11 @@ extension JSONEmitter {
     var index = 0
     while index < end {
       let word = bytes.word(at: index, within: bounds)
-      let marks = Word.escapedInString(word) | word & highBits
-      let plain = min(Word.firstMark(marks), end &- index)
+      let mask = Word.escapedInString(word) | word & highBits
+      let plain = min(Word.firstSetLane(mask), end &- index)
       buffer.append(word, length: plain)
       index &+= plain
-      guard marks != 0, index < end else { continue }
+      guard mask != 0, index < end else { continue }
       let emitted = SpecialBytes(bytes, at: index)
       buffer.append(emitted.word, length: emitted.count)
       index &+= emitted.readCount
@@ -167,8 +167,8 @@ extension SIMD16<UInt8> {
 extension ByteBlock {
   /// The mask of the bytes that must be escaped.
   @inline(__always)
-  fileprivate var escapedInString: ByteMarks {
-    ByteMarks(
+  fileprivate var escapedInString: BlockMask {
+    BlockMask(
       v0.escapedInString, v1.escapedInString, v2.escapedInString, v3.escapedInString)
   }
 }
@@ -209,10 +209,10 @@ private struct SpecialBytes {
   /// `\u` and four hexadecimal digits.
   private init(unicodeEscape unit: UInt16, for readCount: Int) {
     var word = UInt64(ASCII.backslash) | UInt64(ASCII.u) &<< 8
-    for place in 0..<4 {
-      let digit = UInt64(unit &>> UInt16(12 &- place &* 4) & 0xF)
+    for index in 0..<4 {
+      let digit = UInt64(unit &>> UInt16(12 &- index &* 4) & 0xF)
       let letter = digit < 10 ? UInt64(ASCII.zero) &+ digit : 0x61 &+ digit &- 10
-      word |= letter &<< UInt64(truncatingIfNeeded: 16 &+ place &* 8)
+      word |= letter &<< UInt64(truncatingIfNeeded: 16 &+ index &* 8)
     }
     self.init(word, 6, for: readCount)
   }
@@ -249,10 +249,10 @@ extension RawSpan {
     while true {
       start = Swift.min(start, byteCount &- 16)
       guard let vector = vector(at: start, within: bounds) else {
-        preconditionFailure("a string of fewer bytes is a word or two")
+        preconditionFailure("the string must have at least 16 bytes")
       }
       let escaped = vector.escapedInString
-      let bits = UInt64((isUTF8 ? escaped : escaped | vector).topBits)
+      let bits = UInt64((isUTF8 ? escaped : escaped | vector).movemask)
       // What lies before `index` is shifted out.
       special |= bits << (start &- index)
       start &+= 16

@@ -58,7 +58,7 @@ public struct JSONEmitter: ~Copyable {
   /// Discards the output, and shrinks the buffer to `capacity` bytes if it is larger.
   @inlinable
   public mutating func removeAll(keepingCapacity capacity: Int) {
-    buffer.reset(keeping: capacity)
+    buffer.reset(capacityMax: capacity)
     needsComma = false
   }
 

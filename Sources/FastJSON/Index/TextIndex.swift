@@ -8,7 +8,7 @@
 //     index     0   1      2  3     4         5       6
 //     next      7   -      5  4     5         -       7
 //
-// `JSONDocument` builds a smaller index (`FoundValues`) in the same loop; it omits the scalars in arrays.
+// `JSONDocument` builds a smaller index (`DocumentIndex`) in the same loop; it omits the scalars in arrays.
 
 /// Builds the index of a document.
 package struct TextIndex: ~Copyable {
@@ -65,7 +65,7 @@ extension TextIndex: ContainerStack {
   }
 
   @inline(__always)
-  mutating func addMember(rareName name: JSONString, at start: Int) {
+  mutating func addMember(irregularName name: JSONString, at start: Int) {
     let info: UInt32 = name.hasEscapes ? IndexEntry.flag : 0
     entries.append(IndexEntry(start: name.slice.start, end: name.slice.end, next: 0, info: info))
   }

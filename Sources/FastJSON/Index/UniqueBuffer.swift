@@ -15,7 +15,7 @@ package struct UniqueBuffer<Element>: ~Copyable {
   /// Creates an empty buffer, and allocates nothing if `capacity` is 0.
   @inlinable
   package init(capacity: Int = 0) {
-    precondition(capacity >= 0, "a capacity is not negative")
+    precondition(capacity >= 0, "the capacity must not be negative")
     self.capacity = capacity
     // SAFETY: without capacity, the pointer is aligned and not null, but never read, written or freed.
     unsafe base =
@@ -67,7 +67,7 @@ package struct UniqueBuffer<Element>: ~Copyable {
   /// Adds `count` copies of an element at the end.
   @inlinable
   package mutating func append(repeating element: Element, count: Int) {
-    precondition(count >= 0, "a count is not negative")
+    precondition(count >= 0, "the count must not be negative")
     if count > capacity &- storedCount { grow(by: count) }
     // SAFETY: there is room for `count` more elements.
     unsafe (base + storedCount).initialize(repeating: element, count: count)
@@ -78,7 +78,7 @@ package struct UniqueBuffer<Element>: ~Copyable {
   @inlinable
   @inline(__always)
   package mutating func truncate(to count: Int) {
-    precondition(count >= 0, "a count is not negative")
+    precondition(count >= 0, "the count must not be negative")
     guard count < storedCount else { return }
     // SAFETY: the elements from `count` on are initialised, and no longer counted afterwards.
     unsafe (base + count).deinitialize(count: storedCount &- count)

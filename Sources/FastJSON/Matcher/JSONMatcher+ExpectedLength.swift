@@ -9,6 +9,8 @@
 // It therefore affects only speed, never the result.
 
 /// The predicted length of a plain string or integer, taken from the last one read for the same field.
+///
+/// This type exists for `maelstrom-kafka` and is not part of the documented API.
 @frozen
 public struct ExpectedLength {
   /// The signature of the last token.
@@ -34,7 +36,7 @@ public struct ExpectedLength {
   }
 }
 
-extension JSONGuess {
+extension JSONMatcher {
   /// Reads an unsigned integer of at most fifteen digits without converting it.
   ///
   /// It is fastest if the integer has as many digits as the last one read with the same `length`.
@@ -45,24 +47,25 @@ extension JSONGuess {
   public mutating func plainDigits(_ length: inout ExpectedLength) -> JSONSlice? {
     let start = cursor
     let word = bytes.word(at: start, within: bounds)
-    let marks = Word.notDigit(word)
+    let nonDigits = Word.notDigit(word)
     // Equal masks have the same lowest bit, so the digit count is equal. A leading zero must still be
     // rejected.
-    if marks == length.word,
+    if nonDigits == length.word,
       UInt8(truncatingIfNeeded: word) != ASCII.zero || length.count == 1
     {
       cursor = start &+ length.count
     } else {
       guard let count = bytes.plainDigitCount(at: start, within: bounds) else { return nil }
-      length.remember(marks, count)
+      length.remember(nonDigits, count)
       cursor = start &+ count
     }
     return JSONSlice(start: start, end: cursor)
   }
 
-  /// Reads the contents of a plain string and then `literal`, as `plainString(before:)` does.
+  /// Reads the contents of a plain string (ASCII without escapes) and then `literal`; nil on a mismatch.
   ///
-  /// It is fastest if the string equals the last one read with the same `length`.
+  /// The cursor must be just after the opening quote. It is fastest if the string equals the last one read
+  /// with the same `length`.
   ///
   /// - Precondition: the literal begins with a quote.
   @inlinable
@@ -90,7 +93,7 @@ extension RawSpan {
   @usableFromInline
   @inline(never)
   func plainDigitCount(at position: Int, within bounds: WordBounds) -> Int? {
-    var guess = JSONGuess(self, from: position)
-    return guess.plainInteger() == nil ? nil : guess.position &- position
+    var matcher = JSONMatcher(self, from: position)
+    return matcher.plainInteger() == nil ? nil : matcher.position &- position
   }
 }

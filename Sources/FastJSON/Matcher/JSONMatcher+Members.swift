@@ -1,7 +1,7 @@
 // Plain members: a short name and an integer value, without whitespace. Maps from names to numbers consist of
 // these.
 
-extension JSONGuess {
+extension JSONMatcher {
   /// Reads a member of the form `NAME":INTEGER`, with a plain string as its name and a plain integer as its
   /// value.
   ///
@@ -19,16 +19,16 @@ extension JSONGuess {
     }
     // Most names are numeric. Then the first non-digit is the closing quote, and the name needs no further
     // check.
-    var marks = Word.notDigit(word)
-    var end = start &+ Word.firstMark(marks)
+    var mask = Word.notDigit(word)
+    var end = start &+ Word.firstSetLane(mask)
     if unsafe bytes.pair(unchecked: end) == ASCII.quoteAndColon {
       // This mask flags a quote in bit 4, but `maskBelowFirst` expects bit 7.
-      marks &<<= 3
+      mask &<<= 3
     } else {
-      marks = Word.specialInString(word)
-      end = start &+ Word.firstMark(marks)
+      mask = Word.specialInString(word)
+      end = start &+ Word.firstSetLane(mask)
     }
-    // SAFETY: start + 32 ≤ byteCount by the guard, and `firstMark` is in 0...8: so the word ends at
+    // SAFETY: start + 32 ≤ byteCount by the guard, and `firstSetLane` is in 0...8: so the word ends at
     // start + 18 or before, and the pair below it at start + 10.
     let digits = unsafe bytes.word(unchecked: end &+ 2)
     let bitCount = Word.notDigit(digits).trailingZeroBitCount
@@ -37,7 +37,7 @@ extension JSONGuess {
     else { return longPlainMember() }
     cursor = end &+ 2 &+ count
     return PlainMember(
-      name: JSONSlice(start: start, end: end), word: word & Word.maskBelowFirst(marks),
+      name: JSONSlice(start: start, end: end), word: word & Word.maskBelowFirst(mask),
       value: Int64(truncatingIfNeeded: Word.decimal(digits, count: count)))
   }
 
@@ -55,16 +55,18 @@ extension JSONGuess {
   static func longPlainMember(
     of bytes: RawSpan, at position: Int
   ) -> (member: PlainMember, end: Int)? {
-    var guess = JSONGuess(bytes, from: position)
+    var matcher = JSONMatcher(bytes, from: position)
     guard
-      let (name, word) = guess.plainStringAndWord(before: "\":"),
-      let value = guess.plainInteger()
+      let (name, word) = matcher.plainStringAndWord(before: "\":"),
+      let value = matcher.plainInteger()
     else { return nil }
-    return (PlainMember(name: name, word: word, value: value), guess.position)
+    return (PlainMember(name: name, word: word, value: value), matcher.position)
   }
 }
 
 /// A member of an object whose name is a plain string and whose value is a plain integer.
+///
+/// This type exists for `maelstrom-kafka` and is not part of the documented API.
 @frozen
 public struct PlainMember {
   /// The bytes between the name's quotes.

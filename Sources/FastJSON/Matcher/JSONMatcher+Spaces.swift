@@ -1,6 +1,6 @@
 // Matching known tokens with unknown whitespace between them.
 
-extension JSONGuess {
+extension JSONMatcher {
   /// Skips spaces, tabs and carriage returns.
   ///
   /// Line feeds, the only other whitespace in RFC 8259 §2, are not skipped, since they separate JSON lines.
@@ -22,7 +22,7 @@ extension JSONGuess {
     }
   }
 
-  /// Skips whitespace as `skipSpaces()` does, and then the given ASCII character if it comes next.
+  /// Skips spaces, tabs and carriage returns, and then the given ASCII character if it comes next.
   ///
   /// - Returns: whether the character matched; if not, the cursor may have moved past whitespace.
   @inlinable
@@ -38,8 +38,8 @@ extension JSONGuess {
   }
 }
 
-extension JSONGuess {
-  /// Reads a member as `plainMember` does, with or without spaces around its colon: `NAME" : INTEGER`.
+extension JSONMatcher {
+  /// Reads a member of the form `NAME" : INTEGER`, with or without spaces around its colon.
   ///
   /// The cursor must be just after the name's opening quote.
   ///
@@ -52,9 +52,9 @@ extension JSONGuess {
     guard let word = bytes.word(at: start, before: 32, within: bounds) else {
       return longPlainMemberWithSpaces()
     }
-    let marks = Word.specialInString(word)
-    let end = start &+ Word.firstMark(marks)
-    // SAFETY: start + 32 ≤ byteCount by the guard, and `firstMark` is in 0...8: so the pair ends at
+    let mask = Word.specialInString(word)
+    let end = start &+ Word.firstSetLane(mask)
+    // SAFETY: start + 32 ≤ byteCount by the guard, and `firstSetLane` is in 0...8: so the pair ends at
     // start + 10 or before, the byte after it at start + 11, and the word from the next at start + 19.
     guard unsafe bytes.pair(unchecked: end) == ASCII.quoteAndColon else {
       return longPlainMemberWithSpaces()
@@ -67,12 +67,11 @@ extension JSONGuess {
     }
     cursor = end &+ 2 &+ spaceCount &+ count
     return PlainMember(
-      name: JSONSlice(start: start, end: end), word: word & Word.maskBelowFirst(marks),
+      name: JSONSlice(start: start, end: end), word: word & Word.maskBelowFirst(mask),
       value: Int64(truncatingIfNeeded: Word.decimal(digits, count: count)))
   }
 
-  /// The slow path of `plainMemberWithSpaces`: handles long members, more whitespace and the end of the
-  /// input.
+  /// The slow path of `plainMemberWithSpaces`, for long members, more whitespace and the end of the input.
   @inlinable
   @inline(__always)
   mutating func longPlainMemberWithSpaces() -> PlainMember? {
@@ -86,13 +85,14 @@ extension JSONGuess {
   static func longPlainMemberWithSpaces(
     of bytes: RawSpan, at position: Int
   ) -> (member: PlainMember, end: Int)? {
-    var guess = JSONGuess(bytes, from: position)
-    guard let (name, word) = guess.plainStringAndWord(), guess.advance(overSpacesAnd: ":") else {
+    var matcher = JSONMatcher(bytes, from: position)
+    guard let (name, word) = matcher.plainStringAndWord(), matcher.advance(overSpacesAnd: ":")
+    else {
       return nil
     }
-    guess.skipSpaces()
-    guard let value = guess.plainInteger() else { return nil }
-    return (PlainMember(name: name, word: word, value: value), guess.position)
+    matcher.skipSpaces()
+    guard let value = matcher.plainInteger() else { return nil }
+    return (PlainMember(name: name, word: word, value: value), matcher.position)
   }
 }
 

@@ -4,15 +4,17 @@
 
 /// A cursor that matches a document against an expected byte sequence, as a fast path before a `JSONScanner`.
 ///
-///     var guess = JSONGuess(line)
-///     guard guess.advance(over: "{\"id\":"), let id = guess.plainInteger(), guess.advance(over: "}")
+///     var matcher = JSONMatcher(line)
+///     guard matcher.advance(over: "{\"id\":"), let id = matcher.plainInteger(), matcher.advance(over: "}")
 ///     else { return try scan(line) }
 ///
 /// It does not check the grammar: the caller's literals include the commas, quotes and braces, and the caller
 /// guarantees that together they form valid JSON. On a mismatch, parse the document from its start with a
 /// `JSONScanner`. The strings and numbers that it does read are validated as strictly as by the scanner.
+///
+/// This type exists for `maelstrom-kafka` and is not part of the documented API.
 @frozen
-public struct JSONGuess: ~Copyable, ~Escapable {
+public struct JSONMatcher: ~Copyable, ~Escapable {
   /// The bytes of the document.
   public let bytes: RawSpan
 
@@ -38,9 +40,9 @@ public struct JSONGuess: ~Copyable, ~Escapable {
   @inline(__always)
   @_lifetime(copy bytes)
   public init(_ bytes: RawSpan, from position: Int = 0, depth: Int = 0) {
-    precondition(position >= 0 && position <= bytes.byteCount, "the position is not in the text")
+    precondition(position >= 0 && position <= bytes.byteCount, "the position is out of range")
     precondition(
-      depth >= 0 && depth <= JSONScanner.maximumDepth, "deeper than a scanner's limit")
+      depth >= 0 && depth <= JSONScanner.maximumDepth, "the depth is out of range")
     self.bytes = bytes
     cursor = position
     bounds = WordBounds(byteCount: bytes.byteCount)
@@ -76,7 +78,7 @@ public struct JSONGuess: ~Copyable, ~Escapable {
   /// - Precondition: `position` is in `0...bytes.byteCount`.
   @inlinable
   public mutating func move(to position: Int) {
-    precondition(position >= 0 && position <= bytes.byteCount, "the position is not in the text")
+    precondition(position >= 0 && position <= bytes.byteCount, "the position is out of range")
     cursor = position
   }
 
@@ -137,18 +139,18 @@ public struct JSONGuess: ~Copyable, ~Escapable {
   ) -> (slice: JSONSlice, word: UInt64)? {
     let start = cursor
     let word = bytes.word(at: start, within: bounds)
-    let marks = Word.specialInString(word)
+    let mask = Word.specialInString(word)
     // Most names and keys fit in a word. For exactly eight bytes the mask is zero, and the literal's first
     // byte checks the closing quote.
-    var end = start &+ Word.firstMark(marks)
+    var end = start &+ Word.firstSetLane(mask)
     if !bytes.matches(quoteAnd: literal, at: end) {
-      guard marks == 0, let farEnd = bytes.plainStringEnd(from: end, within: bounds),
+      guard mask == 0, let farEnd = bytes.plainStringEnd(from: end, within: bounds),
         bytes.matches(quoteAnd: literal, at: farEnd)
       else { return nil }
       end = farEnd
     }
     cursor = end &+ literal.utf8CodeUnitCount
-    return (JSONSlice(start: start, end: end), word & Word.maskBelowFirst(marks))
+    return (JSONSlice(start: start, end: end), word & Word.maskBelowFirst(mask))
   }
 
   /// Reads an unsigned integer of at most fifteen digits.
@@ -182,9 +184,9 @@ extension RawSpan {
   func plainStringEnd(from position: Int, within bounds: WordBounds) -> Int? {
     var end = position
     while true {
-      let marks = Word.specialInString(word(at: end, within: bounds))
-      end &+= Word.firstMark(marks)
-      if marks != 0 { break }
+      let mask = Word.specialInString(word(at: end, within: bounds))
+      end &+= Word.firstSetLane(mask)
+      if mask != 0 { break }
     }
     return byteOrZero(at: end) == ASCII.quote ? end : nil
   }
@@ -198,7 +200,7 @@ extension RawSpan {
     let upper = word(at: position, within: bounds)
     guard UInt8(truncatingIfNeeded: upper) != ASCII.zero else { return nil }
     let lower = word(at: position &+ 8, within: bounds)
-    let count = Word.firstMark(Word.notDigit(lower))
+    let count = Word.firstSetLane(Word.notDigit(lower))
     guard count < 8 else { return nil }
     var value = Word.decimal(upper, count: 8)
     guard count > 0 else { return (Int64(value), 8) }

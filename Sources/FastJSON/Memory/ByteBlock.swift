@@ -28,39 +28,39 @@ struct ByteBlock {
 
   /// The mask of the bytes that equal `byte`.
   @inline(__always)
-  func equal(to byte: UInt8) -> ByteMarks {
-    ByteMarks(
+  func equal(to byte: UInt8) -> BlockMask {
+    BlockMask(
       v0.equal(to: byte), v1.equal(to: byte), v2.equal(to: byte),
       v3.equal(to: byte))
   }
 
   /// The mask of the bytes that are less than `byte`.
   @inline(__always)
-  func below(_ byte: UInt8) -> ByteMarks {
-    ByteMarks(
+  func below(_ byte: UInt8) -> BlockMask {
+    BlockMask(
       v0.below(byte), v1.below(byte), v2.below(byte), v3.below(byte))
   }
 
   /// The mask of the bytes that are at least `byte`, which must be 0x80 or above.
   @inline(__always)
-  func reaching(_ byte: UInt8) -> ByteMarks {
-    ByteMarks(
-      v0.reaching(byte), v1.reaching(byte), v2.reaching(byte), v3.reaching(byte))
+  func atLeast(_ byte: UInt8) -> BlockMask {
+    BlockMask(
+      v0.atLeast(byte), v1.atLeast(byte), v2.atLeast(byte), v3.atLeast(byte))
   }
 
   /// The mask of the quotes, backslashes, control characters and non-ASCII bytes.
   @inline(__always)
-  var specialInString: ByteMarks {
-    ByteMarks(v0.specialInString, v1.specialInString, v2.specialInString, v3.specialInString)
+  var specialInString: BlockMask {
+    BlockMask(v0.specialInString, v1.specialInString, v2.specialInString, v3.specialInString)
   }
 
   /// The mask of the non-ASCII bytes.
   @inline(__always)
-  var notASCII: ByteMarks { ByteMarks(v0, v1, v2, v3) }
+  var notASCII: BlockMask { BlockMask(v0, v1, v2, v3) }
 }
 
 /// A vector mask over a block: bit 7 of each lane is that byte's flag, and the other bits are unspecified.
-struct ByteMarks {
+struct BlockMask {
   private let m0: SIMD16<UInt8>
   private let m1: SIMD16<UInt8>
   private let m2: SIMD16<UInt8>
@@ -93,12 +93,12 @@ struct ByteMarks {
 
   /// Whether any lane is set.
   @inline(__always)
-  var isAnySet: Bool { (m0 | m1 | (m2 | m3)).topBits != 0 }
+  var isAnySet: Bool { (m0 | m1 | (m2 | m3)).movemask != 0 }
 
-  /// Whether any lane is set in this mask or in `further`.
+  /// Whether any lane is set in this mask or in `extra`.
   @inline(__always)
-  func isAnySet(or further: SIMD16<UInt8>) -> Bool {
-    (m0 | m1 | (m2 | m3) | further).topBits != 0
+  func isAnySet(or extra: SIMD16<UInt8>) -> Bool {
+    (m0 | m1 | (m2 | m3) | extra).movemask != 0
   }
 
   /// The movemask of the lanes that are set here and clear in `other`.
@@ -110,7 +110,7 @@ struct ByteMarks {
   /// The movemask: one bit per byte, with the first byte in the lowest bit.
   @inline(__always)
   var bits: UInt64 {
-    UInt64(m0.topBits) | UInt64(m1.topBits) &<< 16 | UInt64(m2.topBits) &<< 32
-      | UInt64(m3.topBits) &<< 48
+    UInt64(m0.movemask) | UInt64(m1.movemask) &<< 16 | UInt64(m2.movemask) &<< 32
+      | UInt64(m3.movemask) &<< 48
   }
 }

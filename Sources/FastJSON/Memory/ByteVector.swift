@@ -35,16 +35,16 @@ extension SIMD16<UInt8> {
   ///
   /// A saturating subtraction of `byte` - 0x80 leaves 0x80 or more in exactly those lanes.
   @inline(__always)
-  func reaching(_ byte: UInt8) -> SIMD16<UInt8> { reduced(by: byte &- 0x80) }
+  func atLeast(_ byte: UInt8) -> SIMD16<UInt8> { reduced(by: byte &- 0x80) }
 
   /// The index of the first set lane of this mask; nil if there is none.
   ///
   /// Each lane must be all ones or all zeros, as a comparison produces.
   @inlinable
   @inline(__always)
-  var firstMark: Int? {
+  var firstSetLane: Int? {
     #if arch(x86_64) && !PORTABLE
-      let bits = topBits
+      let bits = movemask
       return bits == 0 ? nil : bits.trailingZeroBitCount
     #else
       let bits = fourBitsEach
@@ -56,9 +56,9 @@ extension SIMD16<UInt8> {
   /// 0...16.
   @inlinable
   @inline(__always)
-  func firstMark(behind count: Int) -> Int? {
+  func firstSetLane(after count: Int) -> Int? {
     #if arch(x86_64) && !PORTABLE
-      let bits = UInt32(topBits) &>> UInt32(truncatingIfNeeded: count)
+      let bits = UInt32(movemask) &>> UInt32(truncatingIfNeeded: count)
       return bits == 0 ? nil : bits.trailingZeroBitCount
     #else
       // Two shifts, since one of 64 bits would wrap to zero.
@@ -70,9 +70,9 @@ extension SIMD16<UInt8> {
 
   /// The number of set lanes before the first clear one; 16 if all are set.
   @inline(__always)
-  var leadingMarkCount: Int {
+  var leadingSetLaneCount: Int {
     #if arch(x86_64) && !PORTABLE
-      return (~UInt32(topBits)).trailingZeroBitCount
+      return (~UInt32(movemask)).trailingZeroBitCount
     #else
       return (~fourBitsEach).trailingZeroBitCount &>> 2
     #endif
@@ -96,7 +96,7 @@ extension SIMD16<UInt8> {
     /// A mask of the low nibbles of the last `count` bytes, which hold digit values; `count` is in 0...16.
     @inline(__always)
     private static func digitMask(last count: Int) -> SIMD16<UInt8> {
-      precondition(count >= 0 && count <= 16, "a vector has sixteen digits")
+      precondition(count >= 0 && count <= 16, "the count must be in 0...16")
       let masks: StaticString =
         "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}\u{F}"
       // SAFETY: the literal has 32 bytes, and 0 ≤ count ≤ 16.

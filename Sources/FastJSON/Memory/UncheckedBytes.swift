@@ -136,7 +136,7 @@ extension RawSpan {
   /// - Precondition: `position` is not negative, as in `matches(_:at:)`.
   @inline(__always)
   func quad(at position: Int) -> UInt32? {
-    assert(position >= 0, "a cursor never lies before the text")
+    assert(position >= 0, "the position must not be negative")
     guard _fastPath(position &+ 4 <= byteCount) else { return nil }
     // SAFETY: 0 ≤ position ≤ byteCount - 4.
     return UInt32(
@@ -173,7 +173,7 @@ extension RawSpan {
   @inlinable
   @inline(__always)
   package var shortWord: UInt64 {
-    precondition(byteCount < 8, "the bytes are no part of a word")
+    precondition(byteCount < 8, "the span must be shorter than a word")
     if byteCount >= 4 {
       let shift = UInt64(truncatingIfNeeded: (byteCount &- 4) &* 8)
       // SAFETY: four bytes follow from byteCount - 4, which is not negative, and so from 0.
@@ -216,7 +216,7 @@ extension RawSpan {
   @inline(__always)
   @unsafe
   package func nonDigitMask(unchecked position: Int) -> UInt64 {
-    UInt64(unsafe vector(unchecked: position).nonDigits.topBits)
+    UInt64(unsafe vector(unchecked: position).nonDigits.movemask)
   }
 
   /// Whether 64 bytes follow from `position` on.
@@ -241,7 +241,7 @@ extension RawSpan {
   @inline(__always)
   func matches(_ literal: StaticString, at position: Int) -> Bool {
     let count = literal.utf8CodeUnitCount
-    assert(position >= 0, "a cursor never lies before the text")
+    assert(position >= 0, "the position must not be negative")
     guard count <= byteCount &- position else { return false }
     // SAFETY: 0 ≤ position, and by the guard position + count ≤ byteCount. Each comparison below is of bytes
     // i ..< i + size of the literal with 0 ≤ i and i + size ≤ count, so it reads within the literal and
@@ -274,7 +274,7 @@ extension RawSpan {
     // SAFETY: the first byte is looked at only if there is one; a literal's bytes live forever.
     precondition(
       unsafe literal.utf8CodeUnitCount > 0 && literal.utf8Start.pointee == ASCII.quote,
-      "the literal begins with the closing quote")
+      "the literal must begin with the closing quote")
     return matches(literal, at: position)
   }
 
@@ -309,7 +309,7 @@ extension [UInt8] {
 
 extension String {
   /// A copy of UTF-8 bytes as a `String`.
-  init(copying bytes: RawSpan) {
+  package init(copying bytes: RawSpan) {
     // SAFETY: the pointer is used only within the closure, while the span keeps the bytes alive.
     self = unsafe bytes.withUnsafeBytes { buffer in
       unsafe String(decoding: buffer, as: UTF8.self)

@@ -41,27 +41,27 @@ extension SIMD16<UInt8> {
   @inlinable
   @inline(__always)
   func equal(to byte: UInt8) -> Self {
-    Self(marking: Builtin.cmp_eq_Vec16xInt8(lanes, Self(repeating: byte).lanes))
+    Self(expanding: Builtin.cmp_eq_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
   /// Returns the mask of the lanes that are less than `byte`.
   @inlinable
   @inline(__always)
   func below(_ byte: UInt8) -> Self {
-    Self(marking: Builtin.cmp_ult_Vec16xInt8(lanes, Self(repeating: byte).lanes))
+    Self(expanding: Builtin.cmp_ult_Vec16xInt8(lanes, Self(repeating: byte).lanes))
   }
 
   /// Returns the mask of the lanes that are less than those of `other`, compared as signed integers.
   @inlinable
   @inline(__always)
   func below(signed other: Self) -> Self {
-    Self(marking: Builtin.cmp_slt_Vec16xInt8(lanes, other.lanes))
+    Self(expanding: Builtin.cmp_slt_Vec16xInt8(lanes, other.lanes))
   }
 
   /// The movemask: bit 7 of each lane, first lane lowest (`pmovmskb` on x86-64, a few instructions on ARM).
   @inlinable
   @inline(__always)
-  var topBits: UInt16 {
+  var movemask: UInt16 {
     let isSet = Builtin.cmp_slt_Vec16xInt8(lanes, Self(repeating: 0).lanes)
     return UInt16(Builtin.bitcast_Vec16xInt1_Int16(isSet))
   }
@@ -115,7 +115,7 @@ extension SIMD16<UInt8> {
 
   @inlinable
   @inline(__always)
-  init(marking isMarked: Builtin.Vec16xInt1) {
-    self.init(Builtin.sext_Vec16xInt1_Vec16xInt8(isMarked))
+  init(expanding isSet: Builtin.Vec16xInt1) {
+    self.init(Builtin.sext_Vec16xInt1_Vec16xInt8(isSet))
   }
 }

@@ -1,9 +1,9 @@
 // SWAR ("SIMD within a register"): operations on eight bytes in a general-purpose register.
 //
 // A word holds eight input bytes, the first in the lowest byte. Functions that test for a property return a
-// *mask*, in which a nonzero byte (a *mark*) flags an input byte with the property. Marks above the lowest
-// may be false, since a borrow or carry propagates upwards from a true mark. So only the lowest is used:
-// `firstMark` converts it to an index.
+// *mask*, in which a set (nonzero) byte lane flags an input byte with the property. Set lanes above the
+// lowest may be false positives, since a borrow or carry propagates upwards. So only the lowest is used:
+// `firstSetLane` converts it to an index.
 
 /// Arithmetic on the eight bytes of a word.
 @usableFromInline
@@ -15,21 +15,21 @@ package enum Word {
 
   /// Returns the index of the lowest nonzero byte of a mask; 8 if there is none.
   @inlinable
-  static func firstMark(_ marks: UInt64) -> Int { marks.trailingZeroBitCount &>> 3 }
+  package static func firstSetLane(_ mask: UInt64) -> Int { mask.trailingZeroBitCount &>> 3 }
 
-  /// Returns a mask of the bytes below the lowest mark, which must be in bit 7; all eight if there is none.
+  /// Returns a mask of the bytes below the lowest set lane, whose flag must be bit 7; all if none is set.
   @inlinable
-  static func maskBelowFirst(_ marks: UInt64) -> UInt64 {
-    (marks & (0 &- marks)) &>> 7 &- 1
+  static func maskBelowFirst(_ mask: UInt64) -> UInt64 {
+    (mask & (0 &- mask)) &>> 7 &- 1
   }
 
   /// Returns the mask of the bytes that are special in a string: quotes, backslashes, controls and non-ASCII.
   ///
-  /// The lowest mark is exact.
+  /// The lowest set lane is exact.
   ///
   /// For a byte below 0x80, `byte ^ c` is below 0x80 and zero only for `c`, so subtracting 1 sets
-  /// bit 7 only then; subtracting 0x20 sets it only below 0x20. A byte from 0x80 up is marked by
-  /// its own bit 7. A subtraction borrows from the next byte only if it has set its mark.
+  /// bit 7 only then; subtracting 0x20 sets it only below 0x20. A byte from 0x80 up is flagged by
+  /// its own bit 7. A subtraction borrows from the next byte only if it has flagged this one.
   @inlinable
   package static func specialInString(_ word: UInt64) -> UInt64 {
     let quotes = (word ^ repeating(ASCII.quote)) &- repeating(1)
@@ -40,7 +40,7 @@ package enum Word {
 
   /// Returns the mask of the bytes that a string must escape: quotes, backslashes and control characters.
   ///
-  /// The lowest mark is exact. This is `specialInString` with the marks of non-ASCII bytes cleared.
+  /// The lowest set lane is exact. This is `specialInString` with the lanes of non-ASCII bytes cleared.
   @inlinable
   static func escapedInString(_ word: UInt64) -> UInt64 {
     specialInString(word) & ~word
@@ -48,22 +48,22 @@ package enum Word {
 
   /// Returns the mask of the bytes that equal `byte`.
   ///
-  /// The lowest mark is exact.
+  /// The lowest set lane is exact.
   @inlinable
-  package static func marks(of byte: UInt8, in word: UInt64) -> UInt64 {
+  package static func equal(to byte: UInt8, in word: UInt64) -> UInt64 {
     let different = word ^ repeating(byte)
     return (different &- repeating(1)) & ~different & repeating(0x80)
   }
 
   /// Returns the mask of the bytes that are not decimal digits.
   ///
-  /// The lowest mark is exact.
+  /// The lowest set lane is exact.
   ///
   /// `byte ^ 0x30` is 0…9 for a digit, so its high nibble is zero, and still is when 6 is added; for every
-  /// other byte one of the two is not. The sum carries into the next byte only from a byte that is marked. A
-  /// mark is any bit of the high nibble.
+  /// other byte one of the two is not. The sum carries into the next byte only from a byte that is flagged. A
+  /// lane is set if any bit of its high nibble is.
   @inlinable
-  static func notDigit(_ word: UInt64) -> UInt64 {
+  package static func notDigit(_ word: UInt64) -> UInt64 {
     let values = word ^ repeating(ASCII.zero)
     return (values | (values &+ repeating(6))) & repeating(0xF0)
   }
@@ -73,7 +73,7 @@ package enum Word {
   /// It returns nil for any other count, and for a leading zero followed by digits, which RFC 8259 §6
   /// forbids.
   ///
-  /// - Parameter bitCount: how many bits are below the lowest mark of `notDigit(word)`, 64 for none.
+  /// - Parameter bitCount: how many bits are below the lowest set lane of `notDigit(word)`, 64 for none.
   @inlinable
   @inline(__always)
   static func plainDigitCount(_ word: UInt64, bitCount: Int) -> Int? {

@@ -13,7 +13,7 @@ extension JSONScanner {
   /// - Precondition: a digit or a minus sign is next.
   /// - Returns: nil if another number is next, or none; the scanner then does not move.
   @usableFromInline
-  mutating func usualDouble() -> Double? {
+  mutating func fastDouble() -> Double? {
     #if arch(x86_64) && !PORTABLE
       doubleByVector() ?? doubleByWords()
     #else
@@ -31,28 +31,30 @@ extension JSONScanner {
     let position = cursor
     let signCount = Self.signCount(bytes.byteOrZero(at: position))
     let start = position &+ signCount
-    guard let whole = bytes.wordOrEnd(at: start, within: bounds) else { return nil }
-    var wholeCount = Word.firstMark(Word.notDigit(whole))
-    guard wholeCount > 0, UInt8(truncatingIfNeeded: whole) != ASCII.zero || wholeCount == 1 else {
+    guard let integerPart = bytes.wordOrEnd(at: start, within: bounds) else { return nil }
+    var integerDigitCount = Word.firstSetLane(Word.notDigit(integerPart))
+    guard integerDigitCount > 0,
+      UInt8(truncatingIfNeeded: integerPart) != ASCII.zero || integerDigitCount == 1
+    else {
       return nil
     }
-    var digits = Word.decimal(whole, count: wholeCount)
-    var next = Word.byte(wholeCount & 7, of: whole)
-    if wholeCount == 8 {
+    var digits = Word.decimal(integerPart, count: integerDigitCount)
+    var next = Word.byte(integerDigitCount & 7, of: integerPart)
+    if integerDigitCount == 8 {
       guard let rest = bytes.wordOrEnd(at: start &+ 8, within: bounds) else { return nil }
-      let restCount = Word.firstMark(Word.notDigit(rest))
+      let restCount = Word.firstSetLane(Word.notDigit(rest))
       guard restCount < 8 else { return nil }
       next = Word.byte(restCount, of: rest)
       if restCount > 0 {
         digits = digits &* .powersOfTen[restCount] &+ Word.decimal(rest, count: restCount)
-        wholeCount &+= restCount
+        integerDigitCount &+= restCount
       }
     }
-    var end = start &+ wholeCount
+    var end = start &+ integerDigitCount
     var fractionCount = 0
     if next == ASCII.point {
       guard let fraction = bytes.fraction(at: end &+ 1, within: bounds),
-        wholeCount &+ fraction.count <= DecimalDigits.countMax
+        integerDigitCount &+ fraction.count <= DecimalDigits.countMax
       else { return nil }
       fractionCount = fraction.count
       digits = digits &* .powersOfTen[fractionCount] &+ fraction.digits
@@ -64,7 +66,7 @@ extension JSONScanner {
     }
     cursor = end
     return Self.double(
-      digits, fractionCount: fractionCount, count: wholeCount &+ fractionCount,
+      digits, fractionCount: fractionCount, count: integerDigitCount &+ fractionCount,
       signCount: signCount)
   }
 
@@ -81,8 +83,8 @@ extension JSONScanner {
       let start = cursor
       guard let number = NumberVector(bytes, at: start, within: bounds) else { return nil }
       if number.next == ASCII.point { return doubleWithFraction(number, at: start) }
-      guard let digits = wholeDigits(of: number, at: start) else { return nil }
-      let end = start &+ number.wholeEnd
+      guard let digits = integerDigits(of: number, at: start) else { return nil }
+      let end = start &+ number.integerEnd
       if _slowPath(number.next | 0x20 == ASCII.e) {
         return scaledDouble(digits, 0, signCount: number.signCount, exponentAt: end)
       }
@@ -97,8 +99,8 @@ extension JSONScanner {
       else { return nil }
       // SAFETY: 17 ≤ end, which is in the input.
       let last = unsafe bytes.vector(unchecked: end &- 16)
-      let fractionCount = end &- start &- number.wholeEnd &- 1
-      let count = number.wholeCount &+ fractionCount
+      let fractionCount = end &- start &- number.integerEnd &- 1
+      let count = number.integerDigitCount &+ fractionCount
       let isShort = fractionCount <= 11 && count <= 15
       let digits: UInt64
       // A double printed in full has sixteen or seventeen digits. Both take the long path, since the
@@ -109,9 +111,9 @@ extension JSONScanner {
         digits = last.decimal(last: count, own: fractionCount, before: before)
       } else {
         guard fractionCount <= 16, count <= DecimalDigits.countMax,
-          let whole = wholeDigits(of: number, at: start)
+          let integerPart = integerDigits(of: number, at: start)
         else { return nil }
-        digits = whole &* .powersOfTen[fractionCount] &+ last.decimal(last: fractionCount)
+        digits = integerPart &* .powersOfTen[fractionCount] &+ last.decimal(last: fractionCount)
       }
       if _slowPath(next | 0x20 == ASCII.e) {
         return scaledDouble(digits, fractionCount, signCount: number.signCount, exponentAt: end)
@@ -127,11 +129,11 @@ extension JSONScanner {
     /// Returns the integer part of the number at `start`; nil if it is long and too near the start of the
     /// input.
     @inline(__always)
-    private func wholeDigits(of number: NumberVector, at start: Int) -> UInt64? {
-      let count = number.wholeCount
+    private func integerDigits(of number: NumberVector, at start: Int) -> UInt64? {
+      let count = number.integerDigitCount
       // SAFETY: sixteen bytes of the input follow from `start` on.
       let word = unsafe bytes.word(unchecked: start &+ number.signCount)
-      guard let last = bytes.vector(at: start &+ number.wholeEnd &- 16, within: bounds) else {
+      guard let last = bytes.vector(at: start &+ number.integerEnd &- 16, within: bounds) else {
         return count <= 8 ? Word.decimal(word, count: count) : nil
       }
       if _fastPath(count <= 16) { return last.decimal(last: count) }
@@ -187,7 +189,7 @@ extension JSONScanner {
     let sign = bytes.byteOrZero(at: position)
     if sign == ASCII.minus || sign == ASCII.plus { position &+= 1 }
     let word = bytes.word(at: position, within: bounds)
-    let count = Word.firstMark(Word.notDigit(word))
+    let count = Word.firstSetLane(Word.notDigit(word))
     guard count > 0, count < 8 else { return nil }
     position &+= count
     let power = Int(truncatingIfNeeded: Word.decimal(word, count: count))
@@ -261,9 +263,9 @@ extension JSONScanner {
     var leading: UInt64 = 0
     var count = 0
     var exponent = exponent
-    for place in digits.start..<digits.end where bytes.byteOrZero(at: place) != ASCII.point {
+    for position in digits.start..<digits.end where bytes.byteOrZero(at: position) != ASCII.point {
       if count < DecimalDigits.countMax {
-        leading = leading &* 10 &+ UInt64(bytes.byteOrZero(at: place) &- ASCII.zero)
+        leading = leading &* 10 &+ UInt64(bytes.byteOrZero(at: position) &- ASCII.zero)
         // Leading zeros are not significant.
         if leading > 0 { count &+= 1 }
       } else {
@@ -291,12 +293,12 @@ extension RawSpan {
     at start: Int, within bounds: WordBounds
   ) -> (digits: UInt64, count: Int)? {
     let word = self.word(at: start, within: bounds)
-    let count = Word.firstMark(Word.notDigit(word))
+    let count = Word.firstSetLane(Word.notDigit(word))
     guard count > 0 else { return nil }
     let digits = Word.decimal(word, count: count)
     guard count == 8 else { return (digits, count) }
     let rest = self.word(at: start &+ 8, within: bounds)
-    let restCount = Word.firstMark(Word.notDigit(rest))
+    let restCount = Word.firstSetLane(Word.notDigit(rest))
     guard restCount > 0 else { return (digits, 8) }
     guard restCount < 8 || byteOrZero(at: start &+ 16) &- ASCII.zero > 9 else { return nil }
     return (
@@ -322,7 +324,7 @@ struct DecimalDigits {
     let start = position
     while true {
       let word = bytes.word(at: position, within: bounds)
-      let digitCount = Word.firstMark(Word.notDigit(word))
+      let digitCount = Word.firstSetLane(Word.notDigit(word))
       guard digitCount > 0 else { break }
       value = value &* .powersOfTen[digitCount] &+ Word.decimal(word, count: digitCount)
       position &+= digitCount

@@ -14,18 +14,18 @@ extension JSONScanner {
   public mutating func integer<T: FixedWidthInteger>(
     as type: T.Type = Int64.self
   ) throws(JSONError) -> T {
-    if due.isValue {
-      if due == .value { _ = skipWhitespace() }
+    if state.isValue {
+      if state == .value { _ = skipWhitespace() }
       let start = cursor
       if let digits = shortInteger() ?? mediumInteger() {
         guard let value = T(exactly: digits) else { throw outOfRange(at: start) }
-        due = dueAfterValue
+        state = stateAfterValue
         return value
       }
     }
-    try takeUpValue()
+    try beginValue()
     let value: T = try longInteger()
-    due = dueAfterValue
+    state = stateAfterValue
     return value
   }
 
@@ -33,7 +33,7 @@ extension JSONScanner {
   @usableFromInline
   @inline(never)
   mutating func outOfRange(at start: Int) -> JSONError {
-    due = .nothing
+    state = .invalid
     return JSONError(.numberOutOfRange, at: start)
   }
 
@@ -58,12 +58,12 @@ extension JSONScanner {
     var value = Word.decimal(upper, count: 8)
     var end = cursor &+ 8
     var next = bytes.word(at: end, within: bounds)
-    var count = Word.firstMark(Word.notDigit(next))
+    var count = Word.firstSetLane(Word.notDigit(next))
     if count == 8 {
       value = value &* .powersOfTen[8] &+ Word.decimal(next, count: 8)
       end &+= 8
       next = bytes.word(at: end, within: bounds)
-      count = Word.firstMark(Word.notDigit(next))
+      count = Word.firstSetLane(Word.notDigit(next))
       guard count <= 3 else { return nil }
     }
     guard Self.endsInteger(Word.byte(count, of: next)) else { return nil }
@@ -112,21 +112,21 @@ extension JSONScanner {
   @inlinable
   @inline(__always)
   public mutating func double() throws(JSONError) -> Double {
-    if Self.beginsNumber(due.byte), let value = usualDouble() {
-      due = dueAfterValue
+    if Self.beginsNumber(state.byte), let value = fastDouble() {
+      state = stateAfterValue
       return value
     }
-    return try anyDouble()
+    return try slowDouble()
   }
 
   /// The slow path of `double`: handles any number, leading whitespace and errors.
   @usableFromInline
   @inline(never)
-  mutating func anyDouble() throws(JSONError) -> Double {
-    try takeUpValue()
+  mutating func slowDouble() throws(JSONError) -> Double {
+    try beginValue()
     _ = skipWhitespace()
     if let value = longDouble() {
-      due = dueAfterValue
+      state = stateAfterValue
       return value
     }
     // The standard library's own conversion.
@@ -134,7 +134,7 @@ extension JSONScanner {
     guard
       let value = Double(String(copying: bytes.extracting(slice))), value.isFinite
     else { throw JSONError(.numberOutOfRange, at: slice.start) }
-    due = dueAfterValue
+    state = stateAfterValue
     return value
   }
 
@@ -179,9 +179,9 @@ extension JSONScanner {
   mutating func skipDigits() throws(JSONError) {
     let start = cursor
     while true {
-      let marks = Word.notDigit(bytes.word(at: cursor, within: bounds))
-      cursor &+= Word.firstMark(marks)
-      if marks != 0 { break }
+      let mask = Word.notDigit(bytes.word(at: cursor, within: bounds))
+      cursor &+= Word.firstSetLane(mask)
+      if mask != 0 { break }
     }
     guard cursor > start else { throw failure(.expectedDigit) }
   }
@@ -197,7 +197,7 @@ extension RawSpan {
     at start: Int, within bounds: WordBounds
   ) -> (value: UInt64, byteCount: Int)? {
     let word = self.word(at: start, within: bounds)
-    let count = Word.firstMark(Word.notDigit(word))
+    let count = Word.firstSetLane(Word.notDigit(word))
     guard count > 0, count < 8, UInt8(truncatingIfNeeded: word) != ASCII.zero || count == 1,
       JSONScanner.endsInteger(Word.byte(count, of: word))
     else { return nil }

@@ -1,10 +1,10 @@
-// A number, RFC 8259 §6, sixteen or thirty-two bytes at once.
+// Scanning a number (RFC 8259 §6) sixteen or thirty-two bytes at a time.
 //
 // In a sequence of numbers, such as coordinates, scanning is a chain of dependent steps: digits lead to the
 // point, the point to more digits, and those to the next comma. Here the ends of both parts come from one
 // mask of the non-digits:
 //
-//     -122.419416,[        others    .   #      ###…
+//     -122.419416,[        mask      .   #      ###…
 //      │  │      │                         │      └ the next bit: the end of the fraction
 //      │  │      └ end                     └ the lowest bit: the end of the integer part; cleared for a point
 //      │  └ point
@@ -20,54 +20,56 @@ struct NumberVector {
   /// 1 if it begins with a minus sign, otherwise 0.
   let signCount: Int
   /// The offset after the integer part.
-  let wholeEnd: Int
-  /// The byte at `wholeEnd`.
+  let integerEnd: Int
+  /// The byte at `integerEnd`.
   let next: UInt8
-  /// The mask of the non-digits after `wholeEnd` within the first sixteen bytes.
-  private let others: UInt32
+  /// The mask of the non-digits after `integerEnd` within the first sixteen bytes.
+  private let laterNonDigits: UInt32
 
   /// Scans the number at `start`; nil if its integer part is invalid, too long or near the end of the input.
   ///
   /// - Precondition: the byte at `start` is a digit or a minus sign.
   @inline(__always)
   init?(_ bytes: RawSpan, at start: Int, within bounds: WordBounds) {
-    guard var marks = bytes.nonDigits(at: start, within: bounds) else { return nil }
+    guard var mask = bytes.nonDigits(at: start, within: bounds) else { return nil }
     // A minus sign is the one first byte that is not a digit.
-    signCount = Int(marks & 1)
-    marks &= ~1
-    others = marks & (marks &- 1)
-    if _slowPath(marks == 0) {
+    signCount = Int(mask & 1)
+    mask &= ~1
+    laterNonDigits = mask & (mask &- 1)
+    if _slowPath(mask == 0) {
       guard let more = bytes.nonDigits(at: start &+ 16, within: bounds), more != 0 else {
         return nil
       }
-      marks = more &<< 16
+      mask = more &<< 16
     }
-    wholeEnd = marks.trailingZeroBitCount
+    integerEnd = mask.trailingZeroBitCount
     // SAFETY: each bit corresponds to a byte of a vector that lies in the input, and signCount < 16.
-    next = unsafe bytes.byte(unchecked: start &+ wholeEnd)
+    next = unsafe bytes.byte(unchecked: start &+ integerEnd)
     let isZero = unsafe bytes.byte(unchecked: start &+ signCount) == ASCII.zero
     // A leading zero must be the only digit. Selecting the limit avoids a separate branch for that.
-    guard _fastPath(UInt(bitPattern: wholeCount &- 1) < (isZero ? 1 : 18)) else { return nil }
+    guard _fastPath(UInt(bitPattern: integerDigitCount &- 1) < (isZero ? 1 : 18)) else {
+      return nil
+    }
   }
 
   /// The number of digits before the point: one to eighteen.
   @inline(__always)
-  var wholeCount: Int { wholeEnd &- signCount }
+  var integerDigitCount: Int { integerEnd &- signCount }
 
   /// The byte after the digits that follow the point; nil if there are none, or too many.
   ///
   /// - Precondition: `next` is a point, and the arguments are those that the number was made with.
   @inline(__always)
   func endOfFraction(_ bytes: RawSpan, at start: Int, within bounds: WordBounds) -> Token? {
-    var marks = others
-    if marks == 0 {
+    var mask = laterNonDigits
+    if mask == 0 {
       guard let more = bytes.nonDigits(at: start &+ 16, within: bounds), more != 0 else {
         return nil
       }
-      marks = more &<< 16
+      mask = more &<< 16
     }
-    let end = marks.trailingZeroBitCount
-    guard _fastPath(end > wholeEnd &+ 1) else { return nil }
+    let end = mask.trailingZeroBitCount
+    guard _fastPath(end > integerEnd &+ 1) else { return nil }
     // SAFETY: each bit corresponds to a byte of a vector that lies in the input.
     return (start &+ end, unsafe bytes.byte(unchecked: start &+ end))
   }
@@ -81,7 +83,7 @@ extension RawSpan {
   ///
   /// - Returns: nil for any other input.
   @inline(__always)
-  func endOfUsualNumber(from start: Int, within bounds: WordBounds) -> Int? {
+  func endOfShortNumber(from start: Int, within bounds: WordBounds) -> Int? {
     #if arch(x86_64) && !PORTABLE
       endOfNumberByVector(from: start, within: bounds)
     #else
@@ -97,18 +99,18 @@ extension RawSpan {
     let end: Token? =
       number.next == ASCII.point
       ? number.endOfFraction(self, at: start, within: bounds)
-      : (start &+ number.wholeEnd, number.next)
+      : (start &+ number.integerEnd, number.next)
     guard let end, end.byte | 0x20 != ASCII.e else { return nil }
-    return end.place
+    return end.position
   }
 
   /// Returns the mask of the non-digits among sixteen bytes; nil if fewer follow.
   @inline(__always)
   fileprivate func nonDigits(at start: Int, within bounds: WordBounds) -> UInt32? {
-    vector(at: start, within: bounds).map { UInt32($0.nonDigits.topBits) }
+    vector(at: start, within: bounds).map { UInt32($0.nonDigits.movemask) }
   }
 
-  /// The SWAR form of `endOfUsualNumber`, for processors other than x86-64.
+  /// The SWAR form of `endOfShortNumber`, for processors other than x86-64.
   func endOfNumberByWords(from start: Int, within bounds: WordBounds) -> Int? {
     let start = byteOrZero(at: start) == ASCII.minus ? start &+ 1 : start
     let word = self.word(at: start, within: bounds)
@@ -117,7 +119,7 @@ extension RawSpan {
     var end = start &+ count
     if byteOrZero(at: end) == ASCII.point {
       let fraction = Word.notDigit(self.word(at: end &+ 1, within: bounds))
-      let fractionCount = Word.firstMark(fraction)
+      let fractionCount = Word.firstSetLane(fraction)
       guard fractionCount > 0, fractionCount < 8 else { return nil }
       end &+= 1 &+ fractionCount
     }

@@ -26,7 +26,7 @@ struct ShortDecimal {
   }
 
   /// The number without its fraction, which is below 100,000,000.
-  var whole: UInt64 { units / 10_000_000 }
+  var integerPart: UInt64 { units / 10_000_000 }
 
   /// The digits after the point, one at least, as `Word.digits` gives them.
   var fraction: (word: UInt64, count: Int) {
@@ -42,8 +42,8 @@ extension EmitterRun {
   @inline(__always)
   mutating func decimal(_ value: ShortDecimal) {
     if value.isNegative { literal(ASCII.minus) }
-    let whole = Word.digits(value.whole)
-    word(whole.word, count: whole.count)
+    let integerPart = Word.digits(value.integerPart)
+    word(integerPart.word, count: integerPart.count)
     literal(ASCII.point)
     let fraction = value.fraction
     word(fraction.word, count: fraction.count)

@@ -2,8 +2,8 @@
 // R. Giulietti, "The Schubfach way to render doubles", 2020).
 //
 //     all numbers between `lower` and `upper` are read as the double
-//     10ᵏ     the largest power of ten that is no longer than this stretch
-//     so one or two multiples of 10ᵏ lie on it, and at most one of 10ᵏ⁺¹, which is shorter
+//     10ᵏ     the largest power of ten that is no longer than this interval
+//     so one or two multiples of 10ᵏ lie in it, and at most one of 10ᵏ⁺¹, which is shorter
 //
 // The double and both bounds are computed in quarters of 10ᵏ by one multiplication each. Where a product is
 // truncated, its last bit is set ("rounded to odd"), so that comparisons with whole quarters still come out
@@ -35,19 +35,19 @@ struct ShortestDecimal {
     let lower = scale.quarters(4 &* significand &- (isPowerOfTwo ? 1 : 2)) &+ odd
     let upper = scale.quarters(4 &* significand &+ 2) &- odd
 
-    let whole = middle &>> 2
-    let tens = whole / 10
+    let integerPart = middle &>> 2
+    let tens = integerPart / 10
     let isTenBelow = lower <= 40 &* tens
-    if whole >= 10, isTenBelow != (40 &* tens &+ 40 <= upper) {
+    if integerPart >= 10, isTenBelow != (40 &* tens &+ 40 <= upper) {
       digits = tens &+ (isTenBelow ? 0 : 1)
       exponent = power &+ 1
     } else {
-      let isOneBelow = lower <= 4 &* whole
-      let isOneAbove = 4 &* whole &+ 4 <= upper
+      let isOneBelow = lower <= 4 &* integerPart
+      let isOneAbove = 4 &* integerPart &+ 4 <= upper
       // If both or neither lie in the interval, take the nearer one, with ties to even.
-      let half = 4 &* whole &+ 2
-      let isNearerAbove = middle > half || middle == half && whole & 1 == 1
-      digits = whole &+ ((isOneBelow == isOneAbove ? isNearerAbove : isOneAbove) ? 1 : 0)
+      let half = 4 &* integerPart &+ 2
+      let isNearerAbove = middle > half || middle == half && integerPart & 1 == 1
+      digits = integerPart &+ ((isOneBelow == isOneAbove ? isNearerAbove : isOneAbove) ? 1 : 0)
       exponent = power
     }
     while case (let quotient, 0) = digits.quotientAndRemainder(dividingBy: 10) {
@@ -96,15 +96,15 @@ extension EmitterRun {
     let digits = decimal.digits
     let count = digits.decimalDigitCount
     /// The number of digits before the point, if there is no exponent.
-    let wholeCount = count &+ decimal.exponent
-    if value.magnitude > 0x1p53 || wholeCount < -3 {
-      exponential(digits, count: count, exponent: wholeCount &- 1)
-    } else if wholeCount <= 0 {
+    let integerDigitCount = count &+ decimal.exponent
+    if value.magnitude > 0x1p53 || integerDigitCount < -3 {
+      exponential(digits, count: count, exponent: integerDigitCount &- 1)
+    } else if integerDigitCount <= 0 {
       literal("0.")
-      word(Word.repeating(ASCII.zero), count: 0 &- wholeCount)
+      word(Word.repeating(ASCII.zero), count: 0 &- integerDigitCount)
       self.digits(digits, count: count)
     } else if decimal.exponent >= 0 {
-      self.digits(digits &* .powersOfTen[decimal.exponent], count: wholeCount)
+      self.digits(digits &* .powersOfTen[decimal.exponent], count: integerDigitCount)
       literal(".0")
     } else {
       fraction(digits, count: 0 &- decimal.exponent)
@@ -114,8 +114,8 @@ extension EmitterRun {
   /// Writes digits with a point before the last `count` of them.
   @inline(__always)
   private mutating func fraction(_ digits: UInt64, count: Int) {
-    let (whole, rest) = digits.quotientAndRemainder(dividingBy: .powersOfTen[count])
-    self.digits(Int64(truncatingIfNeeded: whole))
+    let (integerPart, rest) = digits.quotientAndRemainder(dividingBy: .powersOfTen[count])
+    self.digits(Int64(truncatingIfNeeded: integerPart))
     literal(ASCII.point)
     self.digits(rest, count: count)
   }
@@ -142,7 +142,7 @@ extension EmitterRun {
       value %= .powersOfTen[16]
       count = 16
     }
-    // Sixteen digits, of which the first `count` are those that are wanted.
+    // Sixteen digits, of which the first `count` are written.
     let (first, last) = (value &* .powersOfTen[16 &- count])
       .quotientAndRemainder(dividingBy: 100_000_000)
     word(Word.allDigits(first), count: Swift.min(count, 8))

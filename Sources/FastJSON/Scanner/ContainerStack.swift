@@ -18,7 +18,7 @@ protocol ContainerStack: ~Copyable {
   /// Reports a plain ASCII name whose value begins at `start`.
   mutating func addMember(name: JSONSlice, at start: Int)
   /// Reports a name from the slow path whose value begins at `start`.
-  mutating func addMember(rareName name: JSONString, at start: Int)
+  mutating func addMember(irregularName name: JSONString, at start: Int)
   /// Reports a string value.
   mutating func addString(_ string: JSONString, isPlainASCII: Bool)
   /// Reports a number, a literal or an empty container.
@@ -33,7 +33,7 @@ extension ContainerStack where Self: ~Copyable {
   mutating func addMember(name: JSONSlice, at start: Int) {}
 
   @inline(__always)
-  mutating func addMember(rareName name: JSONString, at start: Int) {}
+  mutating func addMember(irregularName name: JSONString, at start: Int) {}
 
   @inline(__always)
   mutating func addString(_ string: JSONString, isPlainASCII: Bool) {}

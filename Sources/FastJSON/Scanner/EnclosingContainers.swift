@@ -1,6 +1,6 @@
 /// A stack of the containers that enclose a scanner's position, two bits each.
 ///
-/// The bits are the `Due` state that follows a value in the container. An empty stack yields `Due.end`.
+/// The bits are the `State` state that follows a value in the container. An empty stack yields `State.end`.
 ///
 /// Up to 32 of the innermost containers are held in a register. Deeper nesting spills to a heap array.
 @usableFromInline
@@ -21,8 +21,8 @@ struct EnclosingContainers {
   /// What may be read after a value in the innermost container, or at the top level.
   @inlinable
   @inline(__always)
-  var dueAfterValue: JSONScanner.Due {
-    JSONScanner.Due(byte: UInt8(truncatingIfNeeded: innermost & 3))
+  var stateAfterValue: JSONScanner.State {
+    JSONScanner.State(byte: UInt8(truncatingIfNeeded: innermost & 3))
   }
 
   /// Whether the register has no room for another one.
@@ -42,8 +42,8 @@ struct EnclosingContainers {
   @inlinable
   @inline(__always)
   mutating func pushInRegister(isObject: Bool) {
-    let due: JSONScanner.Due = isObject ? .nextName : .nextElement
-    innermost = innermost &<< 2 | UInt64(due.byte)
+    let state: JSONScanner.State = isObject ? .nextName : .nextElement
+    innermost = innermost &<< 2 | UInt64(state.byte)
     depth &+= 1
   }
 

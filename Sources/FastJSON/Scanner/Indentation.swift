@@ -39,7 +39,7 @@ struct Indentation {
   ///
   /// It makes no calls, so a method that inlines it need not save registers.
   @inline(__always)
-  mutating func usualToken(
+  mutating func fastToken(
     _ level: Level, from start: Int, in bytes: RawSpan, within bounds: WordBounds
   ) -> Token? {
     let first = bytes.byteOrZero(at: start)
@@ -65,7 +65,7 @@ struct Indentation {
   mutating func token(
     _ level: Level, from start: Int, in bytes: RawSpan, within bounds: WordBounds
   ) -> Token {
-    if let token = usualToken(level, from: start, in: bytes, within: bounds) { return token }
+    if let token = fastToken(level, from: start, in: bytes, within: bounds) { return token }
     return bytes.firstToken(from: start, within: bounds)
   }
 
@@ -86,14 +86,16 @@ extension RawSpan {
   fileprivate func indentationCount(at start: Int, within bounds: WordBounds) -> Int? {
     // The first two iterations are unrolled, which is faster on indented documents.
     guard let first = vector(at: start, within: bounds) else { return nil }
-    if let count = (~first.whitespace).firstMark { return count }
+    if let count = (~first.whitespace).firstSetLane { return count }
     guard let second = vector(at: start &+ 16, within: bounds) else { return nil }
-    let count = (~second.equal(to: ASCII.space)).firstMark
+    let count = (~second.equal(to: ASCII.space)).firstSetLane
     if _fastPath(count != nil), let count { return 16 &+ count }
-    var place = start &+ 32
-    while let next = vector(at: place, within: bounds) {
-      if let count = (~next.equal(to: ASCII.space)).firstMark { return place &- start &+ count }
-      place &+= 16
+    var position = start &+ 32
+    while let next = vector(at: position, within: bounds) {
+      if let count = (~next.equal(to: ASCII.space)).firstSetLane {
+        return position &- start &+ count
+      }
+      position &+= 16
     }
     return nil
   }

@@ -19,26 +19,26 @@ extension JSONScanner {
   @inline(__always)
   public mutating func nextElement() throws(JSONError) -> Bool {
     let byte = bytes.byteOrZero(at: cursor)
-    if due == .nextElement {
+    if state == .nextElement {
       if byte == ASCII.comma {
         if beginElement(bytes.byteOrZero(at: cursor &+ 1), at: cursor &+ 1) { return true }
-      } else if byte == ASCII.closeBracket, endUsualContainer(at: cursor) {
+      } else if byte == ASCII.closeBracket, fastEndContainer(at: cursor) {
         return false
       }
-    } else if due == .firstElement {
+    } else if state == .firstElement {
       if beginElement(byte, at: cursor) { return true }
-      if byte == ASCII.closeBracket, endUsualContainer(at: cursor) { return false }
+      if byte == ASCII.closeBracket, fastEndContainer(at: cursor) { return false }
     }
     return try nextIndentedElement()
   }
 
-  /// Moves to `place` and returns true, unless `byte` is whitespace, a control character or `]`.
+  /// Moves to `position` and returns true, unless `byte` is whitespace, a control character or `]`.
   @inlinable
   @inline(__always)
-  mutating func beginElement(_ byte: UInt8, at place: Int) -> Bool {
+  mutating func beginElement(_ byte: UInt8, at position: Int) -> Bool {
     guard byte > ASCII.space, byte != ASCII.closeBracket else { return false }
-    cursor = place
-    due = Due(byte: byte)
+    cursor = position
+    state = State(byte: byte)
     return true
   }
 
@@ -47,31 +47,31 @@ extension JSONScanner {
   @inline(never)
   mutating func nextIndentedElement() throws(JSONError) -> Bool {
     var token: Token?
-    if due == .firstElement {
-      token = usualToken(.inner, from: cursor)
-    } else if due == .nextElement {
+    if state == .firstElement {
+      token = fastToken(.inner, from: cursor)
+    } else if state == .nextElement {
       if bytes.byteOrZero(at: cursor) == ASCII.comma {
-        token = usualToken(.same, from: cursor &+ 1)
-      } else if let end = usualToken(.outer, from: cursor), end.byte == ASCII.closeBracket,
-        endUsualContainer(at: end.place)
+        token = fastToken(.same, from: cursor &+ 1)
+      } else if let end = fastToken(.outer, from: cursor), end.byte == ASCII.closeBracket,
+        fastEndContainer(at: end.position)
       {
         return false
       }
     }
-    if let token, beginElement(token.byte, at: token.place) { return true }
-    return try anyNextElement()
+    if let token, beginElement(token.byte, at: token.position) { return true }
+    return try slowNextElement()
   }
 
   /// The slow path of `nextElement`: handles every state and input.
   @inline(never)
-  private mutating func anyNextElement() throws(JSONError) -> Bool {
-    guard due == .nextElement || due == .firstElement else { throw misplacedCall() }
-    let first = try anyNextItem(
-      isFirst: due == .firstElement, before: ASCII.closeBracket, else: .expectedCommaOrBracket)
+  private mutating func slowNextElement() throws(JSONError) -> Bool {
+    guard state == .nextElement || state == .firstElement else { throw misplacedCall() }
+    let first = try slowNextItem(
+      isFirst: state == .firstElement, before: ASCII.closeBracket, else: .expectedCommaOrBracket)
     guard let first else { return false }
     // Reject `[1,]` here. Otherwise the caller's next read would report the bracket as a type mismatch.
     guard first != ASCII.closeBracket else { throw failure(.expectedValue) }
-    due = .value(first)
+    state = .value(first)
     return true
   }
 }

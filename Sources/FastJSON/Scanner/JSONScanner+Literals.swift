@@ -7,26 +7,26 @@ extension JSONScanner {
   @inlinable
   @inline(__always)
   public mutating func boolean() throws(JSONError) -> Bool {
-    let isTrue = due.byte == ASCII.t
-    if isTrue ? take("true") : due.byte == ASCII.f && take("false") {
-      due = dueAfterValue
+    let isTrue = state.byte == ASCII.t
+    if isTrue ? skipIfNext("true") : state.byte == ASCII.f && skipIfNext("false") {
+      state = stateAfterValue
       return isTrue
     }
-    return try anyBoolean()
+    return try slowBoolean()
   }
 
   /// The slow path: handles leading whitespace and errors.
   @usableFromInline
   @inline(never)
-  mutating func anyBoolean() throws(JSONError) -> Bool {
-    try takeUpValue()
+  mutating func slowBoolean() throws(JSONError) -> Bool {
+    try beginValue()
     let isTrue = skipWhitespace() == ASCII.t
     if isTrue {
       try literal("true", else: .expectedBoolean)
     } else {
       try literal("false", else: .expectedBoolean)
     }
-    due = dueAfterValue
+    state = stateAfterValue
     return isTrue
   }
 
@@ -36,24 +36,24 @@ extension JSONScanner {
   @inlinable
   @inline(__always)
   public mutating func null() throws(JSONError) {
-    guard due.byte == ASCII.n, take("null") else { return try anyNull() }
-    due = dueAfterValue
+    guard state.byte == ASCII.n, skipIfNext("null") else { return try slowNull() }
+    state = stateAfterValue
   }
 
   /// The slow path: handles leading whitespace and errors.
   @usableFromInline
   @inline(never)
-  mutating func anyNull() throws(JSONError) {
-    try takeUpValue()
+  mutating func slowNull() throws(JSONError) {
+    try beginValue()
     _ = skipWhitespace()
     try literal("null", else: .expectedNull)
-    due = dueAfterValue
+    state = stateAfterValue
   }
 
   /// Reads a literal.
   @inline(__always)
   mutating func literal(_ text: StaticString, else kind: JSONError.Kind) throws(JSONError) {
-    guard !take(text) else { return }
+    guard !skipIfNext(text) else { return }
     throw misspelling(of: text, else: kind)
   }
 
@@ -72,7 +72,7 @@ extension JSONScanner {
   /// Skips the bytes of `literal` if exactly these bytes come next.
   @inlinable
   @inline(__always)
-  mutating func take(_ literal: StaticString) -> Bool {
+  mutating func skipIfNext(_ literal: StaticString) -> Bool {
     guard bytes.matches(literal, at: cursor) else { return false }
     cursor &+= literal.utf8CodeUnitCount
     return true

@@ -10,7 +10,7 @@ extension JSONScanner {
     @usableFromInline let surroundingDepth: Int
     @usableFromInline let cursor: Int
     @usableFromInline let open: EnclosingContainers
-    @usableFromInline let due: Due
+    @usableFromInline let state: State
 
     /// The saved byte position in the document.
     @inlinable
@@ -24,7 +24,7 @@ extension JSONScanner {
       surroundingDepth = scanner.surroundingDepth
       cursor = scanner.cursor
       open = scanner.open
-      due = scanner.due
+      state = scanner.state
     }
   }
 
@@ -44,9 +44,9 @@ extension JSONScanner {
   public mutating func move(to mark: Mark) {
     precondition(
       mark.bytes.isIdentical(to: bytes) && mark.start == start
-        && mark.surroundingDepth == surroundingDepth, "the mark is of another text")
+        && mark.surroundingDepth == surroundingDepth, "the mark belongs to another document")
     cursor = mark.cursor
     open = mark.open
-    due = mark.due
+    state = mark.state
   }
 }

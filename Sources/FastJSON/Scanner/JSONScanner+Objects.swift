@@ -20,61 +20,61 @@ extension JSONScanner {
   public mutating func nextName() throws(JSONError) -> JSONString? {
     var name: JSONSlice?
     let byte = bytes.byteOrZero(at: cursor)
-    if due == .nextName {
+    if state == .nextName {
       if byte == ASCII.comma {
-        name = usualNameAfterComma()
-      } else if byte == ASCII.closeBrace ? endUsualContainer(at: cursor) : endIndentedObject() {
+        name = fastNameAfterComma()
+      } else if byte == ASCII.closeBrace ? fastEndContainer(at: cursor) : endIndentedObject() {
         return nil
       }
-    } else if due == .firstName {
-      if byte == ASCII.closeBrace, endUsualContainer(at: cursor) { return nil }
-      name = usualFirstName()
+    } else if state == .firstName {
+      if byte == ASCII.closeBrace, fastEndContainer(at: cursor) { return nil }
+      name = fastFirstName()
     }
-    guard let name else { return try anyNextName() }
+    guard let name else { return try slowNextName() }
     return JSONString(slice: name, hasEscapes: false)
   }
 
   @usableFromInline
-  mutating func usualFirstName() -> JSONSlice? { usualName(.inner, from: cursor) }
+  mutating func fastFirstName() -> JSONSlice? { fastName(.inner, from: cursor) }
 
   @usableFromInline
-  mutating func usualNameAfterComma() -> JSONSlice? { usualName(.same, from: cursor &+ 1) }
+  mutating func fastNameAfterComma() -> JSONSlice? { fastName(.same, from: cursor &+ 1) }
 
   /// The fast path of `nextName`: reads a plain name and moves to its value, or returns nil without moving.
   @inline(__always)
-  private mutating func usualName(_ level: Indentation.Level, from start: Int) -> JSONSlice? {
-    guard let token = usualToken(level, from: start),
-      let member = bytes.usualMember(at: token, within: bounds)
+  private mutating func fastName(_ level: Indentation.Level, from start: Int) -> JSONSlice? {
+    guard let token = fastToken(level, from: start),
+      let member = bytes.fastMember(at: token, within: bounds)
     else { return nil }
-    cursor = member.value.place
-    due = Due(byte: member.value.byte)
+    cursor = member.value.position
+    state = State(byte: member.value.byte)
     return member.name
   }
 
   /// Reads the closing brace if it comes next after regular indentation.
   @usableFromInline
   mutating func endIndentedObject() -> Bool {
-    guard let token = usualToken(.outer, from: cursor) else { return false }
-    return token.byte == ASCII.closeBrace && endUsualContainer(at: token.place)
+    guard let token = fastToken(.outer, from: cursor) else { return false }
+    return token.byte == ASCII.closeBrace && fastEndContainer(at: token.position)
   }
 
   /// The slow path of `nextName`: handles every state and input.
   @usableFromInline
   @inline(never)
-  mutating func anyNextName() throws(JSONError) -> JSONString? {
-    guard due == .nextName || due == .firstName else { throw misplacedCall() }
-    let first = try anyNextItem(
-      isFirst: due == .firstName, before: ASCII.closeBrace, else: .expectedCommaOrBrace)
+  mutating func slowNextName() throws(JSONError) -> JSONString? {
+    guard state == .nextName || state == .firstName else { throw misplacedCall() }
+    let first = try slowNextItem(
+      isFirst: state == .firstName, before: ASCII.closeBrace, else: .expectedCommaOrBrace)
     guard first != nil else { return nil }
-    let member = try anyMember()
-    cursor = member.value.place
-    due = .value(member.value.byte)
+    let member = try slowMember()
+    cursor = member.value.position
+    state = .value(member.value.byte)
     return member.name
   }
 
   /// Reads the name at the cursor, and finds the value after its colon.
   @inline(__always)
-  mutating func anyMember() throws(JSONError) -> (name: JSONString, value: Token) {
+  mutating func slowMember() throws(JSONError) -> (name: JSONString, value: Token) {
     guard bytes.byteOrZero(at: cursor) == ASCII.quote else { throw failure(.expectedName) }
     cursor &+= 1
     let name = try stringContents()
@@ -88,9 +88,9 @@ extension RawSpan {
   ///
   /// It makes no calls, so a method that inlines it need not save registers.
   @inline(__always)
-  func usualMember(at token: Token, within bounds: WordBounds) -> (name: JSONSlice, value: Token)? {
+  func fastMember(at token: Token, within bounds: WordBounds) -> (name: JSONSlice, value: Token)? {
     guard _fastPath(token.byte == ASCII.quote) else { return nil }
-    let start = token.place &+ 1
+    let start = token.position &+ 1
     let end = endOfPlainText(from: start, within: bounds)
     let name = JSONSlice(start: start, end: end)
     guard let next = quad(at: end) else { return nil }

@@ -13,21 +13,22 @@ extension JSONScanner {
     return JSONSlice(start: start, end: cursor)
   }
 
-  /// Skips a value that the caller has already validated, typically with a `JSONGuess`.
+  /// Skips a value that the caller has already validated, typically with a `JSONMatcher`.
   ///
   /// The caller guarantees that the bytes from `position` to `end` are one valid value, optionally surrounded
   /// by whitespace. Only debug builds verify this. The next read detects whether the value really ends there
   /// (that `12` is not the start of `123`).
   ///
-  /// - Throws: `misplacedCall` if no value is due.
+  /// - Throws: `misplacedCall` if no value comes next.
   /// - Precondition: `end` is in `position...bytes.byteCount`.
+  /// - Note: This method exists for `stress` and is not part of the documented API.
   @inlinable
   public mutating func skipValue(endingAt end: Int) throws(JSONError) {
-    precondition(end >= cursor && end <= bytes.byteCount, "the end is not ahead in the text")
-    try takeUpValue()
-    assert(isValue(endingAt: end), "what the caller has read is not one valid value")
+    precondition(end >= cursor && end <= bytes.byteCount, "the end is out of range")
+    try beginValue()
+    assert(isValue(endingAt: end), "the skipped bytes are not one valid value")
     cursor = end
-    due = dueAfterValue
+    state = stateAfterValue
   }
 
   /// Whether the bytes from the position to `end` are one value.
@@ -47,7 +48,7 @@ extension JSONScanner {
   /// - Throws: any syntax error in the value.
   /// - Complexity: O(n) in its bytes; constant memory; no recursion.
   public mutating func skipValue() throws(JSONError) {
-    try takeUpValue()
+    try beginValue()
     let byte = skipWhitespace()
     switch byte {
     case ASCII.quote:
@@ -64,13 +65,13 @@ extension JSONScanner {
     default:
       try skipLiteral(byte)
     }
-    due = dueAfterValue
+    state = stateAfterValue
   }
 
   /// Skips a value as `skipValue()` does, and returns an index of its contents.
   @inline(__always)
-  mutating func skipListingValues() throws(JSONError) -> FoundValues {
-    var values = FoundValues(byteCount: bytes.byteCount)
+  mutating func skipAndIndexValue() throws(JSONError) -> DocumentIndex {
+    var values = DocumentIndex(byteCount: bytes.byteCount)
     let byte = skipWhitespace()
     if byte == ASCII.openBrace || byte == ASCII.openBracket {
       try skipValue(reportingTo: &values)
@@ -86,10 +87,10 @@ extension JSONScanner {
     reportingTo index: inout some ContainerStack & ~Copyable
   ) throws(JSONError) {
     _ = skipWhitespace()
-    try takeUpValue()
+    try beginValue()
     let isDone: Bool = try skipContainer(&index)
-    precondition(isDone, "an index takes any depth")
-    due = dueAfterValue
+    precondition(isDone, "an index must accept any depth")
+    state = stateAfterValue
   }
 
   /// Skips `true`, `false` or `null`.
@@ -120,7 +121,7 @@ extension JSONScanner {
   private mutating func skipDeepContainer() throws(JSONError) {
     var open = ManyOpenContainers()
     let isDone = try skipContainer(&open)
-    assert(isDone, "the depth is limited to what this takes")
+    assert(isDone, "the stack must hold the maximum depth")
   }
 
   /// Skips a value, using the given stack for its open containers.
@@ -136,93 +137,94 @@ extension JSONScanner {
     // Local variables stay in registers; `cursor` is updated only for calls and on return.
     let bytes: RawSpan = bytes
     let bounds: WordBounds = bounds
-    var (place, byte) = (cursor, bytes.byteOrZero(at: cursor))
+    var (position, byte) = (cursor, bytes.byteOrZero(at: cursor))
     var indentation = indentation
     while true {
       if open.isObject {
-        let member = bytes.usualMember(at: (place, byte), within: bounds)
+        let member = bytes.fastMember(at: (position, byte), within: bounds)
         if _fastPath(member != nil), let member {
-          (place, byte) = member.value
-          open.addMember(name: member.name, at: place)
+          (position, byte) = member.value
+          open.addMember(name: member.name, at: position)
         } else {
-          let rare: (name: JSONString, value: Token) = try skipRareName(at: place)
-          (place, byte) = rare.value
-          open.addMember(rareName: rare.name, at: place)
+          let irregular: (name: JSONString, value: Token) = try skipIrregularName(at: position)
+          (position, byte) = irregular.value
+          open.addMember(irregularName: irregular.name, at: position)
         }
       }
-      let start: Int = place
+      let start: Int = position
       if byte == ASCII.quote {
-        let end = bytes.endOfPlainText(from: place &+ 1, within: bounds)
+        let end = bytes.endOfPlainText(from: position &+ 1, within: bounds)
         if _fastPath(bytes.byteOrZero(at: end) == ASCII.quote) {
-          place = end &+ 1
+          position = end &+ 1
           let contents: JSONSlice = JSONSlice(start: start &+ 1, end: end)
           open.addString(JSONString(slice: contents, hasEscapes: false), isPlainASCII: true)
         } else {
-          let string: JSONString = try stringRest(from: place &+ 1, special: end)
-          place = cursor
+          let string: JSONString = try stringRest(from: position &+ 1, special: end)
+          position = cursor
           open.addString(string, isPlainASCII: false)
         }
       } else if Self.beginsNumber(byte) {
-        if let end = bytes.endOfUsualNumber(from: place, within: bounds) {
-          place = end
+        if let end = bytes.endOfShortNumber(from: position, within: bounds) {
+          position = end
         } else {
-          cursor = place
+          cursor = position
           try skipNumber()
-          place = cursor
+          position = cursor
         }
-        open.addLeaf(.number, from: start, to: place)
+        open.addLeaf(.number, from: start, to: position)
       } else if byte == ASCII.openBrace || byte == ASCII.openBracket {
         let isObject = byte == ASCII.openBrace
         guard depth &+ open.count < open.depthMax else {
-          throw failure(.tooDeep, movingTo: place)
+          throw failure(.tooDeep, movingTo: position)
         }
-        (place, byte) = indentation.token(.inner, from: place &+ 1, in: bytes, within: bounds)
+        (position, byte) = indentation.token(.inner, from: position &+ 1, in: bytes, within: bounds)
         if byte != (isObject ? ASCII.closeBrace : ASCII.closeBracket) {
           guard open.push(isObject: isObject, at: start) else { return false }
           continue
         }
-        place &+= 1
-        open.addLeaf(isObject ? .object : .array, from: start, to: place)
-      } else if let literal = bytes.quad(at: place), literal == ASCII.null || literal == ASCII.true
+        position &+= 1
+        open.addLeaf(isObject ? .object : .array, from: start, to: position)
+      } else if let literal = bytes.quad(at: position),
+        literal == ASCII.null || literal == ASCII.true
       {
-        place &+= 4
-        open.addLeaf(literal == ASCII.null ? .null : .boolean, from: start, to: place)
-      } else if bytes.matches("false", at: place) {
-        place &+= 5
-        open.addLeaf(.boolean, from: start, to: place)
+        position &+= 4
+        open.addLeaf(literal == ASCII.null ? .null : .boolean, from: start, to: position)
+      } else if bytes.matches("false", at: position) {
+        position &+= 5
+        open.addLeaf(.boolean, from: start, to: position)
       } else {
-        cursor = place
+        cursor = position
         try skipLiteral(byte)
-        place = cursor
-        open.addLeaf(byte == ASCII.n ? .null : .boolean, from: start, to: place)
+        position = cursor
+        open.addLeaf(byte == ASCII.n ? .null : .boolean, from: start, to: position)
       }
       // The value has ended; containers may end with it.
       while true {
         if open.count == 0 {
-          cursor = place
+          cursor = position
           return true
         }
-        if bytes.byteOrZero(at: place) == ASCII.comma { break }
-        (place, byte) = indentation.token(.outer, from: place, in: bytes, within: bounds)
+        if bytes.byteOrZero(at: position) == ASCII.comma { break }
+        (position, byte) = indentation.token(.outer, from: position, in: bytes, within: bounds)
         if byte == ASCII.comma { break }
         guard byte == (open.isObject ? ASCII.closeBrace : ASCII.closeBracket) else {
           throw failure(
-            open.isObject ? .expectedCommaOrBrace : .expectedCommaOrBracket, movingTo: place)
+            open.isObject ? .expectedCommaOrBrace : .expectedCommaOrBracket, movingTo: position)
         }
-        place &+= 1
-        open.pop(at: place)
+        position &+= 1
+        open.pop(at: position)
       }
-      (place, byte) = indentation.token(.same, from: place &+ 1, in: bytes, within: bounds)
+      (position, byte) = indentation.token(.same, from: position &+ 1, in: bytes, within: bounds)
     }
   }
 
   /// The slow path for a name: skips it, its colon and whitespace, up to the member's value.
   @inline(never)
-  private mutating func skipRareName(
+  private mutating func skipIrregularName(
     at start: Int
   ) throws(JSONError) -> (name: JSONString, value: Token) {
     cursor = start
-    return try anyMember()
+    return try slowMember()
   }
 }
 
@@ -249,7 +251,7 @@ extension JSONScanner {
 
   /// Whether a byte is a minus sign, a point or the letter of an exponent.
   @inline(__always)
-  fileprivate static func goesOn(_ byte: UInt8) -> Bool {
+  fileprivate static func continuesNumber(_ byte: UInt8) -> Bool {
     byte == ASCII.minus || byte == ASCII.point || byte == ASCII.upperE || byte == ASCII.e
   }
 }
@@ -267,7 +269,7 @@ extension RawSpan {
     let next = UInt8(
       truncatingIfNeeded: word &>> UInt64(truncatingIfNeeded: bitCount & 0b11_1000))
     guard
-      bitCount < 64, !JSONScanner.goesOn(next),
+      bitCount < 64, !JSONScanner.continuesNumber(next),
       UInt8(truncatingIfNeeded: word) != ASCII.zero || bitCount < 16
     else { return nil }
     return start &+ bitCount &>> 3

@@ -5,7 +5,7 @@ extension JSONScanner {
   /// two bits.
   @usableFromInline
   @frozen
-  struct Due: Equatable, BitwiseCopyable {
+  struct State: Equatable, BitwiseCopyable {
     @usableFromInline let byte: UInt8
 
     @inlinable
@@ -13,23 +13,23 @@ extension JSONScanner {
     init(byte: UInt8) { self.byte = byte }
 
     /// The end of the document.
-    @inlinable static var end: Due { Due(byte: 0) }
+    @inlinable static var end: State { State(byte: 0) }
     /// A comma and the next element of an array, or its end.
-    @inlinable static var nextElement: Due { Due(byte: 1) }
+    @inlinable static var nextElement: State { State(byte: 1) }
     /// A comma and the next member of an object, or its end.
-    @inlinable static var nextName: Due { Due(byte: 2) }
+    @inlinable static var nextName: State { State(byte: 2) }
     /// The first element of an array, or its end.
-    @inlinable static var firstElement: Due { Due(byte: 3) }
+    @inlinable static var firstElement: State { State(byte: 3) }
     /// The first member of an object, or its end.
-    @inlinable static var firstName: Due { Due(byte: 4) }
-    /// Nothing: a call has thrown, or the document has ended.
-    @inlinable static var nothing: Due { Due(byte: 5) }
+    @inlinable static var firstName: State { State(byte: 4) }
+    /// No call is valid, because one has thrown or the document has ended.
+    @inlinable static var invalid: State { State(byte: 5) }
     /// A value that follows whitespace, or whose first byte has not been examined.
-    @inlinable static var value: Due { Due(byte: ASCII.space) }
+    @inlinable static var value: State { State(byte: ASCII.space) }
 
     /// A value that begins with this byte, if that is not whitespace.
     @inlinable
-    static func value(_ first: UInt8) -> Due { Due(byte: Swift.max(first, ASCII.space)) }
+    static func value(_ first: UInt8) -> State { State(byte: Swift.max(first, ASCII.space)) }
 
     @inlinable
     @inline(__always)

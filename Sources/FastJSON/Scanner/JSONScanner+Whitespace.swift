@@ -1,7 +1,7 @@
 // Whitespace, RFC 8259 §2: space, tab, line feed and carriage return, and nothing else.
 
 /// The first byte after whitespace, and its position.
-typealias Token = (place: Int, byte: UInt8)
+typealias Token = (position: Int, byte: UInt8)
 
 extension JSONScanner {
   /// Skips whitespace.
@@ -35,23 +35,23 @@ extension RawSpan {
   func firstToken(from start: Int, within bounds: WordBounds) -> Token {
     let byte = byteOrZero(at: start)
     if byte > ASCII.space { return (start, byte) }
-    let place = endOfWhitespace(from: start, within: bounds)
-    return (place, byteOrZero(at: place))
+    let position = endOfWhitespace(from: start, within: bounds)
+    return (position, byteOrZero(at: position))
   }
 
   /// Returns the end of the whitespace that begins at `start`.
   @inline(never)
   func endOfWhitespace(from start: Int, within bounds: WordBounds) -> Int {
-    var place = start
-    while let vector = vector(at: place, within: bounds) {
-      let count = vector.whitespace.leadingMarkCount
-      guard count == 16 else { return place &+ count }
-      place &+= 16
+    var position = start
+    while let vector = vector(at: position, within: bounds) {
+      let count = vector.whitespace.leadingSetLaneCount
+      guard count == 16 else { return position &+ count }
+      position &+= 16
     }
     while true {
-      switch byteOrZero(at: place) {
-      case ASCII.space, ASCII.lineFeed, ASCII.carriageReturn, ASCII.tab: place &+= 1
-      default: return place
+      switch byteOrZero(at: position) {
+      case ASCII.space, ASCII.lineFeed, ASCII.carriageReturn, ASCII.tab: position &+= 1
+      default: return position
       }
     }
   }

@@ -24,7 +24,7 @@
 /// with the method for its kind, or skip it with `skipValue`, which validates it just as strictly.
 ///
 /// The scanner tracks the open containers and what may come next. A call that is out of order throws
-/// `misplacedCall`, regardless of the input: for example, reading a name where a value is due, an element in
+/// `misplacedCall`, regardless of the input: for example, reading a name where a value comes next, an element in
 /// an object, the same value twice, or the end while a container is open. So if `end()` succeeds, the
 /// document is one valid value. The exceptions are `skipValue(endingAt:)` and the deprecated matching
 /// methods, which trust the caller.
@@ -68,7 +68,7 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @usableFromInline var open: EnclosingContainers
 
   /// What may be read next.
-  @usableFromInline var due: Due
+  @usableFromInline var state: State
 
   @usableFromInline var indentation = Indentation()
 
@@ -89,30 +89,30 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @inline(__always)
   @_lifetime(copy bytes)
   public init(_ bytes: RawSpan, from position: Int = 0, depth: Int = 0) {
-    precondition(position >= 0 && position <= bytes.byteCount, "the position is not in the text")
-    precondition(depth >= 0 && depth <= Self.maximumDepth, "deeper than the limit")
+    precondition(position >= 0 && position <= bytes.byteCount, "the position is out of range")
+    precondition(depth >= 0 && depth <= Self.maximumDepth, "the depth is out of range")
     self.bytes = bytes
     cursor = position
     bounds = WordBounds(byteCount: bytes.byteCount)
     start = position
     surroundingDepth = depth
     open = EnclosingContainers(depth: depth)
-    due = .value(bytes.byteOrZero(at: position))
+    state = .value(bytes.byteOrZero(at: position))
   }
 
-  // MARK: What comes next
+  // MARK: Looking ahead
 
   /// Returns the kind of the next value, judged by its first byte.
   ///
   /// It consumes only whitespace.
   ///
   /// - Throws: `expectedValue` if no value begins, `unexpectedEnd` at the end of the document,
-  ///   `misplacedCall` if no value is due.
+  ///   `misplacedCall` if no value comes next.
   @inlinable
   @inline(__always)
   public mutating func peek() throws(JSONError) -> JSONKind {
     // A `switch` would compile to a jump table, which is predicted less well than these branches.
-    let byte = due.byte
+    let byte = state.byte
     if byte == ASCII.quote { return .string }
     if byte | 0x20 == ASCII.openBrace { return byte == ASCII.openBrace ? .object : .array }
     if Self.beginsNumber(byte) { return .number }
@@ -125,10 +125,10 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @usableFromInline
   @inline(never)
   mutating func peekAfterWhitespace() throws(JSONError) -> JSONKind {
-    guard due.isValue else { throw misplacedCall() }
-    guard due == .value else { throw failure(.expectedValue) }
-    due = .value(skipWhitespace())
-    guard due != .value else { throw failure(.expectedValue) }
+    guard state.isValue else { throw misplacedCall() }
+    guard state == .value else { throw failure(.expectedValue) }
+    state = .value(skipWhitespace())
+    guard state != .value else { throw failure(.expectedValue) }
     return try peek()
   }
 
@@ -141,13 +141,13 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @inlinable
   @inline(__always)
   public mutating func end() throws(JSONError) {
-    guard due == .end, surroundingDepth == 0 else { throw misplacedCall() }
-    due = .nothing
+    guard state == .end, surroundingDepth == 0 else { throw misplacedCall() }
+    state = .invalid
     if cursor < bytes.byteCount { _ = skipWhitespace() }
     guard cursor == bytes.byteCount else { throw failure(.trailingBytes) }
   }
 
-  // MARK: Steps that the methods for all kinds of values share
+  // MARK: Shared steps
 
   /// The number of open containers, including those around the scanner's start.
   @inlinable
@@ -156,16 +156,16 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   /// What may be read after the next value, which the innermost container decides.
   @inlinable
   @inline(__always)
-  var dueAfterValue: Due { open.dueAfterValue }
+  var stateAfterValue: State { open.stateAfterValue }
 
-  /// Checks that a value is due, and starts reading it.
+  /// Checks that a value comes next, and starts reading it.
   ///
-  /// Nothing is due until the value has been read, so after an error the scanner refuses every further call.
+  /// The state is `invalid` until the value has been read, so after an error the scanner refuses every further call.
   @inlinable
   @inline(__always)
-  mutating func takeUpValue() throws(JSONError) {
-    guard due.isValue else { throw misplacedCall() }
-    due = .nothing
+  mutating func beginValue() throws(JSONError) {
+    guard state.isValue else { throw misplacedCall() }
+    state = .invalid
   }
 
   /// Reads the byte that opens a container.
@@ -174,71 +174,71 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   mutating func begin(
     _ byte: UInt8, isObject: Bool, else kind: JSONError.Kind
   ) throws(JSONError) {
-    guard _fastPath(due.byte == byte && depth < Self.maximumDepth && !open.isFull)
-    else { return try beginAny(byte, isObject: isObject, else: kind) }
+    guard _fastPath(state.byte == byte && depth < Self.maximumDepth && !open.isFull)
+    else { return try slowBegin(byte, isObject: isObject, else: kind) }
     cursor &+= 1
     open.pushInRegister(isObject: isObject)
-    due = isObject ? .firstName : .firstElement
+    state = isObject ? .firstName : .firstElement
   }
 
   /// The slow path: handles leading whitespace and errors.
   @usableFromInline
   @inline(never)
-  mutating func beginAny(
+  mutating func slowBegin(
     _ byte: UInt8, isObject: Bool, else kind: JSONError.Kind
   ) throws(JSONError) {
-    try takeUpValue()
+    try beginValue()
     guard skipWhitespace() == byte else { throw failure(kind) }
     guard depth < Self.maximumDepth else { throw failure(.tooDeep) }
     cursor &+= 1
     open.push(isObject: isObject)
-    due = isObject ? .firstName : .firstElement
+    state = isObject ? .firstName : .firstElement
   }
 
-  /// Reads the byte that closes the innermost container, at `place`.
+  /// Reads the byte that closes the innermost container, at `position`.
   @inline(__always)
-  mutating func endContainer(at place: Int) {
-    cursor = place &+ 1
+  mutating func endContainer(at position: Int) {
+    cursor = position &+ 1
     open.pop()
-    due = dueAfterValue
+    state = stateAfterValue
   }
 
-  /// Reads the closing byte at `place`, unless the container stack may need a refill.
+  /// Reads the closing byte at `position`, unless the container stack may need a refill.
   ///
   /// - Returns: whether it was read.
   @inlinable
   @inline(__always)
-  mutating func endUsualContainer(at place: Int) -> Bool {
+  mutating func fastEndContainer(at position: Int) -> Bool {
     guard open.popInRegister() else { return false }
-    cursor = place &+ 1
-    due = dueAfterValue
+    cursor = position &+ 1
+    state = stateAfterValue
     return true
   }
 
   /// Returns the next token if it follows regular indentation or no whitespace.
   @inline(__always)
-  mutating func usualToken(_ level: Indentation.Level, from start: Int) -> Token? {
-    indentation.usualToken(level, from: start, in: bytes, within: bounds)
+  mutating func fastToken(_ level: Indentation.Level, from start: Int) -> Token? {
+    indentation.fastToken(level, from: start, in: bytes, within: bounds)
   }
 
   /// Moves to the next member or element of a container, after any whitespace, or reads the container's end.
   ///
   /// - Returns: the first byte of the member or element; nil if the container has ended.
   @inline(__always)
-  mutating func anyNextItem(
+  mutating func slowNextItem(
     isFirst: Bool, before closing: UInt8, else kind: JSONError.Kind
   ) throws(JSONError) -> UInt8? {
     var token = bytes.firstToken(from: cursor, within: bounds)
     if token.byte == closing {
-      endContainer(at: token.place)
+      endContainer(at: token.position)
       return nil
     }
     if !isFirst {
-      guard token.byte == ASCII.comma else { throw failure(kind, movingTo: token.place) }
-      token = bytes.firstToken(from: token.place &+ 1, within: bounds)
+      guard token.byte == ASCII.comma else { throw failure(kind, movingTo: token.position) }
+      token = bytes.firstToken(from: token.position &+ 1, within: bounds)
     }
-    cursor = token.place
-    due = .nothing
+    cursor = token.position
+    state = .invalid
     return token.byte
   }
 
@@ -246,15 +246,15 @@ public struct JSONScanner: ~Copyable, ~Escapable {
   @usableFromInline
   @inline(never)
   mutating func misplacedCall() -> JSONError {
-    due = .nothing
+    state = .invalid
     return JSONError(.misplacedCall, at: cursor)
   }
 
-  /// Moves to `place` and returns an error there; all later calls are refused.
+  /// Moves to `position` and returns an error there; all later calls are refused.
   @inline(never)
-  mutating func failure(_ kind: JSONError.Kind, movingTo place: Int) -> JSONError {
-    cursor = place
-    due = .nothing
+  mutating func failure(_ kind: JSONError.Kind, movingTo position: Int) -> JSONError {
+    cursor = position
+    state = .invalid
     return failure(kind)
   }
 

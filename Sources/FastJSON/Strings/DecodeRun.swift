@@ -1,7 +1,7 @@
 /// A writer for the reserved region of a byte array that receives a decoded string.
 ///
 /// An array checks uniqueness and capacity for each appended byte. Decoding never makes a string longer,
-/// so room for all of it is reserved once.
+/// so capacity for all of it is reserved once.
 ///
 /// Invariant: `start ≤ next ≤ limit`, and after `limit` there is room for a vector.
 @safe
@@ -69,12 +69,12 @@ struct DecodeRun: ~Copyable, ~Escapable {
   @inline(__always)
   var hasRoomForTwoBlocks: Bool { unsafe limit - next >= 2 * ByteBlock.byteCount }
 
-  /// Stores a block speculatively without advancing; `keepDrafted` commits a prefix of it.
+  /// Stores a block speculatively without advancing; `commit` commits a prefix of it.
   ///
   /// SAFETY: the caller has shown that there is room for it.
   @inline(__always)
   @unsafe
-  mutating func draft(_ block: ByteBlock) {
+  mutating func storeSpeculatively(_ block: ByteBlock) {
     assert(unsafe limit - next >= ByteBlock.byteCount)
     unsafe Self.store(block, to: next)
   }
@@ -84,7 +84,7 @@ struct DecodeRun: ~Copyable, ~Escapable {
   /// SAFETY: the caller has shown that the store wrote at least `count` bytes.
   @inline(__always)
   @unsafe
-  mutating func keepDrafted(_ count: Int) { unsafe next += count }
+  mutating func commit(_ count: Int) { unsafe next += count }
 
   /// `word(_:count:)` without its check.
   ///
@@ -104,7 +104,8 @@ struct DecodeRun: ~Copyable, ~Escapable {
     // SAFETY: both point into the memory of one array. By the precondition next + count ≤ limit; the
     // store may go beyond it by no more than the slack.
     precondition(
-      unsafe count >= 0 && count <= Swift.min(8, limit - next), "a string has grown by decoding")
+      unsafe count >= 0 && count <= Swift.min(8, limit - next),
+      "the decoded string exceeds the reserved bytes")
     unsafe self.word(unchecked: word, count: count)
   }
 
@@ -124,7 +125,7 @@ struct DecodeRun: ~Copyable, ~Escapable {
     let room = unsafe limit - next
     precondition(
       copiedCount >= 0 && count >= 0 && count <= 8 && copiedCount <= room &- count,
-      "a string has grown by decoding")
+      "the decoded string exceeds the reserved bytes")
     if copiedCount <= 16, let vector = text.vector(at: slice.start, within: bounds) {
       // SAFETY: next ≤ limit, after which lies the slack of sixteen bytes.
       unsafe next.storeBytes(of: vector, as: SIMD16<UInt8>.self)
@@ -144,7 +145,8 @@ struct DecodeRun: ~Copyable, ~Escapable {
   @inline(__always)
   mutating func copy(_ block: ByteBlock) {
     // SAFETY: both point into the memory of one array, and by the precondition next + 64 ≤ limit.
-    precondition(unsafe limit - next >= ByteBlock.byteCount, "a string has grown by decoding")
+    precondition(
+      unsafe limit - next >= ByteBlock.byteCount, "the decoded string exceeds the reserved bytes")
     unsafe Self.store(block, to: next)
     unsafe next += ByteBlock.byteCount
   }

@@ -22,20 +22,20 @@ extension JSONScanner {
   @inline(__always)
   @_lifetime(copy self, &memory)
   public mutating func string(decodedIn memory: inout [UInt8]) throws(JSONError) -> RawSpan {
-    if let slice = usualString() { return bytes.extracting(slice) }
-    return try anyString(decodedIn: &memory)
+    if let slice = fastString() { return bytes.extracting(slice) }
+    return try slowString(decodedIn: &memory)
   }
 
   /// Reads a string of ASCII without escapes; nil if something else is next.
   @inlinable
   @inline(__always)
-  mutating func usualString() -> JSONSlice? {
-    guard _fastPath(due.byte == ASCII.quote) else { return nil }
+  mutating func fastString() -> JSONSlice? {
+    guard _fastPath(state.byte == ASCII.quote) else { return nil }
     let start = cursor &+ 1
     let end = bytes.endOfPlainText(from: start, within: bounds)
     guard _fastPath(bytes.byteOrZero(at: end) == ASCII.quote) else { return nil }
     cursor = end &+ 1
-    due = dueAfterValue
+    state = stateAfterValue
     return JSONSlice(start: start, end: end)
   }
 
@@ -43,14 +43,14 @@ extension JSONScanner {
   @usableFromInline
   @inline(never)
   @_lifetime(copy self, &memory)
-  mutating func anyString(
+  mutating func slowString(
     decodedIn memory: inout [UInt8]
   ) throws(JSONError) -> RawSpan {
-    if due.byte == ASCII.quote,
+    if state.byte == ASCII.quote,
       let decoded = bytes.decodeString(from: cursor &+ 1, into: &memory, within: bounds)
     {
       cursor = decoded.end
-      due = dueAfterValue
+      state = stateAfterValue
       return unsafe memory.span.bytes.extracting(0..<decoded.count)
     }
     let string = try string()
@@ -78,10 +78,10 @@ extension RawSpan {
     }
     DecodeRun.makeRoom(for: 1024, in: &memory)
     var end: Int?
-    let count = DecodeRun.write(over: &memory) { lent in
-      var run = lent
+    let count = DecodeRun.write(over: &memory) { destination in
+      var run = destination
       end = decodeString(from: start, into: &run, within: bounds)
-      lent = run
+      destination = run
     }
     guard let end else { return nil }
     return (end, count)
@@ -99,45 +99,45 @@ extension RawSpan {
       let block = unsafe ByteBlock(self, unchecked: position)
       let before = unsafe vector(unchecked: position &- 3)
       let special = block.specialInString
-      unsafe run.draft(block)
+      unsafe run.storeSpeculatively(block)
       var index = position
       if special.isAnySet(or: before) {
         // Quotes, backslashes and control characters.
         var stops = special.bits(without: block.notASCII)
-        var misplaced: UInt64 = 0
+        var errors: UInt64 = 0
         if block.notASCII.isAnySet(or: before) {
-          let marks = unsafe UTF8Block.misplaced(in: block, of: self, unchecked: position)
-          if marks.isAnySet { misplaced = marks.bits }
+          let mask = unsafe UTF8Block.errors(in: block, of: self, unchecked: position)
+          if mask.isAnySet { errors = mask.bits }
         }
         while stops != 0 {
-          let place = position &+ stops.trailingZeroBitCount
-          let word = unsafe self.word(unchecked: place)
-          unsafe run.keepDrafted(place &- index)
+          let stop = position &+ stops.trailingZeroBitCount
+          let word = unsafe self.word(unchecked: stop)
+          unsafe run.commit(stop &- index)
           guard Word.byte(0, of: word) == ASCII.backslash else {
             // If the quote truncates a UTF-8 sequence, the error is flagged at the quote.
-            let isValid = misplaced & (stops ^ (stops &- 1)) == 0
-            return Word.byte(0, of: word) == ASCII.quote && isValid ? place &+ 1 : nil
+            let isValid = errors & (stops ^ (stops &- 1)) == 0
+            return Word.byte(0, of: word) == ASCII.quote && isValid ? stop &+ 1 : nil
           }
           let byte = EscapeLetter.byte(of: Word.byte(1, of: word))
           if byte != 0 {
             unsafe run.word(unchecked: UInt64(byte), count: 1)
-            index = place &+ 2
+            index = stop &+ 2
           } else {
             guard Word.beginsUnicodeEscape(word),
-              let escape = UnicodeEscape(checking: word, at: place, of: self, within: bounds)
+              let escape = UnicodeEscape(checking: word, at: stop, of: self, within: bounds)
             else { return nil }
             unsafe run.word(unchecked: escape.word, count: escape.count)
-            index = place &+ escape.readCount
+            index = stop &+ escape.readCount
           }
           guard index &- position < ByteBlock.byteCount else { break }
           stops &= UInt64.max &<< UInt64(truncatingIfNeeded: index &- position)
-          unsafe run.draft(ByteBlock(self, unchecked: index))
+          unsafe run.storeSpeculatively(ByteBlock(self, unchecked: index))
         }
-        guard misplaced == 0 else { return nil }
+        guard errors == 0 else { return nil }
       }
       position &+= ByteBlock.byteCount
       if _slowPath(index > position) { position = index }
-      unsafe run.keepDrafted(position &- index)
+      unsafe run.commit(position &- index)
     }
     return nil
   }

@@ -13,30 +13,30 @@ extension JSONScanner {
   ///   `unexpectedEnd`.
   /// - Complexity: O(n) in its bytes; nothing is copied.
   public mutating func string() throws(JSONError) -> JSONString {
-    if due.byte == ASCII.quote {
+    if state.byte == ASCII.quote {
       let start = cursor &+ 1
       let end = bytes.endOfPlainText(from: start, within: bounds)
       if bytes.byteOrZero(at: end) == ASCII.quote {
         cursor = end &+ 1
-        due = dueAfterValue
+        state = stateAfterValue
         return JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: false)
       }
-      due = .nothing
+      state = .invalid
       let string = try stringRest(from: start, special: end)
-      due = dueAfterValue
+      state = stateAfterValue
       return string
     }
-    return try anyString()
+    return try slowString()
   }
 
   /// The slow path of `string`: handles leading whitespace and errors.
   @inline(never)
-  private mutating func anyString() throws(JSONError) -> JSONString {
-    try takeUpValue()
+  private mutating func slowString() throws(JSONError) -> JSONString {
+    try beginValue()
     guard skipWhitespace() == ASCII.quote else { throw failure(.expectedString) }
     cursor &+= 1
     let string = try stringContents()
-    due = dueAfterValue
+    state = stateAfterValue
     return string
   }
 
@@ -88,8 +88,8 @@ extension JSONScanner {
       case 0x80...:
         index = try endOfSequence(at: index)
       default:
-        let marks = Word.specialInString(bytes.word(at: index, within: bounds))
-        index &+= Word.firstMark(marks)
+        let mask = Word.specialInString(bytes.word(at: index, within: bounds))
+        index &+= Word.firstSetLane(mask)
       }
     }
   }
@@ -100,9 +100,9 @@ extension JSONScanner {
     case ASCII.quote, ASCII.backslash, ASCII.slash, ASCII.b, ASCII.f, ASCII.n, ASCII.r, ASCII.t:
       return index &+ 2
     case ASCII.u:
-      for place in index &+ 2..<index &+ 6
-      where Hexadecimal.value(bytes.byteOrZero(at: place)) == nil {
-        throw failure(.invalidUnicodeEscape, at: place)
+      for position in index &+ 2..<index &+ 6
+      where Hexadecimal.value(bytes.byteOrZero(at: position)) == nil {
+        throw failure(.invalidUnicodeEscape, at: position)
       }
       return index &+ 6
     default:
@@ -119,9 +119,9 @@ extension JSONScanner {
     guard second.contains(bytes.byteOrZero(at: index &+ 1)) else {
       throw failure(.invalidUTF8, at: index &+ 1)
     }
-    for place in index &+ 2..<max(index &+ 2, index &+ count)
-    where bytes.byteOrZero(at: place) & 0xC0 != 0x80 {
-      throw failure(.invalidUTF8, at: place)
+    for position in index &+ 2..<max(index &+ 2, index &+ count)
+    where bytes.byteOrZero(at: position) & 0xC0 != 0x80 {
+      throw failure(.invalidUTF8, at: position)
     }
     return index &+ count
   }
@@ -140,24 +140,24 @@ extension RawSpan {
   @inlinable
   @inline(__always)
   func endOfPlainText(from start: Int, within bounds: WordBounds) -> Int {
-    var place = start
+    var position = start
     // Most strings end here; the loop would first load its constants.
-    if let vector = vector(at: place, within: bounds) {
-      let index = vector.specialInString.firstMark
-      if _fastPath(index != nil), let index { return place &+ index }
-      place &+= 16
+    if let vector = vector(at: position, within: bounds) {
+      let index = vector.specialInString.firstSetLane
+      if _fastPath(index != nil), let index { return position &+ index }
+      position &+= 16
     }
     // Fixed steps: adding the result of a search would make each load wait for the one before.
-    while let vector = vector(at: place, within: bounds) {
-      if let index = vector.specialInString.firstMark { return place &+ index }
-      place &+= 16
+    while let vector = vector(at: position, within: bounds) {
+      if let index = vector.specialInString.firstSetLane { return position &+ index }
+      position &+= 16
     }
-    // Fewer than sixteen bytes remain: load the last sixteen, and ignore those before `place`.
+    // Fewer than sixteen bytes remain: load the last sixteen, and ignore those before `position`.
     let last = Int(bitPattern: bounds.vectorPositions) &- 1
-    guard let vector = vector(at: last, within: bounds), place &- last <= 16,
-      let index = vector.specialInString.firstMark(behind: place &- last)
-    else { return place }
-    return place &+ index
+    guard let vector = vector(at: last, within: bounds), position &- last <= 16,
+      let index = vector.specialInString.firstSetLane(after: position &- last)
+    else { return position }
+    return position &+ index
   }
 }
 
@@ -184,9 +184,9 @@ enum UTF8Sequence {
   /// Returns the UTF-8 encoding (RFC 3629 §3) of a code point or surrogate as a little-endian word, and its
   /// length.
   static func bytes(of scalar: UInt32) -> (word: UInt64, count: Int) {
-    /// Returns a continuation byte with six bits of the scalar, shifted to byte `place`.
-    func continuation(_ shift: UInt32, at place: UInt64) -> UInt64 {
-      UInt64(0x80 | scalar &>> shift & 0x3F) &<< (place &* 8)
+    /// Returns a continuation byte with six bits of the scalar, shifted to byte `index`.
+    func continuation(_ shift: UInt32, at index: UInt64) -> UInt64 {
+      UInt64(0x80 | scalar &>> shift & 0x3F) &<< (index &* 8)
     }
     switch scalar {
     case 0..<0x80:

@@ -4,6 +4,8 @@ extension JSONScanner {
   /// Returns the first eight bytes of a slice as a little-endian word, padded with zeros.
   ///
   /// Short names and keys can be compared and hashed by this word in one operation.
+  ///
+  /// - Note: This method exists for `maelstrom-kafka` and is not part of the documented API.
   @inlinable
   @inline(__always)
   public func leadingWord(of slice: JSONSlice) -> UInt64 {
@@ -83,7 +85,7 @@ extension JSONScanner {
     let slice = string.slice
     precondition(
       slice.start >= 0 && slice.start <= slice.end && slice.end <= bytes.byteCount,
-      "not a string of this text")
+      "the string is not in this document")
     guard string.hasEscapes else {
       output.append(copying: bytes.extracting(slice))
       return
@@ -95,9 +97,10 @@ extension JSONScanner {
 
   /// Decodes the contents of a validated string.
   @inline(__always)
-  func decode(_ slice: JSONSlice, into lent: inout DecodeRun, replacingLoneSurrogates: Bool) {
+  func decode(_ slice: JSONSlice, into destination: inout DecodeRun, replacingLoneSurrogates: Bool)
+  {
     // A local copy stays in registers. An `inout` value does not, since the written bytes might alias it.
-    var run = lent
+    var run = destination
     var index = slice.start
     while index < slice.end, bytes.hasBlock(at: index, within: bounds) {
       // SAFETY: 64 bytes follow.
@@ -114,11 +117,11 @@ extension JSONScanner {
     }
     while index < slice.end {
       let word = bytes.word(at: index, within: bounds)
-      let marks = Word.marks(of: ASCII.backslash, in: word)
-      let plain = Swift.min(Word.firstMark(marks), slice.end &- index)
+      let mask = Word.equal(to: ASCII.backslash, in: word)
+      let plain = Swift.min(Word.firstSetLane(mask), slice.end &- index)
       run.word(word, count: plain)
       index &+= plain
-      guard marks != 0, index < slice.end else { continue }
+      guard mask != 0, index < slice.end else { continue }
       let byte = EscapeLetter.byte(of: bytes.byteOrZero(at: index &+ 1))
       if byte != 0 {
         run.word(UInt64(byte), count: 1)
@@ -129,7 +132,7 @@ extension JSONScanner {
           replacingLoneSurrogates: replacingLoneSurrogates)
       }
     }
-    lent = run
+    destination = run
   }
 }
 

@@ -30,18 +30,18 @@ extension JSONScanner {
     var index = start
     while backslashes != 0 {
       let bit = backslashes.trailingZeroBitCount
-      let place = start &+ bit
-      let gap = JSONSlice(start: index, end: place)
-      let word = bytes.word(at: place, within: bounds)
+      let position = start &+ bit
+      let gap = JSONSlice(start: index, end: position)
+      let word = bytes.word(at: position, within: bounds)
       let byte = EscapeLetter.byte(of: UInt8(truncatingIfNeeded: word &>> 8))
       if byte != 0 {
         run.copy(gap, of: bytes, within: bounds, then: UInt64(byte), count: 1)
-        index = place &+ 2
+        index = position &+ 2
         backslashes &= (UInt64.max &<< 2) &<< UInt64(truncatingIfNeeded: bit)
       } else {
         run.copy(gap, of: bytes, within: bounds)
         index = decodeUnicodeEscapes(
-          word, at: place, before: end, into: &run,
+          word, at: position, before: end, into: &run,
           replacingLoneSurrogates: replacingLoneSurrogates)
         guard index &- start < ByteBlock.byteCount else { return index }
         backslashes &= UInt64.max &<< UInt64(truncatingIfNeeded: index &- start)

@@ -30,7 +30,7 @@ enum StringBlock {
   /// - Precondition: at least three bytes of the string lie before `start`, and they are valid.
   /// - Complexity: O(n) in the bytes up to the closing quote.
   static func scan(_ bytes: RawSpan, from start: Int, within bounds: WordBounds) -> Scan {
-    precondition(start >= lookBehindByteCount, "a block looks back at the string")
+    precondition(start >= lookBehindByteCount, "three bytes of the string must precede the block")
     var position = start
     var hasEscapes = false
     // Bit 0: the next byte is escaped by a backslash.
@@ -46,31 +46,33 @@ enum StringBlock {
         continue
       }
       let quotes = block.equal(to: ASCII.quote).bits
-      let backslashMarks = block.equal(to: ASCII.backslash)
+      let backslashLanes = block.equal(to: ASCII.backslash)
       var carryOut: UInt64 = 0
       var escaped: UInt64 = 0
       var closing = quotes
-      // Most text in other languages has no escapes for long stretches.
-      if carry != 0 || backslashMarks.isAnySet {
-        let backslashes = backslashMarks.bits
+      // Most non-ASCII text has long runs without escapes.
+      if carry != 0 || backslashLanes.isAnySet {
+        let backslashes = backslashLanes.bits
         carryOut = carry
         escaped = Self.escaped(by: backslashes, carry: &carryOut)
         closing &= ~escaped
-        let usual =
+        let common =
           quotes | backslashes | (block.equal(to: ASCII.n) | block.equal(to: ASCII.t)).bits
-        let unusual = escaped & ~usual & Self.before(closing)
-        if unusual != 0, !areEscapes(unusual, block, bytes, at: position, within: bounds) { break }
+        let uncommon = escaped & ~common & Self.before(closing)
+        if uncommon != 0, !areEscapes(uncommon, block, bytes, at: position, within: bounds) {
+          break
+        }
       }
       let inside = Self.before(closing)
-      var wrong = ByteMarks.none
+      var errors = BlockMask.none
       wasASCII = !block.notASCII.isAnySet(or: before)
       if !wasASCII {
         // SAFETY: the block lies in the input, and 3 ≤ start ≤ position.
-        wrong = unsafe UTF8Block.misplaced(in: block, of: bytes, unchecked: position)
+        errors = unsafe UTF8Block.errors(in: block, of: bytes, unchecked: position)
       }
-      wrong = wrong | block.below(ASCII.space)
+      errors = errors | block.below(ASCII.space)
       // The closing quote is flagged if it truncates a sequence. Later bytes are not part of the string.
-      if wrong.isAnySet, wrong.bits & (inside | closing & (0 &- closing)) != 0 { break }
+      if errors.isAnySet, errors.bits & (inside | closing & (0 &- closing)) != 0 { break }
       hasEscapes = hasEscapes || escaped & inside != 0
       if closing != 0 {
         return Scan(position: position &+ closing.trailingZeroBitCount, hasEscapes: hasEscapes)
@@ -140,12 +142,12 @@ extension Word {
   @inline(__always)
   static func areHexadecimal(_ word: UInt64) -> Bool {
     let bytes = UInt32(truncatingIfNeeded: word)
-    func reaching(_ byte: UInt32, _ bytes: UInt32) -> UInt32 {
+    func atLeast(_ byte: UInt32, _ bytes: UInt32) -> UInt32 {
       bytes &+ (0x80 &- byte) &* 0x0101_0101
     }
     let letters = bytes | 0x2020_2020
-    let areDigits = reaching(0x30, bytes) & ~reaching(0x3A, bytes)
-    let areLetters = reaching(0x61, letters) & ~reaching(0x67, letters)
+    let areDigits = atLeast(0x30, bytes) & ~atLeast(0x3A, bytes)
+    let areLetters = atLeast(0x61, letters) & ~atLeast(0x67, letters)
     return (areDigits | areLetters) & ~bytes & 0x8080_8080 == 0x8080_8080
   }
 }

@@ -17,8 +17,8 @@ extension UTF8Block {
       let before = unsafe bytes.vector(unchecked: position &- 3)
       if block.notASCII.isAnySet(or: before) {
         // SAFETY: 3 ≤ position, and 64 bytes follow.
-        let misplaced = unsafe misplaced(in: block, of: bytes, unchecked: position)
-        guard !misplaced.isAnySet else { return false }
+        let errors = unsafe errors(in: block, of: bytes, unchecked: position)
+        guard !errors.isAnySet else { return false }
       }
       position &+= ByteBlock.byteCount
     }

@@ -19,18 +19,18 @@ enum UTF8Block {
   /// SAFETY: the caller has shown that 3 ≤ position and position + 64 ≤ byteCount.
   @inline(__always)
   @unsafe
-  static func misplaced(
+  static func errors(
     in block: ByteBlock, of bytes: RawSpan, unchecked position: Int
-  ) -> ByteMarks {
+  ) -> BlockMask {
     // SAFETY: each begins one to three bytes earlier, at 0 or later, and ends before this one.
     let before1 = unsafe ByteBlock(bytes, unchecked: position &- 1)
     let before2 = unsafe ByteBlock(bytes, unchecked: position &- 2)
     let before3 = unsafe ByteBlock(bytes, unchecked: position &- 3)
     // A byte must be a continuation byte exactly if a preceding lead byte requires one.
-    let expected = before1.reaching(0xC0) | before2.reaching(0xE0) | before3.reaching(0xF0)
-    let misplaced = expected ^ block.continuations
-    guard before1.hasRareLeads else { return misplaced }
-    return misplaced | misplacedAfterRareLeads(block, before1)
+    let expected = before1.atLeast(0xC0) | before2.atLeast(0xE0) | before3.atLeast(0xF0)
+    let errors = expected ^ block.continuations
+    guard before1.hasRareLeads else { return errors }
+    return errors | errorsAfterRareLeads(block, before1)
   }
 
   /// Returns the start of the sequence that crosses `position`, or `position` itself if none does.
@@ -45,20 +45,20 @@ enum UTF8Block {
 
   /// Returns the mask of the second bytes that are out of range, and of the bytes after an invalid lead byte.
   @inline(never)
-  private static func misplacedAfterRareLeads(
+  private static func errorsAfterRareLeads(
     _ block: ByteBlock, _ before: ByteBlock
-  ) -> ByteMarks {
-    ByteMarks(
-      block.v0.misplaced(afterRareLeads: before.v0), block.v1.misplaced(afterRareLeads: before.v1),
-      block.v2.misplaced(afterRareLeads: before.v2), block.v3.misplaced(afterRareLeads: before.v3))
+  ) -> BlockMask {
+    BlockMask(
+      block.v0.errors(afterRareLeads: before.v0), block.v1.errors(afterRareLeads: before.v1),
+      block.v2.errors(afterRareLeads: before.v2), block.v3.errors(afterRareLeads: before.v3))
   }
 }
 
 extension ByteBlock {
   /// The mask of the continuation bytes, 80…BF.
   @inline(__always)
-  fileprivate var continuations: ByteMarks {
-    ByteMarks(v0.continuations, v1.continuations, v2.continuations, v3.continuations)
+  fileprivate var continuations: BlockMask {
+    BlockMask(v0.continuations, v1.continuations, v2.continuations, v3.continuations)
   }
 
   /// Whether any byte is C0, C1, E0, E1, ED, or F0 and up.
@@ -66,8 +66,8 @@ extension ByteBlock {
   /// E1 has no rule of its own, but C0, C1, E0 and E1 are found together.
   @inline(__always)
   fileprivate var hasRareLeads: Bool {
-    let isLarge = reaching(0xF0).isAnySet
-    let isOther = ByteMarks(v0.rareLeads, v1.rareLeads, v2.rareLeads, v3.rareLeads).isAnySet
+    let isLarge = atLeast(0xF0).isAnySet
+    let isOther = BlockMask(v0.rareLeads, v1.rareLeads, v2.rareLeads, v3.rareLeads).isAnySet
     return isLarge || isOther
   }
 }
@@ -91,7 +91,7 @@ extension SIMD16<UInt8> {
   ///
   ///     E0: A0… = 80 + 20    F0: 90… = 80 + 10    ED: …9F = 7F ^ E0    F4: …8F = 7F ^ F0
   @inline(__always)
-  fileprivate func misplaced(afterRareLeads before: SIMD16<UInt8>) -> SIMD16<UInt8> {
+  fileprivate func errors(afterRareLeads before: SIMD16<UInt8>) -> SIMD16<UInt8> {
     @inline(__always)
     func only(_ value: UInt8, after lead: UInt8) -> SIMD16<UInt8> {
       before.equal(to: lead) & SIMD16(repeating: value)
@@ -99,6 +99,6 @@ extension SIMD16<UInt8> {
     let least = SIMD16(repeating: 0x80) | only(0x20, after: 0xE0) | only(0x10, after: 0xF0)
     let most = SIMD16(repeating: 0x7F) ^ only(0xE0, after: 0xED) ^ only(0xF0, after: 0xF4)
     let overlong = (before & SIMD16(repeating: 0xFE)).equal(to: 0xC0)
-    return below(signed: least) | most.below(signed: self) | overlong | before.reaching(0xF5)
+    return below(signed: least) | most.below(signed: self) | overlong | before.atLeast(0xF5)
   }
 }

@@ -13,15 +13,15 @@ struct UnicodeEscape {
     self.readCount = readCount
   }
 
-  /// Decodes the escape or surrogate pair at `place`; returns nil if its digits are not hexadecimal.
+  /// Decodes the escape or surrogate pair at `position`; returns nil if its digits are not hexadecimal.
   ///
-  /// - Parameter word: the input's word at `place`, which begins with a backslash and `u`.
+  /// - Parameter word: the input's word at `position`, which begins with a backslash and `u`.
   @inline(__always)
-  init?(checking word: UInt64, at place: Int, of text: RawSpan, within bounds: WordBounds) {
+  init?(checking word: UInt64, at position: Int, of text: RawSpan, within bounds: WordBounds) {
     guard Word.areHexadecimal(word &>> 16) else { return nil }
     let unit = Word.hexadecimal(word &>> 16)
     if unit & 0xFC00 == 0xD800 {
-      let second = text.word(at: place &+ 6, within: bounds)
+      let second = text.word(at: position &+ 6, within: bounds)
       let low = Word.hexadecimal(second &>> 16)
       if Word.beginsUnicodeEscape(second), Word.areHexadecimal(second &>> 16),
         low & 0xFC00 == 0xDC00

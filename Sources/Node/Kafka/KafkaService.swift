@@ -71,7 +71,7 @@ struct KafkaService: Service, ~Copyable {
     schedule?.advance(past: now)
     let line: String = statistics.line(
       node.counts, node.logs.statistics, logByteCountMax: node.logs.lockedTable.byteCountMax)
-    outbox.notes.append(line + node.replicaReport)
+    outbox.logLines.append(line + node.replicaReport)
   }
 
   mutating func end() -> ServiceFailure? {

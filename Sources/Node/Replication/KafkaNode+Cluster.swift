@@ -47,7 +47,7 @@ extension KafkaNode {
       default: return false
       }
     } catch {
-      outbox.dropped.append((.uselessMessage(reason: error.description), request.source.start))
+      outbox.dropped.append((.unusableMessage(reason: error.description), request.source.start))
     }
     moveReplicaOutput(into: &outbox)
     return true
@@ -72,7 +72,7 @@ extension KafkaNode {
   /// Moves the replica's lines for standard error into the outbox.
   mutating func moveReplicaOutput(into outbox: inout Outbox) {
     guard replica?.notes.isEmpty == false || replica?.errors.isEmpty == false else { return }
-    outbox.notes += replica?.notes ?? []
+    outbox.logLines += replica?.notes ?? []
     outbox.errors += replica?.errors ?? []
     replica?.notes = []
     replica?.errors = []

@@ -18,7 +18,7 @@ enum ReplicateMessageParser {
   static func parse(
     _ text: RawSpan, from start: Int, lineByteCountMax: Int, into batch: inout RequestBatch
   ) -> Int? {
-    var matcher = JSONGuess(text, from: start)
+    var matcher = JSONMatcher(text, from: start)
     guard matcher.advance(over: "{") else { return nil }
     if matcher.advance(over: "\"id\":") {
       guard matcher.plainInteger() != nil, matcher.advance(over: ",") else { return nil }
@@ -32,7 +32,7 @@ enum ReplicateMessageParser {
       let end = LineFeed.firstPosition(in: text, from: body), end - start <= lineByteCountMax
     else { return nil }
     // Payloads are read by a scanner, to which a line feed is whitespace: it is to see this line only.
-    var fields = JSONGuess(
+    var fields = JSONMatcher(
       text.extracting(0..<end), from: matcher.position, depth: ReplicateMessage.depthOfPayloads)
     guard let message = ReplicateMessage(&fields, body: body), fields.advance(over: "}") else {
       return nil
@@ -58,7 +58,7 @@ extension ReplicateMessage {
 
   /// Reads the fields from the value of `session` on, and not the closing brace; nil if they have
   /// another form.
-  fileprivate init?(_ matcher: inout JSONGuess, body: Int) {
+  fileprivate init?(_ matcher: inout JSONMatcher, body: Int) {
     self.init()
     guard let incarnation = matcher.integer() else { return nil }
     self.incarnation = incarnation
@@ -90,7 +90,7 @@ extension ReplicateMessage {
 
   /// Reads the update of one log; returns whether it has the expected form.
   @inline(__always)
-  private mutating func readPart(_ matcher: inout JSONGuess, body: Int) -> Bool {
+  private mutating func readPart(_ matcher: inout JSONMatcher, body: Int) -> Bool {
     guard matcher.advance(over: "{\"key\":\""),
       let key = matcher.plainString(before: "\",\"from\":"), let from = matcher.integer(),
       matcher.advance(over: ",\"records\":[")
@@ -119,7 +119,7 @@ extension ReplicateMessage {
   }
 }
 
-extension JSONGuess {
+extension JSONMatcher {
   /// Reads an integer of 64 bits; nil if there is none.
   @inline(__always)
   fileprivate mutating func integer() -> Int64? {

@@ -33,7 +33,7 @@ struct CanonicalRequestParser {
     // Where in the text the window begins.
     var base = start
     guard let window = text.window(at: base) else { return nil }
-    var matcher = JSONGuess(window)
+    var matcher = JSONMatcher(window)
     guard
       matcher.advance(over: "{\"id\":"), matcher.plainDigits(&idLength) != nil,
       matcher.isBefore(32),
@@ -63,7 +63,7 @@ struct CanonicalRequestParser {
         else { return nil }
         payload = value
         base = value.end
-        matcher = JSONGuess(window)
+        matcher = JSONMatcher(window)
         guard matcher.advance(over: Self.sendEnding) else { return nil }
       }
       operation = .send(
@@ -76,7 +76,7 @@ struct CanonicalRequestParser {
       else { return nil }
       operation = listed.operation
       base = listed.end
-      matcher = JSONGuess(window)
+      matcher = JSONMatcher(window)
     }
 
     guard let messageID = matcher.plainDigits(&messageIDLength), matcher.advance(over: "}}\n")
@@ -100,7 +100,7 @@ struct CanonicalRequestParser {
   private static func parseKeyedOperation(
     _ text: RawSpan, from start: Int, into batch: inout RequestBatch
   ) -> (operation: Request.Operation, end: Int)? {
-    var matcher: JSONGuess = JSONGuess(text, from: start)
+    var matcher: JSONMatcher = JSONMatcher(text, from: start)
     if matcher.advance(over: "offsets\":{") {
       guard let (entries, end) = PlainLists.offsets(text, from: matcher.position, into: &batch)
       else { return nil }
@@ -134,7 +134,7 @@ extension RawSpan {
   }
 }
 
-extension JSONGuess {
+extension JSONMatcher {
   /// Whether the position is in `0..<limit`, in one comparison.
   @inline(__always)
   fileprivate func isBefore(_ limit: UInt) -> Bool { UInt(bitPattern: position) < limit }

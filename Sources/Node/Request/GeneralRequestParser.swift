@@ -198,7 +198,7 @@ extension JSONScanner {
   > {
     guard try peek() == .number else { return try foundOther() }
     let start = position
-    var matcher = JSONGuess(bytes, from: start)
+    var matcher = JSONMatcher(bytes, from: start)
     if let number = matcher.plainInteger(), matcher.isNext(",") || matcher.isNext("}") {
       try skipValue(endingAt: matcher.position)
       return .value((JSONSlice(start: start, end: matcher.position), number))

@@ -8,7 +8,7 @@ enum PayloadParser {
 
   /// Steps over the value at the matcher's position; returns nil if there is no valid value.
   @inline(__always)
-  static func parse(_ matcher: inout JSONGuess) -> JSONSlice? {
+  static func parse(_ matcher: inout JSONMatcher) -> JSONSlice? {
     let start: Int = matcher.position
     if matcher.plainInteger() != nil, !matcher.isAtFractionOrExponent {
       return JSONSlice(start: start, end: matcher.position)
@@ -24,7 +24,7 @@ enum PayloadParser {
   /// current line, unless the value is a string, which cannot contain a line feed.
   @inline(never)
   static func parse(_ text: RawSpan, from start: Int) -> JSONSlice? {
-    if JSONGuess(text, from: start).isNext("\"") {
+    if JSONMatcher(text, from: start).isNext("\"") {
       var scanner: JSONScanner = JSONScanner(text, from: start, depth: depth)
       guard let string = try? scanner.string() else { return nil }
       return JSONSlice(start: start, end: string.slice.end + 1)
@@ -36,7 +36,7 @@ enum PayloadParser {
   }
 }
 
-extension JSONGuess {
+extension JSONMatcher {
   /// Whether the integer just read continues with a fraction or an exponent.
   @inline(__always)
   fileprivate var isAtFractionOrExponent: Bool { isNext(".") || isNext("e") || isNext("E") }

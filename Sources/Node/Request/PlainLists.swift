@@ -40,9 +40,9 @@ enum PlainLists {
   @inline(__always)
   private static func entries(
     _ text: RawSpan, from start: Int, endingWith close: Unicode.Scalar,
-    into batch: inout RequestBatch, _ next: (inout JSONGuess) -> KeyAndOffset?
+    into batch: inout RequestBatch, _ next: (inout JSONMatcher) -> KeyAndOffset?
   ) -> Parsed? {
-    var matcher: JSONGuess = JSONGuess(text, from: start)
+    var matcher: JSONMatcher = JSONMatcher(text, from: start)
     let first: Int = batch.entries.count
     batch.keyFilter.reset()
     if !matcher.advance(overSpacesAnd: close) {

@@ -16,7 +16,7 @@ enum UnorderedRequestParser {
   static func parse(
     _ text: RawSpan, from start: Int, lineByteCountMax: Int, into batch: inout RequestBatch
   ) -> Int? {
-    var matcher = JSONGuess(text, from: start)
+    var matcher = JSONMatcher(text, from: start)
     var seen = SeenFields<EnvelopeField>()
     var source = JSONSlice(start: start, end: start)
     var destination = source
@@ -61,7 +61,7 @@ private enum EnvelopeField: UInt8 {
 
   /// Reads the name of a field, whose opening quote has been read, and its closing quote.
   @inline(__always)
-  init?(_ matcher: inout JSONGuess) {
+  init?(_ matcher: inout JSONMatcher) {
     if matcher.advance(over: "src\"") {
       self = .source
     } else if matcher.advance(over: "dest\"") {
@@ -82,7 +82,7 @@ private enum BodyField: UInt8 {
 
   /// Reads the name of a field, whose opening quote has been read, and its closing quote.
   @inline(__always)
-  init?(_ matcher: inout JSONGuess) {
+  init?(_ matcher: inout JSONMatcher) {
     if matcher.advance(over: "type\"") {
       self = .type
     } else if matcher.advance(over: "msg_id\"") {
@@ -142,7 +142,7 @@ private struct PlainBody {
     _ text: RawSpan, from start: Int,
     into batch: inout RequestBatch
   ) -> Int? {
-    var matcher = JSONGuess(text, from: start)
+    var matcher = JSONMatcher(text, from: start)
     repeat {
       guard matcher.advance(overSpacesAnd: "\""), let field = BodyField(&matcher),
         seen.insert(field), matcher.advance(overSpacesAnd: ":")
@@ -184,7 +184,7 @@ private struct PlainBody {
   /// What the fields ask for; nil if they are not those of one request.
   @inline(__always)
   func operation(_ text: RawSpan) -> Request.Operation? {
-    let type = JSONGuess(text, from: type.start)
+    let type = JSONMatcher(text, from: type.start)
     if type.isNext("send\"") {
       guard seen.isOnly(.type, .key, .message, or: .messageID) else { return nil }
       return .send(key: key, payload: PackedSlice(message))
@@ -202,7 +202,7 @@ private struct PlainBody {
   }
 }
 
-extension JSONGuess {
+extension JSONMatcher {
   /// Reads a plain string that is next, opening quote and all.
   @inline(__always)
   fileprivate mutating func quotedPlainString() -> JSONSlice? {

@@ -1,8 +1,8 @@
 import FastJSON
 import Testing
 
-/// Programs that guess with a scanner, as they did before there was `JSONGuess`, go on working.
-@Suite struct JSONScannerGuessTests {
+/// Programs that guess with a scanner, as they did before there was `JSONMatcher`, go on working.
+@Suite struct JSONScannerMatchingTests {
   private static let lines = [
     #"{"id":7,"src":"c1","dest":"n0","body":{"key":"k","offset":5,"value":[1,{"a":null}]}}"#,
     #"{"id":12,"src":"c22","dest":"n0","body":{"key":"longer than a word","offset":123456789,"value":true}}"#,

@@ -12,15 +12,15 @@ import Testing
     of text: String, in pieces: KnownPieces<Follower>
   ) -> [Follower]? {
     let bytes = Array(text.utf8)
-    var guess = JSONGuess(bytes.span.bytes)
+    var matcher = JSONMatcher(bytes.span.bytes)
     var place = pieces.start
     var followers: [Follower] = []
-    while let follower = guess.advance(over: pieces, at: &place) {
+    while let follower = matcher.advance(over: pieces, at: &place) {
       followers.append(follower)
       switch follower {
-      case .number: guard guess.plainInteger() != nil else { return nil }
-      case .word: guard guess.plainString() != nil else { return nil }
-      case .end: return guess.position == bytes.count ? followers : nil
+      case .number: guard matcher.plainInteger() != nil else { return nil }
+      case .word: guard matcher.plainString() != nil else { return nil }
+      case .end: return matcher.position == bytes.count ? followers : nil
       }
     }
     return nil
@@ -87,9 +87,9 @@ import Testing
       for length in count - 1...count + 33 {
         let text = Array((piece + String(repeating: "y", count: 33)).utf8.prefix(length))
         let end: Int? = memory.withTextAtEnd(text) { bytes in
-          var guess = JSONGuess(bytes)
+          var matcher = JSONMatcher(bytes)
           var place = pieces.start
-          return guess.advance(over: pieces, at: &place) == .number ? guess.position : nil
+          return matcher.advance(over: pieces, at: &place) == .number ? matcher.position : nil
         }
         #expect(end == (length < count ? nil : count))
       }

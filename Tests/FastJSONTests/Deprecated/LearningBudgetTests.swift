@@ -3,32 +3,32 @@ import Testing
 @testable import FastJSON
 
 /// Texts are learnt and compared while that saves time, and hardly where it does not.
-@Suite struct WorthOfLearningTests {
+@Suite struct LearningBudgetTests {
   @Test func textsThatNeverComeAgainAreHardlyTriedOrLearnt() {
-    var worth = WorthOfLearning()
+    var budget = LearningBudget()
     var triedCount = 0
-    var learntCount = 0
+    var learnedCount = 0
     for _ in 0..<10_240 {
-      if worth.isWorthTrying() { triedCount += 1 }
-      if worth.isWorthLearning() { learntCount += 1 }
+      if budget.shouldTry() { triedCount += 1 }
+      if budget.shouldLearn() { learnedCount += 1 }
     }
     #expect(8...30 ~= triedCount)
-    #expect(8...30 ~= learntCount)
+    #expect(8...30 ~= learnedCount)
   }
 
   @Test func textsThatComeAgainAreSoonTriedAgain() {
-    var worth = WorthOfLearning()
-    while worth.isWorthLearning() {}
-    #expect(!worth.isHelping)
+    var budget = LearningBudget()
+    while budget.shouldLearn() {}
+    #expect(!budget.isEffective)
     var passedCount = 0
-    while !worth.isWorthTrying() { passedCount += 1 }
+    while !budget.shouldTry() { passedCount += 1 }
     #expect(passedCount < 1_024)
     var triedCount = 0
-    for _ in 0..<100 where worth.isWorthTrying() {
+    for _ in 0..<100 where budget.shouldTry() {
       triedCount += 1
-      worth.hasHelped()
+      budget.recordMatch()
     }
     #expect(triedCount == 100)
-    #expect(worth.isHelping)
+    #expect(budget.isEffective)
   }
 }

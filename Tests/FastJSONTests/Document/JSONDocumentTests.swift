@@ -118,7 +118,7 @@ import Testing
       do { _ = try value.integer() } catch { paths.append(error.path) }
     }
     #expect(paths == [".rows"] + (0..<count).map { ".m\($0)" })
-    let tableSizes = document.memory.object.children?.values.map(\.count).sorted()
+    let tableSizes = document.storage.object.children?.values.map(\.count).sorted()
     #expect(tableSizes == [count, count + 1])
   }
 

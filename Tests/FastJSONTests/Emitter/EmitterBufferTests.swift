@@ -43,9 +43,9 @@ import Testing
     var buffer = EmitterBuffer(capacity: 16)
     for _ in 0..<1000 { buffer.append(0x61) }
     let grown = buffer.capacity
-    buffer.reset(keeping: grown)
+    buffer.reset(capacityMax: grown)
     #expect(buffer.capacity == grown)
-    buffer.reset(keeping: 100)
+    buffer.reset(capacityMax: 100)
     #expect(buffer.capacity == 100 + EmitterBuffer.slack)
     #expect(buffer.count == 0)
   }

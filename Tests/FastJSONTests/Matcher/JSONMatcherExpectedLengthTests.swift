@@ -7,7 +7,7 @@ import Testing
 ///
 /// Method: one expected length goes through thousands of pieces, alike and not alike, valid and not, and each
 /// is also read without one.
-@Suite struct JSONGuessExpectedLengthTests {
+@Suite struct JSONMatcherExpectedLengthTests {
   private static let endings = ["", ",", "}", "}}\n", "x", ".5", "e1", ",\"src\":\"c1\"", "\u{0}"]
 
   @Test func digitsAreThoseOfThePlainInteger() {
@@ -21,14 +21,14 @@ import Testing
       let digits = generator.digits(count)
       let ending = isRun ? ",\"src\":\"" : Self.endings.randomElement(using: &generator)!
       let text = Array((digits + ending).utf8)
-      var plain = JSONGuess(text.span.bytes)
+      var plain = JSONMatcher(text.span.bytes)
       let isNumber = plain.plainInteger() != nil
       let marks = Word.notDigit(plain.bytes.word(at: 0, within: plain.bounds))
       if marks == length.word { knownCount += 1 }
-      var guess = JSONGuess(text.span.bytes)
-      let found = guess.plainDigits(&length)
+      var matcher = JSONMatcher(text.span.bytes)
+      let found = matcher.plainDigits(&length)
       #expect(found == (isNumber ? JSONSlice(start: 0, end: plain.position) : nil), "\(text)")
-      #expect(guess.position == (isNumber ? plain.position : 0), "\(text)")
+      #expect(matcher.position == (isNumber ? plain.position : 0), "\(text)")
     }
     #expect(knownCount > 5_000)
   }
@@ -55,13 +55,13 @@ import Testing
       text += isRun || !generator.oneIn(3) ? "\",\"body\":{\"" : "\",\"body"
       if !isRun, generator.oneIn(5) { text.removeLast() }
       let bytes = Array(text.utf8)
-      var plain = JSONGuess(bytes.span.bytes)
+      var plain = JSONMatcher(bytes.span.bytes)
       let expected = plain.plainString(before: "\",\"body\":{\"")
       let word = plain.bytes.word(at: 0, within: plain.bounds)
       if word & length.mask == length.word { knownCount += 1 }
-      var guess = JSONGuess(bytes.span.bytes)
-      #expect(guess.plainString(&length, before: "\",\"body\":{\"") == expected, "\(text)")
-      #expect(guess.position == plain.position, "\(text)")
+      var matcher = JSONMatcher(bytes.span.bytes)
+      #expect(matcher.plainString(&length, before: "\",\"body\":{\"") == expected, "\(text)")
+      #expect(matcher.position == plain.position, "\(text)")
     }
     #expect(knownCount > 5_000)
   }
@@ -70,10 +70,10 @@ import Testing
   @Test func aNewLengthExpectsNothing() {
     for text in [[], [UInt8](repeating: 0, count: 8), [UInt8](repeating: 0x30, count: 8)] {
       var length = ExpectedLength()
-      var guess = JSONGuess(text.span.bytes)
-      #expect(guess.plainDigits(&length) == nil)
-      #expect(guess.plainString(&length, before: "\"") == nil)
-      #expect(guess.position == 0)
+      var matcher = JSONMatcher(text.span.bytes)
+      #expect(matcher.plainDigits(&length) == nil)
+      #expect(matcher.plainString(&length, before: "\"") == nil)
+      #expect(matcher.position == 0)
     }
   }
 }

@@ -3,32 +3,32 @@ import Testing
 @testable import FastJSON
 
 /// Members of a name and a number: what is read in one piece is what is read step by step.
-@Suite struct JSONGuessMembersTests {
+@Suite struct JSONMatcherMembersTests {
   let memory = GuardedMemory()
 
   /// The naive twin of `plainMember` and `plainMemberWithSpaces`.
-  private func member(_ guess: inout JSONGuess, withSpaces: Bool) -> PlainMember? {
-    guard let (name, word) = guess.plainStringAndWord() else { return nil }
-    if withSpaces { guess.skipSpaces() }
-    guard guess.advance(over: ":") else { return nil }
-    if withSpaces { guess.skipSpaces() }
-    return guess.plainInteger().map { PlainMember(name: name, word: word, value: $0) }
+  private func member(_ matcher: inout JSONMatcher, withSpaces: Bool) -> PlainMember? {
+    guard let (name, word) = matcher.plainStringAndWord() else { return nil }
+    if withSpaces { matcher.skipSpaces() }
+    guard matcher.advance(over: ":") else { return nil }
+    if withSpaces { matcher.skipSpaces() }
+    return matcher.plainInteger().map { PlainMember(name: name, word: word, value: $0) }
   }
 
   private func expectMemberAsStepByStep(_ text: [UInt8]) {
     memory.withTextAtEnd(text) { bytes in
       for withSpaces in [false, true] {
-        var stepping = JSONGuess(bytes)
+        var stepping = JSONMatcher(bytes)
         let expected = member(&stepping, withSpaces: withSpaces)
-        var guess = JSONGuess(bytes)
-        let found = withSpaces ? guess.plainMemberWithSpaces() : guess.plainMember()
+        var matcher = JSONMatcher(bytes)
+        let found = withSpaces ? matcher.plainMemberWithSpaces() : matcher.plainMember()
         let isSame =
           found?.name == expected?.name && found?.word == expected?.word
           && found?.value == expected?.value
         #expect(isSame, "\(text)")
         // Only `plainMember` promises not to move if it fails.
         if withSpaces, expected == nil { continue }
-        #expect(guess.position == (expected == nil ? 0 : stepping.position), "\(text)")
+        #expect(matcher.position == (expected == nil ? 0 : stepping.position), "\(text)")
       }
     }
   }

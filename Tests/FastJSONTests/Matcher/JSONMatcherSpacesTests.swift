@@ -4,7 +4,7 @@ import Testing
 @testable import FastJSON
 
 /// Spaces are stepped over as byte by byte, whatever they are, however many, and however near the end.
-@Suite struct JSONGuessSpacesTests {
+@Suite struct JSONMatcherSpacesTests {
   let memory = GuardedMemory()
 
   private static func isSpace(_ byte: UInt8) -> Bool { [0x20, 0x09, 0x0D].contains(byte) }
@@ -12,10 +12,10 @@ import Testing
   private func expectAsByteByByte(_ text: [UInt8]) {
     let expected = text.firstIndex { !Self.isSpace($0) } ?? text.count
     memory.withTextAtEnd(text) { bytes in
-      var guess = JSONGuess(bytes)
-      guess.skipSpaces()
-      #expect(guess.position == expected, "\(text)")
-      var advancing = JSONGuess(bytes)
+      var matcher = JSONMatcher(bytes)
+      matcher.skipSpaces()
+      #expect(matcher.position == expected, "\(text)")
+      var advancing = JSONMatcher(bytes)
       let isThere = advancing.advance(overSpacesAnd: ",")
       #expect(isThere == (expected < text.count && text[expected] == UInt8(ascii: ",")), "\(text)")
       if isThere { #expect(advancing.position == expected + 1, "\(text)") }

@@ -3,14 +3,14 @@ import TestSupport
 import Testing
 
 /// Guesses: they hold for exactly the bytes they name, and leave the scanner alone otherwise.
-@Suite struct JSONGuessTests {
+@Suite struct JSONMatcherTests {
   /// Whether the guess held, and where the scanner stands.
-  private func guess(
+  private func matcher(
     _ text: [UInt8], from position: Int = 0, _ literal: StaticString
   ) -> (Bool, Int) {
-    var guess = JSONGuess(text.span.bytes, from: position)
-    let holds = guess.advance(over: literal)
-    return (holds, guess.position)
+    var matcher = JSONMatcher(text.span.bytes, from: position)
+    let holds = matcher.advance(over: literal)
+    return (holds, matcher.position)
   }
 
   static let literals: [StaticString] = [
@@ -25,7 +25,7 @@ import Testing
         for after in [0, 1, 8] {
           let dots = { (count: Int) in [UInt8](repeating: 0x2E, count: count) }
           let text = dots(before) + bytes + dots(after)
-          #expect(guess(text, from: before, literal) == (true, before + bytes.count))
+          #expect(matcher(text, from: before, literal) == (true, before + bytes.count))
         }
       }
     }
@@ -38,9 +38,9 @@ import Testing
         var text = bytes
         for bit in 0..<8 {
           text[index] = bytes[index] ^ (1 << UInt8(bit))
-          #expect(guess(text + [0x2E], literal) == (false, 0))
+          #expect(matcher(text + [0x2E], literal) == (false, 0))
         }
-        #expect(guess(Array(bytes.prefix(index)), literal) == (false, 0))
+        #expect(matcher(Array(bytes.prefix(index)), literal) == (false, 0))
       }
     }
   }
@@ -51,10 +51,10 @@ import Testing
     ("a\u{7F}b\"", 3), ("abcdefghijk\\\"", nil), ("a\u{0}\"", nil),
   ])
   func aPlainStringIsPrintableASCII(text: String, count: Int?) {
-    var guess = JSONGuess(Array(text.utf8).span.bytes)
-    let slice = guess.plainString()
+    var matcher = JSONMatcher(Array(text.utf8).span.bytes)
+    let slice = matcher.plainString()
     #expect(slice == count.map { JSONSlice(start: 0, end: $0) })
-    #expect(guess.position == (count.map { $0 + 1 } ?? 0))
+    #expect(matcher.position == (count.map { $0 + 1 } ?? 0))
   }
 
   /// The word that comes with a plain string is the beginning of its contents.
@@ -62,9 +62,9 @@ import Testing
     for count in 0...20 {
       for ending in ["\"", "\",\"next\"", "\"}}}}}}}}}"] {
         let contents = (0..<count).map { UInt8(0x61 + $0) }
-        var guess = JSONGuess((contents + Array(ending.utf8)).span.bytes)
+        var matcher = JSONMatcher((contents + Array(ending.utf8)).span.bytes)
         let expected = contents.prefix(8).reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-        let found = guess.plainStringAndWord()
+        let found = matcher.plainStringAndWord()
         #expect(found?.slice == JSONSlice(start: 0, end: count))
         #expect(found?.word == expected)
       }
@@ -77,7 +77,7 @@ import Testing
       let string = random.stringText()
       let text = random.generator.oneIn(3) ? random.mutated(string) : string
       guard text.first == 0x22 else { continue }
-      var guessing = JSONGuess(text.span.bytes, from: 1)
+      var guessing = JSONMatcher(text.span.bytes, from: 1)
       guard let slice = guessing.plainString() else {
         #expect(guessing.position == 1)
         continue
@@ -95,11 +95,11 @@ import Testing
       for ending in ["", ",", "}", " ", "x", ".", ".5", "e1", "E1", "\"", ":", "/", "\u{0}"] {
         for _ in 0..<10 {
           let digits = generator.digits(count)
-          var guess = JSONGuess(Array((digits + ending).utf8).span.bytes)
+          var matcher = JSONMatcher(Array((digits + ending).utf8).span.bytes)
           let isRead = (1...15).contains(count) && (count == 1 || !digits.hasPrefix("0"))
-          let guessed = guess.plainInteger()
-          #expect(guessed == (isRead ? Int64(digits) : nil), "\(digits + ending)")
-          #expect(guess.position == (isRead ? count : 0), "\(digits + ending)")
+          let matched = matcher.plainInteger()
+          #expect(matched == (isRead ? Int64(digits) : nil), "\(digits + ending)")
+          #expect(matcher.position == (isRead ? count : 0), "\(digits + ending)")
         }
       }
     }
@@ -107,9 +107,9 @@ import Testing
 
   @Test func aPlainIntegerHasNoSign() {
     for text in ["-1", "+1", " 1", "", "a"] {
-      var guess = JSONGuess(Array(text.utf8).span.bytes)
-      #expect(guess.plainInteger() == nil)
-      #expect(guess.position == 0)
+      var matcher = JSONMatcher(Array(text.utf8).span.bytes)
+      #expect(matcher.plainInteger() == nil)
+      #expect(matcher.position == 0)
     }
   }
 
@@ -123,9 +123,9 @@ import Testing
         #"\#(contents)"","dest":""#,
       ] {
         let bytes = Array(text.utf8)
-        var inTurn = JSONGuess(bytes.span.bytes)
+        var inTurn = JSONMatcher(bytes.span.bytes)
         let slice = inTurn.plainString().flatMap { inTurn.advance(over: #","dest":""#) ? $0 : nil }
-        var atOnce = JSONGuess(bytes.span.bytes)
+        var atOnce = JSONMatcher(bytes.span.bytes)
         #expect(atOnce.plainString(before: #"","dest":""#) == slice, "\(text)")
         #expect(atOnce.position == (slice == nil ? 0 : inTurn.position), "\(text)")
       }
@@ -148,28 +148,28 @@ import Testing
 
   @Test func whatComesNextIsSeenWithoutAStep() {
     let text = Array("{\"a\":1}".utf8)
-    let guess = JSONGuess(text.span.bytes, from: 1)
-    let answers = [guess.isNext("\"a\":1}"), guess.isNext("\"a\":1} "), guess.isNext("b")]
-    let position = guess.position
+    let matcher = JSONMatcher(text.span.bytes, from: 1)
+    let answers = [matcher.isNext("\"a\":1}"), matcher.isNext("\"a\":1} "), matcher.isNext("b")]
+    let position = matcher.position
     #expect(answers == [true, false, false])
     #expect(position == 1)
   }
 
   @Test func aGuessThatDidNotHoldCanBeTakenBack() {
     let text = Array("12.5".utf8)
-    var guess = JSONGuess(text.span.bytes)
-    let guessed = guess.plainInteger()
-    #expect(guessed == 12)
-    guess.move(to: 0)
-    let isThere = guess.advance(over: "12.5")
+    var matcher = JSONMatcher(text.span.bytes)
+    let matched = matcher.plainInteger()
+    #expect(matched == 12)
+    matcher.move(to: 0)
+    let isThere = matcher.advance(over: "12.5")
     #expect(isThere)
   }
 
   @Test func movingOutOfTheTextIsAMistakeOfTheCaller() async {
     await #expect(processExitsWith: .failure) {
       let text = Array("12".utf8)
-      var guess = JSONGuess(text.span.bytes)
-      guess.move(to: 3)
+      var matcher = JSONMatcher(text.span.bytes)
+      matcher.move(to: 3)
     }
   }
 }

@@ -5,8 +5,8 @@ import Testing
 
 /// Each question to 64 bytes, against the same question to each byte.
 @Suite struct ByteBlockTests {
-  private func mask(_ bytes: some Sequence<UInt8>, _ isMarked: (UInt8) -> Bool) -> UInt64 {
-    bytes.enumerated().reduce(0) { $0 | (isMarked($1.element) ? 1 << UInt64($1.offset) : 0) }
+  private func mask(_ bytes: some Sequence<UInt8>, _ isSet: (UInt8) -> Bool) -> UInt64 {
+    bytes.enumerated().reduce(0) { $0 | (isSet($1.element) ? 1 << UInt64($1.offset) : 0) }
   }
 
   private func expectAnswers(_ text: [UInt8], at position: Int, about byte: UInt8) throws {
@@ -23,9 +23,9 @@ import Testing
     #expect(one.bits == mask(bytes) { ($0 < byte) != ($0 == other) })
     #expect(block.notASCII.bits == mask(bytes) { $0 >= 0x80 })
     if byte >= 0x80 {
-      #expect(block.reaching(byte).bits == mask(bytes) { $0 >= byte })
+      #expect(block.atLeast(byte).bits == mask(bytes) { $0 >= byte })
     }
-    let none = ByteMarks.none
+    let none = BlockMask.none
     #expect(none.bits == 0 && !none.isAnySet)
     #expect(none.isAnySet(or: block.v3) == bytes.suffix(16).contains { $0 >= 0x80 })
   }
@@ -65,11 +65,11 @@ import Testing
       let marked = (0..<16).map { _ in Int.random(in: 0..<16, using: &generator) < share }
       var vector = SIMD16<UInt8>(repeating: 0)
       for place in 0..<16 where marked[place] { vector[place] = 0xFF }
-      #expect(vector.firstMark == marked.firstIndex(of: true))
-      #expect(vector.leadingMarkCount == marked.firstIndex(of: false) ?? 16)
+      #expect(vector.firstSetLane == marked.firstIndex(of: true))
+      #expect(vector.leadingSetLaneCount == marked.firstIndex(of: false) ?? 16)
       for count in 0...16 {
         #expect(
-          vector.firstMark(behind: count)
+          vector.firstSetLane(after: count)
             == marked.dropFirst(count).firstIndex(of: true).map { $0 - count })
       }
     }
@@ -86,7 +86,7 @@ import Testing
         let mark: UInt8 = Int8(bitPattern: x) < Int8(bitPattern: y) ? 0xFF : 0
         let bytes: [UInt8] = [x | y, x & y, x ^ y, ~x, x &+ y, x - min(x, y), mark]
         #expect(vectors.map { $0[place] } == bytes)
-        #expect((a.topBits >> place).isMultiple(of: 2) == (x < 0x80))
+        #expect((a.movemask >> place).isMultiple(of: 2) == (x < 0x80))
       }
     }
   }

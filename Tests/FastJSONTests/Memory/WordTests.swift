@@ -42,9 +42,9 @@ import Testing
   @Test func theFirstSpecialByteOfAStringIsFound() {
     forEachWord { word, bytes in
       let expected = bytes.firstIndex { $0 < 0x20 || $0 == 0x22 || $0 == 0x5C || $0 >= 0x80 } ?? 8
-      #expect(Word.firstMark(Word.specialInString(word)) == expected)
+      #expect(Word.firstSetLane(Word.specialInString(word)) == expected)
       let escaped = bytes.firstIndex { $0 < 0x20 || $0 == 0x22 || $0 == 0x5C } ?? 8
-      #expect(Word.firstMark(Word.escapedInString(word)) == escaped)
+      #expect(Word.firstSetLane(Word.escapedInString(word)) == escaped)
     }
   }
 
@@ -52,7 +52,7 @@ import Testing
     for byte: UInt8 in [0x00, 0x22, 0x5C, 0x7F, 0x80, 0xFF] {
       forEachWord { word, bytes in
         let expected = bytes.firstIndex(of: byte) ?? 8
-        #expect(Word.firstMark(Word.marks(of: byte, in: word)) == expected)
+        #expect(Word.firstSetLane(Word.equal(to: byte, in: word)) == expected)
       }
     }
   }
@@ -60,7 +60,7 @@ import Testing
   @Test func theFirstByteThatIsNoDigitIsMarked() {
     forEachWord { word, bytes in
       let expected = bytes.firstIndex { !(0x30...0x39).contains($0) } ?? 8
-      #expect(Word.firstMark(Word.notDigit(word)) == expected)
+      #expect(Word.firstSetLane(Word.notDigit(word)) == expected)
     }
   }
 

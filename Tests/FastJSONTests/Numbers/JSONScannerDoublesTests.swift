@@ -19,11 +19,12 @@ import Testing
   /// All lengths around the words that digits are read by, and around the limits of each way of reading.
   @Test func numbersOfEveryShapeAreTheNearestDoubles() {
     var generator = SeededGenerator()
-    for wholeCount in 1...20 {
+    for integerDigitCount in 1...20 {
       for fractionCount in 0...20 {
         let whole =
-          wholeCount == 1
-          ? "0" : "\(Int.random(in: 1...9, using: &generator))\(generator.digits(wholeCount - 1))"
+          integerDigitCount == 1
+          ? "0"
+          : "\(Int.random(in: 1...9, using: &generator))\(generator.digits(integerDigitCount - 1))"
         let fraction = fractionCount == 0 ? "" : ".\(generator.digits(fractionCount))"
         let exponent = [
           "", "e\(Int.random(in: -30...30, using: &generator))", "E+0\(fractionCount)",
@@ -115,7 +116,7 @@ import Testing
       for before in ["", comma] {
         let bytes = Array((before + text + comma).utf8)
         var scanner = JSONScanner(bytes.span.bytes, from: before.utf8.count)
-        #expect(scanner.usualDouble()?.bitPattern == Double(text)?.bitPattern, "\(text)")
+        #expect(scanner.fastDouble()?.bitPattern == Double(text)?.bitPattern, "\(text)")
         #expect(scanner.position == before.utf8.count + text.utf8.count)
       }
     }
@@ -126,7 +127,7 @@ import Testing
       ] {
         let bytes = Array((comma + text + comma).utf8)
         var scanner = JSONScanner(bytes.span.bytes, from: 16)
-        #expect(scanner.usualDouble()?.bitPattern == Double(text)?.bitPattern, "\(text)")
+        #expect(scanner.fastDouble()?.bitPattern == Double(text)?.bitPattern, "\(text)")
       }
     #endif
     for text in [
@@ -135,7 +136,7 @@ import Testing
     ] {
       let bytes = Array((text + comma).utf8)
       var scanner = JSONScanner(bytes.span.bytes)
-      #expect(scanner.usualDouble() == nil, "\(text)")
+      #expect(scanner.fastDouble() == nil, "\(text)")
       #expect(scanner.position == 0)
     }
   }
@@ -144,7 +145,7 @@ import Testing
   @Test func numbersAreReadByVectorsAsByWordsAndStepByStep() {
     let memory = GuardedMemory()
     var random = RandomText()
-    var usualCount = 0
+    var fastPathCount = 0
     for _ in 0..<Effort.rounds(20_000) {
       let number = random.numberText()
       let before = Int.random(in: 0...20, using: &random.generator)
@@ -155,17 +156,17 @@ import Testing
         + (0..<after).map { _ in random.generator.pick([ASCII.comma, ASCII.e, ASCII.point, 0xFF]) }
       memory.withTextAtEnd(text) { bytes in
         var scanner = JSONScanner(bytes, from: before)
-        let value = scanner.usualDouble()
+        let value = scanner.fastDouble()
         var twin = JSONScanner(bytes, from: before)
         // What the usual way leaves alone is left alone by words too.
         let byWords = twin.doubleByWords()
         let expected = value == nil ? byWords : byWords ?? twin.longDouble()
         #expect(value?.bitPattern == expected?.bitPattern, "\(text) from \(before)")
         #expect(scanner.position == twin.position)
-        if value != nil { usualCount += 1 }
+        if value != nil { fastPathCount += 1 }
       }
     }
-    #expect(usualCount > 5_000)
+    #expect(fastPathCount > 5_000)
   }
 
   /// The double that `longDouble` reads from a text and nothing else.

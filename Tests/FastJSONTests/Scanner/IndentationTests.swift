@@ -14,8 +14,8 @@ import Testing
       let text = Array((Self.newLine(4 * depth) + String(repeating: "1", count: 32)).utf8)
       let bounds = WordBounds(byteCount: text.count)
       if number >= 2 { #expect(indentation.prediction(for: level) == text.count - 32) }
-      let token = indentation.usualToken(level, from: 0, in: text.span.bytes, within: bounds)
-      #expect(token?.place == text.count - 32)
+      let token = indentation.fastToken(level, from: 0, in: text.span.bytes, within: bounds)
+      #expect(token?.position == text.count - 32)
     }
   }
 

@@ -111,11 +111,11 @@ import Testing
     let bytes = Array(text.utf8)
     var scanner = JSONScanner(bytes.span.bytes)
     for call in calls.dropLast() {
-      do { _ = try call.make(on: &scanner, guessedEnd: scanner.position) } catch {}
+      do { _ = try call.make(on: &scanner, matchedEnd: scanner.position) } catch {}
     }
     let last = try #require(calls.last)
     do {
-      let given = try last.make(on: &scanner, guessedEnd: scanner.position)
+      let given = try last.make(on: &scanner, matchedEnd: scanner.position)
       Issue.record("\(calls) of \(text) gives \(given)")
     } catch {
       #expect(error == JSONError(.misplacedCall, at: offset), "\(calls) of \(text)")
@@ -128,7 +128,7 @@ import Testing
       var scanner = JSONScanner(text.span.bytes, from: 1, depth: 1)
       try scanner.skipValue()
       var refusal: JSONError?
-      do { _ = try call.make(on: &scanner, guessedEnd: 2) } catch { refusal = error }
+      do { _ = try call.make(on: &scanner, matchedEnd: 2) } catch { refusal = error }
       #expect(refusal == JSONError(.misplacedCall, at: 2))
     }
   }

@@ -79,7 +79,7 @@ struct NaiveWalk {
       try reader.literal("null")
       due = .afterValue
       return ""
-    case .value, .skipValue, .skipGuessedValue:
+    case .value, .skipValue, .skipMatchedValue:
       reader.depth = containers.count
       _ = try reader.value()
       due = .afterValue
@@ -164,7 +164,7 @@ struct NaiveWalk {
     case .null: calls = [.null]
     case nil: calls = []
     }
-    let all = calls + [.value, .skipValue, .skipGuessedValue, .peek]
+    let all = calls + [.value, .skipValue, .skipMatchedValue, .peek]
     return all[Int(choice) % all.count]
   }
 

@@ -25,7 +25,7 @@ func reading<Value>(
 func outcome(of calls: [ScannerCall], on text: String) -> String {
   reading(text) { scanner throws(JSONError) in
     var result = ""
-    for call in calls { result = try call.make(on: &scanner, guessedEnd: 0) }
+    for call in calls { result = try call.make(on: &scanner, matchedEnd: 0) }
     return result
   }.summary
 }

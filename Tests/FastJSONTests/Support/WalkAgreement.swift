@@ -3,11 +3,11 @@ import FastJSON
 /// The methods of a scanner that read, in a list.
 enum ScannerCall: CaseIterable {
   case peek, beginObject, nextName, beginArray, nextElement, string, integer, double, boolean, null
-  case value, skipValue, skipGuessedValue, end
+  case value, skipValue, skipMatchedValue, end
 
-  /// Makes the call; `guessedEnd` is where a value ends that is stepped over by a guess.
+  /// Makes the call; `matchedEnd` is where a value ends that is stepped over by a guess.
   func make(
-    on scanner: inout JSONScanner, guessedEnd: Int
+    on scanner: inout JSONScanner, matchedEnd: Int
   ) throws(JSONError) -> String {
     switch self {
     case .peek: return "\(try scanner.peek())"
@@ -22,7 +22,7 @@ enum ScannerCall: CaseIterable {
     case .null: try scanner.null()
     case .value: return "\(try scanner.value().range)"
     case .skipValue: try scanner.skipValue()
-    case .skipGuessedValue: try scanner.skipValue(endingAt: guessedEnd)
+    case .skipMatchedValue: try scanner.skipValue(endingAt: matchedEnd)
     case .end: try scanner.end()
     }
     return ""
@@ -46,7 +46,7 @@ enum WalkAgreement {
     let bytes = text.withUnsafeBytes { Array($0) }
     var scanner = JSONScanner(text)
     var twin = NaiveWalk(bytes)
-    var firstMark = scanner.mark
+    var firstSetLane = scanner.mark
     var secondMark = scanner.mark
     var twinMarks = [twin, twin]
     var history: [String] = []
@@ -57,11 +57,11 @@ enum WalkAgreement {
         if step < 0xF8 {
           history.append("mark")
           twinMarks[isSecond ? 1 : 0] = twin
-          if isSecond { secondMark = scanner.mark } else { firstMark = scanner.mark }
+          if isSecond { secondMark = scanner.mark } else { firstSetLane = scanner.mark }
         } else {
           history.append("move")
           twin = twinMarks[isSecond ? 1 : 0]
-          scanner.move(to: isSecond ? secondMark : firstMark)
+          scanner.move(to: isSecond ? secondMark : firstSetLane)
         }
         continue
       }
@@ -70,14 +70,14 @@ enum WalkAgreement {
         ? ScannerCall.allCases[Int(step) % ScannerCall.allCases.count]
         : twin.sensibleCall(step)
       // A wrong end of a guess is against its precondition.
-      let guessedEnd = call == .skipGuessedValue ? twin.valueEnd : nil
-      if call == .skipGuessedValue, guessedEnd == nil, twin.due == .value { continue }
+      let matchedEnd = call == .skipMatchedValue ? twin.valueEnd : nil
+      if call == .skipMatchedValue, matchedEnd == nil, twin.due == .value { continue }
       history.append("\(call)")
 
       let outcome: NaiveWalk.Outcome
       do {
-        let end = guessedEnd ?? scanner.position
-        outcome = .gave(try call.make(on: &scanner, guessedEnd: end), at: scanner.position)
+        let end = matchedEnd ?? scanner.position
+        outcome = .gave(try call.make(on: &scanner, matchedEnd: end), at: scanner.position)
       } catch {
         outcome = error.kind == .misplacedCall ? .misplaced : .refused
       }

@@ -23,7 +23,7 @@ import Testing
     #expect(replies.popLast() == poll.replyLine())
     #expect((1..<20).contains(replies.count))
     expectSame(replies, Array(polls.replies.prefix(replies.count)))
-    let errors = try node.end().matches(of: /replies that were not taken in time: (\d+)/)
+    let errors = try node.end().matches(of: /replies that were not read in time: (\d+)/)
     #expect(errors.compactMap { Int($0.1) }.reduce(0, +) == 20 - replies.count)
   }
 

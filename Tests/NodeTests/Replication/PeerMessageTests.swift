@@ -65,7 +65,7 @@ import Testing
     #expect(cluster.inFlight.isEmpty)
     let notes = cluster.nodes[1].host.notes
     #expect(notes.count == 1)
-    #expect(notes[0].hasPrefix("dropped a message of another node: \(reason)"))
+    #expect(notes[0].hasPrefix("dropped a message from another node: \(reason)"))
     // Valid messages of that node are still accepted.
     _ = cluster.ask(0, #""type":"send","key":"k","msg":1"#)
     cluster.deliver()
@@ -78,7 +78,7 @@ import Testing
     #expect(cluster.receive(#"{"src":"\#(source)","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)
     #expect(
       cluster.nodes[1].host.notes.first?.hasPrefix(
-        "dropped a message of another node: its sender is not in \"node_ids\"") == true)
+        "dropped a message from another node: its sender is not in \"node_ids\"") == true)
   }
 
   @Test func aSingleNodeRejectsReplicationMessages() {

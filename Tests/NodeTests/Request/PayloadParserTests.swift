@@ -9,7 +9,7 @@ import Testing
   /// The payload at the start of a text.
   private func value(_ text: String) -> String? {
     let bytes = Array(text.utf8)
-    var matcher = JSONGuess(bytes.span.bytes)
+    var matcher = JSONMatcher(bytes.span.bytes)
     guard let slice = PayloadParser.parse(&matcher) else { return nil }
     #expect(matcher.position == slice.end)
     return String(decoding: bytes[slice.start..<slice.end], as: UTF8.self)

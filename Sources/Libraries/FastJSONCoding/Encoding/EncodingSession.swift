@@ -166,7 +166,7 @@ final class EncodingSession {
     let isWritten: Bool = name.withBytes { bytes in
       var special: UInt64 = 0
       let hash: UInt64 = hash(bytes, start: 0, count: bytes.byteCount) { word in
-        special |= Word.specialInString(word) | Word.marks(of: UInt8(ascii: "/"), in: word)
+        special |= Word.specialInString(word) | Word.equal(to: UInt8(ascii: "/"), in: word)
       }
       let (filter, count): (UInt64, Int32) = (records[index].filter, records[index].count)
       if filter & Self.bit(of: hash) != 0 || count >= Self.fewNames { compare(hash, index) }

@@ -50,11 +50,6 @@ extension String {
     try body(unsafe utf8Span.span.bytes)
   }
 
-  /// A copy of UTF-8 bytes as a `String`.
-  init(copying bytes: RawSpan) {
-    // SAFETY: the pointer is used only within the closure, while the span keeps the bytes alive.
-    self = unsafe bytes.withUnsafeBytes { unsafe String(decoding: $0, as: UTF8.self) }
-  }
 }
 
 extension RawSpan {
@@ -66,16 +61,6 @@ extension RawSpan {
     precondition(position >= 0 && position < byteCount, "no byte of the text")
     // SAFETY: the precondition.
     return unsafe unsafeLoad(fromUncheckedByteOffset: position, as: UInt8.self)
-  }
-
-  /// Eight bytes, the first in the lowest byte.
-  ///
-  /// SAFETY: the caller has shown that 0 ≤ position and position + 8 ≤ byteCount.
-  @inline(__always)
-  @unsafe
-  private func word(unchecked position: Int) -> UInt64 {
-    unsafe UInt64(
-      littleEndian: unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: UInt64.self))
   }
 
   /// Loads `count` bytes at `position`, at most eight, as a little-endian word padded with zeros.
@@ -117,7 +102,7 @@ extension RawSpan {
     var position: Int = slice.start
     while position < slice.end {
       let word: UInt64 = word(at: position, count: Swift.min(8, slice.end &- position))
-      let mask: UInt64 = Word.marks(of: byte, in: word)
+      let mask: UInt64 = Word.equal(to: byte, in: word)
       if mask != 0 { return position &+ mask.trailingZeroBitCount &>> 3 }
       position &+= 8
     }

@@ -80,7 +80,7 @@ extension Node {
     } else if message.type == "error" || message.messageID == nil {
       // Never reply to an error, or two nodes could exchange errors forever.
       let reason = "nothing handles its type \"\(message.type)\""
-      outbox.dropped.append((.uselessMessage(reason: reason), parts.source.slice.start))
+      outbox.dropped.append((.unusableMessage(reason: reason), parts.source.slice.start))
     } else if message.type.isEmpty {
       answer(RPCError(.malformedRequest, "\"type\" is missing"), to: message)
     } else {
@@ -125,7 +125,7 @@ extension Node {
     guard opening.isEmpty else {
       // Maelstrom stops reading the output of a node that replies to `init` twice.
       outbox.dropped.append(
-        (.uselessMessage(reason: "it is a second \"init\""), position))
+        (.unusableMessage(reason: "it is a second \"init\""), position))
       return
     }
     do throws(RPCError) {

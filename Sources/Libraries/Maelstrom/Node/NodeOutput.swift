@@ -23,7 +23,7 @@ struct NodeOutput: ~Copyable {
       lines.removeAll(keepingCapacity: 4 * Outbox.byteCountMax)
     }
     guard !notes.isEmpty else { return }
-    outbox.notes += notes
+    outbox.logLines += notes
     notes.removeAll()
   }
 }

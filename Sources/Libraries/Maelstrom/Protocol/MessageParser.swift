@@ -117,7 +117,7 @@ struct MessageParser: LineParser, ~Copyable {
     }
     try scanner.end()
     guard let source else { return nil }
-    guard var parts else { throw LineProblem.uselessMessage(reason: "it has no \"body\"") }
+    guard var parts else { throw LineProblem.unusableMessage(reason: "it has no \"body\"") }
     parts.source = source
     parts.destination = destination
     return parts

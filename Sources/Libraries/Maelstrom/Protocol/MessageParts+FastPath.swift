@@ -13,7 +13,7 @@ extension MessageParts {
   @inline(__always)
   init?(matching text: RawSpan, from start: Int) {
     // The body's values are nested in two objects.
-    var matcher = JSONGuess(text, from: start, depth: 2)
+    var matcher = JSONMatcher(text, from: start, depth: 2)
     guard matcher.advance(over: "{\"id\":"), matcher.plainInteger() != nil,
       matcher.advance(over: ",\"src\":\""),
       let source = matcher.plainString(before: "\",\"dest\":\""),
@@ -37,7 +37,7 @@ extension MessageParts {
       } else if word == Self.messageID {
         guard matcher.plainInteger() != nil else { return nil }
         messageID = JSONSlice(start: valueStart - bodyStart, end: matcher.position - bodyStart)
-      } else if word == Self.inReply, JSONGuess(text, from: name.start).isNext("in_reply_to\"") {
+      } else if word == Self.inReply, JSONMatcher(text, from: name.start).isNext("in_reply_to\"") {
         guard let number = matcher.plainInteger() else { return nil }
         inReplyTo = Int(number)
       } else {
@@ -56,7 +56,7 @@ extension MessageParts {
   private static var inReply: UInt64 { 0x796c_7065_725f_6e69 }
 }
 
-extension JSONGuess {
+extension JSONMatcher {
   /// Skips a value, with fast paths for the most frequent kinds: plain strings and integers.
   fileprivate mutating func advanceOverAnyValue() -> Bool {
     let start = position

@@ -71,7 +71,7 @@ package final class SimulatedHost: Host, @unchecked Sendable {
     return .bytes(count)
   }
 
-  package func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome {
+  package func write(_ bytes: RawSpan, before deadline: Instant?) -> OutputOutcome {
     guard outputOutcome == .written else { return outputOutcome }
     // SAFETY: the span outlives the call.
     unsafe bytes.withUnsafeBytes { unsafe output.append(contentsOf: $0) }

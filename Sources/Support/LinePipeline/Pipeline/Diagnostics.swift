@@ -8,7 +8,7 @@ import Platform
 package struct Diagnostics {
   static let problemCountMaxPerSecond = 10
   /// The length at which a reported line is truncated, in bytes.
-  static let shownByteCountMax = 120
+  static let printedByteCountMax = 120
 
   private let isQuiet: Bool
   /// The second, of the host's clock, in which problems were last printed.
@@ -37,7 +37,7 @@ package struct Diagnostics {
     }
     printedCount += 1
     var text = "\(problem)"
-    if let line { text += ": \(PrintableText.of(line, byteCountMax: Self.shownByteCountMax))" }
+    if let line { text += ": \(PrintableText.of(line, byteCountMax: Self.printedByteCountMax))" }
     if !print(text) { omittedCount += 1 }
   }
 

@@ -14,11 +14,12 @@ package protocol Host: AnyObject, Sendable {
 
   /// Writes complete lines to the output; called by one thread at a time.
   ///
-  /// Lines that the reader has not accepted by `due` are dropped. If `due` is nil, none are dropped.
-  func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome
+  /// Lines that the reader has not accepted by `deadline` are dropped. If `deadline` is nil, none are dropped.
+  func write(_ bytes: RawSpan, before deadline: Instant?) -> OutputOutcome
 
   /// Writes `bytes` with the borrowed bytes inserted; together they form complete lines.
-  func write(_ bytes: RawSpan, with borrowed: BorrowedBytes, before due: Instant?) -> OutputOutcome
+  func write(_ bytes: RawSpan, with borrowed: BorrowedBytes, before deadline: Instant?)
+    -> OutputOutcome
 
   /// Ends the input, so that a blocked read and all later reads return `.ended`.
   ///
@@ -40,9 +41,9 @@ package protocol Host: AnyObject, Sendable {
 extension Host {
   /// Copies the borrowed bytes into the text, and writes the result.
   package func write(
-    _ bytes: RawSpan, with borrowed: BorrowedBytes, before due: Instant?
+    _ bytes: RawSpan, with borrowed: BorrowedBytes, before deadline: Instant?
   ) -> OutputOutcome {
-    write(borrowed.joined(with: bytes).bytes, before: due)
+    write(borrowed.joined(with: bytes).bytes, before: deadline)
   }
 }
 

@@ -22,7 +22,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   /// Parts of the messages that are not copied into `lines`.
   @usableFromInline package var borrowed = BorrowedBytes()
   /// Log messages for the operator.
-  package var notes: [String] = [] { didSet { updateHasOnlyLines() } }
+  package var logLines: [String] = [] { didSet { updateHasOnlyLines() } }
   /// Log messages for the operator that are printed even if the pipeline is quiet.
   package var errors: [String] = [] { didSet { updateHasOnlyLines() } }
   /// Messages that cannot be answered, each with a position in its line.
@@ -49,7 +49,8 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
 
   private mutating func updateHasOnlyLines() {
     hasOnlyLines =
-      notes.isEmpty && errors.isEmpty && dropped.isEmpty && pendingWrites == nil && failure == nil
+      logLines.isEmpty && errors.isEmpty && dropped.isEmpty && pendingWrites == nil
+      && failure == nil
   }
 
   /// Removes the lines after they have been written.

@@ -58,12 +58,12 @@ package struct PipelineOptions: Sendable {
   /// The preferred size of one read, in bytes.
   ///
   /// The lines of one read are executed and persisted together.
-  package var readByteCount = LineFramer.usualByteCount
+  package var readByteCount = LineFramer.defaultReadByteCount
   /// The number of seconds after which a reply that the reader has not accepted is dropped; nil for no limit.
   package var replyDeadline: Double?
   /// The maximum number of threads for bulk input: 1 or 2.
   package var threadCountMax = 1
-  /// Whether to suppress `Outbox.notes` and reports of dropped lines.
+  /// Whether to suppress `Outbox.logLines` and reports of dropped lines.
   package var isQuiet = false
 
   @usableFromInline

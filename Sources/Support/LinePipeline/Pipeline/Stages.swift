@@ -50,8 +50,8 @@ final class Stages: Sendable {
   }
 
   /// Prints a log message, without a rate limit.
-  func report(note: String) {
-    if !options.isQuiet { host.report(note) }
+  func log(_ line: String) {
+    if !options.isQuiet { host.report(line) }
   }
 
   /// Prints how many problems the rate limit has omitted.

@@ -24,13 +24,13 @@ struct TicketGate: ~Copyable, @unchecked Sendable {
   private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
   private let turnHasChanged = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
 
-  /// A waiting thread spins for `hastyLookCount` checks (about a microsecond), and then yields between checks
-  /// until `lookCountMax` (about 0.1 ms, the time to process a block).
+  /// A waiting thread spins for `spinCountMax` checks (about a microsecond), and then yields between checks
+  /// until `checkCountMax` (about 0.1 ms, the time to process a block).
   ///
   /// It sleeps only after that, because a sleeping thread may be woken on its waker's processor while another
   /// is idle. If both threads stay runnable, the scheduler migrates one.
-  private static let lookCountMax = 2_300
-  private static let hastyLookCount = 2_000
+  private static let checkCountMax = 2_300
+  private static let spinCountMax = 2_000
 
   /// Creates a gate whose current ticket is 0.
   init() {
@@ -50,7 +50,7 @@ struct TicketGate: ~Copyable, @unchecked Sendable {
   /// Waits until `number` is the current ticket; returns immediately if it already is.
   @inline(__always)
   func wait(for number: Int) {
-    if turn.load(ordering: .acquiring) != number { waitLonger(for: number) }
+    if turn.load(ordering: .acquiring) != number { spinThenSleep(for: number) }
   }
 
   /// Admits the next ticket.
@@ -67,10 +67,10 @@ struct TicketGate: ~Copyable, @unchecked Sendable {
   }
 
   @inline(never)
-  private func waitLonger(for number: Int) {
-    for look in 0..<Self.lookCountMax {
+  private func spinThenSleep(for number: Int) {
+    for check in 0..<Self.checkCountMax {
       if turn.load(ordering: .acquiring) == number { return }
-      if look >= Self.hastyLookCount { sched_yield() }
+      if check >= Self.spinCountMax { sched_yield() }
     }
     // SAFETY: mutex and condition live as long as the gate.
     unsafe pthread_mutex_lock(mutex)

@@ -87,16 +87,16 @@ package struct Worker: ~Copyable {
     let outcome: LineFramer.Outcome = input.readAndFrame(from: host, before: timerDeadline)
     startReplyDeadline()
     guard case .filled = outcome, input.lineByteCount < Self.sharedByteCountMin else {
-      return finishUnusualTurn(after: outcome, hasFiredTimers: hasFiredTimers)
+      return finishTurnSlowly(after: outcome, hasFiredTimers: hasFiredTimers)
     }
-    answerAlone()
+    processAlone()
     return .served
   }
 
   /// The slow path of a turn, which handles a large block, an overlong line, no input, or the end of the
   /// input.
   @inline(never)
-  private mutating func finishUnusualTurn(
+  private mutating func finishTurnSlowly(
     after outcome: LineFramer.Outcome, hasFiredTimers: Bool
   ) -> Turn {
     switch outcome {
@@ -107,20 +107,20 @@ package struct Worker: ~Copyable {
     case .lineTooLong: stages.report(.tooLong(limit: stages.options.lineByteCountMax), line: nil)
     case .filled:
       if hasSecondWorker() {
-        answerBesideSecondWorker()
+        processConcurrently()
         return .served
       }
     case .ended, .failed:
-      answerAlone()
+      processAlone()
       return .ended(endPipeline(after: outcome))
     }
-    answerAlone()
+    processAlone()
     return .served
   }
 
   /// Answers the block without leaving any stage.
   @inline(__always)
-  private mutating func answerAlone() {
+  private mutating func processAlone() {
     parseAndExecute()
     if outbox.hasOnlyLines {
       write()
@@ -134,7 +134,7 @@ package struct Worker: ~Copyable {
 
   /// Answers the block and passes each stage on as early as possible, so that the other worker can follow.
   @inline(never)
-  private mutating func answerBesideSecondWorker() {
+  private mutating func processConcurrently() {
     let workerCount: Int = stages.reading.use(with: ticket) { reading in
       input.moveUnfinishedLine(into: &reading.unfinishedLine)
       reading.deadline = timerDeadline
@@ -187,10 +187,10 @@ package struct Worker: ~Copyable {
   @inline(never)
   private mutating func flush() {
     persistAndWrite()
-    guard !outbox.notes.isEmpty || !outbox.errors.isEmpty else { return }
-    for note in outbox.notes { stages.report(note: note) }
+    guard !outbox.logLines.isEmpty || !outbox.errors.isEmpty else { return }
+    for line in outbox.logLines { stages.log(line) }
     for error in outbox.errors { host.report(error) }
-    outbox.notes.removeAll()
+    outbox.logLines.removeAll()
     outbox.errors.removeAll()
   }
 
@@ -240,7 +240,8 @@ package struct Worker: ~Copyable {
   private mutating func handleIncompleteWrite(_ outcome: OutputOutcome) {
     switch outcome {
     case .written: break
-    case .late(let lineCount): stages.report(.notTakenInTime(lineCount: lineCount), line: nil)
+    case .late(let lineCount):
+      stages.report(.replyDeadlineExceeded(lineCount: lineCount), line: nil)
     case .closed: endOutput(.outputClosed)
     case .stalled: endOutput(.outputStalled)
     case .failed(let error): endOutput(.writingFailed(error))

@@ -15,7 +15,7 @@ enum Heap {
   /// Makes all threads allocate from the main thread's arena.
   ///
   /// Any other arena grows by one page, and one system call, at a time.
-  static func useOne() {
+  static func useSingleArena() {
     System.setHeap(.countMax, to: 1)
   }
 
@@ -31,7 +31,7 @@ enum Heap {
   /// Requests huge pages for the heap's growth since the last call (madvise(2), MADV_HUGEPAGE).
   ///
   /// It is called between blocks of input, and makes no system call unless the heap has changed.
-  static func offerGrowth() {
+  static func requestHugePages() {
     let (end, oldEnd) = (System.heapEnd, end.load(ordering: .relaxed))
     guard end != oldEnd else { return }
     self.end.store(end, ordering: .relaxed)

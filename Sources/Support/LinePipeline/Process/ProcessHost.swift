@@ -13,7 +13,7 @@ package final class ProcessHost: Host {
   private nonisolated(unsafe) let output = StandardOutput()
   private let isOutputPipe: Bool
   /// Whether the input pipe has been enlarged.
-  private let isInputWidened = Atomic(false)
+  private let isInputEnlarged = Atomic(false)
 
   /// Takes control of the process's standard streams and installs the signal handlers that end the input.
   ///
@@ -43,10 +43,10 @@ package final class ProcessHost: Host {
   @inline(never)
   private func prepareForBulkInput(_ byteCount: Int) {
     // Only bulk input grows the heap enough to benefit from huge pages.
-    Heap.offerGrowth()
+    Heap.requestHugePages()
     // A full pipe blocks its writer.
-    if byteCount >= Descriptor.defaultPipeByteCount, !isInputWidened.load(ordering: .relaxed) {
-      isInputWidened.store(true, ordering: .relaxed)
+    if byteCount >= Descriptor.defaultPipeByteCount, !isInputEnlarged.load(ordering: .relaxed) {
+      isInputEnlarged.store(true, ordering: .relaxed)
       System.enlargePipe(STDIN_FILENO, to: Descriptor.pipeByteCountMax)
     }
   }
@@ -118,14 +118,14 @@ package final class ProcessHost: Host {
   }
 
   @inline(__always)
-  package func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome {
-    unsafe output.write(bytes, before: due)
+  package func write(_ bytes: RawSpan, before deadline: Instant?) -> OutputOutcome {
+    unsafe output.write(bytes, before: deadline)
   }
 
   package func write(
-    _ bytes: RawSpan, with borrowed: BorrowedBytes, before due: Instant?
+    _ bytes: RawSpan, with borrowed: BorrowedBytes, before deadline: Instant?
   ) -> OutputOutcome {
-    unsafe output.write(bytes, with: borrowed, before: due)
+    unsafe output.write(bytes, with: borrowed, before: deadline)
   }
 
   package func endInput() {

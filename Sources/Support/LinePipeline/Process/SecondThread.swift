@@ -11,7 +11,7 @@ enum SecondThread {
   ///
   /// - Returns: whether the thread was started.
   static func start(_ body: @escaping @Sendable () -> Void) -> Bool {
-    Heap.useOne()
+    Heap.useSingleArena()
     // Only the first thread handles the signals that end the input; the new one inherits them as blocked.
     let before = SignalMask.change(SIG_BLOCK, Signals.ending)
     defer { SignalMask.restore(before) }

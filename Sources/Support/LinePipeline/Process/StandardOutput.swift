@@ -7,16 +7,16 @@ package final class StandardOutput {
   /// The maximum size of one write.
   private let writeByteCountMax: Int
   /// The maximum size of a write on the fast path: at most the default capacity of a pipe.
-  private let usualByteCountMax: Int
-  /// Whether `widen` has been called.
-  private var isWidened = false
+  private let fastPathByteCountMax: Int
+  /// Whether `enlargePipe` has been called.
+  private var isPipeEnlarged = false
   /// The reader's last progress; nil until a signal has ended the input.
   private var lastProgress: Progress?
 
   init(descriptor: Int32 = STDOUT_FILENO) {
     self.descriptor = descriptor
     writeByteCountMax = Descriptor.isSocket(descriptor) ? Self.readyByteCount : .max
-    usualByteCountMax = min(writeByteCountMax, Descriptor.defaultPipeByteCount)
+    fastPathByteCountMax = min(writeByteCountMax, Descriptor.defaultPipeByteCount)
   }
 
   /// Writes all bytes, blocking while the reader is stalled.
@@ -25,12 +25,12 @@ package final class StandardOutput {
   /// has ended the input, each wait is interrupted periodically (`Signals`) and is abandoned if the reader
   /// has stalled.
   ///
-  /// Lines that the reader has not accepted by `due` are dropped; if `due` is nil, none are. Maelstrom's
+  /// Lines that the reader has not accepted by `deadline` are dropped; if `deadline` is nil, none are. Maelstrom's
   /// clients time out after 5 s, and Maelstrom ignores a node for the rest of the test if it replies to a
   /// client that is gone (this is in its source, not in `doc/protocol.md`).
   @inline(__always)
-  package func write(_ bytes: RawSpan, before due: Instant?) -> OutputOutcome {
-    if due == nil, bytes.byteCount <= usualByteCountMax, !Signals.hasEndedInput {
+  package func write(_ bytes: RawSpan, before deadline: Instant?) -> OutputOutcome {
+    if deadline == nil, bytes.byteCount <= fastPathByteCountMax, !Signals.hasEndedInput {
       // Most writes complete at once. On error take the slow path, which retries and reports it.
       // SAFETY: the buffer belongs to the span, which outlives the call.
       let count = unsafe bytes.withUnsafeBytes { buffer in
@@ -38,27 +38,29 @@ package final class StandardOutput {
       }
       return count == bytes.byteCount ? .written : write(bytes, from: max(0, count), before: nil)
     }
-    return write(bytes, from: 0, before: due)
+    return write(bytes, from: 0, before: deadline)
   }
 
   @inline(never)
   private func write(
-    _ bytes: RawSpan, from start: Int, before due: Instant?
+    _ bytes: RawSpan, from start: Int, before deadline: Instant?
   ) -> OutputOutcome {
-    if bytes.byteCount > Descriptor.defaultPipeByteCount, !isWidened, due == nil { widen() }
-    var due = due
+    if bytes.byteCount > Descriptor.defaultPipeByteCount, !isPipeEnlarged, deadline == nil {
+      enlargePipe()
+    }
+    var deadline = deadline
     var end = bytes.byteCount
     var start = start
     var lateLineCount = 0
     while start < end {
       var blockByteCount = min(end - start, writeByteCountMax)
-      if let instant = due {
+      if let instant = deadline {
         let timeout = MonotonicClock.now.milliseconds(until: instant)
         guard timeout > 0 else {
           // The deadline has passed: drop the remaining lines, but finish the partly written one.
           end = Self.endOfLine(at: start, of: bytes)
           lateLineCount = LineFeed.count(in: bytes, from: end)
-          due = nil
+          deadline = nil
           continue
         }
         guard Descriptor.wait(descriptor, for: POLLOUT, timeout: timeout) else {
@@ -80,13 +82,13 @@ package final class StandardOutput {
 
   /// Writes borrowed bytes without copying them, unless there is a deadline or the output is a socket.
   package func write(
-    _ bytes: RawSpan, with borrowed: BorrowedBytes, before due: Instant?
+    _ bytes: RawSpan, with borrowed: BorrowedBytes, before deadline: Instant?
   ) -> OutputOutcome {
-    guard due == nil, writeByteCountMax == .max else {
-      return write(borrowed.joined(with: bytes).bytes, before: due)
+    guard deadline == nil, writeByteCountMax == .max else {
+      return write(borrowed.joined(with: bytes).bytes, before: deadline)
     }
-    if bytes.byteCount + borrowed.byteCount > Descriptor.defaultPipeByteCount, !isWidened {
-      widen()
+    if bytes.byteCount + borrowed.byteCount > Descriptor.defaultPipeByteCount, !isPipeEnlarged {
+      enlargePipe()
     }
     // SAFETY: the bytes are borrowed for this call.
     var gathered = unsafe borrowed.gathered(with: bytes)
@@ -149,8 +151,8 @@ package final class StandardOutput {
   /// Enlarges a pipe as far as possible, so that writer and reader seldom wait for each other.
   ///
   /// This is done for writes that exceed the default capacity of a pipe, unless replies have a deadline.
-  private func widen() {
-    isWidened = true
+  private func enlargePipe() {
+    isPipeEnlarged = true
     System.enlargePipe(descriptor, to: Descriptor.pipeByteCountMax)
   }
 

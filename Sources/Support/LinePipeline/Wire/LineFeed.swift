@@ -15,7 +15,7 @@ package enum LineFeed {
   ///
   /// - Precondition: `start` is in `0...bytes.byteCount`.
   package static func firstPosition(in bytes: RawSpan, from start: Int) -> Int? {
-    precondition(start >= 0 && start <= bytes.byteCount, "the search begins outside of the bytes")
+    precondition(start >= 0 && start <= bytes.byteCount, "the start is out of range")
     // SAFETY: by the precondition the searched range lies within the buffer. So does any match, so the
     // difference of the pointers is a position in the buffer.
     return unsafe bytes.withUnsafeBytes { buffer in
@@ -52,7 +52,7 @@ package enum LineFeed {
   ///
   /// - Precondition: `start` is in `0...bytes.byteCount`.
   package static func lastPosition(in bytes: RawSpan, from start: Int) -> Int? {
-    precondition(start >= 0 && start <= bytes.byteCount, "the search begins outside of the bytes")
+    precondition(start >= 0 && start <= bytes.byteCount, "the start is out of range")
     var position = bytes.byteCount
     while position > start {
       position -= 1

@@ -22,7 +22,7 @@ struct UnfinishedLine {
 @safe
 struct LineFramer: ~Copyable {
   /// The default capacity of a pipe (pipe(7)).
-  static var usualByteCount: Int { 64 * 1024 }
+  static var defaultReadByteCount: Int { 64 * 1024 }
 
   enum Outcome: Equatable {
     /// Bytes were read; there may now be complete lines.
@@ -46,13 +46,13 @@ struct LineFramer: ~Copyable {
   private let lineByteCountMax: Int
   /// The minimum free space for each read; usually twice as much is available.
   private let readByteCount: Int
-  private var usualCapacity: Int { 2 &* readByteCount }
+  private var defaultCapacity: Int { 2 &* readByteCount }
   private let passByAddress = PassByAddress()
 
   /// Creates a framer for lines of at most `lineByteCountMax` bytes, without their line feed.
   ///
   /// `readByteCount` is the preferred size of one read.
-  init(lineByteCountMax: Int, readByteCount: Int = usualByteCount) {
+  init(lineByteCountMax: Int, readByteCount: Int = defaultReadByteCount) {
     self.lineByteCountMax = lineByteCountMax
     self.readByteCount = readByteCount
     capacity = 2 * readByteCount
@@ -107,7 +107,7 @@ struct LineFramer: ~Copyable {
   ///
   /// - Precondition: this framer is empty.
   mutating func resume(_ line: inout UnfinishedLine) {
-    precondition(start == end, "bytes would come before others that came earlier")
+    precondition(start == end, "the framer must be empty")
     start = 0
     complete = 0
     end = 0
@@ -124,10 +124,10 @@ struct LineFramer: ~Copyable {
 
   /// Frees the memory of a long line; the framer must be empty.
   mutating func shrink() {
-    precondition(start == end, "bytes would be lost")
+    precondition(start == end, "the framer must be empty")
     // Reset the positions, so that the next read need not call `makeRoom`.
     (start, complete, end) = (0, 0, 0)
-    if capacity > usualCapacity { makeRoom() }
+    if capacity > defaultCapacity { makeRoom() }
   }
 
   /// Reads once, and finds the end of the last complete line.
@@ -140,7 +140,7 @@ struct LineFramer: ~Copyable {
     let room = unsafe UnsafeMutableRawBufferPointer(start: base + end, count: capacity &- end)
     switch unsafe host.read(into: room, before: deadline) {
     case .bytes(let count):
-      precondition(count > 0 && count <= capacity &- end, "there is no room for so many bytes")
+      precondition(count > 0 && count <= capacity &- end, "the host returned an invalid byte count")
       return frame(count)
     case .nothing: return .nothing
     case .ended: return finish()
@@ -206,14 +206,14 @@ struct LineFramer: ~Copyable {
   /// after it.
   @inline(never)
   private mutating func makeRoom(for byteCount: Int = 0) {
-    precondition(start == complete, "lines would be lost")
+    precondition(start == complete, "the complete lines must have been removed")
     let unfinished = end - start
     let needed = unfinished + byteCount + readByteCount
     // Grow to twice the needed size, so that a long line is rarely moved, and shrink to the default size once
     // it has been consumed.
-    let isOversized = capacity > usualCapacity && needed <= usualCapacity
+    let isOversized = capacity > defaultCapacity && needed <= defaultCapacity
     if needed > capacity || isOversized {
-      let size = max(usualCapacity, isOversized ? 0 : 2 * needed)
+      let size = max(defaultCapacity, isOversized ? 0 : 2 * needed)
       let moved = unsafe Self.allocate(size)
       // SAFETY: the unfinished bytes lie in start..<end of the old memory, and fit into the new.
       unsafe moved.copyMemory(from: base + start, byteCount: unfinished)

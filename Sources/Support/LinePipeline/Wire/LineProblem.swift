@@ -14,9 +14,9 @@ package enum LineProblem: Error, Equatable, Sendable {
   /// The message arrived before `init` and has no `dest` to use as the reply's `src`.
   case noDestinationBeforeInit
   /// The reader did not accept this many of the node's output lines before the deadline.
-  case notTakenInTime(lineCount: Int)
+  case replyDeadlineExceeded(lineCount: Int)
   /// The message is from another node and cannot be used.
-  case uselessMessage(reason: String)
+  case unusableMessage(reason: String)
 }
 
 extension LineProblem: CustomStringConvertible {
@@ -29,8 +29,9 @@ extension LineProblem: CustomStringConvertible {
     case .noSource: "dropped a message without a sender in \"src\""
     case .noDestinationBeforeInit:
       "dropped a message before \"init\" that names no node in \"dest\""
-    case .notTakenInTime(let lineCount): "dropped replies that were not taken in time: \(lineCount)"
-    case .uselessMessage(let reason): "dropped a message of another node: \(reason)"
+    case .replyDeadlineExceeded(let lineCount):
+      "dropped replies that were not read in time: \(lineCount)"
+    case .unusableMessage(let reason): "dropped a message from another node: \(reason)"
     }
   }
 }

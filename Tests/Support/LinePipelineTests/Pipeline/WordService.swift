@@ -54,7 +54,7 @@ struct WordService: Service, ~Copyable {
       outbox.lines.literal("ring ".utf8.span.bytes)
       outbox.lines.digits(Int64(timer))
       outbox.lines.newline()
-      outbox.notes.append("timer \(timer)")
+      outbox.logLines.append("timer \(timer)")
     }
   }
 }

@@ -15,7 +15,7 @@ import Testing
     private(set) var lines: [UInt8] = []
     private(set) var outcomes: [LineFramer.Outcome] = []
 
-    init(lineByteCountMax: Int, readByteCount: Int = LineFramer.usualByteCount) {
+    init(lineByteCountMax: Int, readByteCount: Int = LineFramer.defaultReadByteCount) {
       buffer = LineFramer(lineByteCountMax: lineByteCountMax, readByteCount: readByteCount)
     }
 
@@ -100,7 +100,7 @@ import Testing
     #expect(feed.outcomes == [.lineTooLong, .filled, .ended])
   }
 
-  @Test(arguments: [1_000, LineFramer.usualByteCount, 1 << 20])
+  @Test(arguments: [1_000, LineFramer.defaultReadByteCount, 1 << 20])
   func longLineGrowsTheBufferAndLosesNoByte(readByteCount: Int) {
     var random = SeededGenerator()
     var feed = Feed(lineByteCountMax: 2_000_000, readByteCount: readByteCount)
