@@ -92,12 +92,12 @@ let bench: [Target] = [
     settings: unoptimized),
   module(
     "Sources/Bench/Driving",
-    uses: ["Checking", "Cluster", "Explaining", "FastJSON", "NodeServices", "Platform"]),
+    uses: [
+      "Checking", "Cluster", "Explaining", "FastJSON", "MaelstromStore", "NodeServices", "Platform",
+    ]),
   module("Sources/Bench/Cluster", uses: ["FastJSON", "NodeServices", "Platform"]),
   module("Sources/Bench/Checking", uses: ["FastJSON", "NodeServices", "Platform"]),
-  module(
-    "Sources/Bench/MaelstromStore",
-    uses: ["Checking", "Cluster", "Explaining", "FastJSON", "Libc", "NodeServices", "Platform"]),
+  module("Sources/Bench/MaelstromStore", uses: ["FastJSON", "Libc", "Platform"]),
 
   tests(
     "Tests/Bench/StressTests",
@@ -117,7 +117,10 @@ let bench: [Target] = [
     use: ["Checking", "Explaining", "FastJSON", "Platform", "TestSupport"]),
   tests(
     "Tests/Bench/MaelstromStoreTests",
-    use: ["MaelstromStore", "Checking", "Explaining", "FastJSON", "Platform", "TestSupport"]),
+    use: [
+      "MaelstromStore", "Checking", "Driving", "Explaining", "FastJSON", "Platform", "Stress",
+      "TestSupport",
+    ]),
   module("Tests/Bench/FaultyNode", isProgram: true, uses: ["Platform"], settings: testing),
 ]
 

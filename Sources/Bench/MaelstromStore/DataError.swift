@@ -1,5 +1,5 @@
 /// An error in EDN or Fressian input.
-enum DataError: Error, Equatable, Sendable {
+package enum DataError: Error, Equatable, Sendable {
   /// The input ends inside a value; reading more of the file may help.
   case ended
   /// The data has a form that Maelstrom never writes.

@@ -3,6 +3,7 @@ import Checking
 import Testing
 
 @testable import MaelstromStore
+@testable import Stress
 
 /// Runs whose files are incomplete: never valid, and never an accusation of a correct node.
 @Suite struct DamagedRunTests {

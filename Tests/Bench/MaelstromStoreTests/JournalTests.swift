@@ -51,7 +51,7 @@ import Testing
         #expect(names.text(of: event.type ?? 0) == "txn")
         offsets.append(offset)
       }
-      #expect(file.tornByteCount == 0 && file.faultOffset == nil)
+      #expect(file.tornByteCount == 0 && file.errorOffset == nil)
       #expect(offsets.count == lines.count)
       for (offset, line) in zip(offsets, lines).shuffled(using: &random) {
         #expect(file.line(at: offset).map { String(decoding: $0, as: UTF8.self) } == line)
@@ -71,7 +71,7 @@ import Testing
     let file = try open(writer.bytes, NameTable())
     var offsets: [Int] = []
     file.forEachEvent { offsets.append($1) }
-    #expect(file.faultOffset == nil && offsets.count == types.count)
+    #expect(file.errorOffset == nil && offsets.count == types.count)
     for (offset, type) in zip(offsets, types) {
       let line = String(decoding: file.line(at: offset) ?? [], as: UTF8.self)
       #expect(line.hasSuffix(#"{"a/b":1,"type":\#(type.json)}}"#))
@@ -88,7 +88,7 @@ import Testing
       let file = try open(Array(bytes[..<end]), names)
       var count = 0
       file.forEachEvent { _, _ in count += 1 }
-      #expect(file.faultOffset == nil)
+      #expect(file.errorOffset == nil)
       counts.append(count)
     }
     #expect(counts == counts.sorted() && counts.last == 5)

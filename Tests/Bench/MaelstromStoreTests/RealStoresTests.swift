@@ -4,6 +4,7 @@ import Foundation
 import Testing
 
 @testable import MaelstromStore
+@testable import Stress
 
 private let directory = ProcessInfo.processInfo.environment["MAELSTROM_STORES"]
 

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import MaelstromStore
+@testable import Stress
 
 @Suite struct RunLocationTests {
   private static let old = "store/kafka/20260105T100000.000Z"

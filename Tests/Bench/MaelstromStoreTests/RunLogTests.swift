@@ -3,6 +3,7 @@ import Checking
 import Testing
 
 @testable import MaelstromStore
+@testable import Stress
 
 /// What `jepsen.log` says about a run.
 @Suite struct RunLogTests {
@@ -25,7 +26,8 @@ import Testing
     let run = try StoreWriter(.init(name: "txn", asked: "[[:w 9 1]]", exchanges: [])).read(
       log: text)
     let log = try #require(run.log)
-    #expect(log.nodes == ["n0", "n1"] && log.availability == "total" && log.workload == .registers)
+    #expect(
+      log.nodes == ["n0", "n1"] && log.availability == "total" && log.workload == .txnRWRegister)
     #expect(log.models == ["read-committed", "snapshot-isolation"])
     _ = run.judge()
     #expect(run.guessedModel == nil)

@@ -3,6 +3,7 @@ import Checking
 import Testing
 
 @testable import MaelstromStore
+@testable import Stress
 
 @Suite struct StoredRunTests {
   private static let valid = "{:workload {:valid? true}, :valid? true}"

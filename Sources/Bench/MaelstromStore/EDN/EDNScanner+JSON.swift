@@ -16,27 +16,27 @@ extension EDNScanner {
     let end: UInt8
     let isMap: Bool
     /// Whether a map's next token is a name rather than a value.
-    var isNameDue: Bool
+    var expectsName: Bool
   }
 
   /// Reads the next value and writes it as JSON.
   ///
   /// - Throws: `DataError`, in which case part of the value may already have been written.
-  mutating func convertValue(to json: inout JSONEmitter) throws(DataError) {
+  package mutating func convertValue(to json: inout JSONEmitter) throws(DataError) {
     var open: [Container] = []
     repeat {
       var byte = try next()
       if let last = open.last {
         if byte == last.end {
           position += 1
-          guard !last.isMap || last.isNameDue else { throw .malformed }
+          guard !last.isMap || last.expectsName else { throw .malformed }
           if last.isMap { json.endObject() } else { json.endArray() }
           open.removeLast()
           continue
         }
         if last.isMap {
-          open[open.count - 1].isNameDue.toggle()
-          if last.isNameDue {
+          open[open.count - 1].expectsName.toggle()
+          if last.expectsName {
             try convertName(byte, to: &json)
             continue
           }
@@ -61,7 +61,7 @@ extension EDNScanner {
   ) throws(DataError) {
     guard open.count < DataLimits.depthMax else { throw .tooDeep }
     position += 1
-    open.append(Container(end: UInt8(ascii: end), isMap: isMap, isNameDue: isMap))
+    open.append(Container(end: UInt8(ascii: end), isMap: isMap, expectsName: isMap))
     if isMap { json.beginObject() } else { json.beginArray() }
   }
 

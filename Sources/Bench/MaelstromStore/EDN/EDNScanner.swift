@@ -13,19 +13,19 @@ import Platform
 ///     while let name = try scanner.nextName() {
 ///       let value = try scanner.skipValue()
 ///     }
-struct EDNScanner: ~Copyable, ~Escapable {
+package struct EDNScanner: ~Copyable, ~Escapable {
   let bytes: RawSpan
-  var position = 0
+  package var position = 0
 
   @_lifetime(copy bytes)
-  init(_ bytes: RawSpan) {
+  package init(_ bytes: RawSpan) {
     self.bytes = bytes
   }
 
   // MARK: Maps
 
   /// Enters the map that comes next, after its tag if it has one.
-  mutating func beginMap() throws(DataError) {
+  package mutating func beginMap() throws(DataError) {
     if try next() == UInt8(ascii: "#") { try skipTag() }
     guard try next() == UInt8(ascii: "{") else { throw .malformed }
     position += 1
@@ -34,7 +34,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   /// The name of the next member, without the colon of a keyword; `nil` at the end of the map.
   ///
   /// The member's value comes next.
-  mutating func nextName() throws(DataError) -> Range<Int>? {
+  package mutating func nextName() throws(DataError) -> Range<Int>? {
     let first = try next()
     if first == UInt8(ascii: "}") {
       position += 1
@@ -48,7 +48,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   ///
   /// - Returns: the byte range of the value.
   @discardableResult
-  mutating func skipValue() throws(DataError) -> Range<Int> {
+  package mutating func skipValue() throws(DataError) -> Range<Int> {
     _ = try next()
     let start = position
     var depth = 0
@@ -75,7 +75,7 @@ struct EDNScanner: ~Copyable, ~Escapable {
   // MARK: Tokens
 
   /// Skips white space and commas, and returns the first byte of the next token.
-  mutating func next() throws(DataError) -> UInt8 {
+  package mutating func next() throws(DataError) -> UInt8 {
     while position < bytes.byteCount {
       let byte = bytes.byte(at: position)
       guard Self.isSpace(byte) else { return byte }

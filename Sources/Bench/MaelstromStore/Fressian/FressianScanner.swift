@@ -53,7 +53,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return bytes.byte(at: position - 1)
   }
 
-  private mutating func take(_ count: Int64) throws(DataError) -> Range<Int> {
+  private mutating func consume(_ count: Int64) throws(DataError) -> Range<Int> {
     guard count >= 0 else { throw .malformed }
     guard count <= bytes.byteCount - position else { throw .ended }
     position += Int(count)
@@ -63,7 +63,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
   /// Reads a big-endian integer of `byteCount` bytes; `high` holds the upper bits from its code.
   private mutating func integer(_ high: Int64, _ byteCount: Int) throws(DataError) -> Int64 {
     var value = high
-    for index in try take(Int64(byteCount)) { value = value << 8 | Int64(bytes.byte(at: index)) }
+    for index in try consume(Int64(byteCount)) { value = value << 8 | Int64(bytes.byte(at: index)) }
     return value
   }
 
@@ -103,12 +103,12 @@ struct FressianScanner: ~Copyable, ~Escapable {
     var code = code
     // A long string is split into chunks, of which only the last has a different code.
     while code == 0xE2 {
-      text += bytes.extracting(try take(integer())).copy
+      text += bytes.extracting(try consume(integer())).copy
       code = try byte()
     }
     switch code {
-    case 0xDA...0xE1: text += bytes.extracting(try take(Int64(code - 0xDA))).copy
-    case 0xE3: text += bytes.extracting(try take(integer())).copy
+    case 0xDA...0xE1: text += bytes.extracting(try consume(Int64(code - 0xDA))).copy
+    case 0xE3: text += bytes.extracting(try consume(integer())).copy
     default: throw .malformed
     }
     return SurrogatePairs.joined(text)
@@ -117,12 +117,12 @@ struct FressianScanner: ~Copyable, ~Escapable {
   private mutating func skipString(after code: UInt8) throws(DataError) {
     var code = code
     while code == 0xE2 {
-      _ = try take(integer())
+      _ = try consume(integer())
       code = try byte()
     }
     switch code {
-    case 0xDA...0xE1: _ = try take(Int64(code - 0xDA))
-    case 0xE3: _ = try take(integer())
+    case 0xDA...0xE1: _ = try consume(Int64(code - 0xDA))
+    case 0xE3: _ = try consume(integer())
     default: throw .malformed
     }
   }
@@ -157,10 +157,10 @@ struct FressianScanner: ~Copyable, ~Escapable {
     case 0xCC: return try cached(integer(), caches)
     case 0xCD:
       // Reserve the cache slot before reading the name, because a keyword contains a name itself.
-      let place = caches.names.count
+      let index = caches.names.count
       if addsNames { caches.names.append(nil) }
       let name = try name(&caches)
-      if addsNames { caches.names[place] = name }
+      if addsNames { caches.names[index] = name }
       return name
     case 0xCA:
       // A keyword is a namespace or nil, and a name. Maelstrom reads the member "a/b" as `:a/b`.
@@ -181,8 +181,8 @@ struct FressianScanner: ~Copyable, ~Escapable {
     }
   }
 
-  private func cached(_ place: Int64, _ caches: FressianCaches) throws(DataError) -> NameNumber {
-    guard place >= 0, place < caches.names.count, let name = caches.names[Int(place)] else {
+  private func cached(_ index: Int64, _ caches: FressianCaches) throws(DataError) -> NameNumber {
+    guard index >= 0, index < caches.names.count, let name = caches.names[Int(index)] else {
       throw .malformed
     }
     return name
@@ -203,8 +203,8 @@ struct FressianScanner: ~Copyable, ~Escapable {
       }
       if addsNames { caches.records.append(kind) }
     } else {
-      let place = Int(code) - 0xA0
-      guard caches.records.indices.contains(place), caches.records[place] == kind else {
+      let index = Int(code) - 0xA0
+      guard caches.records.indices.contains(index), caches.records[index] == kind else {
         throw .malformed
       }
     }
@@ -249,7 +249,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     /// The number of remaining items; `nil` if an end marker terminates them.
     var count: Int64?
     /// Whether a map's next item is a name rather than a value.
-    var isNameDue: Bool
+    var expectsName: Bool
   }
 
   /// Reads the next value and writes it as JSON.
@@ -263,15 +263,15 @@ struct FressianScanner: ~Copyable, ~Escapable {
       }
       if let last = open.last {
         if try isAtEnd(last.count) {
-          guard !last.isMap || last.isNameDue else { throw .malformed }
+          guard !last.isMap || last.expectsName else { throw .malformed }
           if last.isMap { json.endObject() } else { json.endArray() }
           open.removeLast()
           continue
         }
         if let count = last.count { open[open.count - 1].count = count - 1 }
         if last.isMap {
-          open[open.count - 1].isNameDue.toggle()
-          if last.isNameDue {
+          open[open.count - 1].expectsName.toggle()
+          if last.expectsName {
             let name = try name(&caches)
             json.name(utf8: caches.table[name].bytes)
             continue
@@ -284,7 +284,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
         guard open.count < DataLimits.depthMax else { throw .tooDeep }
         let isMap = code == 0xC0
         let count = try listCount(after: isMap ? byte() : code)
-        open.append(Container(isMap: isMap, count: count, isNameDue: isMap))
+        open.append(Container(isMap: isMap, count: count, expectsName: isMap))
         if isMap { json.beginObject() } else { json.beginArray() }
       default: try convertScalar(code, to: &json, &caches)
       }
@@ -326,7 +326,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
     }
     guard count > 0 else { throw .malformed }
     guard count <= DataLimits.integerByteCountMax else { throw .tooLong }
-    return bytes.extracting(try take(count)).copy
+    return bytes.extracting(try consume(count)).copy
   }
 
   /// Skips the next value, adding the names in it to the cache.
@@ -343,7 +343,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
       let code = try byte()
       switch code {
       case 0xF5, 0xF6, 0xF7, 0xFB, 0xFC: break
-      case 0xFA: _ = try take(8)
+      case 0xFA: _ = try consume(8)
       case 0xC0, 0xE4...0xED:
         guard open.count < DataLimits.depthMax else { throw .tooDeep }
         open.append(try listCount(after: code == 0xC0 ? byte() : code))

@@ -1,7 +1,7 @@
 import Platform
 
 /// An interned name of a client, a node, a message type or a body member.
-typealias NameNumber = UInt32
+package typealias NameNumber = UInt32
 
 /// The names that the journal's reader looks for; their numbers are the same in every table.
 enum KnownName: String, CaseIterable {
@@ -16,7 +16,7 @@ enum KnownName: String, CaseIterable {
 }
 
 /// Interns the names in a journal.
-final class NameTable {
+package final class NameTable {
   private var numbers: [[UInt8]: NameNumber] = [:]
   private var valueNumbers: [[UInt8]: NameNumber] = [:]
   private var names: [[UInt8]] = []
@@ -26,7 +26,7 @@ final class NameTable {
   }
 
   /// Interns a name; equal bytes get the same number.
-  func number(of name: [UInt8]) -> NameNumber {
+  package func number(of name: [UInt8]) -> NameNumber {
     if let number = numbers[name] { return number }
     let number = NameNumber(names.count)
     numbers[name] = number
@@ -52,5 +52,5 @@ final class NameTable {
   subscript(number: NameNumber) -> [UInt8] { names[Int(number)] }
 
   /// A name in printable form.
-  func text(of number: NameNumber) -> String { PrintableText.of(names[Int(number)]) }
+  package func text(of number: NameNumber) -> String { PrintableText.of(names[Int(number)]) }
 }

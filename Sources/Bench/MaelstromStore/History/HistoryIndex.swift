@@ -1,58 +1,59 @@
-import Explaining
-import Checking
 import Platform
 
 /// One operation of a history, without its value.
-struct IndexedOperation {
-  let process: Int32
-  let name: OperationName
-  let invoked: Int64
-  var completed: Int64 = .max
+package struct IndexedOperation {
+  package let process: Int32
+  package let name: OperationName
+  package let invoked: Int64
+  package var completed: Int64 = .max
   /// The outcome; `nil` until the operation completes.
-  var outcome: Outcome?
+  var outcome: StoredOutcome?
   /// Why it did not succeed.
-  var error: OperationError.Kind?
+  package var error: OperationError.Kind?
   /// Whether the operation sends a request to a node.
-  var asks: Bool
+  var sendsRequest: Bool
   /// The range of its requests in the worker's calls.
-  var calls: Range<Int> = 0..<0
+  package var calls: Range<Int> = 0..<0
   /// The worker whose calls these are.
-  var worker = 0
+  package var worker = 0
 }
 
 /// All operations of a history in invocation order, and the network partitions of the run.
-struct HistoryIndex {
+package struct HistoryIndex {
   /// An operation that did not succeed, with the details that its line gives.
-  struct Failure {
+  package struct Failure {
     /// The operation's value, as EDN.
-    let value: String
-    let error: OperationError
+    package let value: String
+    package let error: OperationError
   }
 
-  /// How many failures of each kind keep their details, if their errors are short and if they are long.
+  /// How many failures of each kind retain their details, for short and for long errors.
   private static let shortFailureCountMax: Int = 20_000
   private static let longFailureCountMax: Int = 100
 
-  private(set) var operations: [IndexedOperation] = []
-  private(set) var clues: WorkloadDetector = WorkloadDetector()
+  package private(set) var operations: [IndexedOperation] = []
   /// The time of the last line.
-  private(set) var end: Int64 = 0
+  package private(set) var end: Int64 = 0
   /// The first failures of each kind, by the index of their operation.
-  private(set) var failures: [Int: Failure] = [:]
-  /// The partitions, in the order in which they began.
-  private(set) var partitions: [StoredPartition] = []
-  private(set) var defects: HistorySource.Defects = HistorySource.Defects()
+  package private(set) var failures: [Int: Failure] = [:]
+  /// The lines that start and stop partitions, with their values as EDN.
+  package private(set) var nemesisLines: [(line: HistoryLine, value: [UInt8])] = []
+  package private(set) var defects: HistorySource.Defects = HistorySource.Defects()
   /// How many operations have an invocation and no completion.
-  private(set) var openCount: Int = 0
+  package private(set) var openCount: Int = 0
   /// Whether a poll that succeeded lacks its records; see `PollRecords`.
   private(set) var hasPollsWithoutRecords: Bool = false
 
   /// Whether the run may have had more operations than these.
-  var isPartial: Bool { isFromLog || openCount > 0 || defects.isLastLineCut }
+  var isPartial: Bool { isFromLog || openCount > 0 || defects.isLastLineTruncated }
   private var isFromLog: Bool = false
 
   /// Reads a history; the index is empty if there is none.
-  init(_ source: HistorySource?) {
+  ///
+  /// - Parameters:
+  ///   - source: the file with the operations.
+  ///   - observe: called with each line of a client.
+  package init(_ source: HistorySource?, observe: (HistoryLine, RawSpan) -> Void) {
     guard let source else { return }
     isFromLog = source.isLog
     var open: [Int32: Int] = [:]
@@ -60,16 +61,16 @@ struct HistoryIndex {
     defects = source.forEachLine { line, bytes in
       end = line.time
       guard let process: Int32 = line.process else {
-        return StoredPartition.note(line, bytes, in: &partitions)
+        return nemesisLines.append((line, bytes.extracting(line.value).copy))
       }
-      clues.note(line, bytes)
+      observe(line, bytes)
       if line.outcome == nil {
         open[process] = operations.count
         openCount += 1
         return operations.append(
           IndexedOperation(
             process: process, name: line.name, invoked: line.time,
-            asks: line.name != .crash && !line.seeksToBeginning))
+            sendsRequest: line.name != .crash && !line.seeksToBeginning))
       }
       guard let number: Int = open.removeValue(forKey: process) else { return }
       openCount -= 1
@@ -79,7 +80,7 @@ struct HistoryIndex {
       guard let range: Range<Int> = line.error else { return }
       let error: OperationError = OperationError(bytes.extracting(range))
       operations[number].error = error.kind
-      if error.kind == .noClient { operations[number].asks = false }
+      if error.kind == .noClient { operations[number].sendsRequest = false }
       failureCounts[error.kind, default: 0] += 1
       let isShort: Bool = range.count <= 1000
       let countMax: Int = isShort ? Self.shortFailureCountMax : Self.longFailureCountMax
@@ -88,6 +89,9 @@ struct HistoryIndex {
       failures[number] = Failure(value: value, error: error)
     }
   }
+
+  /// The indices of the operations that completed with an error.
+  package var failedOperations: [Int] { operations.indices.filter { operations[$0].error != nil } }
 
   /// Associates an operation with its calls.
   mutating func connect(_ number: Int, to calls: Range<Int>, of worker: Int) {

@@ -1,9 +1,7 @@
-import Explaining
-import Checking
 import Platform
 
 /// The kind of an operation in a history: Jepsen's `:f`.
-enum OperationName: String {
+package enum OperationName: String {
   case echo, generate, broadcast, read, add, write, cas, txn, send, poll, assign, crash
   case startPartition = "start-partition"
   case stopPartition = "stop-partition"
@@ -11,20 +9,25 @@ enum OperationName: String {
   case ignored = "debug-topic-partitions"
 }
 
+/// The `:type` of a line that completes an operation.
+package enum StoredOutcome: String {
+  case ok, fail, info
+}
+
 /// One line of a history: the invocation or the completion of an operation.
-struct HistoryLine {
+package struct HistoryLine {
   /// The outcome; `nil` for an invocation.
-  let outcome: Outcome?
+  package let outcome: StoredOutcome?
   /// The process; `nil` for the nemesis.
-  let process: Int32?
-  let name: OperationName
+  package let process: Int32?
+  package let name: OperationName
   /// Nanoseconds from the start of the run.
-  var time: Int64
+  package var time: Int64
   /// The byte range of the line's EDN value.
-  let value: Range<Int>
+  package let value: Range<Int>
   let error: Range<Int>?
   /// Whether this is one of the final reads, on which the verdict depends.
-  var isFinal = false
+  package var isFinal = false
   /// Whether an assign rewinds every key to its start, which sends no request to the node.
   var seeksToBeginning = false
   /// The line's `:index`, which counts the lines of a complete history from 0.
@@ -82,14 +85,10 @@ extension HistoryLine {
   }
 
   /// The outcome that a line's `:type` names; `nil` for an invocation.
-  static func outcome(_ type: String) throws(DataError) -> Outcome? {
-    switch type {
-    case "invoke": nil
-    case "ok": .ok
-    case "fail": .fail
-    case "info": .info
-    default: throw .malformed
-    }
+  static func outcome(_ type: String) throws(DataError) -> StoredOutcome? {
+    if type == "invoke" { return nil }
+    guard let outcome: StoredOutcome = StoredOutcome(rawValue: type) else { throw .malformed }
+    return outcome
   }
 
   /// The number of a process; `nil` for the nemesis.

@@ -1,22 +1,22 @@
 import Platform
 
 /// The file that lists the operations of a run: `history.edn`, or `jepsen.log` if the history is missing.
-struct HistorySource {
+package struct HistorySource {
   /// The problems that were found in the lines of a file.
-  struct Defects {
+  package struct Defects {
     /// How many lines are not operations, and the number of the first.
-    var unreadableCount: Int = 0
-    var firstUnreadableLine: Int?
+    package var unreadableCount: Int = 0
+    package var firstUnreadableLine: Int?
     /// Whether the last line is not an operation.
     ///
     /// It is not included in `unreadableCount`.
-    var isLastLineCut: Bool = false
+    package var isLastLineTruncated: Bool = false
     /// The first line whose `:index` does not follow that of the line before.
-    var firstLineOutOfSequence: Int?
+    package var firstLineOutOfSequence: Int?
     /// How many operations of clients were skipped because no checker looks at them.
-    var ignoredCount: Int = 0
+    package var ignoredCount: Int = 0
     /// The error that ended the reading.
-    var error: TextFileError?
+    package var error: TextFileError?
   }
 
   /// A file is abandoned if this many lines at its start are not operations.
@@ -25,11 +25,16 @@ struct HistorySource {
   let file: TextFile
   let isLog: Bool
 
+  package init(file: TextFile, isLog: Bool) {
+    self.file = file
+    self.isLog = isLog
+  }
+
   /// Reads the whole file, and passes each line to `body` with its bytes.
   ///
   /// Times are adjusted to increase strictly, because Maelstrom's checkers use the order of the lines.
   @discardableResult
-  func forEachLine(_ body: (HistoryLine, RawSpan) -> Void) -> Defects {
+  package func forEachLine(_ body: (HistoryLine, RawSpan) -> Void) -> Defects {
     var defects: Defects = Defects()
     var time: Int64 = -1
     func pass(_ line: HistoryLine, _ bytes: RawSpan) {
@@ -62,7 +67,7 @@ struct HistorySource {
     var lineCount: Int = 0
     var previousLineNumber: Int = 0
     while let bytes: ArraySlice<UInt8> = try file.nextNonblankLine() {
-      if defects.isLastLineCut {
+      if defects.isLastLineTruncated {
         defects.unreadableCount += 1
         defects.firstUnreadableLine = defects.firstUnreadableLine ?? previousLineNumber
       }
@@ -73,7 +78,7 @@ struct HistorySource {
         )
       }
       let line: HistoryLine? = try? HistoryLine(bytes.bytes)
-      defects.isLastLineCut = line == nil
+      defects.isLastLineTruncated = line == nil
       if let line {
         if line.index ?? lineCount != lineCount, defects.firstLineOutOfSequence == nil {
           defects.firstLineOutOfSequence = file.lineNumber

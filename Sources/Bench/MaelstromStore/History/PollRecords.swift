@@ -1,5 +1,3 @@
-import Explaining
-import Checking
 import FastJSON
 import Platform
 
@@ -7,14 +5,14 @@ import Platform
 ///
 /// In some published histories, the final polls complete with the value `[[:poll]]`. Their records are
 /// in `jepsen.log` and in the network journal.
-struct PollRecords {
+package struct PollRecords {
   private static let valueWithoutRecords: [UInt8] = Array("[[:poll]]".utf8)
 
   /// The values from the log as JSON, by the index of their operation in the history.
   private var logged: [Int: [UInt8]] = [:]
 
   /// Whether a line completes a poll successfully and does not list its records.
-  static func areMissing(_ line: HistoryLine, _ bytes: RawSpan) -> Bool {
+  package static func areMissing(_ line: HistoryLine, _ bytes: RawSpan) -> Bool {
     line.name == .poll && line.outcome == .ok
       && bytes.extracting(line.value).isEqual(to: valueWithoutRecords.bytes)
   }
@@ -39,13 +37,14 @@ struct PollRecords {
   }
 
   /// Returns the value of a poll as JSON, or `nil` if no file has its records.
-  func value(of number: Int, in index: HistoryIndex, _ journal: NetJournal) -> [UInt8]? {
+  package func value(of number: Int, in index: HistoryIndex, _ journal: NetJournal) -> [UInt8]? {
     if let value: [UInt8] = logged[number] { return value }
     let operation: IndexedOperation = index.operations[number]
     guard let call: Int = operation.calls.first,
-      let reply: [UInt8] = journal.line(at: journal.calls[operation.worker][call].reply),
-      let records: Range<Int> = JSONStep.find([.member("body"), .member("msgs")], in: reply)
+      let reply: [UInt8] = journal.calls[operation.worker][call].reply.flatMap(journal.line),
+      let document: JSONDocument = try? JSONDocument(reply.bytes),
+      let records: JSONSlice = try? document["body"]["msgs"].slice
     else { return nil }
-    return Array(#"[["poll","#.utf8) + reply[records] + Array("]]".utf8)
+    return Array(#"[["poll","#.utf8) + reply[records.start..<records.end] + Array("]]".utf8)
   }
 }

@@ -1,7 +1,7 @@
 import Platform
 
 /// Maps each process of the history to its client number on the wire and to its node.
-struct ProcessParties {
+package struct ProcessParties {
   private var clients: [Int32: UInt32] = [:]
   private var nodes: [Int: UInt16] = [:]
   private let concurrency: Int
@@ -11,27 +11,27 @@ struct ProcessParties {
   init(_ index: HistoryIndex, _ links: OperationLinks, _ journal: NetJournal, nodeCount: Int) {
     concurrency = links.concurrency
     self.nodeCount = max(nodeCount, 1)
-    var silent: Set<Int32> = []
+    var withoutRequests: Set<Int32> = []
     for operation in index.operations where clients[operation.process] == nil {
-      guard let place = operation.calls.first else {
-        silent.insert(operation.process)
+      guard let first = operation.calls.first else {
+        withoutRequests.insert(operation.process)
         continue
       }
-      let call = journal.calls[operation.worker][place]
+      let call = journal.calls[operation.worker][first]
       clients[operation.process] = call.client
       nodes[Int(operation.process) % concurrency] = journal.nodeNumber(call.node)
     }
     // A process that sent no request has no name on the wire, so it gets an unused number.
     var next = (journal.calls.lazy.joined().map(\.client).max() ?? 0) + 1
-    for process in silent.sorted(on: \.self) where clients[process] == nil {
+    for process in withoutRequests.sorted(on: \.self) where clients[process] == nil {
       clients[process] = next
       next += 1
     }
   }
 
-  func client(of process: Int32) -> UInt32 { clients[process] ?? UInt32(process) }
+  package func client(of process: Int32) -> UInt32 { clients[process] ?? UInt32(process) }
 
-  func node(of process: Int32) -> UInt16 {
+  package func node(of process: Int32) -> UInt16 {
     let worker: Int = Int(process) % concurrency
     return nodes[worker] ?? UInt16(clamping: worker % nodeCount)
   }

@@ -2,7 +2,7 @@ import FastJSON
 import Platform
 
 /// The sending or receipt of a message, without the message's body.
-struct JournalEvent {
+package struct JournalEvent {
   /// The event's number, which counts from 0 over all files of the journal.
   let id: Int64
   /// The time in nanoseconds since an arbitrary origin.
@@ -11,8 +11,8 @@ struct JournalEvent {
   let isSend: Bool
   /// The message's number, the same when it is sent and when it is received.
   let message: Int64
-  let source: NameNumber
-  let destination: NameNumber
+  package let source: NameNumber
+  package let destination: NameNumber
   var type: NameNumber?
   /// The `msg_id` in the body.
   var number: Int64?
@@ -24,9 +24,9 @@ extension FressianScanner {
   /// Reads the next event.
   mutating func event(_ caches: inout FressianCaches) throws(DataError) -> JournalEvent {
     var event = try eventHead(&caches)
-    var pieceCount = try beginMap()
-    while try !isAtEnd(pieceCount) {
-      pieceCount = pieceCount.map { $0 - 2 }
+    var itemCount = try beginMap()
+    while try !isAtEnd(itemCount) {
+      itemCount = itemCount.map { $0 - 2 }
       let name = try name(&caches)
       switch name {
       case KnownName.type.number where isName: event.type = try self.name(&caches)

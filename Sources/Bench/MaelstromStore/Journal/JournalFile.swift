@@ -6,7 +6,7 @@ import Platform
 /// Only the file's caches stay in memory; with them, any event can be read again from its position.
 final class JournalFile {
   /// The size of the first read for an event; few events are longer.
-  private static let usualByteCount = 4096
+  private static let initialByteCount = 4096
 
   let path: String
   private let file: StoreFile
@@ -14,7 +14,7 @@ final class JournalFile {
   /// The size of an incomplete event at the end, if the run was interrupted or is still in progress.
   private(set) var tornByteCount = 0
   /// The position of malformed data, at which reading stopped.
-  private(set) var faultOffset: Int?
+  private(set) var errorOffset: Int?
 
   init(_ path: String, _ names: NameTable) throws(SystemError) {
     self.path = path
@@ -40,7 +40,7 @@ final class JournalFile {
         caches.names.removeLast(caches.names.count - nameCount)
         caches.records.removeLast(caches.records.count - recordCount)
         if error == .ended, window.grow() { continue }
-        if error == .ended { tornByteCount = bytes.count } else { faultOffset = window.offset }
+        if error == .ended { tornByteCount = bytes.count } else { errorOffset = window.offset }
         return
       }
     }
@@ -48,14 +48,14 @@ final class JournalFile {
 
   /// The event that begins at a position, without the fields from its message's body.
   func event(at offset: Int) -> JournalEvent? {
-    let bytes = file.read(at: offset, count: Self.usualByteCount)
+    let bytes = file.read(at: offset, count: Self.initialByteCount)
     var scanner = FressianScanner(bytes.bytes, addsNames: false)
     return try? scanner.eventHead(&caches)
   }
 
   /// The message of the event at a position, as a line of JSON; `nil` if there is none.
   func line(at offset: Int) -> [UInt8]? {
-    var count = Self.usualByteCount
+    var count = Self.initialByteCount
     while true {
       let bytes = file.read(at: offset, count: count)
       var scanner = FressianScanner(bytes.bytes, addsNames: false)

@@ -1,5 +1,3 @@
-import Explaining
-import Checking
 import Platform
 
 // Maelstrom records each message twice, when it is sent and when it is received, in one file for each
@@ -8,85 +6,89 @@ import Platform
 
 /// The network messages of a Maelstrom run.
 package final class NetJournal {
-  /// A sender or receiver of messages.
-  enum Party: Equatable {
-    case client(UInt32)
-    case node
-    case service
-  }
-
   /// A client's request and its reply.
-  struct Call {
-    let client: UInt32
-    let node: NameNumber
-    let type: NameNumber
-    let sentAt: Int64
-    let request: Int64
-    /// When the node sent the reply, when the client received it, and the position of its line.
-    var answeredAt: Int64?
-    var receivedAt: Int64?
-    var reply = Exchange.noLine
+  package struct Call {
+    package let client: UInt32
+    package let node: NameNumber
+    package let type: NameNumber
+    package let sentAt: Int64
+    /// The position of the request.
+    package let request: Int64
+    /// When the node sent the reply, when the client received it, and its position.
+    package var answeredAt: Int64?
+    package var receivedAt: Int64?
+    package var reply: Int64?
     /// Whether the reply is an error.
-    var isError = false
+    package var isError = false
     /// The `msg_id` of the request.
-    let number: Int64
+    package let number: Int64
   }
 
   /// A message between nodes, or between a node and a service.
-  struct Message {
-    let number: Int64
-    let source: NameNumber
-    let destination: NameNumber
-    let line: Int64
-    let sentAt: Int64
+  package struct Message {
+    package let number: Int64
+    package let source: NameNumber
+    package let destination: NameNumber
+    package let line: Int64
+    package let sentAt: Int64
     /// When it arrived; `nil` if it never did.
-    var receivedAt: Int64?
+    package var receivedAt: Int64?
   }
 
   /// A message from a node to a client that matches no request.
-  struct Stray {
-    let client: UInt32
-    let node: NameNumber
+  package struct UnmatchedReply {
+    package let client: UInt32
+    package let node: NameNumber
     /// Its `in_reply_to`, if that is an integer.
-    let request: Int64?
-    let sentAt: Int64
-    let line: Int64
+    package let request: Int64?
+    package let sentAt: Int64
+    package let line: Int64
   }
 
   private let files: [JournalFile]
-  let names = NameTable()
+  package let names = NameTable()
   /// The requests of each worker's clients, in order, excluding the setup of the nodes.
-  private(set) var calls: [[Call]] = []
+  package private(set) var calls: [[Call]] = []
   /// The setup requests that precede the load: `init`, and `topology` if the workload has it.
-  private(set) var setups: [Call] = []
+  package private(set) var setups: [Call] = []
   /// The messages to clients that match no request, in the order in which they were sent.
-  private(set) var strays: [Stray] = []
+  package private(set) var unmatchedReplies: [UnmatchedReply] = []
   /// The messages between nodes and services, in the order in which they were sent.
-  private(set) var messages: [Message] = []
-  /// The time and position of the last message that each node sent.
-  private(set) var lastSaid: [NameNumber: (time: Int64, line: Int64)] = [:]
+  package private(set) var messages: [Message] = []
+  /// The time and position of the last message that each node or service sent.
+  package private(set) var lastSent: [NameNumber: (time: Int64, line: Int64)] = [:]
   /// The checkers' number of each node that a client has called.
   private var nodeNumbers: [NameNumber: UInt16] = [:]
   /// When the last message of a client was sent.
-  var end: Int64 { calls.compactMap { $0.last?.sentAt }.max() ?? 0 }
+  package var end: Int64 { calls.compactMap { $0.last?.sentAt }.max() ?? 0 }
 
   /// How many operations the requests belong to; a commit is part of the poll before it.
-  var operationCount: Int {
+  package var operationCount: Int {
     let commit: NameNumber = KnownName.commitOffsets.number
     return calls.lazy.joined().count { $0.type != commit }
   }
 
+  /// The requests, including those of the setup, to which no reply was sent.
+  package var unansweredCalls: [Call] {
+    ([setups] + calls).joined().filter { $0.answeredAt == nil }
+  }
+
+  /// The senders and receivers of `messages`, in ascending order.
+  package var peerNames: [NameNumber] {
+    Set(messages.map(\.source) + messages.map(\.destination)).sorted(on: \.self)
+  }
+
   /// The journal's time at the start of the run, once that is known.
-  var clock: Int64 = 0
+  package internal(set) var clock: Int64 = 0
 
   /// Whether the journal has every message of the run.
   ///
   /// Only then does a missing message prove anything.
   package private(set) var isComplete: Bool = true
   /// The files that cannot be read to their end, a sentence each.
-  private(set) var problems: [String] = []
+  package private(set) var problems: [String] = []
 
-  /// A journal of this size takes a second to read.
+  /// A journal of this size takes about a second to read.
   private static let largeByteCount: Int = 50_000_000
 
   /// Reads the journal in a directory; the journal is empty if there is no such directory.
@@ -126,30 +128,28 @@ package final class NetJournal {
   private func read() {
     var replies: [UInt64: Reply] = [:]
     var receipts: [(number: Int64, time: Int64)] = []
-    var parties: [Party?] = []
+    var clients: [UInt32?] = []
     var eventCount: Int64 = 0
     var lastEventID: Int64 = -1
-    for (place, file) in files.enumerated() {
-      var asked: [Call] = []
+    for (index, file) in files.enumerated() {
+      var requests: [Call] = []
       file.forEachEvent { event, offset in
-        let line = Int64(place) << Self.offsetBitCount | Int64(offset)
+        let line = Int64(index) << Self.offsetBitCount | Int64(offset)
         eventCount += 1
         lastEventID = max(lastEventID, event.id)
-        let source = party(event.source, &parties)
-        let destination = party(event.destination, &parties)
-        if case .client(let client) = destination {
-          if event.isSend { note(event, line) }
+        if let client: UInt32 = client(event.destination, cache: &clients) {
+          if event.isSend { recordSend(event, line) }
           guard let request = event.inReplyTo else {
             if event.isSend {
-              strays.append(
-                Stray(
+              unmatchedReplies.append(
+                UnmatchedReply(
                   client: client, node: event.source, request: nil, sentAt: event.time, line: line))
             }
             return
           }
-          let name = Self.name(client, request)
+          let key = Self.key(client, request)
           var reply =
-            replies[name]
+            replies[key]
             ?? Reply(
               node: event.source, line: line, isError: event.type == KnownName.error.number)
           // Only the first reply to a request counts.
@@ -159,8 +159,8 @@ package final class NetJournal {
             if reply.receivedAt == nil { reply.line = line }
             reply.receivedAt = reply.receivedAt ?? event.time
           }
-          replies[name] = reply
-        } else if case .client(let client) = source {
+          replies[key] = reply
+        } else if let client: UInt32 = client(event.source, cache: &clients) {
           guard event.isSend, let type = event.type else { return }
           let call = Call(
             client: client, node: event.destination, type: type, sentAt: event.time,
@@ -168,10 +168,10 @@ package final class NetJournal {
           if type == KnownName.`init`.number || type == KnownName.topology.number {
             setups.append(call)
           } else {
-            asked.append(call)
+            requests.append(call)
           }
         } else if event.isSend {
-          if source == .node { note(event, line) }
+          recordSend(event, line)
           messages.append(
             Message(
               number: event.message, source: event.source, destination: event.destination,
@@ -181,12 +181,12 @@ package final class NetJournal {
         }
       }
       if file.tornByteCount > 0 || file.byteCount == 0 { isComplete = false }
-      if let offset: Int = file.faultOffset {
+      if let offset: Int = file.errorOffset {
         problems.append(
           "\(PrintableText.of(file.path)) is damaged at byte \(offset); its later messages are missing."
         )
       }
-      if !asked.isEmpty { calls.append(asked) }
+      if !requests.isEmpty { calls.append(requests) }
     }
     if eventCount == 0 || lastEventID != eventCount - 1 || !problems.isEmpty { isComplete = false }
     connect(&replies)
@@ -198,21 +198,21 @@ package final class NetJournal {
 
   private func connect(_ replies: inout [UInt64: Reply]) {
     for worker in calls.indices {
-      for place in calls[worker].indices { connect(&calls[worker][place], &replies) }
+      for index in calls[worker].indices { connect(&calls[worker][index], &replies) }
     }
-    for place in setups.indices { connect(&setups[place], &replies) }
-    strays += replies.compactMap { name, reply in
+    for index in setups.indices { connect(&setups[index], &replies) }
+    unmatchedReplies += replies.compactMap { key, reply in
       reply.answeredAt.map {
-        Stray(
-          client: UInt32(name >> 32), node: reply.node,
-          request: Int64(Int32(truncatingIfNeeded: name)), sentAt: $0, line: reply.line)
+        UnmatchedReply(
+          client: UInt32(key >> 32), node: reply.node,
+          request: Int64(Int32(truncatingIfNeeded: key)), sentAt: $0, line: reply.line)
       }
     }
-    strays = strays.sorted(on: \.sentAt)
+    unmatchedReplies = unmatchedReplies.sorted(on: \.sentAt)
   }
 
   private func connect(_ call: inout Call, _ replies: inout [UInt64: Reply]) {
-    guard let reply = replies.removeValue(forKey: Self.name(call.client, call.number)) else {
+    guard let reply = replies.removeValue(forKey: Self.key(call.client, call.number)) else {
       return
     }
     call.answeredAt = reply.answeredAt
@@ -225,52 +225,47 @@ package final class NetJournal {
     let receipts = receipts.sorted(on: \.number)
     messages = messages.sorted(on: \.number)
     var next = 0
-    for place in messages.indices {
-      while next < receipts.count, receipts[next].number < messages[place].number { next += 1 }
-      if next < receipts.count, receipts[next].number == messages[place].number {
-        messages[place].receivedAt = receipts[next].time
+    for index in messages.indices {
+      while next < receipts.count, receipts[next].number < messages[index].number { next += 1 }
+      if next < receipts.count, receipts[next].number == messages[index].number {
+        messages[index].receivedAt = receipts[next].time
       }
     }
   }
 
-  private func note(_ event: JournalEvent, _ line: Int64) {
-    if event.time > lastSaid[event.source]?.time ?? .min {
-      lastSaid[event.source] = (event.time, line)
+  private func recordSend(_ event: JournalEvent, _ line: Int64) {
+    if event.time > lastSent[event.source]?.time ?? .min {
+      lastSent[event.source] = (event.time, line)
     }
   }
 
   // MARK: Names
 
   /// Combines a client and a `msg_id` into one key; a client numbers its requests from 1.
-  private static func name(_ client: UInt32, _ number: Int64) -> UInt64 {
+  private static func key(_ client: UInt32, _ number: Int64) -> UInt64 {
     UInt64(client) << 32 | UInt64(UInt32(truncatingIfNeeded: number))
   }
 
-  private func party(_ name: NameNumber, _ known: inout [Party?]) -> Party {
-    while known.count <= Int(name) { known.append(nil) }
-    if let party = known[Int(name)] { return party }
-    let party = Self.party(names[name])
-    known[Int(name)] = party
-    return party
+  /// Looks up the number of a client; `cache` has the result for each name, by its number.
+  private func client(_ name: NameNumber, cache: inout [UInt32?]) -> UInt32? {
+    while cache.count <= Int(name) {
+      cache.append(Self.client(named: names[NameNumber(cache.count)]))
+    }
+    return cache[Int(name)]
   }
 
   /// The checkers have tables that are as long as the highest client number.
   private static let clientCountMax: UInt32 = 1 << 24
-  private static let services = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"].map { Array($0.utf8) }
 
-  static func party(_ name: [UInt8]) -> Party {
-    if services.contains(name) { return .service }
-    if name.first == UInt8(ascii: "c"),
-      let client = UInt32(String(decoding: name.dropFirst(), as: UTF8.self)),
-      client < clientCountMax
-    {
-      return .client(client)
-    }
-    return .node
+  /// Returns 7 for `c7`, and `nil` for the name of a node or a service.
+  package static func client(named name: [UInt8]) -> UInt32? {
+    guard name.first == UInt8(ascii: "c") else { return nil }
+    return UInt32(String(decoding: name.dropFirst(), as: UTF8.self))
+      .flatMap { $0 < clientCountMax ? $0 : nil }
   }
 
   /// Returns the checkers' number for a node that a client has called.
-  func nodeNumber(_ name: NameNumber) -> UInt16 { nodeNumbers[name] ?? 0 }
+  package func nodeNumber(_ name: NameNumber) -> UInt16 { nodeNumbers[name] ?? 0 }
 
   /// Returns a distinct number for each name: 3 for `n3` if all names have that form, and otherwise its index.
   static func numbers(ofNodes names: [String]) -> [UInt16] {
@@ -284,19 +279,20 @@ package final class NetJournal {
   private static let offsetBitCount = 44
 }
 
-extension NetJournal: RecordedLines {
+extension NetJournal {
   /// The message at a position, such as that of a call's request or reply, as a line of JSON.
   package func line(at position: Int64) -> [UInt8]? {
-    place(position).flatMap { $0.file.line(at: $0.offset) }
+    location(position).flatMap { $0.file.line(at: $0.offset) }
   }
 
+  /// The time of the event at a position, in nanoseconds from the start of the run.
   package func time(at position: Int64) -> Int64? { event(at: position).map { $0.time - clock } }
 
-  func event(at position: Int64) -> JournalEvent? {
-    place(position).flatMap { $0.file.event(at: $0.offset) }
+  package func event(at position: Int64) -> JournalEvent? {
+    location(position).flatMap { $0.file.event(at: $0.offset) }
   }
 
-  private func place(_ position: Int64) -> (file: JournalFile, offset: Int)? {
+  private func location(_ position: Int64) -> (file: JournalFile, offset: Int)? {
     let file = Int(position >> Self.offsetBitCount)
     guard position >= 0, files.indices.contains(file) else { return nil }
     return (files[file], Int(position & (1 << Self.offsetBitCount - 1)))

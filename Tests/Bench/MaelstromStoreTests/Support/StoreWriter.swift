@@ -2,6 +2,7 @@ import Foundation
 import TestSupport
 
 @testable import MaelstromStore
+@testable import Stress
 
 /// Writes the folder of a run as Maelstrom leaves it, operation after operation.
 struct StoreWriter {

@@ -1,0 +1,188 @@
+import Checking
+import Explaining
+import MaelstromStore
+import Platform
+
+// The history records which operations failed and why. The journal adds their messages if it has them: an
+// interrupted run loses the end of each journal file, and a short run loses all of it.
+
+extension RunDiagnostics {
+  /// How many error replies are read to group them by their text.
+  private static let errorCountMax: Int = 20_000
+
+  /// A request that did not get its expected reply.
+  private struct Failure {
+    let kind: OperationError.Kind
+    let node: NameNumber
+    /// The request, if the journal has it.
+    let call: Call?
+    /// The index of the operation, if there is a history.
+    let operation: Int?
+  }
+
+  /// The error replies that have the same text.
+  private struct ErrorGroup {
+    var count: Int = 0
+    var types: Set<String> = []
+    let first: Failure
+  }
+
+  /// Returns the malformed replies, the timeouts and the error replies.
+  ///
+  /// - Parameter explainedNodes: the nodes whose timeouts have another explanation.
+  func failedRequests(explainedNodes: Set<NameNumber>) -> [Anomaly] {
+    let failures: [Failure] = index.operations.isEmpty ? journalFailures() : historyFailures()
+    let malformed: [Failure] = failures.filter { $0.kind == .malformedReply }
+    let timeouts: [Failure] = failures.filter {
+      $0.kind == .timeout && !explainedNodes.contains($0.node)
+    }
+    return anomaly(
+      .malformedReply, count: malformed.count,
+      malformed.prefix(Self.exampleCount).map(describeMalformed))
+      + anomaly(
+        .unanswered, count: timeouts.count, timeouts.prefix(Self.exampleCount).map(describeTimeout))
+      + errors(failures.filter { $0.kind == .errorReply })
+  }
+
+  private func journalFailures() -> [Failure] {
+    let end: Int64 = journal.end
+    return journal.calls.joined().compactMap { call in
+      let isOverdue: Bool =
+        journal.isComplete && call.answeredAt == nil && call.receivedAt == nil
+        && end - call.sentAt > Self.silenceMin
+      guard call.isError || isOverdue else { return nil }
+      return Failure(
+        kind: call.isError ? .errorReply : .timeout, node: call.node, call: call, operation: nil)
+    }
+  }
+
+  private func historyFailures() -> [Failure] {
+    index.failedOperations.compactMap { number in
+      let operation: IndexedOperation = index.operations[number]
+      guard let kind: OperationError.Kind = operation.error else { return nil }
+      // The last request decided the outcome.
+      let call: Call? = operation.calls.last.map { journal.calls[operation.worker][$0] }
+      let node: NameNumber = call?.node ?? self.number(of: nodeName(of: operation.process))
+      return Failure(kind: kind, node: node, call: call, operation: number)
+    }
+  }
+
+  private func nodeName(of process: Int32) -> String {
+    let nodes: [String] = log?.nodes ?? []
+    let node: Int = Int(parties.node(of: process))
+    return nodes.indices.contains(node) ? nodes[node] : "A node"
+  }
+
+  // MARK: Descriptions
+
+  private func details(of failure: Failure) -> HistoryIndex.Failure? {
+    failure.operation.flatMap { index.failures[$0] }
+  }
+
+  private func type(of failure: Failure) -> String {
+    if let call: Call = failure.call { return journal.names.text(of: call.type) }
+    return failure.operation.map { index.operations[$0].name.rawValue } ?? "request"
+  }
+
+  /// Names a request by its client or, if the journal lacks it, by its operation.
+  private func requestName(_ failure: Failure) -> String {
+    if let call: Call = failure.call { return "the \(type(of: failure)) of c\(call.client)" }
+    guard let number: Int = failure.operation else { return "a request" }
+    let operation: IndexedOperation = index.operations[number]
+    let value: String = details(of: failure).map { $0.value == "nil" ? "" : " \($0.value)" } ?? ""
+    return "the \(type(of: failure))\(value) of process \(operation.process) "
+      + "at \(ExplainedLine.seconds(operation.invoked)) s"
+  }
+
+  /// Returns the request and the reply, as far as the journal has them.
+  private func lines(of failure: Failure, replyNote: String) -> [ExplainedLine] {
+    guard let call: Call = failure.call else { return [] }
+    return [request(call, "")] + (call.reply == nil ? [] : [reply(call, replyNote)])
+  }
+
+  private func describeMalformed(_ failure: Failure) -> (explanation: Explanation, cause: String?) {
+    let reply: (reason: String?, body: String?)? = details(of: failure)?.error.malformedReply
+    let lines: [ExplainedLine] = lines(of: failure, replyNote: "this counts as no answer")
+    let body: String? = lines.count < 2 ? reply?.body : nil
+    let explanation: Explanation = Explanation(
+      summary: "\(journal.names.text(of: failure.node)) answered \(requestName(failure))"
+        + (body.map { " with \($0), which is malformed" } ?? " with a malformed reply")
+        + (reply?.reason.map { ": \($0)." } ?? "."),
+      lines: lines)
+    return (explanation, reply?.reason.map(Self.cause))
+  }
+
+  private static func cause(ofMalformedReply reason: String) -> String {
+    switch (reason.contains(" is missing"), reason.contains(" is one too many")) {
+    case (true, true): "A member has another name than in Maelstrom's doc/workloads.md."
+    case (true, false):
+      "The handler does not set the member, or the JSON library leaves it out because it is empty or 0."
+    case (false, true):
+      "The reply has an extra member, such as one that was copied from the request."
+    case (false, false): "A member has another type or value than in Maelstrom's doc/workloads.md."
+    }
+  }
+
+  private func describeTimeout(_ failure: Failure) -> (explanation: Explanation, cause: String?) {
+    let start: String =
+      "\(journal.names.text(of: failure.node)) did not answer \(requestName(failure))"
+    if let call: Call = failure.call, call.reply != nil {
+      return (
+        Explanation(summary: "\(start) in time.", lines: lines(of: failure, replyNote: "too late")),
+        "The node was too slow, or it waited too long for another node or a service."
+      )
+    }
+    if let call: Call = failure.call, let reply: MisdirectedReply = misdirectedReply(to: call) {
+      return (
+        Explanation(summary: "\(start): \(reply.reason).", lines: [request(call, ""), reply.line]),
+        reply.cause
+      )
+    }
+    let lines: [ExplainedLine] = failure.call.map { [request($0, "no answer")] } ?? []
+    guard journal.isComplete else {
+      let cause: String =
+        "The reply was late, or had a wrong dest or in_reply_to; or the request has no handler, or "
+        + "its handler failed or is blocked. The network journal is incomplete and does not show which."
+      let summary: String =
+        "\(journal.names.text(of: failure.node)) let \(requestName(failure)) time out."
+      return (Explanation(summary: summary, lines: lines), cause)
+    }
+    return (Explanation(summary: "\(start).", lines: lines), nil)
+  }
+
+  // MARK: Errors
+
+  private func errors(_ failures: [Failure]) -> [Anomaly] {
+    var groups: [String: ErrorGroup] = [:]
+    for failure in failures.prefix(Self.errorCountMax) {
+      let type: String = type(of: failure)
+      guard let error: ErrorReply = errorReply(of: failure), !error.isUsual(for: type) else {
+        continue
+      }
+      groups[error.text, default: ErrorGroup(first: failure)].count += 1
+      groups[error.text]?.types.insert(type)
+    }
+    let sorted: [(key: String, value: ErrorGroup)] = groups.sorted {
+      ($1.value.count, $0.key) < ($0.value.count, $1.key)
+    }
+    let qualifier: String = failures.count > Self.errorCountMax ? "at least " : ""
+    return anomaly(
+      .errorReply, count: sorted.reduce(0) { $0 + $1.value.count },
+      sorted.prefix(Self.exampleCount).map { text, group in
+        let times: String = group.count == 1 ? "once" : "\(group.count) times"
+        let types: String = group.types.sorted().joined(separator: ", ")
+        let explanation: Explanation = Explanation(
+          summary: "\(text): \(qualifier)\(times), in answer to \(types).",
+          lines: lines(of: group.first, replyNote: "the first of them"))
+        return (explanation, nil)
+      })
+  }
+
+  /// Reads an error from the journal if that is complete or the only source; otherwise from the history.
+  private func errorReply(of failure: Failure) -> ErrorReply? {
+    if let call: Call = failure.call, journal.isComplete || failure.operation == nil {
+      return call.reply.flatMap(journal.line).flatMap { ErrorReply($0) }
+    }
+    return details(of: failure).map { ErrorReply($0.error) }
+  }
+}

@@ -1,0 +1,118 @@
+import Checking
+import Explaining
+import MaelstromStore
+import Platform
+
+extension RunDiagnostics {
+  static let causeOfNoOutput: String =
+    "stdout is not flushed after each line, which most languages need for a pipe; or a line has no "
+    + "newline; or the node does not read stdin or has no handler for the request."
+
+  /// If the load never began, returns the nodes that did not answer `init` or `topology` properly.
+  ///
+  /// - Parameter explainedNodes: the nodes whose silence has another explanation.
+  func notStarted(explainedNodes: Set<NameNumber>) -> [Anomaly] {
+    guard journal.calls.isEmpty, index.operations.isEmpty else { return [] }
+    let found: [(explanation: Explanation, cause: String)] = journal.setups
+      .filter { !explainedNodes.contains($0.node) }.compactMap(describeSetup)
+    guard found.isEmpty, explainedNodes.isEmpty, let crash: String = log?.crash else {
+      return anomaly(.notStarted, found)
+    }
+    let explanation: Explanation = Explanation(summary: "Maelstrom says: \(crash)", lines: [])
+    let isUnanswered: Bool = crash.contains("to respond to an init message")
+    return anomaly(
+      isUnanswered ? .notStarted : .testCrashed,
+      [(explanation, isUnanswered ? Self.causeOfNoOutput : Self.cause(ofCrash: crash))])
+  }
+
+  /// Returns the cause if Java could not start the node's program; `error` is the errno of exec(2).
+  private static func cause(ofCrash crash: String) -> String? {
+    guard crash.contains("Cannot run program") else { return nil }
+    if crash.contains("error=2,") {
+      return "The program of --bin does not exist, or the interpreter on its #! line does not."
+    }
+    return crash.contains("error=13,") ? "--bin is not an executable file; see chmod +x." : nil
+  }
+
+  /// Describes what was received instead of an `init_ok` or a `topology_ok`; `nil` if nothing is wrong.
+  private func describeSetup(_ call: Call) -> (explanation: Explanation, cause: String)? {
+    let name = journal.names.text(of: call.node)
+    let type = journal.names.text(of: call.type)
+    if call.answeredAt != nil {
+      guard let bytes = call.reply.flatMap(journal.line) else { return nil }
+      let refusal = RefusedReply(bytes.bytes)
+      let found = refusal.value("type") ?? "missing"
+      if found == "\"\(type)_ok\"" { return nil }
+      let reason =
+        call.isError ? refusal.error : "type is \(found) and must be \"\(type)_ok\""
+      let reply = line(call.reply, call, .reply, at: call.answeredAt ?? 0, "", marking: "type")
+      return (
+        Explanation(
+          summary: "\(name) answered \(type) with something else: \(reason).",
+          lines: [request(call, ""), reply]),
+        call.isError
+          ? "See the text of the error." : "The type of a reply is that of its request and _ok."
+      )
+    }
+    if let reply = misdirectedReply(to: call) {
+      return (
+        Explanation(
+          summary: "\(name) did not answer \(type): \(reply.reason).",
+          lines: [request(call, ""), reply.line]), reply.cause
+      )
+    }
+    // If the run was interrupted, the node may not have had enough time.
+    guard journal.isComplete, log == nil || log?.crash != nil else { return nil }
+    let hasSpoken = journal.lastSent[call.node] != nil
+    return (
+      Explanation(
+        summary: "\(name) did not answer \(type)"
+          + (hasSpoken ? "." : ", and nothing came from its stdout."),
+        lines: [request(call, "no answer")]),
+      hasSpoken
+        ? "\(type) has no handler, or its handler waits for something." : Self.causeOfNoOutput
+    )
+  }
+
+  /// A message that was meant as the reply to a request, but has a wrong `dest` or `in_reply_to`.
+  struct MisdirectedReply {
+    let line: ExplainedLine
+    let reason: String
+    let cause: String
+  }
+
+  /// Finds a message that appears to be meant as the reply to a request, and explains why it does not count.
+  func misdirectedReply(to call: Call) -> MisdirectedReply? {
+    let times = call.sentAt...call.sentAt + Self.patience
+    let unmatched = journal.unmatchedReplies.first {
+      $0.node == call.node && times.contains($0.sentAt)
+        && ($0.client == call.client || $0.request == call.number)
+    }
+    if let unmatched, unmatched.client == call.client {
+      let reason = journal.line(at: unmatched.line).flatMap {
+        RefusedReply($0.bytes).reason(answering: Int(call.number))
+      }
+      guard let reason else { return nil }
+      return said(unmatched.line, at: unmatched.sentAt, "", marking: Self.inReplyTo).map {
+        MisdirectedReply(
+          line: $0, reason: reason,
+          cause: "A reply has the msg_id of its request as in_reply_to, as the number that it is.")
+      }
+    }
+    let toItself = journal.messages.first {
+      $0.source == call.node && $0.destination == call.node && times.contains($0.sentAt)
+    }
+    let other = unmatched.map { ($0.line, $0.sentAt) } ?? toItself.map { ($0.line, $0.sentAt) }
+    guard let other, let bytes = journal.line(at: other.0),
+      RefusedReply(bytes.bytes).reason(answering: Int(call.number)) == nil,
+      let line = said(other.0, at: other.1, "", marking: [.member("dest")]), let route = line.route
+    else { return nil }
+    return MisdirectedReply(
+      line: line, reason: "dest is \(route.destination) and must be c\(call.client)",
+      cause: "A reply goes to the src of its request.")
+  }
+
+  /// The longest time that Maelstrom waits for a reply.
+  private static let patience: Int64 = 10_000_000_000
+  private static let inReplyTo: [JSONStep] = [.member("body"), .member("in_reply_to")]
+}
