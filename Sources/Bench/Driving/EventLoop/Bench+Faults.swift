@@ -58,12 +58,13 @@ extension Bench {
       if let place { injectedFaults[place].end = load.now.nanoseconds }
     }
     switch event {
-    case .partition(let grudge): load.network.cut(grudge.links, for: .partition, at: load.now)
-    case .heal: load.network.heal(.partition, at: load.now)
-    case .oneWay(let cut): load.network.cut(cut.links, for: .oneWay, at: load.now)
-    case .healOneWay: load.network.heal(.oneWay, at: load.now)
-    case .cutServices(let struck): load.network.cutServices(from: struck, at: load.now)
-    case .healServices: load.network.heal(.services, at: load.now)
+    case .partition(let grudge):
+      load.router.network.cut(grudge.links, for: .partition, at: load.now)
+    case .heal: load.router.network.heal(.partition, at: load.now)
+    case .oneWay(let cut): load.router.network.cut(cut.links, for: .oneWay, at: load.now)
+    case .healOneWay: load.router.network.heal(.oneWay, at: load.now)
+    case .cutServices(let struck): load.router.network.cutServices(from: struck, at: load.now)
+    case .healServices: load.router.network.heal(.services, at: load.now)
     case .pause(let struck):
       let table: ProcessTable = trackProcesses()
       for node in struck {
@@ -103,11 +104,11 @@ extension Bench {
     load.suspend(node)
     _ = nodes[node].process.end(in: table)
     nodes[node].isRunning = false
-    load.network.setRunning(false, node: node, at: load.now)
+    load.router.network.setRunning(false, node: node, at: load.now)
     nodes[node].initDeadline = nil
     readRest(of: node)
-    load.giveUp(of: node)
-    load.outboxes[node].removeAll()
+    load.abandonOperations(of: node)
+    load.router.outboxes[node].removeAll()
   }
 
   /// Restarts a killed node, which has lost all state that it did not persist.
@@ -118,9 +119,9 @@ extension Bench {
         program: program, arguments: options.nodeArguments,
         standardError: options.standardError)
       nodes[node].run(process)
-      load.network.setRunning(true, node: node, at: load.now)
+      load.router.network.setRunning(true, node: node, at: load.now)
       nodes[node].initDeadline = clock.now() + Load.initTimeoutNanoseconds
-      load.outboxes[node].removeAll()
+      load.router.outboxes[node].removeAll()
       load.requestInitialization(of: node)
     } catch {
       nodes[node].isGone = true

@@ -26,7 +26,7 @@ extension Bench {
       guard !load.traffic[node].isFloodReported,
         let flood: NodeTraffic.Flood = load.traffic[node].flood(
           hasClientTimedOut: hasClientTimedOut,
-          isClientWaiting: load.outstandingCount > 0 || isEndOfRun)
+          isClientWaiting: load.clients.outstandingCount > 0 || isEndOfRun)
       else { continue }
       load.traffic[node].isFloodReported = true
       report(flood, of: node)
@@ -37,7 +37,7 @@ extension Bench {
   private mutating func report(_ flood: NodeTraffic.Flood, of node: Int) {
     let line: [UInt8] = load.replySpool.line(at: load.traffic[node].latestPosition) ?? []
     let destination: [UInt8] = ObjectMember.value("dest", of: line.bytes) ?? []
-    let unreadByteCount: Int = load.outboxes[node].pendingCount
+    let unreadByteCount: Int = load.router.outboxes[node].pendingCount
     var detail: String =
       "\(nodes[node].name) sent \(Quantity.grouped(flood.messageCount)) messages in "
       + "\(Quantity.fixed(flood.seconds, digits: 1)) s, the latest to "
@@ -46,6 +46,6 @@ extension Bench {
     if unreadByteCount > Descriptor.pipeByteCountMax {
       detail += "; it has not read \(Quantity.size(unreadByteCount)) of its input"
     }
-    if let fault = load.note(.flood, of: node, detail, unfinished: line.bytes) { tell(fault) }
+    if let fault = load.record(.flood, of: node, detail, unfinished: line.bytes) { tell(fault) }
   }
 }

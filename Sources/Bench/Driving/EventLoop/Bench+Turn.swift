@@ -27,7 +27,7 @@ extension Bench {
       apply(event)
       load.beginDue()
     }
-    load.deliverDue()
+    load.router.deliverDue(at: load.now)
     flushAll()
     // Check this before reading, because a node may have written just before it went to sleep.
     let mayRelease = isHeldMessageDue
@@ -57,9 +57,9 @@ extension Bench {
   private mutating func takeLines(of node: Int) {
     setTime()
     let flushByteCount = flushByteCount
-    while !load.mutedNodes[node], let taken = load.takeLine(from: &nodes[node].input, of: node) {
-      if let fault = taken.fault { tell(fault) }
-      if load.outboxes[node].pendingCount >= flushByteCount { flush(node) }
+    while !load.mutedNodes[node], let taken = load.receiveLine(from: &nodes[node].input, of: node) {
+      if let fault = taken.violation { tell(fault) }
+      if load.router.outboxes[node].pendingCount >= flushByteCount { flush(node) }
     }
     nodes[node].drain.noteRead(position: nodes[node].input.position, at: patience.now)
     if nodes[node].input.isLineTooLong { note(.endlessLine, of: node) }
@@ -70,7 +70,7 @@ extension Bench {
   @discardableResult
   mutating func setTime() -> Instant {
     let now = clock.now()
-    load.advance(to: now, patience: patience.now)
+    load.advance(to: now, timeoutTime: patience.now)
     return now
   }
 
@@ -110,14 +110,14 @@ extension Bench {
 
   /// Writes as much of a node's outbox as its pipe takes.
   private mutating func flush(_ node: Int) {
-    guard load.outboxes[node].pendingCount > 0 else { return }
-    guard nodes[node].isRunning else { return load.outboxes[node].removeAll() }
+    guard load.router.outboxes[node].pendingCount > 0 else { return }
+    guard nodes[node].isRunning else { return load.router.outboxes[node].removeAll() }
     guard !nodes[node].isGone, nodes[node].inputClosedAt == nil,
-      load.outboxes[node].write(to: nodes[node].process.input)
+      load.router.outboxes[node].write(to: nodes[node].process.input)
     else {
       // Its last output is still in the pipe. The end of stdout or a later tick reports the failure.
       if nodes[node].inputClosedAt == nil { nodes[node].inputClosedAt = clock.now() }
-      load.outboxes[node].removeAll()
+      load.router.outboxes[node].removeAll()
       return
     }
   }
@@ -129,13 +129,14 @@ extension Bench {
     let now = clock.now()
     var until = min(nextTick, deadline)
     var precision = Sleeper.Precision.millisecond
-    if let rate = options.ratePerSecond, let due = load.nextDueTime, due < until {
+    if let due = load.nextDueTime, due < until {
       until = due
-      precision = .periodic(.nanoseconds(inSeconds: 1 / rate))
+      if let rate = options.ratePerSecond, rate > 0 {
+        precision = .periodic(.nanoseconds(inSeconds: 1 / rate))
+      }
     }
     if load.mayBegin, let due = schedule?.nextTime, due < until { until = due }
-    if let due = load.nextReplayTime, due < until { until = due }
-    if let due = load.network.nextDeadline, due < until {
+    if let due = load.router.network.nextDeadline, due < until {
       until = due
       precision = .periodic(due.since(now))
     }
@@ -148,7 +149,7 @@ extension Bench {
   private mutating func sleep(_ nanoseconds: UInt64, _ precision: Sleeper.Precision) {
     for node in 0..<nodes.count {
       if isHeard(node) { sleeper.listen(to: nodes[node].process.output, for: POLLIN) }
-      if load.outboxes[node].pendingCount > 0 {
+      if load.router.outboxes[node].pendingCount > 0 {
         sleeper.listen(to: nodes[node].process.input, for: POLLOUT)
       }
       if nodes[node].logPieceCount > 0, let errors = nodes[node].process.errors {
@@ -174,7 +175,7 @@ extension Bench {
     recordNodeActivity()
     for node in 0..<nodes.count {
       let timeoutCount = load.figures.timeoutCount
-      load.giveUpOverdue(of: node, drainedAt: drainedAt(node))
+      load.timeOutOverdueRequests(of: node, drainedAt: drainedAt(node))
       if load.figures.timeoutCount > timeoutCount {
         noteMissingNewline(of: node, now)
         noteSilence(of: node)
@@ -225,7 +226,7 @@ extension Bench {
   /// Reports an unterminated line, because a node that omits newlines appears not to answer at all.
   private mutating func noteMissingNewline(of node: Int, _ now: Instant) {
     guard isHeard(node), !nodes[node].input.unfinishedLine.bytes.isEmpty,
-      load.faults.count(of: .noNewline) == 0,
+      load.violations.count(of: .noNewline) == 0,
       now.since(nodes[node].latestReadAt) > Self.silenceNanoseconds
     else { return }
     note(.noNewline, of: node)
@@ -234,7 +235,7 @@ extension Bench {
   /// Reports, once, a node that has written nothing since the load began.
   private mutating func noteSilence(of node: Int) {
     guard isHeard(node), nodes[node].input.unfinishedLine.bytes.isEmpty,
-      nodes[node].latestReadAt < load.startedAt, !nodes[node].isToldSilent
+      nodes[node].latestReadAt < load.mainPhase.lowerBound, !nodes[node].isToldSilent
     else { return }
     nodes[node].isToldSilent = true
     note(.silent, of: node)
@@ -242,7 +243,7 @@ extension Bench {
 
   mutating func note(_ kind: ProtocolViolationKind, of node: Int, _ detail: String = "") {
     setTime()
-    if let fault = load.note(kind, of: node, detail, behind: &nodes[node].input) { tell(fault) }
+    if let fault = load.record(kind, of: node, detail, behind: &nodes[node].input) { tell(fault) }
   }
 
   /// Reports a protocol violation at once, or defers it during `init` until it is known whether the run
@@ -258,7 +259,7 @@ extension Bench {
     nodes[node].isGone = true
     // A pipe closes shortly before its process can be waited for, and a node may write a lot to stderr before
     // it exits. Once one node has closed its stdout and kept running, the others are not waited for.
-    let isFirst: Bool = load.faults.count(of: .outputClosed) == 0
+    let isFirst: Bool = load.violations.count(of: .outputClosed) == 0
     let deadline = clock.now() + (isFirst ? Self.endingNanoseconds : 0)
     var ending = nodes[node].process.endingIfAny()
     while ending == nil, clock.now() < deadline {

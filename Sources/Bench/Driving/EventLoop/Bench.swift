@@ -106,11 +106,11 @@ package struct Bench: ~Copyable {
     if !isOver { readEverything() }
     isCutShort = isInterruptedAgain || expiredPhase != nil
     detectFloods(at: setTime(), isEndOfRun: true)
-    load.giveUpAll()
+    load.abandonAllOperations()
     lookAfterNodes()
     endNodes()
     // Flush the spools, so that their files are complete if the bench crashes during checking.
-    load.requestSpool.settle()
+    load.router.requestSpool.settle()
     load.replySpool.settle()
     progress.finish()
   }
@@ -128,7 +128,7 @@ package struct Bench: ~Copyable {
 
   /// Preserves the spools' files if the bench crashes and cannot check the run.
   func keepLinesAfterCrash() {
-    load.requestSpool.keepAfterCrash(as: "requests")
+    load.router.requestSpool.keepAfterCrash(as: "requests")
     load.replySpool.keepAfterCrash(as: "replies")
   }
 
@@ -136,9 +136,9 @@ package struct Bench: ~Copyable {
   mutating func rescue(from signal: Int32) {
     crash = "it was ended by signal \(signal), \(SignalText.of(signal))"
     isCutShort = true
-    load.requestSpool.settle()
+    load.router.requestSpool.settle()
     load.replySpool.settle()
-    load.giveUpAll()
+    load.abandonAllOperations()
     outcomes.removeAll()
     for node in 0..<nodes.count {
       let ending = nodes[node].process.end()
@@ -149,17 +149,17 @@ package struct Bench: ~Copyable {
 
   package var record: RunRecord {
     RunRecord(
-      workload: load.workload, requests: load.requestSpool, replies: load.replySpool,
-      messages: load.network.log)
+      workload: load.workload, requests: load.router.requestSpool, replies: load.replySpool,
+      messages: load.router.network.log)
   }
 
   package var result: RunResult {
     RunResult(
       options: options, workload: load.workload.facts, program: program, seed: seed,
       figures: load.figures,
-      timeline: load.timeline.intervals, faults: load.faults, failures: load.failures,
+      timeline: load.timeline.intervals, faults: load.violations, failures: load.failures,
       secondReading: load.secondReading,
-      final: final, network: load.networkCounts, messageKinds: load.messageKinds.names,
+      final: final, network: load.router.counts, messageKinds: load.router.messageKinds.names,
       injectedFaults: injectedFaults, nodes: outcomes, isInterrupted: Interrupt.count > 0,
       isCutShort: isCutShort, expiredPhase: expiredPhase,
       crash: crash)
@@ -248,7 +248,7 @@ package struct Bench: ~Copyable {
     load.stopBeginning()
     endFaultsOfNodes()
     limitPhase("Waiting for the last replies of the load")
-    while load.outstandingCount > 0 || load.holding.isUnderWay, !isOver { turn() }
+    while load.clients.outstandingCount > 0 || load.router.holding.isUnderWay, !isOver { turn() }
     phaseLimit = nil
     load.endMainPhase()
     if load.workload.facts.finalSubject != nil { healNetwork() }
@@ -266,7 +266,7 @@ package struct Bench: ~Copyable {
   /// Duplicate replies are awaited only briefly. A reply to a client that has since crashed mutes its node.
   private mutating func rest() {
     var nanoseconds: UInt64 = 0
-    if load.faults.count(of: .unexpectedReply) + load.faults.count(of: .lateReply) > 0 {
+    if load.violations.count(of: .unexpectedReply) + load.violations.count(of: .lateReply) > 0 {
       nanoseconds = Self.momentNanoseconds
     }
     if load.workload.facts.finalSubject != nil, let seconds = options.recoverySeconds {
@@ -278,7 +278,7 @@ package struct Bench: ~Copyable {
     let start = clock.now()
     while clock.now() < start + nanoseconds / 2, !isOver { turn() }
     // By now, nearly all updates should have reached all nodes.
-    let counts = load.network.counts
+    let counts = load.router.network.counts
     while clock.now() < start + nanoseconds, !isOver { turn() }
     if nanoseconds >= Self.quietNanoseconds { noteRestlessness(since: counts, nanoseconds / 2) }
   }
@@ -288,7 +288,7 @@ package struct Bench: ~Copyable {
     let counts = (0..<nodes.count).map { node in
       (0..<nodes.count).reduce(0) { sum, other in
         let link = (Endpoint.node(node), Endpoint.node(other))
-        let after = load.network.counts.link(from: link.0, to: link.1)?.sent ?? 0
+        let after = load.router.network.counts.link(from: link.0, to: link.1)?.sent ?? 0
         return sum + after - (before.link(from: link.0, to: link.1)?.sent ?? 0)
       }
     }
@@ -326,7 +326,7 @@ package struct Bench: ~Copyable {
     )
     while patience.now < deadline, !load.isFinalPhaseOver, !isOver { turn() }
     load.stopBeginning()
-    while load.outstandingCount > 0, !isOver { turn() }
+    while load.clients.outstandingCount > 0, !isOver { turn() }
     final = FinalPhaseFigures(
       seconds: clock.now().seconds(since: start), subjectCount: load.workload.finalSubjectCount(),
       readerCount: load.finalReaderCount,

@@ -18,14 +18,14 @@ extension Load {
   private mutating func joinFinalPhase(_ slot: Int) {
     replaceIfGone(slot)
     if workload.facts.crashesBeforeFinalPhase { crash(slot) }
-    clients[slot].finalStanding = .underWay
+    clients[slot].finalState = .underWay
     workload.joinFinalPhase(slot)
     continueFinal(slot)
   }
 
   /// The number of clients that have completed their final reads.
   var finishedReaderCount: Int {
-    (0..<clients.count).count { clients[$0].finalStanding == .done }
+    (0..<clients.count).count { clients[$0].finalState == .done }
   }
 
   /// Whether every client that takes part is done.
@@ -35,24 +35,24 @@ extension Load {
   var isFinalPhaseOver: Bool {
     if finishedReaderCount == finalReaderCount { return true }
     guard let trial = options.trial, trial.replyTimeoutNanoseconds != nil else { return false }
-    return !trial.waitsForMissing && outstandingCount == 0
+    return !trial.waitsForMissing && clients.outstandingCount == 0
   }
 
   /// Starts the next final operation of an idle client, unless it is paused.
   mutating func continueFinal(_ slot: Int) {
-    guard clients[slot].finalStanding == .underWay, clients[slot].resumesAt == nil, !isOver
+    guard clients[slot].finalState == .underWay, clients[slot].resumesAt == nil, !isOver
     else { return }
-    goOnFinally(slot, isAfterPause: false)
+    beginFinalStep(slot, isAfterPause: false)
   }
 
-  private mutating func goOnFinally(_ slot: Int, isAfterPause: Bool) {
+  private mutating func beginFinalStep(_ slot: Int, isAfterPause: Bool) {
     replaceIfGone(slot)
     let moment = clients[slot].moment(.ok, at: stamp())
     switch workload.nextFinal(slot, moment, isAfterPause) {
     case .operation(let request): begin(request, slot, dueAt: now, at: stamp())
     case .pause: pauseFinal(slot)
     case .done:
-      clients[slot].finalStanding = .done
+      clients[slot].finalState = .done
       let next = slot + workload.facts.finalClientsAtOnce
       if next < finalReaderCount { joinFinalPhase(next) }
     }
@@ -71,8 +71,8 @@ extension Load {
     for slot in 0..<clients.count {
       guard let time = clients[slot].resumesAt, time <= now else { continue }
       clients[slot].resumesAt = nil
-      guard clients[slot].finalStanding == .underWay else { continue }
-      goOnFinally(slot, isAfterPause: true)
+      guard clients[slot].finalState == .underWay else { continue }
+      beginFinalStep(slot, isAfterPause: true)
     }
   }
 }

@@ -41,11 +41,11 @@ extension Load {
   ///
   /// At the first start the client has the node's number; after a restart it has a new name.
   mutating func requestInitialization(of node: Int) {
-    let client = phase == .initial ? node : clients.nameOfPassingClient()
+    let client = phase == .initial ? node : clients.allocateName()
     initializations[node] = Initialization(client: client, standing: .underWay)
     let names = nodes.all.map { "\"\($0)\"" }
     let members = "\"node_id\":\(names[node]),\"node_ids\":[\(names.joined(separator: ","))]"
-    ask(node, "init", members, from: client)
+    send(to: node, "init", members, from: client)
   }
 
   /// Sends the workload's setup request to every node; returns false if it has none.
@@ -54,17 +54,17 @@ extension Load {
     for node in 0..<nodes.count {
       let client = nodes.count + node
       initializations[node] = Initialization(client: client, isSetup: true, standing: .underWay)
-      ask(node, request.type, request.members, from: client)
+      send(to: node, request.type, request.members, from: client)
     }
     return true
   }
 
   /// Sends the single request of an `init` or setup client.
-  private mutating func ask(
-    _ node: Int, _ type: StaticString, _ members: String, from client: Int
+  private mutating func send(
+    to node: Int, _ type: StaticString, _ members: String, from client: Int
   ) {
     let sender = RequestSender(name: client, node: node, messageID: 1)
-    sendAtOnce(type, sender) { $0.append(Array(members.utf8).bytes) }
+    router.sendDirectly(type, sender) { $0.append(Array(members.utf8).bytes) }
   }
 
   /// The first node whose `init` or setup request got an unexpected reply.
@@ -75,7 +75,7 @@ extension Load {
   }
 
   /// Handles a line as the reply to `init` or the setup request; returns false if the client awaits neither.
-  mutating func takeInitialization(_ line: InputBuffer.Line, to client: Int) -> Bool {
+  mutating func receiveInitialization(_ line: InputBuffer.Line, to client: Int) -> Bool {
     guard
       let node = initializations.firstIndex(where: {
         $0.client == client && $0.standing == .underWay
@@ -104,7 +104,7 @@ extension Load {
   }
 
   /// Fails the initialisation if a node sends its reply to a node instead of the waiting client.
-  mutating func noteStrayAnswer(_ line: InputBuffer.Line, of node: Int) {
+  mutating func rejectMisdirectedReply(_ line: InputBuffer.Line, of node: Int) {
     guard [.initOK, .topologyOK].contains(reply.kind), initializations[node].standing == .underWay
     else { return }
     let reason = "dest must be the src of the request, c\(initializations[node].client)"

@@ -1,6 +1,7 @@
 import Explaining
 import Checking
 import Cluster
+import FastJSON
 import NodeServices
 import Platform
 
@@ -9,8 +10,8 @@ import Platform
 // body well-formed.
 
 /// The result of handling a line: its protocol violation, if that is among the first of its kind.
-struct TakenLine {
-  let fault: ProtocolViolation?
+struct ReceivedLine {
+  let violation: ProtocolViolation?
 }
 
 extension Load {
@@ -18,29 +19,29 @@ extension Load {
   ///
   /// A line borrows its buffer, so it is fetched here. If `Bench` fetched it, the borrow would block access
   /// to the bench's other properties.
-  mutating func takeLine(from input: inout InputBuffer, of node: Int) -> TakenLine? {
+  mutating func receiveLine(from input: inout InputBuffer, of node: Int) -> ReceivedLine? {
     guard let read = input.nextLine() else { return nil }
     let position = replySpool.appendLine(read.bytes)
     let line = InputBuffer.Line(bytes: read.bytes, position: Int64(position))
-    return TakenLine(fault: take(line, of: node))
+    return ReceivedLine(violation: receive(line, of: node))
   }
 
   /// Handles one line from a node; the line's position is its position in the spool.
   ///
   /// - Returns: the line's protocol violation, if that is among the first of its kind.
-  mutating func take(_ line: InputBuffer.Line, of node: Int) -> ProtocolViolation? {
+  mutating func receive(_ line: InputBuffer.Line, of node: Int) -> ProtocolViolation? {
     let isSampled = secondReading.isDue(byteCount: line.bytes.byteCount)
     let defect = ReplyReader.read(line.bytes, from: nodes, into: &reply, workload.readMember)
     if isSampled, defect == nil {
       secondReading.compare(line.bytes, from: nodes, with: reply, workload.bodyDifference)
     }
-    var fault: ProtocolViolation?
+    var violation: ProtocolViolation?
     if let defect {
-      fault = add(defect.kind, defect.detail, line, of: node)
+      violation = add(defect.kind, defect.detail, line, of: node)
       if defect.kind == .notUTF8 || defect.kind == .controlCharacter {
-        return takeMended(line, of: node) ?? fault
+        return receiveRepaired(line, of: node) ?? violation
       }
-      if defect.kind != .trailingBytes { return fault }
+      if defect.kind != .trailingBytes { return violation }
     }
     switch reply.source {
     case .node, .service: break
@@ -48,35 +49,37 @@ extension Load {
     case .client, .stranger: return add(.unknownSource, "", line, of: node)
     }
     if reply.source != .node(node), phase != .initial {
-      let isAsked = reply.destination == .node(node)
-      let detail = isAsked ? "src and dest stand as in the request: a reply swaps them" : ""
-      fault = add(.foreignSource, detail, line, of: node) ?? fault
+      let isEchoed = reply.destination == .node(node)
+      let detail = isEchoed ? "src and dest are those of the request; a reply must swap them" : ""
+      violation = add(.foreignSource, detail, line, of: node) ?? violation
     }
     options.trace.sent(line.bytes)
     switch reply.destination {
     case .client(let name):
-      options.trace.received(line.bytes)
-      directMessageCount += 1
+      router.countReply(line.bytes)
       if !phase.isFinal {
         figures.replyCount += 1
         figures.replyByteCount += line.bytes.byteCount + 1
       }
-      if let slot = clients.slot(named: name) { return deliver(line, of: node, to: slot) ?? fault }
-      if takeInitialization(line, to: name) { return fault }
+      if let slot = clients.slot(named: name) {
+        return deliver(line, of: node, to: slot) ?? violation
+      }
+      if receiveInitialization(line, to: name) { return violation }
       // The setup clients exist until the end of the run, but expect no further replies.
-      if setupClients.contains(name) { return add(.unexpectedReply, "", line, of: node) }
+      if clients.setupNames.contains(name) { return add(.unexpectedReply, "", line, of: node) }
       guard clients.haveSeen(name: name) else {
         return add(.unknownDestination, "c\(name)", line, of: node)
       }
       if reply.kind == .initOK { return add(.secondInitOK, "", line, of: node) }
       let isOfInit = initializations.contains { $0.client == name }
-      let detail = isOfInit ? "c\(name), which sent init alone and has had its answer" : "c\(name)"
+      let detail =
+        isOfInit ? "c\(name), which sent only init and has received its reply" : "c\(name)"
       return add(.clientGone, detail, line, of: node)
     case .node(let receiver):
       if phase == .initial {
-        noteStrayAnswer(line, of: node)
+        rejectMisdirectedReply(line, of: node)
         if registerPeerMessage(from: node, to: receiver) {
-          fault = add(.earlyMessage, "", line, of: node) ?? fault
+          violation = add(.earlyMessage, "", line, of: node) ?? violation
         }
       }
       traffic[node].countMessage(at: line.position)
@@ -87,15 +90,47 @@ extension Load {
     case .stranger:
       let services = Services.Name.allCases.map(\.rawValue).joined(separator: ", ")
       return add(
-        .unknownDestination, "there are nodes, clients and \(services)", line, of: node)
+        .unknownDestination, "the destinations are nodes, clients and \(services)", line, of: node)
     }
-    return fault
+    return violation
+  }
+
+  /// Forwards the message on a line, without any trailing bytes, to a node or a service.
+  private mutating func forward(
+    _ line: InputBuffer.Line, _ defect: ReplyReader.Defect?, to destination: Endpoint
+  ) {
+    var message: RawSpan = line.bytes
+    if defect?.kind == .trailingBytes {
+      var scanner: JSONScanner = JSONScanner(line.bytes)
+      if let slice: JSONSlice = try? scanner.value() { message = line.bytes.extracting(slice) }
+    }
+    router.forward(
+      message, reply, position: line.position, to: destination, at: now, (phase, begunCount))
   }
 
   /// Handles a line after repairing the defects that Maelstrom tolerates.
-  private mutating func takeMended(_ line: InputBuffer.Line, of node: Int) -> ProtocolViolation? {
+  private mutating func receiveRepaired(_ line: InputBuffer.Line, of node: Int)
+    -> ProtocolViolation?
+  {
     let text = RepairedLine.text(of: line.bytes.copy)
-    return take(InputBuffer.Line(bytes: text.bytes, position: line.position), of: node)
+    return receive(InputBuffer.Line(bytes: text.bytes, position: line.position), of: node)
+  }
+
+  /// Records a protocol violation that is not tied to a message, with the node's unterminated line.
+  mutating func record(
+    _ kind: ProtocolViolationKind, of node: Int, _ detail: String, behind input: inout InputBuffer
+  ) -> ProtocolViolation? {
+    record(kind, of: node, detail, unfinished: input.unfinishedLine.bytes)
+  }
+
+  /// Records a protocol violation with the start of a line, and mutes the node if the violation requires that.
+  mutating func record(
+    _ kind: ProtocolViolationKind, of node: Int, _ detail: String = "", unfinished: RawSpan
+  ) -> ProtocolViolation? {
+    if kind.consequence == .mutesNode { mute(node) }
+    return violations.add(
+      kind, of: nodes.name(of: node), time: now.nanoseconds, detail: detail,
+      line: unfinished.isEmpty ? nil : unfinished)
   }
 
   /// Records a protocol violation with its line, and mutes the node if the violation requires that.
@@ -103,7 +138,7 @@ extension Load {
     _ kind: ProtocolViolationKind, _ detail: String, _ line: InputBuffer.Line, of node: Int
   ) -> ProtocolViolation? {
     if kind.consequence == .mutesNode { mute(node) }
-    return faults.add(
+    return violations.add(
       kind, of: nodes.name(of: node), time: now.nanoseconds, detail: detail, line: line.bytes)
   }
 
@@ -138,29 +173,28 @@ extension Load {
       return add(.malformedReply, reason, line, of: node)
     }
     let time = stamp()
-    let next = workload.take(slot, line, time, &replyFaults)
-    let fault = replyFaults.isEmpty ? nil : addReplyFaults(line, of: node)
+    let next = workload.take(slot, line, time, &replyViolations)
+    let violation = replyViolations.isEmpty ? nil : addReplyViolations(line, of: node)
     if let next {
-      clients[slot].request = nil
-      outstandingCount -= 1
+      clients.endRequest(by: slot)
       makeRequest(next, slot)
     } else {
       endOperation(slot, outcome: .ok)
       becomeIdle(slot)
     }
-    return fault
+    return violation
   }
 
   /// Records the violations that the workload found in a reply.
-  private mutating func addReplyFaults(
+  private mutating func addReplyViolations(
     _ line: InputBuffer.Line, of node: Int
   ) -> ProtocolViolation? {
-    var fault: ProtocolViolation?
-    for kind in replyFaults {
-      fault = add(kind, workload.detail(kind, requestSpool), line, of: node) ?? fault
+    var violation: ProtocolViolation?
+    for kind in replyViolations {
+      violation = add(kind, workload.detail(kind, router.requestSpool), line, of: node) ?? violation
     }
-    replyFaults.removeAll(keepingCapacity: true)
-    return fault
+    replyViolations.removeAll(keepingCapacity: true)
+    return violation
   }
 
   private mutating func addUnawaitedReply(
@@ -169,7 +203,7 @@ extension Load {
     traffic[node].countMessage(at: line.position)
     let request: RequestID = RequestID(client: clients[slot].name, messageID: reply.inReplyTo)
     if reply.present.contains(.inReplyTo), !reply.wrong.contains(.inReplyTo),
-      timedOutRequests.remove(request) != nil
+      clients.timedOutRequests.remove(request) != nil
     {
       return add(.lateReply, "", line, of: node)
     }
@@ -177,8 +211,8 @@ extension Load {
   }
 
   private func unexpectedDetail(_ slot: Int, _ line: InputBuffer.Line) -> String {
-    if clients[slot].isGone { return "its client gave up waiting for it" }
-    guard clients[slot].request != nil else { return "its client waits for nothing" }
+    if clients[slot].isGone { return "its client has timed out" }
+    guard clients[slot].request != nil else { return "its client has no outstanding request" }
     return RefusedReply(line.bytes).reason(answering: clients[slot].messageID) ?? ""
   }
 }

@@ -6,11 +6,15 @@ import Platform
 
 /// The state machine of the load for all workloads, independent of pipes and clocks.
 ///
-/// It decides which client acts next, matches replies to requests, and collects the statistics. The event
-/// loop passes it the time and the nodes' lines; it appends requests to `outboxes`. A client whose operation
-/// has completed begins the next at once (closed loop), or waits until one is due (open loop; see
-/// Load+OpenLoop.swift and Pacer.swift). After warm-up, reading a reply and appending the next request
-/// allocates nothing, except in the workload's generator.
+/// The event loop passes it the time and the nodes' lines. It begins and ends operations, checks replies and
+/// collects the statistics. Three parts do the rest:
+///
+///     Schedule   when an operation begins, and which client performs it
+///     Clients    the clients' names and outstanding requests
+///     Router     how a message reaches a node or a service
+///
+/// After warm-up, reading a reply and sending the next request allocates nothing, except in the workload's
+/// generator.
 package struct Load: ~Copyable {
   enum Phase {
     /// The nodes are being initialised, and no operation has begun.
@@ -33,109 +37,66 @@ package struct Load: ~Copyable {
   let nodes: NodeNames
   let workload: AnyWorkload
   var clients: Clients
-  /// The pending output for each node.
-  var outboxes: PerNode<ByteBuffer>
-  var writer: RequestWriter
+  private(set) var schedule: any Schedule = ClosedLoopSchedule()
+  private let scheduleSeeds: RandomSchedule.Seeds
+  package var router: Router
+
+  var phase: Phase = .initial
+  /// The time during which operations of the main phase may begin.
+  private(set) var mainPhase: Range<Instant> = 0..<Instant.distantFuture
+  private(set) var begunCount: Int = 0
+  /// How many clients take part in the final phase, once it has begun.
+  var finalReaderCount: Int = 0
+  /// The state of each node's latest `init` or setup request.
+  var initializations: [Initialization]
+  /// For each node, whether it wrote something after which Maelstrom would stop reading its output.
+  private(set) var mutedNodes: [Bool]
+  /// Whether any node is muted.
+  private(set) var isMuted: Bool = false
+
+  private(set) var now: Instant = 0
+  private var latestStamp: Int64 = -1
+  /// The current time by the timeout clock, `TimeoutClock`.
+  private var timeoutTime: Instant = 0
+  /// When a trial last saw a node working, by the timeout clock.
+  var nodesWorkedAt: Instant = 0
+
+  /// The members of the line that is being handled.
   var reply: ReadReply
-  /// The violations that the workload has found in the current reply.
-  var replyFaults: [ProtocolViolationKind] = []
-  var faults = ProtocolViolations()
-  /// Requests that were answered with an error or not at all.
-  var failures = FailedRequests()
-  var secondReading = SecondReading()
-  /// Every line that clients wrote to nodes, and every line that was read from nodes, for
-  /// explanations.
-  let requestSpool: Spool
+  /// The violations that the workload has found in that line.
+  var replyViolations: [ProtocolViolationKind] = []
+  var secondReading: SecondReading = SecondReading()
+  /// Every line that was read from nodes, for explanations.
   let replySpool: Spool
-  /// The messages in flight between nodes and services.
-  var network: ClusterNetwork
-  var services: Services
-  /// Messages that are held back.
-  package var holding: Holding
-  var messageKinds = MessageKinds()
-  /// A buffer for the line that is about to enter the network.
-  var scratch = ByteBuffer()
-  /// Whether client requests also pass through the simulated network.
-  let delaysClients: Bool
-  /// For each node, the spool's position when it was last killed; earlier requests that are still in
-  /// the network must not reach its next process.
-  private(set) var forsakenRequests: [UInt64]
-  /// Requests and replies that did not pass through the network.
-  var directMessageCount = 0
+
+  var violations: ProtocolViolations = ProtocolViolations()
+  /// Requests that were answered with an error or not at all.
+  var failures: FailedRequests = FailedRequests()
   /// How many replies have reached a client that was waiting for them.
   var awaitedReplyCount: Int = 0
   /// The recent message counts of each node.
   var traffic: [NodeTraffic]
-  /// The requests that have timed out and have not been answered since.
-  var timedOutRequests: Set<RequestID> = []
-
-  var phase = Phase.initial
-  /// The state of each node's latest `init` or setup request.
-  var initializations: [Initialization]
-  /// The names of the clients that send the workload's setup request.
-  let setupClients: Range<Int>
-  /// For each node, whether it wrote something after which Maelstrom would stop reading its output.
-  private(set) var mutedNodes: [Bool]
-  /// Whether any node is muted.
-  private(set) var isMuted = false
-  /// For each node, whether it is temporarily down, so that its clients begin no operations.
-  private(set) var suspendedNodes: [Bool]
-  /// The number of clients with an outstanding request.
-  var outstandingCount = 0
   var figures: LoadFigures
   var timeline: Timeline
-  /// How many clients take part in the final phase, once it has begun.
-  var finalReaderCount = 0
-
-  private(set) var now: Instant = 0
-  private(set) var latestStamp: Int64 = -1
-  /// The current time by the timeout clock, `TimeoutClock`.
-  private var patience: Instant = 0
-  /// When a shrinking trial last saw a node working, by the timeout clock.
-  var nodesWorkedAt: Instant = 0
-  private(set) var startedAt: Instant = 0
-  private(set) var endsAt = Instant.distantFuture
-  var begunCount = 0
-  var replayProgress = ReplayProgress()
-  /// The numbers of open-loop operations that have been generated, and that are still queued.
-  var drawnCount = 0
-  var waitingCount = 0
-  /// The schedule under random pacing; `nil` under even pacing and in a closed loop.
-  var pacer: Pacer?
-  private let pacingSeed: UInt64
-  /// Picks the client for each operation of `pacer`.
-  var clientChoice: SplitMix64
 
   init(
     _ options: Options, _ workload: AnyWorkload, seed: UInt64, requestSpool: Spool,
     replySpool: Spool
   ) {
     self.options = options
-    nodes = NodeNames(count: options.nodeCount)
-    let hasSetup = workload.setup(nodes) != nil
-    setupClients = hasSetup ? nodes.count..<2 * nodes.count : 0..<0
     self.workload = workload
-    reply = ReadReply(workload.replyFormat)
-    self.requestSpool = requestSpool
     self.replySpool = replySpool
+    nodes = NodeNames(count: options.nodeCount)
     clients = Clients(
-      count: options.clientCount, nodeCount: nodes.count, hasSetup: hasSetup)
+      count: options.clientCount, nodeCount: nodes.count, hasSetup: workload.setup(nodes) != nil)
     workload.makeClients(clients.count)
-    outboxes = PerNode(capacity: nodes.count)
-    for _ in 0..<nodes.count { outboxes.append(ByteBuffer()) }
+    var seeds: SplitMix64 = SplitMix64(seed: seed)
+    router = Router(options, requestSpool: requestSpool, seeds: &seeds)
+    scheduleSeeds = (seeds.next(), seeds.next())
     initializations = Array(repeating: Initialization(), count: nodes.count)
     mutedNodes = Array(repeating: false, count: nodes.count)
-    suspendedNodes = Array(repeating: false, count: nodes.count)
-    forsakenRequests = Array(repeating: 0, count: nodes.count)
-    var seeds = SplitMix64(seed: seed)
-    network = ClusterNetwork(options.network, seed: seeds.next())
-    services = Services(staleness: options.staleness, seed: seeds.next())
-    pacingSeed = seeds.next()
-    clientChoice = SplitMix64(seed: seeds.next())
+    reply = ReadReply(workload.replyFormat)
     traffic = Array(repeating: NodeTraffic(), count: nodes.count)
-    holding = Holding(options.held)
-    delaysClients = options.network.delaysClients
-    writer = RequestWriter(to: nodes)
     figures = LoadFigures(of: workload.facts.kindNames, startedAt: 0)
     timeline = Timeline(kindCount: workload.facts.kindNames.count, start: 0)
   }
@@ -148,16 +109,10 @@ package struct Load: ~Copyable {
   mutating func beginMainPhase(at now: Instant) {
     phase = .main
     self.now = now
-    startedAt = now
-    endsAt = now + .nanoseconds(inSeconds: options.timeLimitSeconds)
+    mainPhase = now..<now + .nanoseconds(inSeconds: options.timeLimitSeconds)
+    schedule = options.makeSchedule(of: workload, during: mainPhase, seeds: scheduleSeeds)
     figures = LoadFigures(of: workload.facts.kindNames, startedAt: now)
     timeline = Timeline(kindCount: workload.facts.kindNames.count, start: now)
-    if let rate: Double = options.ratePerSecond, rate > 0, options.pacing != .even,
-      options.replay == nil
-    {
-      pacer = Pacer(
-        rate: rate, hasBursts: options.pacing == .bursts, during: now..<endsAt, seed: pacingSeed)
-    }
   }
 
   /// Begins no more operations.
@@ -165,7 +120,7 @@ package struct Load: ~Copyable {
     switch phase {
     case .initial, .main:
       phase = .draining
-      figures.neverBegunCount = neverBegunCount
+      figures.neverBegunCount = schedule.missedCount(at: now, begunCount: begunCount)
     case .final: phase = .finalDraining
     case .draining, .finalDraining: break
     }
@@ -176,16 +131,30 @@ package struct Load: ~Copyable {
     timeline.finish(at: figures.endedAt)
   }
 
+  /// Closes the timeline's elapsed intervals; returns whether there was one.
+  mutating func advanceTimeline() -> Bool {
+    !phase.isFinal && timeline.advance(to: now)
+  }
+
+  /// The progress line's figures for the second that just ended.
+  var snapshot: Progress.Snapshot {
+    let interval = timeline.intervals.last ?? Timeline.Interval()
+    return Progress.Snapshot(
+      elapsedSeconds: timeline.intervals.count,
+      rate: Double(interval.operationCount) / interval.seconds, p50: interval.p50,
+      p99: interval.p99, outstandingCount: clients.outstandingCount, errorCount: figures.errorCount)
+  }
+
   // MARK: Time
 
   /// Sets the current time.
   ///
   /// All events until the next call take place at this time.
   ///
-  /// - Parameter patience: the current time by the timeout clock; see `TimeoutClock`.
-  mutating func advance(to now: Instant, patience: Instant) {
+  /// - Parameter timeoutTime: the current time by the timeout clock; see `TimeoutClock`.
+  mutating func advance(to now: Instant, timeoutTime: Instant) {
     self.now = now
-    self.patience = patience
+    self.timeoutTime = timeoutTime
   }
 
   /// Returns a strictly increasing timestamp for the history.
@@ -200,7 +169,8 @@ package struct Load: ~Copyable {
 
   /// Whether another operation may begin.
   var mayBegin: Bool {
-    phase == .main && now < endsAt && begunCount < options.operationCount ?? .max && !isOver
+    phase == .main && now < mainPhase.upperBound && begunCount < options.operationCount ?? .max
+      && !isOver
   }
 
   /// Whether the run ends early because a node was muted.
@@ -214,34 +184,36 @@ package struct Load: ~Copyable {
 
   // MARK: Beginning operations
 
+  /// When the event loop must wake up for the next operation; `nil` if a reply will wake it.
+  var nextDueTime: Instant? { mayBegin ? schedule.nextDueTime(for: clients, at: now) : nil }
+
+  /// Returns the next fault event of a replay that is due.
+  mutating func nextReplayEvent() -> FaultEvent? { schedule.nextFaultEvent(for: clients, at: now) }
+
   /// Begins the operations that are due and have a free client.
   ///
-  /// In a closed loop, that is one operation per client at the start.
-  mutating func beginDue() {
-    if let run = options.replay { return beginReplayed(run) }
-    if pacer != nil {
-      beginPaced()
-    } else if let rate = options.ratePerSecond {
-      drawDue(rate: rate)
-    } else if begunCount == 0 {
-      for slot in 0..<clients.count where mayBegin { becomeIdle(slot) }
+  /// - Parameter freedSlot: the client whose operation has just ended, if any.
+  mutating func beginDue(freedSlot: Int? = nil) {
+    while mayBegin,
+      let step: ScheduleStep = schedule.next(for: clients, freedSlot: freedSlot, at: now)
+    {
+      switch step {
+      case .generate(let slot): beginGenerated(slot)
+      case .dequeue(let slot, let operation): beginQueued(operation, slot)
+      case .replay(let index): beginReplayed(index)
+      case .end: return stopBeginning()
+      }
+      begunCount += 1
     }
   }
 
   /// Starts an idle client's next operation, if there is one.
   mutating func becomeIdle(_ slot: Int) {
-    guard !suspendedNodes[clients[slot].node] else { return }
-    switch phase {
-    case .final: continueFinal(slot)
-    case .main where pacer != nil: beginPaced(freedSlot: slot)
-    case .main where options.ratePerSecond != nil: beginWaiting(slot)
-    case .main where mayBegin: beginOperation(slot)
-    case .initial, .main, .draining, .finalDraining: break
-    }
+    guard clients.isFree(slot) else { return }
+    if phase == .final { continueFinal(slot) } else { beginDue(freedSlot: slot) }
   }
 
-  /// Generates a client's next operation and begins it.
-  mutating func beginOperation(_ slot: Int) {
+  private mutating func beginGenerated(_ slot: Int) {
     replaceIfGone(slot)
     var time = stamp()
     var request = workload.beginNext(slot, time)
@@ -250,8 +222,26 @@ package struct Load: ~Copyable {
       time = stamp()
       request = workload.beginNext(slot, time)
     }
-    begunCount += 1
     if let request { begin(request, slot, dueAt: now, at: time) }
+  }
+
+  private mutating func beginQueued(_ operation: DueOperation, _ slot: Int) {
+    replaceIfGone(slot)
+    for _ in 0..<operation.crashCount { crash(slot) }
+    let time: Int64 = stamp()
+    begin(workload.beginDrawn(slot, time), slot, dueAt: operation.dueAt, at: time)
+  }
+
+  private mutating func beginReplayed(_ index: Int) {
+    guard let operation: Replay.Operation = options.replay?.operations[index] else { return }
+    replaceIfGone(operation.client)
+    let isPoll: Bool = operation.body.type == "poll"
+    let positions: [KeyPosition] = isPoll ? pollPositions(of: operation.client) : []
+    guard let request = workload.beginReplayed(operation.client, stamp(), operation.body) else {
+      preconditionFailure("ReplayReader has validated the request")
+    }
+    if !positions.isEmpty { recordSeek(by: operation.client, from: positions) }
+    begin(request, operation.client, dueAt: now, at: stamp())
   }
 
   /// Begins an operation with its first request, at a time of the history's clock.
@@ -279,66 +269,22 @@ package struct Load: ~Copyable {
     if clients[slot].isGone { replace(slot) }
   }
 
-  /// Replaces a client with one that has a new name.
   private mutating func replace(_ slot: Int) {
     clients.replace(slot)
     workload.replaceClient(slot)
   }
 
-  /// Appends a request of an operation whose times are already set.
+  /// Sends a request of an operation that has begun.
   mutating func makeRequest(_ request: ClientRequest, _ slot: Int) {
-    let position = Int64(requestSpool.byteCount)
-    if request.isLater {
-      clients[slot].laterLines = Exchange(request: position)
-    } else {
-      clients[slot].lines = Exchange(request: position)
+    let sender: RequestSender = clients.beginRequest(
+      request, by: slot, position: Int64(router.requestSpool.byteCount), at: timeoutTime)
+    let byteCount: Int = router.sendRequest(request.type, sender, at: now) { [workload] in
+      workload.write(slot, &$0)
     }
-    clients[slot].request = request
-    clients[slot].requestedAt = patience
-    outstandingCount += 1
-    let sender = clients[slot].nextSender()
-    let byteCount =
-      delaysClients
-      ? sendDelayed(request, slot, sender, at: position)
-      : sendAtOnce(request.type, sender) { [workload] in workload.write(slot, &$0) }
     if !phase.isFinal {
       figures.requestCount += 1
       figures.requestByteCount += byteCount
     }
-  }
-
-  /// Appends a request to its node's outbox, with the members from `write`; returns the length of the line.
-  @discardableResult
-  mutating func sendAtOnce(
-    _ type: StaticString, _ sender: RequestSender, _ write: (inout ByteBuffer) -> Void
-  ) -> Int {
-    let pendingCount = outboxes[sender.node].pendingCount
-    writer.beginLine(sender, to: &outboxes[sender.node])
-    write(&outboxes[sender.node])
-    writer.endLine(type: type, sender, to: &outboxes[sender.node])
-    let byteCount = outboxes[sender.node].pendingCount - pendingCount
-    requestSpool.append(outboxes[sender.node].latest(byteCount))
-    options.trace.passed(outboxes[sender.node].latest(byteCount))
-    directMessageCount += 1
-    return byteCount
-  }
-
-  /// Sends a request through the network; returns the length of its line.
-  private mutating func sendDelayed(
-    _ request: ClientRequest, _ slot: Int, _ sender: RequestSender, at position: Int64
-  ) -> Int {
-    scratch.removeAll()
-    writer.beginLine(sender, to: &scratch)
-    workload.write(slot, &scratch)
-    writer.endLine(type: request.type, sender, to: &scratch)
-    requestSpool.append(scratch.bytes)
-    options.trace.sent(scratch.bytes)
-    let byteCount = scratch.count
-    scratch.removeNewline()
-    network.send(
-      &scratch, from: .client(sender.name), to: .node(sender.node), at: now,
-      tag: UInt64(position))
-    return byteCount
   }
 
   // MARK: Ending operations
@@ -348,8 +294,7 @@ package struct Load: ~Copyable {
   /// An indeterminate outcome crashes the client, unless the workload reuses clients.
   mutating func endOperation(_ slot: Int, outcome: Outcome) {
     guard let request = clients[slot].request else { return }
-    clients[slot].request = nil
-    outstandingCount -= 1
+    clients.endRequest(by: slot)
     let ended = clients[slot].ended(outcome, at: stamp())
     workload.end(slot, ended)
     if !phase.isFinal {
@@ -370,18 +315,27 @@ package struct Load: ~Copyable {
       begun: client.invokedAt, ended: Int64(clamping: now.nanoseconds))
   }
 
+  /// Whether a client has waited too long for a reply.
+  func isOverdue(_ slot: Int, drainedAt: Instant) -> Bool {
+    guard clients[slot].request != nil else { return false }
+    let requestedAt: Instant = clients[slot].requestedAt
+    if drainedAt.since(requestedAt) > workload.facts.replyTimeoutNanoseconds { return true }
+    guard let timeout: UInt64 = options.trial?.replyTimeoutNanoseconds else { return false }
+    return drainedAt.since(max(requestedAt, nodesWorkedAt)) > timeout
+  }
+
   /// Times out the overdue requests to a node.
   ///
   /// O(clients of the node); called on each tick.
   ///
   /// - Parameter drainedAt: the time up to which all of the node's output has been handled, by the clock of
   ///   `TimeoutClock`. A reply that waits in the pipe while the bench is busy is not late.
-  mutating func giveUpOverdue(of node: Int, drainedAt: Instant) {
-    for slot in stride(from: node, to: clients.count, by: nodes.count) {
+  mutating func timeOutOverdueRequests(of node: Int, drainedAt: Instant) {
+    for slot in clients.slots(of: node) {
       guard isOverdue(slot, drainedAt: drainedAt) else { continue }
       figures.timeoutCount += 1
       failures.addUnanswered(failedRequest(slot))
-      timedOutRequests.insert(
+      clients.timedOutRequests.insert(
         RequestID(client: clients[slot].name, messageID: Int64(clients[slot].messageID)))
       endOperation(slot, outcome: workload.outcome(slot, false))
       becomeIdle(slot)
@@ -392,13 +346,13 @@ package struct Load: ~Copyable {
   ///
   /// Maelstrom's clients wait five seconds for each reply, and keep sending requests to a node that is down.
   mutating func suspend(_ node: Int) {
-    suspendedNodes[node] = true
+    clients.suspendedNodes[node] = true
   }
 
   /// Ends the outstanding operations of a node's clients, which may or may not have taken effect.
-  mutating func giveUp(of node: Int) {
-    forsakenRequests[node] = UInt64(requestSpool.byteCount)
-    for slot in stride(from: node, to: clients.count, by: nodes.count) {
+  mutating func abandonOperations(of node: Int) {
+    router.dropRequests(to: node)
+    for slot in clients.slots(of: node) {
       guard clients[slot].request != nil else { continue }
       endOperation(slot, outcome: workload.outcome(slot, false))
     }
@@ -406,34 +360,29 @@ package struct Load: ~Copyable {
 
   /// Lets the clients of a node begin operations again.
   mutating func resume(_ node: Int) {
-    suspendedNodes[node] = false
-    for slot in stride(from: node, to: clients.count, by: nodes.count)
-    where clients[slot].request == nil {
-      becomeIdle(slot)
-    }
+    clients.suspendedNodes[node] = false
+    for slot in clients.slots(of: node) { becomeIdle(slot) }
   }
 
   /// Ends all outstanding operations as indeterminate, because no reply will arrive.
-  mutating func giveUpAll() {
+  mutating func abandonAllOperations() {
     stopBeginning()
     for slot in 0..<clients.count where clients[slot].request != nil {
       endOperation(slot, outcome: .info)
     }
   }
 
-  /// Records a protocol violation that is not tied to a message, with the node's unterminated line.
-  mutating func note(
-    _ kind: ProtocolViolationKind, of node: Int, _ detail: String, behind input: inout InputBuffer
-  ) -> ProtocolViolation? {
-    note(kind, of: node, detail, unfinished: input.unfinishedLine.bytes)
+  // MARK: Held messages
+
+  /// How long nothing but held messages has been pending; 0 if there are none.
+  var quietNanoseconds: UInt64 {
+    guard router.holding.isUnderWay, router.network.inFlightCount == 0 else { return 0 }
+    let stamped: Instant = Instant(nanoseconds: UInt64(clamping: latestStamp))
+    return now.since(max(router.holding.latestAt, stamped))
   }
 
-  mutating func note(
-    _ kind: ProtocolViolationKind, of node: Int, _ detail: String = "", unfinished: RawSpan
-  ) -> ProtocolViolation? {
-    if kind.consequence == .mutesNode { mute(node) }
-    return faults.add(
-      kind, of: nodes.name(of: node), time: now.nanoseconds, detail: detail,
-      line: unfinished.isEmpty ? nil : unfinished)
+  /// Sends the first held message, unless something has just happened.
+  mutating func releaseHeld() {
+    if quietNanoseconds > Holding.quietNanoseconds { router.releaseHeldMessage(at: now) }
   }
 }

@@ -56,35 +56,3 @@ package struct RecordedOperation {
   /// Its first request, and the reply; `nil` if it made none.
   package let lines: Exchange?
 }
-
-extension Load {
-  /// Begins the operations of a replay that are ready.
-  mutating func beginReplayed(_ run: Replay) {
-    while mayBegin {
-      let number = begunCount
-      guard number < run.operations.count else {
-        // The trailing faults follow the last reply.
-        if outstandingCount == 0, !isWaiting(run) { stopBeginning() }
-        return
-      }
-      let operation = run.operations[number]
-      let isBlocked: Bool =
-        outstandingCount > 0
-        && (0..<clients.count).contains { slot in
-          clients[slot].request != nil
-            && (slot == operation.client || clients[slot].overlapEnd < number)
-        }
-      guard !isBlocked, !isWaiting(run) else { return }
-      replaceIfGone(operation.client)
-      let isPoll: Bool = operation.body.type == "poll"
-      let positions: [KeyPosition] = isPoll ? pollPositions(of: operation.client) : []
-      guard let request = workload.beginReplayed(operation.client, stamp(), operation.body) else {
-        preconditionFailure("ReplayReader has validated the request")
-      }
-      if !positions.isEmpty { recordSeek(by: operation.client, from: positions) }
-      begunCount += 1
-      clients[operation.client].overlapEnd = number + operation.overlap
-      begin(request, operation.client, dueAt: now, at: stamp())
-    }
-  }
-}

@@ -33,7 +33,7 @@ final class Trial {
       bench.finalPhaseNanoseconds = min(bench.finalPhaseNanoseconds, 2 * timeout)
     }
     guard (try? bench.run()) != nil else { return nil }
-    return Trial(bench.result, bench.record, bench.load.holding)
+    return Trial(bench.result, bench.record, bench.load.router.holding)
   }
 
   /// Plays several runs at once.

@@ -86,11 +86,11 @@ import Testing
         load.advance(to: time)
         load.beginDue()
         _ = load.nextDueTime
-        load.giveUpOverdue(of: 0, drainedAt: time)
+        load.timeOutOverdueRequests(of: 0, drainedAt: time)
       }
       load.stopBeginning()
-      load.giveUpAll()
-      #expect(load.outstandingCount == 0)
+      load.abandonAllOperations()
+      #expect(load.clients.outstandingCount == 0)
       #expect(load.figures.neverBegunCount >= 0)
       #expect(load.history.count == load.figures.operationCount)
     }

@@ -8,12 +8,12 @@ import Testing
     #expect(clients.slot(named: 1) == 0 && clients.slot(named: 2) == 1)
     #expect(clients.slot(named: 0) == nil && clients.haveSeen(name: 0))
     clients[0].messageID = 5
-    clients[0].finalStanding = .underWay
+    clients[0].finalState = .underWay
     clients.replace(0)
     #expect(clients.slot(named: 1) == nil && clients.haveSeen(name: 1))
     #expect(clients.slot(named: 3) == 0 && !clients.haveSeen(name: 4))
     #expect(clients[0].name == 3 && clients[0].messageID == 0)
-    #expect(clients[0].finalStanding == .underWay)
+    #expect(clients[0].finalState == .underWay)
   }
 
   @Test func clientsAreSpreadOverTheNodesAndTheirSuccessorsStay() {

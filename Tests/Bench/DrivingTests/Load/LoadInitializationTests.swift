@@ -10,7 +10,7 @@ import Testing
     var load = try Load(nodeCount: 3)
     load.phase = .initial
     for node in 0..<3 { load.requestInitialization(of: node) }
-    for node in 0..<2 { _ = load.take(initOK(node)) }
+    for node in 0..<2 { _ = load.receive(initOK(node)) }
     return load
   }
 
@@ -24,7 +24,7 @@ import Testing
 
   @Test func aSecondInitOKIsNamed() throws {
     var load = try load()
-    let fault = load.take(initOK(1))
+    let fault = load.receive(initOK(1))
     #expect(fault?.kind == .secondInitOK && fault?.node == "n1")
   }
 
@@ -40,9 +40,9 @@ import Testing
     var load = try load()
     load.advance(to: Instant(nanoseconds: milliseconds * 1_000_000))
     for names in messages.map({ $0.split(separator: " ").map(String.init) }) {
-      _ = load.take(hello(names[0], names[1]))
+      _ = load.receive(hello(names[0], names[1]))
     }
-    let faults = load.faults
+    let faults = load.violations
     #expect(faults.kept.map(\.node) == reported && faults.kinds.allSatisfy { $0 == .earlyMessage })
   }
 
@@ -50,7 +50,7 @@ import Testing
     var load = try Load(nodeCount: 2)
     load.becomeIdle(1)
     load.becomeIdle(0)
-    for node in 0..<2 { load.giveUpOverdue(of: node, drainedAt: 6_000_000_000) }
+    for node in 0..<2 { load.timeOutOverdueRequests(of: node, drainedAt: 6_000_000_000) }
     let request = load.failures.unanswered
     #expect(request?.node == 1)
   }

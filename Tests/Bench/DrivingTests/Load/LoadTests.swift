@@ -41,7 +41,7 @@ import Testing
     var line = Array(
       #"{"src":"n0","dest":"c1","body":{"in_reply_to":1,"type":"error","code":11,"#.utf8)
     line += Array(#""text":"occup"#.utf8) + [0xE9] + Array(#""}}"#.utf8)
-    let fault = load.take(InputBuffer.Line(bytes: line.bytes, position: 0), of: 0)
+    let fault = load.receive(InputBuffer.Line(bytes: line.bytes, position: 0), of: 0)
     #expect(fault?.kind == .notUTF8 && fault?.line.contains(#"occup\xe9""#) == true)
     #expect(load.history.operations[0].outcome == .fail && !load.isMuted)
     #expect(load.figures.replyCount == 1)
@@ -50,7 +50,7 @@ import Testing
   @Test func bytesThatAreNotUTF8DoNotHideWhatElseIsWrong() throws {
     var load = try load()
     let line = Array("{\"src\":\"n0\", ".utf8) + [0xFF]
-    let fault = load.take(InputBuffer.Line(bytes: line.bytes, position: 0), of: 0)
+    let fault = load.receive(InputBuffer.Line(bytes: line.bytes, position: 0), of: 0)
     #expect(fault?.kind == .notJSON && load.isMuted)
   }
 
@@ -99,13 +99,13 @@ import Testing
   @Test func nobodyWaitsLongerThanFiveSeconds() throws {
     var load = try load()
     load.advance(to: 5_000_000_000)
-    load.giveUpOverdue(of: 0, drainedAt: 5_000_000_000)
+    load.timeOutOverdueRequests(of: 0, drainedAt: 5_000_000_000)
     #expect(load.history.count == 0)
     load.advance(to: 5_000_000_001)
     // Perhaps the reply is in the pipe, and the bench has not come to it.
-    load.giveUpOverdue(of: 0, drainedAt: 4_000_000_000)
+    load.timeOutOverdueRequests(of: 0, drainedAt: 4_000_000_000)
     #expect(load.history.count == 0)
-    load.giveUpOverdue(of: 0, drainedAt: 5_000_000_001)
+    load.timeOutOverdueRequests(of: 0, drainedAt: 5_000_000_001)
     #expect(load.history.operations[0].outcome == .info)
     #expect(load.figures.timeoutCount == 1)
     #expect(load.clients[0].name == 2)
@@ -119,8 +119,8 @@ import Testing
     var load = try load()
     load.stopBeginning()
     load.advance(to: 5_000_000_001)
-    load.giveUpOverdue(of: 0, drainedAt: 5_000_000_001)
-    #expect(load.clients[0].name == 1 && load.outstandingCount == 0)
+    load.timeOutOverdueRequests(of: 0, drainedAt: 5_000_000_001)
+    #expect(load.clients[0].name == 1 && load.clients.outstandingCount == 0)
     let fault = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 9_000_000_000)
     #expect(fault?.kind == .lateReply && !load.isMuted)
     let second = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 9_000_000_000)
@@ -151,7 +151,7 @@ import Testing
     ] as [(String, ProtocolViolationKind, Bool)])
   func aLineThatIsNoReplyIsAFault(line: String, kind: ProtocolViolationKind, mutes: Bool) throws {
     var load = try load()
-    let fault = load.take(line)
+    let fault = load.receive(line)
     #expect(fault?.kind == kind)
     #expect(load.isMuted == mutes)
   }
@@ -161,12 +161,12 @@ import Testing
       $0.ratePerSecond = 1000
       $0.clientCount = 2
     }
-    #expect(load.outstandingCount == 1)
+    #expect(load.clients.outstandingCount == 1)
     #expect(load.nextDueTime == 1_000_000)
     load.advance(to: 5_000_000)
     load.beginDue()
     // Two clients have no hand free for what else is due, which waits for them.
-    #expect(load.outstandingCount == 2 && load.waitingCount == 4)
+    #expect(load.clients.outstandingCount == 2 && load.waitingCount == 4)
     // The first of these needs no timer, for its client is busy; the look goes no further.
     #expect(load.nextDueTime == 7_000_000)
     load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 6_000_000)
@@ -194,7 +194,7 @@ import Testing
       (.inputClosed, true), (.exited, false),
     ] {
       var load = try load()
-      let fault = load.note(kind, of: 0, "it", unfinished: Array("{\"src\"".utf8).bytes)
+      let fault = load.record(kind, of: 0, "it", unfinished: Array("{\"src\"".utf8).bytes)
       #expect(fault?.kind == kind && fault?.line == "{\"src\"" && fault?.detail == "it")
       #expect(fault?.node == "n0")
       #expect(load.isMuted == mutes)
@@ -207,7 +207,7 @@ import Testing
       $0.timeLimitSeconds = 1
       $0.clientCount = 5
     }
-    #expect(load.outstandingCount == 3 && !load.mayBegin)
+    #expect(load.clients.outstandingCount == 3 && !load.mayBegin)
     var other = try self.load { $0.timeLimitSeconds = 1 }
     #expect(other.mayBegin == true)
     other.advance(to: 1_000_000_000)
@@ -216,8 +216,8 @@ import Testing
 
   @Test func whatIsUnderWayAtTheEndIsIndefinite() throws {
     var load = try load { $0.clientCount = 3 }
-    load.giveUpAll()
-    #expect(load.outstandingCount == 0 && load.history.count == 3)
+    load.abandonAllOperations()
+    #expect(load.clients.outstandingCount == 0 && load.history.count == 3)
     #expect((0..<3).allSatisfy { load.history.operations[$0].outcome == .info })
   }
 

@@ -63,7 +63,7 @@ struct AnsweredRun {
       let lines = load.clients[slot].laterLines ?? load.clients[slot].lines
       guard let answer = answer(spools.requests.line(at: lines.request) ?? []) else { break }
       now = now + 1000
-      load.advance(to: now, patience: now)
+      load.advance(to: now, timeoutTime: now)
       switch answer {
       case .members(let members):
         if let complaint = Self.take(members, slot, of: &load) {
@@ -71,12 +71,12 @@ struct AnsweredRun {
         }
       case .silence:
         now = now + load.workload.facts.replyTimeoutNanoseconds + 1
-        load.advance(to: now, patience: now)
-        load.giveUpOverdue(of: load.clients[slot].node, drainedAt: now)
+        load.advance(to: now, timeoutTime: now)
+        load.timeOutOverdueRequests(of: load.clients[slot].node, drainedAt: now)
       case .crash:
         let node = load.clients[slot].node
         load.suspend(node)
-        load.giveUp(of: node)
+        load.abandonOperations(of: node)
         load.resume(node)
       case .end where load.phase == .main:
         load.stopBeginning()
@@ -86,7 +86,7 @@ struct AnsweredRun {
       }
       if load.phase == .final { load.resumeFinal() }
     }
-    load.giveUpAll()
+    load.abandonAllOperations()
     return load.secondReading.disagreement ?? complaintOfJudgement(load)
   }
 
@@ -119,7 +119,7 @@ struct AnsweredRun {
       return "guessed and read bodies differ as \(kind)"
     }
     let position = Int64(load.replySpool.appendLine(line.bytes))
-    _ = load.take(InputBuffer.Line(bytes: line.bytes, position: position), of: client.node)
+    _ = load.receive(InputBuffer.Line(bytes: line.bytes, position: position), of: client.node)
     return nil
   }
 
@@ -136,7 +136,7 @@ struct AnsweredRun {
       }
     }
     for isCutShort in [false, true] {
-      let judgement = load.workload.judge(load.requestSpool, load.replySpool, isCutShort)
+      let judgement = load.workload.judge(load.router.requestSpool, load.replySpool, isCutShort)
       for anomaly in judgement.anomalies where anomaly.text().isEmpty {
         return "\(anomaly.kind) has no text"
       }

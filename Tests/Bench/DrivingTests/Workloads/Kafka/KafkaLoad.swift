@@ -31,18 +31,20 @@ extension Load {
 
   /// What waits for n0, the only node of most tests.
   var requests: ByteBuffer {
-    _read { yield outboxes[0] }
-    _modify { yield &outboxes[0] }
+    _read { yield router.outboxes[0] }
+    _modify { yield &router.outboxes[0] }
   }
 
   /// Handles a line of the node in its `src`.
-  mutating func take(_ text: String) -> ProtocolViolation? {
+  mutating func receive(_ text: String) -> ProtocolViolation? {
     let sender = initializations.indices.first { text.contains("\"src\":\"n\($0)\"") }
-    return take(InputBuffer.Line(bytes: Array(text.utf8).bytes, position: 0), of: sender ?? 0)
+    return receive(InputBuffer.Line(bytes: Array(text.utf8).bytes, position: 0), of: sender ?? 0)
   }
 
+  var waitingCount: Int? { (schedule as? EvenSchedule)?.waitingCount }
+
   /// Sets both clocks.
-  mutating func advance(to now: Instant) { advance(to: now, patience: now) }
+  mutating func advance(to now: Instant) { advance(to: now, timeoutTime: now) }
 
   /// Has n0 answer a request; `requests` then holds only the requests that followed.
   @discardableResult
@@ -51,7 +53,8 @@ extension Load {
   ) -> ProtocolViolation? {
     advance(to: now)
     requests.removeAll()
-    return take(#"{"src":"n0","dest":"c\#(client)","body":{"in_reply_to":\#(messageID),\#(body)}}"#)
+    return receive(
+      #"{"src":"n0","dest":"c\#(client)","body":{"in_reply_to":\#(messageID),\#(body)}}"#)
   }
 }
 

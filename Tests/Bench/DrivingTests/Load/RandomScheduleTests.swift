@@ -4,7 +4,7 @@ import Testing
 @testable import Platform
 
 /// Random pacing in virtual time, against nodes that answer each request after a fixed time.
-@Suite struct PacerTests {
+@Suite struct RandomScheduleTests {
   private struct Run {
     var starts: [Instant] = []
     /// How many operations began while another was under way.
@@ -29,7 +29,7 @@ import Testing
       let first = slots.filter { load.clients[$0].request != nil }
         .min { load.clients[$0].dueAt < load.clients[$1].dueAt }
       let replyAt = first.map { load.clients[$0].dueAt + latency } ?? .distantFuture
-      let now = min(replyAt, max(load.nextDueTime ?? load.endsAt, load.now))
+      let now = min(replyAt, max(load.nextDueTime ?? load.mainPhase.upperBound, load.now))
       load.advance(to: now)
       load.beginDue()
       if let first, now == replyAt {
@@ -40,7 +40,7 @@ import Testing
       }
       let count = load.begunCount - begun
       run.starts += Array(repeating: now, count: count)
-      run.overlapCount += min(count, max(load.outstandingCount - 1, 0))
+      run.overlapCount += min(count, max(load.clients.outstandingCount - 1, 0))
     }
     load.stopBeginning()
     run.figures = load.figures

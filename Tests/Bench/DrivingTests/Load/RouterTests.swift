@@ -5,17 +5,17 @@ import Testing
 @testable import Driving
 
 /// What nodes say to each other and to services, without processes.
-@Suite struct LoadForwardingTests {
+@Suite struct RouterTests {
   /// What is written to a node because another, n0, says this.
   private func delivered(_ line: String, to node: Int, fault: ProtocolViolationKind? = nil) throws
     -> String
   {
     var load = try Load(nodeCount: 3)
-    let found = load.take(line)
-    load.deliverDue()
+    let found = load.receive(line)
+    load.router.deliverDue(at: load.now)
     #expect(found?.kind == fault && !load.isMuted)
-    for other in 0..<3 where other != node { #expect(load.outboxes[other].count == 0) }
-    return load.outboxes[node].text
+    for other in 0..<3 where other != node { #expect(load.router.outboxes[other].count == 0) }
+    return load.router.outboxes[node].text
   }
 
   /// An object with the members of the sender's, and the number that Maelstrom gives each message.
@@ -65,12 +65,12 @@ import Testing
   @Test func messagesAreNumberedWithTheRequests() throws {
     var load = try Load(nodeCount: 2)
     load.beginDue()
-    #expect(load.outboxes[0].text.hasPrefix(#"{"id":0,"src":"c2""#))
-    #expect(load.outboxes[1].text.hasPrefix(#"{"id":1,"src":"c3""#))
-    load.outboxes[1].removeAll()
-    #expect(load.take(#"{"src":"n0","dest":"n1","body":{}}"#) == nil)
-    load.deliverDue()
-    #expect(load.outboxes[1].text == #"{"id":2,"src":"n0","dest":"n1","body":{}}"# + "\n")
+    #expect(load.router.outboxes[0].text.hasPrefix(#"{"id":0,"src":"c2""#))
+    #expect(load.router.outboxes[1].text.hasPrefix(#"{"id":1,"src":"c3""#))
+    load.router.outboxes[1].removeAll()
+    #expect(load.receive(#"{"src":"n0","dest":"n1","body":{}}"#) == nil)
+    load.router.deliverDue(at: load.now)
+    #expect(load.router.outboxes[1].text == #"{"id":2,"src":"n0","dest":"n1","body":{}}"# + "\n")
   }
 
   /// Requests and answers are messages, each with a number of its own.
@@ -83,17 +83,17 @@ import Testing
       #"{"src":"n1","dest":"lin-kv","body":{"type":"what","msg_id":8}}"#,
     ]
     for line in lines {
-      _ = load.take(line)
-      load.deliverDue()
+      _ = load.receive(line)
+      load.router.deliverDue(at: load.now)
     }
     #expect(
-      load.outboxes[1].text == """
+      load.router.outboxes[1].text == """
         {"id":1,"src":"lin-kv","dest":"n1","body":{"type":"write_ok","in_reply_to":5}}
         {"id":3,"src":"lin-kv","dest":"n1","body":{"type":"read_ok","value":[1],"in_reply_to":6}}
         {"id":5,"src":"lin-tso","dest":"n1","body":{"type":"ts_ok","ts":0,"in_reply_to":7}}
 
         """)
-    #expect(load.outboxes[0].count == 0)
+    #expect(load.router.outboxes[0].count == 0)
   }
 
   // MARK: The network
@@ -104,21 +104,21 @@ import Testing
       $0.network.delivery = .ideal
     }
     load.beginDue()
-    #expect(load.outboxes[0].text.contains(#""src":"c2""#))
-    load.outboxes[1].removeAll()
-    #expect(load.take(#"{"src":"n0","dest":"n1","body":{"type":"gossip"}}"#) == nil)
-    load.deliverDue()
-    #expect(load.outboxes[1].count == 0 && load.network.nextDeadline == 10_000_000)
+    #expect(load.router.outboxes[0].text.contains(#""src":"c2""#))
+    load.router.outboxes[1].removeAll()
+    #expect(load.receive(#"{"src":"n0","dest":"n1","body":{"type":"gossip"}}"#) == nil)
+    load.router.deliverDue(at: load.now)
+    #expect(load.router.outboxes[1].count == 0 && load.router.network.nextDeadline == 10_000_000)
     load.advance(to: 9_999_999)
-    load.deliverDue()
-    #expect(load.outboxes[1].count == 0)
+    load.router.deliverDue(at: load.now)
+    #expect(load.router.outboxes[1].count == 0)
     load.advance(to: 10_000_000)
-    load.deliverDue()
-    #expect(load.outboxes[1].text.contains("gossip"))
-    let counts = load.networkCounts
+    load.router.deliverDue(at: load.now)
+    #expect(load.router.outboxes[1].text.contains("gossip"))
+    let counts = load.router.counts
     // Two requests; and one message, of its own kind and over its own link.
     #expect(counts.clients.sent == 2 && counts.servers.sent == 1 && counts.all.delivered == 3)
-    let kinds = zip(load.messageKinds.names, counts.byKind).filter { $0.1.sent > 0 }
+    let kinds = zip(load.router.messageKinds.names, counts.byKind).filter { $0.1.sent > 0 }
     #expect(kinds.map(\.0) == ["gossip"])
     #expect(counts.link(from: .node(0), to: .node(1))?.delivered == 1)
   }
@@ -126,55 +126,56 @@ import Testing
   /// Maelstrom's thread sleeps until the message is due that it has taken, whatever comes meanwhile.
   @Test func aRequestWaitsBehindAMessageAsInMaelstrom() throws {
     var load = try Load(nodeCount: 2) { $0.network.latency = 10 }
-    #expect(load.take(#"{"src":"n0","dest":"n1","body":{}}"#) == nil)
+    #expect(load.receive(#"{"src":"n0","dest":"n1","body":{}}"#) == nil)
     load.beginDue()
-    load.deliverDue()
-    #expect(load.outboxes[0].text.contains(#""src":"c2""#))
-    #expect(load.outboxes[1].count == 0)
+    load.router.deliverDue(at: load.now)
+    #expect(load.router.outboxes[0].text.contains(#""src":"c2""#))
+    #expect(load.router.outboxes[1].count == 0)
     load.advance(to: 10_000_000)
-    load.deliverDue()
-    let lines = load.outboxes[1].text.split(separator: "\n")
+    load.router.deliverDue(at: load.now)
+    let lines = load.router.outboxes[1].text.split(separator: "\n")
     #expect(lines.count == 2 && lines[0].contains(#""src":"n0""#))
     #expect(lines[1].contains(#""src":"c3""#))
-    #expect(load.networkCounts.clients.sent == 2 && load.networkCounts.clients.delivered == 2)
+    #expect(load.router.counts.clients.sent == 2 && load.router.counts.clients.delivered == 2)
   }
 
   @Test func theClientsOfANodeThatIsDownRest() throws {
     var load = try Load(nodeCount: 2)
     load.beginDue()
     load.suspend(1)
-    load.giveUp(of: 1)
+    load.abandonOperations(of: 1)
     #expect(load.history.count == 1 && load.history.operations[0].outcome == .info)
-    #expect(load.outstandingCount == 1)
-    load.outboxes[1].removeAll()
+    #expect(load.clients.outstandingCount == 1)
+    load.router.outboxes[1].removeAll()
     load.requestInitialization(of: 1)
     // A client that does nothing but send init; c3 is replaced when it would begin an operation.
     #expect(load.clients[1].name == 3 && load.clients[1].isGone)
-    #expect(load.outboxes[1].text.contains(#""src":"c4","dest":"n1""#))
+    #expect(load.router.outboxes[1].text.contains(#""src":"c4","dest":"n1""#))
     #expect(
-      load.take(#"{"src":"n1","dest":"c4","body":{"type":"init_ok","in_reply_to":1}}"#) == nil)
+      load.receive(#"{"src":"n1","dest":"c4","body":{"type":"init_ok","in_reply_to":1}}"#) == nil)
     #expect(load.initializations[1].standing == .done)
-    #expect(load.outstandingCount == 1)
+    #expect(load.clients.outstandingCount == 1)
     load.resume(1)
-    #expect(load.outstandingCount == 2 && load.outboxes[1].text.contains(#""src":"c5""#))
+    #expect(
+      load.clients.outstandingCount == 2 && load.router.outboxes[1].text.contains(#""src":"c5""#))
   }
 
   /// One node that says something wrong is not heard any more; the others are.
   @Test func aFaultMutesItsNodeAlone() throws {
     var load = try Load(nodeCount: 3)
-    let fault = load.take(
+    let fault = load.receive(
       InputBuffer.Line(bytes: Array("oops".utf8).bytes, position: 0), of: 1)
     #expect(fault?.node == "n1" && load.mutedNodes == [false, true, false])
     #expect(load.isMuted && load.isOver && !load.mayBegin)
     var going = try Load { $0.keepsGoing = true }
-    _ = going.take("oops")
+    _ = going.receive("oops")
     #expect(going.isMuted && !going.isOver && going.mayBegin == true)
   }
 
   @Test func aGuessThatMissesBetweenNodesDoesNotStopTheGuessing() throws {
     var load = try Load(nodeCount: 2)
     for _ in 0..<200 {
-      _ = load.take(#"{"src":"n0","dest":"n1","body":{"type":"poll_ok","msgs":{"k":"?"}}}"#)
+      _ = load.receive(#"{"src":"n0","dest":"n1","body":{"type":"poll_ok","msgs":{"k":"?"}}}"#)
     }
     #expect(load.reply.missedGuessCount == 0)
   }
@@ -187,18 +188,18 @@ import Testing
     for node in 0..<2 { load.requestInitialization(of: node) }
     for node in 0..<2 {
       #expect(
-        load.outboxes[node].text
+        load.router.outboxes[node].text
           == #"{"id":\#(node),"src":"c\#(node)","dest":"n\#(node)","body":{"node_id":"n\#(node)","#
           + #""node_ids":["n0","n1"],"type":"init","msg_id":1}}"# + "\n")
     }
     #expect(
-      load.take(#"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#) == nil)
+      load.receive(#"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#) == nil)
     #expect(load.initializations.map(\.standing) == [.done, .underWay])
     #expect(
-      load.take(#"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#) == nil)
+      load.receive(#"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#) == nil)
     #expect(load.initializations.map(\.standing) == [.done, .done])
     // Its client is gone then.
-    let fault = load.take(#"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#)
+    let fault = load.receive(#"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#)
     #expect(fault?.kind == .secondInitOK)
   }
 
@@ -213,7 +214,7 @@ import Testing
     var load = try Load(nodeCount: 2)
     load.phase = .initial
     for node in 0..<2 { load.requestInitialization(of: node) }
-    #expect(load.take(line) == nil)
+    #expect(load.receive(line) == nil)
     #expect(load.nodeOfFailedInitialization == 1)
     guard case .failed(let answer) = load.initializations[1].standing else {
       Issue.record("it was taken")

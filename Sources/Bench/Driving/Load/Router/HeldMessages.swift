@@ -49,28 +49,33 @@ package enum HeldMessages: Equatable, Sendable {
 /// The state of the held messages in a run.
 package struct Holding {
   /// A held message, with everything that the network needs to send it.
-  fileprivate struct Waiting {
+  struct Waiting {
     let message: HeldMessage
     let line: [UInt8]
     let kind: MessageKind
     let tag: UInt64
   }
 
-  /// How long the cluster must be quiet before a message is released.
-  fileprivate static let quietNanoseconds: UInt64 = 30_000_000
-  /// How long the cluster must be quiet if a node is running or runnable; some nodes never sleep.
-  fileprivate static let busyNanoseconds: UInt64 = 500_000_000
+  /// The phase of the load, and the number of operations that have begun.
+  typealias Progress = (phase: Load.Phase, begunCount: Int)
 
-  fileprivate var random = SplitMix64(seed: 0)
-  fileprivate var waiting: [Waiting] = []
-  fileprivate var latestAt: Instant = 0
-  fileprivate var counts: [HeldMessage.Way: Int] = [:]
+  /// How long the cluster must be quiet before a message is released.
+  static let quietNanoseconds: UInt64 = 30_000_000
+  /// How long the cluster must be quiet if a node is running or runnable; some nodes never sleep.
+  static let busyNanoseconds: UInt64 = 500_000_000
+
+  private let selection: HeldMessages?
+  private var random = SplitMix64(seed: 0)
+  private var waiting: [Waiting] = []
+  private(set) var latestAt: Instant = 0
+  private var counts: [HeldMessage.Way: Int] = [:]
   /// All messages so far, each with the number of operations that had begun when it was sent.
-  fileprivate var sent: [(way: HeldMessage.Way, begunCount: Int)] = []
+  private var sent: [(way: HeldMessage.Way, begunCount: Int)] = []
   /// The indices in `sent` of the messages that were held back.
-  fileprivate var held: [Int] = []
+  private var held: [Int] = []
 
   init(_ messages: HeldMessages?) {
+    selection = messages
     if case .some(_, let seed)? = messages { random = SplitMix64(seed: seed) }
   }
 
@@ -96,55 +101,33 @@ package struct Holding {
     }
     return kept
   }
-}
 
-extension Load {
-  /// Holds a node's message back if the options select it; returns whether it was held.
-  mutating func hold(
-    _ text: RawSpan, from source: Endpoint, to destination: Endpoint, _ kind: MessageKind,
-    tag: UInt64
-  ) -> Bool {
-    guard let messages = options.held, !phase.isFinal else { return false }
-    let way = HeldMessage.Way(source: source, destination: destination)
-    let message = HeldMessage(way: way, number: holding.counts[way, default: 0])
-    holding.counts[way] = message.number + 1
-    holding.sent.append((way, begunCount))
-    holding.latestAt = now
-    let isHeld =
-      switch messages {
-      case .some(let chance, _): phase == .main && holding.random.chance(chance)
+  /// Numbers a node's message, and returns it if it is to be held back.
+  mutating func select(
+    from source: Endpoint, to destination: Endpoint, at now: Instant, _ progress: Progress
+  ) -> HeldMessage? {
+    guard let selection, !progress.phase.isFinal else { return nil }
+    let way: HeldMessage.Way = HeldMessage.Way(source: source, destination: destination)
+    let message: HeldMessage = HeldMessage(way: way, number: counts[way, default: 0])
+    counts[way] = message.number + 1
+    sent.append((way, progress.begunCount))
+    latestAt = now
+    let isHeld: Bool =
+      switch selection {
+      case .some(let chance, _): progress.phase == .main && random.chance(chance)
       case .these(let messages): messages.contains(message)
       }
-    guard isHeld else { return false }
-    holding.held.append(holding.sent.count - 1)
-    scratch.removeAll()
-    writer.append(text, hasUsualEnvelope: reply.hasUsualEnvelope, to: &scratch)
-    holding.waiting.append(
-      Holding.Waiting(message: message, line: scratch.bytes.copy, kind: kind, tag: tag))
-    return true
+    guard isHeld else { return nil }
+    held.append(sent.count - 1)
+    return message
   }
 
-  /// How long nothing but held messages has been pending; 0 if there are none.
-  fileprivate var quietNanoseconds: UInt64 {
-    guard holding.isUnderWay, network.inFlightCount == 0 else { return 0 }
-    return now.since(max(holding.latestAt, Instant(nanoseconds: UInt64(clamping: latestStamp))))
-  }
+  /// Holds a message that `select` has returned.
+  mutating func append(_ message: Waiting) { waiting.append(message) }
 
-  /// Sends the first held message, unless something has just happened.
-  mutating func releaseHeld() {
-    guard quietNanoseconds > Holding.quietNanoseconds else { return }
-    let first = holding.waiting.removeFirst()
-    holding.latestAt = now
-    network.send(
-      first.line.bytes, from: first.message.way.source, to: first.message.way.destination, at: now,
-      kind: first.kind, tag: first.tag)
-  }
-}
-
-extension Bench {
-  /// Whether a message is held, and nothing else has happened for a while.
-  var isHeldMessageDue: Bool {
-    let quiet = load.quietNanoseconds
-    return quiet > Holding.busyNanoseconds || quiet > Holding.quietNanoseconds && !isAnyNodeWorking
+  /// Removes the message that has been held longest.
+  mutating func removeFirst(at now: Instant) -> Waiting {
+    latestAt = now
+    return waiting.removeFirst()
   }
 }

@@ -5,7 +5,7 @@ import Testing
 @testable import Driving
 
 /// A load at a rate, without pipes: which client does what is a matter of the seed, not of the node.
-@Suite struct LoadOpenLoopTests {
+@Suite struct EvenScheduleTests {
   private struct Sent: Equatable {
     let key: Int
     let value: Int
@@ -26,7 +26,7 @@ import Testing
     var random = SplitMix64(seed: answers)
     var sent: [Int: [Sent]] = [:]
     var now: Instant = 0
-    while load.mayBegin || load.outstandingCount > 0 {
+    while load.mayBegin || load.clients.outstandingCount > 0 {
       now = now + random.next() % 20_000_000
       load.advance(to: now)
       load.beginDue()
@@ -45,7 +45,7 @@ import Testing
           at: now)
       }
     }
-    let (begun, waiting) = (load.begunCount, load.waitingCount)
+    let (begun, waiting) = (load.begunCount, load.waitingCount ?? 0)
     #expect(begun == 400 && waiting == 0)
     return sent
   }

@@ -17,7 +17,7 @@ import Platform
 
 /// How operations are spread over time at a given rate.
 package enum Pacing: String, CaseIterable, Sendable {
-  /// Equal gaps. Latency counts from when an operation was due; see Load+OpenLoop.swift.
+  /// Equal gaps. Latency counts from when an operation was due; see EvenSchedule.swift.
   case even
   /// Jepsen's random gaps. Latency counts from the request.
   case random
@@ -26,7 +26,10 @@ package enum Pacing: String, CaseIterable, Sendable {
 }
 
 /// The schedule of operations under random pacing, with or without bursts.
-struct Pacer {
+struct RandomSchedule: Schedule {
+  /// The seeds of the gaps and of the choice of clients.
+  typealias Seeds = (gaps: UInt64, clients: UInt64)
+
   /// The size of each burst is drawn from 1 to this count.
   private static let burstCountMax: Int = 40
   /// How far an operation may be moved forward.
@@ -36,30 +39,34 @@ struct Pacer {
   private let hasBursts: Bool
   private let end: Instant
   private var random: SplitMix64
+  private var clientChoice: SplitMix64
   /// When the next burst is due.
   ///
   /// Without bursts, each one is a single operation.
-  private(set) var dueAt: Instant
+  private var dueAt: Instant
   /// How many operations of the current burst have not started.
   private var remainingCount: Int = 0
   /// How far the schedule has slipped because every client was busy.
   private var lostNanoseconds: UInt64 = 0
   /// Whether an operation is due and no client was free for it.
-  var isBlocked: Bool = false
+  private var isBlocked: Bool = false
 
   /// - Precondition: `rate` is positive.
-  init(rate: Double, hasBursts: Bool, during time: Range<Instant>, seed: UInt64) {
+  init(rate: Double, hasBursts: Bool, during time: Range<Instant>, seeds: Seeds) {
     meanGapSeconds = 1 / rate
     self.hasBursts = hasBursts
     dueAt = time.lowerBound
     end = time.upperBound
-    random = SplitMix64(seed: seed)
+    random = SplitMix64(seed: seeds.gaps)
+    clientChoice = SplitMix64(seed: seeds.clients)
   }
 
-  func isDue(at now: Instant) -> Bool { remainingCount > 0 || dueAt <= now }
-
-  /// Takes the operation that is due off the schedule.
-  mutating func start(at now: Instant) {
+  mutating func next(for clients: Clients, freedSlot: Int?, at now: Instant) -> ScheduleStep? {
+    guard remainingCount > 0 || dueAt <= now else { return nil }
+    guard let slot: Int = freeSlot(of: clients, preferring: isBlocked ? freedSlot : nil) else {
+      isBlocked = true
+      return nil
+    }
     if remainingCount == 0 {
       let start: Instant = isBlocked ? now : dueAt
       lostNanoseconds += start.since(dueAt)
@@ -67,10 +74,12 @@ struct Pacer {
     }
     remainingCount -= 1
     isBlocked = false
+    return .generate(slot: slot)
   }
 
-  /// How many operations would have started by `now` if a client had always been free, and did not.
-  func lostCount(at now: Instant) -> Int {
+  func nextDueTime(for clients: Clients, at now: Instant) -> Instant? { isBlocked ? nil : dueAt }
+
+  func missedCount(at now: Instant, begunCount: Int) -> Int {
     let seconds: Double = Double(lostNanoseconds) / 1e9 + min(now, end).seconds(since: dueAt)
     return Quantity.whole(seconds / meanGapSeconds)
   }
@@ -85,31 +94,12 @@ struct Pacer {
       dueAt = dueAt.advanced(bySeconds: 2 * fraction * meanGapSeconds)
     } while remainingCount < countMax && dueAt < limit
   }
-}
-
-extension Load {
-  /// Starts the operations that are due, as long as a client is free.
-  ///
-  /// - Parameter freedSlot: the client whose operation has just ended, if any.
-  mutating func beginPaced(freedSlot: Int? = nil) {
-    while mayBegin, let pacer: Pacer = self.pacer, pacer.isDue(at: now) {
-      guard let slot: Int = freeSlot(preferring: pacer.isBlocked ? freedSlot : nil) else {
-        self.pacer?.isBlocked = true
-        return
-      }
-      self.pacer?.start(at: now)
-      beginOperation(slot)
-    }
-  }
 
   /// The first free client from the preferred one on, or from a random one.
-  private mutating func freeSlot(preferring preferred: Int?) -> Int? {
-    guard outstandingCount < clients.count else { return nil }
+  private mutating func freeSlot(of clients: Clients, preferring preferred: Int?) -> Int? {
+    guard clients.outstandingCount < clients.count else { return nil }
     let first: Int = preferred ?? Int(clientChoice.next() % UInt64(clients.count))
-    for step in 0..<clients.count {
-      let slot: Int = (first + step) % clients.count
-      if clients[slot].request == nil, !suspendedNodes[clients[slot].node] { return slot }
-    }
-    return nil
+    return (first..<first + clients.count).lazy.map { $0 % clients.count }
+      .first(where: clients.isFree)
   }
 }
