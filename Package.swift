@@ -1,23 +1,24 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
+// Warnings are errors only in .ci/run, so that the new warnings of a newer compiler do not break a build.
+var common: [SwiftSetting] =
+  Context.environment["WARNINGS_AS_ERRORS"] == nil ? [] : [.treatAllWarnings(as: .error)]
+#if compiler(<6.4)
+  // `Service` has noncopyable associated types. Swift 6.4 deprecates this feature flag.
+  common.append(.enableExperimentalFeature("SuppressedAssociatedTypes"))
+#endif
+
 // Everything but the tests is compiled with strict memory safety, so each unsafe expression is
 // marked `unsafe`. `Lifetimes` lets `JSONScanner` hold the span that it reads; a package that uses
 // the library needs no flag of its own.
-let strict: [SwiftSetting] = [
-  .strictMemorySafety(),
-  .enableExperimentalFeature("Lifetimes"),
-  .enableExperimentalFeature("SuppressedAssociatedTypes"),
-  .treatAllWarnings(as: .error),
-]
+let strict: [SwiftSetting] =
+  common + [.strictMemorySafety(), .enableExperimentalFeature("Lifetimes")]
 // Command lines and reports run for milliseconds, and take four times as long to compile if optimised.
 let unoptimized: [SwiftSetting] = strict + [.unsafeFlags(["-Onone"])]
-let testing: [SwiftSetting] = [
-  .enableExperimentalFeature("SuppressedAssociatedTypes"),
-  .treatAllWarnings(as: .error),
-  // The compiler's checks of its own output take 7 % of the time that tests need to build.
-  .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
-]
+// The compiler's checks of its own output take 7 % of the time that tests need to build.
+let testing: [SwiftSetting] =
+  common + [.unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"])]
 
 func lastComponent(of path: String) -> String {
   String(path.split(separator: "/").last ?? "")
@@ -102,7 +103,8 @@ let bench: [Target] = [
   tests(
     "Tests/Bench/StressTests",
     use: [
-      "Stress", "Checking", "Cluster", "CommandOptions", "Driving", "Explaining", "FaultyNode",
+      "Stress", "Challenges", "Checking", "Cluster", "CommandOptions", "Driving", "Explaining",
+      "FaultyNode",
       "Platform",
       "TestSupport",
     ]),
