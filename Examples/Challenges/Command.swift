@@ -11,12 +11,12 @@ enum Command {
   /// - Throws: `UsageError` for an unknown challenge or an invalid option.
   init(_ words: some Collection<String>) throws(UsageError) {
     switch words.first {
-    case nil: throw UsageError(message: "which challenge? --help lists them")
+    case nil: throw UsageError(message: "missing the name of a challenge; --help lists them")
     case "--help", "-h": self = .print(Self.help)
     case "--version": self = .print(Self.version)
     case let name?:
       guard let challenge = Challenge.all.first(where: { $0.name == name }) else {
-        throw UsageError(message: "there is no challenge \"\(name)\"; --help lists them")
+        throw UsageError(message: "unknown challenge \"\(name)\"; --help lists them")
       }
       let table = challenge.table
       switch try table.parse(words.dropFirst()) {
@@ -30,13 +30,11 @@ enum Command {
   private static let version = "maelstrom-challenges \(PackageVersion.text)"
 
   private static let help = """
-    maelstrom-challenges: nodes for the challenges of the Gossip Glomers
+    maelstrom-challenges: nodes for Fly.io's Gossip Glomers challenges
+
+    \(Challenge.all[0].examples)
 
     usage: maelstrom-challenges CHALLENGE [options]
-
-    Maelstrom starts it like this; what follows -- goes to the node:
-
-      maelstrom test -w echo --bin maelstrom-challenges --node-count 1 --time-limit 10 -- echo
 
     Challenges
     \(Challenge.all.map(\.line).joined(separator: "\n"))
@@ -54,12 +52,28 @@ extension Challenge {
     return "  " + column(name, 19) + column(number, 7) + summary
   }
 
+  fileprivate var examples: String {
+    let workload: String = name == "g-counter-kv" ? "g-counter" : name
+    return """
+      Examples:
+        # Test the \(name) node with the bench
+        stress -w \(workload) --bin ./maelstrom-challenges -- \(name)
+        # Test three of them with Maelstrom
+        maelstrom test -w \(workload) --bin ./maelstrom-challenges \\
+          --node-count 3 --concurrency 2n --time-limit 10 -- \(name)
+        # Serve requests from a file
+        maelstrom-challenges \(name) < requests.ndjson
+      """
+  }
+
   fileprivate var table: OptionTable<Options> {
     OptionTable(
       options, defaults: Options(),
       helpText: .init(
         introduction: """
           \(name): \(summary)
+
+          \(examples)
 
           usage: maelstrom-challenges \(name)\(options.isEmpty ? "" : " [options]")
           """,

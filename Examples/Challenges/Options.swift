@@ -11,10 +11,7 @@ extension Option<Options> {
   static func window(default window: Int) -> Option {
     value(
       "--window", "MS", OptionSection("Options"),
-      [
-        "milliseconds for which updates are batched; a longer window",
-        "takes fewer messages (default \(window))",
-      ],
+      "how long updates are batched; a longer window needs fewer messages (default: \(window))",
       .integer(1...60_000, of: "milliseconds"), \.window)
   }
 }

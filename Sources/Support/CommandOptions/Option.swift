@@ -7,8 +7,8 @@ package struct Option<Options: Equatable & Sendable>: Sendable {
   /// The name of the value in the help; `nil` for a flag.
   package let placeholder: String?
   package let section: OptionSection
-  /// The lines of its help.
-  package let help: [String]
+  /// Its description in the help, which is word-wrapped; line breaks count as spaces.
+  package let help: String
   /// Whether the option may be repeated, in which case its values accumulate.
   package let isRepeatable: Bool
   /// Parses and stores a value; a flag ignores the text.
@@ -39,7 +39,7 @@ extension Option {
   /// An option with a default value.
   package static func value<Value>(
     _ name: String, short shortName: String? = nil, _ placeholder: String,
-    _ section: OptionSection, _ help: [String], _ form: OptionForm<Value>,
+    _ section: OptionSection, _ help: String, _ form: OptionForm<Value>,
     _ property: WritableKeyPath<Options, Value> & Sendable
   ) -> Option {
     Option(
@@ -54,7 +54,7 @@ extension Option {
   /// An option whose value is `nil` unless it is given.
   package static func value<Value>(
     _ name: String, short shortName: String? = nil, _ placeholder: String,
-    _ section: OptionSection, _ help: [String], _ form: OptionForm<Value>,
+    _ section: OptionSection, _ help: String, _ form: OptionForm<Value>,
     _ property: WritableKeyPath<Options, Value?> & Sendable
   ) -> Option {
     Option(
@@ -68,7 +68,7 @@ extension Option {
 
   /// An option without a value.
   package static func flag(
-    _ name: String, _ section: OptionSection, _ help: [String],
+    _ name: String, _ section: OptionSection, _ help: String,
     _ property: WritableKeyPath<Options, Bool> & Sendable
   ) -> Option {
     Option(
@@ -81,8 +81,7 @@ extension Option {
   /// An option that may be repeated; without `setting` it is left out of `words`.
   package static func list(
     _ name: String, short shortName: String? = nil, _ placeholder: String, _ section: OptionSection,
-    _ help: [String],
-    add: @escaping @Sendable (inout Options, String) throws(UsageError) -> Void,
+    _ help: String, add: @escaping @Sendable (inout Options, String) throws(UsageError) -> Void,
     setting: @escaping @Sendable (Options) -> OptionSetting = { _ in .nothing }
   ) -> Option {
     Option(
@@ -91,11 +90,13 @@ extension Option {
   }
 
   /// Returns this option for a larger type that holds `Options` at `path`.
-  package func part<Whole>(of path: WritableKeyPath<Whole, Options> & Sendable) -> Option<Whole> {
-    Option<Whole>(
+  package func part<Container>(of path: WritableKeyPath<Container, Options> & Sendable) -> Option<
+    Container
+  > {
+    Option<Container>(
       name: name, shortName: shortName, placeholder: placeholder, section: section, help: help,
       isRepeatable: isRepeatable,
-      set: { whole, text throws(UsageError) in try set(&whole[keyPath: path], text) },
+      set: { container, text throws(UsageError) in try set(&container[keyPath: path], text) },
       setting: { setting($0[keyPath: path]) })
   }
 }

@@ -34,7 +34,7 @@ package struct OptionForm<Value: Equatable & Sendable>: Sendable {
 }
 
 extension OptionForm<Int> {
-  /// A whole number in a range, of a unit if it has one: `a whole number of seconds from 1 to 60`.
+  /// An integer in a range, with an optional unit: `a whole number of seconds from 1 to 60`.
   ///
   /// A range up to `Int.max` is described without its upper bound.
   package static func integer(_ range: ClosedRange<Int>, of unit: String? = nil) -> OptionForm {
@@ -58,7 +58,7 @@ extension OptionForm<UInt64> {
 }
 
 extension OptionForm<Double> {
-  /// A number in a range, of a unit if it has one.
+  /// A number in a range, with an optional unit.
   package static func number(_ range: ClosedRange<Double>, of unit: String? = nil) -> OptionForm {
     OptionForm(
       expectation: "a number\(of(unit)) from \(range.lowerBound.exactText) to "

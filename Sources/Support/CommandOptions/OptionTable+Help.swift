@@ -5,33 +5,38 @@ extension OptionTable {
     for option in options where !sections.contains(option.section) {
       sections.append(option.section)
     }
-    let lists = sections.map { section in
-      ([section.title] + options.filter { $0.section == section }.flatMap(\.helpLines))
+    let lists: [String] = sections.map { section in
+      ([section.title] + options.filter { $0.section == section }.map(\.helpEntry))
         .joined(separator: "\n")
     }
-    let answers = lines("--help, --version", ["print this, or the version, and exit"])
-      .joined(separator: "\n")
-    return ([helpText.introduction] + lists + [answers, helpText.conclusion])
+    let builtIn: String = entry("--help, --version", "print this help, or the version, and exit")
+    return ([helpText.introduction] + lists + [builtIn, helpText.conclusion])
       .joined(separator: "\n\n")
   }
 }
 
-/// The column at which the description of an option starts.
-private let helpColumn = 27
+/// The columns that the description of an option occupies.
+private let descriptionColumns: Range<Int> = 27..<80
 
-/// Returns the help lines of an option; a long name gets a line of its own.
-private func lines(_ name: String, _ help: [String]) -> [String] {
-  let head = "  " + name
-  let margin = String(repeating: " ", count: helpColumn)
-  if head.count > helpColumn - 2 { return [head] + help.map { margin + $0 } }
-  return help.enumerated().map { index, line in
-    (index == 0 ? head + margin.dropFirst(head.count) : margin) + line
+/// Formats an option's name and its word-wrapped description; a long name gets a line of its own.
+private func entry(_ name: String, _ description: String) -> String {
+  let margin: String = String(repeating: " ", count: descriptionColumns.lowerBound - 1)
+  var line: String = "  " + name
+  var lines: [String] = line.count < margin.count ? [] : [line]
+  line = lines.isEmpty ? line + margin.dropFirst(line.count) : margin
+  for word in description.split(whereSeparator: \.isWhitespace) {
+    if line.count + 1 + word.count > descriptionColumns.upperBound {
+      lines.append(line)
+      line = margin
+    }
+    line += " " + word
   }
+  return (lines + [line]).joined(separator: "\n")
 }
 
 extension Option {
-  fileprivate var helpLines: [String] {
-    let names = [name, shortName].compactMap(\.self).joined(separator: ", ")
-    return lines([names, placeholder].compactMap(\.self).joined(separator: " "), help)
+  fileprivate var helpEntry: String {
+    let names: String = [name, shortName].compactMap(\.self).joined(separator: ", ")
+    return entry([names, placeholder].compactMap(\.self).joined(separator: " "), help)
   }
 }

@@ -28,9 +28,9 @@ extension OptionTable {
       }
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       let name = String(parts[0])
-      if let answer = answer(to: name) {
+      if let invocation = builtInInvocation(for: name) {
         if parts.count == 2 { throw UsageError(message: "\(name) takes no value") }
-        return answer
+        return invocation
       }
       guard let option = self[name] else {
         guard isLenient, !name.hasPrefix("-"), let takeRest else { throw unknown(name) }
@@ -64,7 +64,7 @@ extension OptionTable {
   private static var longDashes: String { "\u{2010}\u{2011}\u{2012}\u{2013}\u{2014}\u{2212}" }
 
   /// Returns the invocation that `--help` or `--version` requests, or nil for any other name.
-  private func answer(to name: String) -> Invocation? {
+  private func builtInInvocation(for name: String) -> Invocation? {
     switch name {
     case "--help", "-h": .help
     case "--version": .version
@@ -76,7 +76,9 @@ extension OptionTable {
   private func value(of name: String, _ word: String?) throws(UsageError) -> String {
     guard let word else { throw UsageError(message: "\(name) needs a value") }
     let first = String(word.prefix { $0 != "=" })
-    guard word == "--" || self[first] != nil || answer(to: first) != nil else { return word }
+    guard word == "--" || self[first] != nil || builtInInvocation(for: first) != nil else {
+      return word
+    }
     throw UsageError(
       message:
         "\(name) needs a value, but \(first) is an option; write \(name)=\(first) to use it as one")
@@ -88,10 +90,10 @@ extension OptionTable {
       return UsageError(message: "unexpected argument \"\(shown)\"; --help lists the options")
     }
     let names = options.map(\.name) + ["--help", "--version"]
-    let near = names.map { (name: $0, distance: editDistance(name, $0)) }
+    let closest = names.map { (name: $0, distance: editDistance(name, $0)) }
       .filter { $0.distance <= 2 || name.count > 3 && $0.name.hasPrefix(name) }
       .min { $0.distance < $1.distance }
-    let suggestion = near.map { "did you mean \($0.name)? " } ?? ""
+    let suggestion = closest.map { "did you mean \($0.name)? " } ?? ""
     return UsageError(message: "unknown option \(shown); \(suggestion)--help lists them all")
   }
 }

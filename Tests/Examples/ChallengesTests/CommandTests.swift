@@ -1,4 +1,5 @@
 import CommandOptions
+import TestSupport
 import Testing
 
 @testable import Challenges
@@ -12,13 +13,14 @@ import Testing
     }
     #expect(challenge.name == name)
     #expect(options == Options())
-    #expect(try text(of: ["--help"]).contains("\n  \(name) "))
-    #expect(try text(of: [name, "--help"]).hasPrefix("\(name): "))
+    let helps = try [["--help"], [name, "--help"]].map(text)
+    #expect(helps[0].contains("\n  \(name) ") && helps[1].hasPrefix("\(name): "))
+    #expect(helps.flatMap(HelpLayout.problems) == [])
   }
 
   @Test(arguments: [
-    ([], "which challenge"), (["nonsense"], "no challenge \"nonsense\""),
-    (["Echo"], "no challenge \"Echo\""), (["--window"], "no challenge \"--window\""),
+    ([], "missing the name"), (["nonsense"], "unknown challenge \"nonsense\""),
+    (["Echo"], "unknown challenge \"Echo\""), (["--window"], "unknown challenge \"--window\""),
     (["echo", "twice"], "\"twice\""), (["echo", "--loud"], "--loud"),
   ])
   func anInvalidCommandLineIsReported(_ words: [String], _ expected: String) {

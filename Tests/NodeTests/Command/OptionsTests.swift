@@ -111,10 +111,10 @@ import Testing
     for option in Options.table.options {
       #expect(help.contains("\n  \(option.name)"), "\(option.name)")
       for word in option.setting(Options()).words {
-        #expect(option.help.joined().contains("default \(word)"), "\(option.name)")
+        #expect(option.help.contains("default: \(word)"), "\(option.name)")
       }
     }
-    for line in help.split(separator: "\n") { #expect(line.count <= 90, "\(line)") }
+    #expect(HelpLayout.problems(in: help) == [])
   }
 
   // MARK: The binary

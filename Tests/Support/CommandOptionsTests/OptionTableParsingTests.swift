@@ -54,7 +54,7 @@ import Testing
     #expect(try SampleOptions.table.parse(words) == invocation)
   }
 
-  @Test func aLenientTableTakesTheLastValueAndWordsOfTheRest() throws {
+  @Test func aLenientTableUsesTheLastValueAndAcceptsPositionalArguments() throws {
     let table = OptionTable(
       SampleOptions.table.options, defaults: SampleOptions(),
       helpText: SampleOptions.table.helpText, takeRest: { $0.rest += $1 }, isLenient: true)

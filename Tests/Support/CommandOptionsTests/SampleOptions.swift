@@ -20,21 +20,23 @@ struct SampleOptions: Equatable {
   var rest: [String] = []
 
   static let partTable: [Option<Part>] = [
-    .value("--depth", "N", .second, ["how deep (3)"], .integer(0...9), \.depth)
+    .value("--depth", "N", .second, "how deep (3)", .integer(0...9), \.depth)
   ]
 
   static let table = OptionTable(
     [
       .value(
-        "--count", short: "-c", "N", .first, ["how many", "in all (7)"], .integer(1...64), \.count),
-      .value("--limit", "N", .second, ["the most"], .integer(1...Int.max, of: "bytes"), \.limit),
-      .value("--share", "R", .first, ["how much (0.5)"], .number(0...1), \.share),
-      .value("--seed-of-all-random-numbers", "N", .first, ["a seed"], .seed, \.seed),
-      .value("--path", "FILE", .first, ["a file"], .path, \.path),
-      .value("--color", "NAME", .second, ["red or green (red)"], .name, \.color),
-      .flag("--quiet", .second, ["say nothing"], \.isQuiet),
+        "--count", short: "-c", "N", .first,
+        "how many\nin all; a description that is too long for one line is wrapped (7)",
+        .integer(1...64), \.count),
+      .value("--limit", "N", .second, "the most", .integer(1...Int.max, of: "bytes"), \.limit),
+      .value("--share", "R", .first, "how much (0.5)", .number(0...1), \.share),
+      .value("--seed-of-all-random-numbers", "N", .first, "a seed", .seed, \.seed),
+      .value("--path", "FILE", .first, "a file", .path, \.path),
+      .value("--color", "NAME", .second, "red or green (red)", .name, \.color),
+      .flag("--quiet", .second, "say nothing", \.isQuiet),
       .list(
-        "--word", "WORD", .second, ["a word; may be repeated"],
+        "--word", "WORD", .second, "a word; may be repeated",
         add: { options, text throws(UsageError) in
           guard !text.contains(" ") else { throw UsageError(message: "--word takes one word") }
           options.words.append(text)
@@ -52,6 +54,6 @@ struct SampleOptions: Equatable {
 }
 
 extension OptionSection {
-  static let first = OptionSection("The first")
-  static let second = OptionSection("The second")
+  static let first = OptionSection("First")
+  static let second = OptionSection("Second")
 }

@@ -15,7 +15,7 @@ package struct LoadFigures: Sendable {
   /// One tally for each kind of operation, indexed by the kind's raw value.
   package private(set) var tallies: [Tally]
   /// When the load began and when its latest operation ended.
-  let startedAt: Instant
+  package let startedAt: Instant
   package private(set) var endedAt: Instant
 
   package var requestCount = 0

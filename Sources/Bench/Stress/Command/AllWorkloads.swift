@@ -2,6 +2,7 @@ import Explaining
 import Cluster
 import CommandOptions
 import Driving
+import FastJSON
 import Foundation
 import Platform
 
@@ -17,18 +18,44 @@ struct AllWorkloads {
   private let words: [String]
   private var runs: [Options] = []
 
-  /// - Parameter words: the options of the runs.
-  /// - Throws: `UsageError` if a workload does not take them.
-  init(_ words: [String]) throws(UsageError) {
-    let hasLimit = ["--time-limit", "--count"].contains { CommandLineWords.contain($0, in: words) }
-    self.words = hasLimit ? words : Self.timeLimit + words
-    for option in ["-w", "--workload", "--json", "--report", "--history"]
-    where CommandLineWords.contain(option, in: words) {
-      throw UsageError(message: "\(option) is of one workload, and these are all")
+  static let help: String = """
+    stress all: runs every workload briefly, and prints a table of the results
+
+    Examples:
+      # Run the built-in node of each workload for 2 seconds
+      stress all
+      # Run clusters of three nodes at a fixed rate
+      stress all --node-count 3 --rate 500
+      # Run longer, with network partitions
+      stress all --node-count 3 --rate 100 --time-limit 20 --nemesis partition
+
+    usage: stress all [options]
+
+    The options are those that `stress --help` lists, except --workload, --json,
+    --report, --history and the options of particular workloads.
+
+    The exit status is that of the worst run: 0 valid, 2 unknown, 1 invalid.
+    """
+
+  /// Parses the options of the runs; returns `nil` if it has printed the help or the version instead.
+  ///
+  /// - Throws: `UsageError` if a workload does not accept the options.
+  init?(_ words: [String]) throws(UsageError) {
+    func has(_ option: String) -> Bool { CommandLineWords.contain(option, in: words) }
+    if has("--help") || has("-h") {
+      print(Self.help)
+      return nil
+    }
+    self.words = has("--time-limit") || has("--count") ? words : Self.timeLimit + words
+    if let option: String = ["-w", "--workload", "--json", "--report", "--history"].first(
+      where: has)
+    {
+      throw UsageError(message: "\(option) applies to a single run, not to `stress all`")
     }
     for workload in WorkloadName.allCases {
-      let invocation = try Options.table.parse(["--workload", workload.rawValue] + self.words)
-      if case .run(let options) = invocation { runs.append(options) }
+      guard let options = try Options.table.parseOrPrint(["-w", workload.rawValue] + self.words)
+      else { return nil }
+      runs.append(options)
     }
   }
 
@@ -69,19 +96,17 @@ struct AllWorkloads {
       return Row(workload.rawValue, status: StressCommand.Status.unknown, problem: "\(error)")
     }
     Watchdog.track(process.processIdentifier)
-    let complaints = (try? errors.fileHandleForReading.readToEnd()) ?? Data()
+    let errorOutput = (try? errors.fileHandleForReading.readToEnd()) ?? Data()
     process.waitUntilExit()
     // For a run that a signal has ended, `terminationStatus` is the number of the signal.
     let status: Int32 =
       process.terminationReason == .exit ? process.terminationStatus : StressCommand.Status.unknown
-    guard let text = try? TextFile.contents(of: path),
-      let document = try? JSONValue(parsing: text.bytes)
-    else {
-      let first = String(decoding: complaints, as: UTF8.self).split(separator: "\n").first ?? ""
-      return Row(
-        workload.rawValue, status: status, problem: String(first.trimmingPrefix("stress: ")))
+    let result: [UInt8] = (try? TextFile.contents(of: path)) ?? []
+    if let row: Row = try? Row(workload.rawValue, status: status, JSONDocument(result.bytes)) {
+      return row
     }
-    return Row(workload.rawValue, status: status, document)
+    let first = String(decoding: errorOutput, as: UTF8.self).split(separator: "\n").first ?? ""
+    return Row(workload.rawValue, status: status, problem: String(first.trimmingPrefix("stress: ")))
   }
 
   /// One workload's line in the table.
@@ -99,25 +124,26 @@ struct AllWorkloads {
       text = Self.line(name, ["", "", ""], "did not run: " + PrintableText.of(problem))
     }
 
-    /// - Parameter document: what `--json` writes.
-    init(_ name: String, status: Int32, _ document: JSONValue) {
+    /// - Parameter result: the output of `--json`.
+    init(_ name: String, status: Int32, _ result: JSONDocument) {
       self.status = status
-      isInterrupted = document["run"]?["interrupted"]?.boolean ?? false
-      let operations = document["operations"]?["all"]
-      func duration(_ quantile: String) -> String {
-        operations?["latency"]?[quantile]?.number.map { Quantity.duration(UInt64($0)) } ?? ""
+      isInterrupted = (try? result["run"]["interrupted"].boolean()) ?? false
+      let rate: Double = (try? result["operations"]["all"]["per_second"].double()) ?? 0
+      var figures: [String] = [Quantity.grouped(Quantity.whole(rate))]
+      for quantile: String in ["p50", "p99"] {
+        let nanoseconds: Double? = try? result["operations"]["all"]["latency"][quantile].double()
+        figures.append(nanoseconds.map { Quantity.duration(UInt64($0)) } ?? "")
       }
-      let rate = Quantity.grouped(Quantity.whole(operations?["per_second"]?.number ?? 0))
-      let reasons = document["reasons"]?.strings ?? []
-      let beyond = document["beyond_maelstrom"]?.strings ?? []
-      var verdict = document["verdict"]?.string ?? "unknown"
-      if verdict == "valid", !beyond.isEmpty {
-        verdict +=
-          " for Maelstrom, and no correct node does this: "
-          + beyond.joined(separator: ", ")
+      var undetected: [String] = []
+      while let anomaly: String = try? result["beyond_maelstrom"][undetected.count].string() {
+        undetected.append(anomaly)
       }
-      if let reason = reasons.first { verdict += ": " + reason }
-      text = Self.line(name, [rate, duration("p50"), duration("p99")], verdict)
+      var verdict: String = (try? result["verdict"].string()) ?? "unknown"
+      if verdict == "valid", !undetected.isEmpty {
+        verdict += " for Maelstrom, which does not detect: " + undetected.joined(separator: ", ")
+      }
+      if let reason: String = try? result["reasons"][0].string() { verdict += ": " + reason }
+      text = Self.line(name, figures, verdict)
     }
 
     private static func line(_ name: String, _ figures: [String], _ verdict: String) -> String {

@@ -10,97 +10,114 @@ import Platform
 // - an option of another workload is ignored;
 // - arguments between the options go to the node, like those after `--`.
 
-/// The options of `stress test`.
+/// The options of `stress test` or of a challenge.
 struct MaelstromTest: Equatable, Sendable {
   var options: Options
   /// The number of consecutive runs, which stop at the first failure.
   var runCount = 1
+  /// Whether a run continues after a violation is certain, as in Maelstrom.
+  var runsToEnd: Bool = true
   /// The node names that were given explicitly.
   var nodeNames: [String] = []
-  /// The options that were given but are ignored here.
-  var passedOver: [String] = []
-
-  private static let defaults = {
-    var options = Options()
-    options.workload = .linKV
-    options.nodeCount = 5
-    options.ratePerSecond = 5
-    options.pacing = .bursts
-    options.timeLimitSeconds = 60
-    options.concurrency = .clientsPerNode(1)
-    return MaelstromTest(options: options)
-  }()
+  /// The options that were given but have no effect in the bench.
+  var ignoredOptions: [String] = []
 
   /// Parses the arguments after `test`.
   ///
-  /// - Returns: `nil` if help was requested, which is then printed.
+  /// - Returns: `nil` if help or the version was requested, which is then printed.
   /// - Throws: `UsageError` if Maelstrom would also reject the arguments.
-  static func parse(_ words: [String]) throws(UsageError) -> MaelstromTest? {
-    switch try table.parse(words) {
-    case .help, .version:
-      print(table.help)
-      return nil
-    case .run(var test):
-      if !test.nodeNames.isEmpty { test.options.nodeCount = test.nodeNames.count }
-      // If the latency is at least the mean gap, operations overlap in the network anyway. Bursts would then
-      // only improve, artificially, what such runs measure: stable latencies and messages per operation.
-      let latencyInGaps: Double =
-        test.options.network.latency / 1000 * (test.options.ratePerSecond ?? 0)
-      if latencyInGaps >= 1, !CommandLineWords.contain("--pacing", in: words) {
-        test.options.pacing = .random
-      }
-      return test
+  static func parse(
+    _ words: [String], by table: OptionTable<MaelstromTest> = table
+  ) throws(UsageError) -> MaelstromTest? {
+    guard var test: MaelstromTest = try table.parseOrPrint(words) else { return nil }
+    if !test.nodeNames.isEmpty { test.options.nodeCount = test.nodeNames.count }
+    // If the latency is at least the mean gap, operations overlap in the network anyway. Bursts would then
+    // only improve, artificially, what such runs measure: stable latencies and messages per operation.
+    let latencyInGaps: Double =
+      test.options.network.latency / 1000 * (test.options.ratePerSecond ?? 0)
+    if latencyInGaps >= 1, !CommandLineWords.contain("--pacing", in: words) {
+      test.options.pacing = .random
     }
+    return test
   }
 
-  /// Warnings about arguments that have no effect here, or a different one.
-  var remarks: [String] {
-    var remarks: [String] = []
-    let options = passedOver.joined(separator: ", ")
-    if !passedOver.isEmpty { remarks.append("\(options): of no use here, and passed over") }
-    let names = NodeNames(count: nodeNames.count).all
-    if nodeNames != names {
-      remarks.append("the nodes are called \(names.joined(separator: ", ")) here")
+  /// Warnings about arguments that have no effect in the bench, or a different one.
+  var warnings: [String] {
+    var warnings: [String] = []
+    if !ignoredOptions.isEmpty {
+      warnings.append("ignoring \(ignoredOptions.joined(separator: ", "))")
     }
-    return remarks
+    let names: [String] = NodeNames(count: nodeNames.count).all
+    if nodeNames != names {
+      warnings.append("the nodes are named \(names.joined(separator: ", "))")
+    }
+    return warnings
   }
 
   // MARK: The options
 
-  private static let table = OptionTable(
-    Options.rows.map { $0.part(of: \.options) } + rows, defaults: defaults,
-    helpText: OptionTable<MaelstromTest>.HelpText(
-      introduction: """
-        stress test: runs a command line of Maelstrom's
+  static let table: OptionTable<MaelstromTest> = makeTable(
+    failsFast: false,
+    introduction: """
+      stress test: runs a Maelstrom command line
 
-        usage: stress test [options] [arguments for the node]
+      Examples:
+        # Test an echo node
+        stress test -w echo --bin ./my-node --node-count 1 --time-limit 10
+        # Test a key-value store under network partitions
+        stress test -w lin-kv --bin ./my-node --concurrency 2n --nemesis partition
+        # Repeat a test ten times, or until it fails
+        stress test -w g-set --bin ./my-node --time-limit 10 --test-count 10
 
-        What is in brackets below holds without the word test. With it there are lin-kv, five nodes, a client
-        for each, 5 operations a second and 60 s, as in Maelstrom. The pacing is bursts, or random
-        if --latency is at least the mean gap between operations.
-        """,
-      conclusion: "Exit status: as without the word test."),
-    takeRest: { $0.options.programArguments += $1 },
-    check: { test, given throws(UsageError) in try Options.checkValues(test.options, given: given)
-    },
-    isLenient: true)
+      usage: stress test [options] [arguments for the node]
+
+      As in Maelstrom, the defaults are lin-kv, five nodes, one client per node, five
+      operations per second and 60 seconds. They replace the defaults shown below. The
+      pacing is bursts, or random if --latency is at least the mean gap between
+      operations.
+      """)
+
+  /// Returns a table with Maelstrom's defaults and parsing rules.
+  ///
+  /// - Parameter failsFast: whether runs stop at a certain violation unless `--no-fail-fast` is given.
+  static func makeTable(failsFast: Bool, introduction: String) -> OptionTable<MaelstromTest> {
+    var defaults: MaelstromTest = MaelstromTest(options: Options(), runsToEnd: !failsFast)
+    defaults.options.workload = .linKV
+    defaults.options.nodeCount = 5
+    defaults.options.ratePerSecond = 5
+    defaults.options.pacing = .bursts
+    defaults.options.timeLimitSeconds = 60
+    defaults.options.concurrency = .clientsPerNode(1)
+    return OptionTable(
+      (failsFast ? [noFailFast] : []) + Options.rows.map { $0.part(of: \.options) } + rows,
+      defaults: defaults,
+      helpText: .init(introduction: introduction, conclusion: Options.helpConclusion),
+      takeRest: { $0.options.programArguments += $1 },
+      check: { test, given throws(UsageError) in try Options.checkValues(test.options, given: given)
+      },
+      isLenient: true)
+  }
+
+  private static let noFailFast: Option<MaelstromTest> = .flag(
+    "--no-fail-fast", OptionSection("Challenge"), "run to the end even if a violation is certain",
+    \.runsToEnd)
 
   private static let rows: [Option<MaelstromTest>] =
     [
       .value(
-        "--test-count", "N", .maelstrom, ["runs, one after the other while they are valid (1)"],
+        "--test-count", "N", .maelstrom, "number of runs; stops at the first failure (default: 1)",
         .integer(1...1_000_000), \.runCount),
       .list(
-        "--node", short: "-n", "NAME", .maelstrom, ["a node more; may be repeated"],
+        "--node", short: "-n", "NAME", .maelstrom, "add a node; may be repeated",
         add: { test, name throws(UsageError) in test.nodeNames.append(name) },
         setting: { .list($0.nodeNames) }),
       .list(
-        "--nodes", "LIST", .maelstrom, ["the nodes, with commas between"],
+        "--nodes", "LIST", .maelstrom, "comma-separated node names",
         add: { test, list throws(UsageError) in
           test.nodeNames = list.split(separator: ",").map(String.init)
         }),
       .list(
-        "--nodes-file", "FILE", .maelstrom, ["a file with the name of a node in each line"],
+        "--nodes-file", "FILE", .maelstrom, "a file with one node name per line",
         add: { test, path throws(UsageError) in
           guard let text = try? TextFile.contents(of: path) else {
             throw UsageError(message: "--nodes-file \(path) cannot be read")
@@ -111,23 +128,20 @@ struct MaelstromTest: Equatable, Sendable {
     ]
     + ["--username", "--password", "--ssh-private-key"].map { name in
       .list(
-        name, "TEXT", .jepsen, ["passed over"],
-        add: { test, _ throws(UsageError) in test.passedOver.append(name) })
+        name, "TEXT", .jepsen, "ignored",
+        add: { test, _ throws(UsageError) in test.ignoredOptions.append(name) })
     }
-    + [
-      "--no-ssh", "--strict-host-key-checking", "--logging-json", "--leave-db-running",
-    ].map { name in
-      .flag(name, .jepsen, ["passed over"], \.[passesOver: name])
+    + ["--no-ssh", "--strict-host-key-checking", "--logging-json", "--leave-db-running"].map {
+      .flag($0, .jepsen, "ignored", \.[ignores: $0])
     }
 
-  private subscript(passesOver name: String) -> Bool {
-    get { passedOver.contains(name) }
-    set { if newValue { passedOver.append(name) } }
+  private subscript(ignores name: String) -> Bool {
+    get { ignoredOptions.contains(name) }
+    set { if newValue { ignoredOptions.append(name) } }
   }
 }
 
 extension OptionSection {
-  fileprivate static let maelstrom = OptionSection("Maelstrom's own")
-  fileprivate static let jepsen = OptionSection(
-    "Jepsen's, for machines that there are none of here")
+  fileprivate static let maelstrom = OptionSection("Maelstrom")
+  fileprivate static let jepsen = OptionSection("Jepsen (accepted for compatibility)")
 }

@@ -6,7 +6,7 @@ import Driving
 import Foundation
 import Platform
 
-/// The command: options in, exit status out.
+/// The `stress` command, which dispatches a command line and returns its exit status.
 enum StressCommand {
   /// The exit statuses: EX_USAGE of sysexits.h for an invalid command line, and Maelstrom's otherwise.
   enum Status {
@@ -33,32 +33,27 @@ enum StressCommand {
   }
 
   private static func perform(_ words: [String]) throws -> Int32 {
-    let rest = Array(words.dropFirst())
+    let rest: [String] = Array(words.dropFirst())
+    if words.first == CompareCommand.name { return CompareCommand.run(rest) }
+    if words.first == ExplainCommand.name { return try ExplainCommand.run(rest) }
+    try ProgramHint.check(words)
     switch words.first {
-    case CompareCommand.name: return CompareCommand.run(rest)
-    case ExplainCommand.name: return try ExplainCommand.run(rest)
-    case "all":
-      let asksForHelp = ["--help", "-h"].contains { CommandLineWords.contain($0, in: rest) }
-      if !asksForHelp { return try AllWorkloads(rest).run() }
-      print(Options.table.help)
-      return Status.valid
+    case "all": return try AllWorkloads(rest)?.run() ?? Status.valid
     case "test":
       guard let test: MaelstromTest = try MaelstromTest.parse(rest) else { return Status.valid }
       return try run(test).last?.exitStatus ?? Status.unknown
     case "serve":
       throw UsageError(
-        message: "there is no web server for results; --report page.html writes a page of a run")
-    case let name?:
-      guard let challenge = GossipChallenge.named(name) else { break }
-      return try challenge.run(adding: rest)
-    case nil: break
+        message: "there is no web server; --report page.html writes an HTML page for a run")
+    default:
+      if let challenge: GossipChallenge = words.first.flatMap(GossipChallenge.named) {
+        return try challenge.run(adding: rest)
+      }
+      guard let options: Options = try Options.table.parseOrPrint(words) else {
+        return Status.valid
+      }
+      return try run(options).exitStatus
     }
-    switch try Options.table.parse(words) {
-    case .help: print(Options.table.help)
-    case .version: print("stress \(PackageVersion.text)")
-    case .run(let options): return try run(options).exitStatus
-    }
-    return Status.valid
   }
 
   /// Runs a Maelstrom command line the requested number of times, or until a run fails.
@@ -68,7 +63,7 @@ enum StressCommand {
   static func run(
     _ test: MaelstromTest, writesFilesOnSuccess: Bool = true
   ) throws -> [RunJudgement] {
-    for remark in test.remarks { ErrorStream.report(remark) }
+    for warning in test.warnings { ErrorStream.report(warning) }
     var options: Options = test.options
     // Maelstrom starts the target of a symbolic link, which matters to a program that reads its own name.
     if let program: String = options.program, ProgramError.text(of: program) == nil,
@@ -95,7 +90,8 @@ enum StressCommand {
     Interrupt.listen()
     try startWatchdog()
     let workload = options.makeWorkload(seed: seed)
-    let run = GuardedRun(try Bench(options, workload, program: program, seed: seed))
+    let run = GuardedRun(
+      try Bench(options, workload, program: program, seed: seed))
     try run.run()
     return conclude(run.bench.result, run.bench.record, writesFilesOnSuccess: writesFilesOnSuccess)
   }
@@ -107,12 +103,12 @@ enum StressCommand {
     do {
       try Watchdog.start()
     } catch {
-      throw BenchFailure("no process can be started: \(ProgramError.text(of: error, "stress"))")
+      throw BenchFailure("cannot start a process: \(ProgramError.text(of: error, "stress"))")
     }
   }
 
   /// Checks before the run that its output files can be written; their contents do not change.
-  private static func checkFiles(_ options: Options) throws(BenchFailure) {
+  static func checkFiles(_ options: Options) throws(BenchFailure) {
     for path in [options.historyPath, options.resultPath, options.reportPath] {
       if let path { try OutputFile.check(path) }
     }
@@ -138,7 +134,7 @@ enum StressCommand {
         "\(node.name)'s last lines on stderr:\n" + node.stderrTail.joined(separator: "\n") + "\n")
     }
     for failure in judgement.toldFailures { print(failure.text(columnCount: columnCount)) }
-    // Mere hints appear only in the files.
+    // Anomalies that are only hints appear in the output files alone.
     for anomaly in judgement.check.anomalies where anomaly.consequence != .none {
       print(anomaly.text(columnCount: columnCount))
     }
@@ -147,7 +143,7 @@ enum StressCommand {
     }
     if isValid, !writesFilesOnSuccess { return judgement }
 
-    // A file that cannot be written does not keep the others from being written.
+    // A file that cannot be written does not prevent the others from being written.
     func attempt(_ write: () throws -> Void) {
       do {
         try write()
@@ -186,11 +182,21 @@ extension Options {
   /// - Throws: `BenchFailure` when there is no such program.
   func programPath() throws(BenchFailure) -> String {
     if let program {
-      if let fault = ProgramError.text(of: program) {
-        throw BenchFailure("--bin \(program): \(fault)")
-      }
-      return program
+      guard let problem: String = ProgramError.text(of: program) else { return program }
+      throw BenchFailure("--bin \(program): \(problem)")
     }
     return try OwnProgram.path(of: workload.program.name)
+  }
+}
+
+extension OptionTable {
+  /// Parses a command line; if it asks for the help or the version, prints that and returns `nil`.
+  func parseOrPrint(_ words: [String]) throws(UsageError) -> Options? {
+    switch try parse(words) {
+    case .run(let options): return options
+    case .help: print(help)
+    case .version: print("stress \(PackageVersion.text)")
+    }
+    return nil
   }
 }

@@ -16,13 +16,10 @@ extension ExplainOptions {
 
   private static let rows: [Option<ExplainOptions>] = [
     .value(
-      "--report", "FILE", section, ["a page of HTML with the explanations"], .path, \.reportPath),
+      "--report", "FILE", section, "write an HTML page with the explanations", .path, \.reportPath),
     .value(
       "--consistency-models", "LIST", section,
-      [
-        "the models for transactions, as for `stress`;",
-        "by default those in jepsen.log",
-      ],
+      "consistency models to check transactions against (default: those in jepsen.log)",
       .consistencyModels, \.models),
   ]
 
@@ -30,17 +27,26 @@ extension ExplainOptions {
     rows, defaults: ExplainOptions(),
     helpText: OptionTable<ExplainOptions>.HelpText(
       introduction: """
-        stress explain: explains a run of Maelstrom from the files that it wrote
+        stress explain: explains a Maelstrom run from the files that it stored
+
+        Examples:
+          # Explain the newest run in ./store
+          stress explain
+          # Explain the newest kafka run
+          stress explain store/kafka
+          # Also write the explanations as an HTML page
+          stress explain store/latest --report page.html
 
         usage: stress explain [PATH] [options]
 
-        PATH is a run's directory, such as store/latest, or a file in it, or a directory above it, of
-        which the newest run is taken, or a history or log that stands alone. The default is the newest
-        run in ./store. The output lists the problems between the nodes and Maelstrom, then each anomaly
-        with its rule, cause and evidence, then the verdict and Maelstrom's verdict.
+        PATH is a run's directory, a file in it, or a history or log file on its own. If
+        it is a directory with several runs, the newest is used. The default is ./store.
+
+        The output lists protocol violations first, then each anomaly with its rule,
+        cause and evidence, then the verdict and Maelstrom's verdict.
         """,
       conclusion: """
-        Exit status: 0 valid, 1 invalid, 2 unknown or unreadable, 64 wrong command line.
+        Exit status: 0 valid, 1 invalid, 2 unknown or unreadable, 64 usage error.
         """),
     takeRest: { $0.paths += $1 },
     check: { options, _ throws(UsageError) in

@@ -18,7 +18,7 @@ extension Assertion {
     let rest = compact[start...]
     let sign = rest.prefix(while: { "<>=".contains($0) })
     guard let comparison = Comparison(rawValue: sign == "=" ? "==" : String(sign)) else {
-      throw UsageError(message: "\(Self.option(text)): \(sign) is no comparison")
+      throw UsageError(message: "\(Self.option(text)): \(sign) is not a comparison")
     }
     let metric = try Self.metric(String(compact[..<start]), in: text)
     let bound = try Self.bound(rest.dropFirst(sign.count), for: metric, in: text)
@@ -50,14 +50,14 @@ extension Assertion {
     guard let quantile = quantile(quantileName) else {
       throw UsageError(
         message:
-          "\(option(text)): \(PrintableText.of(name)) is none of p50, p90, p99, p99.9, max (also as "
+          "\(option(text)): \(PrintableText.of(name)) is not one of p50, p90, p99, p99.9, max (also as "
           + "send.p99), rate, availability, errors, messages-per-op, memory, stable.p50, stable.max"
       )
     }
     return .latency(kind: kind, quantile: quantile)
   }
 
-  /// `max` or `p` and a percentage from 0 to 100.
+  /// Parses `max`, or `p` followed by a percentage above 0 and up to 100.
   private static func quantile(_ name: Substring) -> Double? {
     if name == "max" { return 1 }
     guard name.first == "p", let percent = Double(name.dropFirst()), percent > 0, percent <= 100
@@ -66,7 +66,7 @@ extension Assertion {
   }
 
   private static func bound(
-    _ text: Substring, for metric: Metric, in whole: String
+    _ text: Substring, for metric: Metric, in condition: String
   ) throws(UsageError) -> Double {
     let digits = text.prefix(while: { $0.isNumber || $0 == "." })
     let unit = String(text.dropFirst(digits.count))
@@ -77,14 +77,14 @@ extension Assertion {
       default: ["": 1]
       }
     guard let number = Double(digits) else {
-      throw UsageError(message: "\(option(whole)) has no number to compare with")
+      throw UsageError(message: "\(option(condition)) has no number to compare with")
     }
     guard let scale = units[unit] else {
       let known = units.sorted { $0.value < $1.value }.map(\.key).filter { !$0.isEmpty }
       throw UsageError(
         message: known.isEmpty
-          ? "\(option(whole)) takes a number without a unit"
-          : "\(option(whole)) needs a unit: \(known.joined(separator: ", "))")
+          ? "\(option(condition)) takes a number without a unit"
+          : "\(option(condition)) needs a unit: \(known.joined(separator: ", "))")
     }
     return number * scale
   }

@@ -3,79 +3,67 @@ import CommandOptions
 import Driving
 
 extension OptionSection {
-  static let cluster = OptionSection("The cluster")
+  static let cluster = OptionSection("Cluster")
 }
 
 extension Options {
   /// Options for the network and for faults, with Maelstrom's names and meanings if it has them.
   static let clusterRows: [Option<Options>] = [
     .value(
-      "--node-count", "N", .cluster, ["nodes n0, n1, … that know of each other (1)"],
+      "--node-count", "N", .cluster, "number of nodes, named n0, n1 and so on (default: 1)",
       .integer(1...Options.nodeCountMax), \.nodeCount),
     .value(
-      "--latency", "MS", .cluster,
-      ["mean time of a message between nodes, or to a service (0)"],
+      "--latency", "MS", .cluster, "mean latency of the network (default: 0)",
       .number(0...100_000, of: "milliseconds"), \.network.latency),
     .value(
-      "--latency-dist", "SHAPE", .cluster, ["constant, uniform or exponential (constant)"],
+      "--latency-dist", "SHAPE", .cluster, "constant, uniform or exponential (default: constant)",
       .name, \.network.distribution),
     .value(
       "--delivery", "MODE", .cluster,
-      [
-        "maelstrom: what is not due yet makes what follows it wait, also",
-        "requests of clients; ideal: nothing waits (maelstrom)",
-      ],
-      .name, \.network.delivery),
+      """
+      maelstrom: a delayed message blocks those behind it, client requests included; ideal: messages
+      do not block each other (default: maelstrom)
+      """, .name, \.network.delivery),
     .value(
       "--nemesis", "LIST", .cluster,
-      [
-        "faults that come and go: partition, kill, pause, one-way",
-        "(links cut in one direction), services (nodes cut off from",
-        "them), with commas between",
-      ],
-      .faultKinds, \.faults.kinds),
+      """
+      comma-separated faults to inject: partition, kill, pause, one-way (links fail in one
+      direction), services (nodes cannot reach lin-kv and the other services)
+      """, .faultKinds, \.faults.kinds),
     .value(
       "--nemesis-interval", "SECONDS", .cluster,
-      ["how long a fault lasts, and until the next, on average (10)"],
+      "mean duration of a fault, and mean time between faults (default: 10)",
       .number(0.001...86_400, of: "seconds"), \.faults.interval),
     .flag(
-      "--effective-partitions", .cluster,
-      ["leave out faults that would strike nobody, as many do"],
+      "--effective-partitions", .cluster, "skip faults that would affect no node",
       \.faults.onlyEffective),
     .value(
-      "--loss", "R", .cluster, ["share of messages between nodes that are lost (0)"],
+      "--loss", "R", .cluster, "share of messages between nodes to drop (default: 0)",
       .number(0...1), \.network.loss),
     .value(
-      "--duplicate", "R", .cluster, ["share of them that arrive twice (0)"],
+      "--duplicate", "R", .cluster, "share of them to deliver twice (default: 0)",
       .number(0...1), \.network.duplication),
     .value(
-      "--reorder", "R", .cluster, ["share of them that later ones overtake (0)"],
+      "--reorder", "R", .cluster, "share of them to deliver out of order (default: 0)",
       .number(0...1), \.network.reordering),
     .value(
       "--seq-kv", "MODE", .cluster,
-      ["how old what seq-kv shows may be: fresh, maelstrom or worst", "(maelstrom)"],
+      "how stale reads from seq-kv may be: fresh, maelstrom or worst (default: maelstrom)",
       .name, \.staleness),
     .value(
       "--recovery", "SECONDS", .cluster,
-      [
-        "rest before the final phase (10 where there were faults or",
-        "requests without a reply, or where several nodes are read",
-        "once in the end, as in broadcast; else none, nor where the",
-        "workload has no final phase)",
-      ],
-      .number(0...86_400, of: "seconds"), \.recoverySeconds),
+      """
+      time to wait before the final reads, if the workload has any (default: 10 after faults or
+      timeouts, or if several nodes must converge, as in broadcast; otherwise 0)
+      """, .number(0...86_400, of: "seconds"), \.recoverySeconds),
     .flag(
-      "--log-net-send", .cluster, ["show every message on standard error when it is sent"],
+      "--log-net-send", .cluster, "print each message on stderr when it is sent",
       \.trace.showsSent),
     .flag(
-      "--log-net-recv", .cluster, ["show every message on standard error when it arrives"],
+      "--log-net-recv", .cluster, "print each message on stderr when it arrives",
       \.trace.showsReceived),
     .flag(
-      "--keep-going", .cluster,
-      [
-        "go on without a node that has ended or is not heard any more,",
-        "as Maelstrom does; otherwise it ends the run",
-      ],
+      "--keep-going", .cluster, "continue after a node has exited or been muted, as Maelstrom does",
       \.keepsGoing),
   ]
 }
@@ -104,11 +92,11 @@ extension OptionForm<Set<FaultKind>> {
 extension OptionForm<Concurrency> {
   /// A number of clients, or of clients for each node with an `n` after it.
   static var concurrency: OptionForm {
-    let counts = 1...100_000
+    let counts: ClosedRange<Int> = 1...100_000
     return OptionForm(
       expectation:
         "a whole number from \(counts.lowerBound) to \(counts.upperBound), "
-        + "or one with n behind it, for so many a node",
+        + "optionally followed by n for that many per node",
       parse: { text in
         let digits = text.hasSuffix("n") ? text.dropLast() : text[...]
         guard let count = Int(digits), counts.contains(count) else { return nil }

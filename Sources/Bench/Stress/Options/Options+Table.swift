@@ -3,8 +3,8 @@ import CommandOptions
 import Driving
 
 extension Options {
-  /// Every option, described once: the parser, the help, the command that repeats a run and the
-  /// result's JSON are all made from this table.
+  /// The table from which the parser, the help, the command that repeats a run and the JSON result
+  /// are generated.
   ///
   /// What follows `--` goes to the node, as on Maelstrom's command line.
   static let table = OptionTable(
@@ -23,119 +23,125 @@ extension Options {
     loadRows + clusterRows + KeyOptions.rows.map { $0.part(of: \.keys) }
     + KafkaOptions.rows.map { $0.part(of: \.kafka) }
     + SetOptions.rows.map { $0.part(of: \.sets) }
-    + TransactionOptions.rows.map { $0.part(of: \.transactions) } + outcomeRows
+    + TransactionOptions.rows.map { $0.part(of: \.transactions) } + resultRows
 
   private static let loadRows: [Option<Options>] = [
     .value(
-      "--bin", "PATH", .node, ["the node's program (default: our own for the workload)"],
+      "--bin", "PATH", .node, "the node's executable (default: the built-in node for the workload)",
       .path, \.program),
-    // A repeated command has these after `--`, where they may contain spaces.
+    // `command` writes these after `--`, where they may contain spaces.
     .list(
-      "--args", "\"A B\"", .node, ["arguments for the node, split at spaces; also after --"],
+      "--args", "\"A B\"", .node,
+      "arguments for the node, split at spaces; they may also follow --",
       add: { options, text throws(UsageError) in
         options.programArguments += text.split(separator: " ").map(String.init)
       }),
     .flag(
-      "--log-stderr", .node, ["pass the node's standard error on, line by line"],
-      \.passesErrorsOn),
+      "--log-stderr", .node, "print the node's stderr, line by line", \.forwardsStandardError),
     .value(
-      "--stderr", "FILE", .node, ["write the node's standard error to a file"],
-      .path, \.errorsPath),
+      "--stderr", "FILE", .node, "write the node's stderr to a file", .path, \.standardErrorPath),
 
     .value(
       "--workload", short: "-w", "NAME", .load,
-      ["what clients do and how it is judged (kafka):"] + WorkloadName.lines,
+      "one of \(WorkloadName.allCases.map(\.rawValue).joined(separator: ", ")) (default: kafka)",
       .name, \.workload),
     .value(
-      "--time-limit", "SECONDS", .load, ["how long operations are begun (10)"],
+      "--time-limit", "SECONDS", .load, "how long new operations are started (default: 10)",
       .number(0.001...86_400), \.timeLimitSeconds),
     .value(
-      "--count", "N", .load, ["how many operations are begun at most"],
+      "--count", "N", .load, "maximum number of operations",
       .integer(1...1_000_000_000), \.operationCount),
     .value(
       "--rate", "N", .load,
-      [
-        "operations a second; without it each client goes on as",
-        "soon as it can; 0: no operations",
-      ],
+      "operations per second, or 0 for no load (default: as fast as the node replies)",
       .rate, \.ratePerSecond),
     .value(
       "--pacing", "MODE", .load,
-      [
-        "gaps under --rate (even). even: equal, latency from when",
-        "an operation was due; random: as in Maelstrom, latency",
-        "from the request; bursts: random, and overlapping",
-      ],
-      .name, \.pacing),
+      """
+      the gaps between operations under --rate. even: equal gaps, and latency counts from when an
+      operation was due; random: as in Maelstrom, and latency counts from the request; bursts:
+      random, with overlapping requests (default: even)
+      """, .name, \.pacing),
     .value(
       "--concurrency", "N", .load,
-      ["clients, each with one request under way (100); 4n: four a node"],
+      "number of clients, each with one outstanding request; 4n is four per node (default: 100)",
       .concurrency, \.concurrency),
     .value(
-      "--seed", "N", .load, ["makes the requests repeatable; always printed"],
+      "--seed", "N", .load, "seed for the requests and faults (default: random; always printed)",
       .seed, \.seed),
   ]
 
-  private static let outcomeRows: [Option<Options>] = [
+  private static let resultRows: [Option<Options>] = [
     .flag(
-      "--shrink", .outcome,
-      ["look for the smallest run that fails the same way, and write it", "down"],
-      \.shrinks),
+      "--shrink", .results,
+      "find the smallest run that fails in the same way, and save it for --replay", \.shrinks),
     .value(
-      "--shrink-time", "SECONDS", .outcome, ["how long that may take (30)"],
+      "--shrink-time", "SECONDS", .results, "time limit for --shrink (default: 30)",
       .number(1...86_400, of: "seconds"), \.shrinkSeconds),
     .value(
-      "--replay", "FILE", .outcome, ["play a run that was written down so, against any node"],
-      .path, \.replayPath),
+      "--replay", "FILE", .results, "replay a saved run against any node", .path, \.replayPath),
     .flag(
-      "--strict", .outcome,
-      ["what Maelstrom lets pass, and no correct node does, counts too"],
-      \.isStrict),
+      "--strict", .results, "also fail on violations that Maelstrom does not detect", \.isStrict),
     .value(
-      "--availability", "SHARE", .outcome,
-      ["total, or a number: the run is invalid if fewer operations", "succeed"],
+      "--availability", "SHARE", .results,
+      "share of operations that must succeed: total, or a number from 0 to 1",
       .availability, \.availability),
     .list(
-      "--assert", "CONDITION", .outcome,
-      [
-        "such as 'p99<5ms', 'send.p50<1ms', 'rate>100000',",
-        "'availability>=1', 'memory<200MB'; may be repeated",
-      ],
+      "--assert", "CONDITION", .results,
+      """
+      a condition that must hold, such as 'p99<5ms', 'send.p50<1ms', 'rate>100000',
+      'availability>=1' or 'memory<200MB'; may be repeated
+      """,
       add: { options, text throws(UsageError) in
         options.assertions.append(try Assertion(parsing: text))
       },
       setting: { .list($0.assertions.map(\.text)) }),
     .value(
-      "--report", "FILE", .outcome, ["a page of HTML with charts and explanations"],
+      "--report", "FILE", .results, "write an HTML page with charts and explanations",
       .path, \.reportPath),
     .value(
-      "--history", "FILE", .outcome, ["every operation, one JSON object a line"],
+      "--history", "FILE", .results, "write every operation, one JSON object per line",
       .path, \.historyPath),
     .value(
-      "--json", "FILE", .outcome, ["the whole result as JSON"],
-      .path, \.resultPath),
+      "--json", "FILE", .results, "write the result as JSON", .path, \.resultPath),
     .flag(
-      "--quiet", .outcome, ["print nothing but what is wrong"],
-      \.isQuiet),
+      "--quiet", .results, "print only failures", \.isQuiet),
   ]
 
   private static let helpText = OptionTable<Options>.HelpText(
     introduction: """
-      stress: drives the nodes of a Maelstrom workload and says what they did wrong
+      stress: tests and benchmarks Maelstrom nodes written in any language
 
-      usage: stress [options] [-- arguments for the node]
-             stress all [options]    a short run of every workload, and a table
-             stress test [options]   a command line of Maelstrom's, with its defaults
-             stress 3d [options]     a challenge of Fly.io's, and whether it is passed: 1 to 6c
-             stress compare A.json B.json        two results of --json side by side
-             stress explain [FOLDER]    what the results of Maelstrom itself mean
-      """,
-    conclusion: """
-      A value follows its option as the next word or after an equals sign.
+      Examples:
+        # Run the built-in kafka node at full speed for 10 seconds
+        stress
+        # Check whether your node passes Fly.io's challenge 5a
+        stress 5a --bin ./my-node
+        # Test five broadcast nodes under network partitions
+        stress -w broadcast --bin ./my-node --node-count 5 --rate 100 \\
+          --nemesis partition
 
-      Exit status: 0 valid, 1 invalid or a condition failed, 2 unknown or the bench itself
-      failed (also where a file could not be written), 64 a command line that makes no sense.
-      """)
+      usage: stress [COMMAND] [options] [-- arguments for the node]
+
+      Without a command, stress runs one workload. Each command has its own --help:
+        1, 2, 3a ... 6c          run one of Fly.io's Gossip Glomers challenges
+        hunt 5b                  search for bugs in many short, randomised trials
+        test                     run a Maelstrom command line, with its defaults
+        all                      run every workload briefly, and print a table
+        compare A.json B.json    compare two results of --json
+        explain [PATH]           explain the results that Maelstrom has stored
+      """, conclusion: helpConclusion)
+
+  /// The end of the help of every command that runs a workload.
+  static let helpConclusion: String = """
+    A value follows its option as the next argument or after an equals sign.
+
+    Exit status:
+      0   valid
+      1   invalid, or a condition failed
+      2   unknown, or the bench failed, for example to write a file
+      64  the command line is invalid
+    """
 
   /// Throws if values contradict each other.
   static func checkValues(_ options: Options, given: Set<String>) throws(UsageError) {
@@ -144,19 +150,20 @@ extension Options {
     {
       let group = LinKVGroups.clientCount(nodeCount: options.nodeCount)
       throw UsageError(
-        message: "--concurrency of lin-kv is a multiple of \(group), twice the number of nodes")
+        message: "lin-kv needs a --concurrency that is a multiple of \(group), twice the node count"
+      )
     }
     if options.clientCount > clientCountMax {
       throw UsageError(
-        message: "--concurrency and --node-count make \(Quantity.grouped(options.clientCount)) "
-          + "clients, and the limit is \(Quantity.grouped(clientCountMax))")
+        message: "--concurrency and --node-count give \(Quantity.grouped(options.clientCount)) "
+          + "clients, but the limit is \(Quantity.grouped(clientCountMax))")
     }
     if given.contains("--log-stderr"), given.contains("--stderr") {
       throw UsageError(message: "--log-stderr and --stderr exclude each other")
     }
     // Several outputs may share a device, but they would overwrite each other in a file.
     let files = [
-      ("--stderr", options.errorsPath), ("--report", options.reportPath),
+      ("--stderr", options.standardErrorPath), ("--report", options.reportPath),
       ("--history", options.historyPath), ("--json", options.resultPath),
     ]
     var names: [String: String] = [:]
@@ -184,7 +191,7 @@ extension Options {
       else { continue }
       throw UsageError(
         message: "\(Assertion.option(assertion.text)): "
-          + "\(options.workload.rawValue) has no \(kind)")
+          + "\(options.workload.rawValue) has no \(kind) operation")
     }
   }
 }
@@ -192,10 +199,10 @@ extension Options {
 extension OptionForm<Double> {
   /// A rate in operations per second, which may be 0.
   fileprivate static var rate: OptionForm {
-    let some = number(0.001...10_000_000)
+    let positive = number(0.001...10_000_000)
     return OptionForm(
-      expectation: "0, or \(some.expectation)", parse: { $0 == "0" ? 0 : some.parse($0) },
-      setting: some.setting)
+      expectation: "0, or \(positive.expectation)", parse: { $0 == "0" ? 0 : positive.parse($0) },
+      setting: positive.setting)
   }
 }
 
@@ -208,26 +215,26 @@ extension OptionForm<Availability> {
       setting: { availability in
         switch availability {
         case .total: .text("total")
-        case .share(let least): .number(least)
+        case .share(let minimum): .number(minimum)
         }
       })
   }
 }
 
 extension OptionSection {
-  static let node = OptionSection("The node")
-  static let load = OptionSection("The load")
-  static let outcome = OptionSection("What comes of it")
+  static let node = OptionSection("Node")
+  static let load = OptionSection("Load")
+  static let results = OptionSection("Results")
 }
 
 extension Options {
-  fileprivate var passesErrorsOn: Bool {
+  fileprivate var forwardsStandardError: Bool {
     get { standardError == .passedOn }
     set { if newValue { standardError = .passedOn } }
   }
 
   /// The file that the node's standard error goes to.
-  fileprivate var errorsPath: String? {
+  fileprivate var standardErrorPath: String? {
     get { if case .file(let path) = standardError { path } else { nil } }
     set { if let newValue { standardError = .file(newValue) } }
   }

@@ -1,3 +1,4 @@
+import FastJSON
 import Foundation
 import TestSupport
 import Testing
@@ -8,11 +9,11 @@ import Testing
 
 @Suite(.waiting) struct AllWorkloadsTests {
   private func row(_ json: String, status: Int32 = 0) throws -> AllWorkloads.Row {
-    AllWorkloads.Row(
-      "broadcast", status: status, try JSONValue(parsing: Array(json.utf8).bytes))
+    let bytes = Array(json.utf8)
+    return try AllWorkloads.Row("broadcast", status: status, JSONDocument(bytes.bytes))
   }
 
-  @Test func aRowSaysHowFastAndWhetherAnythingBroke() throws {
+  @Test func aRowShowsTheFiguresAndTheVerdict() throws {
     let figures =
       #""operations":{"all":{"per_second":51234.4,"latency":{"p50":65900,"p99":4890000}}}"#
     #expect(
@@ -25,14 +26,14 @@ import Testing
       .text.hasSuffix("   invalid: Rules were broken: lost (3)."))
     #expect(
       try row(#"{"verdict":"valid","beyond_maelstrom":["invented"]}"#).text
-        .hasSuffix("valid for Maelstrom, and no correct node does this: invented"))
+        .hasSuffix("valid for Maelstrom, which does not detect: invented"))
     #expect(
       AllWorkloads.Row("echo", status: 2, problem: "no such program").text
         == "echo" + String(repeating: " ", count: 45) + "did not run: no such program")
     #expect(try row(#"{"run":{"interrupted":true}}"#).isInterrupted)
   }
 
-  /// One run each of all workloads, of a program that is a node of none.
+  /// The program is not a node, so every run fails to start.
   @Test func allWorkloadsAreRunAndTheWorstDecides() throws {
     let node = ["--bin", "/bin/true", "--", "--json", "--help"]
     let result = try StressProcess.run(["all", "--count", "10"] + node)

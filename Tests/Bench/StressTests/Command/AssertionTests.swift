@@ -5,7 +5,7 @@ import Testing
 @testable import Stress
 
 @Suite struct AssertionTests {
-  @Test func aConditionIsReadPieceByPiece() throws {
+  @Test func aConditionIsParsedIntoMetricComparisonAndBound() throws {
     let table: [(String, Assertion.Metric, Assertion.Comparison, Double)] = [
       ("p99<5ms", .latency(kind: nil, quantile: 0.99), .less, 5e6),
       ("p99.9 <= 1 s", .latency(kind: nil, quantile: 99.9 / 100), .lessOrEqual, 1e9),
@@ -31,7 +31,7 @@ import Testing
     "p99", "p99<", "p99<5", "p99<5m", "p0<1ms", "p101<1ms", "rate>5ms", "speed>1", "crash.p99<1ms",
     "rate=>5", "rate!5", "memory<5", "<5ms", "availability>=1%",
   ])
-  func whatMakesNoSenseIsRefused(text: String) {
+  func anInvalidConditionIsRejected(text: String) {
     #expect(throws: UsageError.self) { try Assertion(parsing: text) }
   }
 
@@ -40,7 +40,7 @@ import Testing
     ("rate>5", [false, false, true]), ("rate>=5", [false, true, true]),
     ("rate==5", [false, true, false]),
   ])
-  func eachComparisonHoldsBelowAtAndAboveItsBoundAsItSays(text: String, holds: [Bool]) throws {
+  func comparisonsAreCorrectBelowAtAndAboveTheBound(text: String, holds: [Bool]) throws {
     let assertion = try Assertion(parsing: text)
     #expect([4.0, 5, 6].map(assertion.holds(for:)) == holds)
   }

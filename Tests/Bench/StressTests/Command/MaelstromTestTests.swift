@@ -5,19 +5,19 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Command lines of Maelstrom's documents and of Fly.io's pages, as they stand.
+/// Unchanged command lines from Maelstrom's documentation and Fly.io's pages.
 @Suite struct MaelstromTestTests {
   private func options(_ line: String) throws -> Options {
     try #require(try MaelstromTest.parse(line.split(separator: " ").map(String.init))).options
   }
 
-  @Test func maelstromsDefaultsHold() throws {
+  @Test func maelstromsDefaultsApply() throws {
     let options = try options("--bin ./node")
     #expect(options.workload == .linKV && options.nodeCount == 5 && options.ratePerSecond == 5)
     #expect(options.timeLimitSeconds == 60 && options.concurrency == .clientsPerNode(1))
   }
 
-  @Test func linesOfItsDocumentsRunAsTheyStand() throws {
+  @Test func documentedCommandLinesAreAccepted() throws {
     #expect(
       try options("-w echo --bin demo/ruby/echo.rb --nodes n1 --time-limit 10").nodeCount == 1)
     #expect(try options("-w echo -n a --node b -n c").nodeCount == 3)
@@ -31,20 +31,20 @@ import Testing
       try options("-w txn-list-append \(models)").transactions.models.strongest == .readAtomic)
   }
 
-  @Test func theLastValueCountsAndWordsWithoutDashesAreTheNodes() throws {
+  @Test func theLastValueWinsAndPositionalArgumentsGoToTheNode() throws {
     let options = try options("-w echo --rate 10 serve --rate 20 fast --topology line -- --rate 1")
     #expect(options.ratePerSecond == 20 && options.workload == .echo)
     #expect(options.programArguments == ["serve", "fast", "--rate", "1"])
   }
 
-  @Test func whatHasNoEffectIsSaid() throws {
+  @Test func ignoredOptionsProduceWarnings() throws {
     let words = "--no-ssh --username root --logging-json --test-count 3 --nodes n1,n2"
     let test = try #require(try MaelstromTest.parse(words.split(separator: " ").map(String.init)))
     #expect(test.runCount == 3)
     #expect(
-      test.remarks == [
-        "--no-ssh, --username, --logging-json: of no use here, and passed over",
-        "the nodes are called n0, n1 here",
+      test.warnings == [
+        "ignoring --no-ssh, --username, --logging-json",
+        "the nodes are named n0, n1",
       ])
     #expect(throws: UsageError.self) { try MaelstromTest.parse(["--frobnicate"]) }
   }
@@ -52,7 +52,7 @@ import Testing
 
 @Suite struct GossipChallengeTests {
   /// `scripts/maelstrom` runs the same challenges in Maelstrom.
-  @Test func theScriptForMaelstromHasTheSame() throws {
+  @Test func theMaelstromScriptDefinesTheSameChallenges() throws {
     let script = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
       .appendingPathComponent("../../../../scripts/maelstrom")
     let rows = try String(contentsOf: script, encoding: .utf8).split(separator: "\n")

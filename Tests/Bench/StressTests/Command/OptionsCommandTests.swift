@@ -8,7 +8,7 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// The command that repeats a run, held against the parser: no option can be left out of it.
+/// Checks against the parser that the command that repeats a run omits no option.
 @Suite(.waiting) struct OptionsCommandTests {
   /// A value of each option that is not the default.
   private static let examples = [
@@ -29,12 +29,12 @@ import Testing
     "--history": "--json", "--json": "a\nb\u{202E}'\\.json",
   ]
 
-  /// Each option in words, by itself; the flags too, and behind it the workload where it needs one.
+  /// A command line for each option, with a workload if the option needs one.
   private static let single: [[String]] = Options.table.options.map { option in
     let word = option.placeholder == nil ? "" : "=\(examples[option.name] ?? "")"
     let owner = WorkloadName.allCases.first { $0.sections.contains(option.section) }
-    let isKafkas = owner == nil || owner == .kafka
-    return [option.name + word] + (isKafkas ? [] : ["--workload=\(owner?.rawValue ?? "")"])
+    let isForKafka = owner == nil || owner == .kafka
+    return [option.name + word] + (isForKafka ? [] : ["--workload=\(owner?.rawValue ?? "")"])
   }
 
   @Test(arguments: single)
@@ -53,18 +53,18 @@ import Testing
       let fields = zip(Self.fields(of: try Options.table.parsed(words)), Self.fields(of: Options()))
       for (field, initial) in fields where field.text != initial.text { changed.insert(field.name) }
     }
-    // What stands in the file of --replay, and what --shrink sets for its many runs.
+    // These come from the file of --replay, or are set by --shrink for its trials.
     changed.formUnion(["replay", "held", "trial"])
     #expect(changed == Set(Self.fields(of: Options()).map(\.name)))
   }
 
-  @Test func allOptionsTogetherComeBackFromAShell() throws {
-    let apart = ["--log-stderr", "--workload=echo"]
-    let words = Self.single.filter { $0.count == 1 }.joined().filter { !apart.contains($0) }
+  @Test func allOptionsSurviveARoundTripThroughAShell() throws {
+    let conflicting = ["--log-stderr", "--workload=echo"]
+    let words = Self.single.filter { $0.count == 1 }.joined().filter { !conflicting.contains($0) }
     let all = try Options.table.parsed(
       words + ["--assert=rate>1", "--", "", "x y", "--rate", "\u{1B}[31m", "é*"])
     #expect(try Options.table.parsed(all.words) == all)
-    // Bash reads `$'…'` as POSIX has it since 2024.
+    // Bash supports `$'…'`, which POSIX specifies since 2024.
     let process = Process()
     process.executableURL = URL(fileURLWithPath: "/bin/bash")
     process.arguments = ["-c", "stress() { printf '%s\\0' \"$@\"; }; \(all.command)"]
@@ -80,18 +80,18 @@ import Testing
     #expect(!all.command.unicodeScalars.contains(where: PrintableText.isEscaped))
   }
 
-  @Test func theDefaultIsTheNameAlone() { #expect(Options().command == "stress") }
+  @Test func defaultOptionsAreOmitted() { #expect(Options().command == "stress") }
 
   @Test(arguments: [
     ("a-b_c./:,+@%=9", "a-b_c./:,+@%=9"), ("", "''"), ("a b", "'a b'"), ("it's", #"'it'\''s'"#),
     ("$HOME `x` \"\\", "'$HOME `x` \"\\'"), ("~", "'~'"), ("a\nb", #"$'a\012b'"#),
     ("\u{202E}'", #"$'\342\200\256\''"#),
   ])
-  func aWordIsQuotedWhereAShellWouldMakeSomethingElseOfIt(word: String, quoted: String) {
+  func aWordIsQuotedIfAShellWouldInterpretIt(word: String, quoted: String) {
     #expect(ShellWord.quoted(word) == quoted)
   }
 
-  /// The stored properties, those of its parts for themselves.
+  /// The stored properties, with nested option groups flattened.
   private static func fields(of options: Options) -> [(name: String, text: String)] {
     Mirror(reflecting: options).children.flatMap { child in
       switch child.value {

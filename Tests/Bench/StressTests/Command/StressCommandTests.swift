@@ -27,10 +27,30 @@ import Testing
     try #require(try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])
   }
 
-  @Test(arguments: ["--help", "all -h"])
-  func helpIsPrintedAndNothingElseHappens(line: String) throws {
-    let result = try stress(line)
-    #expect(result.status == 0 && result.output.contains("--max-writes-per-key"))
+  @Test(arguments: ["", "all", "test", "compare", "explain"])
+  func theHelpOfEachCommandBeginsWithExamplesAndFits80Columns(command: String) throws {
+    let result = try stress(command, "--help")
+    #expect(
+      result.status == 0
+        && result.output.hasPrefix("stress\(command.isEmpty ? "" : " ")\(command): "))
+    #expect(HelpLayout.problems(in: result.output) == [])
+  }
+
+  /// `$` stands for the path of `sh`, which is looked up in PATH.
+  @Test(arguments: [
+    (["5a", "./node.py"], 64, "5a --bin ./node.py"),
+    (["5a", "./missing", "--seed", "1"], 64, "5a --seed 1 --bin ./missing"),
+    (["-w", "echo", "--quiet", "node.py"], 64, "-w echo --quiet --bin node.py"),
+    (["test", "sh", "node.py", "--", "a b"], 64, "test --bin $ -- node.py 'a b'"),
+    (["5b", "--bin", "sh node.py", "--shrink"], 2, "5b --shrink --bin $ -- node.py"),
+    (["--bin=./node.py -v", "--", "x"], 2, "--bin ./node.py -- -v x"),
+    (["1", "--bin", "sh", "--", "node.py"], 2, "1 --bin $ -- node.py"),
+  ])
+  func aMisplacedProgramGetsTheCorrectedCommand(words: [String], status: Int, line: String) throws {
+    try OutputFile.write("", to: folder.path + "/node.py")
+    let result = try StressProcess.run(words, in: folder.path)
+    #expect(Int(result.status) == status && result.output == "")
+    #expect(result.errors.replacing(#/ /\S*/sh /#, with: " $ ").hasSuffix("\n  stress \(line)\n"))
   }
 
   @Test(arguments: [
@@ -39,8 +59,8 @@ import Testing
     ("--report /no/such/x", 2, "/no/such/x cannot be written: No such file or directory"),
     ("--stderr /no/such/x", 2, "/no/such/x cannot be written: No such file or directory"),
     ("all --payload int", 64, "--payload is an option of kafka, not of echo"),
-    ("all --json x", 64, "--json is of one workload, and these are all"),
-    ("all -w=echo", 64, "-w is of one workload, and these are all"),
+    ("all --json x", 64, "--json applies to a single run, not to `stress all`"),
+    ("all -w=echo", 64, "-w applies to a single run, not to `stress all`"),
   ])
   func aCommandThatCannotWorkIsRefusedBeforeTheRun(line: String, status: Int, text: String) throws {
     let result = try stress(line)
