@@ -74,11 +74,9 @@ extension RawJSON: Codable {
   /// Copies the value's bytes from this module's decoder, or rebuilds the value from any other decoder.
   public init(from decoder: any Decoder) throws {
     if let decoder = decoder as? ValueDecoder {
-      self = decoder.session.raw(at: decoder.index)
+      self.init(checked: decoder.session.raw(at: decoder.index).bytes)
     } else {
-      var emitter = JSONEmitter()
-      try emitter.value(from: decoder)
-      bytes = [UInt8](copying: emitter.bytes)
+      try self.init(encoding: TranscodedValue(decoder: decoder))
     }
   }
 
@@ -87,7 +85,7 @@ extension RawJSON: Codable {
     if let encoder = encoder as? ValueEncoder {
       bytes.withBytes { encoder.encode(raw: $0) }
     } else {
-      try FastJSONDecoder().decode(ForeignValue.self, from: bytes).encode(to: encoder)
+      try TranscodedValue(decoder: FastJSONDecoder().decoder(for: bytes)).encode(to: encoder)
     }
   }
 }

@@ -14,7 +14,7 @@ extension Data {
     }
   }
 
-  /// Returns a JSON text in UTF-8 and without a byte-order mark, whichever Unicode encoding it has.
+  /// Returns a JSON document in UTF-8 and without a byte-order mark, whichever Unicode encoding it has.
   ///
   /// - Throws: `DecodingError.dataCorrupted` if the bytes are not valid in the encoding that they begin with.
   func transcodedToUTF8() throws -> [UInt8] {

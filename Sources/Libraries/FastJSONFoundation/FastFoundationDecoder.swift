@@ -15,16 +15,16 @@ import Synchronization
 ///     let order = try decoder.decode(Order.self, from: data)
 ///
 /// It is a subclass, so it has all of Foundation's options and can be passed to any API that takes a `JSONDecoder`.
-/// `Date`, `Data`, `URL`, `Decimal` and `UUID` have Foundation's forms. The text may have a byte-order mark, and may be
+/// `Date`, `Data`, `URL`, `Decimal` and `UUID` have Foundation's formats. The input may have a byte-order mark, and may be
 /// UTF-16 or UTF-32.
 ///
 /// Input that only Foundation reads is passed on to it, and is then no faster: JSON5, `assumesTopLevelDictionary`, a
-/// comma before a closing bracket, and texts longer than `FastJSONDecoder.maximumByteCount`.
+/// comma before a closing bracket, and documents longer than `FastJSONDecoder.maximumByteCount`.
 ///
 /// ## Differences from JSONDecoder
 ///
 /// - Invalid numbers and strings are refused even in values that the type does not ask for.
-/// - Half a surrogate pair (`"\ud800"`) becomes U+FFFD, and a number too small for its floating-point type becomes
+/// - An unpaired surrogate (`"\ud800"`) becomes U+FFFD, and a number too small for its floating-point type becomes
 ///   zero. Foundation refuses both.
 /// - An integer with a fraction or an exponent is computed exactly: `1.0000000000000001` is refused.
 /// - Names are equal if their bytes are; for Foundation, if they are canonically equivalent.
@@ -33,7 +33,7 @@ import Synchronization
 open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
   /// The current options, translated; nil after one has changed.
   ///
-  /// Foundation locks for each option that is read, which would dominate the time for a short text. This lock is
+  /// Foundation locks for each option that is read, which would dominate the time for a short document. This lock is
   /// taken by each call and after each change. Foundation's is taken while it is held, never the other way round.
   private let cache: Mutex<Configuration?> = Mutex(nil)
 
@@ -60,15 +60,15 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
   open override var dataDecodingStrategy: DataDecodingStrategy { didSet { invalidate() } }
   /// How names are converted before they are compared with keys.
   open override var keyDecodingStrategy: KeyDecodingStrategy { didSet { invalidate() } }
-  /// How infinity and not-a-number are read.
+  /// How infinity and NaN are read.
   open override var nonConformingFloatDecodingStrategy: NonConformingFloatDecodingStrategy {
     didSet { invalidate() }
   }
   /// The `userInfo` of the decoders that types receive.
   open override var userInfo: [CodingUserInfoKey: any Sendable] { didSet { invalidate() } }
-  /// Whether the text is JSON5, which Foundation then decodes.
+  /// Whether the input is JSON5, which Foundation then decodes.
   open override var allowsJSON5: Bool { didSet { invalidate() } }
-  /// Whether the outermost braces may be missing; Foundation then decodes the text.
+  /// Whether the outermost braces may be missing; Foundation then decodes the input.
   open override var assumesTopLevelDictionary: Bool { didSet { invalidate() } }
 
   private func invalidate() { cache.withLock { $0 = nil } }
@@ -81,14 +81,14 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
     }
   }
 
-  /// A `FastJSONDecoder` with the current options and Foundation's forms, for input other than `Data`.
+  /// A `FastJSONDecoder` with the current options and Foundation's formats, for input other than `Data`.
   ///
   /// Pass it to `OwnedJSON.decode(_:by:)` or `JSONLinesReader.next(_:by:)`. It reads only RFC 8259 in UTF-8.
   public var base: FastJSONDecoder { configuration.decoder }
 
   // MARK: Decoding
 
-  /// Decodes a value from a JSON text.
+  /// Decodes a value from a JSON document.
   ///
   /// - Throws: `DecodingError`, or what the type throws.
   open override func decode<T: Decodable>(_ type: T.Type, from data: Data) throws -> T {
@@ -96,7 +96,7 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
     return try decoder.decode(type)
   }
 
-  /// Decodes a value that needs a configuration from a JSON text.
+  /// Decodes a value that needs a configuration from a JSON document.
   ///
   /// - Throws: `DecodingError`, or what the type throws.
   open override func decode<T: DecodableWithConfiguration>(
@@ -108,7 +108,7 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
     return try T(from: decoder, configuration: configuration)
   }
 
-  /// Validates a text and returns the decoder of its value, or nil if the text is left to Foundation.
+  /// Validates a document and returns the decoder of its value, or nil if it is left to Foundation.
   private func decoder(for data: Data) throws -> ValueDecoder? {
     let configuration: Configuration = configuration
     guard !configuration.needsFoundation else { return nil }

@@ -14,7 +14,7 @@ import Synchronization
 ///     let data = try encoder.encode(order)
 ///
 /// It is a subclass, so it has all of Foundation's options and can be passed to any API that takes a `JSONEncoder`.
-/// `Date`, `Data`, `URL`, `Decimal` and `UUID` have Foundation's forms, and with `sortedKeys` both write the same bytes.
+/// `Date`, `Data`, `URL`, `Decimal` and `UUID` have Foundation's formats, and with `sortedKeys` both write the same bytes.
 ///
 /// ## Differences from JSONEncoder
 ///
@@ -22,12 +22,12 @@ import Synchronization
 /// - `Decimal.nan` throws `invalidValue`; Foundation writes `NaN`, which is not JSON.
 /// - Asking for a nested container under a name that already has a value replaces the value; Foundation continues with
 ///   it or traps.
-/// - `prettyPrinted` and `sortedKeys` are limited to texts of `FastJSONDecoder.maximumByteCount` bytes.
+/// - `prettyPrinted` and `sortedKeys` are limited to documents of `FastJSONDecoder.maximumByteCount` bytes.
 /// - Errors have other descriptions.
 open class FastFoundationEncoder: JSONEncoder, @unchecked Sendable {
   /// The current options, translated; nil after one has changed.
   ///
-  /// Foundation locks for each option that is read, which would dominate the time for a short text. This lock is
+  /// Foundation locks for each option that is read, which would dominate the time for a short document. This lock is
   /// taken by each call and after each change. Foundation's is taken while it is held, never the other way round.
   private let cache: Mutex<Configuration?> = Mutex(nil)
 
@@ -43,7 +43,7 @@ open class FastFoundationEncoder: JSONEncoder, @unchecked Sendable {
 
   // MARK: Options
 
-  /// How the text is laid out.
+  /// The formatting of the output.
   open override var outputFormatting: OutputFormatting { didSet { invalidate() } }
   /// How dates are written.
   open override var dateEncodingStrategy: DateEncodingStrategy { didSet { invalidate() } }
@@ -51,7 +51,7 @@ open class FastFoundationEncoder: JSONEncoder, @unchecked Sendable {
   open override var dataEncodingStrategy: DataEncodingStrategy { didSet { invalidate() } }
   /// How keys are converted to names.
   open override var keyEncodingStrategy: KeyEncodingStrategy { didSet { invalidate() } }
-  /// How infinity and not-a-number are written.
+  /// How infinity and NaN are written.
   open override var nonConformingFloatEncodingStrategy: NonConformingFloatEncodingStrategy {
     didSet { invalidate() }
   }
@@ -68,19 +68,19 @@ open class FastFoundationEncoder: JSONEncoder, @unchecked Sendable {
     }
   }
 
-  /// A `FastJSONEncoder` with the current options and Foundation's forms, for output to bytes or a `JSONEmitter`.
+  /// A `FastJSONEncoder` with the current options and Foundation's formats, for output to bytes or a `JSONEmitter`.
   public var base: FastJSONEncoder { configuration.encoder }
 
   // MARK: Encoding
 
-  /// Encodes a value as a JSON text.
+  /// Encodes a value as a JSON document.
   ///
   /// - Throws: `EncodingError`, or what the type throws.
   open override func encode<T: Encodable>(_ value: T) throws -> Data {
     try configuration.encoder.encode(value, copy: Data.init(copying:))
   }
 
-  /// Encodes a value that needs a configuration as a JSON text.
+  /// Encodes a value that needs a configuration as a JSON document.
   ///
   /// - Throws: `EncodingError`, or what the type throws.
   open override func encode<T: EncodableWithConfiguration>(

@@ -8,7 +8,7 @@ import FastJSONCoding
 #endif
 
 extension FastJSONDecoder {
-  /// Creates a decoder with the options of Foundation's, and with its forms of `Date`, `Data`, `URL` and `Decimal`.
+  /// Creates a decoder with the options of Foundation's, and with its formats of `Date`, `Data`, `URL` and `Decimal`.
   init(_ options: JSONDecoder) {
     self.init()
     userInfo = options.userInfo

@@ -7,7 +7,7 @@ import FastJSONCoding
 #endif
 
 extension FastJSONEncoder {
-  /// Creates an encoder with the options of Foundation's, and with its forms of `Date`, `Data`, `URL` and `Decimal`.
+  /// Creates an encoder with the options of Foundation's, and with its formats of `Date`, `Data`, `URL` and `Decimal`.
   init(_ options: JSONEncoder) {
     self.init()
     userInfo = options.userInfo
@@ -31,7 +31,7 @@ extension FastJSONEncoder {
     setFunction(for: Data.self, Self.function(for: options.dataEncodingStrategy))
     setFunction(for: URL.self) { try $1.encode($0.absoluteString) }
     setFunction(for: Decimal.self) { decimal, encoder in
-      guard !decimal.isNaN else { throw encoder.invalid(decimal, "JSON has no form for NaN") }
+      guard !decimal.isNaN else { throw encoder.invalid(decimal, "JSON cannot represent NaN") }
       encoder.encode(numberText: decimal.description)
     }
   }
@@ -63,9 +63,9 @@ extension FastJSONEncoder {
 }
 
 extension ValueEncoder {
-  /// Encodes a timestamp, to which the strategy for infinity and not-a-number does not apply.
+  /// Encodes a timestamp, to which the strategy for infinity and NaN does not apply.
   fileprivate func encode(finite value: Double) throws {
-    guard value.isFinite else { throw invalid(value, "JSON has no form for \(value)") }
+    guard value.isFinite else { throw invalid(value, "JSON cannot represent \(value)") }
     try encode(value)
   }
 

@@ -1,7 +1,7 @@
 // Dates in the form 2026-03-14T12:34:56Z.
 //
 // Foundation converts these through `Calendar`, which takes longer than the rest of a typical record. The fast paths
-// here handle whole seconds in UTC from 1970 to 9999, and leave every other date and text to Foundation.
+// here handle whole seconds in UTC from 1970 to 9999, and leave every other date and string to Foundation.
 //
 // Years are counted from March, so that a leap day is the last day of its year and the lengths of the other months
 // follow the pattern 31, 30, 31, 30, 31: month m then begins on day (153 m + 2) / 5.
@@ -12,7 +12,7 @@
   import Foundation
 #endif
 
-/// Converts between dates and the texts of Foundation's `iso8601` strategy.
+/// Converts between dates and the strings of Foundation's `iso8601` strategy.
 enum ISO8601 {
   private static let pattern: [UInt8] = Array("0000-00-00T00:00:00Z".utf8)
   private static let secondsPerDay: Int = 86_400
@@ -21,13 +21,13 @@ enum ISO8601 {
   /// The seconds from 1970 to the year 10000.
   private static let secondsMax: Double = 253_402_300_800
 
-  /// Returns the date that a text stands for, or nil if it is not valid.
+  /// Parses a date, or returns nil if it is not valid.
   static func date(_ text: String) -> Date? {
     guard let seconds = seconds(in: text) else { return try? Date.ISO8601FormatStyle().parse(text) }
     return Date(timeIntervalSince1970: Double(seconds))
   }
 
-  /// Returns the text of a date, without fractions of a second.
+  /// Formats a date, without fractions of a second.
   static func text(of date: Date) -> String {
     let interval: Double = date.timeIntervalSince1970
     // Just below a whole second the result depends on how Foundation rounds.
@@ -58,7 +58,7 @@ enum ISO8601 {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// The seconds since 1970 of a text that follows `pattern` and whose fields are in range.
+  /// The seconds since 1970 of a string that follows `pattern` and whose fields are in range.
   private static func seconds(in text: String) -> Int? {
     let bytes: Span<UInt8> = text.utf8Span.span
     guard bytes.count == pattern.count else { return nil }

@@ -197,7 +197,7 @@ import Testing
     try coders.expectAgreement(
       encoding: Node(name: "a", children: [Node(name: "b", children: [Node(name: "c")])]))
     #expect(try coders.ourEncoder.encode(Flat()) == Array(coders.encoder.encode(Flat())))
-    // Of this Foundation forgets where it is: it tells the function nothing of `group`. So it does in
+    // Here Foundation loses the coding path: the function does not receive `group`. So it does in
     // dictionaries.
     #expect(
       try coders.ourEncoder.encode(Shape.group([.pair(1, 2)]))

@@ -51,7 +51,7 @@ import Testing
     #expect(node == Node(name: "a"))
   }
 
-  @Test func nestingIsTakenUpToTheLimit() throws {
+  @Test func nestingIsAcceptedUpToTheLimit() throws {
     func nested(_ depth: Int) -> [UInt8] {
       Array((String(repeating: "[", count: depth) + String(repeating: "]", count: depth)).utf8)
     }
@@ -125,8 +125,8 @@ import Testing
     #expect(objects.map { $0.contains("b") } == [true, true, false, true, false, false])
   }
 
-  /// A decoder and its containers may be kept: the text stays with them.
-  @Test func aDecoderThatIsKeptGoesOn() throws {
+  /// A decoder and its containers may outlive the call, since they retain the document.
+  @Test func aDecoderOutlivesTheCall() throws {
     struct Kept: Decodable {
       let decoder: any Decoder
       init(from decoder: any Decoder) { self.decoder = decoder }

@@ -2,7 +2,7 @@ import FastJSON
 import FastJSONCoding
 import Testing
 
-/// Errors say which value it is, at which byte, and what the scanner would have called it.
+/// Errors name the value, its byte offset and the scanner's error kind.
 @Suite struct DecodingErrorTests {
   private func expect(
     _ type: (some Decodable).Type, _ text: String, path: [String], _ description: String,
@@ -33,10 +33,12 @@ import Testing
       path: ["place", "coordinates", "Index 1"], "expected Double, but the array ends at byte 33")
     expect(
       [String: Int8].self, #"{"a": 1,"b":1000}"#, path: ["b"],
-      "the number 1000 is no Int8: the number is out of range at byte 12",
+      "the number 1000 cannot be decoded as Int8: the number is out of range at byte 12",
       cause: JSONError(.numberOutOfRange, at: 12))
     let fraction = JSONError(.expectedInteger, at: 2)
-    expect(Int.self, " 1.5", path: [], "the number 1.5 is no Int: \(fraction)", cause: fraction)
+    expect(
+      Int.self, " 1.5", path: [], "the number 1.5 cannot be decoded as Int: \(fraction)",
+      cause: fraction)
   }
 
   @Test func aMissingContainerAndAByteOrderMarkAreNamed() {
@@ -64,7 +66,7 @@ import Testing
     expect(Nothing.self, #"{"a":[01]}"#, path: [], "\(zero)", cause: zero)
   }
 
-  /// A type that is told of an error by `throws` may go on with something else.
+  /// A type may catch an error and decode something else.
   @Test func anElementThatDoesNotFitStaysTheNextOne() throws {
     struct Lossy: Decodable {
       var numbers: [Int] = []

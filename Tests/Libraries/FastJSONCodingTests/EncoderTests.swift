@@ -106,7 +106,7 @@ import Testing
     }
   }
 
-  @Test func aNestedContainerOfTheSameNameGoesOn() throws {
+  @Test func aNestedContainerOfTheSameNameIsContinued() throws {
     try expect(#"{"a":{"x":1,"y":2},"b":[1,2]}"#) { encoder in
       var object = encoder.container(keyedBy: Name.self)
       for (index, name) in ["x", "y"].enumerated() {
@@ -161,7 +161,7 @@ import Testing
     #expect(try encoder.encode([Nothing()]) == Array("[{}]".utf8))
   }
 
-  @Test func nestingIsTakenUpToTheLimit() throws {
+  @Test func nestingIsAcceptedUpToTheLimit() throws {
     func nested(_ depth: Int) -> Tree {
       (1..<depth).reduce(Tree.array([])) { tree, _ in .array([tree]) }
     }
@@ -170,19 +170,19 @@ import Testing
       try encoder.encode(nested(FastJSONEncoder.maximumDepth + 1))
     }
     // Nested by hand, where nothing can be thrown before the end.
-    func byHand(_ depth: Int) -> By {
+    func manual(_ depth: Int) -> By {
       By { encoder in
         var container = encoder.unkeyedContainer()
         for _ in 1..<depth { container = container.nestedUnkeyedContainer() }
       }
     }
-    _ = try encoder.encode(byHand(FastJSONEncoder.maximumDepth))
+    _ = try encoder.encode(manual(FastJSONEncoder.maximumDepth))
     #expect(throws: EncodingError.self) {
-      try encoder.encode(byHand(FastJSONEncoder.maximumDepth + 1))
+      try encoder.encode(manual(FastJSONEncoder.maximumDepth + 1))
     }
   }
 
-  @Test func anEmitterTakesTheValueWhereItStands() throws {
+  @Test func aValueIsAppendedToAnEmitter() throws {
     var emitter = JSONEmitter()
     emitter.beginObject()
     emitter.name("body")
@@ -199,7 +199,7 @@ import Testing
     #expect(emitter.text == #"{"body":{"name":"a","byName":{}},"list":[[1],[2],[3]]}"#)
   }
 
-  @Test func membersStandInTheOrderInWhichTheyAreEncoded() throws {
+  @Test func membersAppearInEncodingOrder() throws {
     #expect(
       try encoder.encode(Node(name: "/", children: [])).text
         == #"{"name":"/","children":[],"byName":{}}"#)

@@ -3,7 +3,7 @@ import Testing
 @testable import FastJSONCoding
 
 @Suite struct RawJSONArrayTests {
-  @Test func valuesStandInItByteForByte() throws {
+  @Test func valuesArePreservedByteForByte() throws {
     var array = RawJSONArray()
     #expect("\(array.value)" == "[]" && array.count == 0)
     for text in ["1.0", #""\u0041""#, "[ ]"] { array.append(try RawJSON(Array(text.utf8))) }

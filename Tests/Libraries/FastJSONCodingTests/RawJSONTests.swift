@@ -28,13 +28,13 @@ import Testing
     #expect(try FastJSONEncoder().encode(list[0]) == Array(text.utf8))
   }
 
-  @Test func anOptionalOneTakesNullForNothing() throws {
+  @Test func anOptionalRawValueDecodesNullAsNil() throws {
     let send = try FastJSONDecoder().decode(Send.self, from: #"{"key":"","msg":null,"other":null}"#)
     #expect(send.msg.description == "null")
     #expect(send.other == nil)
   }
 
-  @Test func onlyOneWholeValueIsTaken() throws {
+  @Test func onlyOneCompleteValueIsAccepted() throws {
     #expect(try RawJSON(Array(" [1] \n".utf8)).bytes == Array("[1]".utf8))
     #expect(throws: JSONError(.trailingBytes, at: 2)) { try RawJSON(Array("1 2".utf8)) }
     #expect(throws: JSONError(.unexpectedEnd, at: 0)) { try RawJSON([]) }
@@ -58,7 +58,7 @@ import Testing
     "1", "-7", "18446744073709551615", "1.5", "\"é\"", "null", "true", "[]",
     #"{"a":[1,2.5,{"b":null}],"c":{}}"#,
   ])
-  func foundationsCodersTakeItAsAValue(_ text: String) throws {
+  func foundationsCodersTreatItAsAValue(_ text: String) throws {
     let line = "{\"key\":\"k\",\"msg\":\(text)}"
     let send = try JSONDecoder().decode(Send.self, from: Data(line.utf8))
     #expect(send.key == "k")

@@ -5,27 +5,29 @@ import FastJSON
 extension DecodingSession {
   /// Returns the error for a value that is not of the requested kind.
   @inline(__always)
-  private func misfit(_ entry: IndexEntry) -> Misfit { entry.kind == .null ? .null : .otherKind }
+  private func mismatch(of entry: IndexEntry) -> Mismatch {
+    entry.kind == .null ? .null : .otherKind
+  }
 
   @inline(__always)
-  func boolean(at index: UInt32) throws(Misfit) -> Bool {
+  func boolean(at index: UInt32) throws(Mismatch) -> Bool {
     let entry = self[index]
-    guard entry.kind == .boolean else { throw misfit(entry) }
+    guard entry.kind == .boolean else { throw mismatch(of: entry) }
     return entry.isFlagged
   }
 
   @inline(__always)
-  func string(at index: UInt32) throws(Misfit) -> String {
+  func string(at index: UInt32) throws(Mismatch) -> String {
     let entry = self[index]
-    guard entry.kind == .string else { throw misfit(entry) }
+    guard entry.kind == .string else { throw mismatch(of: entry) }
     return text.string(of: entry)
   }
 
   /// An integer, even if it is written with a fraction or an exponent, as in `1.0` and `1e3`.
   @inline(__always)
-  func integer<T: FixedWidthInteger>(_ type: T.Type, at index: UInt32) throws(Misfit) -> T {
+  func integer<T: FixedWidthInteger>(_ type: T.Type, at index: UInt32) throws(Mismatch) -> T {
     let entry = self[index]
-    guard entry.kind == .number else { throw misfit(entry) }
+    guard entry.kind == .number else { throw mismatch(of: entry) }
     do throws(JSONError) {
       return try text.integer(type, in: entry.slice)
     } catch {
@@ -33,11 +35,11 @@ extension DecodingSession {
     }
   }
 
-  func double(at index: UInt32) throws(Misfit) -> Double {
+  func double(at index: UInt32) throws(Mismatch) -> Double {
     let entry = self[index]
     guard entry.kind == .number else {
       if entry.kind == .string, let value = nonConforming(entry) { return value }
-      throw misfit(entry)
+      throw mismatch(of: entry)
     }
     do throws(JSONError) {
       return try text.double(in: entry.slice)
@@ -48,13 +50,13 @@ extension DecodingSession {
 
   /// Returns the `Float` nearest to the written number, which may differ from the one nearest to its
   /// `Double`.
-  func float(at index: UInt32) throws(Misfit) -> Float {
+  func float(at index: UInt32) throws(Mismatch) -> Float {
     let double = try double(at: index)
     let float = Float(double)
     // Double rounding changes the result only if the double lies halfway between two floats, or outside the
     // range of normal floats.
-    let isMiddle = double.bitPattern & 0x1FFF_FFFF == 0x1000_0000
-    guard double.isFinite, isMiddle || !float.isNormal, double != 0 else { return float }
+    let isHalfway = double.bitPattern & 0x1FFF_FFFF == 0x1000_0000
+    guard double.isFinite, isHalfway || !float.isNormal, double != 0 else { return float }
     let digits = text.text(of: self[index].slice)
     guard let exact = Float(digits), exact.isFinite else {
       throw .number(JSONError(.numberOutOfRange, at: Int(self[index].start)))
@@ -84,7 +86,7 @@ extension DecodingSession {
   // MARK: Containers of scalars or raw values; nil if an element does not match
 
   func integers(at index: UInt32) -> [Int]? {
-    array(at: index) { (index) throws(Misfit) in try integer(Int.self, at: index) }
+    array(at: index) { (index) throws(Mismatch) in try integer(Int.self, at: index) }
   }
 
   func strings(at index: UInt32) -> [String]? { array(at: index, string) }
@@ -94,11 +96,11 @@ extension DecodingSession {
   func rawValues(at index: UInt32) -> [RawJSON]? { array(at: index, raw) }
 
   func integersByName(at index: UInt32) -> [String: Int]? {
-    dictionary(at: index) { (index) throws(Misfit) in try integer(Int.self, at: index) }
+    dictionary(at: index) { (index) throws(Mismatch) in try integer(Int.self, at: index) }
   }
 
   private func array<Element>(
-    at index: UInt32, _ element: (UInt32) throws(Misfit) -> Element
+    at index: UInt32, _ element: (UInt32) throws(Mismatch) -> Element
   ) -> [Element]? {
     let entry = self[index]
     guard entry.kind == .array else { return nil }
@@ -114,7 +116,7 @@ extension DecodingSession {
   }
 
   private func dictionary<Element>(
-    at index: UInt32, _ element: (UInt32) throws(Misfit) -> Element
+    at index: UInt32, _ element: (UInt32) throws(Mismatch) -> Element
   ) -> [String: Element]? {
     let entry = self[index]
     guard entry.kind == .object else { return nil }

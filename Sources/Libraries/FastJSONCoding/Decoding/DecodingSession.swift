@@ -11,7 +11,7 @@ final class DecodingSession {
   private let customTypes: CustomTypes
   let convertsNames: Bool
   /// The index of a null entry that represents missing members.
-  let absence: UInt32
+  let missingEntry: UInt32
 
   // SAFETY: accesses do not overlap, for the reasons that `EncodingSession` gives.
 
@@ -31,7 +31,7 @@ final class DecodingSession {
     self.decoder = decoder
     customTypes = decoder.storage?.options.customTypes ?? CustomTypes()
     convertsNames = decoder.storage?.convertsNames ?? false
-    absence = UInt32(truncatingIfNeeded: entries.count)
+    missingEntry = UInt32(truncatingIfNeeded: entries.count)
     let end: Int = text.bytes.count
     entries.append(
       IndexEntry(

@@ -1,10 +1,18 @@
 // Synthesized code calls one of these for each scalar, which then needs no decoder of its own.
 
 extension KeyedDecoding {
-  func decode(_: Bool.Type, forKey key: Key) throws -> Bool { try boolean(existing(key), key) }
-  func decode(_: String.Type, forKey key: Key) throws -> String { try string(existing(key), key) }
-  func decode(_: Double.Type, forKey key: Key) throws -> Double { try double(existing(key), key) }
-  func decode(_: Float.Type, forKey key: Key) throws -> Float { try float(existing(key), key) }
+  func decode(_: Bool.Type, forKey key: Key) throws -> Bool {
+    try read(existing(key), key, session.boolean)
+  }
+  func decode(_: String.Type, forKey key: Key) throws -> String {
+    try read(existing(key), key, session.string)
+  }
+  func decode(_: Double.Type, forKey key: Key) throws -> Double {
+    try read(existing(key), key, session.double)
+  }
+  func decode(_: Float.Type, forKey key: Key) throws -> Float {
+    try read(existing(key), key, session.float)
+  }
   func decode(_: Int.Type, forKey key: Key) throws -> Int { try required(key) }
   func decode(_: Int8.Type, forKey key: Key) throws -> Int8 { try required(key) }
   func decode(_: Int16.Type, forKey key: Key) throws -> Int16 { try required(key) }
@@ -19,16 +27,16 @@ extension KeyedDecoding {
   func decode(_: UInt128.Type, forKey key: Key) throws -> UInt128 { try required(key) }
 
   func decodeIfPresent(_: Bool.Type, forKey key: Key) throws -> Bool? {
-    try present(key).map { try boolean($0, key) }
+    try present(key).map { try read($0, key, session.boolean) }
   }
   func decodeIfPresent(_: String.Type, forKey key: Key) throws -> String? {
-    try present(key).map { try string($0, key) }
+    try present(key).map { try read($0, key, session.string) }
   }
   func decodeIfPresent(_: Double.Type, forKey key: Key) throws -> Double? {
-    try present(key).map { try double($0, key) }
+    try present(key).map { try read($0, key, session.double) }
   }
   func decodeIfPresent(_: Float.Type, forKey key: Key) throws -> Float? {
-    try present(key).map { try float($0, key) }
+    try present(key).map { try read($0, key, session.float) }
   }
   func decodeIfPresent(_: Int.Type, forKey key: Key) throws -> Int? { try optional(key) }
   func decodeIfPresent(_: Int8.Type, forKey key: Key) throws -> Int8? { try optional(key) }
@@ -43,38 +51,6 @@ extension KeyedDecoding {
   func decodeIfPresent(_: UInt64.Type, forKey key: Key) throws -> UInt64? { try optional(key) }
   func decodeIfPresent(_: UInt128.Type, forKey key: Key) throws -> UInt128? { try optional(key) }
 
-  private func boolean(_ index: UInt32, _ key: Key) throws -> Bool {
-    do throws(Misfit) {
-      return try session.boolean(at: index)
-    } catch {
-      throw self.error(error, at: index, expecting: Bool.self, key)
-    }
-  }
-
-  private func string(_ index: UInt32, _ key: Key) throws -> String {
-    do throws(Misfit) {
-      return try session.string(at: index)
-    } catch {
-      throw self.error(error, at: index, expecting: String.self, key)
-    }
-  }
-
-  private func double(_ index: UInt32, _ key: Key) throws -> Double {
-    do throws(Misfit) {
-      return try session.double(at: index)
-    } catch {
-      throw self.error(error, at: index, expecting: Double.self, key)
-    }
-  }
-
-  private func float(_ index: UInt32, _ key: Key) throws -> Float {
-    do throws(Misfit) {
-      return try session.float(at: index)
-    } catch {
-      throw self.error(error, at: index, expecting: Float.self, key)
-    }
-  }
-
   @inline(__always)
   private func required<T: FixedWidthInteger>(_ key: Key) throws -> T {
     try integer(existing(key), key)
@@ -88,8 +64,16 @@ extension KeyedDecoding {
 
   @inline(__always)
   private func integer<T: FixedWidthInteger>(_ index: UInt32, _ key: Key) throws -> T {
-    do throws(Misfit) {
-      return try session.integer(T.self, at: index)
+    try read(index, key) { (index) throws(Mismatch) in try session.integer(T.self, at: index) }
+  }
+
+  /// Reads the value at `index`, and converts a `Mismatch` into a `DecodingError`.
+  @inline(__always)
+  private func read<T>(_ index: UInt32, _ key: Key, _ body: (UInt32) throws(Mismatch) -> T) throws
+    -> T
+  {
+    do throws(Mismatch) {
+      return try body(index)
     } catch {
       throw self.error(error, at: index, expecting: T.self, key)
     }

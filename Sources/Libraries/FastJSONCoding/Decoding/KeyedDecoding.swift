@@ -44,11 +44,11 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   /// Returns a decoder for the member `super`, or for null if there is none.
   func superDecoder() throws -> any Decoder {
     let key = PlainKey.superclass
-    return decoder(at: session.member(key.stringValue, of: object) ?? session.absence, key)
+    return decoder(at: session.member(key.stringValue, of: object) ?? session.missingEntry, key)
   }
 
   func superDecoder(forKey key: Key) throws -> any Decoder {
-    decoder(at: index(of: key) ?? session.absence, key)
+    decoder(at: index(of: key) ?? session.missingEntry, key)
   }
 
   private func decoder(at index: UInt32, _ key: any CodingKey) -> ValueDecoder {
@@ -81,8 +81,8 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   /// The error for the value of a member.
   @inline(never)
   func error(
-    _ misfit: Misfit, at index: UInt32, expecting type: any Any.Type, _ key: Key
+    _ mismatch: Mismatch, at index: UInt32, expecting type: any Any.Type, _ key: Key
   ) -> DecodingError {
-    session.error(misfit, at: index, expecting: type, path: codingPath + [key])
+    session.error(mismatch, at: index, expecting: type, path: codingPath + [key])
   }
 }

@@ -1,7 +1,7 @@
 import FastJSON
 
 /// Why a value does not match the requested type.
-enum Misfit: Error {
+enum Mismatch: Error {
   /// The value is null.
   case null
   /// The value is of another kind.
@@ -16,7 +16,7 @@ extension DecodingSession {
   /// - Parameter path: the value's coding path.
   @inline(never)
   func error(
-    _ misfit: Misfit, at index: UInt32, expecting type: any Any.Type, path: [any CodingKey]
+    _ mismatch: Mismatch, at index: UInt32, expecting type: any Any.Type, path: [any CodingKey]
   ) -> DecodingError {
     let entry = self[index]
     let start = entry.slice.start
@@ -28,17 +28,18 @@ extension DecodingSession {
     let expected: JSONError = JSONError(Self.expected(type), at: start)
     // For a container, the requested type is a placeholder whose name would not help the reader.
     let isContainer: Bool = expected.kind == .expectedArray || expected.kind == .expectedObject
-    let mismatch: String =
+    let message: String =
       isContainer
       ? "\(expected.kind.explanation), found \(entry.kind.phrase)"
       : "expected \(type), found \(entry.kind)"
-    switch misfit {
-    case .null: return .valueNotFound(type, context(mismatch, expected))
-    case .otherKind: return .typeMismatch(type, context(mismatch, expected))
+    switch mismatch {
+    case .null: return .valueNotFound(type, context(message, expected))
+    case .otherKind: return .typeMismatch(type, context(message, expected))
     case .number(let cause):
       let digits = text.text(of: entry.slice)
       return .dataCorrupted(
-        context("the number \(digits) is no \(type): \(cause.kind.explanation)", cause))
+        context(
+          "the number \(digits) cannot be decoded as \(type): \(cause.kind.explanation)", cause))
     }
   }
 

@@ -46,16 +46,16 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   }
 
   mutating func decode(_ type: Bool.Type) throws -> Bool {
-    try fitting(type) { (session, index) throws(Misfit) in try session.boolean(at: index) }
+    try read(type) { (session, index) throws(Mismatch) in try session.boolean(at: index) }
   }
   mutating func decode(_ type: String.Type) throws -> String {
-    try fitting(type) { (session, index) throws(Misfit) in try session.string(at: index) }
+    try read(type) { (session, index) throws(Mismatch) in try session.string(at: index) }
   }
   mutating func decode(_ type: Double.Type) throws -> Double {
-    try fitting(type) { (session, index) throws(Misfit) in try session.double(at: index) }
+    try read(type) { (session, index) throws(Mismatch) in try session.double(at: index) }
   }
   mutating func decode(_ type: Float.Type) throws -> Float {
-    try fitting(type) { (session, index) throws(Misfit) in try session.float(at: index) }
+    try read(type) { (session, index) throws(Mismatch) in try session.float(at: index) }
   }
   mutating func decode(_ type: Int.Type) throws -> Int { try integer(type) }
   mutating func decode(_ type: Int8.Type) throws -> Int8 { try integer(type) }
@@ -113,17 +113,17 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
 
   @inline(__always)
   private mutating func integer<T: FixedWidthInteger>(_ type: T.Type) throws -> T {
-    try fitting(type) { (session, index) throws(Misfit) in try session.integer(type, at: index) }
+    try read(type) { (session, index) throws(Mismatch) in try session.integer(type, at: index) }
   }
 
-  /// Reads the next element, and converts a `Misfit` into a `DecodingError`.
+  /// Reads the next element, and converts a `Mismatch` into a `DecodingError`.
   @inline(__always)
-  private mutating func fitting<T>(
-    _ type: T.Type, _ read: (DecodingSession, UInt32) throws(Misfit) -> T
+  private mutating func read<T>(
+    _ type: T.Type, _ body: (DecodingSession, UInt32) throws(Mismatch) -> T
   ) throws -> T {
     let index = try element(type)
-    do throws(Misfit) {
-      let value = try read(session, index)
+    do throws(Mismatch) {
+      let value = try body(session, index)
       advance()
       return value
     } catch {

@@ -65,16 +65,16 @@ extension ValueDecoder: SingleValueDecodingContainer {
   }
 
   package func decode(_ type: Bool.Type) throws -> Bool {
-    try fitting(type) { () throws(Misfit) in try session.boolean(at: index) }
+    try read(type) { () throws(Mismatch) in try session.boolean(at: index) }
   }
   package func decode(_ type: String.Type) throws -> String {
-    try fitting(type) { () throws(Misfit) in try session.string(at: index) }
+    try read(type) { () throws(Mismatch) in try session.string(at: index) }
   }
   package func decode(_ type: Double.Type) throws -> Double {
-    try fitting(type) { () throws(Misfit) in try session.double(at: index) }
+    try read(type) { () throws(Mismatch) in try session.double(at: index) }
   }
   package func decode(_ type: Float.Type) throws -> Float {
-    try fitting(type) { () throws(Misfit) in try session.float(at: index) }
+    try read(type) { () throws(Mismatch) in try session.float(at: index) }
   }
   package func decode(_ type: Int.Type) throws -> Int { try integer(type) }
   package func decode(_ type: Int8.Type) throws -> Int8 { try integer(type) }
@@ -91,14 +91,14 @@ extension ValueDecoder: SingleValueDecodingContainer {
 
   @inline(__always)
   private func integer<T: FixedWidthInteger>(_ type: T.Type) throws -> T {
-    try fitting(type) { () throws(Misfit) in try session.integer(type, at: index) }
+    try read(type) { () throws(Mismatch) in try session.integer(type, at: index) }
   }
 
-  /// Calls `read`, and converts a `Misfit` into a `DecodingError` for this value.
+  /// Calls `body`, and converts a `Mismatch` into a `DecodingError` for this value.
   @inline(__always)
-  private func fitting<T>(_ type: T.Type, _ read: () throws(Misfit) -> T) throws -> T {
-    do throws(Misfit) {
-      return try read()
+  private func read<T>(_ type: T.Type, _ body: () throws(Mismatch) -> T) throws -> T {
+    do throws(Mismatch) {
+      return try body()
     } catch {
       throw session.error(error, at: index, expecting: type, path: codingPath)
     }

@@ -3,8 +3,8 @@ import FastJSON
 /// Reads JSON Lines (NDJSON) from input that arrives in chunks of any size.
 ///
 ///     var reader = JSONLinesReader()
-///     for piece in pieces {
-///       reader.append(piece)
+///     for chunk in chunks {
+///       reader.append(chunk)
 ///       while let event = try reader.next(Event.self) { handle(event) }
 ///     }
 ///     reader.finish()  // the last line needs no line feed
@@ -36,14 +36,14 @@ public struct JSONLinesReader: Sendable {
     self.maximumLineByteCount = min(max(0, maximumLineByteCount), FastJSONDecoder.maximumByteCount)
   }
 
-  /// Adds the next piece of UTF-8 input, which may end anywhere, even within a character.
+  /// Adds the next chunk of UTF-8 input, which may end anywhere, even within a character.
   ///
   /// - Precondition: `finish()` has not been called.
-  /// - Complexity: O(n) in the bytes of the piece, amortized.
+  /// - Complexity: O(n) in the bytes of the chunk, amortized.
   @inlinable
-  public mutating func append(_ piece: some Collection<UInt8>) {
+  public mutating func append(_ chunk: some Collection<UInt8>) {
     prepareToAppend()
-    buffer.append(contentsOf: piece)
+    buffer.append(contentsOf: chunk)
   }
 
   /// Marks the end of the input, so that `next` also returns a last line that has no line feed.
@@ -134,11 +134,11 @@ public struct JSONLinesError: Error {
 extension JSONLinesError: CustomStringConvertible {
   /// One line with the location and the cause; byte offsets in it count from the start of the line.
   public var description: String {
-    let place: String = column.map { "line \(line), column \($0)" } ?? "line \(line)"
+    let location: String = column.map { "line \(line), column \($0)" } ?? "line \(line)"
     switch reason {
-    case .tooLong(let maximum): return "\(place): the line is longer than \(maximum) bytes"
+    case .tooLong(let maximum): return "\(location): the line is longer than \(maximum) bytes"
     case .invalid(let error):
-      return "\(place): \((error as? DecodingError)?.context?.debugDescription ?? "\(error)")"
+      return "\(location): \((error as? DecodingError)?.context?.debugDescription ?? "\(error)")"
     }
   }
 }

@@ -1,5 +1,5 @@
 /// A member that was begun by `nestedContainer`, `nestedUnkeyedContainer` or `superEncoder`.
-struct BegunValue {
+struct NestedValue {
   let container: EncodingHandle
   let name: String
   let handle: EncodingHandle
@@ -18,7 +18,7 @@ struct EncodingRecord {
   /// The index of the patch that holds its output; -1 for the main output.
   let buffer: Int
   /// Whether the names are data, and not converted.
-  var keepsNames: Bool
+  var preservesNames: Bool
   var kind = Kind.nothing
   var hasEnded = false
   /// How many members or elements there are.

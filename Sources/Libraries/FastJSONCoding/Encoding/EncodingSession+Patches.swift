@@ -21,26 +21,26 @@ extension EncodingSession {
   ///
   /// - Parameter write: writes it to the emitter, without a comma before it.
   @inline(never)
-  func late(_ handle: EncodingHandle, _ write: () throws -> Void) rethrows {
+  func writeLate(_ handle: EncodingHandle, _ write: () throws -> Void) rethrows {
     let record = record(of: handle)
     try patch(record.buffer, at: record.end, replacing: 0) {
       if record.count > 0 { emitter.literal(UInt8(ascii: ",")) }
       try write()
     }
     records[Int(handle.index)].count += 1
-    mayHaveEqualNames = mayHaveEqualNames || record.kind == .object
+    mayHaveDuplicateNames = mayHaveDuplicateNames || record.kind == .object
   }
 
   /// Replaces the placeholder `{}` by a single value.
   @inline(never)
-  func lateSingle(_ handle: EncodingHandle, _ write: () throws -> Void) rethrows {
+  func writeLateSingle(_ handle: EncodingHandle, _ write: () throws -> Void) rethrows {
     let record = record(of: handle)
     try patch(record.buffer, at: record.end - 1, replacing: 2, write)
     records[Int(handle.index)].kind = .single
   }
 
   /// Turns the placeholder `{}` into a container.
-  func lateContainer(_ kind: EncodingRecord.Kind, _ handle: EncodingHandle) {
+  func beginLateContainer(_ kind: EncodingRecord.Kind, _ handle: EncodingHandle) {
     let old = record(of: handle)
     guard kind == .array else {
       records[Int(handle.index)].kind = .object
@@ -49,7 +49,7 @@ extension EncodingSession {
     patch(old.buffer, at: old.end - 1, replacing: 2) { emitter.literal("[]") }
     records[Int(handle.index)] = EncodingRecord(
       serial: old.serial, outer: old.outer, pathDepth: old.pathDepth, buffer: patches.count - 1,
-      keepsNames: old.keepsNames, kind: .array, hasEnded: true, end: 1)
+      preservesNames: old.preservesNames, kind: .array, hasEnded: true, end: 1)
   }
 
   private func patch(
@@ -59,11 +59,11 @@ extension EncodingSession {
     patches.append(EncodingPatch(buffer: target, position: position, replacedCount: count))
     let outer = (buffer: buffer, current: current)
     let counts = (records: records.count, hashes: hashes.count)
-    var aside = JSONEmitter(capacity: 256)
-    swap(&emitter, &aside)
+    var scratch = JSONEmitter(capacity: 256)
+    swap(&emitter, &scratch)
     buffer = index
     defer {
-      swap(&emitter, &aside)
+      swap(&emitter, &scratch)
       buffer = outer.buffer
     }
     do {
@@ -95,12 +95,12 @@ extension EncodingSession {
   }
 
   private func patched(_ bytes: [UInt8], _ buffer: Int, _ byBuffer: [Int?: [Int]]) -> [UInt8] {
-    guard let own = byBuffer[buffer] else { return bytes }
+    guard let indices = byBuffer[buffer] else { return bytes }
     // The sort is stable, so patches for one position keep their order.
-    let inOrder = own.sorted { patches[$0].position < patches[$1].position }
+    let sorted = indices.sorted { patches[$0].position < patches[$1].position }
     var result: [UInt8] = []
     var position = 0
-    for index in inOrder {
+    for index in sorted {
       let patch = patches[index]
       result += bytes[position..<patch.position]
       result += patched(patch.bytes, index, byBuffer)

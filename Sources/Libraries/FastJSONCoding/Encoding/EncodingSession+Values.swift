@@ -16,7 +16,7 @@ extension EncodingSession {
     let mark = path.mark
     path.push(node, key)
     defer { path.pop(to: mark) }
-    let handle = beginValue(keepsNames: keepsNames(Value.self))
+    let handle = beginValue(preservesNames: preservesNames(Value.self))
     try encode(value, by: ValueEncoder(session: self, node: .none, handle: handle))
     end(handle)
   }
@@ -31,7 +31,7 @@ extension EncodingSession {
   }
 
   /// Whether the names that a type encodes are data, which no strategy converts.
-  func keepsNames(_ type: any Any.Type) -> Bool {
+  func preservesNames(_ type: any Any.Type) -> Bool {
     !options.keyEncodingStrategy.isDefault && type is any StringKeyedDictionary.Type
   }
 
@@ -125,8 +125,8 @@ extension EncodingSession {
   /// Writes a finite `Double` as Foundation does: in the shortest form that round-trips, without a trailing
   /// `.0`.
   func number(_ value: Double) {
-    if value.magnitude < 1e15, let whole = Self.whole(value) {
-      emitter.integer(whole)
+    if value.magnitude < 1e15, let integer = Self.integer(value) {
+      emitter.integer(integer)
     } else {
       emitter.double(value)
       dropEmptyFraction()
@@ -136,8 +136,8 @@ extension EncodingSession {
   /// Writes a finite `Float` as Foundation does: in the shortest form that round-trips, without a trailing
   /// `.0`.
   func number(_ value: Float) {
-    if value.magnitude < 1e7, let whole = Self.whole(Double(value)) {
-      emitter.integer(whole)
+    if value.magnitude < 1e7, let integer = Self.integer(Double(value)) {
+      emitter.integer(integer)
     } else {
       value.description.withBytes { emitter.raw($0) }
       dropEmptyFraction()
@@ -147,10 +147,10 @@ extension EncodingSession {
   /// A number as an integer, if it is one and not negative zero.
   ///
   /// `Int64(exactly:)` would call the C math library, which a program may not link.
-  private static func whole(_ value: Double) -> Int64? {
-    let whole = Int64(value)
-    guard Double(whole) == value, whole != 0 || value.sign == .plus else { return nil }
-    return whole
+  private static func integer(_ value: Double) -> Int64? {
+    let integer = Int64(value)
+    guard Double(integer) == value, integer != 0 || value.sign == .plus else { return nil }
+    return integer
   }
 
   /// Removes a trailing `.0` from the output.
@@ -175,7 +175,7 @@ extension EncodingSession {
       case .convertToString(let positive, let negative, let nan) =
         options.nonConformingFloatEncodingStrategy
     else {
-      throw EncodingError(value, at: path(), "JSON has no form for \(value)")
+      throw EncodingError(value, at: path(), "JSON cannot represent \(value)")
     }
     return value.isNaN ? nan : value.sign == .minus ? negative : positive
   }

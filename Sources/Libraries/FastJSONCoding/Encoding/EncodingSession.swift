@@ -10,7 +10,7 @@
 // `EncodingSession+Patches.swift`.
 //
 // If a name is used twice in one object, the last value wins, as in Foundation. Names are compared by their
-// hashes (`NameComparison`), and only a document with duplicates needs a second pass (`Layout`).
+// hashes (`NameHash`), and only a document with duplicates needs a second pass (`Layout`).
 
 import FastJSON
 
@@ -38,11 +38,11 @@ final class EncodingSession {
   @safe @exclusivity(unchecked) var depth = 0
   /// The hashes of the names in all open objects, the outermost object's first.
   @safe @exclusivity(unchecked) var hashes: UniqueBuffer<UInt64> = UniqueBuffer(capacity: 32)
-  /// The names of large objects, by the index of their record.
-  @safe @exclusivity(unchecked) private var manyNames: [Int32: NameComparison] = [:]
-  @safe @exclusivity(unchecked) private var begunByHand: [BegunValue] = []
+  /// The hashes of the names in large objects, by the index of their record.
+  @safe @exclusivity(unchecked) private var largeObjectHashes: [Int32: Set<UInt64>] = [:]
+  @safe @exclusivity(unchecked) private var nestedValues: [NestedValue] = []
   /// Whether a name may have been used twice in an object.
-  @safe @exclusivity(unchecked) var mayHaveEqualNames = false
+  @safe @exclusivity(unchecked) var mayHaveDuplicateNames = false
   /// Whether a method that cannot throw has exceeded the depth limit.
   @safe @exclusivity(unchecked) var isTooDeep = false
   @safe @exclusivity(unchecked) var patches: [EncodingPatch] = []
@@ -60,7 +60,7 @@ final class EncodingSession {
   /// Returns a name in snake case.
   func snakeCased(_ name: String) -> String {
     if let snake = SnakeCase.asciiSnake(name) { return snake }
-    if let known = convertedNames[name] { return known }
+    if let cached = convertedNames[name] { return cached }
     let snake = SnakeCase.snake(name)
     convertedNames[name] = snake
     return snake
@@ -69,13 +69,13 @@ final class EncodingSession {
   // MARK: Records
 
   /// Begins a value whose kind is not yet known.
-  func beginValue(keepsNames: Bool = false) -> EncodingHandle {
+  func beginValue(preservesNames: Bool = false) -> EncodingHandle {
     lastSerial &+= 1
     let handle = EncodingHandle(index: Int32(truncatingIfNeeded: records.count), serial: lastSerial)
     records.append(
       EncodingRecord(
         serial: lastSerial, outer: current.index, pathDepth: UInt32(truncatingIfNeeded: path.count),
-        buffer: buffer, keepsNames: keepsNames))
+        buffer: buffer, preservesNames: preservesNames))
     current = handle
     return handle
   }
@@ -100,7 +100,7 @@ final class EncodingSession {
     case .object:
       emitter.endObject()
       hashes.truncate(to: Int(records[index].firstHash))
-      if !manyNames.isEmpty { manyNames[current.index] = nil }
+      if !largeObjectHashes.isEmpty { largeObjectHashes[current.index] = nil }
       depth -= 1
     case .array:
       emitter.endArray()
@@ -119,8 +119,8 @@ final class EncodingSession {
   func end(_ value: EncodingHandle) {
     while current.index >= value.index { endCurrent() }
     records.truncate(to: Int(value.index))
-    while let last = begunByHand.last, last.handle.index >= value.index {
-      begunByHand.removeLast()
+    while let last = nestedValues.last, last.handle.index >= value.index {
+      nestedValues.removeLast()
     }
   }
 
@@ -146,7 +146,7 @@ final class EncodingSession {
   }
 
   /// Removes a member or an element whose encoding has failed, since the type may catch the error.
-  func takeBack(to mark: EncodingMark, from handle: EncodingHandle) {
+  func rollBack(to mark: EncodingMark, from handle: EncodingHandle) {
     while current.index > handle.index { endCurrent() }
     records.truncate(to: mark.recordCount)
     hashes.truncate(to: mark.hashCount)
@@ -169,7 +169,9 @@ final class EncodingSession {
         special |= Word.specialInString(word) | Word.equal(to: UInt8(ascii: "/"), in: word)
       }
       let (filter, count): (UInt64, Int32) = (records[index].filter, records[index].count)
-      if filter & Self.bit(of: hash) != 0 || count >= Self.fewNames { compare(hash, index) }
+      if filter & Self.bit(of: hash) != 0 || count >= Self.linearSearchCountMax {
+        compare(hash, index)
+      }
       (records[index].filter, records[index].count) = (filter | Self.bit(of: hash), count &+ 1)
       hashes.append(hash)
       if special == 0 { emitter.name(unchecked: bytes) }
@@ -179,7 +181,7 @@ final class EncodingSession {
   }
 
   /// The number of names up to which hashes are searched linearly.
-  private static var fewNames: Int32 { 64 }
+  private static var linearSearchCountMax: Int32 { 64 }
 
   @inline(__always)
   private func hash(_ name: String) -> UInt64 {
@@ -189,38 +191,36 @@ final class EncodingSession {
   @inline(__always)
   private static func bit(of hash: UInt64) -> UInt64 { 1 &<< (hash &>> 58) }
 
-  /// Sets `mayHaveEqualNames` if an earlier name of the object has this hash.
+  /// Sets `mayHaveDuplicateNames` if an earlier name of the object has this hash.
   @inline(never)
   private func compare(_ hash: UInt64, _ index: Int) {
     let earlier: Range<Int> = Int(records[index].firstHash)..<hashes.count
-    if records[index].count < Self.fewNames {
-      if earlier.contains(where: { hashes[$0] == hash }) { mayHaveEqualNames = true }
+    if records[index].count < Self.linearSearchCountMax {
+      if earlier.contains(where: { hashes[$0] == hash }) { mayHaveDuplicateNames = true }
       return
     }
-    if records[index].count == Self.fewNames {
-      for position in earlier {
-        _ = manyNames[current.index, default: NameComparison()].insert(hashes[position])
-      }
+    if records[index].count == Self.linearSearchCountMax {
+      largeObjectHashes[current.index] = Set(earlier.lazy.map { self.hashes[$0] })
     }
-    if manyNames[current.index, default: NameComparison()].insert(hash) {
-      mayHaveEqualNames = true
+    if !largeObjectHashes[current.index, default: []].insert(hash).inserted {
+      mayHaveDuplicateNames = true
     }
   }
 
   /// The nested container or superclass encoder that this member has already, or nil.
   ///
   /// Types that share an object (a class and its superclass) may each ask for the same container in it.
-  func valueBegun(_ name: String, in container: EncodingHandle) -> EncodingHandle? {
-    guard !begunByHand.isEmpty else { return nil }
+  func nestedValue(_ name: String, in container: EncodingHandle) -> EncodingHandle? {
+    guard !nestedValues.isEmpty else { return nil }
     let record = record(of: container)
     guard record.hasEnded || record.filter & Self.bit(of: hash(name)) != 0 else { return nil }
-    return begunByHand.last { $0.container == container && $0.name == name }?.handle
+    return nestedValues.last { $0.container == container && $0.name == name }?.handle
   }
 
   /// Begins the value of a member of `container`, to be written at any time.
   func beginValue(named name: String, in container: EncodingHandle) -> EncodingHandle {
     let handle = beginValue()
-    begunByHand.append(BegunValue(container: container, name: name, handle: handle))
+    nestedValues.append(NestedValue(container: container, name: name, handle: handle))
     return handle
   }
 

@@ -171,11 +171,11 @@ public struct FastJSONEncoder: Sendable {
   /// Encodes a value in a new session, and returns the session.
   private func session<Value: Encodable>(_ value: Value) throws -> EncodingSession {
     let session = EncodingSession(options)
-    let handle = session.beginValue(keepsNames: session.keepsNames(Value.self))
+    let handle = session.beginValue(preservesNames: session.preservesNames(Value.self))
     let encoder = ValueEncoder(session: session, node: .none, handle: handle)
     try encoder.encode(value)
     guard session.record(of: handle).kind != .nothing else {
-      throw EncodingError(value, "the value has not encoded anything")
+      throw EncodingError(value, "the value encoded nothing")
     }
     session.end(handle)
     guard !session.isTooDeep else {
@@ -206,7 +206,7 @@ extension EncodingError {
 extension EncodingSession {
   /// Whether the output needs the `Layout` pass.
   var needsLayout: Bool {
-    mayHaveEqualNames
+    mayHaveDuplicateNames
       || !options.outputFormatting.isDisjoint(with: [.prettyPrinted, .sortedKeys])
   }
 

@@ -14,7 +14,7 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
   mutating func encode<Value: Encodable>(_ value: Value, forKey key: Key) throws {
     let name = name(of: key)
     guard session.current == handle || session.enter(handle) else {
-      return try session.late(handle) {
+      return try session.writeLate(handle) {
         session.name(name)
         try session.encode(value, key: key, node: node)
       }
@@ -24,7 +24,7 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
     do {
       try session.encode(value, key: key, node: node)
     } catch {
-      session.takeBack(to: mark, from: handle)
+      session.rollBack(to: mark, from: handle)
       throw error
     }
   }
@@ -53,15 +53,15 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
   private func value(named name: String, _ key: any CodingKey) -> ValueEncoder {
     let node = session.path.addNode(after: node, key)
     let isCurrent = session.current == handle || session.enter(handle)
-    if let begun = session.valueBegun(name, in: handle) {
-      return ValueEncoder(session: session, node: node, handle: begun)
+    if let existing = session.nestedValue(name, in: handle) {
+      return ValueEncoder(session: session, node: node, handle: existing)
     }
     var value = handle
     if isCurrent {
       session.beginMember(name)
       value = session.beginValue(named: name, in: handle)
     } else {
-      session.late(handle) {
+      session.writeLate(handle) {
         session.name(name)
         value = session.beginValue(named: name, in: handle)
       }
@@ -81,7 +81,7 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
 
   @inline(never)
   private func converted(_ key: Key) -> String {
-    guard !session.record(of: handle).keepsNames else { return key.stringValue }
+    guard !session.record(of: handle).preservesNames else { return key.stringValue }
     switch session.options.keyEncodingStrategy {
     case .useDefaultKeys: return key.stringValue
     case .convertToSnakeCase: return session.snakeCased(key.stringValue)
@@ -97,7 +97,7 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
       session.beginMember(name)
       write()
     } else {
-      session.late(handle) {
+      session.writeLate(handle) {
         session.name(name)
         write()
       }
@@ -121,40 +121,21 @@ extension KeyedEncoding {
     let replacement = try session.replacement(value) { codingPath + [key] }
     member(key) { session.number(value, or: replacement) }
   }
-  mutating func encode(_ value: Int, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: Int8, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: Int16, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: Int32, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: Int64, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: Int128, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: UInt, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: UInt8, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: UInt16, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: UInt32, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: UInt64, forKey key: Key) throws {
-    member(key) { session.emitter.integer(value) }
-  }
-  mutating func encode(_ value: UInt128, forKey key: Key) throws {
+  mutating func encode(_ value: Int, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: Int8, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: Int16, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: Int32, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: Int64, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: Int128, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: UInt, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: UInt8, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: UInt16, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: UInt32, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: UInt64, forKey key: Key) throws { integer(value, key) }
+  mutating func encode(_ value: UInt128, forKey key: Key) throws { integer(value, key) }
+
+  @inline(__always)
+  private func integer(_ value: some FixedWidthInteger, _ key: Key) {
     member(key) { session.emitter.integer(value) }
   }
 }

@@ -1,7 +1,7 @@
 // A second pass over an encoded document: it indents, sorts members, and drops all but the last of duplicate
 // names.
 //
-// As a separate pass, it costs plain encoding nothing and sees each object whole.
+// As a separate pass, it costs plain encoding nothing and sees each object complete.
 
 import FastJSON
 
@@ -59,8 +59,8 @@ struct Layout: ~Copyable {
 
   private mutating func object(_ index: UInt32, depth: Int) {
     emitter.literal(UInt8(ascii: "{"))
-    for (place, member) in members(of: index).enumerated() {
-      if place > 0 { emitter.literal(UInt8(ascii: ",")) }
+    for (position, member) in members(of: index).enumerated() {
+      if position > 0 { emitter.literal(UInt8(ascii: ",")) }
       newLine(depth: depth + 1)
       let name = entries[Int(member)]
       copy(JSONSlice(start: Int(name.start) - 1, end: Int(name.end) + 1))
@@ -71,14 +71,14 @@ struct Layout: ~Copyable {
   }
 
   /// The entries of an object's names in the order of output, without overwritten duplicates.
-  private func members(of index: UInt32) -> [UInt32] {
+  private func members(of object: UInt32) -> [UInt32] {
     var members: [(name: String, entry: UInt32)] = []
-    var places: [ExactName: Int] = [:]
-    var next = index + 1
-    while next < entries[Int(index)].next {
+    var indexByName: [ExactName: Int] = [:]
+    var next = object + 1
+    while next < entries[Int(object)].next {
       let name = text.text(of: entries[Int(next)].string)
-      if let place = places.updateValue(members.count, forKey: ExactName(name)) {
-        members[place].entry = .max
+      if let index = indexByName.updateValue(members.count, forKey: ExactName(name)) {
+        members[index].entry = .max
       }
       members.append((name, next))
       next = entries[Int(next + 1)].next

@@ -16,14 +16,14 @@ struct UnkeyedEncoding: UnkeyedEncodingContainer {
   mutating func encode<Value: Encodable>(_ value: Value) throws {
     let key = ElementKey(index: count)
     guard session.current == handle || session.enter(handle) else {
-      return try session.late(handle) { try session.encode(value, key: key, node: node) }
+      return try session.writeLate(handle) { try session.encode(value, key: key, node: node) }
     }
     let mark = session.mark
     do {
       try session.encode(value, key: key, node: node)
       session.beginElement()
     } catch {
-      session.takeBack(to: mark, from: handle)
+      session.rollBack(to: mark, from: handle)
       throw error
     }
   }
@@ -57,7 +57,7 @@ struct UnkeyedEncoding: UnkeyedEncodingContainer {
       session.beginElement()
       write()
     } else {
-      session.late(handle, write)
+      session.writeLate(handle, write)
     }
   }
 

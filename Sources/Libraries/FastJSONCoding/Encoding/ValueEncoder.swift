@@ -31,11 +31,11 @@ package struct ValueEncoder: Encoder {
   private func begin(_ kind: EncodingRecord.Kind) {
     let record = session.record(of: handle)
     guard record.kind != kind else { return }
-    precondition(record.kind == .nothing, "a value was encoded here before")
+    precondition(record.kind == .nothing, "a value has already been encoded")
     if session.enter(handle) {
       session.beginContainer(kind)
     } else {
-      session.lateContainer(kind, handle)
+      session.beginLateContainer(kind, handle)
     }
   }
 }
@@ -48,7 +48,9 @@ extension ValueEncoder: SingleValueEncodingContainer {
       session.endSingle(handle)
       return
     }
-    if session.keepsNames(Value.self) { session.records[Int(handle.index)].keepsNames = true }
+    if session.preservesNames(Value.self) {
+      session.records[Int(handle.index)].preservesNames = true
+    }
     try session.encode(value, by: self)
   }
 
@@ -96,12 +98,12 @@ extension ValueEncoder: SingleValueEncodingContainer {
   /// - Precondition: none has been written.
   @inline(__always)
   private func single(_ write: () -> Void) {
-    precondition(session.record(of: handle).kind == .nothing, "a value was encoded here before")
+    precondition(session.record(of: handle).kind == .nothing, "a value has already been encoded")
     if session.enter(handle) {
       write()
       session.endSingle(handle)
     } else {
-      session.lateSingle(handle, write)
+      session.writeLateSingle(handle, write)
     }
   }
 }

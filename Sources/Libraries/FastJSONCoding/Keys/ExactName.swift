@@ -13,6 +13,6 @@ struct ExactName: Hashable {
     }
   }
 
-  /// Names of the same bytes are canonically equivalent as well, so the string's own hash will do.
+  /// Names with equal bytes are also canonically equivalent, so the hash of the string is valid.
   func hash(into hasher: inout Hasher) { hasher.combine(text) }
 }

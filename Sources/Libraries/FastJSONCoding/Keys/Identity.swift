@@ -6,7 +6,7 @@
 /// - Precondition: the two types are the same.
 @inline(__always)
 func identity<Source, Target>(_ value: Source, as target: Target.Type) -> Target {
-  precondition(Source.self == Target.self, "the types are not the same")
+  precondition(Source.self == Target.self, "the types must be identical")
   // SAFETY: by the precondition, the source and target types are identical.
   return unsafe unsafeBitCast(value, to: Target.self)
 }

@@ -2,7 +2,7 @@
 //
 // Duplicates are rare, so the check must be cheap. Six bits of a name's 64-bit hash select a bit of a
 // filter. If that bit is clear, the name is new. Otherwise the hash is searched among the earlier ones:
-// linearly if they are few, in a table if they are many.
+// linearly if they are few, in a set if they are many.
 //
 // Two names may have the same hash, so a match only means that they may be equal, and the caller compares
 // them. The hash is randomly seeded, so that names cannot be chosen to collide.
@@ -43,60 +43,5 @@ struct NameHash {
     }
     add(bytes.word(at: last, count: 8))
     return hash
-  }
-}
-
-/// The set of the hashes of an object's names.
-struct NameComparison {
-  /// A Bloom filter of the hashes in `few`, indexed by their top six bits.
-  private var filter: UInt64 = 0
-  private var count = 0
-  private var few = InlineArray<32, UInt64>(repeating: 0)
-  /// An open-addressing table that is at most half full; 0 marks an empty slot.
-  private var many: [UInt64] = []
-
-  /// Adds the hash of a name.
-  ///
-  /// - Returns: whether it has been added before.
-  @inline(__always)
-  mutating func insert(_ hash: UInt64) -> Bool {
-    let bit = 1 &<< (hash &>> 58)
-    if count < few.count {
-      if filter & bit != 0 {
-        for index in 0..<count where few[index] == hash { return true }
-      }
-      filter |= bit
-      few[count] = hash
-      count &+= 1
-      return false
-    }
-    return insertAmongMany(hash)
-  }
-
-  @inline(never)
-  private mutating func insertAmongMany(_ hash: UInt64) -> Bool {
-    if many.isEmpty {
-      many = Array(repeating: 0, count: 128)
-      for index in 0..<few.count { _ = place(few[index]) }
-    } else if count >= many.count / 2 {
-      let smaller = many
-      many = Array(repeating: 0, count: smaller.count * 2)
-      for other in smaller where other != 0 { _ = place(other) }
-    }
-    count &+= 1
-    return place(hash)
-  }
-
-  /// Inserts a hash into the table, and returns whether it was already present.
-  private mutating func place(_ hash: UInt64) -> Bool {
-    let hash = hash == 0 ? 1 : hash
-    let mask = many.count &- 1
-    var index = Int(truncatingIfNeeded: hash) & mask
-    while many[index] != 0 {
-      if many[index] == hash { return true }
-      index = (index &+ 1) & mask
-    }
-    many[index] = hash
-    return false
   }
 }

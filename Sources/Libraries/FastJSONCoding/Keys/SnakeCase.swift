@@ -128,7 +128,7 @@ enum SnakeCase {
         isAfterLetter = true
       } else {
         result.unicodeScalars.append(scalar)
-        if !scalar.goesWithLetters { isAfterLetter = false }
+        if !scalar.isCaseIgnorable { isAfterLetter = false }
       }
     }
     return result
@@ -158,7 +158,7 @@ extension Unicode.Scalar {
   /// Whether this scalar is case-ignorable: a mark, a modifier, a format character or an apostrophe.
   ///
   /// This is Unicode's *Case_Ignorable* without the punctuation (`.`, `:`, `·` …) that Foundation omits.
-  fileprivate var goesWithLetters: Bool {
+  fileprivate var isCaseIgnorable: Bool {
     if isASCII { return ["'", "^", "`"].contains(self) }
     return switch properties.generalCategory {
     case .nonspacingMark, .enclosingMark, .format, .modifierLetter, .modifierSymbol: true

@@ -5,19 +5,19 @@ import FastJSON
 
 extension TextBytes {
   var string: String? {
-    whole { (scanner) throws(JSONError) in text(of: try scanner.string()) }
+    readDocument { (scanner) throws(JSONError) in text(of: try scanner.string()) }
   }
 
   /// An integer that is written without a fraction and an exponent.
   var integer: Int? {
-    whole { (scanner) throws(JSONError) in try scanner.integer(as: Int.self) }
+    readDocument { (scanner) throws(JSONError) in try scanner.integer(as: Int.self) }
   }
 
   /// An array of arrays of any values.
   var rows: [[RawJSON]]? {
     // Each level of nesting takes two bytes, so a document this short cannot exceed the depth limit.
     guard bytes.count <= 2 * FastJSONDecoder.maximumDepth else { return nil }
-    return whole { (scanner) throws(JSONError) in
+    return readDocument { (scanner) throws(JSONError) in
       try Self.array(&scanner) { (scanner) throws(JSONError) in
         try Self.array(&scanner) { (scanner) throws(JSONError) in
           RawJSON(checked: copy(of: try scanner.value()))
@@ -26,7 +26,7 @@ extension TextBytes {
     }
   }
 
-  private func whole<Value>(
+  private func readDocument<Value>(
     _ read: (inout JSONScanner) throws(JSONError) -> Value
   ) -> Value? {
     var scanner = JSONScanner(span)

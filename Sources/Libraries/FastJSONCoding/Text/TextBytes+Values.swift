@@ -32,15 +32,19 @@ extension TextBytes {
 
   /// Converts a slice that holds a valid number to an integer.
   ///
-  /// The fast path reads an optional minus sign and up to sixteen digits, eight at a time.
+  /// The fast path reads an optional minus sign and up to eight digits as one word.
   @inline(__always)
   func integer<T: FixedWidthInteger>(_ type: T.Type, in slice: JSONSlice) throws(JSONError) -> T {
-    let isNegative = span.byte(at: slice.start) == UInt8(ascii: "-")
-    let start = slice.start &+ (isNegative ? 1 : 0)
-    if let magnitude = Digits.value(of: span, from: start, count: slice.end &- start) {
-      let value = Int64(bitPattern: magnitude)
-      if let value = T(exactly: isNegative ? 0 &- value : value) { return value }
-      throw JSONError(.numberOutOfRange, at: slice.start)
+    let isNegative: Bool = span.byte(at: slice.start) == UInt8(ascii: "-")
+    let count: Int = slice.count &- (isNegative ? 1 : 0)
+    if count <= 8 {
+      let word: UInt64 = span.word(at: slice.end &- count, count: count)
+      let magnitude: Int64 = Int64(truncatingIfNeeded: Word.decimal(word, count: count))
+      if Word.firstSetLane(Word.notDigit(word)) == count,
+        let value: T = T(exactly: isNegative ? 0 &- magnitude : magnitude)
+      {
+        return value
+      }
     }
     return try longInteger(type, in: slice)
   }
@@ -54,7 +58,7 @@ extension TextBytes {
       return try scanner.integer(as: T.self)
     } catch {
       // Even a number that the scanner finds too large may fit once its exponent is applied.
-      guard let number = WholeNumber(span.extracting(slice)) else { throw error }
+      guard let number = ExactInteger(text(of: slice)) else { throw error }
       guard let value = number.value(as: type) else {
         throw JSONError(.numberOutOfRange, at: slice.start)
       }
@@ -64,58 +68,7 @@ extension TextBytes {
 
   /// Converts a slice that holds a valid number to the nearest `Double`.
   func double(in slice: JSONSlice) throws(JSONError) -> Double {
-    if let value = ShortNumber.value(of: span, from: slice.start, count: slice.count) {
-      return value
-    }
     var scanner = JSONScanner(span, from: slice.start)
     return try scanner.double()
-  }
-}
-
-/// Decimal digits, eight at a time.
-private enum Digits {
-  /// Returns the value of `count` decimal digits; nil unless the bytes are one to sixteen digits.
-  @inline(__always)
-  static func value(of bytes: RawSpan, from start: Int, count: Int) -> UInt64? {
-    guard count >= 1, count <= 16 else { return nil }
-    let headCount = Swift.min(8, count)
-    let head = aligned(bytes.word(at: start, count: headCount), count: headCount)
-    guard areDigits(head) else { return nil }
-    guard count > 8 else { return joined(head) }
-    let tail = bytes.word(at: start &+ count &- 8, count: 8)
-    guard areDigits(tail) else { return nil }
-    // The two words may overlap; the shared digits are taken from the second.
-    let shared = UInt64(truncatingIfNeeded: (16 &- count) &* 8)
-    return joined(aligned(head &<< shared, zerosBelow: shared)) &* 100_000_000 &+ joined(tail)
-  }
-
-  /// Moves `count` digits to the top of a word, and pads them with leading ASCII zeros.
-  @inline(__always)
-  private static func aligned(_ word: UInt64, count: Int) -> UInt64 {
-    let shift = UInt64(truncatingIfNeeded: (8 &- count) &* 8)
-    return aligned(word &<< shift, zerosBelow: shift)
-  }
-
-  /// Fills the lowest `bitCount` bits, which must be clear, with ASCII zeros.
-  @inline(__always)
-  private static func aligned(_ word: UInt64, zerosBelow bitCount: UInt64) -> UInt64 {
-    word | 0x3030_3030_3030_3030 & ((1 &<< bitCount) &- 1)
-  }
-
-  /// Whether all eight bytes are digits: the high nibble of each is 3, even after adding 6.
-  @inline(__always)
-  private static func areDigits(_ word: UInt64) -> Bool {
-    let upper: UInt64 = 0xF0F0_F0F0_F0F0_F0F0
-    return (word & upper) | (((word &+ 0x0606_0606_0606_0606) & upper) &>> 4)
-      == 0x3333_3333_3333_3333
-  }
-
-  /// Converts eight digits, the first in the lowest byte, by combining them into pairs, fours and then eight.
-  @inline(__always)
-  private static func joined(_ word: UInt64) -> UInt64 {
-    let values = word & 0x0F0F_0F0F_0F0F_0F0F
-    let pairs = (values &* 10 &+ (values &>> 8)) & 0x00FF_00FF_00FF_00FF
-    let fours = (pairs &* 100 &+ (pairs &>> 16)) & 0x0000_FFFF_0000_FFFF
-    return (fours &* 10_000 &+ (fours &>> 32)) & 0xFFFF_FFFF
   }
 }

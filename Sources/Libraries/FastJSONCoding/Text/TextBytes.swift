@@ -58,7 +58,7 @@ extension RawSpan {
   /// - Precondition: it is in the span.
   @inline(__always)
   func byte(at position: Int) -> UInt8 {
-    precondition(position >= 0 && position < byteCount, "no byte of the text")
+    precondition(position >= 0 && position < byteCount, "the position is out of range")
     // SAFETY: the precondition.
     return unsafe unsafeLoad(fromUncheckedByteOffset: position, as: UInt8.self)
   }
@@ -70,7 +70,7 @@ extension RawSpan {
   func word(at position: Int, count: Int) -> UInt64 {
     precondition(
       position >= 0 && count >= 0 && count <= 8 && position <= byteCount &- count,
-      "no bytes of the text")
+      "the range is out of bounds")
     let unused = UInt64(truncatingIfNeeded: (8 &- count) &* 8)
     if position <= byteCount &- 8 {
       // SAFETY: 0 ≤ position ≤ byteCount - 8. The two shifts clear the excess bytes.
@@ -121,7 +121,7 @@ extension RawSpan {
   @inline(__always)
   func matches(_ other: RawSpan, at position: Int) -> Bool {
     let count = other.byteCount
-    precondition(position >= 0 && position <= byteCount &- count, "no bytes of the text")
+    precondition(position >= 0 && position <= byteCount &- count, "the range is out of bounds")
     guard count >= 8 else {
       return lastWord(of: JSONSlice(start: position, end: position &+ count)) == other.shortWord
     }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Integers that are written with a fraction or an exponent are worked out exactly.
-@Suite struct WholeNumberTests {
+@Suite struct ExactIntegerTests {
   private func integer<T: FixedWidthInteger & Decodable>(_ text: String, as type: T.Type) -> T? {
     try? FastJSONDecoder().decode(type, from: text)
   }
@@ -15,7 +15,7 @@ import Testing
     ("9007199254740993.0", 9007199254740993),
     ("0e9999999999999999999999", 0),
   ])
-  func wholeNumbersAreTaken(_ text: String, _ expected: Int) {
+  func integralNumbersAreAccepted(_ text: String, _ expected: Int) {
     #expect(integer(text, as: Int.self) == expected)
   }
 
@@ -28,7 +28,7 @@ import Testing
   }
 
   /// Every count of digits, with a sign and without, read eight at a time or not; and every byte that
-  /// is not a digit at every place.
+  /// is not a digit at every position.
   @Test func integersOfEveryLengthAreTheStandardLibrarys() {
     var random = SeededGenerator()
     for count in 1...22 {
@@ -62,7 +62,7 @@ import Testing
     }
   }
 
-  @Test func randomOnesAreWhatTheirDigitsSay() {
+  @Test func randomNumbersAreEvaluatedExactly() {
     var random = SeededGenerator()
     for _ in 0..<2_000 {
       let value =

@@ -52,7 +52,7 @@ func json(_ text: [UInt8]) throws -> NSDictionary {
   return NSDictionary(dictionary: ["": value])
 }
 
-/// Both coders, set alike.
+/// Both coders, with equal options.
 struct Coders {
   var ourDecoder = FastJSONDecoder()
   var ourEncoder = FastJSONEncoder()
@@ -79,7 +79,7 @@ struct Coders {
     let ours = Outcome { try ourDecoder.decode(type, from: text) }
     let theirs = Outcome { try decoder.decode(type, from: Data(text)) }
     if ours == theirs { return nil }
-    // Foundation checks strings and numbers only when they are asked for, so that in a text that is no
+    // Foundation checks strings and numbers only when they are asked for, so that in a document that is not
     // JSON it may find something else first, or nothing. Another reader must agree that it is none.
     if !Self.isValid(text) {
       return (try? json(text)) == nil ? nil : "\(String(decoding: text, as: UTF8.self)) is JSON"

@@ -20,7 +20,7 @@ struct Tokens: Codable, Equatable {
   var uint128: UInt128 = 0
 }
 
-/// The same, each of them optional.
+/// Every scalar type as an optional.
 struct OptionalTokens: Codable, Equatable {
   var bool: Bool?
   var string: String?
