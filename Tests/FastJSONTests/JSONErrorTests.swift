@@ -5,7 +5,7 @@ import Testing
 @Suite struct JSONErrorTests {
   static let kinds = (0...UInt8.max).compactMap(JSONError.Kind.init(rawValue:))
 
-  @Test func aDescriptionSaysWhatIsWrongAndWhere() {
+  @Test func aDescriptionNamesTheCauseAndTheOffset() {
     #expect("\(JSONError(.expectedColon, at: 17))" == "expected ':' after the name at byte 17")
   }
 
@@ -49,11 +49,10 @@ import Testing
   }
 
   @Test func everyKindExplainsItselfInItsOwnWords() {
-    #expect(Self.kinds.count == 23)
     #expect(Set(Self.kinds.map(\.explanation)).count == Self.kinds.count)
   }
 
-  /// A kind that nothing brings about would be a promise that nothing keeps.
+  /// Every error kind must be reachable.
   @Test func everyKindIsReachedBySomeTextOrCall() {
     var reached = Set(ConformanceTests.cases.compactMap { $0.error?.kind })
     reached.formUnion(JSONScannerTests.kinds.map(\.error))

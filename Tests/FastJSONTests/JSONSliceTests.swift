@@ -4,7 +4,7 @@ import Testing
 @Suite struct JSONSliceTests {
   let memory = GuardedMemory()
 
-  @Test func aSliceTakesItsBytesOutOfTheText() {
+  @Test func aSliceExtractsItsBytes() {
     let text = Array("[12,345]".utf8)
     let slice = JSONSlice(start: 4, end: 7)
     #expect(slice.count == 3)
@@ -13,7 +13,7 @@ import Testing
     #expect(JSONSlice(start: 8, end: 8).count == 0)
   }
 
-  @Test func aSliceOutsideOfTheTextIsAMistakeOfTheCaller() async {
+  @Test func aSliceOutsideOfTheTextTraps() async {
     await #expect(processExitsWith: .failure) {
       let text: [UInt8] = [0x31]
       _ = text.span.bytes.extracting(JSONSlice(start: 0, end: 2)).byteCount
@@ -26,7 +26,7 @@ import Testing
     (.min, .max), (.max, .min),
   ]
 
-  /// A string of another text says nothing here, and nothing is read outside of this one.
+  /// A string of another document matches nothing, and no read is out of bounds.
   @Test(arguments: foreign)
   func aSliceOfAnotherTextMatchesNothing(start: Int, end: Int) {
     memory.withTextAtEnd(Array("01234567".utf8)) { bytes in
@@ -51,9 +51,9 @@ import Testing
     }
   }
 
-  /// A part of a string, cut in the middle of an escape, is decoded without a byte being read or
+  /// A part of a string, truncated in the middle of an escape, is decoded without a byte being read or
   /// written out of bounds; what comes out is unspecified, and may be a stop.
-  @Test func aStringCutInAnEscapeStaysWithinItsBounds() {
+  @Test func aStringTruncatedInAnEscapeStaysWithinItsBounds() {
     let text = Array(String(repeating: #"ab\u00e9\n\ud83d\ude00"#, count: 6).utf8)
     for count in 0...text.count {
       // Cuts that leave less than the escape becomes are a stop; these leave a backslash, at the end.

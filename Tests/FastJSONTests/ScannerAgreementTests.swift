@@ -70,8 +70,8 @@ import Testing
   }
 
   /// Blocks of 64 bytes begin where a string has shown a few special characters: four of them are
-  /// enough that the piece stands at every place of a block and across its end.
-  @Test func agreeOnPiecesAtEveryPlaceOfABlock() {
+  /// enough that the fragment lies at every position of a block and across its end.
+  @Test func agreeOnPiecesAtEveryPositionOfABlock() {
     let plain = [UInt8](repeating: 0x62, count: 130)
     for first in ["", "é", "éééé", "\\n\\n\\n\\n"] {
       for piece in Self.stringPieces {
@@ -82,11 +82,11 @@ import Testing
     }
   }
 
-  @Test func agreeOnBackslashesOfEveryNumberAtEveryPlace() {
+  @Test func agreeOnBackslashesOfEveryNumberAtEveryPosition() {
     for count in 0...12 {
-      for place in 50...70 {
+      for position in 50...70 {
         let text =
-          Array("\"éééé".utf8) + [UInt8](repeating: 0x61, count: place)
+          Array("\"éééé".utf8) + [UInt8](repeating: 0x61, count: position)
           + [UInt8](repeating: 0x5C, count: count)
         check(text + Array("n\"".utf8))
         check(text + Array("\"".utf8) + [UInt8](repeating: 0x61, count: 70) + [0x22])
@@ -215,7 +215,7 @@ import Testing
     }
   }
 
-  /// The same within a block of 64 bytes, with the second bytes at which a rule begins or ends.
+  /// UTF-8 sequences within a block of 64 bytes, with the second bytes at which a rule begins or ends.
   @Test func agreeOnEveryFirstByteOfASequenceWithinABlock() {
     let before = Array("\"éééé".utf8)
     let tail = [UInt8](repeating: 0x61, count: 75) + [0x22]

@@ -1,14 +1,14 @@
 import FastJSON
 import Testing
 
-/// Programs that guess with a scanner, as they did before there was `JSONMatcher`, go on working.
+/// Programs that use the deprecated matching methods of the scanner keep working.
 @Suite struct JSONScannerMatchingTests {
   private static let lines = [
     #"{"id":7,"src":"c1","dest":"n0","body":{"key":"k","offset":5,"value":[1,{"a":null}]}}"#,
     #"{"id":12,"src":"c22","dest":"n0","body":{"key":"longer than a word","offset":123456789,"value":true}}"#,
   ]
 
-  /// The id, source, key, offset and value of a line; nil if a guess does not hold.
+  /// The id, source, key, offset and value of a line; nil on a mismatch.
   @available(*, deprecated)
   private static func read(
     _ line: [UInt8], _ idShape: inout PlainShape, _ destinationShape: inout PlainShape

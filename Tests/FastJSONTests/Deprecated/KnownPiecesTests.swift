@@ -13,9 +13,9 @@ import Testing
   ) -> [Follower]? {
     let bytes = Array(text.utf8)
     var matcher = JSONMatcher(bytes.span.bytes)
-    var place = pieces.start
+    var position = pieces.start
     var followers: [Follower] = []
-    while let follower = matcher.advance(over: pieces, at: &place) {
+    while let follower = matcher.advance(over: pieces, at: &position) {
       followers.append(follower)
       switch follower {
       case .number: guard matcher.plainInteger() != nil else { return nil }
@@ -44,10 +44,10 @@ import Testing
   }
 
   @available(*, deprecated)
-  @Test func textsThatBeginAlikeAreToldApart() {
+  @Test func documentsWithACommonPrefixAreDistinguished() {
     var pieces = KnownPieces<Follower>()
     #expect(followers(of: "a=1", in: pieces) == nil)
-    // The longer piece is compared first, whichever was learnt first.
+    // The longer piece is compared first, whichever was learned first.
     learn("a=#", &pieces)
     learn("a=\"", &pieces)
     learn("a=#;b=#", &pieces)
@@ -68,9 +68,9 @@ import Testing
     learn("\(text)#\(text)", &pieces)
     #expect(followers(of: "\(text)5\(text)", in: pieces) == [.number, .end])
     guard count > 0 else { return }
-    for place in 0..<count {
+    for position in 0..<count {
       var changed = Array(text)
-      changed[place] = "+"
+      changed[position] = "+"
       #expect(followers(of: "\(String(changed))5\(text)", in: pieces) == nil)
       #expect(followers(of: "\(text)5\(String(changed))", in: pieces) == nil)
     }
@@ -88,8 +88,8 @@ import Testing
         let text = Array((piece + String(repeating: "y", count: 33)).utf8.prefix(length))
         let end: Int? = memory.withTextAtEnd(text) { bytes in
           var matcher = JSONMatcher(bytes)
-          var place = pieces.start
-          return matcher.advance(over: pieces, at: &place) == .number ? matcher.position : nil
+          var position = pieces.start
+          return matcher.advance(over: pieces, at: &position) == .number ? matcher.position : nil
         }
         #expect(end == (length < count ? nil : count))
       }
@@ -97,21 +97,21 @@ import Testing
   }
 
   @available(*, deprecated)
-  @Test func whatThereIsNoRoomForIsNotKept() {
+  @Test func aFullCacheDropsNewShapes() {
     var pieces = KnownPieces<Follower>()
     let names = (0..<9).map { "name \($0)" }
     for name in names { learn("\(name)=#", &pieces) }
     for name in names {
       #expect((followers(of: "\(name)=1", in: pieces) != nil) == (name != "name 8"))
     }
-    // More pieces than are kept at all.
+    // More pieces than the cache holds.
     learn("name 0=#" + String(repeating: "-#", count: 100), &pieces)
     #expect(followers(of: "name 0=1", in: pieces) != nil)
     #expect(followers(of: "name 0=1" + String(repeating: "-1", count: 100), in: pieces) == nil)
   }
 
   @available(*, deprecated)
-  @Test func withoutRoomAllIsForgottenThatNoLongerHelps() {
+  @Test func aFullCacheIsClearedOnceItStopsMatching() {
     var pieces = KnownPieces<Follower>()
     for name in 0..<8 { learn("\(name)=#", &pieces) }
     while pieces.areWorthLearning {}

@@ -2,9 +2,9 @@ import Testing
 
 @testable import FastJSON
 
-/// Texts are learnt and compared while that saves time, and hardly where it does not.
+/// Texts are learned and compared while that saves time, and hardly where it does not.
 @Suite struct LearningBudgetTests {
-  @Test func textsThatNeverComeAgainAreHardlyTriedOrLearnt() {
+  @Test func uniqueShapesAreRarelyMatchedOrLearned() {
     var budget = LearningBudget()
     var triedCount = 0
     var learnedCount = 0
@@ -16,7 +16,7 @@ import Testing
     #expect(8...30 ~= learnedCount)
   }
 
-  @Test func textsThatComeAgainAreSoonTriedAgain() {
+  @Test func matchingResumesWhenShapesRepeat() {
     var budget = LearningBudget()
     while budget.shouldLearn() {}
     #expect(!budget.isEffective)

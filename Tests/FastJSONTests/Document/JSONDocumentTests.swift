@@ -24,7 +24,7 @@ import Testing
     #expect(String(decoding: Self.text[followers.start..<followers.end], as: UTF8.self) == "[]")
   }
 
-  @Test func namesAreComparedByWhatTheySay() throws {
+  @Test func namesAreComparedAfterDecoding() throws {
     let text = Array(
       #"{"\n": 1, "\\n": 2, "\u0061": 3, "": 4, "\u0061bcdefghi": 5, "abcdefghj": 6}"#.utf8)
     let document = try JSONDocument(text.span.bytes)
@@ -45,7 +45,7 @@ import Testing
     #expect(try document[String(path[0])]["he" + "ight"].double() == 1.68)
   }
 
-  @Test func aChainOfConditionsTakesWhatIsThere() throws {
+  @Test func optionalLookupsFindOnlyExistingValues() throws {
     let document = try JSONDocument(Self.text.span.bytes)
     if let name = try? document["user"]["name"].string(),
       let tag = try? document["tags"][0].string()
@@ -125,7 +125,7 @@ import Testing
   // MARK: Against the naive twin
 
   @Test(arguments: ["", " ", "{", "[1,]", #"{"a":1} 2"#, #"["\x"]"#, #"{"a":[{}}"#])
-  func aTextThatIsNotValidIsNoDocument(text: String) {
+  func invalidJSONIsRejected(text: String) {
     let text = Array(text.utf8)
     #expect(DocumentAgreement.disagreement(on: text.span.bytes) == nil)
   }

@@ -6,7 +6,7 @@ import Testing
 /// The fence around unchecked writes, against an array: nothing is lost or overwritten, at whatever
 /// size the memory grows.
 @Suite struct EmitterBufferTests {
-  @Test func writesOfEveryKindAppendTheirBytesWhateverRoomIsLeft() {
+  @Test func everyWriteAppendsAtAnyRemainingCapacity() {
     var generator = SeededGenerator()
     for _ in 0..<200 {
       var buffer = EmitterBuffer(capacity: Int.random(in: 0...40, using: &generator))
@@ -39,7 +39,7 @@ import Testing
     }
   }
 
-  @Test func resettingGivesBackWhatGrewBeyondTheCapacity() {
+  @Test func resettingReleasesExcessCapacity() {
     var buffer = EmitterBuffer(capacity: 16)
     for _ in 0..<1000 { buffer.append(0x61) }
     let grown = buffer.capacity

@@ -3,7 +3,7 @@ import Testing
 
 /// A run writes what the emitter would have written, and never more than was reserved.
 @Suite struct EmitterRunTests {
-  @Test func aRunAppendsBehindWhatWasEmitted() {
+  @Test func aRunAppendsAfterEarlierOutput() {
     let text = Array("the text that is copied from".utf8)
     let line = emittedText { emitter in
       emitter.literal("[")
@@ -25,7 +25,7 @@ import Testing
 
   /// Copies of up to sixteen bytes may read and write a whole vector: next to the end of the text,
   /// and with the last byte of the room.
-  @Test func slicesOfEveryLengthAndPlaceAreCopiedIntoExactRoom() {
+  @Test func everySliceIsCopiedIntoAnExactReservation() {
     let memory = GuardedMemory()
     let text = (0..<60).map { UInt8($0) }
     memory.withTextAtEnd(text) { span in
@@ -42,7 +42,7 @@ import Testing
     }
   }
 
-  @Test func digitsOfEveryCountFillExactRoom() {
+  @Test func digitsOfEveryCountFillAnExactReservation() {
     var value: Int64 = 9
     while true {
       for value in [value, -value, value / 9, value / 9 * -5] {
@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test(arguments: 0..<8)
-  func writingMoreThanWasReservedIsAMistakeOfTheCaller(mistake: Int) async {
+  func writingMoreThanWasReservedTraps(mistake: Int) async {
     await #expect(processExitsWith: .failure) { [mistake] in
       let text: [UInt8] = [0x31, 0x32]
       switch mistake {
@@ -82,7 +82,7 @@ import Testing
   }
 
   @Test(arguments: [(2, 1, 4), (40, -1, 4), (40, 4, 2)])
-  func aSliceThatIsNotOfTheTextIsAMistakeOfTheCaller(count: Int, start: Int, end: Int) async {
+  func copyingASliceOutOfBoundsTraps(count: Int, start: Int, end: Int) async {
     await #expect(processExitsWith: .failure) { [count, start, end] in
       let text = [UInt8](repeating: 0x31, count: count)
       Self.run(atMost: 9) { $0.copy(JSONSlice(start: start, end: end), of: text.span.bytes) }

@@ -53,8 +53,8 @@ import Testing
       for whole in [value, value * 10_000, value * 10_000 + 9_999] {
         let digits = Word.eightDigits(whole)
         var rest = whole
-        for place in (0..<8).reversed() {
-          let digit = digits >> UInt64(place * 8) & 0xFF
+        for position in (0..<8).reversed() {
+          let digit = digits >> UInt64(position * 8) & 0xFF
           if digit != rest % 10 { Issue.record("\(whole)") }
           rest /= 10
         }

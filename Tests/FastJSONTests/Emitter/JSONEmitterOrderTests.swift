@@ -4,7 +4,7 @@ import Testing
 
 /// The emitter in any order of calls gives valid JSON where they follow the grammar, and only there.
 ///
-/// No order that is wrong is mended in silence.
+/// Calls out of order are never repaired silently.
 ///
 /// Method: programs of random calls, each followed by a machine that keeps the open containers in a
 /// list; what is emitted is judged by the naive twin.
@@ -82,7 +82,7 @@ import Testing
     return generator.oneIn(4) ? calls : calls + Self.closing(calls, with: .null)
   }
 
-  /// Calls that end all containers that are open after `calls`, after a value where one is due.
+  /// Calls that end all containers that are open after `calls`, after a value where one is required.
   private static func closing(_ calls: [Call], with value: Call) -> [Call] {
     var containers: [Call] = []
     for call in calls {
@@ -94,7 +94,7 @@ import Testing
       + containers.reversed().map { $0 == .beginObject ? .endObject : .endArray }
   }
 
-  @Test func validTextsComeOfTheGrammarAndOfNothingElse() {
+  @Test func exactlyTheGrammaticalCallSequencesEmitValidJSON() {
     var generator = SeededGenerator()
     var validCount = 0
     var wrongCount = 0
@@ -112,7 +112,7 @@ import Testing
     #expect(validCount > Effort.rounds(80) && wrongCount > Effort.rounds(80))
   }
 
-  /// Names that stand together, values without names, ends too many and too few.
+  /// Adjacent names, values without names, ends too many and too few.
   @Test(
     arguments: [
       ([.beginObject, .name, .name, .null, .endObject], #"{"n":"n":null}"#),
@@ -124,7 +124,7 @@ import Testing
       ([.null, .null], "null,null"),
       ([.beginArray, .endArray, .beginArray, .endArray], "[],[]"), ([], ""),
     ] as [([Call], String)])
-  func aWrongOrderComesOutAsItIs(calls: [Call], text: String) {
+  func callsOutOfOrderAreEmittedUnchecked(calls: [Call], text: String) {
     #expect(
       emittedText { emitter in for call in calls { call.make(on: &emitter) } } == text)
     #expect(throws: JSONError.self) { try NaiveJSON.read(Array(text.utf8)) }

@@ -15,7 +15,7 @@ import Testing
     #expect(text == "{\"offset\":-1234567890123,\"a\":[7]}\n")
   }
 
-  @Test func bytesOfEveryLengthAreCopiedWhole() {
+  @Test func bytesOfEveryLengthAreCopiedVerbatim() {
     for count in 0...140 {
       let bytes = (0..<count).map { UInt8(truncatingIfNeeded: $0 &* 7 &+ 1) }
       let copied = emitted { emitter in
@@ -27,7 +27,7 @@ import Testing
     }
   }
 
-  @Test func whatWasEmittedLastCanBeTakenBack() {
+  @Test func theOutputCanBeTruncated() {
     let text = emittedText { emitter in
       emitter.literal("[1,2,")
       emitter.removeLast()
@@ -37,7 +37,7 @@ import Testing
     #expect(text == "[1,2]")
   }
 
-  @Test func takingBackMoreThanThereIsIsAMistakeOfTheCaller() async {
+  @Test func truncatingBeyondTheOutputTraps() async {
     await #expect(processExitsWith: .failure) { _ = emitted { $0.removeLast() } }
     await #expect(processExitsWith: .failure) { _ = emitted { $0.truncate(to: 1) } }
     await #expect(processExitsWith: .failure) { _ = emitted { $0.truncate(to: -1) } }

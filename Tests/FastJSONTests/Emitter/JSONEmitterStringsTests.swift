@@ -29,7 +29,7 @@ import Testing
     #expect(emittedText { $0.string(text) } == expected)
   }
 
-  @Test func bytesThatAreNoUTF8AreReplacedOrKeptAsEscapes() {
+  @Test func invalidUTF8IsReplacedAndSurrogatesAreEscaped() {
     let cases: [(bytes: [UInt8], expected: String)] = [
       ([0xFF], "\u{FFFD}"), ([0x80, 0x61], "\u{FFFD}a"), ([0xC0, 0x80], "\u{FFFD}\u{FFFD}"),
       ([0xE2, 0x82], "\u{FFFD}\u{FFFD}"), ([0xE2, 0x82, 0x61], "\u{FFFD}\u{FFFD}a"),
@@ -44,11 +44,12 @@ import Testing
     }
   }
 
-  @Test func everyByteAtEveryPlaceOfAWordAgreesWithTheNaiveTwin() {
+  @Test func everyByteAtEveryPositionOfAWordAgreesWithTheNaiveTwin() {
     for byte in UInt8.min...UInt8.max {
-      for place in 0...17 {
-        check([UInt8](repeating: 0x61, count: place) + [byte])
-        check([UInt8](repeating: 0x61, count: place) + [byte] + [UInt8](repeating: 0x62, count: 9))
+      for position in 0...17 {
+        check([UInt8](repeating: 0x61, count: position) + [byte])
+        check(
+          [UInt8](repeating: 0x61, count: position) + [byte] + [UInt8](repeating: 0x62, count: 9))
       }
     }
   }
@@ -61,18 +62,18 @@ import Testing
     }
   }
 
-  @Test func everyByteAtEveryPlaceOfABlockAgreesWithTheNaiveTwin() {
+  @Test func everyByteAtEveryPositionOfABlockAgreesWithTheNaiveTwin() {
     var bytes = [UInt8](repeating: 0x61, count: 64 + 16 + 7)
-    for place in bytes.indices {
+    for position in bytes.indices {
       for byte in UInt8.min...UInt8.max {
-        bytes[place] = byte
+        bytes[position] = byte
         check(bytes)
       }
-      bytes[place] = 0x61
+      bytes[position] = 0x61
     }
   }
 
-  @Test func stringsOfNothingButWhatGrowsMostAgreeWithTheNaiveTwin() {
+  @Test func stringsOfTheLongestEscapesAgreeWithTheNaiveTwin() {
     for count in 0...150 {
       check([UInt8](repeating: 0x01, count: count))
       check([UInt8](repeating: 0xFF, count: count))

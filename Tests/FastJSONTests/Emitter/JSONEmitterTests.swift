@@ -3,7 +3,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Whole texts: where commas and colons go, and what is kept between texts.
+/// Complete documents: where commas and colons go, and which state persists between documents.
 @Suite struct JSONEmitterTests {
   @Test func commasAndColonsArePlacedWhereTheyBelong() {
     let text = emittedText { emitter in
@@ -49,7 +49,7 @@ import Testing
   }
 
   /// The check reads whole words and then single bytes, so the special byte moves across both.
-  @Test func aLiteralNameComesOutAsTheSameStringDoes() {
+  @Test func aLiteralNameIsEscapedLikeAString() {
     let names: [StaticString] = [
       "", "\"", "size 5\"", "\\2345678", "1234567\n", "12345678\u{0}", "12345678901234\u{1F}",
       "123456789012345\"", "1234567890123456\\", "é\t", "日本語の名前", "plain / name \u{7F}",
@@ -86,7 +86,7 @@ import Testing
     }
   }
 
-  @Test func aNegativeCapacityIsAMistakeOfTheCaller() async {
+  @Test func aNegativeCapacityTraps() async {
     await #expect(processExitsWith: .failure) {
       _ = JSONEmitter(capacity: -1)
     }
@@ -98,7 +98,7 @@ import Testing
     for _ in 0..<500 {
       let tree = try NaiveJSON.read(random.document())
       let text = emitted { tree.emit(into: &$0) }
-      #expect(try NaiveJSON.read(text).isEqualApartFromPlace(to: tree))
+      #expect(try NaiveJSON.read(text).isEqualIgnoringPositions(to: tree))
       #expect(ScannerAgreement.disagreement(on: text.span.bytes) == nil)
     }
   }

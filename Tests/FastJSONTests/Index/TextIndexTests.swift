@@ -16,7 +16,7 @@ import Testing
     }
   }
 
-  @Test func theDepthIsLimitedAsTheCallerSays() throws {
+  @Test func theGivenDepthLimitApplies() throws {
     #expect(try Self.lines(indexing: Array("[[[]]]".utf8), depthMax: 3).count == 3)
     #expect(throws: JSONError(.tooDeep, at: 2)) {
       try Self.lines(indexing: Array("[[[]]]".utf8), depthMax: 2)

@@ -23,8 +23,8 @@ import Testing
       let text = Array((digits + ending).utf8)
       var plain = JSONMatcher(text.span.bytes)
       let isNumber = plain.plainInteger() != nil
-      let marks = Word.notDigit(plain.bytes.word(at: 0, within: plain.bounds))
-      if marks == length.word { knownCount += 1 }
+      let mask = Word.notDigit(plain.bytes.word(at: 0, within: plain.bounds))
+      if mask == length.word { knownCount += 1 }
       var matcher = JSONMatcher(text.span.bytes)
       let found = matcher.plainDigits(&length)
       #expect(found == (isNumber ? JSONSlice(start: 0, end: plain.position) : nil), "\(text)")

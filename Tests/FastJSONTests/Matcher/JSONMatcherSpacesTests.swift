@@ -3,7 +3,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Spaces are stepped over as byte by byte, whatever they are, however many, and however near the end.
+/// Spaces are skipped as byte by byte, whatever they are, however many, and however near the end.
 @Suite struct JSONMatcherSpacesTests {
   let memory = GuardedMemory()
 

@@ -4,7 +4,7 @@ import Testing
 
 /// Guesses: they hold for exactly the bytes they name, and leave the scanner alone otherwise.
 @Suite struct JSONMatcherTests {
-  /// Whether the guess held, and where the scanner stands.
+  /// Whether the literal matched, and the position afterwards.
   private func matcher(
     _ text: [UInt8], from position: Int = 0, _ literal: StaticString
   ) -> (Bool, Int) {
@@ -18,7 +18,7 @@ import Testing
     "abcdefghijklmnopqrstuvwxyz0123456789{}",
   ]
 
-  @Test func aGuessHoldsForItsVeryBytes() {
+  @Test func aLiteralMatchesExactlyItsBytes() {
     for literal in Self.literals {
       let bytes = Array(literal.description.utf8)
       for before in [0, 1, 7, 9] {
@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test func aGuessFailsForAnyOtherByteAndForATextThatEnds() {
+  @Test func aLiteralMatchesNeitherOtherBytesNorTruncatedInput() {
     for literal in Self.literals {
       let bytes = Array(literal.description.utf8)
       for index in bytes.indices {
@@ -88,7 +88,7 @@ import Testing
     }
   }
 
-  /// Whatever follows the digits, a fraction too, is left for the next guess.
+  /// Whatever follows the digits, a fraction too, is left for the next match.
   @Test func aPlainIntegerIsTheNumberThatItsDigitsSpell() {
     var generator = SeededGenerator()
     for count in 0...20 {
@@ -146,7 +146,7 @@ import Testing
     }
   }
 
-  @Test func whatComesNextIsSeenWithoutAStep() {
+  @Test func lookingAheadDoesNotAdvance() {
     let text = Array("{\"a\":1}".utf8)
     let matcher = JSONMatcher(text.span.bytes, from: 1)
     let answers = [matcher.isNext("\"a\":1}"), matcher.isNext("\"a\":1} "), matcher.isNext("b")]
@@ -155,7 +155,7 @@ import Testing
     #expect(position == 1)
   }
 
-  @Test func aGuessThatDidNotHoldCanBeTakenBack() {
+  @Test func theMatcherCanBacktrackAfterAMismatch() {
     let text = Array("12.5".utf8)
     var matcher = JSONMatcher(text.span.bytes)
     let matched = matcher.plainInteger()
@@ -165,7 +165,7 @@ import Testing
     #expect(isThere)
   }
 
-  @Test func movingOutOfTheTextIsAMistakeOfTheCaller() async {
+  @Test func movingOutOfTheTextTraps() async {
     await #expect(processExitsWith: .failure) {
       let text = Array("12".utf8)
       var matcher = JSONMatcher(text.span.bytes)

@@ -37,11 +37,11 @@ import Testing
     }
   }
 
-  @Test func everyPlaceHasItsOwnBit() throws {
+  @Test func everyLaneHasItsOwnBit() throws {
     for byte: UInt8 in Effort.isExhaustive ? Array(0...255) : [0, 0x22, 0x7F, 0x80, 0xFF] {
-      for place in 0..<64 {
+      for index in 0..<64 {
         var text = [UInt8](repeating: 0x61, count: 100)
-        text[20 + place] = byte
+        text[20 + index] = byte
         try expectAnswers(text, at: 20, about: byte)
       }
     }
@@ -62,15 +62,15 @@ import Testing
     var generator = SeededGenerator()
     for _ in 0..<2_000 {
       let share = Int.random(in: 0...16, using: &generator)
-      let marked = (0..<16).map { _ in Int.random(in: 0..<16, using: &generator) < share }
+      let flagged = (0..<16).map { _ in Int.random(in: 0..<16, using: &generator) < share }
       var vector = SIMD16<UInt8>(repeating: 0)
-      for place in 0..<16 where marked[place] { vector[place] = 0xFF }
-      #expect(vector.firstSetLane == marked.firstIndex(of: true))
-      #expect(vector.leadingSetLaneCount == marked.firstIndex(of: false) ?? 16)
+      for index in 0..<16 where flagged[index] { vector[index] = 0xFF }
+      #expect(vector.firstSetLane == flagged.firstIndex(of: true))
+      #expect(vector.leadingSetLaneCount == flagged.firstIndex(of: false) ?? 16)
       for count in 0...16 {
         #expect(
           vector.firstSetLane(after: count)
-            == marked.dropFirst(count).firstIndex(of: true).map { $0 - count })
+            == flagged.dropFirst(count).firstIndex(of: true).map { $0 - count })
       }
     }
   }
@@ -80,13 +80,13 @@ import Testing
     for _ in 0..<Effort.rounds(300) {
       let a = SIMD16<UInt8>.random(in: 0...255, using: &generator)
       let b = SIMD16<UInt8>.random(in: 0...255, using: &generator)
-      for place in 0..<16 {
-        let (x, y) = (a[place], b[place])
+      for index in 0..<16 {
+        let (x, y) = (a[index], b[index])
         let vectors = [a | b, a & b, a ^ b, ~a, a.adding(y), a.reduced(by: y), a.below(signed: b)]
         let mark: UInt8 = Int8(bitPattern: x) < Int8(bitPattern: y) ? 0xFF : 0
         let bytes: [UInt8] = [x | y, x & y, x ^ y, ~x, x &+ y, x - min(x, y), mark]
-        #expect(vectors.map { $0[place] } == bytes)
-        #expect((a.movemask >> place).isMultiple(of: 2) == (x < 0x80))
+        #expect(vectors.map { $0[index] } == bytes)
+        #expect((a.movemask >> index).isMultiple(of: 2) == (x < 0x80))
       }
     }
   }

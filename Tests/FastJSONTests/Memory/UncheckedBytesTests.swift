@@ -31,16 +31,16 @@ import Testing
     forEachTextAndPosition { text, span, position in
       let word = span.word(at: position, within: WordBounds(byteCount: text.count))
       // A position before the text gives zeros only.
-      let expected = (0..<8).reduce(UInt64(0)) { word, place in
-        let index = position + place
+      let expected = (0..<8).reduce(UInt64(0)) { word, location in
+        let index = position + location
         let byte = position >= 0 && index < text.count ? text[index] : 0
-        return word | UInt64(byte) << UInt64(8 * place)
+        return word | UInt64(byte) << UInt64(8 * location)
       }
       #expect(word == expected, "\(text.count) bytes at \(position)")
     }
   }
 
-  @Test func aVectorHoldsSixteenBytesOrIsNotGiven() {
+  @Test func aVectorIsLoadedOnlyIfSixteenBytesFollow() {
     forEachTextAndPosition { text, span, position in
       let vector = span.vector(at: position, within: WordBounds(byteCount: text.count))
       let isInside = position >= 0 && position + 16 <= text.count
@@ -51,7 +51,7 @@ import Testing
     }
   }
 
-  @Test func aLiteralMatchesItsVeryBytesAtItsPlaceOnly() {
+  @Test func aLiteralMatchesOnlyAtItsPosition() {
     let literals: [StaticString] = [
       "", "a", "ab", "abc", "abcd", "abcde", "abcdefg", "abcdefgh", "abcdefghi", "abcdefghijklmnop",
       "abcdefghijklmnopqrstu",

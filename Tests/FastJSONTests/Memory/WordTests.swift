@@ -13,14 +13,14 @@ import Testing
     bytes.enumerated().reduce(0) { $0 | UInt64($1.element) << UInt64(8 * $1.offset) }
   }
 
-  /// Words with every byte value at every place, and words of bytes at random; most of them near
+  /// Words with every byte value at every position, and words of bytes at random; most of them near
   /// the values where a comparison could be off by one.
   private func forEachWord(_ test: String = #function, _ body: (UInt64, [UInt8]) -> Void) {
-    for place in 0..<8 {
+    for position in 0..<8 {
       for value in UInt8.min...UInt8.max {
         for filling: UInt8 in [0x61, 0x30, 0x20, 0x80] {
           var word = [UInt8](repeating: filling, count: 8)
-          word[place] = value
+          word[position] = value
           body(self.word(word), word)
         }
       }
@@ -57,7 +57,7 @@ import Testing
     }
   }
 
-  @Test func theFirstByteThatIsNoDigitIsMarked() {
+  @Test func theMaskFlagsTheFirstNonDigit() {
     forEachWord { word, bytes in
       let expected = bytes.firstIndex { !(0x30...0x39).contains($0) } ?? 8
       #expect(Word.firstSetLane(Word.notDigit(word)) == expected)

@@ -79,12 +79,12 @@ import Testing
     #expect(outcome(of: [.double], on: text) == expected)
   }
 
-  @Test func everyByteBehindADigitIsTreatedAsTheGrammarSays() {
+  @Test func everyByteAfterADigitFollowsTheGrammar() {
     for text in ["0", "7", "12345678", "-3", "0.5", "1.25e3", "2e-1"] {
       for byte in UInt8.min...UInt8.max {
-        for place in 0...text.utf8.count {
+        for position in 0...text.utf8.count {
           var bytes = Array(text.utf8)
-          bytes.insert(byte, at: place)
+          bytes.insert(byte, at: position)
           // Whitespace before a number is the scanner's business and not the twin's.
           guard let first = bytes.first, ![0x20, 0x09, 0x0A, 0x0D].contains(first) else { continue }
           checkDouble(bytes)
@@ -105,7 +105,7 @@ import Testing
     }
   }
 
-  @Test func usualNumbersAreReadByTheUsualWay() {
+  @Test func commonNumbersTakeTheFastPath() {
     let comma = String(repeating: ",", count: 16)
     for text in [
       "0", "-0", "17", "-122.419416", "123456789012345", "0.123456789", "-1234567.123456789012",
@@ -158,7 +158,7 @@ import Testing
         var scanner = JSONScanner(bytes, from: before)
         let value = scanner.fastDouble()
         var twin = JSONScanner(bytes, from: before)
-        // What the usual way leaves alone is left alone by words too.
+        // The SWAR path declines every number that the vector path declines.
         let byWords = twin.doubleByWords()
         let expected = value == nil ? byWords : byWords ?? twin.longDouble()
         #expect(value?.bitPattern == expected?.bitPattern, "\(text) from \(before)")
@@ -193,7 +193,7 @@ import Testing
 
   /// Numbers in the middle between two doubles, which are read as the even one, and those next to them.
   ///
-  /// Such a number is an odd one of 54 bits times a power of two, and so, in full, a whole number of up to 128
+  /// Such a number is an odd one of 54 bits times a power of two, and so, in full, an integer of up to 128
   /// bits times a power of ten.
   @Test func numbersInTheMiddleOfTwoDoublesAreReadAsTheEvenOne() {
     var generator = SeededGenerator()

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Numbers stepped over sixteen bytes at once are those that the step-by-step way steps over.
+/// Numbers skipped sixteen bytes at once are those that the step-by-step way steps over.
 @Suite struct NumberVectorTests {
   let memory = GuardedMemory()
 
@@ -26,7 +26,7 @@ import Testing
       #if arch(x86_64)
         let endByVector = bytes.endOfNumberByVector(from: 0, within: bounds)
         #expect(endByVector == nil || endByVector == number?.end, "\(text)")
-        // Nothing usual is left to the slow way.
+        // Common numbers never take the slow path.
         if let number, !number.hasExponent, number.end < 16, bytes.byteCount >= 16,
           ![ASCII.e, ASCII.upperE, ASCII.point].contains(bytes.byteOrZero(at: number.end))
         {
@@ -67,7 +67,7 @@ import Testing
     }
   }
 
-  /// The whole way: what stands before and after does not matter, nor do signs.
+  /// End to end: the result depends neither on the surrounding bytes nor on signs.
   @Test func numbersInArraysAreSkippedToTheirEnds() {
     var generator = SeededGenerator()
     for _ in 0..<2_000 {

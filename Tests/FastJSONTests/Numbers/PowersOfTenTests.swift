@@ -2,9 +2,9 @@ import Testing
 
 @testable import FastJSON
 
-/// The table of powers of ten, against whole numbers of any length.
+/// The table of powers of ten, against integers of any length.
 @Suite struct PowersOfTenTests {
-  /// A whole number; the lowest 32 bits come first.
+  /// An integer; the lowest 32 bits come first.
   private struct LongNumber {
     var words: [UInt32] = [1]
 

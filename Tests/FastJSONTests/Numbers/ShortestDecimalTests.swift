@@ -6,7 +6,7 @@ import Testing
 
 /// Doubles as text and back, against the standard library's text and the C library's reading.
 @Suite struct ShortestDecimalTests {
-  /// Checks a number and its negative; says nothing where all is right, since there are millions.
+  /// Checks a number and its negative; records no expectation on success, since there are millions.
   private func check(_ value: Double) {
     for value in [value, -value] where value.isFinite {
       let text = emitted { $0.double(value) }

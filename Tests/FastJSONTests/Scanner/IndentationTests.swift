@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test func indentedTextsThatMayBeWrongAreReadAsByTheNaiveTwin() {
+  @Test func corruptedIndentedDocumentsAgreeWithTheNaiveTwin() {
     let memory = GuardedMemory()
     var random = RandomText()
     for _ in 0..<Effort.rounds(600) {

@@ -40,7 +40,7 @@ import Testing
     #expect(result.summary == "read")
   }
 
-  @Test func aMarkIsGoodAfterAnError() {
+  @Test func aMarkRemainsValidAfterAnError() {
     let result = reading("[1.5]") { scanner throws(JSONError) in
       try scanner.beginArray()
       _ = try scanner.nextElement()
@@ -55,8 +55,8 @@ import Testing
     #expect(result.summary == "1.5")
   }
 
-  /// Marks set around the 64th container, where what is remembered of containers changes its place.
-  @Test func aMarkKnowsEveryOpenContainer() throws {
+  /// Marks set around the 64th container, where the container stack spills to the heap.
+  @Test func aMarkRestoresEveryOpenContainer() throws {
     for depth in [1, 2, 63, 64, 65, 127, 128, 129, 1023, 1024] {
       let kinds = (0..<depth).map { $0 * 7 % 3 == 0 }
       let opening = kinds.map { $0 ? #"{"a":"# : "[" }.joined()
@@ -133,7 +133,7 @@ import Testing
     }
   }
 
-  @Test func anotherTextsMarkIsAMistakeOfTheCaller() async {
+  @Test func aMarkOfAnotherDocumentTraps() async {
     await #expect(processExitsWith: .failure) {
       let text = Array("[1]".utf8)
       let otherText = Array("[2]".utf8)
@@ -151,7 +151,7 @@ import Testing
   }
 
   @Test(arguments: [0, 4])
-  func aGuessedValueThatIsNotAheadIsAMistakeOfTheCaller(end: Int) async {
+  func skippingToAnInvalidEndTraps(end: Int) async {
     await #expect(processExitsWith: .failure) { [end] in
       let text = Array("[1]".utf8)
       var scanner = JSONScanner(text.span.bytes, from: 1)
@@ -161,7 +161,7 @@ import Testing
 
   /// The net: whatever is called in whatever order, the scanner gives what the twin gives; and if
   /// it reaches the end, the text is valid.
-  @Test func programsOfCallsGiveWhatTheTwinGives() {
+  @Test func callSequencesAgreeWithTheNaiveTwin() {
     var random = RandomText()
     var endsSeen = 0
     for _ in 0..<Effort.rounds(1_500) {

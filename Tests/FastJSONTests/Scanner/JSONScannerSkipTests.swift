@@ -3,7 +3,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Values that are stepped over: where they begin and end, and how deep they may be.
+/// Values that are skipped: where they begin and end, and how deep they may be.
 @Suite struct JSONScannerSkipTests {
   @Test(arguments: [
     "0", "-1.5e+3", "\"\"", "\"a\\\"b\"", "true", "false", "null", "{}", "[]", "[ ]", "[1,[2]]",

@@ -1,7 +1,7 @@
 import FastJSON
 import Testing
 
-/// The walk: what each method reads, what it refuses, and where it stands afterwards.
+/// The walk: what each method reads, what it refuses, and its position afterwards.
 @Suite struct JSONScannerTests {
   /// The calls that read one kind of value, a value of that kind, and the error for any other.
   static let kinds: [(call: ScannerCall, text: String, error: JSONError.Kind)] = [
@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: [2, -1])
-  func aStartOutsideOfTheTextIsAMistakeOfTheCaller(start: Int) async {
+  func aStartOutsideOfTheTextTraps(start: Int) async {
     await #expect(processExitsWith: .failure) { [start] in
       let text: [UInt8] = [0x31]
       _ = JSONScanner(text.span.bytes, from: start)
@@ -77,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func depthIsGivenBackWhenAContainerEnds() {
+  @Test func depthDecreasesWhenAContainerEnds() {
     let pair = String(repeating: "[", count: 1023) + String(repeating: "]", count: 1023)
     let calls: [ScannerCall] = [
       .beginArray, .nextElement, .skipValue, .nextElement, .skipValue, .nextElement, .end,

@@ -2,7 +2,7 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// Whitespace, RFC 8259 §2: four bytes, wherever a structural character or a value may stand.
+/// Whitespace, RFC 8259 §2: four bytes, wherever a structural character or a value may occur.
 @Suite struct JSONScannerWhitespaceTests {
   let memory = GuardedMemory()
 
@@ -26,14 +26,14 @@ import Testing
     }
   }
 
-  /// Runs are read sixteen bytes at a time: another byte ends them wherever it stands among these, also near the
+  /// Runs are read sixteen bytes at a time: another byte ends them wherever it occurs among these, also near the
   /// end of the text.
   @Test func anotherByteWithinARunEndsIt() {
     for byte: UInt8 in [0x00, 0x08, 0x0B, 0x1F, 0x21, 0x7F, 0x80, 0x89, 0xA0, 0xFF] {
       for count in [1, 15, 16, 17, 31, 32, 33, 70] {
-        for place in 0..<count {
+        for position in 0..<count {
           var text = [UInt8](repeating: 0x20, count: count)
-          text[place] = byte
+          text[position] = byte
           memory.expectAgreement(on: [0x5B] + text + [0x5D])
         }
       }
@@ -50,16 +50,16 @@ import Testing
     }
     for _ in 0..<Effort.rounds(500) {
       let countMax = generator.pick([0, 1, 12, 40])
-      let usual = space(countMax)
+      let common = space(countMax)
       var text: [UInt8] = []
       for count in 0..<Int.random(in: 0...6, using: &generator) {
         text += text.isEmpty ? [] : [0x2C]
-        text += Bool.random(using: &generator) ? usual : space(countMax)
+        text += Bool.random(using: &generator) ? common : space(countMax)
         text += Array("\"\(String(repeating: "n", count: count * 5))\"".utf8)
         text += space(1) + [0x3A] + space(2) + Array("[1".utf8) + space(countMax)
         text += [0x2C] + space(countMax) + Array("2]".utf8) + space(countMax)
       }
-      memory.expectAgreement(on: [0x7B] + text + usual + [0x7D])
+      memory.expectAgreement(on: [0x7B] + text + common + [0x7D])
     }
   }
 

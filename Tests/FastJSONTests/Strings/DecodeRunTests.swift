@@ -4,7 +4,7 @@ import Testing
 
 /// What decoding writes, and with what.
 @Suite struct DecodeRunTests {
-  @Test func wordsAreAppendedBehindWhatIsThere() {
+  @Test func wordsAreAppendedAfterEarlierBytes() {
     for before in 0...20 {
       for sizes in [[], [0], [8], [1, 2, 3], [8, 8, 8], [7, 0, 1]] {
         var output = [UInt8](repeating: 0x2E, count: before)
@@ -17,7 +17,7 @@ import Testing
     }
   }
 
-  @Test func slicesOfEveryLengthAreCopiedFromEveryPlace() {
+  @Test func slicesOfEveryLengthAreCopiedFromEveryPosition() {
     let memory = GuardedMemory()
     for size in [0, 1, 15, 16, 17, 63, 64, 65, 150] {
       let text = (0..<size).map { UInt8($0) }
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: [(9, 0, 9), (99, 70, 81)])
-  func aSliceBeyondTheRoomOrTheTextTraps(room: Int, start: Int, end: Int) async {
+  func aSliceBeyondTheCapacityOrTheInputTraps(room: Int, start: Int, end: Int) async {
     await #expect(processExitsWith: .failure) { [room, start, end] in
       let text = [UInt8](repeating: 0, count: 80)
       let slice = JSONSlice(start: start, end: end)

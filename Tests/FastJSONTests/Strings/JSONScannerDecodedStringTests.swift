@@ -4,7 +4,7 @@ import Testing
 
 /// Strings that are checked and decoded in one pass, against the two passes.
 ///
-/// JSONScannerTextBlockTests has escapes of every kind at every place.
+/// JSONScannerTextBlockTests has escapes of every kind at every position.
 @Suite struct JSONScannerDecodedStringTests {
   private enum Outcome: Equatable {
     case string([UInt8], end: Int)
@@ -33,15 +33,15 @@ import Testing
     }
   }
 
-  @Test func stringsThatMayBeWrongAreReadAsInTwoPasses() {
+  @Test func corruptedStringsAreReadAsInTwoPasses() {
     var random = RandomText()
     var memory = [UInt8](repeating: 0, count: 4_000)
     let tail = [UInt8](repeating: 0x20, count: 140)
     var refusedCount = 0
     for _ in 0..<Effort.rounds(10_000) {
       let string = Array(random.stringText().dropLast() + random.stringText().dropFirst())
-      let spoilt = random.generator.oneIn(3) ? string : random.mutated(string)
-      let text: [UInt8] = [0x5B, 0x20] + spoilt + tail
+      let corrupted = random.generator.oneIn(3) ? string : random.mutated(string)
+      let text: [UInt8] = [0x5B, 0x20] + corrupted + tail
       let expected = inTwoPasses(text, from: 2)
       if case .error = expected { refusedCount += 1 }
       #expect(inOnePass(text, from: 2, memory: &memory) == expected, "\(text)")
@@ -53,9 +53,9 @@ import Testing
     var memory = [UInt8](repeating: 0, count: 4_000)
     for letter in UInt8.min...UInt8.max {
       for digit in letter == UInt8(ascii: "u") ? UInt8.min...UInt8.max : 0x30...0x30 {
-        for place in 0..<4 {
+        for position in 0..<4 {
           var digits = Array("12aF".utf8)
-          digits[place] = digit
+          digits[position] = digit
           let text =
             Array(#"["x\"#.utf8) + [letter] + digits + Array(#"" "#.utf8) + memory.prefix(140)
           #expect(
@@ -65,7 +65,7 @@ import Testing
     }
   }
 
-  /// What a scanner has not read may stand before its first byte, and is no part of the string.
+  /// What a scanner has not read may occur before its first byte, and is not a part of the string.
   @Test func theStringBeginsAtItsQuote() {
     var memory = [UInt8](repeating: 0, count: 4_000)
     for before in [[0xF0, 0x9F], [0x20, 0xE3], [0xF0, 0x20]] as [[UInt8]] {
@@ -76,7 +76,7 @@ import Testing
     }
   }
 
-  /// Whole blocks are stored beyond what is kept of them, up to the end of the memory.
+  /// Whole blocks are stored beyond their committed prefix, up to the end of the memory.
   @Test func stringsThatNearlyFillTheMemoryAreDecoded() {
     for count in 880...1_100 {
       var memory: [UInt8] = []

@@ -4,7 +4,7 @@ import Testing
 /// Strings as they are read: which bytes they cover, and whether they hold escapes.
 @Suite struct JSONScannerStringsTests {
   /// The flag is what callers trust when they compare bytes without decoding.
-  @Test func hasEscapesIsTrueExactlyWhereABackslashStands() {
+  @Test func hasEscapesIsTrueExactlyIfThereIsABackslash() {
     for length in [0, 5, 30, 62, 63, 64, 65, 100, 130] {
       for first in ["", "é", "éééé"] {
         let plain = first + String(repeating: "x", count: length)

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Decoding by blocks of 64 bytes, against the twin that reads byte by byte: escapes of every kind at
-/// every place of a block and over its borders, at the end of the memory that may be read and before
+/// every position of a block and over its borders, at the end of the memory that may be read and before
 /// more of it.
 @Suite struct JSONScannerTextBlockTests {
   let memory = GuardedMemory()
@@ -44,7 +44,7 @@ import Testing
     #"\n"#, #"\\"#, #"\\n"#, #"\/\""#, #"\u0041"#, #"\u00e9"#, #"\u20AC\u20ac"#, #"\ud83d\ude00"#,
     #"\ud83d"#, #"\ud83d\n"#, #"\ud83d\\ude00"#, #"\ude00\u0000"#,
   ])
-  func anEscapeIsDecodedAtEveryPlaceOfABlock(escape: String) throws {
+  func anEscapeIsDecodedAtEveryPositionOfABlock(escape: String) throws {
     for before in 0...80 {
       for after in [0, 1, 7, 17, 64] {
         let contents =
@@ -91,7 +91,7 @@ import Testing
     }
   }
 
-  @Test func randomStringsSayWhatTheTwinReads() throws {
+  @Test func randomStringsDecodeAsInTheNaiveTwin() throws {
     var random = RandomText()
     for _ in 0..<1_000 {
       var contents: [UInt8] = []

@@ -1,7 +1,7 @@
 import FastJSON
 import Testing
 
-/// What strings say: decoding, comparing, and the `String` of it.
+/// Decoding and comparing strings, and converting them to `String`.
 @Suite struct JSONScannerTextTests {
   /// A string's text between quotes, and the bytes that it stands for.
   static let decodings: [(escaped: String, bytes: [UInt8])] = [
@@ -43,13 +43,13 @@ import Testing
     #expect(result == .success([0x2A] + bytes))
   }
 
-  private func says(_ contents: String, _ literal: StaticString) -> Bool {
+  private func decoded(_ contents: String, _ literal: StaticString) -> Bool {
     reading("\"\(contents)\"") { scanner throws(JSONError) in
       scanner.matches(try scanner.string(), literal)
     } == .success(true)
   }
 
-  @Test func matchesComparesWhatTheStringSays() {
+  @Test func matchesComparesTheDecodedString() {
     let equal = [
       "committed", #"\u0063ommitted"#, #"committe\u0064"#,
       #"\u0063\u006F\u006d\u006D\u0069\u0074\u0074\u0065\u0064"#,
@@ -58,7 +58,7 @@ import Testing
       "", "c", "committe", "committee", "committed1", "Committed", "committeD", #"committed\u0000"#,
       #"\u0063ommittee"#, #"\u0063ommitte"#, #"\u0063"#, #"\u0063ommitted1"#, #"committ\n"#,
     ]
-    #expect((equal + others).filter { says($0, "committed") } == equal)
+    #expect((equal + others).filter { decoded($0, "committed") } == equal)
   }
 
   @Test func matchesTakesLiteralsOfEveryLengthAroundAWord() {
@@ -73,11 +73,11 @@ import Testing
         "\\u" + String(repeating: "0", count: 4 - String($0, radix: 16).count)
           + String($0, radix: 16)
       }.joined()
-      #expect(says(String(escaped), literal))
-      #expect(says(hexadecimal, literal))
-      #expect(!says(String(escaped) + "x", literal))
-      #expect(!says("x" + String(escaped), literal))
-      #expect(!says(contents.isEmpty ? "z" : String(escaped.dropLast()) + "~", literal))
+      #expect(decoded(String(escaped), literal))
+      #expect(decoded(hexadecimal, literal))
+      #expect(!decoded(String(escaped) + "x", literal))
+      #expect(!decoded("x" + String(escaped), literal))
+      #expect(!decoded(contents.isEmpty ? "z" : String(escaped.dropLast()) + "~", literal))
     }
   }
 }

@@ -9,7 +9,7 @@ import Testing
 /// That the scanner as a whole agrees with its twin would also hold if blocks gave up at once; here
 /// they are shown to do their work.
 @Suite struct StringBlockTests {
-  /// Scans a text that stands in a string after three other bytes of it, and counts from the text's
+  /// Scans a text that lies in a string after three other bytes of it, and counts from the text's
   /// beginning.
   private func scan(_ text: [UInt8], after before: String = "abc") -> StringBlock.Scan {
     let string = Array(before.utf8) + text
@@ -26,7 +26,7 @@ import Testing
     for _ in 0..<800 {
       let contents = Array((random.stringText() + random.stringText()).filter { $0 != 0x22 })
       let string = [0x22] + contents + [0x22]
-      // Joining two strings may have joined their escapes; what is no string any more is left out.
+      // Joining two strings may have joined their escapes; what is not a string any more is left out.
       guard let value = try? NaiveJSON.read(string), case .string = value.content else { continue }
       let scan = scan(contents + [0x22] + tail)
       #expect(scan.position == contents.count)
@@ -34,8 +34,8 @@ import Testing
     }
   }
 
-  /// The digits of an escape may lie beyond the place where a scan stops; they have been checked.
-  @Test func aScanStopsBetweenTwoCharactersBeforeAnythingWrong() {
+  /// The digits of an escape may lie beyond the position where a scan stops; they have been checked.
+  @Test func aScanStopsAtACharacterBoundaryBeforeAnError() {
     var random = RandomText()
     for _ in 0..<800 {
       let valid = Array(random.stringText().dropFirst().dropLast())
@@ -49,7 +49,7 @@ import Testing
     }
   }
 
-  /// What lies before the place where a scan begins belongs to other characters.
+  /// What lies before the position where a scan begins belongs to other characters.
   @Test(arguments: ["é.", "€", "😀", "aé", "\\n."])
   func theBytesBeforeAreOnlyLookedAt(before: String) {
     let before = before.utf8.count < 3 ? "a" + before : before
@@ -60,7 +60,7 @@ import Testing
     }
   }
 
-  /// Sequences of all first and second bytes, at each place around the border of a block.
+  /// Sequences of all first and second bytes, at each position around the border of a block.
   @Test func sequencesAreCheckedAcrossTheBorder() {
     for first in UInt8(0x80)...0xFF {
       for second in UInt8.min...UInt8.max where second != 0x22 && second != 0x5C {
@@ -69,15 +69,15 @@ import Testing
           second & 0xC0 == 0x80
           ? [[], [0x80], [0x80, 0xBF], [0xBF, 0x80, 0x80], [0x80, 0xC0]] : [[]]
         for (number, rest) in rests.enumerated() {
-          // Each place for some of them: all of them at all places take long.
-          let place = 59 + (Int(first) + Int(second) + number) % 7
+          // Each position for some of them: all of them at all positions take long.
+          let position = 59 + (Int(first) + Int(second) + number) % 7
           let characters = [first, second] + rest
-          let text = [UInt8](repeating: 0x61, count: place) + characters
+          let text = [UInt8](repeating: 0x61, count: position) + characters
           let end = [0x22] + [UInt8](repeating: 0x20, count: 130)
           let isValid = (try? NaiveJSON.read([0x22] + characters + [0x22])) != nil
           let scan = scan(text + end)
-          #expect((scan.position == text.count) == isValid, "\(characters) at \(place)")
-          #expect(isValid || scan.position <= place + 1 + rest.count)
+          #expect((scan.position == text.count) == isValid, "\(characters) at \(position)")
+          #expect(isValid || scan.position <= position + 1 + rest.count)
         }
       }
     }

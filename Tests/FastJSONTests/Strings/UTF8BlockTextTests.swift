@@ -25,27 +25,27 @@ import Testing
   /// Characters of one to four bytes, at every distance from the borders of blocks.
   private let text = Array(String(repeating: "a é € 日本 😀\u{10FFFF}\u{E000}\u{800}", count: 6).utf8)
 
-  @Test func everyEdgeAtEveryPlaceIsJudgedAsByTheStandardLibrary() {
+  @Test func everyEdgeAtEveryPositionIsValidatedAsByTheStandardLibrary() {
     var bytes = text
-    for place in bytes.indices {
+    for position in bytes.indices {
       for edge in edges {
-        bytes[place] = edge
+        bytes[position] = edge
         check(bytes)
         let emitted = emitted { $0.string(utf8: bytes.span.bytes) }
         #expect(emitted == NaiveEmitter.string(bytes))
       }
-      bytes[place] = text[place]
+      bytes[position] = text[position]
     }
   }
 
-  @Test func everyTruncationIsJudgedAsByTheStandardLibrary() {
+  @Test func everyTruncationIsValidatedAsByTheStandardLibrary() {
     for count in text.indices {
       check(Array(text.prefix(count)))
       check(Array(text.suffix(count)))
     }
   }
 
-  @Test func randomBytesAreJudgedAsByTheStandardLibrary() {
+  @Test func randomBytesAreValidatedAsByTheStandardLibrary() {
     var generator = SeededGenerator()
     for _ in 0..<3_000 {
       var bytes = (0..<Int.random(in: 0...40, using: &generator)).map { _ in UInt8(0x61) }
@@ -59,12 +59,12 @@ import Testing
     }
   }
 
-  @Test func everyPairOfBytesAcrossABorderIsJudgedAsByTheStandardLibrary() {
-    for place in [62, 63, 64, 126, 127] {
+  @Test func everyPairOfBytesAcrossABorderIsValidatedAsByTheStandardLibrary() {
+    for position in [62, 63, 64, 126, 127] {
       var bytes = [UInt8](repeating: 0x61, count: 192)
       for first in UInt8(0xC0)...0xFF {
         for second in edges {
-          bytes.replaceSubrange(place..<place + 4, with: [first, second, 0x80, 0x80])
+          bytes.replaceSubrange(position..<position + 4, with: [first, second, 0x80, 0x80])
           check(bytes)
         }
       }

@@ -64,7 +64,7 @@ enum DocumentAgreement {
     }
   }
 
-  /// What decoded bytes say; half a surrogate pair, which is three bytes there, as U+FFFD.
+  /// Decoded bytes as a `String`; half a surrogate pair, which is three bytes there, as U+FFFD.
   static func text(_ bytes: [UInt8]) -> String {
     var repaired = bytes
     for index in bytes.indices.dropLast(2) where bytes[index] == 0xED && bytes[index + 1] >= 0xA0 {

@@ -38,8 +38,8 @@ final class GuardedMemory {
 
   private func copy(_ text: [UInt8], to offset: Int) -> UnsafeRawBufferPointer {
     precondition(text.count <= byteCount, "the text is too long")
-    let place = UnsafeMutableRawBufferPointer(start: pages + offset, count: text.count)
-    place.copyBytes(from: text)
-    return UnsafeRawBufferPointer(place)
+    let position = UnsafeMutableRawBufferPointer(start: pages + offset, count: text.count)
+    position.copyBytes(from: text)
+    return UnsafeRawBufferPointer(position)
   }
 }

@@ -52,7 +52,7 @@ enum NaiveEmitter {
 }
 
 extension NaiveJSON {
-  /// Emits the tree, its strings as the bytes that they say, its numbers as they stood in the text.
+  /// Emits the tree, its strings as their decoded bytes, its numbers verbatim.
   func emit(into emitter: inout JSONEmitter) {
     switch content {
     case .object(let members):

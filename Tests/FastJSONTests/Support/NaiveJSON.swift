@@ -7,7 +7,7 @@ import FastJSON
 /// tests and the fuzz targets demand that the scanner gives the same verdict, the same values and,
 /// for a text that is refused, the same error at the same byte.
 struct NaiveJSON: Equatable {
-  /// Where the value stands in the text, in bytes.
+  /// The range of the value in the document, in bytes.
   var range: Range<Int>
   /// What it is.
   var content: Content
@@ -17,31 +17,31 @@ struct NaiveJSON: Equatable {
     case array([NaiveJSON])
     /// The decoded bytes.
     case string([UInt8])
-    /// The bytes of the number as they stand in the text.
+    /// The bytes of the number as they appear in the document.
     case number([UInt8])
     case boolean(Bool)
     case null
   }
 
   struct Member: Equatable {
-    /// Where the name stands in the text, with its quotes.
+    /// The range of the name in the document, with its quotes.
     var nameRange: Range<Int>
     /// The decoded bytes of the name.
     var name: [UInt8]
     var value: NaiveJSON
   }
 
-  /// Whether two values say the same, wherever they stand.
-  func isEqualApartFromPlace(to other: NaiveJSON) -> Bool {
+  /// Whether two values are equal, ignoring their positions.
+  func isEqualIgnoringPositions(to other: NaiveJSON) -> Bool {
     switch (content, other.content) {
     case (.object(let members), .object(let others)):
       return members.count == others.count
         && zip(members, others).allSatisfy {
-          $0.name == $1.name && $0.value.isEqualApartFromPlace(to: $1.value)
+          $0.name == $1.name && $0.value.isEqualIgnoringPositions(to: $1.value)
         }
     case (.array(let elements), .array(let others)):
       return elements.count == others.count
-        && zip(elements, others).allSatisfy { $0.isEqualApartFromPlace(to: $1) }
+        && zip(elements, others).allSatisfy { $0.isEqualIgnoringPositions(to: $1) }
     default:
       return content == other.content
     }
@@ -219,7 +219,7 @@ struct NaiveReader {
 
   /// What follows a backslash.
   ///
-  /// §8.2: an escape of half a surrogate pair is kept as it is, in the
+  /// §8.2: an escape of half a surrogate pair is preserved, in the
   /// three bytes that UTF-8's pattern would give it.
   mutating func escape() throws(JSONError) -> [UInt8] {
     guard let byte = next else { throw failure(.unexpectedEnd) }

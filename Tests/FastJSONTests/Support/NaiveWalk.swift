@@ -1,16 +1,16 @@
 import FastJSON
 
-/// The naive twin of the scanner's memory: which call may come next, kept as a list of the open
-/// containers and one word of what is due.
+/// The naive twin of the scanner's state: which call may come next, stored as a list of the open
+/// containers and the next expected token.
 ///
 /// It reads by `NaiveReader`, so it shares nothing with the scanner.
 struct NaiveWalk {
   private(set) var reader: NaiveReader
   /// The open containers, the innermost last; whether each is an object.
   private(set) var containers: [Bool] = []
-  private(set) var due = Due.value
+  private(set) var state = State.value
 
-  enum Due { case value, firstMember, afterValue, nothing }
+  enum State { case value, firstMember, afterValue, nothing }
 
   /// What a call came to: what it gave and where the next byte is, or that it is refused.
   enum Outcome: Equatable {
@@ -25,26 +25,26 @@ struct NaiveWalk {
 
   /// The outcome of a call of the scanner.
   mutating func call(_ call: ScannerCall) -> Outcome {
-    guard isPlaced(call) else {
-      due = .nothing
+    guard isInOrder(call) else {
+      state = .nothing
       return .misplaced
     }
     do throws(JSONError) {
       let given = try obey(call)
       return .gave(given, at: reader.offset)
     } catch {
-      if call != .peek { due = .nothing }
+      if call != .peek { state = .nothing }
       return .refused
     }
   }
 
-  private func isPlaced(_ call: ScannerCall) -> Bool {
-    let isBetween = due == .firstMember || due == .afterValue
+  private func isInOrder(_ call: ScannerCall) -> Bool {
+    let isBetween = state == .firstMember || state == .afterValue
     return switch call {
     case .nextName: isBetween && containers.last == true
     case .nextElement: isBetween && containers.last == false
-    case .end: due == .afterValue && containers.isEmpty
-    default: due == .value
+    case .end: state == .afterValue && containers.isEmpty
+    default: state == .value
     }
   }
 
@@ -60,12 +60,12 @@ struct NaiveWalk {
     case .string:
       guard reader.next == 0x22 else { throw reader.failure(.expectedString) }
       _ = try reader.string()
-      due = .afterValue
+      state = .afterValue
       return "\(start + 1)..<\(reader.offset - 1)"
     case .integer, .double:
       guard try kind() == .number else { throw reader.failure(.expectedNumber) }
       let digits = String(decoding: try reader.number(), as: UTF8.self)
-      due = .afterValue
+      state = .afterValue
       if call == .integer, let integer = Int64(digits) { return "\(integer)" }
       if call == .double, let double = Double(digits), double.isFinite { return "\(double)" }
       throw reader.failure(.numberOutOfRange)
@@ -73,20 +73,20 @@ struct NaiveWalk {
       guard try kind() == .boolean else { throw reader.failure(.expectedBoolean) }
       let isTrue = reader.next == UInt8(ascii: "t")
       try reader.literal(isTrue ? "true" : "false")
-      due = .afterValue
+      state = .afterValue
       return "\(isTrue)"
     case .null:
       try reader.literal("null")
-      due = .afterValue
+      state = .afterValue
       return ""
     case .value, .skipValue, .skipMatchedValue:
       reader.depth = containers.count
       _ = try reader.value()
-      due = .afterValue
+      state = .afterValue
       return call == .value ? "\(start)..<\(reader.offset)" : ""
     case .end:
       guard reader.next == nil else { throw reader.failure(.trailingBytes) }
-      due = .nothing
+      state = .nothing
       return ""
     }
   }
@@ -110,22 +110,22 @@ struct NaiveWalk {
       throw reader.failure(.tooDeep)
     }
     containers.append(isObject)
-    due = .firstMember
+    state = .firstMember
     return ""
   }
 
-  /// Steps over the comma that must stand between members; whether the container ends instead.
+  /// Skips the comma that is required between members; whether the container ends instead.
   private mutating func hasEnded(_ bracket: Unicode.Scalar) throws(JSONError) -> Bool {
     if reader.take(bracket) {
       containers.removeLast()
-      due = .afterValue
+      state = .afterValue
       return true
     }
-    if due == .afterValue {
+    if state == .afterValue {
       guard reader.take(",") else { throw reader.failure(.expectedCommaOrBrace) }
       reader.skipWhitespace()
     }
-    due = .value
+    state = .value
     return false
   }
 
@@ -147,9 +147,9 @@ struct NaiveWalk {
     return "true"
   }
 
-  /// A call that belongs here, of several the one that `choice` says.
+  /// A call that belongs here, of several the one that `choice` selects.
   func sensibleCall(_ choice: UInt8) -> ScannerCall {
-    guard due == .value else {
+    guard state == .value else {
       return containers.last.map { $0 ? .nextName : .nextElement } ?? .end
     }
     var ahead = self
@@ -168,11 +168,11 @@ struct NaiveWalk {
     return all[Int(choice) % all.count]
   }
 
-  /// Where the value that is due ends, if it is valid.
+  /// Where the next value ends, if it is valid.
   var valueEnd: Int? {
     var ahead = reader
     ahead.depth = containers.count
-    guard due == .value, (try? ahead.value()) != nil else { return nil }
+    guard state == .value, (try? ahead.value()) != nil else { return nil }
     return ahead.offset
   }
 }

@@ -2,7 +2,7 @@ import TestSupport
 
 /// Random JSON texts, and ways to spoil them.
 ///
-/// The texts are made for the places where a scanner that takes eight or more bytes at a time could
+/// The texts are made for the positions where a scanner that takes eight or more bytes at a time could
 /// slip: runs of plain bytes of every length, escapes and non-ASCII bytes beside them, numbers of
 /// every form, whitespace wherever RFC 8259 §2 allows it.
 struct RandomText {
@@ -139,7 +139,7 @@ struct RandomText {
     }
   }
 
-  /// A scalar that may stand unescaped outside of ASCII, the corners of each row of UTF-8 included.
+  /// A scalar that may occur unescaped outside of ASCII, the corners of each row of UTF-8 included.
   private mutating func scalar() -> Character {
     let corners: [UInt32] = [
       0x80, 0x7FF, 0x800, 0xFFF, 0x1000, 0xCFFF, 0xD000, 0xD7FF, 0xE000, 0xFFFD, 0xFFFF, 0x10000,

@@ -67,7 +67,7 @@ func emitted(_ emit: (inout JSONEmitter) -> Void) -> [UInt8] {
   return emitter.bytes.array
 }
 
-/// The same as text.
+/// Returns the output of an emitter as a string.
 func emittedText(_ emit: (inout JSONEmitter) -> Void) -> String {
   var emitter = JSONEmitter()
   emit(&emitter)

@@ -91,8 +91,8 @@ enum ScannerAgreement {
     return bytes
   }
 
-  /// The walk asks for a literal by its kind, so a misspelt one is no boolean or no null to it,
-  /// where the twin only knows that it is no value.
+  /// The walk asks for a literal by its kind, so a misspelt one is not a boolean or null to it,
+  /// where the twin only knows that it is not a value.
   private static func literal<Value>(
     _ read: () throws(JSONError) -> Value
   ) throws(JSONError) -> Value {

@@ -5,7 +5,7 @@ enum ScannerCall: CaseIterable {
   case peek, beginObject, nextName, beginArray, nextElement, string, integer, double, boolean, null
   case value, skipValue, skipMatchedValue, end
 
-  /// Makes the call; `matchedEnd` is where a value ends that is stepped over by a guess.
+  /// Makes the call; `matchedEnd` is where a value ends that is skipped after a match.
   func make(
     on scanner: inout JSONScanner, matchedEnd: Int
   ) throws(JSONError) -> String {
@@ -69,9 +69,9 @@ enum WalkAgreement {
         step < 0x40
         ? ScannerCall.allCases[Int(step) % ScannerCall.allCases.count]
         : twin.sensibleCall(step)
-      // A wrong end of a guess is against its precondition.
+      // A wrong end violates the precondition of `skipValue(endingAt:)`.
       let matchedEnd = call == .skipMatchedValue ? twin.valueEnd : nil
-      if call == .skipMatchedValue, matchedEnd == nil, twin.due == .value { continue }
+      if call == .skipMatchedValue, matchedEnd == nil, twin.state == .value { continue }
       history.append("\(call)")
 
       let outcome: NaiveWalk.Outcome
