@@ -187,6 +187,8 @@ if Context.environment["BENCH"] != nil {
       dependencies: [
         "FastJSON", "FastJSONCoding", "FastJSONFoundation", "LinePipeline", "LogStore", "Maelstrom",
         "Node",
+        // The simulated clusters of the tests also produce figures.
+        "ChallengesTests", "NodeTests",
       ],
       path: "Benchmarks", swiftSettings: testing))
 }

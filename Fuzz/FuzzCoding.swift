@@ -3,7 +3,7 @@ import FastJSONCoding
 import Foundation
 
 /// Whatever a text is decoded as, the decoder never traps; where Foundation's decoder takes it too, the
-/// values are equal; what it refuses and Foundation takes is no JSON, or a number that it says it
+/// values are equal; what it refuses and Foundation takes is not JSON, or a number that it says it
 /// reads otherwise; and what it takes reads back equal when it has been encoded.
 enum FuzzCoding: FuzzTarget {
   static func check(_ text: RawSpan) -> String? {
@@ -57,8 +57,8 @@ private func checkRaw(_ bytes: [UInt8]) -> String? {
   return again == raw ? nil : "\(raw) reads back as \(String(describing: again))"
 }
 
-/// Whether the decoder may refuse what Foundation takes: texts that are no JSON (a comma behind the last
-/// member, faults in what is not asked for), and integers with a fraction that Foundation loses.
+/// Whether the decoder may refuse what Foundation takes: texts that are not JSON (a comma after the last
+/// member, errors in skipped values), and integers with a fraction that Foundation loses.
 private func mayRefuse(_ bytes: [UInt8], _ error: any Error) -> Bool {
   guard (try? NaiveJSON.read(bytes)) != nil else { return true }
   guard case DecodingError.dataCorrupted(let context) = error,

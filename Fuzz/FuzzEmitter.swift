@@ -20,7 +20,7 @@ private func string(_ text: RawSpan, _ bytes: [UInt8]) -> String? {
   return fromText == expected ? nil : "the string of the text is \(fromText)"
 }
 
-/// Emits what the bytes say: each is an instruction, or an operand of one.
+/// Interprets the bytes as a program: each is an instruction, or an operand of one.
 private func program(_ bytes: [UInt8]) -> String? {
   var machine = Machine(bytes: bytes[...])
   let emitted = emitting { emitter in machine.value(into: &emitter, depthMax: 100) }
@@ -33,7 +33,7 @@ private func roundTrip(_ bytes: [UInt8]) -> String? {
   guard let tree = try? NaiveJSON.read(bytes) else { return nil }
   let once = emitting { tree.emit(into: &$0) }
   guard let read = try? NaiveJSON.read(once) else { return "emitted what is not valid: \(once)" }
-  guard read.isEqualApartFromPlace(to: tree) else { return "emitted another tree: \(once)" }
+  guard read.isEqualIgnoringPositions(to: tree) else { return "emitted another tree: \(once)" }
   return emitting { read.emit(into: &$0) } == once ? nil : "emitted differently again: \(once)"
 }
 

@@ -1,7 +1,7 @@
 import LogStore
 
-/// A file that is forged from any bytes is recovered, cut or refused as by a naive reading of the
-/// format, and what was recovered is a whole journal from then on.
+/// A file that is forged from any bytes is recovered, truncated or refused as by a naive reading of the
+/// format, and what was recovered is an intact journal from then on.
 enum FuzzJournal: FuzzTarget {
   static func check(_ input: RawSpan) -> String? {
     let program = input.withUnsafeBytes { Array($0) }

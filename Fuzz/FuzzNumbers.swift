@@ -1,7 +1,7 @@
 import FastJSON
 
 /// Integers of several widths are those of the standard library, doubles those of the C library,
-/// and the guess is what its digits spell.
+/// and the matcher reads what its digits spell.
 enum FuzzNumbers: FuzzTarget {
   static func check(_ text: RawSpan) -> String? {
     let bytes = text.withUnsafeBytes { Array($0) }
@@ -42,7 +42,7 @@ private func double(_ text: RawSpan, _ bytes: [UInt8]) -> String? {
   return read == expected ? nil : "the double is \(read), not \(expected)"
 }
 
-/// A number is stepped over up to the byte where the twin stops.
+/// A number is skipped up to the byte where the twin stops.
 private func slice(_ text: RawSpan, _ bytes: [UInt8]) -> String? {
   guard case .success(let number) = NaiveJSON.number(bytes) else { return nil }
   let read = Result { () throws(JSONError) -> JSONSlice in
@@ -53,7 +53,7 @@ private func slice(_ text: RawSpan, _ bytes: [UInt8]) -> String? {
   return read == .success(expected) ? nil : "the slice is \(read), not \(expected)"
 }
 
-/// A number in an array, where it is stepped over in other ways, ends where it ends by itself.
+/// A number in an array, where it is skipped in other ways, ends where it ends by itself.
 private func element(_ bytes: [UInt8]) -> String? {
   guard let first = bytes.first, first == 0x2D || (0x30...0x39).contains(first) else { return nil }
   let array = [0x5B] + bytes + [0x5D]
@@ -81,7 +81,7 @@ private func secondMatcher(_ text: RawSpan) -> String? {
   return digits == expected && again == expected ? nil : "digits are remembered wrongly"
 }
 
-/// The guess takes up to fifteen digits without leading zeros, whatever follows them.
+/// The matcher accepts up to fifteen digits without leading zeros, whatever follows them.
 private func matcher(_ text: RawSpan, _ bytes: [UInt8]) -> String? {
   var cursor = JSONMatcher(text)
   let digits = bytes.prefix { (0x30...0x39).contains($0) }

@@ -3,11 +3,11 @@
 /// Both serve all runs: to make them takes longer than a run.
 nonisolated(unsafe) private let spools = try? (Spool(), Spool())
 
-/// What the nodes of a run answer is read in one way, whether its form is guessed or not, and by
+/// What the nodes of a run answer is read in one way, whether its form is matched or scanned, and by
 /// Foundation; and whatever it is, the run is judged.
 ///
 /// The input is a letter for the workload, in the order of `stress --help`, and a line for each reply: its
-/// members behind `in_reply_to`. An empty line is a client that gives up, `!` a node that is ended, and `.`
+/// members after `in_reply_to`. An empty line is a client that gives up, `!` a node that is ended, and `.`
 /// the end of the load.
 enum FuzzReplies: FuzzTarget {
   static func check(_ input: RawSpan) -> String? {

@@ -6,7 +6,7 @@ import LinePipeline
 /// Requests are decoded as a naive reading of the line's tree understands them, by the general
 /// parser and by the fast paths.
 ///
-/// The input is the first line of a stream and what follows it. It is decoded behind another line,
+/// The input is the first line of a stream and what follows it. It is decoded after another line,
 /// so that positions are not those of the line.
 enum FuzzRequest: FuzzTarget {
   static func check(_ text: RawSpan) -> String? {
@@ -43,8 +43,8 @@ enum SeenRequest: Equatable {
 
   /// Whether a decoded request is the one that a naive reading gives.
   ///
-  /// Who sent `line`, if it is no JSON text, may be found out or not; if so, the answer must be the
-  /// error, and go to whom the line names before its fault.
+  /// Who sent `line`, if it is not JSON, may be found out or not; if so, the answer must be the
+  /// error, and go to whom the line names before its error.
   func agrees(with decoded: SeenRequest, of line: [UInt8]) -> Bool {
     if case .dropped(.invalidJSON(let error)) = self,
       case .request(let source, _, _, let operation) = decoded
@@ -116,7 +116,7 @@ private func parsedUnordered(
   }
 }
 
-/// The request that `decode` puts into a batch, and where it says that the line ends.
+/// The request that `decode` puts into a batch, and the end of the line that it reports.
 private func decoded(
   _ bytes: [UInt8], by decode: (RawSpan, inout RequestBatch) -> Int?
 ) -> (request: SeenRequest, end: Int)? {
@@ -197,7 +197,7 @@ private struct NaiveRequest {
     }
   }
 
-  /// Who a line names before its fault: what ends at the last comma between two members of the message
+  /// Who a line names before its error: what ends at the last comma between two members of the message
   /// is, with a brace, a valid object.
   static func source(of line: [UInt8], before fault: Int) -> [UInt8]? {
     for comma in (0..<fault).reversed() where line[comma] == 0x2C {
@@ -319,7 +319,7 @@ private struct NaiveRequest {
     integer(value).map { $0 == 0 ? [0x30] : Array(line[value.range]) }
   }
 
-  /// What stands between the quotes of a string.
+  /// The contents between the quotes of a string.
   private func contents(_ value: NaiveJSON) -> [UInt8] {
     Array(line[value.range].dropFirst().dropLast())
   }

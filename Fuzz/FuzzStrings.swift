@@ -37,7 +37,7 @@ enum FuzzStrings: FuzzTarget {
   }
 }
 
-/// The pass that checks and decodes at once says the same, where there is room for it before and behind the string.
+/// The pass that checks and decodes at once gives the same result, given enough bytes before and after the string.
 private func inOnePass(_ bytes: [UInt8], decoded: [UInt8]) throws(JSONError) -> String? {
   let text = [0x20, 0x20] + bytes + [UInt8](repeating: 0x20, count: 128)
   var memory = [UInt8](repeating: 0, count: text.count + 100)
@@ -46,7 +46,7 @@ private func inOnePass(_ bytes: [UInt8], decoded: [UInt8]) throws(JSONError) -> 
   return string == decoded ? nil : "decoded \(string) in one pass, not \(decoded)"
 }
 
-/// Both must refuse with the same error; so must the guess.
+/// Both must refuse with the same error; so must the matcher.
 private func refusal(of bytes: [UInt8], expected: JSONError) -> String? {
   do {
     var scanner = JSONScanner(bytes.span.bytes)
@@ -59,7 +59,7 @@ private func refusal(of bytes: [UInt8], expected: JSONError) -> String? {
   return guessing.plainString() == nil ? nil : "guessed as a plain string"
 }
 
-/// The guess takes exactly the strings that are ASCII without escapes.
+/// The matcher accepts exactly the strings that are ASCII without escapes.
 private func plainString(of bytes: [UInt8], string: JSONString) -> String? {
   var guessing = JSONMatcher(bytes.span.bytes, from: 1)
   let contents = bytes[string.slice.start..<string.slice.end]

@@ -3,7 +3,7 @@ import FastJSON
 /// Calls of the scanner in any order give what the naive twin gives, and lead to the end of valid
 /// texts only.
 ///
-/// The input is a byte that says how long the program is, the program (`WalkAgreement`), and the text.
+/// The input is a byte with the length of the program, the program (`WalkAgreement`), and the text.
 enum FuzzWalk: FuzzTarget {
   static func check(_ input: RawSpan) -> String? {
     let bytes = input.withUnsafeBytes { Array($0) }

@@ -5,7 +5,7 @@ import XCTest
 ///
 /// Each job is done by FastJSON, by JSONSerialization and by JSONDecoder or JSONEncoder on the same
 /// text in the same run, and their checksums must be equal. Sizes are tiny unless the environment
-/// says `BENCH=full`, so that .ci/run can try all suites. Figures are worth something in release builds only:
+/// has `BENCH=full`, so that .ci/run can try all suites. Figures are meaningful in release builds only:
 ///
 ///     scripts/bench FastJSON
 class FastJSONBenchmark: XCTestCase {

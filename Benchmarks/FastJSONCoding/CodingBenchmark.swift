@@ -2,7 +2,7 @@ import XCTest
 
 /// What the benchmarks of FastJSONCoding share: two contenders that take turns.
 ///
-/// Whatever else the machine does falls upon both alike. A figure is the median of the rounds, the
+/// Whatever else the machine does affects both equally. A figure is the median of the rounds, the
 /// ratio is that of the medians, and lowest and highest ratio of one round are given beside it.
 ///
 ///     scripts/bench Coding

@@ -85,7 +85,7 @@ struct Status: Codable {
   }
 }
 
-/// The same status, its names left to the coders' conversion from and to snake case.
+/// A status whose names are left to the coders' conversion from and to snake case.
 struct PlainStatus: Codable {
   let createdAt: String
   let id: Int

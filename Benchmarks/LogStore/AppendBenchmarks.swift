@@ -63,7 +63,7 @@ final class AppendBenchmarks: LogStoreBenchmark {
         },
         naive: {
           var naive = NaiveLogs()
-          // A true copy of the bytes: the line that they stand in is read over afterwards.
+          // A true copy of the bytes: the input buffer is overwritten afterwards.
           for _ in 0..<count {
             _ = naive.append(payload.withUnsafeBytes { Array($0) }, to: [0x6B])
           }

@@ -4,7 +4,7 @@ import Synchronization
 import XCTest
 
 /// The lock on the read path, uncontended and with readers beside an appender, and the two locks
-/// that might have stood in its place.
+/// that could replace it.
 final class LockBenchmarks: LogStoreBenchmark {
   /// What the three locks guard: a counter.
   final class ReaderWriter: @unchecked Sendable {

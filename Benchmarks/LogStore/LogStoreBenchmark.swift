@@ -5,8 +5,8 @@ import XCTest
 
 /// What the benchmarks of LogStore share: sizes, keys, the naive twin, timing and the table printed.
 ///
-/// Sizes are tiny unless the environment says `BENCH=full`, so that .ci/run can try all suites.
-/// Figures are worth something in release builds only:
+/// Sizes are tiny unless the environment has `BENCH=full`, so that .ci/run can try all suites.
+/// Figures are meaningful in release builds only:
 ///
 ///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter AppendBenchmarks
 class LogStoreBenchmark: XCTestCase {

@@ -10,7 +10,7 @@ protocol Contestant: ~Copyable {
   init()
 
   /// Serves lines, each with its line feed, and hands out the replies piece by piece.
-  mutating func serve(_ text: [UInt8], _ handOut: (RawSpan) throws -> Void) throws
+  mutating func serve(_ text: [UInt8], _ deliver: (RawSpan) throws -> Void) throws
 }
 
 extension Contestant where Self: ~Copyable {
@@ -35,7 +35,7 @@ struct ServedNode: Contestant, ~Copyable {
     node = KafkaNode(logs: logs, pollByteCountMax: Options().pollByteCountMax)
   }
 
-  mutating func serve(_ text: [UInt8], _ handOut: (RawSpan) throws -> Void) throws {
+  mutating func serve(_ text: [UInt8], _ deliver: (RawSpan) throws -> Void) throws {
     let bytes = text.span.bytes
     var position = 0
     while position < bytes.byteCount {
@@ -48,7 +48,7 @@ struct ServedNode: Contestant, ~Copyable {
       var index = 0
       while index < batch.count {
         index = node.execute(batch, from: index, of: bytes, into: &outbox)
-        try handOut(outbox.borrowed.joined(with: outbox.lines.bytes).span.bytes)
+        try deliver(outbox.borrowed.joined(with: outbox.lines.bytes).span.bytes)
         outbox.removeLines()
       }
     }

@@ -121,7 +121,7 @@ final class DecodeBenchmarks: NodeBenchmark {
       ours: fast, others: [("general", read), ("JSONSerialization", parsed)])
   }
 
-  /// Decodes all lines in batches, and leaves out those that `decode` says nil to.
+  /// Decodes all lines in batches, and leaves out those for which `decode` returns nil.
   ///
   /// - Returns: how many requests that were.
   private static func decode(

@@ -10,7 +10,7 @@ struct SerializationNode: Contestant, ~Copyable {
 
   init() {}
 
-  mutating func serve(_ text: [UInt8], _ handOut: (RawSpan) throws -> Void) throws {
+  mutating func serve(_ text: [UInt8], _ deliver: (RawSpan) throws -> Void) throws {
     for line in Data(text).split(separator: UInt8(ascii: "\n")) {
       guard
         let message = try JSONSerialization.jsonObject(with: line) as? [String: Any],
@@ -24,7 +24,7 @@ struct SerializationNode: Contestant, ~Copyable {
           "src": message["dest"] ?? "", "dest": message["src"] ?? "", "body": reply,
         ])
       data.append(UInt8(ascii: "\n"))
-      try handOut(Array(data).span.bytes)
+      try deliver(Array(data).span.bytes)
     }
   }
 
@@ -87,13 +87,13 @@ struct CodableNode: Contestant, ~Copyable {
     var offsets: [String: Int]?
   }
 
-  mutating func serve(_ text: [UInt8], _ handOut: (RawSpan) throws -> Void) throws {
+  mutating func serve(_ text: [UInt8], _ deliver: (RawSpan) throws -> Void) throws {
     for line in Data(text).split(separator: UInt8(ascii: "\n")) {
       let message = try decoder.decode(Message<Request>.self, from: line)
       let reply = Message(src: message.dest, dest: message.src, body: answer(message.body))
       var data = try encoder.encode(reply)
       data.append(UInt8(ascii: "\n"))
-      try handOut(Array(data).span.bytes)
+      try deliver(Array(data).span.bytes)
     }
   }
 

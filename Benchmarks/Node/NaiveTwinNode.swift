@@ -21,11 +21,11 @@ struct NaiveTwinNode: Contestant, ~Copyable {
     var keys: [String] = []
   }
 
-  mutating func serve(_ text: [UInt8], _ handOut: (RawSpan) throws -> Void) throws {
+  mutating func serve(_ text: [UInt8], _ deliver: (RawSpan) throws -> Void) throws {
     for line in text.split(separator: UInt8(ascii: "\n")) {
       let message = try read(Array(line))
       answer(message)
-      try handOut(emitter.bytes)
+      try deliver(emitter.bytes)
       emitter.removeAll()
     }
   }

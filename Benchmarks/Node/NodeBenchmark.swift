@@ -5,7 +5,7 @@ import XCTest
 /// What the benchmarks of the node share: requests, timing, and the table printed.
 ///
 /// Everything runs in this process, bytes in and bytes out, on one thread. Sizes are tiny unless the
-/// environment says `BENCH=full`, so that .ci/run can try all suites. Figures are worth something in
+/// environment has `BENCH=full`, so that .ci/run can try all suites. Figures are meaningful in
 /// release builds only:
 ///
 ///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter 'ServeBenchmarks'

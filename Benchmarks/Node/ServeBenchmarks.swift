@@ -41,7 +41,7 @@ final class ServeBenchmarks: NodeBenchmark {
     }
   }
 
-  /// Nanoseconds a request; the replies are counted and not kept.
+  /// Nanoseconds a request; the replies are counted and discarded.
   private func time<Node: Contestant & ~Copyable>(
     _: Node.Type, _ text: [UInt8], _ lineCount: Int, runs: Int = isFull ? 3 : 1
   ) throws -> Double {

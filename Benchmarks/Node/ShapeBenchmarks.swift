@@ -6,7 +6,7 @@ final class ShapeBenchmarks: NodeBenchmark {
 
   func testPollByNumberOfKeys() throws {
     for count in Self.sizes(1, 10, 100, 1_000) {
-      // Short keys, and keys that differ only behind their first eight bytes.
+      // Short keys, and keys that differ only after their first eight bytes.
       for (form, prefix) in [("short", ""), ("alike", "a topic's partition ")] {
         let keys = (0..<count).map { "\(prefix)\($0)" }
         let sends = keys.map { Self.send("1", to: $0) }.joined()

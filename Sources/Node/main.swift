@@ -39,7 +39,7 @@ func serve(_ options: Options) -> Int32 {
   return EXIT_FAILURE
 }
 
-/// Prints what is kept in a directory.
+/// Prints a report on the journals in a directory.
 ///
 /// - Returns: the exit status: success if all of it can be opened.
 func inspect(_ directory: String) -> Int32 {

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Node
 
-/// A warm node serves requests without taking memory, but for the records that it keeps.
+/// A warm node serves requests without allocating, except for the records that it stores.
 ///
 /// Method: the C library's account of its heap before and after thousands of requests, in a process
 /// of their own, since other tests would disturb the account. What is allocated and freed again in
@@ -48,7 +48,7 @@ import Testing
     return node
   }
 
-  @Test func accountOfTheHeapSeesWhatIsKept() async {
+  @Test func heapAccountingSeesLiveAllocations() async {
     await #expect(processExitsWith: .success) {
       let before = try Heap.settledByteCount()
       let kept = (0..<1_000).map { _ in [UInt8](repeating: 1, count: 500) }
@@ -59,7 +59,7 @@ import Testing
     }
   }
 
-  @Test func warmPollsCommitsAndListsTakeNoMemory() async {
+  @Test func warmPollsCommitsAndListsDoNotAllocate() async {
     await #expect(processExitsWith: .success) {
       var node = AllocationTests.warmNode()
       let all = AllocationTests.keys.map { #""\#($0)":4890"# }.joined(separator: ",")
@@ -80,7 +80,7 @@ import Testing
     }
   }
 
-  @Test func warmSendsTakeNoMemoryBeyondTheirSegments() async {
+  @Test func warmSendsAllocateOnlySegments() async {
     await #expect(processExitsWith: .success) {
       var node = AllocationTests.warmNode()
       let sends = AllocationTests.sends()

@@ -4,7 +4,7 @@ import Testing
 /// The node answers random traffic as a dictionary of arrays would.
 ///
 /// Method: both get the same lines, one after the other, and give the same replies byte for byte;
-/// then another node gets all lines at once and says the same again.
+/// then another node gets all lines at once and must give the same replies.
 @Suite struct NaiveTwinTests {
   @Test(arguments: [
     (1 << 20, 0), (1 << 20, 50), (1 << 20, 100), (1_500, 40), (400, 40), (30, 40), (1, 40),

@@ -1,7 +1,7 @@
 import Foundation
 
 extension [UInt8] {
-  /// The whole lines, without their line feeds.
+  /// The complete lines, without their line feeds.
   ///
   /// In a debug build `split` takes seconds for the megabytes that some tests read.
   public var lines: [String] {

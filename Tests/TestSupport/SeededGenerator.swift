@@ -7,7 +7,7 @@ import Platform
 public struct SeededGenerator: RandomNumberGenerator, Sendable {
   private var generator: SplitMix64
 
-  /// The generator that a seed stands for.
+  /// The generator of a seed.
   public init(seed: UInt64) {
     generator = SplitMix64(seed: seed)
   }

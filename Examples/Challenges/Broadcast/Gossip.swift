@@ -62,8 +62,8 @@ private struct GossipPeer {
   /// The time of the last message to the peer.
   var lastSent = Duration.zero
   /// The digest that the peer should have by now, and since when this node has had those values.
-  var due: Digest = [:]
-  var dueSince = Duration.zero
+  var expected: Digest = [:]
+  var expectedSince = Duration.zero
   /// Whether the peer is waiting for a reply, and the time of its request.
   var isWaiting = false
   var requestTime: Int?
@@ -130,7 +130,7 @@ final class Gossip {
     partners = node.name == hub ? node.peers : [hub]
     for name in node.peers { peers[name] = GossipPeer() }
     // A restarted node has lost all values.
-    askRandomPeer(node)
+    requestFromRandomPeer(node)
   }
 
   /// Adds a client's message.
@@ -276,13 +276,14 @@ final class Gossip {
     var lagging: [String: Digest] = [:]
     for name in partners {
       guard var peer = peers[name] else { continue }
-      if peer.digest.covers(peer.due) {
-        peer.due = log.digest
-        peer.dueSince = now
+      if peer.digest.covers(peer.expected) {
+        peer.expected = log.digest
+        peer.expectedSince = now
         peers[name] = peer
       }
       let isLagging =
-        now > max(peer.dueSince, lastBackpressure) + window + max(.seconds(2), peer.roundTrip * 2)
+        now > max(peer.expectedSince, lastBackpressure) + window
+        + max(.seconds(2), peer.roundTrip * 2)
       if isLagging { lagging[name] = peer.digest }
       let isLost =
         !peer.digest.covers(peer.assumed)
@@ -292,11 +293,13 @@ final class Gossip {
         send(name, wantsReply: true, node)
       }
     }
-    if isRequestDue, !lagging.isEmpty || !hasReceived { askRandomPeer(lagging: lagging, node) }
+    if isRequestDue, !lagging.isEmpty || !hasReceived {
+      requestFromRandomPeer(lagging: lagging, node)
+    }
   }
 
   /// Requests missing values from a random peer, and reports the lagging nodes to it.
-  private func askRandomPeer(lagging: [String: Digest] = [:], _ node: isolated Node) {
+  private func requestFromRandomPeer(lagging: [String: Digest] = [:], _ node: isolated Node) {
     guard let name = node.peers.randomElement(using: &node.random) else { return }
     lastRandomRequest = node.time
     // Assume that the peer has, or will receive, everything that the hub has.

@@ -224,22 +224,22 @@ struct Raft {
         resetElectionTimer()
       }
     }
-    let answer = Vote(
+    let reply = Vote(
       term: term, candidacy: request.term, isPreVote: request.isPreVote, isGranted: isGranted,
       incarnation: incarnation)
-    send("voted", answer, to: candidate)
+    send("voted", reply, to: candidate)
   }
 
-  mutating func receive(_ answer: Vote, from voter: String, at now: Duration) {
+  mutating func receive(_ reply: Vote, from voter: String, at now: Duration) {
     self.now = now
-    advanceTerm(answer.term)
-    incarnations[voter] = answer.incarnation
-    guard answer.isGranted, role == (answer.isPreVote ? .preCandidate : .candidate),
-      answer.candidacy == (answer.isPreVote ? term + 1 : term)
+    advanceTerm(reply.term)
+    incarnations[voter] = reply.incarnation
+    guard reply.isGranted, role == (reply.isPreVote ? .preCandidate : .candidate),
+      reply.candidacy == (reply.isPreVote ? term + 1 : term)
     else { return }
     votes.insert(voter)
     guard isMajority(votes.count) else { return }
-    if answer.isPreVote { startElection() } else { becomeLeader() }
+    if reply.isPreVote { startElection() } else { becomeLeader() }
   }
 
   private mutating func becomeLeader() {
@@ -304,10 +304,10 @@ struct Raft {
       }
       matched = merge(append)
     }
-    let answer = AppendReply(
+    let reply = AppendReply(
       term: term, matched: matched, round: append.round, isMember: isMember,
       incarnation: incarnation)
-    send("appended", answer, to: leader)
+    send("appended", reply, to: leader)
     return hasInstalledSnapshot
   }
 
@@ -351,20 +351,20 @@ struct Raft {
   /// Entries that earlier leaders committed without announcing it precede this term's first entry.
   var readIndex: Int { max(committed, firstIndex) }
 
-  mutating func receive(_ answer: AppendReply, from name: String, at now: Duration) {
+  mutating func receive(_ reply: AppendReply, from name: String, at now: Duration) {
     self.now = now
-    advanceTerm(answer.term)
-    guard role == .leader, answer.term == term, var follower = followers[name] else { return }
-    if follower.incarnation != answer.incarnation {
-      follower = Follower(incarnation: answer.incarnation, lastContact: now)
+    advanceTerm(reply.term)
+    guard role == .leader, reply.term == term, var follower = followers[name] else { return }
+    if follower.incarnation != reply.incarnation {
+      follower = Follower(incarnation: reply.incarnation, lastContact: now)
     }
     follower.lastContact = now
-    follower.isMember = answer.isMember
-    follower.round = max(follower.round, answer.round)
-    if (0...log.last.index).contains(answer.matched), answer.matched > follower.matched ?? -1 {
-      follower.matched = answer.matched
+    follower.isMember = reply.isMember
+    follower.round = max(follower.round, reply.round)
+    if (0...log.last.index).contains(reply.matched), reply.matched > follower.matched ?? -1 {
+      follower.matched = reply.matched
       // Send more at once only if the follower made progress; otherwise wait for the heartbeat.
-      if answer.matched < log.last.index { follower.needsAppend = true }
+      if reply.matched < log.last.index { follower.needsAppend = true }
     }
     follower.hasReplied = true
     followers[name] = follower

@@ -164,11 +164,11 @@ struct RaftServer<Machine: StateMachine> {
     readIndexRequests.append((request, requester, raft.beginRound(), raft.term))
   }
 
-  private mutating func applyReadIndex(_ answer: ReadIndexRequest) {
-    for index in reads.indices where reads[index].number <= answer.number {
-      if reads[index].index == nil { reads[index].index = answer.index }
+  private mutating func applyReadIndex(_ reply: ReadIndexRequest) {
+    for index in reads.indices where reads[index].number <= reply.number {
+      if reads[index].index == nil { reads[index].index = reply.index }
     }
-    if let number = lastReadIndexRequest?.number, number <= answer.number {
+    if let number = lastReadIndexRequest?.number, number <= reply.number {
       lastReadIndexRequest = nil
     }
   }
@@ -181,7 +181,7 @@ struct RaftServer<Machine: StateMachine> {
   mutating func process(at now: Duration) {
     raft.tick(at: now)
     if let leader = raft.reachableLeader { sendPending(leader, at: now) }
-    answerReadIndexRequests()
+    replyToReadIndexRequests()
     execute()
     expireRequests(at: now)
     let (executed, state) = (executed, state)
@@ -233,7 +233,7 @@ struct RaftServer<Machine: StateMachine> {
   }
 
   /// Answers the read index requests for which a majority has confirmed this node's leadership.
-  private mutating func answerReadIndexRequests() {
+  private mutating func replyToReadIndexRequests() {
     // A node that leads again in a later term may have missed entries in between.
     readIndexRequests.removeAll { raft.role != .leader || $0.term != raft.term }
     while let (request, requester, round, _) = readIndexRequests.first, round <= raft.confirmedRound

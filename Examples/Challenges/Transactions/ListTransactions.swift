@@ -26,7 +26,7 @@ struct ListTransactions: StateMachine {
 
   mutating func execute(_ steps: [Step]) throws(RPCError) -> Body {
     let keys = steps.map { JSONIdentity($0.key) }
-    try steps.requireShortAnswer(keys) { lists[$0]?.byteCount ?? 0 }
+    try steps.requireShortReply(keys) { lists[$0]?.byteCount ?? 0 }
     var steps = steps
     for (index, key) in keys.enumerated() {
       if steps[index].function == .append {
@@ -35,6 +35,6 @@ struct ListTransactions: StateMachine {
         steps[index].value = lists[key]?.value ?? .null
       }
     }
-    return steps.answer
+    return steps.reply
   }
 }

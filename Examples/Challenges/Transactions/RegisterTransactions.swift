@@ -72,7 +72,7 @@ enum RegisterTransactions {
       }
       try message["txn"].requireReplicable()
       try registers.execute(&steps, at: node.microseconds, nodeIndex: nodeIndex)
-      return Reply(steps.answer)
+      return Reply(steps.reply)
     }
 
     node.onPeerMessage("news") { (update: Update, sender) in

@@ -53,7 +53,7 @@ struct StampedRegisters {
   /// - Throws: error 12 if the reply would be too large; the registers are then unchanged.
   mutating func execute(_ steps: inout [Step], at now: Int, nodeIndex: Int) throws(RPCError) {
     let keys = steps.map { JSONIdentity($0.key) }
-    try steps.requireShortAnswer(keys) { registers[$0]?.content.value.bytes.count ?? 0 }
+    try steps.requireShortReply(keys) { registers[$0]?.content.value.bytes.count ?? 0 }
     time = max(time + 1, now)
     let stamp = Stamp(time: time, nodeIndex: nodeIndex)
     changeCount += 1

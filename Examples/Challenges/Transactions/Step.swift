@@ -49,7 +49,7 @@ extension [Step] {
   }
 
   /// The reply body, which includes the results of the reads.
-  var answer: Body { Body("txn_ok", ["txn": map(\.parts)]) }
+  var reply: Body { Body("txn_ok", ["txn": map(\.parts)]) }
 
   /// The maximum number of bytes that a transaction may read, which is below the line limit.
   private static var readByteCountMax: Int { 32 << 20 }
@@ -60,7 +60,7 @@ extension [Step] {
   /// - Parameters:
   ///   - keys: the key of each step.
   ///   - byteCount: returns the size of a key's value before the transaction.
-  func requireShortAnswer(
+  func requireShortReply(
     _ keys: [JSONIdentity], _ byteCount: (JSONIdentity) -> Int
   ) throws(RPCError) {
     // A read returns at most the previous value plus everything that the transaction writes.

@@ -47,3 +47,28 @@ extension LogTable {
   @available(*, deprecated, renamed: "isPinned(_:of:)")
   public func isSettled(_ bytes: RawSpan, of log: LogIndex) -> Bool { isPinned(bytes, of: log) }
 }
+
+/// The former name of `TornTail`.
+@available(*, deprecated, renamed: "TornTail")
+public typealias JournalCut = TornTail
+
+extension TornTail {
+  /// The number of intact frames in the truncated bytes.
+  @available(*, deprecated, renamed: "intactFrameCount")
+  public var wholeFrameCount: Int {
+    get { intactFrameCount }
+    set { intactFrameCount = newValue }
+  }
+}
+
+extension JournalRecovery {
+  /// The torn tail that was truncated, or nil if there was none.
+  @available(*, deprecated, renamed: "tornTail")
+  public var cut: TornTail? { tornTail }
+}
+
+extension JournalInspection {
+  /// The torn tail that opening the journal would truncate, or nil if there is none.
+  @available(*, deprecated, renamed: "tornTail")
+  public var cut: TornTail? { tornTail }
+}

@@ -28,7 +28,7 @@ struct EntryReader {
       let end = start + Int(entries.load32(at: position))
       let kind = JournalEntryKind(unchecked: entries.byte(at: position + 4))
       let body = entries.extracting(start..<end)
-      guard let isAccepted = take(kind, body, into: &visitor) else {
+      guard let isAccepted = readEntry(kind, body, into: &visitor) else {
         throw Failure(
           position: position,
           reason: "malformed entry of kind \(kind.rawValue)")
@@ -44,7 +44,7 @@ struct EntryReader {
 
   /// Returns whether the visitor accepted the entry, or nil if the entry is malformed.
   @inline(__always)
-  private mutating func take<Visitor: JournalVisitor & ~Copyable>(
+  private mutating func readEntry<Visitor: JournalVisitor & ~Copyable>(
     _ kind: JournalEntryKind, _ body: RawSpan, into visitor: inout Visitor
   ) -> Bool? {
     switch kind {
@@ -65,7 +65,7 @@ struct EntryReader {
       return visitor.takeCommit(
         Offset(Int64(bitPattern: body.load64(at: 0))),
         of: body.extracting(prefix..<body.byteCount))
-    case .records: return takeRecords(body, into: &visitor)
+    case .records: return readRecords(body, into: &visitor)
     default:
       guard kind.rawValue >= JournalEntryKind.firstOwn else { return nil }
       counts.otherCount += 1
@@ -74,7 +74,7 @@ struct EntryReader {
   }
 
   /// Passes each record of a `records` entry to `visitor`.
-  private mutating func takeRecords<Visitor: JournalVisitor & ~Copyable>(
+  private mutating func readRecords<Visitor: JournalVisitor & ~Copyable>(
     _ body: RawSpan, into visitor: inout Visitor
   ) -> Bool? {
     let prefix = JournalEntryKind.recordsPrefixByteCount

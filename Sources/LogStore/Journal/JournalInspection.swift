@@ -30,9 +30,9 @@ public struct JournalInspection: Equatable, Sendable {
   }
 
   /// The torn tail that opening the journal would truncate, or nil if there is none.
-  public var cut: JournalCut? {
-    guard refusal == nil, case .torn(let cut) = files.last?.state else { return nil }
-    return cut
+  public var tornTail: TornTail? {
+    guard refusal == nil, case .torn(let tornTail) = files.last?.state else { return nil }
+    return tornTail
   }
 }
 

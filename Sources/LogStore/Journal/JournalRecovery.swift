@@ -12,7 +12,7 @@ public struct JournalRecovery: Equatable, Sendable {
   /// The total size of all files in bytes, after truncation.
   public internal(set) var byteCount = 0
   /// The torn tail that was truncated, or nil if there was none.
-  public internal(set) var cut: JournalCut?
+  public internal(set) var tornTail: TornTail?
 }
 
 extension Journal {
@@ -171,7 +171,7 @@ extension JournalRecovery {
   mutating func add(_ scan: JournalScan) throws(JournalError) {
     switch scan.report.state {
     case .refused(let error): throw error
-    case .torn(let cut): self.cut = cut
+    case .torn(let tornTail): self.tornTail = tornTail
     case .whole: break
     }
     fileCount += 1

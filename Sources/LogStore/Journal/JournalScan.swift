@@ -18,7 +18,7 @@
 // random marker prevents a payload from being mistaken for a header.
 
 /// The torn tail of a journal, which recovery truncates.
-public struct JournalCut: Equatable, Sendable {
+public struct TornTail: Equatable, Sendable {
   /// The path of the file.
   public var file: String
   /// The size of the file after truncation.
@@ -26,7 +26,7 @@ public struct JournalCut: Equatable, Sendable {
   /// The number of bytes that are truncated.
   public var byteCount: Int
   /// The number of intact frames in the truncated bytes; none of them was known to be durable.
-  public var wholeFrameCount: Int
+  public var intactFrameCount: Int
   /// A description of what was wrong with the first bad frame.
   public var reason: String
 }
@@ -50,10 +50,10 @@ public struct JournalFileReport: Equatable, Sendable {
 
   /// The condition of a journal file.
   public enum State: Equatable, Sendable {
-    /// The file contains only intact frames.
+    /// The file is intact: it contains only valid frames.
     case whole
     /// The last write was incomplete; opening the journal would truncate it.
-    case torn(JournalCut)
+    case torn(TornTail)
     /// The file is damaged or unreadable; opening the journal would throw this error.
     case refused(JournalError)
   }
@@ -145,9 +145,9 @@ struct JournalScan {
           throw damaged(at: end, "\(reason), although a later frame shows that it was durable")
         }
         report.state = .torn(
-          JournalCut(
+          TornTail(
             file: report.path, position: end, byteCount: report.byteCount - end,
-            wholeFrameCount: rest.intactFrameCount, reason: reason))
+            intactFrameCount: rest.intactFrameCount, reason: reason))
         return
       }
     }

@@ -23,11 +23,11 @@ struct SystemFiles: FileLayer {
     if code == ENOENT || code == ENOTDIR {
       // The error concerns the parent directory, so report that one.
       let parent = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
-      throw FileFailure("use as a directory", parent, code: code)
+      throw FileFailure("use the directory", parent, code: code)
     }
     guard code == EEXIST else { throw FileFailure("create the directory", path, code: code) }
     // Check that it is a directory; later calls would give a less clear error.
-    let file = try open(path, flags: O_RDONLY | O_DIRECTORY, "use as a directory")
+    let file = try open(path, flags: O_RDONLY | O_DIRECTORY, "use the directory")
     close(file)
   }
 

@@ -29,9 +29,9 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   /// It is a pointer, like the condition variables, because pthread objects must not move.
   private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
   /// Signalled when `readerTurn` has changed.
-  private let readersMayGo = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
+  private let readersCondition = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
   /// Signalled when `writerGrantCount` has risen.
-  private let writerMayGo = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
+  private let writerCondition = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
   private let queue = UnsafeMutablePointer<Queue>.allocate(capacity: 1)
 
   @inlinable static var writer: UInt32 { 1 }
@@ -58,8 +58,8 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   init() {
     // SAFETY: each is initialised here, before it is shared, and lives until `deinit`.
     unsafe pthread_mutex_init(mutex, nil)
-    unsafe pthread_cond_init(readersMayGo, nil)
-    unsafe pthread_cond_init(writerMayGo, nil)
+    unsafe pthread_cond_init(readersCondition, nil)
+    unsafe pthread_cond_init(writerCondition, nil)
     unsafe queue.initialize(to: Queue())
   }
 
@@ -67,10 +67,10 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
     // SAFETY: no thread holds the lock or waits for it, because such a thread would have a
     // reference.
     unsafe queue.deallocate()
-    unsafe pthread_cond_destroy(writerMayGo)
-    unsafe writerMayGo.deallocate()
-    unsafe pthread_cond_destroy(readersMayGo)
-    unsafe readersMayGo.deallocate()
+    unsafe pthread_cond_destroy(writerCondition)
+    unsafe writerCondition.deallocate()
+    unsafe pthread_cond_destroy(readersCondition)
+    unsafe readersCondition.deallocate()
     unsafe pthread_mutex_destroy(mutex)
     unsafe mutex.deallocate()
   }
@@ -81,9 +81,9 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
   @inlinable
   @inline(__always)
   func lock() {
-    let (isTaken, _) = state.compareExchange(
+    let (isAcquired, _) = state.compareExchange(
       expected: 0, desired: Self.writer, ordering: .acquiring)
-    if !isTaken { lockSlowly() }
+    if !isAcquired { lockSlowly() }
   }
 
   /// Releases the exclusive lock.
@@ -139,7 +139,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
     } else {
       unsafe queue.pointee.waitingWriterCount += 1
       while unsafe queue.pointee.writerGrantCount == 0 {
-        unsafe pthread_cond_wait(writerMayGo, mutex)
+        unsafe pthread_cond_wait(writerCondition, mutex)
       }
       unsafe queue.pointee.writerGrantCount -= 1
     }
@@ -175,7 +175,7 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
       unsafe queue.pointee.waitingReaderCount += 1
       let turn = unsafe queue.pointee.readerTurn
       while unsafe queue.pointee.readerTurn == turn {
-        unsafe pthread_cond_wait(readersMayGo, mutex)
+        unsafe pthread_cond_wait(readersCondition, mutex)
       }
     }
     unsafe pthread_mutex_unlock(mutex)
@@ -196,14 +196,14 @@ struct ReaderWriterLock: ~Copyable, @unchecked Sendable {
         unsafe queue.pointee.readerTurn += 1
         let rest = writers > 0 ? Self.queued : 0
         state.store(readers * Self.reader | rest, ordering: .releasing)
-        unsafe pthread_cond_broadcast(readersMayGo)
+        unsafe pthread_cond_broadcast(readersCondition)
       } else {
-        precondition(writers > 0, "a thread is queued")
+        precondition(writers > 0, "a thread must be queued")
         unsafe queue.pointee.waitingWriterCount = writers - 1
         unsafe queue.pointee.writerGrantCount += 1
         let rest = readers > 0 || writers > 1 ? Self.queued : 0
         state.store(Self.writer | rest, ordering: .releasing)
-        unsafe pthread_cond_signal(writerMayGo)
+        unsafe pthread_cond_signal(writerCondition)
       }
     }
     unsafe pthread_mutex_unlock(mutex)

@@ -62,10 +62,10 @@ struct Block: ~Copyable {
   @inline(__always)
   func address(_ position: Int, byteCount: Int) -> UnsafeMutableRawPointer {
     // The comparisons are unsigned, so they also reject negative numbers.
-    precondition(UInt(bitPattern: byteCount) <= UInt(capacity), "longer than the block")
+    precondition(UInt(bitPattern: byteCount) <= UInt(capacity), "the range exceeds the block")
     precondition(
       UInt(bitPattern: position) <= UInt(capacity) &- UInt(bitPattern: byteCount),
-      "outside of the block")
+      "the range exceeds the block")
     // SAFETY: `byteCount` is greater than 0 at every caller, and at most `capacity`, so `start` is
     // not nil; the sum stays inside of the allocation.
     return unsafe start.unsafelyUnwrapped + position
@@ -221,7 +221,7 @@ extension RawSpan {
   @inlinable
   var packedWord: UInt64 {
     let byteCount = byteCount
-    precondition(byteCount <= 8, "more than a word")
+    precondition(byteCount <= 8, "the span must fit in a word")
     // SAFETY: the preceding comparison ensures that each load ends at or before `byteCount`.
     if byteCount >= 4 {
       let first = unsafe unsafeLoadUnaligned(fromUncheckedByteOffset: 0, as: UInt32.self)
@@ -242,7 +242,7 @@ extension RawSpan {
   /// Loads a little-endian 64-bit integer from `position`.
   @inlinable
   func load64(at position: Int) -> UInt64 {
-    precondition(position >= 0 && position <= byteCount &- 8, "outside of the span")
+    precondition(position >= 0 && position <= byteCount &- 8, "the position is out of range")
     // SAFETY: the precondition has checked the range.
     return UInt64(
       littleEndian: unsafe unsafeLoadUnaligned(
@@ -251,7 +251,7 @@ extension RawSpan {
 
   /// Loads a little-endian 32-bit integer from `position`.
   func load32(at position: Int) -> UInt32 {
-    precondition(position >= 0 && position <= byteCount &- 4, "outside of the span")
+    precondition(position >= 0 && position <= byteCount &- 4, "the position is out of range")
     // SAFETY: the precondition has checked the range.
     return UInt32(
       littleEndian: unsafe unsafeLoadUnaligned(

@@ -75,13 +75,13 @@ struct OwnedArray<Element: ~Copyable>: ~Copyable {
   subscript(index: Int) -> Element {
     @inline(__always)
     unsafeAddress {
-      precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such element")
+      precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "index out of range")
       // SAFETY: the precondition has checked the index.
       return unsafe UnsafePointer(address(unchecked: index))
     }
     @inline(__always)
     unsafeMutableAddress {
-      precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such element")
+      precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "index out of range")
       // SAFETY: the precondition has checked the index.
       return unsafe address(unchecked: index)
     }

@@ -45,7 +45,7 @@ struct Pages<Element: ~Copyable>: ~Copyable {
   @inline(__always)
   @unsafe
   func address(_ index: Int) -> UnsafeMutablePointer<Element> {
-    precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such element")
+    precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "index out of range")
     // SAFETY: elements fill the pages in order, none is ever removed, and `count` is their total.
     // Every index below `count` therefore refers to an initialised element of an existing page.
     let page = unsafe directory.address(unchecked: index &>> Self.pageShift)

@@ -9,7 +9,7 @@ extension JournalBatch {
   public mutating func addRecord(
     _ payload: RawSpan, toWord word: UInt64, byteCount keyByteCount: Int, at offset: Offset
   ) {
-    precondition(keyByteCount >= 0 && keyByteCount <= 8, "a word has up to 8 bytes")
+    precondition(keyByteCount >= 0 && keyByteCount <= 8, "the byte count must be in 0...8")
     let body = openEntry(
       .record,
       byteCount: JournalEntryKind.recordPrefixByteCount + keyByteCount + payload.byteCount)

@@ -12,7 +12,7 @@ extension LogTable {
   @inlinable
   @inline(__always)
   public func logIndex(ofWord word: UInt64, byteCount: Int) -> LogIndex? {
-    precondition(UInt(bitPattern: byteCount) <= 8, "a word has up to 8 bytes")
+    precondition(UInt(bitPattern: byteCount) <= 8, "the byte count must be in 0...8")
     return cache.find(word: word, byteCount: byteCount)
       ?? indexed(word: word, byteCount: byteCount)
   }
@@ -26,7 +26,7 @@ extension LogTable {
   @inlinable
   @inline(__always)
   public mutating func logIndex(creatingWord word: UInt64, byteCount: Int) -> LogIndex {
-    precondition(UInt(bitPattern: byteCount) <= 8, "a word has up to 8 bytes")
+    precondition(UInt(bitPattern: byteCount) <= 8, "the byte count must be in 0...8")
     return cache.find(word: word, byteCount: byteCount)
       ?? findAndCache(word: word, byteCount: byteCount)
   }

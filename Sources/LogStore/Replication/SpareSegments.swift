@@ -16,7 +16,7 @@ struct SpareSegments: ~Copyable {
   var footprint: Int { segments.byteCount + blockFootprint }
 
   /// Returns an empty segment, reusing a spare one if possible.
-  mutating func take(at base: Offset) -> Segment {
+  mutating func makeSegment(at base: Offset) -> Segment {
     var segment = Segment(base: base)
     if count > 0 {
       count -= 1

@@ -69,7 +69,7 @@ struct WaitingRecords: ~Copyable {
     let isFull = last >= 0 && segments[last].block.byteCount == Segment.largestByteCount
     if segments.capacity == 0 { segments = OwnedArray(capacity: 1) }
     if isShared, !isFull {
-      segments.append(spares.take(at: offset))
+      segments.append(spares.makeSegment(at: offset))
     } else {
       let capacity =
         isShared ? Segment.largestByteCount : byteCount + Segment.denseSlotByteCount

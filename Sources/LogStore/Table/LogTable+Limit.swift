@@ -50,7 +50,7 @@ extension LogTable {
   @inline(__always)
   package mutating func logIndexWithinLimit(creatingWord word: UInt64, byteCount: Int) -> LogIndex?
   {
-    precondition(UInt(bitPattern: byteCount) <= 8, "a word has up to 8 bytes")
+    precondition(UInt(bitPattern: byteCount) <= 8, "the byte count must be in 0...8")
     return cache.find(word: word, byteCount: byteCount)
       ?? findAndCacheWithinLimit(word: word, byteCount: byteCount)
   }

@@ -21,15 +21,15 @@ struct DataDirectoryReport {
       if !lines.isEmpty { lines.append("") }
       lines += Self.lines(about: journal, visitor.members)
       if journal.refusal != nil { isIntact = false }
-      if let remark = NodeDirectory.wrongName(name, ownedBy: journal.owner) {
-        lines.append("  " + remark)
+      if let advice = NodeDirectory.wrongName(name, ownedBy: journal.owner) {
+        lines.append("  " + advice)
         isIntact = false
       }
     }
-    let remark = names.isEmpty ? NodeDirectory.mistakenForDataDirectory(directory) : nil
-    if names.isEmpty { lines = [remark ?? "there is no journal in \(directory)"] }
+    let advice = names.isEmpty ? NodeDirectory.mistakenForDataDirectory(directory) : nil
+    if names.isEmpty { lines = [advice ?? "there is no journal in \(directory)"] }
     text = lines.map { PrintableText.of($0) }.joined(separator: "\n")
-    self.isIntact = isIntact && remark == nil
+    self.isIntact = isIntact && advice == nil
   }
 
   private static func lines(about journal: JournalInspection, _ members: NodeMembers?) -> [String] {
@@ -81,9 +81,9 @@ struct DataDirectoryReport {
 
   private static func verdict(on journal: JournalInspection) -> String {
     if let refusal = journal.refusal { return "damaged; a node will refuse to open it: \(refusal)" }
-    guard let cut = journal.cut else { return "whole" }
-    return "torn at its end; a node will truncate the last \(cut.byteCount) bytes, from byte "
-      + "\(cut.position) of \(cut.file): \(cut.reason)"
+    guard let tornTail = journal.tornTail else { return "whole" }
+    return "torn at its end; a node will truncate the last \(tornTail.byteCount) bytes, from byte "
+      + "\(tornTail.position) of \(tornTail.file): \(tornTail.reason)"
   }
 }
 

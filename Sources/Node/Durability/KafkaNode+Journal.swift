@@ -17,10 +17,11 @@ extension KafkaNode {
   ///   - members: all nodes, including this one, in the order of `init`.
   ///   - notes: receives a summary of the recovery.
   mutating func openJournal(
-    _ options: JournalOptions, of name: [UInt8], among members: NodeMembers, notes: inout [String]
+    _ options: JournalOptions, of name: [UInt8], among members: NodeMembers,
+    logLines: inout [String]
   ) throws(ServiceFailure) {
-    if let remark = NodeDirectory.mistakenForDataDirectory(options.directory) {
-      throw ServiceFailure(remark)
+    if let advice = NodeDirectory.mistakenForDataDirectory(options.directory) {
+      throw ServiceFailure(advice)
     }
     let renamed = NodeDirectory.renamedJournal(of: name, in: options.directory)
     let owner = String(decoding: name, as: UTF8.self)
@@ -60,8 +61,8 @@ extension KafkaNode {
     } catch {
       throw refusal(error)
     }
-    notes.append(journal.recovery.summary(of: owner, in: options.directory))
-    if let renamed { notes.append(renamed) }
+    logLines.append(journal.recovery.summary(of: owner, in: options.directory))
+    if let renamed { logLines.append(renamed) }
     self.journal = journal
   }
 
@@ -118,13 +119,16 @@ extension KafkaNode {
 extension JournalRecovery {
   /// Returns a summary of the recovery for the operator.
   fileprivate func summary(of owner: String, in directory: String) -> String {
-    var summary =
-      "\(owner) recovered \(counts.recordCount) records and "
-      + "\(counts.commitCount) commits from \(directory) (\(byteCount) bytes in \(fileCount) files)"
-    if let cut {
+    func counted(_ count: Int, _ noun: String) -> String {
+      "\(count) \(noun)\(count == 1 ? "" : "s")"
+    }
+    var summary: String =
+      "\(owner) recovered \(counted(counts.recordCount, "record")) and \(counted(counts.commitCount, "commit")) "
+      + "from \(directory) (\(byteCount) bytes in \(counted(fileCount, "file")))"
+    if let tornTail {
       summary +=
-        "; truncated an incomplete write of \(cut.byteCount) bytes at byte \(cut.position) of "
-        + "\(cut.file): \(cut.reason)"
+        "; truncated an incomplete write of \(counted(tornTail.byteCount, "byte")) at byte \(tornTail.position) of "
+        + "\(tornTail.file): \(tornTail.reason)"
     }
     return summary
   }

@@ -1,6 +1,6 @@
 import LogStore
 
-/// Advice for users who have mixed up the directories of journals; each function returns nil if all is well.
+/// Advice for users who have confused the directories of journals; each function returns nil if there is none.
 enum NodeDirectory {
   /// Suggests the data directory, if the user gave the directory of one node inside it.
   static func mistakenForDataDirectory(_ directory: String) -> String? {

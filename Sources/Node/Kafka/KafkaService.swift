@@ -14,7 +14,7 @@ struct KafkaService: Service, ~Copyable {
 
   /// - Parameters:
   ///   - schedule: when statistics are printed; nil: never.
-  ///   - unreadByteCount: tells how much of the output waits to be read.
+  ///   - unreadByteCount: returns the number of unread bytes in the output.
   init(
     _ node: consuming KafkaNode, schedule: ReportSchedule? = nil,
     unreadByteCount: @escaping () -> Int = { 0 }

@@ -1,16 +1,15 @@
 import NodeServices
 import FastJSON
 
-/// Why a request is answered with an error, and what the answer says.
+/// The reason for an error reply.
 ///
-/// All of these are definite errors (Maelstrom, `doc/protocol.md`, § Errors): a client that receives
-/// one may be sure that nothing was done.
+/// All of these are definite errors (Maelstrom, `doc/protocol.md`, § Errors): the request has had no effect.
 enum Refusal: Error {
-  /// The line is no JSON text; nothing in it was acted on.
+  /// The line is not valid JSON.
   case invalidJSON(JSONError)
-  /// A field that the request needs is not there.
+  /// A required field is missing.
   case missing(Field)
-  /// A field is there, with a value of the wrong kind.
+  /// A field has a value of the wrong type.
   case wrongType(Field)
   /// `type` names no request that this node serves; the slice is that name, still escaped.
   case unknownType(JSONSlice)
@@ -23,7 +22,7 @@ enum Refusal: Error {
   /// A record or a new key does not fit within `--max-log-bytes`.
   case memoryLimit
   /// Too many records wait above the high watermark.
-  case tooManyWait
+  case backlogFull
   /// A record would not fit into a message to another node.
   case tooLargeToReplicate
   /// The key of a commit would not fit into a message to another node.
@@ -49,14 +48,15 @@ enum Refusal: Error {
       .keyTooLongToReplicate:
       .malformedRequest
     case .unknownType: .notSupported
-    case .notInitialized, .memoryLimit, .tooManyWait, .noOffsetLeft, .recovering, .conflicted:
+    case .notInitialized, .memoryLimit, .backlogFull, .noOffsetLeft, .recovering,
+      .conflicted:
       .temporarilyUnavailable
     }
   }
 }
 
 extension Refusal.Field {
-  /// What its value must be.
+  /// A description of the expected value.
   var expectation: StaticString {
     switch self {
     case .dest, .type, .key: "a string"
@@ -71,48 +71,38 @@ extension Refusal.Field {
 }
 
 extension Refusal {
-  /// Emits the text of the answer, a string that names the field and what was expected of it.
+  /// Emits the `text` of the error reply.
   func emitText(into emitter: inout JSONEmitter, of text: RawSpan) {
+    guard case .unknownType(let name) = self, name.count <= Self.quotedTypeByteCountMax else {
+      return emitter.quoted(message)
+    }
+    // The name comes from a JSON string, so it is already escaped.
+    emitter.literal("\"unknown request type \\\"")
+    emitter.literal(text.extracting(name))
+    emitter.literal("\\\"\"")
+  }
+
+  private var message: String {
     switch self {
-    case .invalidJSON(let error):
-      emitter.quoted("the line is not valid JSON: \(error.description)")
+    case .invalidJSON(let error): "the line is not valid JSON: \(error.description)"
     case .missing(let field):
-      emitter.quoted("the field \"\(field.rawValue)\" is missing; expected \(field.expectation)")
-    case .wrongType(let field):
-      emitter.quoted("the field \"\(field.rawValue)\" must be \(field.expectation)")
-    case .unknownType(let name):
-      // The name is the contents of a string and so already in the form in which it is sent.
-      emitter.literal("\"unknown request type ")
-      if name.count <= Self.shownTypeByteCountMax {
-        emitter.literal("\\\"")
-        emitter.literal(text.extracting(name))
-        emitter.literal("\\\"")
-      }
-      emitter.literal("\"")
-    case .notInitialized:
-      emitter.quoted("the node has not been initialized; send \"init\" first")
-    case .notAMember:
-      emitter.quoted("\"node_id\" must be one of \"node_ids\"")
-    case .lineLimitTooLow(let minimum):
-      emitter.quoted("these nodes need a --max-line-bytes of at least \(minimum)")
-    case .memoryLimit:
-      emitter.quoted("the logs have reached their memory limit, --max-log-bytes")
-    case .keyTooLongToReplicate:
-      emitter.quoted("a key is too long to be passed on to other nodes")
-    case .recovering:
-      emitter.quoted("the node has lost its data and is fetching its records from the other nodes")
+      "the field \"\(field.rawValue)\" is missing; expected \(field.expectation)"
+    case .wrongType(let field): "the field \"\(field.rawValue)\" must be \(field.expectation)"
+    case .unknownType: "unknown request type "
+    case .notInitialized: "the node has not been initialized; send \"init\" first"
+    case .notAMember: "\"node_id\" must be one of \"node_ids\""
+    case .lineLimitTooLow(let minimum): "these nodes need a --max-line-bytes of at least \(minimum)"
+    case .memoryLimit: "the logs have reached their memory limit, --max-log-bytes"
+    case .keyTooLongToReplicate: "a key is too long to be passed on to other nodes"
+    case .recovering: "the node has lost its data and is fetching its records from the other nodes"
     case .conflicted:
-      emitter.quoted(
-        "the node has lost its data and assigned offsets twice, so it has stopped serving")
-    case .tooManyWait:
-      emitter.quoted("too many records wait for other nodes, which do not answer")
-    case .tooLargeToReplicate:
-      emitter.quoted("\"msg\" is too long or too deep to be passed on to other nodes")
-    case .noOffsetLeft:
-      emitter.quoted("the node has no offset left to give for this key")
+      "the node has lost its data and assigned offsets twice, so it has stopped serving"
+    case .backlogFull: "too many records wait for other nodes, which do not answer"
+    case .tooLargeToReplicate: "\"msg\" is too long or too deep to be passed on to other nodes"
+    case .noOffsetLeft: "the node has no offset left to give for this key"
     }
   }
 
-  /// Longer names are left out of the answer; they cannot be cut without cutting an escape.
-  private static let shownTypeByteCountMax = 64
+  /// Longer names are omitted from the reply, because truncating them could split an escape.
+  private static let quotedTypeByteCountMax = 64
 }

@@ -189,7 +189,7 @@ struct ReplyOpening: ~Copyable {
   /// Creates the empty opening of a node that has no name yet.
   init() {}
 
-  /// Creates the opening for a node's name, given as it stands between its quotes.
+  /// Creates the opening for a node's name, given as the contents of a JSON string.
   init(nodeID: RawSpan) {
     emitter.literal("{\"src\":\"")
     emitter.literal(nodeID)

@@ -6,7 +6,7 @@ struct ReportSchedule {
   private let interval: Double
   private(set) var due: Instant
 
-  /// A report each `interval` seconds, the first one so many after `start`.
+  /// Creates a schedule with a report every `interval` seconds after `start`.
   init(interval: Int, from start: Instant) {
     self.interval = Double(interval)
     due = start.advanced(bySeconds: self.interval)

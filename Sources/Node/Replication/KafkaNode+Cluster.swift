@@ -71,10 +71,10 @@ extension KafkaNode {
 
   /// Moves the replica's lines for standard error into the outbox.
   mutating func moveReplicaOutput(into outbox: inout Outbox) {
-    guard replica?.notes.isEmpty == false || replica?.errors.isEmpty == false else { return }
-    outbox.logLines += replica?.notes ?? []
+    guard replica?.logLines.isEmpty == false || replica?.errors.isEmpty == false else { return }
+    outbox.logLines += replica?.logLines ?? []
     outbox.errors += replica?.errors ?? []
-    replica?.notes = []
+    replica?.logLines = []
     replica?.errors = []
   }
 

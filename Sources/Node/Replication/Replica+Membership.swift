@@ -38,7 +38,7 @@ extension Replica {
   mutating func adoptIncarnation(of message: ReplicateMessage, from index: Int) {
     guard peers[index].incarnation != message.incarnation else { return }
     if peers[index].incarnation != nil {
-      notes.append(
+      logLines.append(
         "\(peers[index].displayName) has restarted without its data; returning its records")
     }
     peers[index].adopt(message.incarnation, logCount: logs.logCount)
@@ -49,7 +49,7 @@ extension Replica {
     }
   }
 
-  /// Draws the conclusions from what a message says about this node's incarnation.
+  /// Updates the membership from what a message reports about this node's incarnation.
   mutating func updateMembership(after message: ReplicateMessage, from index: Int) {
     if let conflict: Int64 = message.conflict {
       if conflict == local.incarnation || conflict == message.incarnation {
@@ -62,7 +62,7 @@ extension Replica {
     {
       guard membership != .recovering else { return }
       setMembership(.recovering)
-      notes.append(
+      logLines.append(
         "\(peers[index].displayName) knows another incarnation of this node, so this node has lost its "
           + "data; sends are refused until all nodes have returned its records")
       return
@@ -71,7 +71,7 @@ extension Replica {
     guard peers.allSatisfy(\.hasNothingToReturn) else { return }
     if membership == .recovering {
       setMembership(.member)
-      notes.append("all nodes have returned the records of this node; sends are accepted again")
+      logLines.append("all nodes have returned the records of this node; sends are accepted again")
     }
     // The end of `joining` needs no entry of its own: the first update from a peer implies it.
     membership = .member

@@ -28,7 +28,7 @@ extension Replica {
     // A sender that addresses another incarnation, or does not know of a conflict, learns it from the answer.
     let isMisaddressed: Bool = message.receiverIncarnation ?? local.incarnation != local.incarnation
     if isMisaddressed || peers[index].isHalted && message.conflict == nil {
-      peers[index].needsAnswer = true
+      peers[index].needsResponse = true
     } else if message.number != nil {
       var message: ReplicateMessage = message
       if !apply(&message, in: body, from: index, of: &table) {

@@ -40,7 +40,7 @@ extension Replica {
 }
 
 extension LogTable {
-  /// Returns the key of a log as a JSON string for standard error; a long key is cut.
+  /// Returns the key of a log as a JSON string for standard error; a long key is truncated.
   func quotedKey(of log: LogIndex) -> String {
     var key: [UInt8] = []
     appendKey(of: log, to: &key)

@@ -28,8 +28,8 @@ struct Replica: ~Copyable {
   var journal: ReplicaJournal = ReplicaJournal()
   /// How many earlier starts of this incarnation the journal records.
   var startCount: Int = 0
-  /// Lines for standard error, which the node takes out; `errors` are printed even with `--quiet`.
-  var notes: [String] = []
+  /// Lines for standard error, which the node moves to the outbox; `errors` are printed even with `--quiet`.
+  var logLines: [String] = []
   var errors: [String] = []
   /// Whether it has been reported that records of peers do not fit into memory.
   var hasReportedMemoryLimit: Bool = false
@@ -55,7 +55,7 @@ struct Replica: ~Copyable {
     self.options = options
   }
 
-  /// Returns the index in `peers` of the node with this name; nil for a stranger and for this node itself.
+  /// Returns the index in `peers` of the node with this name; nil for an unknown name and for this node.
   func peerIndex(named name: [UInt8]) -> Int? {
     peers.firstIndex { $0.name == name }
   }
@@ -76,7 +76,7 @@ extension Replica {
     _ payload: RawSpan, to key: RawSpan, in table: inout LogTable
   ) throws(Refusal) -> Appended {
     guard membership != .recovering else { throw .recovering }
-    guard logs.waitingByteCount < options.waitingByteCountMax else { throw .tooManyWait }
+    guard logs.waitingByteCount < options.waitingByteCountMax else { throw .backlogFull }
     guard canReplicate(payloadByteCount: payload.byteCount, key: key), Self.canNest(payload) else {
       throw .tooLargeToReplicate
     }

@@ -1,4 +1,4 @@
-/// A column of plain values that is filled, read and emptied over and over.
+/// A column of plain values that is reused for each batch.
 ///
 /// Unlike an array it cannot be copied, so an append does not check whether its memory is shared.
 ///
@@ -9,16 +9,16 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
   private var capacity: Int
   private(set) var count = 0
 
-  /// An empty column with room for `capacity` values; the room grows as it must.
+  /// Creates an empty column with an initial capacity.
   init(capacity: Int) {
-    precondition(capacity > 0, "a column has room for a value")
+    precondition(capacity > 0, "the capacity must be positive")
     self.capacity = capacity
     // SAFETY: nothing is read before it is written, since `count` is 0.
     unsafe base = .allocate(capacity: capacity)
   }
 
   deinit {
-    // SAFETY: this is the only owner, and its life ends here. Plain values need no deinitialisation.
+    // SAFETY: this is the only owner, and its lifetime ends here. Plain values need no deinitialisation.
     unsafe base.deallocate()
   }
 
@@ -28,13 +28,13 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
   subscript(index: Int) -> Value {
     @inline(__always)
     get {
-      precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such value")
+      precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "index out of range")
       // SAFETY: the precondition, in one unsigned comparison; the value is initialised.
       return unsafe base[index]
     }
     @inline(__always)
     set {
-      precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "no such value")
+      precondition(UInt(bitPattern: index) < UInt(bitPattern: count), "index out of range")
       // SAFETY: the precondition, in one unsigned comparison.
       unsafe base[index] = newValue
     }
@@ -59,7 +59,7 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
     count &+= 1
   }
 
-  /// Has `fill` append values as far as the present capacity allows.
+  /// Calls `fill` to append values up to the current capacity.
   ///
   /// Unlike a series of `append(_:)`, this keeps the count in a register.
   @inline(__always)
@@ -76,15 +76,14 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
   ///
   /// - Precondition: `count` is in `0...self.count`.
   mutating func truncate(to count: Int) {
-    precondition(count >= 0 && count <= self.count, "there are fewer values")
+    precondition(count >= 0 && count <= self.count, "the count is out of range")
     self.count = count
   }
 
-  /// Removes all values and keeps the memory, but no more than for `keptCapacity` values: one huge
-  /// batch must not hold memory for ever.
+  /// Removes all values, and retains memory for at most `capacityMax` of them.
   @inline(__always)
-  mutating func removeAll(keptCapacity: Int) {
-    if capacity > keptCapacity { self = BatchColumn(capacity: keptCapacity) }
+  mutating func removeAll(capacityMax: Int) {
+    if capacity > capacityMax { self = BatchColumn(capacity: capacityMax) }
     count = 0
   }
 

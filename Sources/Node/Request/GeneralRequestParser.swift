@@ -1,12 +1,11 @@
 import FastJSON
 import LinePipeline
 
-/// The general parser: makes a request of a line of any form, with fields in any order, any whitespace,
-/// and escapes anywhere.
+/// The general parser: it accepts fields in any order, any whitespace, and escapes anywhere.
 ///
-/// The line is read once. Every byte is checked, whatever is read or skipped; what is wrong with a
-/// field is remembered until the type of the request is known, because only then is it clear which
-/// fields matter. A field that occurs twice counts the last time (RFC 8259 §4 leaves that to us).
+/// The line is read once. Every byte is validated, even in skipped values. An error in a field is deferred
+/// until the request's type shows whether the field matters. Of duplicate fields the last counts, which RFC
+/// 8259 §4 allows.
 enum GeneralRequestParser {
   /// Parses the line of `text` that begins at `start` and ends with the text.
   ///
@@ -24,7 +23,7 @@ enum GeneralRequestParser {
       batch.entries.truncate(to: entryCount)
       batch.decodedKeys.removeSubrange(decodedCount...)
       if error.kind == .expectedObject { throw .notAnObject }
-      // The scanner counts from the start of the text; the reader of the message knows only the line.
+      // Positions in errors are relative to the start of the line.
       var inLine: JSONError = error
       inLine.offset -= start
       var sender = InvalidLineSender(text, from: start)
@@ -35,7 +34,7 @@ enum GeneralRequestParser {
     guard case .value(let source) = envelope.source, source.count > 0 else { throw .noSource }
     let messageID: JSONSlice? =
       if case .value(let id) = envelope.body.messageID { id.digits } else { nil }
-    // Without a destination there is none to take a name from before `init`.
+    // Before `init` the destination is the `src` of the reply; it is empty if it is missing.
     let destination =
       if case .value(let name) = envelope.destination { name } else {
         JSONSlice(start: start, end: start)
@@ -47,8 +46,8 @@ enum GeneralRequestParser {
   }
 }
 
-/// A field of a message as it was found.
-enum Found<Value> {
+/// The result of parsing one field of a message.
+enum ParsedField<Value> {
   case missing
   case wrongType
   case value(Value)
@@ -63,11 +62,11 @@ enum Found<Value> {
   }
 }
 
-/// A message (Maelstrom, `doc/protocol.md`, § Messages): who sends what to whom.
+/// A message (Maelstrom, `doc/protocol.md`, § Messages): its sender, its receiver and its body.
 private struct RequestEnvelope {
-  var source: Found<JSONSlice> = .missing
-  var destination: Found<JSONSlice> = .missing
-  var bodySlice: Found<JSONSlice> = .missing
+  var source: ParsedField<JSONSlice> = .missing
+  var destination: ParsedField<JSONSlice> = .missing
+  var bodySlice: ParsedField<JSONSlice> = .missing
   var body = RequestBody()
 
   mutating func read(
@@ -77,9 +76,9 @@ private struct RequestEnvelope {
     try scanner.beginObject()
     while let name = try scanner.nextName() {
       if scanner.matches(name, "src") {
-        source = try scanner.foundString()
+        source = try scanner.stringField()
       } else if scanner.matches(name, "dest") {
-        destination = try scanner.foundString()
+        destination = try scanner.stringField()
       } else if scanner.matches(name, "body") {
         body = RequestBody()
         if try scanner.peek() == .object {
@@ -87,7 +86,7 @@ private struct RequestEnvelope {
           try body.read(&scanner, into: &batch)
           bodySlice = .value(JSONSlice(start: start, end: scanner.position))
         } else {
-          bodySlice = try scanner.foundOther()
+          bodySlice = try scanner.skipWrongType()
         }
       } else {
         try scanner.skipValue()
@@ -96,7 +95,7 @@ private struct RequestEnvelope {
     try scanner.end()
   }
 
-  /// What the message asks for.
+  /// Returns the operation that the message requests.
   func operation(_ text: RawSpan) -> Request.Operation {
     do throws(Refusal) {
       _ = try destination.required(.dest)
@@ -104,7 +103,7 @@ private struct RequestEnvelope {
       let type = try body.type.required(.type)
       if case .wrongType = body.messageID { throw .wrongType(.messageID) }
       let scanner = JSONScanner(text)
-      // The order is that of how often they come.
+      // The most frequent types come first.
       if scanner.matches(type, "send") {
         let key = try body.key.required(.key)
         return .send(key: key, payload: PackedSlice(try body.message.required(.message)))
@@ -139,14 +138,14 @@ private struct RequestEnvelope {
 
 /// The body of a message: the fields of all requests, since they may come before the type.
 private struct RequestBody {
-  var type: Found<JSONString> = .missing
-  var messageID: Found<(digits: JSONSlice, number: Int64)> = .missing
-  var key: Found<Key> = .missing
-  var message: Found<JSONSlice> = .missing
-  var offsets: Found<EntryRange> = .missing
-  var keys: Found<EntryRange> = .missing
-  var nodeID: Found<JSONSlice> = .missing
-  var nodeIDs: Found<JSONSlice> = .missing
+  var type: ParsedField<JSONString> = .missing
+  var messageID: ParsedField<(digits: JSONSlice, number: Int64)> = .missing
+  var key: ParsedField<Key> = .missing
+  var message: ParsedField<JSONSlice> = .missing
+  var offsets: ParsedField<EntryRange> = .missing
+  var keys: ParsedField<EntryRange> = .missing
+  var nodeID: ParsedField<JSONSlice> = .missing
+  var nodeIDs: ParsedField<JSONSlice> = .missing
 
   mutating func read(
     _ scanner: inout JSONScanner, into batch: inout RequestBatch
@@ -155,23 +154,23 @@ private struct RequestBody {
     while let name = try scanner.nextName() {
       if scanner.matches(name, "type") {
         type =
-          try scanner.peek() == .string ? .value(try scanner.string()) : try scanner.foundOther()
+          try scanner.peek() == .string ? .value(try scanner.string()) : try scanner.skipWrongType()
       } else if scanner.matches(name, "msg_id") {
-        messageID = try scanner.foundInteger()
+        messageID = try scanner.integerField()
       } else if scanner.matches(name, "msg") {
         message = .value(try scanner.value())
       } else if scanner.matches(name, "key") {
         key =
           try scanner.peek() == .string
-          ? .value(batch.key(try scanner.string(), in: scanner)) : try scanner.foundOther()
+          ? .value(batch.key(try scanner.string(), in: scanner)) : try scanner.skipWrongType()
       } else if scanner.matches(name, "offsets") {
         offsets = try batch.readOffsets(&scanner)
       } else if scanner.matches(name, "keys") {
         keys = try batch.readKeys(&scanner)
       } else if scanner.matches(name, "node_id") {
-        nodeID = try scanner.foundString()
+        nodeID = try scanner.stringField()
       } else if scanner.matches(name, "node_ids") {
-        nodeIDs = try scanner.foundArrayOfStrings()
+        nodeIDs = try scanner.stringArrayField()
       } else {
         try scanner.skipValue()
       }
@@ -180,23 +179,23 @@ private struct RequestBody {
 }
 
 extension JSONScanner {
-  /// Steps over a value that is of the wrong kind.
-  fileprivate mutating func foundOther<Value>() throws(JSONError) -> Found<Value> {
+  /// Skips a value of the wrong type.
+  fileprivate mutating func skipWrongType<Value>() throws(JSONError) -> ParsedField<Value> {
     try skipValue()
     return .wrongType
   }
 
-  /// Reads a string, and finds the wrong kind in any other value.
-  fileprivate mutating func foundString() throws(JSONError) -> Found<JSONSlice> {
-    guard try peek() == .string else { return try foundOther() }
+  /// Reads a field that must be a string.
+  fileprivate mutating func stringField() throws(JSONError) -> ParsedField<JSONSlice> {
+    guard try peek() == .string else { return try skipWrongType() }
     return .value(try string().slice)
   }
 
-  /// Reads an integer of 64 bits: the digits it is written in, and what they say.
-  fileprivate mutating func foundInteger() throws(JSONError) -> Found<
+  /// Reads a field that must be a 64-bit integer, and returns its digits and its value.
+  fileprivate mutating func integerField() throws(JSONError) -> ParsedField<
     (digits: JSONSlice, number: Int64)
   > {
-    guard try peek() == .number else { return try foundOther() }
+    guard try peek() == .number else { return try skipWrongType() }
     let start = position
     var matcher = JSONMatcher(bytes, from: start)
     if let number = matcher.plainInteger(), matcher.isNext(",") || matcher.isNext("}") {
@@ -215,8 +214,8 @@ extension JSONScanner {
   }
 
   /// Checks that a value is an array of strings.
-  fileprivate mutating func foundArrayOfStrings() throws(JSONError) -> Found<JSONSlice> {
-    guard try peek() == .array else { return try foundOther() }
+  fileprivate mutating func stringArrayField() throws(JSONError) -> ParsedField<JSONSlice> {
+    guard try peek() == .array else { return try skipWrongType() }
     let start = position
     var areStrings = true
     try beginArray()
@@ -236,7 +235,7 @@ extension JSONString {
 }
 
 extension RequestBatch {
-  /// The key that a string of the text says; decoded into the batch's memory if it holds escapes.
+  /// Returns the key of a string, which is decoded into the batch's memory if it has escapes.
   fileprivate mutating func key(_ string: JSONString, in scanner: borrowing JSONScanner) -> Key {
     guard string.hasEscapes else {
       return Key(
@@ -245,8 +244,8 @@ extension RequestBatch {
     let start = decodedKeys.count
     scanner.decode(string, into: &decodedKeys)
     var word: UInt64 = 0
-    for (place, byte) in decodedKeys[start...].prefix(8).enumerated() {
-      word |= UInt64(byte) << UInt64(place * 8)
+    for (index, byte) in decodedKeys[start...].prefix(8).enumerated() {
+      word |= UInt64(byte) << UInt64(index * 8)
     }
     return Key(
       word: word, slice: JSONSlice(start: start, end: decodedKeys.count), isDecoded: true)
@@ -255,33 +254,33 @@ extension RequestBatch {
   /// Reads an object whose members are integers of 64 bits.
   fileprivate mutating func readOffsets(
     _ scanner: inout JSONScanner
-  ) throws(JSONError) -> Found<EntryRange> {
-    guard try scanner.peek() == .object else { return try scanner.foundOther() }
+  ) throws(JSONError) -> ParsedField<EntryRange> {
+    guard try scanner.peek() == .object else { return try scanner.skipWrongType() }
     let first = entries.count
-    // If a name occurs twice only the last value counts, also in that it may be a wrong one.
-    var wrongNames: Set<Int> = []
+    // Of duplicate names only the last counts, so only its value must be an integer.
+    var nonIntegerNames: Set<Int> = []
     try scanner.beginObject()
     while let name = try scanner.nextName() {
       let key = key(name, in: scanner)
       var offset: Int64 = 0
-      if case .value(let integer) = try scanner.foundInteger() {
+      if case .value(let integer) = try scanner.integerField() {
         offset = integer.number
       } else {
-        wrongNames.insert(name.quoted.start)
+        nonIntegerNames.insert(name.quoted.start)
       }
       entries.append(KeyAndOffset(key: key, name: name.quoted, offset: offset))
     }
     removeDuplicateKeys(from: first, in: scanner.bytes)
     let range = first..<entries.count
-    let areIntegers = !range.contains { wrongNames.contains(entries[$0].name.start) }
+    let areIntegers = !range.contains { nonIntegerNames.contains(entries[$0].name.start) }
     return areIntegers ? .value(EntryRange(range)) : .wrongType
   }
 
   /// Reads an array of strings.
   fileprivate mutating func readKeys(
     _ scanner: inout JSONScanner
-  ) throws(JSONError) -> Found<EntryRange> {
-    guard try scanner.peek() == .array else { return try scanner.foundOther() }
+  ) throws(JSONError) -> ParsedField<EntryRange> {
+    guard try scanner.peek() == .array else { return try scanner.skipWrongType() }
     let first = entries.count
     var areStrings = true
     try scanner.beginArray()

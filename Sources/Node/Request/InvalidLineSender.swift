@@ -1,47 +1,43 @@
 import FastJSON
 import Platform
 
-// Who sent a line that is not valid JSON? A wrong answer is worse than none: Maelstrom listens no more
-// to a node that answers a client that has not asked, and a client that is told of another request's
-// failure believes it. So the line is read as a sequence of members, and what is believed is this:
+// A misdirected error reply is worse than none: Maelstrom stops reading a node that replies to a client without
+// a pending request, and a client would attribute the error to another request. So the line is parsed as a
+// sequence of members, by these rules:
 //
-// - A member counts if it is whole: after `{` or `,` a name, a colon and a value, each valid by itself,
-//   and then `,` or `}`. So `"src":"c1" "c9",` names no sender.
-// - `src` counts only before the first fault: up to there the line is valid, and where it stands is
-//   certain. After a fault the brackets may be other ones than the sender meant.
-// - What is not whole is stepped over as one member, from the `{` or `,` before it to the `,` or `}`
-//   after it, as quotes and brackets show, which have to match in kind. A backslash outside of quotes
-//   shows that the quotes are out of step, and then nothing is believed.
-// - Of a name that occurs twice the last counts, as in a line that is valid; even if that one is not
-//   whole or of a wrong kind, and then there is none.
-// - `msg_id` is a member of `body`, which is a member of the message; names may be written with escapes,
-//   as everywhere. The message ends with the line. A line that was cut off is not answered.
+// - A member counts only if it is well-formed: `{` or `,`, a valid name, a colon, a valid value, and then `,`
+//   or `}`. So `"src":"c1" "c9",` names no sender.
+// - `src` counts only before the first error, because the nesting is uncertain after it.
+// - A malformed member is skipped up to the next `,` or `}`, by matching quotes and brackets. A backslash outside
+//   of quotes shows that the quotes are unbalanced, and the line is then dropped.
+// - Of duplicate names the last counts, as in a valid line, even if it is malformed or has the wrong type.
+// - `msg_id` must be a member of `body`. Names may contain escapes. A truncated line gets no reply.
 //
-// Each byte is looked at three times at most: as a member of the body, as one of the message, and when
-// it is stepped over. Hardly any line is read in this way, so nothing here is done for speed.
+// Each byte is read at most three times: in the body, in the message, and when it is skipped. Invalid lines
+// are rare, so this code is not optimised.
 
-/// Finds the sender of a line that is not valid JSON, and the number of the request.
+/// Finds the sender of a line that is not valid JSON, and the `msg_id` of the request.
 ///
 /// A payload with a bad escape or invalid UTF-8 makes the whole line invalid. Without an error reply, its
 /// sender would wait five seconds.
 struct InvalidLineSender: ~Escapable {
   private let text: RawSpan
   private var position: Int
-  /// Whether something has been stepped over.
-  private var isAfterFault = false
+  /// Whether a malformed member has been skipped.
+  private var isAfterError = false
 
   private var source: JSONSlice?
   private var destination: JSONSlice?
   private var messageID: JSONSlice?
 
-  /// The line begins at `start` and ends with the text.
+  /// Creates a parser for the line from `start` to the end of `text`.
   @_lifetime(copy text)
   init(_ text: RawSpan, from start: Int) {
     self.text = text
     position = start
   }
 
-  /// The members that are looked for.
+  /// The members that matter.
   private enum Field {
     case source, destination, body, messageID, other
   }
@@ -49,7 +45,7 @@ struct InvalidLineSender: ~Escapable {
   /// Reads the line, and returns a request that refuses it; nil if the sender is not certain.
   mutating func request(refusedFor error: JSONError) -> Request? {
     guard advance(over: "{"), readMembers(depth: 1) else { return nil }
-    skipBlanks()
+    skipWhitespace()
     guard position == text.byteCount, let source, source.count > 0, let destination, let messageID
     else { return nil }
     return Request(
@@ -69,7 +65,7 @@ struct InvalidLineSender: ~Escapable {
       forget(field)
       if let field, readValue(of: field, depth: depth), isNext(",") || isNext("}") { continue }
       forget(field)
-      isAfterFault = true
+      isAfterError = true
       guard let end = endOfMember(from: start) else { return false }
       position = end
     } while advance(over: ",")
@@ -78,7 +74,7 @@ struct InvalidLineSender: ~Escapable {
 
   /// Reads the name of a member; nil if there is none that is valid.
   private mutating func readName(depth: Int) -> Field? {
-    skipBlanks()
+    skipWhitespace()
     var scanner = JSONScanner(text, from: position)
     guard let name = try? scanner.string() else { return nil }
     position = scanner.position
@@ -93,13 +89,13 @@ struct InvalidLineSender: ~Escapable {
   /// - Returns: whether both are valid.
   private mutating func readValue(of field: Field, depth: Int) -> Bool {
     guard advance(over: ":") else { return false }
-    skipBlanks()
+    skipWhitespace()
     if field == .body, advance(over: "{") { return readMembers(depth: 2) }
     var scanner = JSONScanner(text, from: position, depth: depth)
     guard let value = try? scanner.value() else { return false }
     position = value.end
     switch field {
-    case .source: if !isAfterFault { source = contents(of: value) }
+    case .source: if !isAfterError { source = contents(of: value) }
     case .destination: destination = contents(of: value)
     case .messageID: messageID = scanner.integer(in: value)?.digits
     case .body, .other: break
@@ -107,7 +103,7 @@ struct InvalidLineSender: ~Escapable {
     return true
   }
 
-  /// Takes back what a member has said.
+  /// Discards the value of a field.
   private mutating func forget(_ field: Field?) {
     switch field {
     case .source: source = nil
@@ -117,17 +113,16 @@ struct InvalidLineSender: ~Escapable {
     }
   }
 
-  /// What stands between the quotes of a valid value; nil if it is no string.
+  /// Returns the contents of a valid value between its quotes; nil if it is not a string.
   private func contents(of value: JSONSlice) -> JSONSlice? {
     guard text.byte(at: value.start) == UInt8(ascii: "\"") else { return nil }
     return JSONSlice(start: value.start + 1, end: value.end - 1)
   }
 
-  /// Where a member ends that begins at `start`, whatever it holds: at the comma after it, or at the
-  /// brace that closes what it is a member of.
+  /// Returns the position of the comma or closing brace after the possibly malformed member at `start`.
   private func endOfMember(from start: Int) -> Int? {
     var next = start
-    // The brackets that close what is open, the innermost last.
+    // The expected closing brackets, the innermost last.
     var closing: [UInt8] = []
     while next < text.byteCount {
       let byte = text.byte(at: next)
@@ -152,7 +147,7 @@ struct InvalidLineSender: ~Escapable {
     return nil
   }
 
-  /// The position after the closing quote of what begins with a quote at `start`.
+  /// Returns the position after the closing quote of the possibly invalid string at `start`.
   private func endOfString(from start: Int) -> Int? {
     var next = start + 1
     while next < text.byteCount {
@@ -165,20 +160,20 @@ struct InvalidLineSender: ~Escapable {
     return nil
   }
 
-  /// Steps over whitespace and, if it comes next, a byte.
+  /// Skips whitespace, and then the byte if it comes next.
   private mutating func advance(over byte: Unicode.Scalar) -> Bool {
     guard isNext(byte) else { return false }
     position += 1
     return true
   }
 
-  /// Steps over whitespace and tells whether a byte comes next.
+  /// Skips whitespace, and returns whether the byte comes next.
   private mutating func isNext(_ byte: Unicode.Scalar) -> Bool {
-    skipBlanks()
+    skipWhitespace()
     return position < text.byteCount && text.byte(at: position) == UInt8(ascii: byte)
   }
 
-  private mutating func skipBlanks() {
+  private mutating func skipWhitespace() {
     while position < text.byteCount {
       switch text.byte(at: position) {
       case 0x20, 0x09, 0x0D, 0x0A: position += 1

@@ -22,7 +22,7 @@ struct KeyFilter: ~Copyable {
   }
 
   deinit {
-    // SAFETY: this is the only owner, and its life ends here.
+    // SAFETY: this is the only owner, and its lifetime ends here.
     unsafe stamps.deallocate()
   }
 

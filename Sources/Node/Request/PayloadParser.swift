@@ -6,7 +6,7 @@ enum PayloadParser {
   /// A payload is nested in the body, which is nested in the message.
   private static var depth: Int { 2 }
 
-  /// Steps over the value at the matcher's position; returns nil if there is no valid value.
+  /// Skips the value at the matcher's position; returns nil if there is no valid value.
   @inline(__always)
   static func parse(_ matcher: inout JSONMatcher) -> JSONSlice? {
     let start: Int = matcher.position

@@ -1,9 +1,9 @@
 import FastJSON
 
-/// One parsed request: what is asked, by whom, and under which number.
+/// One parsed request: its operation, its sender and its `msg_id`.
 ///
 /// A request holds no bytes. Its slices are positions in the text that it was parsed from, so it is
-/// of use only together with that text, and costs a few stores to make.
+/// valid only together with that text, and creating it takes a few stores.
 struct Request {
   private let packedSource: PackedSlice
   private let packedDestination: PackedSlice
@@ -20,10 +20,10 @@ struct Request {
     self.operation = operation
   }
 
-  /// The client, as it stands between the quotes of `src`: still escaped, and so sent back.
+  /// The contents of `src`, still escaped, which the reply copies.
   var source: JSONSlice { packedSource.slice }
 
-  /// The node it is meant for, as it stands between the quotes of `dest`.
+  /// The contents of `dest`, still escaped.
   var destination: JSONSlice { packedDestination.slice }
 
   /// The digits of `msg_id`; empty if the request has none.
@@ -31,7 +31,7 @@ struct Request {
 
   /// The requests of Maelstrom's kafka workload (`doc/workloads.md`, § Kafka).
   enum Operation {
-    /// `init`: the name of the node, as it stands between its quotes, and the array of all names.
+    /// `init`: the name of the node, still escaped, and the array of all names.
     case initialize(nodeID: PackedSlice, nodeIDs: PackedSlice)
     /// `send`: appends `payload`, any JSON value, to the log of `key`.
     case send(key: Key, payload: PackedSlice)
@@ -41,9 +41,9 @@ struct Request {
     case commitOffsets(EntryRange)
     /// `list_committed_offsets`: for each entry, the committed offset of a key.
     case listCommittedOffsets(EntryRange)
-    /// `replicate`: what another node has to say, an object; and the type, as in `unknownType`.
+    /// `replicate`: the body of another node's message, and the contents of its `type`.
     case replicate(body: PackedSlice, type: PackedSlice)
-    /// Something that is answered with an error.
+    /// A request that gets an error reply.
     case refuse(Refusal)
   }
 }
@@ -63,7 +63,7 @@ struct PackedSlice {
   var slice: JSONSlice { JSONSlice(start: Int(start), end: Int(start) &+ Int(count)) }
 }
 
-/// Which entries of its batch a request has.
+/// The indices of a request's entries in its batch.
 struct EntryRange {
   private let first: UInt32
   private let end: UInt32

@@ -25,10 +25,10 @@ extension RequestBatch {
     // A power of two, and at least twice the number of entries.
     let slotCount: Int = 2 << (Int.bitWidth - (end - first - 1).leadingZeroBitCount)
     for _ in 0..<slotCount { keySlots.append(Self.freeSlot) }
-    defer { keySlots.removeAll(keptCapacity: Self.retainedSlotCountMax) }
+    defer { keySlots.removeAll(capacityMax: Self.retainedSlotCountMax) }
 
-    // The distinct entries gather in `kept..<end`.
-    var kept: Int = end
+    // The distinct entries gather in `distinctStart..<end`.
+    var distinctStart: Int = end
     for index in (first..<end).reversed() {
       let entry: KeyAndOffset = entries[index]
       var slot: Int = Int(truncatingIfNeeded: hash(entry.key, in: text)) & (slotCount - 1)
@@ -38,13 +38,13 @@ extension RequestBatch {
         slot = (slot + 1) & (slotCount - 1)
       }
       guard keySlots[slot] == Self.freeSlot else { continue }
-      kept -= 1
-      entries[kept] = entry
-      keySlots[slot] = UInt32(kept)
+      distinctStart -= 1
+      entries[distinctStart] = entry
+      keySlots[slot] = UInt32(distinctStart)
     }
-    guard kept > first else { return }
-    for index in kept..<end { entries[first + index - kept] = entries[index] }
-    entries.truncate(to: first + end - kept)
+    guard distinctStart > first else { return }
+    for index in distinctStart..<end { entries[first + index - distinctStart] = entries[index] }
+    entries.truncate(to: first + end - distinctStart)
   }
 
   @inline(__always)

@@ -5,17 +5,17 @@ import Platform
 
 /// Parsed requests that wait to be executed, and the keys that they name.
 ///
-/// A batch is filled from one text and executed before that text changes. Its memory is used again
-/// for the next one, so that once it has grown to the size of the traffic nothing is allocated.
+/// A batch is filled from one text and executed before that text changes. The next batch reuses its memory,
+/// so nothing is allocated in the steady state.
 struct RequestBatch: MessageBatch, ~Copyable {
-  /// How many requests, and entries, there is room for at first.
+  /// The initial capacity for requests and for entries.
   private static let initialCapacity = 256
-  /// How many requests, entries, and bytes of decoded keys, the memory that is kept has room for.
-  private static let keptRequestCountMax = 4 * 1024
-  private static let keptEntryCountMax = 16 * 1024
-  private static let keptKeyByteCountMax = 256 * 1024
+  /// The capacities that are retained between batches.
+  private static let retainedRequestCountMax = 4 * 1024
+  private static let retainedEntryCountMax = 16 * 1024
+  private static let retainedKeyByteCountMax = 256 * 1024
 
-  /// The requests, in the order in which they came.
+  /// The requests, in order of arrival.
   var requests = BatchColumn<Request>(capacity: initialCapacity)
   /// The entries of polls, commits and lists; an operation holds its range.
   var entries = BatchColumn<KeyAndOffset>(capacity: initialCapacity)
@@ -25,13 +25,13 @@ struct RequestBatch: MessageBatch, ~Copyable {
   var keySlots: BatchColumn<UInt32> = BatchColumn(capacity: initialCapacity)
   let keyHash: KeyHash = KeyHash(seed: .random(in: .min ... .max))
   /// The bytes of keys that held escapes.
-  var decodedKeys: [UInt8] = [] { didSet { hasMore = true } }
+  var decodedKeys: [UInt8] = [] { didSet { hasRareContents = true } }
   /// Messages of peers that are decoded already, with the indices of their requests.
   var replicateMessages: [(request: Int, message: ReplicateMessage)] = [] {
-    didSet { hasMore = true }
+    didSet { hasRareContents = true }
   }
   /// Whether there may be decoded keys or messages of peers, which is rare.
-  private var hasMore = false
+  private var hasRareContents = false
   /// How many bytes of lines the requests were parsed from.
   var byteCount = 0
   private let passByAddress = PassByAddress()
@@ -52,15 +52,15 @@ struct RequestBatch: MessageBatch, ~Copyable {
   @inline(__always)
   mutating func removeAll() {
     byteCount = 0
-    requests.removeAll(keptCapacity: Self.keptRequestCountMax)
-    entries.removeAll(keptCapacity: Self.keptEntryCountMax)
-    if hasMore { removeMore() }
+    requests.removeAll(capacityMax: Self.retainedRequestCountMax)
+    entries.removeAll(capacityMax: Self.retainedEntryCountMax)
+    if hasRareContents { removeRareContents() }
   }
 
   @inline(never)
-  private mutating func removeMore() {
-    decodedKeys.removeAll(keepingCapacity: decodedKeys.capacity <= Self.keptKeyByteCountMax)
+  private mutating func removeRareContents() {
+    decodedKeys.removeAll(keepingCapacity: decodedKeys.capacity <= Self.retainedKeyByteCountMax)
     replicateMessages.removeAll()
-    hasMore = false
+    hasRareContents = false
   }
 }

@@ -1,7 +1,7 @@
 import FastJSON
 import LinePipeline
 
-/// The fast path for requests whose fields stand in any order, with any whitespace between them.
+/// The fast path for requests with fields in any order, with any whitespace between them.
 ///
 ///     { "src": "c2", "body": { "msg": 1, "msg_id": 2, "type": "send", "key": "5" }, "dest": "n0" }
 ///
@@ -101,7 +101,7 @@ private enum BodyField: UInt8 {
   }
 }
 
-/// Which fields an object has had, a bit each.
+/// A bit set of the fields that have been read.
 private struct SeenFields<Field: RawRepresentable<UInt8>> {
   private var bits: UInt32 = 0
 
@@ -181,7 +181,7 @@ private struct PlainBody {
     return matcher.advance(overSpacesAnd: "}") ? matcher.position : nil
   }
 
-  /// What the fields ask for; nil if they are not those of one request.
+  /// Returns the requested operation; nil if the fields do not form a request.
   @inline(__always)
   func operation(_ text: RawSpan) -> Request.Operation? {
     let type = JSONMatcher(text, from: type.start)
@@ -203,7 +203,7 @@ private struct PlainBody {
 }
 
 extension JSONMatcher {
-  /// Reads a plain string that is next, opening quote and all.
+  /// Reads a plain string, including its opening quote.
   @inline(__always)
   fileprivate mutating func quotedPlainString() -> JSONSlice? {
     advance(over: "\"") ? plainString() : nil

@@ -100,7 +100,7 @@ import Testing
         let body = Body(type, of: try json(members))
         let number = try client.send(body, to: name)
         network.run(for: .seconds(1))
-        let answer = try client.takeAnswer(to: number)
+        let answer = try client.takeReply(to: number)
         let list = answer.flatMap { $0["messages"] == .null ? $0["value"] : $0["messages"] }
         let values = try? list?.decode([RawJSON].self)
         for value in 0..<sum {

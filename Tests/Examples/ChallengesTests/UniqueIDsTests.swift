@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 256, 257, 1_000, 1 << 22])
-  func thereIsRoomForManyNodes(_ nodeCount: Int) throws {
+  func largeClustersGetDistinctIdentifiers(_ nodeCount: Int) throws {
     var given: Set<Int> = []
     for nodeIndex in Set([0, 1, 255, 256, nodeCount - 1]).filter({ $0 < nodeCount }) {
       var ids = try #require(UniqueIDs(nodeIndex: nodeIndex, of: nodeCount, time: 1 << 40))

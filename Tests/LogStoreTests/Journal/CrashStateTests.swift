@@ -34,9 +34,8 @@ import Testing
 
   @Test(arguments: mutations)
   func aMutationIsDetected(mutation: SimulatedFiles.Mutation) {
-    var random = SeededGenerator("aWrongChangeIsNoticed, \(mutation)")
-    // Some mutations matter only under a fault, and not in every run. The test fails if none of 120
-    // runs detects the mutation.
+    // Some mutations matter only under a fault, and not in every run. The seeds are fixed, so the test fails
+    // only if a change makes the check miss the mutation in all 120 runs.
     let scenarios = Self.scenarios.filter { scenario in
       switch mutation {
       case .syncRetried, .noRewriting: scenario.failingSync != nil
@@ -47,7 +46,7 @@ import Testing
       }
     }
     let isDetected = (0..<120).contains { round in
-      let random = SeededGenerator(seed: random.next())
+      let random = SeededGenerator(seed: UInt64(round))
       let proof = CrashProof(scenarios[round % scenarios.count], mutation: mutation, random)
       return proof.violation != nil
     }

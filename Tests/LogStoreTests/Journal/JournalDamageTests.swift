@@ -42,7 +42,7 @@ import Testing
   func aBitFlippedAtAnyByteIsDetected(isClosed: Bool) throws {
     let disk = isClosed ? disk : diskBeforeClosing
     #expect(files.count == 3)
-    var cutCount = 0
+    var tornTailCount = 0
     for (path, index) in files {
       for position in disk.files[index].cached.indices {
         for bit in Effort.isExhaustive ? Array(0..<8) : [position % 8] {
@@ -55,9 +55,9 @@ import Testing
           case .damaged(let file, _, _), .unknownVersion(let file, _): #expect(file == path)
           case nil:
             // No later frame proves that the last one was durable, so it is treated as torn.
-            cutCount += 1
-            #expect(outcome.cut?.file == path)
-            #expect(outcome.cut?.wholeFrameCount == 0)
+            tornTailCount += 1
+            #expect(outcome.tornTail?.file == path)
+            #expect(outcome.tornTail?.intactFrameCount == 0)
             #expect(outcome.entries.count == (isClosed ? entries.count : entries.count - 2))
           default: Issue.record("\(String(describing: outcome.error))")
           }
@@ -66,7 +66,7 @@ import Testing
     }
     // The last frame is the checkpoint of `close`, or else the last batch.
     let last = FrameHeader.byteCount + (isClosed ? 0 : 5 + 12 + 1 + 20 + 5 + 8 + 1)
-    #expect(cutCount == (Effort.isExhaustive ? 8 : 1) * last)
+    #expect(tornTailCount == (Effort.isExhaustive ? 8 : 1) * last)
   }
 
   @Test func aFileTruncatedAtAnyByteIsDetected() throws {
@@ -94,7 +94,7 @@ import Testing
         damaged.files[file.index].cached += [UInt8](repeating: 0, count: count)
         let outcome = damaged.recover()
         if number == files.count - 1 {
-          #expect(outcome.cut?.byteCount == count)
+          #expect(outcome.tornTail?.byteCount == count)
           #expect(outcome.entries == entries)
         } else {
           #expect(outcome.error != nil)
@@ -168,8 +168,8 @@ import Testing
         #expect(error.hasSuffix("although a later frame shows that it was durable"))
       } else {
         #expect(outcome.entries.count == number)
-        #expect(outcome.cut?.wholeFrameCount == 5 - number)
-        #expect(outcome.cut?.byteCount == (6 - number) * frame)
+        #expect(outcome.tornTail?.intactFrameCount == 5 - number)
+        #expect(outcome.tornTail?.byteCount == (6 - number) * frame)
       }
     }
   }
@@ -184,7 +184,7 @@ import Testing
         let (inspection, _) = try inspect(damaged)
         let outcome = damaged.recover()
         #expect(inspection.refusal == outcome.error)
-        #expect(inspection.cut == outcome.cut)
+        #expect(inspection.tornTail == outcome.tornTail)
         #expect(inspection.files.count == 3)
       }
     }
@@ -201,7 +201,7 @@ import Testing
     let (inspection, found) = try inspect(disk)
     #expect(found == entries)
     #expect(inspection.refusal == nil)
-    #expect(inspection.cut == nil)
+    #expect(inspection.tornTail == nil)
     #expect(inspection.files.map(\.number) == [1, 2, 3])
     #expect(inspection.counts.recordCount == 7)
     // Seven batches and the checkpoint of `close`.

@@ -47,7 +47,7 @@ import Testing
       if round % 2 == 0 || policy == .every(.milliseconds(1)) { try journal.close() }
     }
     let journal = try open(options, expecting: sent)
-    #expect(journal.recovery.cut == nil)
+    #expect(journal.recovery.tornTail == nil)
     #expect(journal.recovery.fileCount > 3)
     let counts = journal.recovery.counts
     #expect(counts.recordCount + counts.commitCount + counts.otherCount == sent.count)
@@ -186,7 +186,7 @@ import Testing
       ("", "/n0: Not a directory"),
     ] {
       let error = error { try open(in: path + parent) }
-      #expect(error?.description == "cannot use as a directory \(path)\(text)")
+      #expect(error?.description == "cannot use the directory \(path)\(text)")
     }
   }
 

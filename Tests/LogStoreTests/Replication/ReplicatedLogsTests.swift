@@ -132,8 +132,8 @@ import Testing
         let body = batch.block.bytes(from: start, to: end)
         #expect(ReplicationEntry(kind, body) == entry)
         #expect(ReplicationEntry.key(in: body).array == key)
-        let cut = batch.block.bytes(from: start, to: start + 19)
-        #expect(ReplicationEntry(kind, cut) == nil)
+        let truncated = batch.block.bytes(from: start, to: start + 19)
+        #expect(ReplicationEntry(kind, truncated) == nil)
       }
     }
     let zeros = [UInt8](repeating: 0, count: 20)

@@ -40,11 +40,11 @@ import Testing
   }
 
   @Test func recoveryIsReportedAndACleanShutdownLeavesNoTornTail() throws {
-    for count in 0..<3 {
+    for (count, records) in ["0 records", "1 record", "2 records"].enumerated() {
       let node = try start()
       try node.expect([.send("\"x\"", at: count)])
       let errors = try node.end()
-      #expect(errors.contains("n0 recovered \(count) records and 0 commits from \(directory.path)"))
+      #expect(errors.contains("n0 recovered \(records) and 0 commits from \(directory.path)"))
       #expect(!errors.contains("truncated"))
     }
   }
@@ -122,7 +122,7 @@ import Testing
     let path = directory.path + "/missing"
     #expect(
       try problem(path).contains(
-        "the journal in \(path) cannot be used: cannot use as a directory \(path): No such file"))
+        "the journal in \(path) cannot be used: cannot use the directory \(path): No such file"))
   }
 
   @Test func aFatalErrorIsPrintedEvenIfQuietAndWithoutControlCharacters() throws {
@@ -132,7 +132,7 @@ import Testing
     #expect(message.unicodeScalars.count { $0.value < 0x20 } == 1)
   }
 
-  @Test func theNameOfANodeIsEscapedInNotesAndInspections() throws {
+  @Test func theNameOfANodeIsEscapedInLogLinesAndInspections() throws {
     let node = try NodeProcess(["--data-dir", directory.path])
     try node.exchange(
       #"{"src":"c","dest":"n","body":{"type":"init","node_id":"\u001b\n","node_ids":["\u001b\n"]}}"#
@@ -145,7 +145,7 @@ import Testing
   @Test func aFileInsteadOfTheDirectoryIsReported() throws {
     let path = directory.path + "/file"
     try Data().write(to: URL(fileURLWithPath: path))
-    #expect(try problem(path).contains("cannot use as a directory \(path): Not a directory"))
+    #expect(try problem(path).contains("cannot use the directory \(path): Not a directory"))
   }
 
   @Test(.enabled(if: geteuid() != 0, "root may write anywhere"))

@@ -79,9 +79,7 @@ import Testing
     }
     let node = try start([])
     try check(&known, sentValues, on: node)
-    let recordCount = known.reduce(0) { $0 + $1.values.count }
     #expect(answeredCount > 0)
-    print("\(Self.killCount) kills, \(answeredCount) answers, \(recordCount) records")
   }
 
   /// Records what a reply acknowledges.

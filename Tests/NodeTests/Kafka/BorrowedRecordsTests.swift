@@ -5,9 +5,9 @@ import Testing
 /// Records that a reply is borrowed, and not given a copy of, are the right ones also when it leaves late.
 ///
 /// Method: keys get records of all sizes and are polled from anywhere, all lines at once, so that the logs
-/// have grown by megabytes before a reply is put together; each is what arrays of records say.
+/// have grown by megabytes before a reply is put together; each equals the reply of a naive model.
 @Suite struct BorrowedRecordsTests {
-  @Test func repliesThatLeaveLateHoldWhatWasPolled() {
+  @Test func delayedRepliesContainThePolledRecords() {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(8) {
       var logs = [[String]](repeating: [], count: 3)

@@ -31,11 +31,11 @@ import Testing
     ])
   }
 
-  /// Beyond 16 KiB a key is kept apart from others; the first of all may be such a one.
+  /// Beyond 16 KiB a key is stored in its own chunk; the first of all may be such a one.
   @Test(arguments: [
     (20_000, 9), (9, 20_000), (16_385, 9), (16_384, 9), (16_385, 16_384), (70_000, 20_000),
   ])
-  func longKeysAreToldApartInWhateverOrderTheyCome(_ first: Int, _ second: Int) {
+  func longKeysAreDistinguishedInAnyOrder(_ first: Int, _ second: Int) {
     let a = String(repeating: "a", count: first)
     let b = String(repeating: "b", count: second)
     func send(_ key: String, _ offset: Int) -> Turn { .send("\(offset)", to: key, at: offset) }
@@ -61,7 +61,7 @@ import Testing
     expectConversation(turns)
   }
 
-  @Test func commitForAKeyWithoutALogIsKeptAndItsOffsetsStillBeginAtZero() {
+  @Test func commitForAKeyWithoutALogIsStoredAndItsOffsetsStillBeginAtZero() {
     expectConversation([
       .commit(#"{"k":41}"#),
       .list(#"["k"]"#, gives: #"{"k":41}"#),

@@ -9,7 +9,7 @@ import Testing
 /// The whole node in this process: the pipeline, the kafka service and a host without descriptors, in
 /// virtual time.
 ///
-/// Method: what a real process says of random traffic is held against this in `WorkerTests`; here the
+/// Method: the replies of a real process to random traffic are compared with this in `WorkerTests`; here the
 /// twin is the node without a pipeline, and the time is moved by hand.
 @Suite struct KafkaPipelineTests {
   private let clock = SimulatedClock()
@@ -41,16 +41,16 @@ import Testing
       host.send(piece)
       rest.removeFirst(piece.count)
       if random.oneIn(3) { _ = worker.turn() }
-      replies += host.takeOutput()
+      replies += host.removeOutput()
     }
     host.endInput()
     while worker.turn() == .served {}
     #expect(worker.turn() == .ended(.inputEnded))
-    replies += host.takeOutput()
+    replies += host.removeOutput()
     #expect(replies == expected)
   }
 
-  @Test func statisticsAreSaidWhenTheyAreDue() throws {
+  @Test func statisticsArePrintedWhenTheyAreDue() throws {
     var worker = worker(statisticsInterval: 10)
     host.send((initLine() + "\n").utf8)
     #expect(worker.turn() == .served)
@@ -58,10 +58,10 @@ import Testing
     let start = clock.now
     for (seconds, count) in [(9.999, 0), (10, 1), (15, 1), (45, 2), (49.999, 2), (50, 3)] {
       clock.move(to: start.advanced(bySeconds: seconds))
-      let expected: Worker.Turn = count > host.notes.count ? .served : .idle
+      let expected: Worker.Turn = count > host.logLines.count ? .served : .idle
       #expect([worker.turn(), worker.turn()] == [expected, .idle])
-      #expect(host.notes.count == count)
+      #expect(host.logLines.count == count)
     }
-    #expect(try #require(host.notes.first).hasPrefix("requests=1 init=1 send=0"))
+    #expect(try #require(host.logLines.first).hasPrefix("requests=1 init=1 send=0"))
   }
 }

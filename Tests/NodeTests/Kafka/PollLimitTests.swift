@@ -4,7 +4,7 @@ import Testing
 /// A reply to a poll holds as many bytes of records as `--max-poll-bytes` allows, over all of its
 /// keys, and its first record always.
 ///
-/// Counted is what stands between the brackets of each key: `[0,"a"],[1,"b"]`.
+/// The limit counts the bytes between the brackets of each key: `[0,"a"],[1,"b"]`.
 @Suite struct PollLimitTests {
   /// The records of a few keys, by the bytes that a poll sends for each.
   typealias Arrangement = [[Int]]
@@ -12,7 +12,7 @@ import Testing
   /// What a reply holds: of each key how many records, from the first on.
   ///
   /// Said the other way round than the node does it: of all that is there the records are taken one by
-  /// one, in the order of the reply, and each is kept if with it the reply is within the limit.
+  /// one, in the order of the reply, and each is included if the reply stays within the limit.
   static func expectedCounts(_ arrangement: Arrangement, limit: Int) -> [Int] {
     var counts = arrangement.map { _ in 0 }
     for (key, sizes) in arrangement.enumerated() {
@@ -73,7 +73,7 @@ import Testing
 
   /// One to three keys of up to two records, each of them small or not; the third is always the same but
   /// with `EFFORT=10`.
-  @Test func everyArrangementOfSmallRecordsKeepsEveryLimit() {
+  @Test func everyArrangementOfSmallRecordsRespectsEveryLimit() {
     let keys: [[Int]] = [[], [7], [20], [7, 7], [7, 20], [20, 7]]
     for first in keys {
       for second in keys {
@@ -85,18 +85,18 @@ import Testing
     }
   }
 
-  /// Records that stand in a segment of their own, logs of several segments, in every order of keys.
+  /// Records that lie in a segment of their own, logs of several segments, in every order of keys.
   @Test(arguments: [
     [[10, 20_000], [10], [20_000]], [[20_000], [10, 20_000], [10]],
     [[10], [20_000, 10], [20_000, 20_000]], [[70_000, 10, 70_000], [10], [70_000]],
     [[16_384, 16_385], [16_385, 16_384]],
     [Array(repeating: 8_000, count: 10), [1_000], [66_000, 10]],
   ])
-  func recordsOfManySegmentsKeepEveryLimit(_ arrangement: Arrangement) {
+  func recordsOfManySegmentsRespectEveryLimit(_ arrangement: Arrangement) {
     for limit in Self.limits(of: arrangement) { Self.expectReply(arrangement, limit: limit) }
   }
 
-  @Test func recordsOfAnySizeKeepAnyLimit() {
+  @Test func recordsOfAnySizeRespectAnyLimit() {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(15) {
       let arrangement: Arrangement = (0..<4).map { _ in

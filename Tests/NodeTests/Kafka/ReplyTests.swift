@@ -34,7 +34,7 @@ import Testing
   }
 
   /// Replies around all sizes at which the output may have to grow.
-  @Test func repliesOfEverySizeAreWhole() {
+  @Test func repliesOfEverySizeAreComplete() {
     var node = NodeInProcess.initialized()
     for count in Array(0..<80) + [4_000, 4_096, 8_192, 65_536, 300_000] {
       let key = String(repeating: "k", count: count)

@@ -6,7 +6,7 @@ import Testing
 @testable import LogStore
 @testable import Node
 
-/// The line of statistics: what it says, and that it is said.
+/// The line of statistics: its contents, and when it is printed.
 @Suite(.waiting) struct StatisticsReportTests {
   @Test func lineNamesEverything() throws {
     var report = StatisticsReport()
@@ -36,17 +36,17 @@ import Testing
     #expect(rest.dropFirst() == ["longest_batch=17", "log_memory_limit=5000"])
   }
 
-  @Test func statisticsAreToldOnStandardErrorSoOften() throws {
+  @Test func statisticsArePrintedAtTheGivenInterval() throws {
     let start = Date.now
     let node = try NodeProcess(["--stats", "1"]).initialized()
     let send = Turn.send("12345", at: 0)
     try node.expect([send])
-    var told = ""
+    var reported = ""
     _ = eventually {
-      told += node.readErrors()
-      return told.contains("requests=2")
+      reported += node.readErrors()
+      return reported.contains("requests=2")
     }
-    let lines = told.split(separator: "\n")
+    let lines = reported.split(separator: "\n")
     let line = try #require(lines.first { $0.contains("requests=2") })
     #expect(line.hasPrefix("maelstrom-kafka: requests=2 init=1 send=1 poll=0 commit=0 list=0"))
     let inputByteCount = initLine().utf8.count + 1 + send.requestLine().utf8.count

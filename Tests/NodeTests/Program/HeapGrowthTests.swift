@@ -8,18 +8,18 @@ import Testing
 /// were requested (proc(5), `VmFlags` of smaps).
 @Suite(.waiting) struct HeapGrowthTests {
   /// Returns the size in KiB of the heap regions that have that flag.
-  private static func markedSize(of process: pid_t) throws -> Int {
+  private static func flaggedSize(of process: pid_t) throws -> Int {
     // The file reports no size, so it must be read to its end.
     let file = try #require(FileHandle(forReadingAtPath: "/proc/\(process)/smaps"))
     let map = String(decoding: try #require(try file.readToEnd()), as: UTF8.self)
-    var (isHeap, size, marked) = (false, 0, 0)
+    var (isHeap, size, flagged) = (false, 0, 0)
     for line in map.split(separator: "\n") {
       let words = line.split(separator: " ")
       if words.first?.contains("-") == true { isHeap = words.last == "[heap]" }
       if words.first == "Size:" { size = Int(words[1]) ?? 0 }
-      if words.first == "VmFlags:", isHeap, words.contains("hg") { marked += size }
+      if words.first == "VmFlags:", isHeap, words.contains("hg") { flagged += size }
     }
-    return marked
+    return flagged
   }
 
   @Test(.enabled(if: FileManager.default.fileExists(atPath: "/sys/kernel/mm/transparent_hugepage")))
@@ -27,7 +27,7 @@ import Testing
     let node = try NodeProcess().initialized()
     // Each record is below malloc's threshold for a separate mapping.
     for offset in 0..<500 { try node.expect([.send(letters(100_000), at: offset)]) }
-    let marked = try Self.markedSize(of: node.id)
-    #expect(marked > 40_000)
+    let flagged = try Self.flaggedSize(of: node.id)
+    #expect(flagged > 40_000)
   }
 }

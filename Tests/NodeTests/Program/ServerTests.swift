@@ -17,7 +17,7 @@ import Testing
     // polls until its reader had consumed the current reply.
     let polls = Array(repeating: Turn.poll(records: "[0,\(letters(30_000))]"), count: 20)
     try node.feed(polls.requests)
-    #expect(node.isReadable(within: NodeProcess.patience))
+    #expect(node.isReadable(within: NodeProcess.timeLimit))
     usleep(1_200_000)
     var replies = try node.exchange(poll.requestLine().utf8)
     #expect(replies.popLast() == poll.replyLine())
@@ -53,7 +53,7 @@ import Testing
     #expect(try node.expectExit(1).contains(problem))
   }
 
-  @Test func closedStandardErrorHarmsNothing() throws {
+  @Test func closedStandardErrorIsHarmless() throws {
     let node = try NodeProcess(errors: .closed).initialized()
     expectSame(try node.exchange("bad\n\(poll.requestLine())".utf8), [poll.replyLine()])
     try node.end()

@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: [SIGTERM, SIGINT])
-  func busyNodeAnswersWhatItHasReadInWholeLines(_ signal: Int32) throws {
+  func busyNodeAnswersWhatItHasReadInCompleteLines(_ signal: Int32) throws {
     let node = try NodeProcess(["--quiet"]).initialized()
     let block = [Turn].sends(at: 0..<500).requests
     try node.write(block)
@@ -75,7 +75,7 @@ import Testing
     (.nonblockingPipe, [], 4_000, false), (.nonblockingPipe, ["--threads", "1"], 100, false),
     (.socket, [], 4_000, true), (.socket, ["--reply-deadline", "60"], 4_000, false),
   ])
-  func readerThatTakesLittleAtATimeGetsEverything(
+  func slowReaderGetsEverything(
     _ output: NodeProcess.End, _ arguments: [String], _ byteCount: Int, _ isBusy: Bool
   ) throws {
     let node = try NodeProcess(["--quiet"] + arguments, output: output).initialized()
@@ -88,7 +88,7 @@ import Testing
     } else {
       try node.feed(polls.requests)
     }
-    #expect(node.isReadable(within: NodeProcess.patience))
+    #expect(node.isReadable(within: NodeProcess.timeLimit))
     usleep(50_000)
     node.send(SIGTERM)
     node.readSlowly(byteCount: byteCount, pauseMicroseconds: 100_000, until: .now + 1.3)
@@ -98,7 +98,7 @@ import Testing
   }
 
   /// The node also gives up on a reader that stalls after making some progress.
-  @Test func readerThatStallsLaterIsGivenUp() throws {
+  @Test func readerThatStallsLaterIsAbandoned() throws {
     let node = try stalled(NodeProcess())
     node.send(SIGTERM)
     node.readSlowly(byteCount: 10_000, pauseMicroseconds: 100_000, until: .now + 1)
@@ -150,7 +150,7 @@ import Testing
     try node.expectExit(0)
   }
 
-  @Test func stalledReaderIsGivenUpAlsoWhereTheAlarmWasBlockedOrIgnored() throws {
+  @Test func stalledReaderIsAbandonedEvenIfTheAlarmWasBlockedOrIgnored() throws {
     for inheritance in [
       NodeProcess.Inheritance(blocked: [SIGALRM, SIGUSR1]),
       NodeProcess.Inheritance(ignored: [SIGALRM, SIGUSR1]),
@@ -193,13 +193,14 @@ import Testing
     let turns = [Turn].sendAndPoll(letters(3 << 19))
     try node.initialized().expect([turns[0]])
     try node.write(turns[1].requestLine())
-    #expect(node.isReadable(within: NodeProcess.patience))
+    #expect(node.isReadable(within: NodeProcess.timeLimit))
     return node
   }
 
   /// Expects that a node exits within a second of a signal.
   ///
-  /// The best of ten tries counts, since the machine may be busy.
+  /// The best of ten attempts counts, since a busy machine can delay any one of them. A node that waits for a
+  /// longer timeout is late every time.
   private func expectQuickExit(
     _ status: Int32, after signal: Int32 = SIGTERM, _ start: () throws -> NodeProcess
   ) throws {

@@ -150,7 +150,7 @@ import Testing
         line += Array(#""list_committed_offsets","msg_id":1}}"#.utf8)
       case 6, 7:
         if let index = line.indices.randomElement(using: &traffic.random) {
-          line[index] = traffic.random.pick(Harm.bytes)
+          line[index] = traffic.random.pick(Corruption.bytes)
         }
       default: break
       }

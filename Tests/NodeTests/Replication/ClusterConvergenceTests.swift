@@ -1,4 +1,3 @@
-import Foundation
 import Maelstrom
 import TestSupport
 import Testing
@@ -8,7 +7,7 @@ import Testing
 ///
 /// Clients send requests while the network is repeatedly partitioned and healed. After the final
 /// heal only the nodes send messages. Time is virtual, so the figures are the same on every
-/// machine; `FIGURES=1` prints all of them for perf-notes.md.
+/// machine; `ReplicationBenchmarks` prints all of them.
 @Suite struct ClusterConvergenceTests {
   struct Figures {
     /// Seconds, in order.
@@ -32,7 +31,8 @@ import Testing
         duration: .seconds(8), rate: rate)
       let simulation = try ClusterSimulation(plan, seed: seed)
       try simulation.run()
-      #expect(simulation.checker.failures.isEmpty, "seed \(seed)")
+      try simulation.network.require(
+        simulation.checker.failures.isEmpty, "\(simulation.checker.failures)")
       messageCount += simulation.network.serverMessageCount
       requestCount += simulation.requestCount
       let time = try #require(simulation.convergenceTime, "seed \(seed)")
@@ -57,26 +57,4 @@ import Testing
     }
   }
 
-  @Test(.enabled(if: ProcessInfo.processInfo.environment["FIGURES"] != nil))
-  func print() throws {
-    let latencies: [(String, Latency)] = [
-      ("0", .constant(.zero)), ("10 ms exponential", .exponential(mean: .milliseconds(10))),
-      ("100 ms exponential", .exponential(mean: .milliseconds(100))),
-    ]
-    for nodeCount in [2, 3, 5] {
-      for (name, latency) in latencies {
-        for partitionInterval in [300, 3_000] {
-          let figures = try Self.measure(
-            nodeCount: nodeCount, rate: 200, latency: latency,
-            partitionInterval: .milliseconds(partitionInterval), seeds: 0..<100)
-          Swift.print(
-            "nodes=\(nodeCount) latency=\(name) cuts every \(partitionInterval) ms:",
-            String(
-              format: "%.2f s, p90 %.2f s, p99 %.2f s, longest %.2f s; %.3f messages an operation",
-              figures.quantile(50), figures.quantile(90), figures.quantile(99),
-              figures.quantile(100), figures.messagesPerOperation))
-        }
-      }
-    }
-  }
 }

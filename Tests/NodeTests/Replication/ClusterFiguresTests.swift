@@ -1,4 +1,3 @@
-import Foundation
 import Maelstrom
 import TestSupport
 import Testing
@@ -8,14 +7,14 @@ import Testing
 /// Measures how many messages a cluster needs, and how long a record takes to become visible
 /// everywhere.
 ///
-/// Time is virtual, so the figures are the same on every machine. `FIGURES=1` prints all of them
-/// for perf-notes.md; otherwise one of each kind is checked against its limit.
+/// Time is virtual, so the figures are the same on every machine. One of each kind is checked against
+/// its limit here, and `ReplicationBenchmarks` prints all of them.
 @Suite struct ClusterFiguresTests {
   struct Figures {
     var messagesPerOperation = 0.0
     /// Milliseconds until a record could be polled at every node.
     var median = 0.0
-    var late = 0.0
+    var p99 = 0.0
     /// The number of offsets used per record.
     var offsetsPerRecord = 0.0
   }
@@ -48,7 +47,8 @@ import Testing
       }
     }
     try simulation.run()
-    #expect(simulation.checker.failures.isEmpty)
+    try simulation.network.require(
+      simulation.checker.failures.isEmpty, "\(simulation.checker.failures)")
     var figures = Figures()
     figures.messagesPerOperation =
       Double(simulation.network.serverMessageCount) / Double(simulation.requestCount)
@@ -56,7 +56,7 @@ import Testing
     times.sort()
     if !times.isEmpty {
       figures.median = times[times.count / 2]
-      figures.late = times[times.count * 99 / 100]
+      figures.p99 = times[times.count * 99 / 100]
     }
     return figures
   }
@@ -69,36 +69,7 @@ import Testing
     #expect(figures.messagesPerOperation <= 0.1)
     // Offsets stay as dense as the traffic allows.
     #expect(figures.offsetsPerRecord <= 2)
-    if nodeCount == 2 { #expect(figures.late <= 100) }
+    if nodeCount == 2 { #expect(figures.p99 <= 100) }
   }
 
-  @Test(.enabled(if: ProcessInfo.processInfo.environment["FIGURES"] != nil))
-  func print() throws {
-    func line(_ title: String, _ figures: Figures) {
-      Swift.print(
-        title,
-        String(
-          format:
-            "%.3f messages an operation, seen after %.0f ms, p99 %.0f ms, %.2f offsets a record",
-          figures.messagesPerOperation, figures.median, figures.late, figures.offsetsPerRecord))
-    }
-    for nodeCount in [2, 3, 5] {
-      for rate in [10, 100, 500, 1_000, 5_000] {
-        line("nodes=\(nodeCount) rate=\(rate)", try Self.measure(nodeCount: nodeCount, rate: rate))
-      }
-    }
-    for interval in [5, 10, 20, 45, 100, 400] as [Int64] {
-      line(
-        "nodes=2 rate=1000 interval=\(interval)",
-        try Self.measure(nodeCount: 2, rate: 1_000, interval: interval))
-    }
-    for mean in [10, 100] {
-      for nodeCount in [2, 3, 5] {
-        line(
-          "nodes=\(nodeCount) rate=1000 latency=\(mean) exponential",
-          try Self.measure(
-            nodeCount: nodeCount, rate: 1_000, latency: .exponential(mean: .milliseconds(mean))))
-      }
-    }
-  }
 }

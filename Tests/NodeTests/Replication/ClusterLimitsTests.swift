@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: [String(repeating: "k", count: 1_600), String(repeating: #"\n"#, count: 800)])
-  func aCommitWhoseKeyCannotBeReplicatedIsRefusedAsAWhole(key: String) {
+  func aCommitWhoseKeyCannotBeReplicatedIsRefusedEntirely(key: String) {
     let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 2_000 }
     let commit = Turn.commit(#"{"k":1,"\#(key)":1}"#)
     cluster.expect(0, .refused(commit.request, "a key is too long to be passed on to other nodes"))

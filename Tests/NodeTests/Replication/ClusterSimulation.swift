@@ -144,7 +144,7 @@ final class ClusterSimulation {
     if pass(silenceLimit, until: { self.isConverged || self.hasConflict }) {
       convergenceTime = network.time - end
     }
-    guard pass(silenceLimit, until: { self.network.isAtRest }) else {
+    guard pass(silenceLimit, until: { self.network.isQuiescent }) else {
       return checker.fail("the cluster is not silent \(silenceLimit) after the last fault")
     }
     if hasConflict { try checkConflict() } else { try checkFinalState() }
@@ -230,17 +230,17 @@ final class ClusterSimulation {
     case 0: network.partition(Array(names[..<1]), Array(names[1...]))
     case 1:
       network.partition(Array(names[..<(names.count / 2)]), Array(names[(names.count / 2)...]))
-    case 2: network.cut(from: names[0], to: names[1])
+    case 2: network.blockLink(from: names[0], to: names[1])
     case 3:
       // Each node receives only from its predecessor.
       for (index, sender) in names.enumerated() {
         for distance in 2..<max(names.count, 2) {
-          network.cut(from: sender, to: names[(index + distance) % names.count])
+          network.blockLink(from: sender, to: names[(index + distance) % names.count])
         }
       }
     case 4:
       for (index, name) in names.enumerated() {
-        for other in names[..<index] { network.cut(between: name, and: other) }
+        for other in names[..<index] { network.blockLink(between: name, and: other) }
       }
     default: break
     }
@@ -354,7 +354,7 @@ final class ClusterSimulation {
     let number = try client.send(body, to: "n\(node)")
     network.run(for: .zero)
     do {
-      if let answer = try client.takeAnswer(to: number) {
+      if let answer = try client.takeReply(to: number) {
         try checker.record(answer, to: request, from: node)
       } else if network.isRunning("n\(node)") {
         checker.fail("node \(node) does not answer \(request)")
@@ -392,7 +392,7 @@ final class ClusterSimulation {
     }
     let number = try client.send(Body("poll", ["offsets": ["k0": 0]]), to: "n0")
     network.run(for: .zero)
-    if (try? client.takeAnswer(to: number)) != nil { checker.fail("the wiped node still serves") }
+    if (try? client.takeReply(to: number)) != nil { checker.fail("the wiped node still serves") }
   }
 
   /// Reads all logs and commits from every node once the cluster is quiescent.
@@ -411,7 +411,7 @@ final class ClusterSimulation {
     if network.serverMessageCount != before {
       checker.fail("polls and lists caused messages between nodes")
     }
-    if client.hasHeardStray { checker.fail("a node answers what was not asked") }
+    if client.hasUnmatchedReply { checker.fail("a node answers what was not asked") }
     for error in states.flatMap(\.errors) { checker.fail(error) }
     checker.finish()
   }

@@ -63,9 +63,9 @@ import Testing
   func anInvalidMessageIsReportedAndDroppedWithoutEffect(_ body: String, _ reason: String) {
     #expect(cluster.receive(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)
     #expect(cluster.inFlight.isEmpty)
-    let notes = cluster.nodes[1].host.notes
-    #expect(notes.count == 1)
-    #expect(notes[0].hasPrefix("dropped a message from another node: \(reason)"))
+    let logLines = cluster.nodes[1].host.logLines
+    #expect(logLines.count == 1)
+    #expect(logLines[0].hasPrefix("dropped a message from another node: \(reason)"))
     // Valid messages of that node are still accepted.
     _ = cluster.ask(0, #""type":"send","key":"k","msg":1"#)
     cluster.deliver()
@@ -77,7 +77,7 @@ import Testing
     let body = Self.log(#""key":"k","floor":4,"records":[[0,5]]"#)
     #expect(cluster.receive(#"{"src":"\#(source)","dest":"n1","body":{\#(body)}}"#, to: 1).isEmpty)
     #expect(
-      cluster.nodes[1].host.notes.first?.hasPrefix(
+      cluster.nodes[1].host.logLines.first?.hasPrefix(
         "dropped a message from another node: its sender is not in \"node_ids\"") == true)
   }
 
@@ -92,7 +92,7 @@ import Testing
       "batch":1,"session":9,"type":"replic\u0061te"},"dest":"n1","src":"n\u0030"}
       """#.split(separator: "\n").joined().replacing(#""a ]" ]"#, with: #""a ]"]"#)
     _ = cluster.receive(line, to: 1)
-    #expect(cluster.nodes[1].host.notes.isEmpty)
+    #expect(cluster.nodes[1].host.logLines.isEmpty)
     cluster.expect(1, .poll(records: #"[0,"a ]"]"#))
   }
 
@@ -103,7 +103,7 @@ import Testing
   func recordsMayComeWithSpace(record: String) {
     let body = Self.log(#""key":"k","floor":4,"records":[\#(record)]"#)
     _ = cluster.receive(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1)
-    #expect(cluster.nodes[1].host.notes.isEmpty)
+    #expect(cluster.nodes[1].host.logLines.isEmpty)
     cluster.expect(1, .poll(records: #"[0,"a \\\" b"]"#))
   }
 

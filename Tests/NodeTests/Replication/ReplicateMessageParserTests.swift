@@ -51,7 +51,7 @@ import Testing
   func aCorruptedLineIsParsedAlikeOrNotMatched(_ line: String) {
     var random = SeededGenerator()
     var matchCount = 0
-    for line in Harm.inOneByte(Array(line.utf8), sampling: 2, &random) {
+    for line in Corruption.inOneByte(Array(line.utf8), sampling: 2, &random) {
       guard let matched = ParsedMessage.matched(line + [LineFeed.byte]) else { continue }
       matchCount += 1
       #expect(matched == .read(Array(line.prefix { $0 != LineFeed.byte })), "\(line.text)")

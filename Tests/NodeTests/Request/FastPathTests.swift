@@ -66,17 +66,17 @@ import Testing
   }
 
   @Test(arguments: FastPath.allCases)
-  func aLineFeedEndsTheLineWhereverItStands(_ path: FastPath) {
+  func aLineFeedEndsTheLineAtAnyPosition(_ path: FastPath) {
     for line in path.lines {
-      for place in 0...(line.lastIndex(of: UInt8(ascii: "}")) ?? 0) {
-        var harmed = line
-        harmed.insert(LineFeed.byte, at: place)
-        #expect(path.read(harmed) == nil, "\(harmed.text)")
+      for position in 0...(line.lastIndex(of: UInt8(ascii: "}")) ?? 0) {
+        var corrupted = line
+        corrupted.insert(LineFeed.byte, at: position)
+        #expect(path.read(corrupted) == nil, "\(corrupted.text)")
       }
     }
   }
 
-  /// The window of the canonical parser may end at any place.
+  /// The window of the canonical parser may end at any position.
   @Test func namesAndListsOfEachLengthAreReadAlike() {
     var lines: [String] = []
     for length in 0...300 {
@@ -104,20 +104,22 @@ import Testing
   }
 
   @Test(arguments: [(FastPath.canonical, 2_000, 10), (.unordered, 4_000, 100)])
-  func randomlyHarmedRequestsAreReadAlike(_ path: FastPath, lineCount: Int, acceptedCountMin: Int) {
+  func randomlyCorruptedRequestsAreReadAlike(
+    _ path: FastPath, lineCount: Int, acceptedCountMin: Int
+  ) {
     var random = SeededGenerator()
     var traffic = Traffic(random, wildPercentage: 0)
     let lines = path.lines
     let count = (0..<Effort.rounds(lineCount)).count { _ in
       var line = path == .canonical ? Array(traffic.next().text.utf8) : random.pick(lines)
-      for _ in 0..<Int.random(in: 1...3, using: &random) { Harm.atRandom(&line, &random) }
+      for _ in 0..<Int.random(in: 1...3, using: &random) { Corruption.atRandom(&line, &random) }
       return isAccepted(line, by: path)
     }
     #expect(count > Effort.rounds(acceptedCountMin))
   }
 
   /// A node with fast paths gives the replies of one without, and serves the next line.
-  @Test func everyFaultIsAnsweredAlike() {
+  @Test func everyCorruptionIsAnsweredAlike() {
     var random = SeededGenerator()
     let next = #"{"id":1,"src":"c9","dest":"n0","body":{"offsets":{},"type":"poll","msg_id":8}}"#
     let answer = #"{"src":"n0","dest":"c9","body":{"type":"poll_ok","msgs":{},"in_reply_to":8}}"#
@@ -125,10 +127,10 @@ import Testing
     for line in FastPath.canonical.lines + FastPath.unordered.lines + [Array(initLine().utf8)] {
       var fast = NodeInProcess.initialized(.fast)
       var general = NodeInProcess.initialized(.general)
-      for harmed in Harm.inOneByte(line, sampling: 6, &random) {
-        let replies = fast.serve(harmed + ending).lines
-        if replies != general.serve(harmed + ending).lines || replies.last != answer {
-          Issue.record("\(harmed.text): \(replies)")
+      for corrupted in Corruption.inOneByte(line, sampling: 6, &random) {
+        let replies = fast.serve(corrupted + ending).lines
+        if replies != general.serve(corrupted + ending).lines || replies.last != answer {
+          Issue.record("\(corrupted.text): \(replies)")
         }
       }
       #expect(fast.dropped == general.dropped)

@@ -3,7 +3,7 @@ import Testing
 /// How requests may be written, and what is refused.
 ///
 /// Method: tables of whole lines, or of bodies, and the replies of an initialized node, byte for
-/// byte. The tables are run with and without the guess before the general parser.
+/// byte. The tables are run with and without the fast paths before the general parser.
 @Suite struct GeneralRequestParserTests {
   // MARK: Form
 

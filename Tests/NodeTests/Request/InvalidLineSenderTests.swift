@@ -2,10 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The sender of a line that is not JSON is told so, where the line still shows who that is.
+/// The sender of a line that is not JSON gets an error reply, if the line still identifies it.
 @Suite struct InvalidLineSenderTests {
-  /// A broken rule, the members that break it, and the position of the fault in them.
-  private static let faults: [String: [String: Int]] = [
+  /// A broken rule, the members that break it, and the position of the error in them.
+  private static let brokenRules: [String: [String: Int]] = [
     "no such escape": [#""msg":"\x""#: 8, #""key":"k\q""#: 9, #""ke\q":"k""#: 4],
     #"\\u needs four hexadecimal digits"#: [#""msg":"\u12""#: 11, #""msg":"\u12G4""#: 11],
     "control characters in strings must be escaped": [
@@ -23,9 +23,9 @@ import Testing
     "expected a name in quotes": [#""msg":{a:1}"#: 7, #""msg":{"a":1,}"#: 13],
   ]
 
-  @Test func senderIsToldWhatIsWrongWhereAndNothingIsStored() {
+  @Test func theSenderGetsTheErrorAndItsOffsetAndNothingIsStored() {
     let start = #"{"id":3,"src":"c1","dest":"n0","body":{"key":"k","#.utf8.count
-    for (rule, members) in Self.faults {
+    for (rule, members) in Self.brokenRules {
       for (member, position) in members {
         let text = "the line is not valid JSON: \(rule) at byte \(start + position)"
         // After another line: positions count from the start of their own line.
@@ -40,7 +40,7 @@ import Testing
     }
   }
 
-  /// Sequences of bytes that are no UTF-8, in a payload, a key, a name and an ignored value.
+  /// Sequences of bytes that are not UTF-8, in a payload, a key, a name and an ignored value.
   @Test(
     arguments: [
       [0x80], [0xBF], [0xC0, 0x80], [0xC1, 0xBF], [0xC3], [0xE0, 0x80, 0x80], [0xE2, 0x82],
@@ -99,9 +99,9 @@ import Testing
       ])
   }
 
-  /// Lines with a fault, and who may be answered under which number; nil: nobody.
+  /// Lines with an error, and who gets the reply with which `msg_id`; nil if nobody does.
   @Test(arguments: [
-    // A member counts if it is whole.
+    // A member counts if it is well-formed.
     (#"{"src":"c1" "c9","dest":"n0","body":{"msg_id":2}}"#, nil),
     (#"{"src":"c1","src":"c2" "c9","dest":"n0","body":{"msg_id":2}}"#, nil),
     (#"{"src":"c1":"c9","dest":"n0","body":{"msg_id":2}}"#, nil),
@@ -117,7 +117,7 @@ import Testing
     (#"{"src":"c1","dest":"n0","body":{"msg_id":2} 5}"#, nil),
     (#"{"src":"c1","dest":"n0" "body":{"msg_id":2}}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":2,}}"#, "c1 2"),
-    // A sender counts before the fault only.
+    // A sender counts before the error only.
     (#"{"body":{"msg":01,"msg_id":2},"src":"c1","dest":"n0"}"#, nil),
     (#"{"x":01,"src":"c1","dest":"n0","body":{"msg_id":2}}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg":01,"msg_id":2},"src":"c9"}"#, nil),
@@ -139,7 +139,7 @@ import Testing
     (#"{"src":"c1","dest":"n0","body":{"msg_id":-9223372036854775808,x}}"#, "c1 \(Int64.min)"),
     // Names may be written with escapes.
     (#"{"sr\u0063":"c1","d\u0065st":"n0","b\u006fdy":{"msg":01,"msg\u005fid":2}}"#, "c1 2"),
-    // What is not whole is stepped over as a member, and more than one of them may be.
+    // What is not well-formed is skipped as a member, and more than one of them may be.
     (
       #"{"src":"c1","dest":"n0","body":{"key":"\q","x":{"msg_id":9},"msg":[01],"msg_id":2}}"#,
       "c1 2"
@@ -151,7 +151,7 @@ import Testing
     (#"{"src":"c1","dest":"n0","body":{"key":"a\","msg":"b\","msg_id":2}}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg":01,"msg_id":2}}{"src":"c9"}"#, nil),
   ])
-  func onlyWholeMembersAreBelieved(_ line: String, _ sender: String?) {
+  func onlyWellFormedMembersCount(_ line: String, _ sender: String?) {
     var node = NodeInProcess.initialized()
     let replies = node.replies(to: line)
     if let sender {
@@ -167,9 +167,9 @@ import Testing
     }
   }
 
-  /// Valid lines with names and numbers in them, at places where they mean nothing, that must not be
+  /// Valid lines with names and numbers in them, at positions where they mean nothing, that must not be
   /// taken for the sender's.
-  private static let linesToHarm = [
+  private static let linesToCorrupt = [
     #"{"id":1,"src":"c1","dest":"n0","body":{"key":"k","msg":5,"type":"send","msg_id":7}}"#,
     #"{"src":"c1","dest":"n0","x":{"src":"c9"},"body":{"msg":{"src":"c9","msg_id":99},"msg_id":7}}"#,
     #"{"dest":"n0","src":"c1","body":{"msg_id":7,"msg":"\",\"src\":\"c9\",\"msg_id\":99,\"","key":"k"}}"#,
@@ -179,61 +179,61 @@ import Testing
   ]
 
   /// Whatever happens to one byte or one token of a valid line: who is answered is named before the
-  /// fault, by a whole member, and the number is that of a whole member.
-  @Test(arguments: linesToHarm)
-  func answerToAHarmedLineIsForWhoItNamesBeforeTheFault(_ line: String) throws {
+  /// fault, by a well-formed member, and the number is that of a well-formed member.
+  @Test(arguments: linesToCorrupt)
+  func theReplyGoesToTheSenderNamedBeforeTheError(_ line: String) throws {
     var random = SeededGenerator()
     let line = Array(line.utf8)
-    let harmed = Harm.inOneByte(line, sampling: 3, &random) + Harm.inOneToken(line)
-    let count = try harmed.count(where: isAnsweredRightly)
+    let corrupted = Corruption.inOneByte(line, sampling: 3, &random) + Corruption.inOneToken(line)
+    let count = try corrupted.count(where: isAnsweredRightly)
     #expect(count > 100)
   }
 
-  /// The same where a line is harmed several times at random.
-  @Test func answerToALineHarmedManyTimesIsForWhoItNamesBeforeTheFault() throws {
+  /// The rule also holds if a line is corrupted several times at random.
+  @Test func theReplyGoesToTheSenderNamedBeforeTheFirstOfManyErrors() throws {
     var random = SeededGenerator()
     var count = 0
     for _ in 0..<Effort.rounds(1_500) {
-      var line = Array(random.pick(Self.linesToHarm).utf8)
+      var line = Array(random.pick(Self.linesToCorrupt).utf8)
       for _ in 0..<Int.random(in: 2...4, using: &random) {
         guard random.oneIn(4) else {
-          Harm.atRandom(&line, &random)
+          Corruption.atRandom(&line, &random)
           continue
         }
-        // A stretch of the line once more, at another place.
-        let place = Int.random(in: 0..<line.count, using: &random)
-        let end = Int.random(in: place...min(place + 20, line.count), using: &random)
-        line.insert(contentsOf: line[place..<end], at: .random(in: 0..<line.count, using: &random))
+        // A stretch of the line once more, at another position.
+        let index = Int.random(in: 0..<line.count, using: &random)
+        let end = Int.random(in: index...min(index + 20, line.count), using: &random)
+        line.insert(contentsOf: line[index..<end], at: .random(in: 0..<line.count, using: &random))
       }
       if try isAnsweredRightly(line) { count += 1 }
     }
     #expect(count > Effort.rounds(20))
   }
 
-  /// Expects that a line, if it is no JSON and answered, is answered to whom it may be.
+  /// Expects that a line, if it is not JSON and answered, is answered to whom it may be.
   ///
   /// - Returns: whether it is answered so.
   private func isAnsweredRightly(_ line: [UInt8]) throws -> Bool {
     guard let request = DecodedRequest.read(line) else { return false }
     let text = request.payload.text
     guard request.kind == "error 12", text.contains("the line is not valid JSON"),
-      let fault = text.firstMatch(of: /at byte (\d+)"$/).flatMap({ Int($0.1) })
+      let errorPosition = text.firstMatch(of: /at byte (\d+)"$/).flatMap({ Int($0.1) })
     else { return false }
     let shown = Comment(rawValue: line.text)
-    let naive = NaiveInvalidLine(line: line, fault: fault)
+    let naive = NaiveInvalidLine(line: line, errorPosition: errorPosition)
     let source = try #require(naive.source, shown)
     let sent = try JSONSerialization.jsonObject(
       with: Data([0x22] + request.source + [0x22]), options: .fragmentsAllowed)
     #expect(sent as? String == source, shown)
     let messageID = request.messageID.text
-    #expect(naive.hasWholeMessageID(messageID), shown)
+    #expect(naive.hasWellFormedMessageID(messageID), shown)
     return true
   }
 
-  /// Half of the traffic is harmed; whatever is answered is valid and has the right form.
+  /// Half of the traffic is corrupted; whatever is answered is valid and has the right form.
   ///
-  /// Payloads are left as they are: harmed ones can be valid JSON that Foundation does not read.
-  @Test func repliesToHarmedLinesAreWhatMaelstromAccepts() throws {
+  /// Payloads are left as they are: corrupted ones can be valid JSON that Foundation does not read.
+  @Test func repliesToCorruptedLinesAreWhatMaelstromAccepts() throws {
     var traffic = Traffic(SeededGenerator())
     var node = NodeInProcess.initialized()
     var count = 0
@@ -241,8 +241,8 @@ import Testing
       let line = traffic.next()
       var head = Array(line.head.utf8)
       if Bool.random(using: &traffic.random) {
-        let place = Int.random(in: 0..<head.count, using: &traffic.random)
-        head[place] = .random(in: 0...255, using: &traffic.random)
+        let index = Int.random(in: 0..<head.count, using: &traffic.random)
+        head[index] = .random(in: 0...255, using: &traffic.random)
       }
       let replies = node.serve(head + Array(line.payload.utf8) + Array(line.tail.utf8))
       for reply in replies.lines {

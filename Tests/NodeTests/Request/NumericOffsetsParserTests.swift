@@ -104,7 +104,7 @@ import Testing
         return #""\#(key)":\#(offset)"#
       }
       var object = Array("{\(members.joined(separator: ","))}".utf8)
-      if random.oneIn(2) { Harm.atRandom(&object, &random) }
+      if random.oneIn(2) { Corruption.atRandom(&object, &random) }
       if expectAgreement(object) { acceptedCount += 1 }
     }
     #expect(acceptedCount > Effort.rounds(400))

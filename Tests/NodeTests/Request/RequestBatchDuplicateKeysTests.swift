@@ -29,7 +29,7 @@ import Testing
 
   /// Whether a value is of the right kind is decided for the one that counts.
   @Test(arguments: [#""0""#, "null", "1.5", "9223372036854775808", "[0]", #"{"k":1}"#])
-  func wrongValueBeforeTheLastDoesNoHarm(_ wrong: String) {
+  func anInvalidValueOfAnEarlierDuplicateIsIgnored(_ wrong: String) {
     let problem = #"the field \"offsets\" must be an object with integers of 64 bits"#
     expectConversation([
       .commit(#"{"k":\#(wrong),"l":1,"k":2}"#),
@@ -52,8 +52,8 @@ import Testing
   /// Counts on both sides of the sizes of the hash table, with and without a repetition, with keys that
   /// differ in their first bytes, in their last ones, or in their length.
   @Test(arguments: [1, 2, 3, 4, 5, 13, 63, 64, 65, 255, 256, 257, 1_500, 2_049])
-  func manyKeysAreKeptAsADictionaryKeepsThem(_ count: Int) {
-    var random = SeededGenerator("manyKeysAreKeptAsADictionaryKeepsThem \(count)")
+  func manyKeysAreDeduplicatedLikeADictionary(_ count: Int) {
+    var random = SeededGenerator("manyKeysAreDeduplicatedLikeADictionary \(count)")
     let forms: [(Int) -> String] = [
       { "\($0)" }, { "\($0) with something behind it" }, { "something before it \($0)" },
       { String(repeating: "x", count: $0 % 40) + "\($0 / 40)" },

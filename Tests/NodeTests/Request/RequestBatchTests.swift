@@ -21,7 +21,7 @@ import Testing
     }
   }
 
-  /// What a line that is not JSON left behind goes with it, and what stood before it stays.
+  /// The entries of an invalid line are removed, and earlier entries remain.
   @Test func lineThatFailsLeavesTheBatchAsItWas() throws {
     let good = #"{"src":"c","dest":"n","body":{"type":"poll","offsets":{"\u0041":0}}}"#
     let bad = #"{"src":"c","dest":"n","body":{"type":"poll","offsets":{"\u0042":0,"c":01}}}"#

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Node
 
-/// What a request keeps in few bytes comes out as it went in.
+/// The packed fields of a request round-trip.
 @Suite struct RequestTests {
   private static let slices = [
     JSONSlice(start: 0, end: 0), JSONSlice(start: 7, end: 7), JSONSlice(start: 0, end: 1),
@@ -12,7 +12,7 @@ import Testing
   ]
 
   @Test(arguments: slices)
-  func slicesAreKeptUpToTheLongestLineThatCanBeAskedFor(_ slice: JSONSlice) {
+  func packedSlicesRoundTripUpToTheLongestLine(_ slice: JSONSlice) {
     #expect(PackedSlice(slice).slice == slice)
     let entry = KeyAndOffset(
       key: Key(word: 1, slice: slice, isDecoded: true), name: slice, offset: .min)
@@ -28,11 +28,11 @@ import Testing
   }
 
   @Test(arguments: [0..<0, 3..<3, 0..<256, 1_000_000..<8_000_000])
-  func rangesOfEntriesAreKept(_ range: Range<Int>) {
+  func entryRangesRoundTrip(_ range: Range<Int>) {
     #expect(EntryRange(range).indices == range)
   }
 
-  /// The first eight bytes of a key are kept as a word, the first of them lowest.
+  /// The first eight bytes of a key are stored as a word, the first of them lowest.
   @Test(arguments: ["", "k", "seven b", "eight by", "nine byte", "é", #"\u0000"#, #"k\u0031"#])
   func wordOfAKeyIsItsFirstEightBytes(_ key: String) throws {
     let line = #"{"src":"c","dest":"n","body":{"type":"poll","offsets":{"\#(key)":0}}}"#

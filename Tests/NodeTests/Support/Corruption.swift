@@ -1,69 +1,69 @@
 import TestSupport
 
-/// Ways to put faults into a line.
-enum Harm {
+/// Ways to corrupt a line.
+enum Corruption {
   /// One byte of each kind that JSON or UTF-8 tells apart.
   static let bytes =
     Array(" \t\r\n\"\\,:{}[]09-.eEtnux/".utf8) + [0x00, 0x1F, 0x7F, 0x80, 0xC3, 0xFF]
 
   /// Replaces, inserts or removes one byte, or swaps two.
   static func atRandom(_ line: inout [UInt8], _ random: inout SeededGenerator) {
-    let place = Int.random(in: line.indices, using: &random)
+    let position = Int.random(in: line.indices, using: &random)
     let bytes = Array(#"{}[]",:\0123456789-+.eEtrunfalsd k"#.utf8) + [0x0A, 0x0D, 0x00, 0x80, 0xC3]
     switch Int.random(in: 0..<4, using: &random) {
-    case 0: line[place] = random.pick(bytes)
-    case 1: line.insert(random.pick(bytes), at: place)
-    case 2 where line.count > 1: line.remove(at: place)
-    default: line.swapAt(place, .random(in: line.indices, using: &random))
+    case 0: line[position] = random.pick(bytes)
+    case 1: line.insert(random.pick(bytes), at: position)
+    case 2 where line.count > 1: line.remove(at: position)
+    default: line.swapAt(position, .random(in: line.indices, using: &random))
     }
   }
 
-  /// The line with each fault at each byte.
+  /// The line with each corruption at each byte.
   ///
-  /// - Parameter sampling: one in so many of `bytes` is tried at each place; `EFFORT=10` tries all 256 values.
+  /// - Parameter sampling: one in so many of `bytes` is tried at each position; `EFFORT=10` tries all 256 values.
   static func inOneByte(_ line: [UInt8], sampling: Int, _ random: inout SeededGenerator)
     -> [[UInt8]]
   {
-    inOnePlace(line) {
+    atOnePosition(line) {
       Effort.isExhaustive ? Array(0...255) : bytes.filter { _ in random.oneIn(sampling) }
     }
   }
 
-  /// The line with each fault at each token; the inserted tokens look like another sender's.
+  /// The line with each corruption at each token; the inserted tokens look like another sender's.
   static func inOneToken(_ line: [UInt8]) -> [[UInt8]] {
     let words = [#""c9""#, #""src""#, #""sr\u0063""#, #""src":"c9""#, #""msg_id":99"#, "99", ","]
     let strangers = (words + words.map { " " + $0 }).map { Array($0.utf8) }
-    return inOnePlace(tokens(of: line)) { strangers }.map { $0.reduce([], +) }
+    return atOnePosition(tokens(of: line)) { strangers }.map { $0.reduce([], +) }
   }
 
   /// Cuts the line at each piece; deletes, doubles, swaps and replaces the piece; and inserts others.
-  private static func inOnePlace<Piece>(_ line: [Piece], strangers: () -> [Piece]) -> [[Piece]] {
-    var harmed = strangers().map { line + [$0] }
-    for (place, piece) in line.enumerated() {
-      let (before, rest) = (Array(line[..<place]), Array(line[(place + 1)...]))
-      harmed.append(before)
-      if let next = rest.first { harmed.append(before + [next, piece] + rest.dropFirst()) }
+  private static func atOnePosition<Piece>(_ line: [Piece], strangers: () -> [Piece]) -> [[Piece]] {
+    var corrupted = strangers().map { line + [$0] }
+    for (position, piece) in line.enumerated() {
+      let (before, rest) = (Array(line[..<position]), Array(line[(position + 1)...]))
+      corrupted.append(before)
+      if let next = rest.first { corrupted.append(before + [next, piece] + rest.dropFirst()) }
       var replacements: [[Piece]] = [[], [piece, piece]]
       for stranger in strangers() { replacements += [[stranger], [stranger, piece]] }
-      for replacement in replacements { harmed.append(before + replacement + rest) }
+      for replacement in replacements { corrupted.append(before + replacement + rest) }
     }
-    return harmed
+    return corrupted
   }
 
   /// The strings, numbers and words of a valid line, and the bytes between them.
   private static func tokens(of line: [UInt8]) -> [[UInt8]] {
     var tokens: [[UInt8]] = []
-    var place = 0
-    while place < line.count {
-      var end = place + 1
-      if line[place] == UInt8(ascii: "\"") {
+    var position = 0
+    while position < line.count {
+      var end = position + 1
+      if line[position] == UInt8(ascii: "\"") {
         while line[end] != UInt8(ascii: "\"") { end += line[end] == UInt8(ascii: "\\") ? 2 : 1 }
         end += 1
-      } else if !Array(",:{}[]".utf8).contains(line[place]) {
+      } else if !Array(",:{}[]".utf8).contains(line[position]) {
         while end < line.count, !Array(",:{}[]\"".utf8).contains(line[end]) { end += 1 }
       }
-      tokens.append(Array(line[place..<end]))
-      place = end
+      tokens.append(Array(line[position..<end]))
+      position = end
     }
     return tokens
   }

@@ -5,23 +5,23 @@ import Foundation
 struct NaiveInvalidLine {
   let line: [UInt8]
   /// The first byte that cannot be right.
-  let fault: Int
+  let errorPosition: Int
 
-  /// The sender that the line names before its fault; nil if it names none.
+  /// The sender that the line names before its error; nil if it names none.
   ///
   /// What ends at a comma between two members of the message is, with a brace, a valid object; Foundation
   /// says what is in it.
   var source: String? {
-    for comma in (0..<fault).reversed() where line[comma] == UInt8(ascii: ",") {
+    for comma in (0..<errorPosition).reversed() where line[comma] == UInt8(ascii: ",") {
       let message = try? JSONSerialization.jsonObject(with: Data(line[..<comma]) + Data("}".utf8))
       if let message = message as? [String: Any] { return message["src"] as? String }
     }
     return nil
   }
 
-  /// Whether a member `msg_id` with these digits stands somewhere, whole: with what must be before it
+  /// Whether a member `msg_id` with these digits occurs somewhere, well-formed: with what must be before it
   /// and after it.
-  func hasWholeMessageID(_ digits: String) -> Bool {
+  func hasWellFormedMessageID(_ digits: String) -> Bool {
     // A name may be written with escapes; here one of its letters is.
     let names = [#""msg_id""#, #""msg\u005fid""#]
     let text = String(decoding: line.filter { !" \t\r\n".utf8.contains($0) }, as: UTF8.self)

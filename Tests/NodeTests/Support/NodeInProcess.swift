@@ -57,9 +57,9 @@ struct NodeInProcess: ~Copyable {
   }
 
   /// Serves lines and hands out the replies piece by piece, without keeping them.
-  mutating func serve(_ text: [UInt8], _ handOut: (RawSpan) -> Void) {
+  mutating func serve(_ text: [UInt8], _ deliver: (RawSpan) -> Void) {
     guard text.last == LineFeed.byte else {
-      return serve(text + [LineFeed.byte], handOut)
+      return serve(text + [LineFeed.byte], deliver)
     }
     let padded = text + slack
     let bytes = padded.span.bytes
@@ -72,7 +72,7 @@ struct NodeInProcess: ~Copyable {
       var index = 0
       while index < batch.requests.count {
         index = node.execute(batch, from: index, of: bytes, into: &outbox)
-        handOut(outbox.borrowed.joined(with: outbox.lines.bytes).span.bytes)
+        deliver(outbox.borrowed.joined(with: outbox.lines.bytes).span.bytes)
         outbox.removeLines()
       }
     }

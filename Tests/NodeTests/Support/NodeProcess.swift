@@ -5,26 +5,26 @@ import Testing
 
 /// The real binary, driven through pipes as Maelstrom drives it.
 ///
-/// Everything that waits gives up after `patience`, so that a node that hangs fails a test instead
+/// Everything that waits gives up after `timeLimit`, so that a node that hangs fails a test instead
 /// of stopping all of them. The limit is wide: the machine may be busy.
 final class NodeProcess {
   /// What went wrong with driving it.
   enum Failure: Error {
     case notStarted(Int32)
-    case tookTooLong(String)
+    case timedOut(String)
     case systemCall(String, Int32)
   }
 
   /// Seconds after which waiting is given up.
-  static let patience = 30.0
+  static let timeLimit = 30.0
 
   /// What is at the other end of standard input or output.
   enum End {
     /// A pipe whose other end is here.
     case pipe
-    /// The same, and the node's own end does not block.
+    /// A pipe whose end in the node is non-blocking.
     case nonblockingPipe
-    /// A stream of a pair of sockets, the other of which is here.
+    /// One end of a socket pair.
     case socket
     /// A file, by its path; it is read, or written from its start.
     case file(String)
@@ -104,8 +104,8 @@ final class NodeProcess {
 
   /// Writes all of a text, for which the node must read.
   func write(_ text: String) throws {
-    let written = try write(Array(text.utf8), until: .now + Self.patience)
-    guard written == text.utf8.count else { throw Failure.tookTooLong("writing") }
+    let written = try write(Array(text.utf8), until: .now + Self.timeLimit)
+    guard written == text.utf8.count else { throw Failure.timedOut("writing") }
   }
 
   /// Writes what the node takes until a moment.
@@ -126,11 +126,11 @@ final class NodeProcess {
   /// Writes a text, and waits until the node has read all of it.
   func feed(_ text: some StringProtocol) throws {
     try write(String(text))
-    let end = Date.now + Self.patience
+    let end = Date.now + Self.timeLimit
     var count: Int32 = 1
     while count > 0 {
-      guard Date.now < end else { throw Failure.tookTooLong("waiting for the node to read") }
-      // Bytes in the pipe; there is no event for their being taken.
+      guard Date.now < end else { throw Failure.timedOut("waiting for the node to read") }
+      // Bytes in the pipe; no event signals that they were read.
       guard ioctl(input, UInt(FIONREAD), &count) == 0 else {
         throw Failure.systemCall("ioctl", errno)
       }
@@ -152,7 +152,7 @@ final class NodeProcess {
     output = -1
     guard writer >= 0 else { return }
     // A child that another test is starting may hold the pipe's reading end for a moment.
-    _ = wait(for: writer, POLLERR, until: .now + Self.patience)
+    _ = wait(for: writer, POLLERR, until: .now + Self.timeLimit)
     close(writer)
   }
 
@@ -166,8 +166,8 @@ final class NodeProcess {
         unread.removeSubrange(...feed)
         return line
       }
-      guard let block = readBlock(output, until: .now + Self.patience), !block.isEmpty else {
-        throw Failure.tookTooLong("reading a line")
+      guard let block = readBlock(output, until: .now + Self.timeLimit), !block.isEmpty else {
+        throw Failure.timedOut("reading a line")
       }
       unread += block
     }
@@ -181,14 +181,14 @@ final class NodeProcess {
 
   /// All output up to its end.
   func readToEnd(pauseMicroseconds: UInt32 = 0) throws -> [UInt8] {
-    let end = Date.now + Self.patience
+    let end = Date.now + Self.timeLimit
     defer { unread = [] }
     while let block = readBlock(output, until: end) {
       guard !block.isEmpty else { return unread }
       unread += block
       usleep(pauseMicroseconds)
     }
-    throw Failure.tookTooLong("reading to the end")
+    throw Failure.timedOut("reading to the end")
   }
 
   /// Reads so many bytes at a time, each after a pause, until a moment or the end of the output.
@@ -231,10 +231,10 @@ final class NodeProcess {
   /// Writes all bytes, and reads what comes meanwhile until there are so many lines.
   private func write(_ bytes: [UInt8], readingLines lineCount: Int) throws {
     var written = 0
-    let end = Date.now + Self.patience
+    let end = Date.now + Self.timeLimit
     var feedCount = unread.lines.count
     while written < bytes.count || feedCount < lineCount {
-      guard Date.now < end else { throw Failure.tookTooLong("writing and reading") }
+      guard Date.now < end else { throw Failure.timedOut("writing and reading") }
       var entries = [
         pollfd(fd: written < bytes.count ? input : -1, events: Int16(POLLOUT), revents: 0),
         pollfd(fd: output, events: Int16(POLLIN), revents: 0),
@@ -297,17 +297,17 @@ final class NodeProcess {
   func expectExit(_ expected: Int32, at location: SourceLocation = #_sourceLocation) throws
     -> String
   {
-    let end = Date.now + Self.patience
+    let end = Date.now + Self.timeLimit
     var word: Int32 = 0
     while waitpid(id, &word, WNOHANG) == 0 {
-      guard Date.now < end else { throw Failure.tookTooLong("waiting for the end") }
+      guard Date.now < end else { throw Failure.timedOut("waiting for the end") }
       usleep(500)
     }
     hasExited = true
     let status = word & 0x7F == 0 ? word >> 8 & 0xFF : 128 + word & 0x7F
-    let said = readErrors()
-    #expect(status == expected, "\(said)", sourceLocation: location)
-    return said
+    let received = readErrors()
+    #expect(status == expected, "\(received)", sourceLocation: location)
+    return received
   }
 
   /// Closes the input, expects success, and returns what the node wrote to stderr.

@@ -1,6 +1,6 @@
 import TestSupport
 
-/// One line of random traffic, in pieces: the payload stands apart, because it must come back byte
+/// One line of random traffic, in pieces: the payload is separate, because it must come back byte
 /// for byte, which no reader of JSON promises.
 struct TrafficLine {
   var head: String
@@ -11,7 +11,7 @@ struct TrafficLine {
 
   /// What the node reads.
   var text: String { head + payload + tail }
-  /// The same with another payload, for a reader that would change it.
+  /// This line with another payload, for a reader that would change it.
   var readable: String { payload.isEmpty ? head + tail : head + "null" + tail }
 }
 
@@ -98,30 +98,30 @@ struct Traffic {
       top.shuffle(using: &random)
     }
     let line = object(top, isWild)
-    guard let place = line.firstIndex(of: "\u{1}") else {
+    guard let position = line.firstIndex(of: "\u{1}") else {
       return TrafficLine(head: line, payload: "", tail: "", keys: keys)
     }
     return TrafficLine(
-      head: String(line[..<place]), payload: payload,
-      tail: String(line[line.index(after: place)...]), keys: keys)
+      head: String(line[..<position]), payload: payload,
+      tail: String(line[line.index(after: position)...]), keys: keys)
   }
 
-  /// Turns the members of a body around, adds some, and does some harm.
+  /// Turns the members of a body around, adds some, and corrupts some.
   private mutating func disturb(_ body: inout [(name: String, value: String)]) {
     body.shuffle(using: &random)
     if chance(20) { body.insert(("x", random.pick(Self.wrongValues)), at: 0) }
     if chance(10) { body.removeAll { $0.name == "msg_id" } }
     if chance(10),
-      let place = body.indices.filter({ body[$0].name != "msg" }).randomElement(using: &random)
+      let position = body.indices.filter({ body[$0].name != "msg" }).randomElement(using: &random)
     {
       if chance(50) {
-        body.remove(at: place)
+        body.remove(at: position)
       } else {
-        body[place].value = random.pick(Self.wrongValues)
+        body[position].value = random.pick(Self.wrongValues)
       }
     }
-    if chance(3), let place = body.firstIndex(where: { $0.name == "msg_id" }) {
-      body[place].value = random.pick(["0", "-1", "9223372036854775807", "-9223372036854775808"])
+    if chance(3), let position = body.firstIndex(where: { $0.name == "msg_id" }) {
+      body[position].value = random.pick(["0", "-1", "9223372036854775807", "-9223372036854775808"])
     }
   }
 

@@ -14,9 +14,9 @@ final class PendingCall {
   /// The timer that ends the timeout or the backoff.
   var timer: NodeTimer
   /// Whether the call is backing off before its next attempt.
-  var isPausing = false
+  var isBackingOff = false
   /// The length of the next backoff before jitter, in nanoseconds.
-  var pause: UInt64
+  var backoff: UInt64
   fileprivate let waiter: Waiter<Message>
 
   init(
@@ -28,7 +28,7 @@ final class PendingCall {
     self.timeout = timeout
     self.retry = retry
     end = retry.limit.map { now + $0 }
-    pause = retry.pauses?.lowerBound ?? 0
+    backoff = retry.backoffRange?.lowerBound ?? 0
     self.timer = timer
     self.waiter = waiter
   }

@@ -5,8 +5,8 @@ import Platform
 extension Node {
   /// Sends a request with the given type and members to a node or a service, and waits for the reply.
   ///
-  ///     let answer = try await node.call("read", ["key": "x"], to: "lin-kv", retry: .idempotent())
-  ///     let value = try answer.value("value", as: Int.self)
+  ///     let reply = try await node.call("read", ["key": "x"], to: "lin-kv", retry: .idempotent())
+  ///     let value = try reply.value("value", as: Int.self)
   ///
   /// `timeout` applies to each attempt, and `retry` determines whether an attempt without a reply is
   /// repeated.
@@ -54,7 +54,7 @@ extension Node {
       calls.end(call, .failure(error), &timers)
       return
     }
-    call.isPausing = false
+    call.isBackingOff = false
     wait(call, call.timeout)
   }
 
@@ -65,31 +65,31 @@ extension Node {
   }
 
   /// Handles a call's expired timer by backing off, retrying, or failing the call.
-  func go(on call: PendingCall) {
-    guard call.retry.pauses != nil, call.end.map({ clock() < $0 }) ?? true else {
+  func handleTimeout(of call: PendingCall) {
+    guard call.retry.backoffRange != nil, call.end.map({ clock() < $0 }) ?? true else {
       let error = RPCError(.timeout, "\(call.destination) has not answered \"\(call.body.type)\"")
       calls.end(call, .failure(error), &timers)
       return
     }
     // Do not resend a message that may still be queued in the output.
-    if call.isPausing, !isOutputWaiting() { attempt(call) } else { pause(call) }
+    if call.isBackingOff, !isOutputWaiting() { attempt(call) } else { backOff(call) }
   }
 
   /// Starts the exponential backoff, with jitter, before a call's next attempt.
-  private func pause(_ call: PendingCall) {
-    call.isPausing = true
-    wait(call, UInt64.random(in: call.pause / 2...call.pause, using: &random))
-    call.pause = min(2 * call.pause, call.retry.pauses?.upperBound ?? call.pause)
+  private func backOff(_ call: PendingCall) {
+    call.isBackingOff = true
+    wait(call, UInt64.random(in: call.backoff / 2...call.backoff, using: &random))
+    call.backoff = min(2 * call.backoff, call.retry.backoffRange?.upperBound ?? call.backoff)
   }
 
   /// Passes a reply to its pending call, if there is one.
-  func take(_ answer: Message, to number: Int) {
+  func receive(_ reply: Message, to number: Int) {
     // Accept a reply only from the call's destination.
-    guard let call = calls[number], call.destination == answer.source else { return }
-    switch RPCError(answer) {
-    case nil: calls.end(call, .success(answer), &timers)
-    case let error? where error.code == .temporarilyUnavailable && call.retry.pauses != nil:
-      if !call.isPausing { pause(call) }
+    guard let call = calls[number], call.destination == reply.source else { return }
+    switch RPCError(reply) {
+    case nil: calls.end(call, .success(reply), &timers)
+    case let error? where error.code == .temporarilyUnavailable && call.retry.backoffRange != nil:
+      if !call.isBackingOff { backOff(call) }
     case let error?: calls.end(call, .failure(error), &timers)
     }
   }

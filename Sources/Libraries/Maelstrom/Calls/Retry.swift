@@ -5,10 +5,10 @@ public struct Retry: Sendable {
   /// The total time allowed for all attempts, in nanoseconds; `nil` if it is unlimited.
   let limit: UInt64?
   /// The initial and the maximum backoff, in nanoseconds; `nil` if the call is not retried.
-  let pauses: ClosedRange<UInt64>?
+  let backoffRange: ClosedRange<UInt64>?
 
   /// A policy that makes a single attempt.
-  public static let never = Retry(limit: nil, pauses: nil)
+  public static let never = Retry(limit: nil, backoffRange: nil)
 
   /// Returns a policy that retries a call until it receives a reply.
   ///
@@ -24,6 +24,6 @@ public struct Retry: Sendable {
     atMost pauseMax: Duration = .seconds(2)
   ) -> Retry {
     let first = pause.nanoseconds
-    return Retry(limit: limit?.nanoseconds, pauses: first...max(first, pauseMax.nanoseconds))
+    return Retry(limit: limit?.nanoseconds, backoffRange: first...max(first, pauseMax.nanoseconds))
   }
 }

@@ -42,7 +42,7 @@ public struct KeyValueStore: Sendable {
   nonisolated(nonsending) public func read<Value: Decodable>(
     _ key: some Encodable & Sendable, as type: Value.Type = Value.self, retry: Retry = .never
   ) async throws -> Value {
-    try await ask("read", ["key": key], retry).value("value", as: type)
+    try await call("read", ["key": key], retry).value("value", as: type)
   }
 
   /// Returns the value of a key, or `nil` if the key does not exist.
@@ -68,11 +68,11 @@ public struct KeyValueStore: Sendable {
   nonisolated(nonsending) public func readNewest<Value: Decodable>(
     _ key: some Encodable & Sendable, as type: Value.Type = Value.self, retry: Retry = .never
   ) async throws -> Value? {
-    precondition(kind != .lastWriteWins, "lww-kv has no read that is sure to be new")
+    precondition(kind != .lastWriteWins, "lww-kv cannot guarantee a read of the newest value")
     if kind == .sequential {
       let (name, nonce) = await node.makeNonce()
       // Retrying this write is harmless, because the key is never read.
-      _ = try await ask("write", ["key": "sync-\(name)", "value": nonce], retry)
+      _ = try await call("write", ["key": "sync-\(name)", "value": nonce], retry)
     }
     return try await readIfPresent(key, as: type, retry: retry)
   }
@@ -88,7 +88,7 @@ public struct KeyValueStore: Sendable {
   nonisolated(nonsending) public func write(
     _ key: some Encodable & Sendable, _ value: some Encodable & Sendable, retry: Retry = .never
   ) async throws {
-    _ = try await ask("write", ["key": key, "value": value], retry)
+    _ = try await call("write", ["key": key, "value": value], retry)
   }
 
   /// Sets the value of a key to `new` if its current value is `old`.
@@ -105,7 +105,7 @@ public struct KeyValueStore: Sendable {
       createsKey
       ? ["key": key, "from": old, "to": new, "create_if_not_exists": true]
       : ["key": key, "from": old, "to": new]
-    _ = try await ask("cas", members, .never)
+    _ = try await call("cas", members, .never)
   }
 
   /// Updates the value of a key by compare-and-swap, starting over if another client has changed it first.
@@ -146,7 +146,7 @@ public struct KeyValueStore: Sendable {
     }
   }
 
-  nonisolated(nonsending) private func ask(
+  nonisolated(nonsending) private func call(
     _ type: String, _ members: KeyValuePairs<String, any Encodable & Sendable>, _ retry: Retry
   ) async throws -> Message {
     try await node.call(type, members, to: kind.rawValue, timeout: timeout, retry: retry)

@@ -16,7 +16,7 @@ public struct TimestampOracle: Sendable {
   /// - Throws: `RPCError` with code 0 if no reply arrives in time; `CancellationError` if the task is
   ///   cancelled.
   nonisolated(nonsending) public func next(retry: Retry = .never) async throws -> Int {
-    let answer = try await node.call("ts", to: "lin-tso", timeout: timeout, retry: retry)
-    return try answer.value("ts")
+    let reply = try await node.call("ts", to: "lin-tso", timeout: timeout, retry: retry)
+    return try reply.value("ts")
   }
 }

@@ -27,7 +27,7 @@ extension Node {
   func fireTimers(at time: Instant, _ state: inout NodeService.State, into outbox: inout Outbox) {
     now = time
     executor.runJobs()
-    while let timer = timers.takeDue(at: time) {
+    while let timer = timers.popDue(at: time) {
       fire(timer)
       if executor.hasJobs { executor.runJobs() }
     }
@@ -61,30 +61,30 @@ extension Node {
       initialize(message, &outbox, at: parts.source.slice.start)
       return
     }
-    guard !opening.isEmpty else {
+    guard !linePrefix.isEmpty else {
       // The node has no name yet, so it replies with the message's `dest` as its `src`.
       guard let destination = parts.destination else {
         outbox.dropped.append((.noDestinationBeforeInit, parts.source.slice.start))
         return
       }
-      setOpening(JSONScanner(lines).text(of: destination))
-      answer(RPCError(.temporarilyUnavailable, "\"init\" has not come yet"), to: message)
-      opening = []
+      setLinePrefix(JSONScanner(lines).text(of: destination))
+      reply(RPCError(.temporarilyUnavailable, "\"init\" has not come yet"), to: message)
+      linePrefix = []
       return
     }
-    if !maySpeak { beginToSpeak() }
+    if !canSend { releaseBufferedMessages() }
     if let number = parts.inReplyTo {
-      take(message, to: number)
+      receive(message, to: number)
     } else if let entry {
       handle(message, by: entry.handler)
     } else if message.type == "error" || message.messageID == nil {
       // Never reply to an error, or two nodes could exchange errors forever.
-      let reason = "nothing handles its type \"\(message.type)\""
+      let reason = "there is no handler for its type \"\(message.type)\""
       outbox.dropped.append((.unusableMessage(reason: reason), parts.source.slice.start))
     } else if message.type.isEmpty {
-      answer(RPCError(.malformedRequest, "\"type\" is missing"), to: message)
+      reply(RPCError(.malformedRequest, "\"type\" is missing"), to: message)
     } else {
-      answer(RPCError(.notSupported, "nothing handles \"\(message.type)\""), to: message)
+      reply(RPCError(.notSupported, "nothing handles \"\(message.type)\""), to: message)
     }
   }
 
@@ -92,25 +92,25 @@ extension Node {
     switch handler {
     case .immediate(let handler):
       do {
-        if let body = try handler(message).body { answer(body, to: message) }
+        if let body = try handler(message).body { reply(body, to: message) }
       } catch {
-        answer(failure: error, to: message)
+        reply(failure: error, to: message)
       }
     case .suspending(let handler):
       Task.immediate(executorPreference: executor) {
         do {
-          if let body = try await handler(message).body { self.answer(body, to: message) }
+          if let body = try await handler(message).body { self.reply(body, to: message) }
         } catch {
-          self.answer(failure: error, to: message)
+          self.reply(failure: error, to: message)
         }
       }
     }
   }
 
   /// Replies with an error to a message whose handler has thrown.
-  private func answer(failure error: any Error, to message: Message) {
-    answer(error as? RPCError ?? RPCError(.crash, "\(error)"), to: message)
-    if message.messageID == nil { note("what handles \"\(message.type)\" has failed: \(error)") }
+  private func reply(failure error: any Error, to message: Message) {
+    reply(error as? RPCError ?? RPCError(.crash, "\(error)"), to: message)
+    if message.messageID == nil { writeLog("the handler of \"\(message.type)\" failed: \(error)") }
   }
 
   // MARK: Init
@@ -122,7 +122,7 @@ extension Node {
   }
 
   private func initialize(_ message: Message, _ outbox: inout Outbox, at position: Int) {
-    guard opening.isEmpty else {
+    guard linePrefix.isEmpty else {
       // Maelstrom stops reading the output of a node that replies to `init` twice.
       outbox.dropped.append(
         (.unusableMessage(reason: "it is a second \"init\""), position))
@@ -136,18 +136,18 @@ extension Node {
       }
       name = initialization.node_id
       names = initialization.node_ids
-      setOpening(name)
+      setLinePrefix(name)
     } catch {
-      setOpening("")
-      answer(error, to: message)
-      opening = []
+      setLinePrefix("")
+      reply(error, to: message)
+      linePrefix = []
       return
     }
-    answer(Body("init_ok"), to: message)
-    if options.speaksAtOnce {
-      beginToSpeak()
+    reply(Body("init_ok"), to: message)
+    if options.sendsImmediately {
+      releaseBufferedMessages()
     } else {
-      timers.set(.speak, to: now + NodeOptions.silence.nanoseconds)
+      timers.set(.releaseMessages, to: now + NodeOptions.startupDelay.nanoseconds)
     }
     let actions = initialActions
     initialActions = []
@@ -156,12 +156,12 @@ extension Node {
   }
 
   /// Builds the prefix of every line that a node with this name sends.
-  private func setOpening(_ name: String) {
+  private func setLinePrefix(_ name: String) {
     var emitter = JSONEmitter(capacity: 64)
     emitter.literal("{\"src\":")
     emitter.quoted(name)
     emitter.literal(",\"dest\":")
-    opening = emitter.bytes.copy
+    linePrefix = emitter.bytes.copy
   }
 
   // MARK: Actions
@@ -182,7 +182,7 @@ extension Node {
 
   private func report(_ error: any Error) {
     guard !(error is CancellationError) else { return }
-    note("what was to be done now has failed: \(error)")
+    writeLog("an action of a timer or of onInit failed: \(error)")
   }
 }
 

@@ -4,44 +4,50 @@ import Platform
 // Maelstrom accepts only lines with `src`, `dest` and `body`, and no other members.
 
 extension Node {
-  /// Writes a message to a node or a service, buffering it until `maySpeak` is set.
+  /// Writes a message to a node or a service, buffering it until `canSend` is set.
   ///
   /// - Throws: `EncodingError`, in which case nothing is written.
   func write(_ body: Body, to destination: String, messageID: Int?) throws {
-    if maySpeak {
-      try output.lines.line(body, from: opening, to: destination, messageID: messageID)
+    if canSend {
+      try output.lines.line(body, from: linePrefix, to: destination, messageID: messageID)
     } else {
       var emitter: JSONEmitter = JSONEmitter(capacity: 64)
       try emitter.line(body, from: [], to: destination, messageID: messageID)
-      held.append(emitter.bytes.copy)
+      bufferedLines.append(emitter.bytes.copy)
     }
   }
 
   /// Releases the buffered messages.
-  func beginToSpeak() {
-    guard !maySpeak else { return }
-    maySpeak = true
-    for line in held {
-      output.lines.literal(opening.bytes)
+  func releaseBufferedMessages() {
+    guard !canSend else { return }
+    canSend = true
+    for line in bufferedLines {
+      output.lines.literal(linePrefix.bytes)
       output.lines.literal(line.bytes)
     }
-    held = []
+    bufferedLines = []
   }
 
-  /// Replies to a message, unless no reply is expected.
-  func answer(_ body: Body, to message: Message) {
+  /// Sends a reply with the given body to a message whose handler returned `.nothing`.
+  ///
+  /// Nothing is sent if the message has no `msg_id`, or if its client has timed out
+  /// (`NodeOptions.clientTimeout`).
+  public func reply(_ body: Body, to message: Message) {
     guard isAwaited(message) else { return }
     do {
-      try output.lines.line(body, from: opening, to: message)
+      try output.lines.line(body, from: linePrefix, to: message)
     } catch {
-      answer(RPCError(.crash, "the reply cannot be encoded: \(error)"), to: message)
+      reply(RPCError(.crash, "the reply cannot be encoded: \(error)"), to: message)
     }
   }
 
-  /// Replies to a message with an error, unless no reply is expected.
-  func answer(_ error: RPCError, to message: Message) {
+  /// Sends an error reply to a message whose handler returned `.nothing`.
+  ///
+  /// Nothing is sent if the message has no `msg_id`, or if its client has timed out
+  /// (`NodeOptions.clientTimeout`).
+  public func reply(_ error: RPCError, to message: Message) {
     let code = error.code.rawValue
-    answer(
+    reply(
       Body("error", error.text.isEmpty ? ["code": code] : ["code": code, "text": error.text]),
       to: message)
   }
@@ -51,11 +57,11 @@ extension Node {
     guard message.messageID != nil else { return false }
     // A reply within the same batch cannot be late, so skip reading the clock.
     guard now > message.time else { return true }
-    let patience = options.replyPatience.nanoseconds
-    guard clock().since(message.time) > patience, !names.contains(message.source) else {
+    let timeout = options.clientTimeout.nanoseconds
+    guard clock().since(message.time) > timeout, !names.contains(message.source) else {
       return true
     }
-    note("dropped a reply to \(message.source), which has given up waiting")
+    writeLog("dropped a reply to \(message.source), which has timed out")
     return false
   }
 }
@@ -63,9 +69,9 @@ extension Node {
 extension JSONEmitter {
   /// Emits a message with an optional `msg_id`; emits nothing if it throws.
   fileprivate mutating func line(
-    _ body: Body, from opening: [UInt8], to destination: String, messageID: Int?
+    _ body: Body, from linePrefix: [UInt8], to destination: String, messageID: Int?
   ) throws {
-    try line(body, from: opening, to: destination) { emitter in
+    try line(body, from: linePrefix, to: destination) { emitter in
       guard let messageID else { return }
       emitter.literal(",\"msg_id\":")
       emitter.digits(Int64(messageID))
@@ -74,9 +80,9 @@ extension JSONEmitter {
 
   /// Emits a reply; emits nothing if it throws.
   fileprivate mutating func line(
-    _ body: Body, from opening: [UInt8], to message: Message
+    _ body: Body, from linePrefix: [UInt8], to message: Message
   ) throws {
-    try line(body, from: opening, to: message.source) { emitter in
+    try line(body, from: linePrefix, to: message.source) { emitter in
       guard let messageID = message.messageID else { return }
       emitter.literal(",\"in_reply_to\":")
       emitter.literal(message.body.bytes.extracting(messageID))
@@ -85,12 +91,12 @@ extension JSONEmitter {
 
   @inline(__always)
   private mutating func line(
-    _ body: Body, from opening: [UInt8], to destination: String,
+    _ body: Body, from linePrefix: [UInt8], to destination: String,
     _ addNumber: (inout JSONEmitter) -> Void
   ) throws {
     let start = count
     do {
-      literal(opening.bytes)
+      literal(linePrefix.bytes)
       quoted(destination)
       literal(",\"body\":")
       try beginBody(body)

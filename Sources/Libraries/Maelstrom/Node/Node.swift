@@ -50,13 +50,13 @@ public actor Node {
   var timers = NodeTimers()
   var calls = CallTable()
   var output: NodeOutput = NodeOutput()
-  /// Lines to nodes and services that are buffered until `maySpeak` is set.
+  /// Lines to nodes and services that are buffered until `canSend` is set.
   ///
-  /// They lack their `opening`, which is not known before `init`.
-  var held: [[UInt8]] = []
-  var maySpeak = false
+  /// They lack their `linePrefix`, which is not known before `init`.
+  var bufferedLines: [[UInt8]] = []
+  var canSend = false
   /// The start of each line, up to the value of `dest`; empty before `init`.
-  var opening: [UInt8] = []
+  var linePrefix: [UInt8] = []
   /// When the current batch was read.
   var now = Instant(nanoseconds: 0)
 
@@ -125,7 +125,7 @@ public actor Node {
 
   /// Sends a message with the given type and members to a node or a service, without expecting a reply.
   ///
-  /// Messages sent before or right after `init` are buffered; see `NodeOptions.speaksAtOnce`. If a member
+  /// Messages sent before or right after `init` are buffered; see `NodeOptions.sendsImmediately`. If a member
   /// cannot be encoded, the message is dropped and reported on standard error.
   ///
   /// - Complexity: O(n) in the bytes of the message.
@@ -138,41 +138,25 @@ public actor Node {
 
   /// Sends a message with the given body to a node or a service, without expecting a reply.
   ///
-  /// Messages sent before or right after `init` are buffered; see `NodeOptions.speaksAtOnce`. If a member
+  /// Messages sent before or right after `init` are buffered; see `NodeOptions.sendsImmediately`. If a member
   /// cannot be encoded, the message is dropped and reported on standard error.
   public func send(_ body: Body, to destination: String) {
     do {
       try write(body, to: destination, messageID: nil)
     } catch {
-      note("dropped a message of type \"\(body.type)\" that cannot be encoded: \(error)")
+      writeLog("dropped a message of type \"\(body.type)\" that cannot be encoded: \(error)")
     }
   }
 
   /// Sends a reply with the given type and members to a message whose handler returned `.nothing`.
   ///
   /// Nothing is sent if the message has no `msg_id`, or if its client has timed out
-  /// (`NodeOptions.replyPatience`).
+  /// (`NodeOptions.clientTimeout`).
   public func reply(
     _ type: String, _ members: KeyValuePairs<String, any Encodable & Sendable> = [:],
     to message: Message
   ) {
     reply(Body(type, members), to: message)
-  }
-
-  /// Sends a reply with the given body to a message whose handler returned `.nothing`.
-  ///
-  /// Nothing is sent if the message has no `msg_id`, or if its client has timed out
-  /// (`NodeOptions.replyPatience`).
-  public func reply(_ body: Body, to message: Message) {
-    answer(body, to: message)
-  }
-
-  /// Sends an error reply to a message whose handler returned `.nothing`.
-  ///
-  /// Nothing is sent if the message has no `msg_id`, or if its client has timed out
-  /// (`NodeOptions.replyPatience`).
-  public func reply(_ error: RPCError, to message: Message) {
-    answer(error, to: message)
   }
 
   /// Returns whether output written more than 20 ms ago is still unread, as happens when Maelstrom is busy.
@@ -184,7 +168,7 @@ public actor Node {
   }
 
   /// Writes a line to standard error, which Maelstrom saves as the node's log.
-  public func note(_ line: String) {
-    output.notes.append(line)
+  public func writeLog(_ line: String) {
+    output.logLines.append(line)
   }
 }

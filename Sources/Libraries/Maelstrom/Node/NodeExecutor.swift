@@ -64,13 +64,13 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
 
   func enqueue(_ job: consuming ExecutorJob) {
     let job = UnownedJob(job)
-    let isTaken = state.withLock { state in
+    let isAccepted = state.withLock { state in
       guard !state.isClosed else { return false }
       state.jobs.append(job)
       jobCount.add(1, ordering: .releasing)
       return true
     }
-    if isTaken, thread.load(ordering: .acquiring) != SystemThread.current.word { wake() }
+    if isAccepted, thread.load(ordering: .acquiring) != SystemThread.current.word { wake() }
   }
 
   func asUnownedSerialExecutor() -> UnownedSerialExecutor {
@@ -89,6 +89,6 @@ final class NodeExecutor: SerialExecutor, TaskExecutor {
 
   func checkIsolated() {
     precondition(
-      isIsolatingCurrentContext() == true, "the node is used by another thread than its own")
+      isIsolatingCurrentContext() == true, "the node must be used on its own thread")
   }
 }

@@ -7,13 +7,13 @@ public struct NodeOptions: Sendable {
   ///
   /// Maelstrom's clients time out after five seconds, and Maelstrom stops reading the output of a node that
   /// replies later. Replies to other nodes are always sent, however late.
-  public var replyPatience = Duration.milliseconds(4_500)
+  public var clientTimeout = Duration.milliseconds(4_500)
 
   /// Whether the node sends messages immediately after `init`, instead of buffering them.
   ///
   /// Maelstrom stops reading the output of a node that writes to a peer that has not started yet. By default,
   /// early messages are therefore buffered until a message other than `init` arrives, or for one second.
-  public var speaksAtOnce = false
+  public var sendsImmediately = false
 
   /// Whether the node writes nothing to standard error.
   public var isQuiet = false
@@ -25,5 +25,5 @@ public struct NodeOptions: Sendable {
   public init() {}
 
   /// How long messages are buffered after `init` if no other message arrives.
-  static let silence = Duration.seconds(1)
+  static let startupDelay = Duration.seconds(1)
 }

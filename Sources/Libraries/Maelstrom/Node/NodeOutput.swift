@@ -9,7 +9,7 @@ struct NodeOutput: ~Copyable {
   /// Complete lines that wait to be written.
   var lines: JSONEmitter = JSONEmitter(capacity: 4096)
   /// Lines for standard error.
-  var notes: [String] = []
+  var logLines: [String] = []
   /// The number of bytes written in earlier turns.
   private(set) var written: WrittenOutput = WrittenOutput()
 
@@ -22,8 +22,8 @@ struct NodeOutput: ~Copyable {
       outbox.lines.literal(lines.bytes)
       lines.removeAll(keepingCapacity: 4 * Outbox.byteCountMax)
     }
-    guard !notes.isEmpty else { return }
-    outbox.logLines += notes
-    notes.removeAll()
+    guard !logLines.isEmpty else { return }
+    outbox.logLines += logLines
+    logLines.removeAll()
   }
 }

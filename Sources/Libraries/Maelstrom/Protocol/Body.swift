@@ -5,7 +5,7 @@ import Platform
 /// The body of a message: its type and its other members.
 ///
 ///     Body("broadcast", ["message": 17, "seen": ["n0", "n2"]])
-///     Body("read_ok", of: Answer(value: 3))
+///     Body("read_ok", of: ReadResult(value: 3))
 ///
 /// A member can be any encodable value: a number, string, array or dictionary, one of the program's `Codable`
 /// types, or `RawJSON`, which is written verbatim. The node adds `msg_id` and `in_reply_to` itself, so they
@@ -81,7 +81,8 @@ extension JSONEmitter {
       guard object.first == UInt8(ascii: "{") else {
         throw EncodingError.invalidValue(
           value,
-          EncodingError.Context(codingPath: [], debugDescription: "a message is an object"))
+          EncodingError.Context(
+            codingPath: [], debugDescription: "a message body must be an object"))
       }
       // `{}` has no members, so no comma belongs before them.
       guard object.count > 2 else { return truncate(to: start) }
@@ -93,16 +94,16 @@ extension JSONEmitter {
   ///
   /// The common types take a fast path that compares metatypes, which is much cheaper than a dynamic cast.
   private mutating func member<Value: Encodable>(_ value: Value) throws {
-    if let value = value.ifIt(is: RawJSON.self) {
+    if let value = value.exactly(as: RawJSON.self) {
       literal(value.bytes.bytes)
-    } else if let value = value.ifIt(is: Int.self) {
+    } else if let value = value.exactly(as: Int.self) {
       digits(Int64(value))
-    } else if let value = value.ifIt(is: String.self) {
+    } else if let value = value.exactly(as: String.self) {
       quoted(value)
-    } else if let value = value.ifIt(is: RawJSONArray.self) {
+    } else if let value = value.exactly(as: RawJSONArray.self) {
       literal(value.openText.bytes)
       literal(UInt8(ascii: "]"))
-    } else if let rows = value.ifIt(is: [[RawJSON]].self) {
+    } else if let rows = value.exactly(as: [[RawJSON]].self) {
       array(rows) { emitter, row in
         emitter.array(row) { $0.literal($1.bytes.bytes) }
       }
@@ -126,7 +127,7 @@ extension JSONEmitter {
 
 extension Encodable {
   /// Returns the value if it has exactly this type, and `nil` otherwise.
-  fileprivate func ifIt<Other>(is type: Other.Type) -> Other? {
+  fileprivate func exactly<Other>(as type: Other.Type) -> Other? {
     guard Self.self == Other.self else { return nil }
     // SAFETY: the guard has established that the two types are identical.
     return unsafe unsafeBitCast(self, to: Other.self)

@@ -12,7 +12,7 @@ struct BodyMembers: Sendable {
     var valueEnd: UInt32 = 0
   }
 
-  private var members = (Member(), Member(), Member(), Member())
+  private var members: InlineArray<4, Member> = InlineArray(repeating: Member())
   private var count = 0
   /// Whether all members of the body are recorded, apart from the excluded ones.
   private(set) var isComplete = true
@@ -24,17 +24,11 @@ struct BodyMembers: Sendable {
       return
     }
     // All four positions are at most `value.end`, which was checked.
-    let member = Member(
+    members[count] = Member(
       nameStart: UInt32(truncatingIfNeeded: name.start - start),
       nameEnd: UInt32(truncatingIfNeeded: name.end - start),
       valueStart: UInt32(truncatingIfNeeded: value.start - start),
       valueEnd: UInt32(truncatingIfNeeded: value.end - start))
-    switch count {
-    case 0: members.0 = member
-    case 1: members.1 = member
-    case 2: members.2 = member
-    default: members.3 = member
-    }
     count += 1
   }
 
@@ -42,9 +36,9 @@ struct BodyMembers: Sendable {
   ///
   /// - Precondition: `isComplete` is true.
   func slice(of name: RawSpan, in body: RawSpan) -> JSONSlice? {
-    precondition(isComplete, "some members are not here")
+    precondition(isComplete, "not all members are recorded")
     for index in stride(from: count - 1, through: 0, by: -1) {
-      let member = self[index]
+      let member = members[index]
       guard Int(member.nameEnd - member.nameStart) == name.byteCount,
         body.extracting(Int(member.nameStart)..<Int(member.nameEnd)).isEqual(to: name)
       else { continue }
@@ -53,12 +47,4 @@ struct BodyMembers: Sendable {
     return nil
   }
 
-  private subscript(index: Int) -> Member {
-    switch index {
-    case 0: members.0
-    case 1: members.1
-    case 2: members.2
-    default: members.3
-    }
-  }
 }

@@ -19,7 +19,7 @@ public struct ErrorCode: RawRepresentable, Hashable, Sendable {
   ///
   /// - Precondition: `number` is at least 1000; lower codes are reserved for Maelstrom.
   public init(custom number: Int) {
-    precondition(number >= 1000, "error codes below 1000 are Maelstrom's")
+    precondition(number >= 1000, "error codes below 1000 are reserved for Maelstrom")
     rawValue = number
   }
 

@@ -13,7 +13,7 @@ public struct JSONIdentity: Sendable {
   /// The original JSON value, byte for byte.
   public let value: RawJSON
   /// The canonical form; see `CanonicalJSON`.
-  private let spelling: [UInt8]
+  private let canonical: [UInt8]
 
   /// Creates the identity of a JSON value.
   ///
@@ -21,10 +21,10 @@ public struct JSONIdentity: Sendable {
   public init(_ value: RawJSON) {
     self.value = value
     if CanonicalJSON.isCanonical(value.bytes.bytes) {
-      spelling = value.bytes
+      canonical = value.bytes
     } else {
       // A value that is too deep for a canonical form is compared by its bytes.
-      spelling = CanonicalJSON.spelling(of: value.bytes.bytes) ?? value.bytes
+      canonical = CanonicalJSON.spelling(of: value.bytes.bytes) ?? value.bytes
     }
   }
 }
@@ -32,11 +32,11 @@ public struct JSONIdentity: Sendable {
 extension JSONIdentity: Hashable {
   /// Returns whether two values have the same canonical form.
   public static func == (left: JSONIdentity, right: JSONIdentity) -> Bool {
-    left.spelling == right.spelling
+    left.canonical == right.canonical
   }
 
   /// Hashes the value's canonical form.
-  public func hash(into hasher: inout Hasher) { hasher.combine(spelling) }
+  public func hash(into hasher: inout Hasher) { hasher.combine(canonical) }
 }
 
 extension JSONIdentity: Codable {

@@ -7,7 +7,7 @@ import Platform
 /// Its body is a validated, unmodified copy of the received bytes. Members can be looked up, decoded, or
 /// forwarded verbatim.
 ///
-///     let delta = try message.value("delta", as: Int.self)   // error 12 if it is no integer
+///     let delta = try message.value("delta", as: Int.self)   // error 12 unless an integer
 ///     let add = try message.decode(Add.self)                 // a Codable type
 ///     return .reply("echo_ok", ["echo": message["echo"]])    // byte for byte
 ///
@@ -90,7 +90,7 @@ public struct Message: Sendable {
         if scanner.bytes.is(member, name) { found = slice }
       }
     } catch {
-      preconditionFailure("the body was checked when it was read: \(error)")
+      preconditionFailure("a validated body is invalid: \(error)")
     }
     return found
   }
@@ -104,20 +104,13 @@ public struct Message: Sendable {
     } catch let error as RPCError {
       throw error
     } catch {
-      throw RPCError(.malformedRequest, "\(what()): \(Self.words(error))")
+      throw RPCError(.malformedRequest, "\(what()): \(Self.describe(error))")
     }
   }
 
-  private static func words(_ error: any Error) -> String {
-    guard let error = error as? DecodingError else { return "\(error)" }
-    let context =
-      switch error {
-      case .typeMismatch(_, let context), .valueNotFound(_, let context),
-        .keyNotFound(_, let context), .dataCorrupted(let context):
-        context
-      @unknown default: DecodingError.Context(codingPath: [], debugDescription: "\(error)")
-      }
-    let path = context.codingPath.map(\.stringValue).joined(separator: ".")
+  private static func describe(_ error: any Error) -> String {
+    guard let context = (error as? DecodingError)?.context else { return "\(error)" }
+    let path: String = context.codingPath.map(\.stringValue).joined(separator: ".")
     return path.isEmpty ? context.debugDescription : "\(path): \(context.debugDescription)"
   }
 }

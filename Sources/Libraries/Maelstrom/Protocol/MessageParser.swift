@@ -46,7 +46,7 @@ struct MessageParser: LineParser, ~Copyable {
         batch.messages.append(parts)
       } else {
         do {
-          batch.messages.append(try Self.parseAnyForm(lines.extracting(0..<end), from: position))
+          batch.messages.append(try Self.parseSlowly(lines.extracting(0..<end), from: position))
         } catch {
           drop(error, line)
         }
@@ -57,44 +57,21 @@ struct MessageParser: LineParser, ~Copyable {
   }
 
   /// The slow path, which parses the line from `start` to the end of `text` with a scanner.
-  @inline(never)
-  private static func parseAnyForm(
-    _ text: RawSpan, from start: Int
-  ) throws(LineProblem) -> MessageParts {
+  private static func parseSlowly(_ text: RawSpan, from start: Int) throws(LineProblem)
+    -> MessageParts
+  {
+    let parts: MessageParts?
     do {
-      guard let parts = try parts(of: text, from: start) else { throw LineProblem.noSource }
-      return parts
-    } catch let error as JSONError {
-      throw problem(error, in: text, from: start)
-    } catch let problem as LineProblem {
-      throw problem
+      parts = try Self.parts(of: text, from: start)
+    } catch var error as JSONError {
+      // Positions in errors are relative to the start of the line.
+      error.offset -= start
+      throw .invalidJSON(error)
     } catch {
-      preconditionFailure("nothing else is thrown: \(error)")
+      throw error as? LineProblem ?? .unusableMessage(reason: "\(error)")
     }
-  }
-
-  /// Classifies a line that failed to parse; error positions are relative to the start of the line.
-  private static func problem(
-    _ error: JSONError, in text: RawSpan, from start: Int
-  ) -> LineProblem {
-    guard error.kind == .expectedObject else {
-      return invalid(error, start)
-    }
-    var scanner = JSONScanner(text, from: start)
-    do {
-      try scanner.skipValue()
-      try scanner.end()
-      return .notAnObject
-    } catch {
-      return invalid(error, start)
-    }
-  }
-
-  /// Makes the position of an error relative to the start of its line.
-  private static func invalid(_ error: JSONError, _ start: Int) -> LineProblem {
-    var inLine: JSONError = error
-    inLine.offset -= start
-    return .invalidJSON(inLine)
+    guard let parts else { throw .noSource }
+    return parts
   }
 
   /// Returns the parts of a message, or `nil` if it has no sender.
@@ -103,6 +80,11 @@ struct MessageParser: LineParser, ~Copyable {
     var destination: JSONString?
     var parts: MessageParts?
     var scanner = JSONScanner(text, from: start)
+    guard try scanner.peek() == .object else {
+      try scanner.skipValue()
+      try scanner.end()
+      throw LineProblem.notAnObject
+    }
     try scanner.beginObject()
     while let name = try scanner.nextName() {
       if scanner.matches(name, "src") {
@@ -129,8 +111,8 @@ struct MessageParser: LineParser, ~Copyable {
       try scanner.skipValue()
       return nil
     }
-    let nowhere = JSONString(slice: JSONSlice(start: 0, end: 0), hasEscapes: false)
-    var parts = MessageParts(source: nowhere, body: JSONSlice(start: scanner.position, end: 0))
+    let empty = JSONString(slice: JSONSlice(start: 0, end: 0), hasEscapes: false)
+    var parts = MessageParts(source: empty, body: JSONSlice(start: scanner.position, end: 0))
     try scanner.beginObject()
     while let name = try scanner.nextName() {
       if scanner.matches(name, "type") {

@@ -21,8 +21,8 @@ extension Network {
     }
     serverMessageCount += 1
     let isBetweenNodes = nodeNames.contains(sender) && nodeNames.contains(receiver)
-    if isBetweenNodes, isDrawn(lossRate) { return }
-    let copyCount = isBetweenNodes && isDrawn(duplicationRate) ? 2 : 1
+    if isBetweenNodes, randomEvent(probability: lossRate) { return }
+    let copyCount = isBetweenNodes && randomEvent(probability: duplicationRate) ? 2 : 1
     for _ in 0..<copyCount {
       events.add(.message(line, from: sender, to: receiver), at: clock.now + latency.draw(&random))
     }
@@ -33,9 +33,9 @@ extension Network {
     if let service = Services.Name(rawValue: receiver) {
       serve(line, by: service)
     } else if let client = clients[receiver] {
-      client.hear(line)
-    } else if !cuts.contains([receiver, sender]) {
-      give(alter?(line) ?? line, to: receiver)
+      client.receive(line)
+    } else if !blockedLinks.contains([receiver, sender]) {
+      runNode(receiver, input: alter?(line) ?? line)
     }
   }
 
@@ -49,9 +49,9 @@ extension Network {
     send(emitter.bytes.copy, from: service.rawValue, to: envelope.source)
   }
 
-  /// Returns true with probability `share`.
-  private func isDrawn(_ share: Double) -> Bool {
-    share > 0 && Double.random(in: 0..<1, using: &random) < share
+  /// Returns true with the given probability.
+  private func randomEvent(probability: Double) -> Bool {
+    probability > 0 && Double.random(in: 0..<1, using: &random) < probability
   }
 }
 
@@ -79,7 +79,7 @@ struct Envelope {
       }
       try scanner.end()
     } catch {
-      preconditionFailure("\(error) of a message: \(String(decoding: line, as: UTF8.self))")
+      preconditionFailure("invalid message (\(error)): \(String(decoding: line, as: UTF8.self))")
     }
   }
 }

@@ -8,30 +8,30 @@ extension Network {
   /// This unblocks all previously blocked links. Nodes that are in no group can reach all others. As in
   /// Maelstrom, services and clients are never partitioned.
   public func partition(_ groups: [String]...) {
-    cuts = []
-    for (place, group) in groups.enumerated() {
-      for other in groups[(place + 1)...] {
+    blockedLinks = []
+    for (index, group) in groups.enumerated() {
+      for other in groups[(index + 1)...] {
         for left in group {
-          for right in other { cut(between: left, and: right) }
+          for right in other { blockLink(between: left, and: right) }
         }
       }
     }
   }
 
   /// Blocks the link between two nodes in both directions, in addition to the links already blocked.
-  public func cut(between left: String, and right: String) {
-    cut(from: left, to: right)
-    cut(from: right, to: left)
+  public func blockLink(between left: String, and right: String) {
+    blockLink(from: left, to: right)
+    blockLink(from: right, to: left)
   }
 
   /// Blocks one direction of a link, so that `receiver` no longer receives messages from `sender`.
-  public func cut(from sender: String, to receiver: String) {
-    cuts.insert([receiver, sender])
+  public func blockLink(from sender: String, to receiver: String) {
+    blockedLinks.insert([receiver, sender])
   }
 
   /// Unblocks all links and stops `keepPartitioning`.
   public func heal() {
-    cuts = []
+    blockedLinks = []
     healCount += 1
   }
 
@@ -47,7 +47,7 @@ extension Network {
 
   /// Partitions a healed network or heals a partitioned one, and schedules the next change.
   private func flipPartition(every interval: UInt64) {
-    if cuts.isEmpty { cutAtRandom() } else { cuts = [] }
+    if blockedLinks.isEmpty { partitionAtRandom() } else { blockedLinks = [] }
     let delay = UInt64.random(in: 0...2 * interval, using: &random)
     after(.nanoseconds(delay)) { [unowned self, healCount] in
       if self.healCount == healCount { self.flipPartition(every: interval) }
@@ -58,7 +58,7 @@ extension Network {
   ///
   /// These isolate one node, half of the nodes, or fewer than a third, or form a ring in which each node
   /// receives from a different majority.
-  private func cutAtRandom() {
+  private func partitionAtRandom() {
     let order = names.shuffled(using: &random)
     let count = order.count
     switch Int.random(in: 0..<4, using: &random) {
@@ -66,12 +66,12 @@ extension Network {
     case 1: partition(Array(order[..<(count / 2)]), Array(order[(count / 2)...]))
     case 2: partition(Array(order[..<((count - 1) / 3)]), Array(order[((count - 1) / 3)...]))
     default:
-      cuts = []
+      blockedLinks = []
       let majority = count / 2 + 1
       for first in 0..<count {
         let receiver = order[(first + majority / 2) % count]
         for distance in majority..<count {
-          cut(from: order[(first + distance) % count], to: receiver)
+          blockLink(from: order[(first + distance) % count], to: receiver)
         }
       }
     }
@@ -106,7 +106,7 @@ extension Network {
   /// Resumes a paused node.
   public func resume(_ name: String) {
     nodes[name]?.isPaused = false
-    give([], to: name)
+    runNode(name)
   }
 
   /// Throttles the reading of a node's output to one line per interval, to simulate a busy Maelstrom.
@@ -117,12 +117,12 @@ extension Network {
     readingIntervals[name] = interval?.nanoseconds
     nodes[name]?.host.isReadSlowly = interval != nil
     if interval == nil { nodes[name]?.isBeingRead = false }
-    give([], to: name)
+    runNode(name)
   }
 
   /// Sets a node's wall clock ahead of the simulation's clock by `lead`, which persists across restarts.
   public func setClock(of name: String, ahead lead: Duration) {
-    wallClockLeads[name] = lead.nanoseconds
-    nodes[name]?.host.wallClockLead = Self.dayOne + lead.nanoseconds
+    wallClockSkews[name] = lead.nanoseconds
+    nodes[name]?.host.wallClockSkew = Self.startTime + lead.nanoseconds
   }
 }

@@ -18,7 +18,7 @@ import Platform
 ///       network.run(for: .seconds(2))
 ///       for name in network.names {
 ///         let messages = try client.call("read", to: name).value("messages", as: [Int].self)
-///         try network.require(messages == [17], "\(name) has not heard of it")
+///         try network.require(messages == [17], "\(name) has not received it")
 ///       }
 ///     }
 ///
@@ -43,7 +43,7 @@ public final class Network {
   /// It corresponds to Maelstrom's `:net :servers :msg-count`.
   public internal(set) var serverMessageCount = 0
   /// The lines that nodes have written to standard error, oldest first, each prefixed with the node's name.
-  public internal(set) var notes: [String] = []
+  public internal(set) var logLines: [String] = []
 
   enum Event {
     case message([UInt8], from: String, to: String)
@@ -61,7 +61,7 @@ public final class Network {
   var services: Services
   var clients: [String: NetworkClient] = [:]
   /// The blocked links, each as `[receiver, sender]`.
-  var cuts: Set<[String]> = []
+  var blockedLinks: Set<[String]> = []
   /// The number of calls to `heal`, which invalidates partition changes scheduled before the latest call.
   var healCount = 0
   /// Nanoseconds between two lines, for each node whose output is read slowly.
@@ -95,7 +95,7 @@ public final class Network {
   ///
   /// - Throws: any error that `makeNode` throws.
   package init(seed: UInt64, nodes count: Int, _ makeNode: @escaping NodeMaker) throws {
-    precondition(count > 0, "a network has nodes")
+    precondition(count > 0, "a network needs at least one node")
     self.seed = seed
     random = NodeRandom(seed: seed)
     names = (0..<count).map { "n\($0)" }
@@ -126,7 +126,7 @@ public final class Network {
   public func run(atMost duration: Duration, until isDone: () -> Bool) -> Bool {
     let end = clock.now + duration.nanoseconds
     while !isDone() {
-      guard let (event, due) = events.takeDue(at: end) else {
+      guard let (event, due) = events.popDue(at: end) else {
         clock.move(to: end)
         break
       }
@@ -137,7 +137,7 @@ public final class Network {
   }
 
   /// Whether no events are scheduled.
-  package var isAtRest: Bool { events.next == nil }
+  package var isQuiescent: Bool { events.next == nil }
 
   /// Schedules an action to run after a delay in virtual time.
   public func after(_ delay: Duration, _ action: @escaping () -> Void) {
@@ -150,7 +150,7 @@ public final class Network {
     case .wake(let name):
       if let node = nodes[name], node.wakeTime.map({ $0 <= clock.now }) == true {
         node.wakeTime = nil
-        give([], to: name)
+        runNode(name)
       }
     case .readLine(let name): readLine(of: name)
     case .action(let action): action()
@@ -161,34 +161,35 @@ public final class Network {
 
   /// Starts a node and sends it `init`.
   func start(_ name: String) throws {
-    precondition(nodes[name] == nil, "\(name) runs already")
+    precondition(nodes[name] == nil, "\(name) is already running")
     let node = try makeNode(name, clock, random.next())
-    node.host.wallClockLead = Self.dayOne + (wallClockLeads[name] ?? 0)
+    node.host.wallClockSkew = Self.startTime + (wallClockSkews[name] ?? 0)
     node.host.isReadSlowly = readingIntervals[name] != nil
     nodes[name] = node
     let list = names.map { "\"\($0)\"" }.joined(separator: ",")
     let body =
       "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"\(name)\",\"node_ids\":[\(list)]}"
-    give(Array("{\"id\":0,\"src\":\"c0\",\"dest\":\"\(name)\",\"body\":\(body)}\n".utf8), to: name)
+    runNode(
+      name, input: Array("{\"id\":0,\"src\":\"c0\",\"dest\":\"\(name)\",\"body\":\(body)}\n".utf8))
   }
 
   /// The clock skew of each node's wall clock, in nanoseconds.
-  var wallClockLeads: [String: UInt64] = [:]
+  var wallClockSkews: [String: UInt64] = [:]
   /// The wall-clock time at which simulations start: the beginning of 2026, in nanoseconds since 1970.
-  static let dayOne: UInt64 = 1_767_225_600_000_000_000
+  static let startTime: UInt64 = 1_767_225_600_000_000_000
 
   /// Passes input to a node, runs the node, and routes its output.
-  func give(_ bytes: [UInt8], to name: String) {
+  func runNode(_ name: String, input bytes: [UInt8] = []) {
     guard let node = nodes[name] else { return }
     node.work(on: bytes)
     // Discard the output of a node that was killed meanwhile.
     guard nodes[name] === node else { return }
     if !node.host.isReadSlowly {
-      route(node.host.takeOutput(), of: name)
+      route(node.host.removeOutput(), of: name)
     } else if !node.isBeingRead {
       readLine(of: name)
     }
-    notes += node.host.takeNotes().map { "\(name): \($0)" }
+    logLines += node.host.removeLogLines().map { "\(name): \($0)" }
     guard !node.isPaused, !node.isWriting, let deadline = node.host.awaitedDeadline else { return }
     if node.wakeTime.map({ deadline < $0 }) ?? true {
       node.wakeTime = deadline
@@ -200,11 +201,11 @@ public final class Network {
   private func readLine(of name: String) {
     guard let node = nodes[name], let interval = readingIntervals[name] else { return }
     let wasWriting = node.isWriting
-    let line = node.host.takeLine()
+    let line = node.host.removeLine()
     node.isBeingRead = line != nil
     guard let line else { return }
     events.add(.readLine(name), at: clock.now + interval)
     route(line, of: name)
-    if wasWriting, !node.isWriting { give([], to: name) }
+    if wasWriting, !node.isWriting { runNode(name) }
   }
 }

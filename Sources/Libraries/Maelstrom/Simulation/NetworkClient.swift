@@ -17,7 +17,7 @@ public final class NetworkClient {
   public let name: String
   private unowned let network: Network
   private var lastNumber = 0
-  private var answers: [Int: Message] = [:]
+  private var replies: [Int: Message] = [:]
   /// The send time of each outstanding request, by `msg_id`.
   private var open: [Int: Instant] = [:]
   /// The number of outstanding requests.
@@ -25,7 +25,7 @@ public final class NetworkClient {
   /// The highest reply latency so far.
   package private(set) var longestWait = Duration.zero
   /// Whether a reply matched no outstanding request; Maelstrom would stop reading its sender's output.
-  package private(set) var hasHeardStray = false
+  package private(set) var hasUnmatchedReply = false
 
   fileprivate init(_ name: String, of network: Network) {
     self.name = name
@@ -42,16 +42,16 @@ public final class NetworkClient {
     to node: String, timeout: Duration = .seconds(5)
   ) throws -> Message {
     let number = try send(type, members, to: node)
-    network.run(atMost: timeout) { answers[number] != nil }
-    guard let answer = try takeAnswer(to: number) else {
+    network.run(atMost: timeout) { replies[number] != nil }
+    guard let reply = try takeReply(to: number) else {
       throw RPCError(.timeout, "\(node) has not answered \"\(type)\"")
     }
-    return answer
+    return reply
   }
 
   /// Sends a request with the given type and members, without waiting for the reply.
   ///
-  /// - Returns: the request's `msg_id`, to pass to `takeAnswer`.
+  /// - Returns: the request's `msg_id`, to pass to `takeReply`.
   /// - Throws: `EncodingError` if a member cannot be encoded.
   @discardableResult
   public func send(
@@ -63,7 +63,7 @@ public final class NetworkClient {
 
   /// Sends a request with the given body, without waiting for the reply.
   ///
-  /// - Returns: the request's `msg_id`, to pass to `takeAnswer`.
+  /// - Returns: the request's `msg_id`, to pass to `takeReply`.
   /// - Throws: `EncodingError` if a member cannot be encoded.
   @discardableResult
   public func send(_ body: Body, to node: String) throws -> Int {
@@ -83,28 +83,28 @@ public final class NetworkClient {
   /// Removes and returns the reply to a request, or returns `nil` if none has arrived.
   ///
   /// - Throws: the `RPCError` of an error reply.
-  public func takeAnswer(to number: Int) throws -> Message? {
-    guard let answer = answers.removeValue(forKey: number) else { return nil }
-    if let error = RPCError(answer) { throw error }
-    return answer
+  public func takeReply(to number: Int) throws -> Message? {
+    guard let reply = replies.removeValue(forKey: number) else { return nil }
+    if let error = RPCError(reply) { throw error }
+    return reply
   }
 
   /// Receives a line that is addressed to this client.
-  func hear(_ line: [UInt8]) {
+  func receive(_ line: [UInt8]) {
     let envelope = Envelope(line)
     func message(type: String) -> Message {
       Message(
         source: envelope.source, type: type, body: envelope.body, members: nil, messageID: nil,
         time: network.clock.now)
     }
-    let answer = message(type: (try? message(type: "").value("type", as: String.self)) ?? "")
-    guard let number = try? answer.value("in_reply_to", as: Int.self),
+    let reply = message(type: (try? message(type: "").value("type", as: String.self)) ?? "")
+    guard let number = try? reply.value("in_reply_to", as: Int.self),
       let start = open.removeValue(forKey: number)
     else {
-      hasHeardStray = true
+      hasUnmatchedReply = true
       return
     }
     longestWait = max(longestWait, .nanoseconds(network.clock.now.since(start)))
-    answers[number] = answer
+    replies[number] = reply
   }
 }

@@ -14,13 +14,13 @@ package final class SimulatedHost: Host, @unchecked Sendable {
   /// Whether reading of the output is throttled, so that the node can observe a backlog.
   var isReadSlowly = false
   /// The lines of standard error.
-  package private(set) var notes: [String] = []
+  package private(set) var logLines: [String] = []
   /// The outcome of each write; unless it is `.written`, the bytes are dropped.
   package var outputOutcome = OutputOutcome.written
 
   /// The skew of the wall clock ahead of the simulation's clock, in nanoseconds.
-  package var wallClockLead: UInt64 = 0
-  package var wallClock: Instant { clock.now + wallClockLead }
+  package var wallClockSkew: UInt64 = 0
+  package var wallClock: Instant { clock.now + wallClockSkew }
 
   package init(clock: SimulatedClock) {
     self.clock = clock
@@ -37,12 +37,12 @@ package final class SimulatedHost: Host, @unchecked Sendable {
     input += bytes
   }
 
-  package func takeNotes() -> [String] { exchange(&notes, with: []) }
+  package func removeLogLines() -> [String] { exchange(&logLines, with: []) }
 
-  package func takeOutput() -> [UInt8] { exchange(&output, with: []) }
+  package func removeOutput() -> [UInt8] { exchange(&output, with: []) }
 
   /// Removes and returns the first line of the output, or returns `nil` if there is none.
-  func takeLine() -> [UInt8]? {
+  func removeLine() -> [UInt8]? {
     guard let feed = output.firstIndex(of: LineFeed.byte) else { return nil }
     defer { output.removeFirst(feed + 1) }
     return Array(output[...feed])
@@ -88,7 +88,7 @@ package final class SimulatedHost: Host, @unchecked Sendable {
 
   @discardableResult
   package func report(_ line: String) -> Bool {
-    notes.append(line)
+    logLines.append(line)
     return true
   }
 }
@@ -101,7 +101,7 @@ package final class SimulatedClock: @unchecked Sendable {
 
   /// Advances the clock to `time`, which must not be in the past.
   package func move(to time: Instant) {
-    precondition(time >= now, "time does not go back")
+    precondition(time >= now, "the clock cannot move backwards")
     now = time
   }
 }

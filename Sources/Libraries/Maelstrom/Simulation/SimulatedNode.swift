@@ -43,7 +43,7 @@ package final class SimulatedNode {
     end = {
       node.executor.adopt()
       node.executor.close()
-      node.assumeIsolated { $0.forget() }
+      node.assumeIsolated { $0.removeClosures() }
     }
   }
 
@@ -52,7 +52,7 @@ package final class SimulatedNode {
   /// - Returns: the node's output.
   package func serve(_ bytes: [UInt8]) -> [UInt8] {
     work(on: bytes)
-    return host.takeOutput()
+    return host.removeOutput()
   }
 
   /// Passes input to the node and runs it until it is idle, paused, or blocked by its output.
@@ -61,7 +61,8 @@ package final class SimulatedNode {
     var turnCount = 0
     while !isPaused, !isKilled, !isWriting, turn() {
       turnCount += 1
-      precondition(turnCount < 1_000_000, "a node never rests: a timer sets itself to now")
+      precondition(
+        turnCount < 1_000_000, "a node never becomes idle: a timer keeps firing without delay")
     }
   }
 
@@ -77,7 +78,7 @@ package final class SimulatedNode {
 
 extension Node {
   /// Drops the program's closures, to break their reference cycle with the node.
-  fileprivate func forget() {
+  fileprivate func removeClosures() {
     handlers.removeAll()
     initialActions = []
     timers = NodeTimers()

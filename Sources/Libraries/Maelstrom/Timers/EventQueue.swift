@@ -25,7 +25,7 @@ struct EventQueue<Event> {
   }
 
   /// Removes and returns the earliest event if it is due by `now`.
-  mutating func takeDue(at now: Instant) -> (event: Event, due: Instant)? {
+  mutating func popDue(at now: Instant) -> (event: Event, due: Instant)? {
     guard let first = entries.first, first.due <= now else { return nil }
     return entries.popFirst().map { ($0.event, $0.due) }
   }

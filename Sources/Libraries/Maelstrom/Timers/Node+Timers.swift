@@ -48,9 +48,9 @@ extension Node {
   }
 
   private func every(_ interval: Duration, _ action: Action) -> NodeTimer {
-    precondition(interval > .zero, "an interval is longer than zero")
+    precondition(interval > .zero, "the interval must be positive")
     let interval = interval.nanoseconds
-    return timers.set(.again(action, every: interval), after: interval, from: clock())
+    return timers.set(.repeating(action, every: interval), after: interval, from: clock())
   }
 
   /// Cancels a timer.
@@ -58,7 +58,7 @@ extension Node {
   /// An action that has already started runs to completion.
   public func cancel(_ timer: NodeTimer) {
     timers.remove(timer)
-    timers.underWay.remove(timer.number)
+    timers.running.remove(timer.number)
   }
 
   /// Suspends the current task for a duration on the node's clock.
@@ -82,17 +82,17 @@ extension Node {
 
   func fire(_ timer: (number: Int, event: NodeTimers.Event, due: Instant)) {
     switch timer.event {
-    case .speak: beginToSpeak()
+    case .releaseMessages: releaseBufferedMessages()
     case .once(let action): perform(action)
-    case .again(let action, let interval):
-      timers.underWay.insert(timer.number)
+    case .repeating(let action, let interval):
+      timers.running.insert(timer.number)
       perform(action) { [self] in
-        guard timers.underWay.remove(timer.number) != nil else { return }
+        guard timers.running.remove(timer.number) != nil else { return }
         // Schedule the next future multiple of the interval, measured from the due time.
         let late = clock().since(timer.due) / interval
         timers.set(timer.number, timer.event, to: timer.due + (late + 1) * interval)
       }
-    case .call(let call): go(on: call)
+    case .call(let call): handleTimeout(of: call)
     case .wake(let waiter): waiter.resume(.success(()))
     }
   }

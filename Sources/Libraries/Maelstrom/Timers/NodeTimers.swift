@@ -10,9 +10,9 @@ struct NodeTimers {
   /// The work to perform when a timer fires.
   enum Event {
     /// Releases the buffered messages to other nodes and services.
-    case speak
+    case releaseMessages
     case once(Action)
-    case again(Action, every: UInt64)
+    case repeating(Action, every: UInt64)
     /// Ends a call's timeout or backoff.
     case call(PendingCall)
     /// Resumes a sleeping task.
@@ -27,7 +27,7 @@ struct NodeTimers {
   private var initial: [(number: Int, event: Event, delay: UInt64)] = []
   private var hasBegun = false
   /// Repeating timers whose action is running.
-  var underWay: Set<Int> = []
+  var running: Set<Int> = []
 
   /// The due time of the earliest timer; `nil` if there is none.
   ///
@@ -80,15 +80,15 @@ struct NodeTimers {
   }
 
   /// Removes and returns the earliest timer if it is due.
-  mutating func takeDue(at now: Instant) -> (number: Int, event: Event, due: Instant)? {
-    guard let (number, due) = queue.takeDue(at: now), let entry = events.removeValue(forKey: number)
+  mutating func popDue(at now: Instant) -> (number: Int, event: Event, due: Instant)? {
+    guard let (number, due) = queue.popDue(at: now), let entry = events.removeValue(forKey: number)
     else { return nil }
     dropOutdated()
     return (number, entry.event, due)
   }
 
   private mutating func dropOutdated() {
-    while let (number, due) = queue.next, events[number]?.due != due { _ = queue.takeDue(at: due) }
+    while let (number, due) = queue.next, events[number]?.due != due { _ = queue.popDue(at: due) }
     nextDeadline = queue.next?.due
   }
 }

@@ -151,7 +151,7 @@ extension ReplicateMessage {
 
   /// Reads a record, `[5,"a"]`.
   ///
-  /// - Returns: whether it has the form in which records are stored, to the byte: no whitespace but
+  /// - Returns: whether it has the form in which records are stored, byte for byte: no whitespace except
   ///   within the payload, and no sign or exponent in the offset.
   private mutating func readRecord(_ scanner: inout JSONScanner) throws(JSONError) -> Bool {
     _ = try scanner.peek()
@@ -208,7 +208,7 @@ extension ReceivedRecord {
     text.extracting(start + 2 + Self.digitCount(of: offset.rawValue)..<end - 1)
   }
 
-  /// How many digits a number that is not negative has.
+  /// Returns the number of digits of a non-negative number.
   fileprivate static func digitCount(of value: Int64) -> Int {
     var count = 1
     var rest = value / 10

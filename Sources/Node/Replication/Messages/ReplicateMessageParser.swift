@@ -31,7 +31,7 @@ enum ReplicateMessageParser {
     guard matcher.advance(over: "{\"type\":\"replicate\",\"session\":"),
       let end = LineFeed.firstPosition(in: text, from: body), end - start <= lineByteCountMax
     else { return nil }
-    // Payloads are read by a scanner, to which a line feed is whitespace: it is to see this line only.
+    // Payloads are read by a scanner, to which a line feed is whitespace: it must see only this line.
     var fields = JSONMatcher(
       text.extracting(0..<end), from: matcher.position, depth: ReplicateMessage.depthOfPayloads)
     guard let message = ReplicateMessage(&fields, body: body), fields.advance(over: "}") else {

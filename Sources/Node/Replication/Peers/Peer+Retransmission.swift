@@ -41,17 +41,18 @@ extension Peer {
   }
 
   /// When to ask for the outstanding acknowledgements, which the peer might otherwise delay for long.
-  var askDue: Instant? {
+  var acknowledgementRequestDue: Instant? {
     let delay: Int64 = promptRoundTrip.timeout + ReplicationOptions.idleTime
-    guard askedAt == nil, nextProbe == nil, !hasUpdates, delay < roundTrip.timeout,
+    guard acknowledgementRequestTime == nil, nextProbe == nil, !hasUpdates,
+      delay < roundTrip.timeout,
       let oldest: SentMessage = sent.first(where: { !$0.isLost })
     else { return nil }
     return oldest.time.advanced(byNanoseconds: delay)
   }
 
   /// When a peer that was asked counts as unreachable.
-  var answerDue: Instant? {
-    askedAt?.advanced(byNanoseconds: promptRoundTrip.timeout)
+  var responseDeadline: Instant? {
+    acknowledgementRequestTime?.advanced(byNanoseconds: promptRoundTrip.timeout)
   }
 
   /// Updates the round trips, the window and the probes for an acknowledged message.
@@ -84,15 +85,15 @@ extension Peer {
       let earliest: Instant = sent.last?.time.advanced(byNanoseconds: options.interval) ?? now
       nextProbe = min(probe, max(now, earliest))
     }
-    if hasReceived, let asked: Instant = askedAt {
+    if hasReceived, let asked: Instant = acknowledgementRequestTime {
       // The answer acknowledges everything that the peer has applied.
-      askedAt = nil
+      acknowledgementRequestTime = nil
       promptRoundTrip.measure(Int64(clamping: now.since(asked)))
       markLost(sentBefore: asked)
     }
     hasReceived = false
-    guard needsAnswer else { return }
-    needsAnswer = false
+    guard needsResponse else { return }
+    needsResponse = false
     acknowledgementDue = now
     let measured: [Int64] = [roundTrip.shortest, promptRoundTrip.shortest].compactMap(\.self)
     guard nextProbe == nil, let shortest: Int64 = measured.min() else { return }
@@ -103,7 +104,7 @@ extension Peer {
   private mutating func expireOverdueMessages(at now: Instant) {
     if let probe: Instant = nextProbe {
       if probe <= now { markAllLost(at: now) }
-    } else if let answer: Instant = answerDue, answer <= now {
+    } else if let answer: Instant = responseDeadline, answer <= now {
       markAllLost(at: now)
       nextProbe = now
     } else {
@@ -135,7 +136,7 @@ extension Peer {
   }
 
   private mutating func markAllLost(at now: Instant) {
-    askedAt = nil
+    acknowledgementRequestTime = nil
     lossRecoveryEnd = now.advanced(byNanoseconds: ReplicationOptions.lossRecoveryTime)
     for index in sent.indices where !sent[index].isLost { markLost(at: index) }
   }

@@ -30,8 +30,8 @@ extension Peer {
       return earliest
     }
     if hasUpdates, byteCountInFlight < windowByteCount { consider(updatesDue(for: local)) }
-    consider(askDue)
-    consider(answerDue)
+    consider(acknowledgementRequestDue)
+    consider(responseDeadline)
     for message in sent where !message.isLost { consider(deadline(of: message)) }
     return earliest
   }
@@ -67,9 +67,9 @@ extension Peer {
       }
       isBacklogged = hasUpdates
     }
-    if let due: Instant = askDue, due <= now {
+    if let due: Instant = acknowledgementRequestDue, due <= now {
       emitUnnumbered(isPrompt: true, from: local, into: &lines)
-      askedAt = now
+      acknowledgementRequestTime = now
     }
     while let due: Instant = acknowledgementDue, due <= now {
       emitUnnumbered(isPrompt: false, from: local, into: &lines)

@@ -75,7 +75,7 @@ struct Peer {
   /// The number of probes since the peer last answered.
   var probeCount: Int = 0
   /// When the peer was asked for its outstanding acknowledgements; nil if it has answered since.
-  var askedAt: Instant?
+  var acknowledgementRequestTime: Instant?
   /// When the last acknowledgement arrived.
   var lastAcknowledged: Instant?
 
@@ -84,7 +84,7 @@ struct Peer {
   /// Whether a message has arrived since the last tick.
   var hasReceived: Bool = false
   /// Whether the peer needs an immediate answer.
-  var needsAnswer: Bool = false
+  var needsResponse: Bool = false
   /// The numbers of the applied messages that have not been acknowledged yet, and their bytes.
   var acknowledgements: [Int64] = []
   var unacknowledgedByteCount: Int = 0
@@ -160,7 +160,7 @@ extension Peer {
     counts.receivedMessages += 1
     counts.receivedBytes += byteCount
     hasReceived = true
-    if message.isPrompt { needsAnswer = true }
+    if message.isPrompt { needsResponse = true }
     let limit: Int = min(
       max(Int(clamping: message.lineByteCountMax), limits.lineByteCountMin),
       options.lineByteCountMax)

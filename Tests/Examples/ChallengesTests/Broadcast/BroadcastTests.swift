@@ -46,7 +46,7 @@ import Testing
       let ring = network.names.shuffled(using: &random)
       for (index, sender) in ring.enumerated() {
         for distance in 2..<max(count, 2) {
-          network.cut(from: sender, to: ring[(index + distance) % count])
+          network.blockLink(from: sender, to: ring[(index + distance) % count])
         }
       }
       let client = network.client()
@@ -90,17 +90,6 @@ import Testing
     #expect(load.messageRate < messageRateMax)
     #expect(load.latency(of: 0.5) < median)
     #expect(load.latency(of: 1) < latencyMax)
-  }
-
-  /// Prints the trade-off between messages and latency for perf-notes.md.
-  @Test(.enabled(if: ProcessInfo.processInfo.environment["FIGURES"] != nil))
-  func figures() throws {
-    for window in [50, 100, 150, 200, 300, 500, 800, 1_200, 1_500] {
-      let load = try BroadcastLoad(window: window, seconds: 20)
-      let messages = Int(load.messageRate * 1_000)
-      let latencies = [0.5, 0.95, 1].map { "\(load.latency(of: $0))" }.joined(separator: " | ")
-      print("| \(window) | 0.001 × \(messages) | \(latencies) |")
-    }
   }
 
   @Test func underLoadManyValuesShareAMessage() throws {

@@ -38,12 +38,12 @@ import Testing
   }
 
   /// The network is a one-way ring.
-  @Test func sumsGoRoundARing() throws {
+  @Test func sumsPropagateAroundARing() throws {
     let network = try Network.simulated(seed: 1, nodes: 3, Self.program)
     let client = network.client()
-    network.cut(from: "n1", to: "n0")
-    network.cut(from: "n2", to: "n1")
-    network.cut(from: "n0", to: "n2")
+    network.blockLink(from: "n1", to: "n0")
+    network.blockLink(from: "n2", to: "n1")
+    network.blockLink(from: "n0", to: "n2")
     for (index, name) in network.names.enumerated() {
       try client.call("add", ["delta": 1 << index], to: name)
     }
@@ -97,7 +97,7 @@ import Testing
         }
         network.run(for: .seconds(2))
         for (client, question) in zip(clients, questions) {
-          try network.require(try client.takeAnswer(to: question) != nil, "no answer")
+          try network.require(try client.takeReply(to: question) != nil, "no answer")
         }
         try Self.requireSum(sum, network)
       }

@@ -37,9 +37,9 @@ struct ClusterFaults {
       let direction = Int.random(in: 0..<3, using: &random)
       network.heal()
       for (index, name) in names.enumerated().dropFirst() {
-        if direction == 0 { network.cut(from: name, to: names[0]) }
-        if direction == 1 { network.cut(from: names[0], to: name) }
-        if direction == 2 { network.cut(from: names[index - 1], to: name) }
+        if direction == 0 { network.blockLink(from: name, to: names[0]) }
+        if direction == 1 { network.blockLink(from: names[0], to: name) }
+        if direction == 2 { network.blockLink(from: names[index - 1], to: name) }
       }
     case 4:
       try resume()

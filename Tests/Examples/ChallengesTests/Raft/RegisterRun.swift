@@ -70,7 +70,7 @@ struct RegisterRun {
     var value = RegisterHistory.unset
     var outcome = Outcome.ok
     do {
-      if let answer = try clients[index].client.takeAnswer(to: open.number) {
+      if let answer = try clients[index].client.takeReply(to: open.number) {
         if case .read = open.request { value = try answer.value("value") }
       } else if network.time < open.start + Self.timeout {
         return

@@ -34,7 +34,7 @@ import Testing
   }
 
   /// Two registers that are always written together are never seen apart.
-  @Test func aTransactionIsSeenAsAWholeOrNotAtAll() throws {
+  @Test func aTransactionIsSeenAtomically() throws {
     try Network.simulate(seeds: 4, nodes: 3, RegisterTransactions.program) { network in
       var random = SplitMix64(seed: network.seed)
       let client = network.client()

@@ -59,7 +59,7 @@ struct TransactionRun {
     for transaction in asked {
       let (number, index, node, steps, start) = transaction
       do {
-        if let answer = try client.takeAnswer(to: number) {
+        if let answer = try client.takeReply(to: number) {
           try record(answer.value("txn"), on: node, from: start, .ok, client: index)
         } else if network.time < start + .seconds(5) {
           open.append(transaction)

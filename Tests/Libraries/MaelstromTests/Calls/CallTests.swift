@@ -4,7 +4,7 @@ import Testing
 
 /// Calls to others, and what becomes of them.
 @Suite struct CallTests {
-  /// A node that has made a call to n1, and will tell its client the result.
+  /// A node that has made a call to n1, and will send the result to its client.
   private func caller(timeout: Duration = .milliseconds(100), retry: Retry = .never) throws
     -> Transcript
   {
@@ -31,7 +31,7 @@ import Testing
     #"{"src":"n0","dest":"c1","body":{"type":"ask_ok",\#(members),"in_reply_to":1}}"#
   }
 
-  @Test func anAnswerIsGivenToWhoAsked() throws {
+  @Test func aReplyResumesItsCaller() throws {
     let transcript = try caller()
     // Only who was asked can answer.
     #expect(transcript.send(#"{"type":"read_ok","value":0,"in_reply_to":1}"#, from: "n2").isEmpty)
@@ -86,7 +86,7 @@ import Testing
     #expect(output.count > 1)
   }
 
-  @Test func aReceiverThatIsUnavailableIsAskedAgain() throws {
+  @Test func aCallToAnUnavailableReceiverIsRetried() throws {
     let transcript = try caller(retry: .idempotent())
     #expect(transcript.send(#"{"type":"error","code":11,"in_reply_to":1}"#, from: "n1").isEmpty)
     #expect(transcript.wait(.milliseconds(101)) == [call(2)])

@@ -36,7 +36,7 @@ import Testing
     }
   }
 
-  @Test func linearizableStoreDoesWhatItIsAsked() throws {
+  @Test func linearizableStoreExecutesEveryOperation() throws {
     let network = try network(.linearizable)
     let client = network.client()
     let steps: [(type: String, KeyValuePairs<String, any Encodable & Sendable>, answer: String)] = [

@@ -7,7 +7,7 @@ import Testing
 @Suite struct NodeTests {
   private struct Unforeseen: Error {}
 
-  /// The line in which the node says this to c1.
+  /// The line in which the node sends this to c1.
   private func reply(_ members: String) -> [String] {
     [#"{"src":"n0","dest":"c1","body":{\#(members)}}"#]
   }
@@ -22,7 +22,7 @@ import Testing
     "1.0", "-0", "1e400", "123456789012345678901234567890", #""\u00e9\ud800\/""#, "null", "true",
     #"{"b":[ 1 , {"a":"x"}],"b":2}"#, "[]", #""""#,
   ])
-  func aValueIsGivenBackByteForByte(_ value: String) throws {
+  func aValueIsEchoedByteForByte(_ value: String) throws {
     let output = try echo().send(#"{"echo":\#(value),"type":"echo","msg_id":7}"#)
     #expect(output == reply(#""type":"echo_ok","echo":\#(value),"in_reply_to":7"#))
   }
@@ -61,7 +61,7 @@ import Testing
     #expect(node.wait(.seconds(2)) == [#"{"src":"n0","dest":"n1","body":{"type":"hello","n":1}}"#])
   }
 
-  @Test func aMessageThatAsksNothingIsNotAnswered() throws {
+  @Test func aMessageWithoutAnIDGetsNoReply() throws {
     #expect(try echo().send(#"{"type":"echo","echo":1}"#).isEmpty)
   }
 
@@ -75,7 +75,8 @@ import Testing
     // Errors and messages that ask nothing are never answered with errors.
     #expect(transcript.send(#"{"type":"error","code":13,"msg_id":1}"#).isEmpty)
     #expect(transcript.send(#"{"type":"poll"}"#).isEmpty)
-    #expect(transcript.notes.contains { $0.contains("nothing handles its type \"poll\"") })
+    #expect(
+      transcript.logLines.contains { $0.contains("there is no handler for its type \"poll\"") })
   }
 
   @Test func whatAHandlerThrowsIsTheAnswer() throws {
@@ -116,13 +117,13 @@ import Testing
         #"{"type":"empty_ok","in_reply_to":1}"#))
   }
 
-  @Test func linesThatAreNoMessagesAreToldAndDropped() throws {
+  @Test func invalidLinesAreReportedAndDropped() throws {
     let transcript = try echo()
     let lines = [
       "nonsense", "[1]", "{}", #"{"src":"c1"}"#, #"{"src":1,"body":{}}"#, #"{"src":"c1","body":1}"#,
     ]
     for line in lines { #expect(transcript.line(line).isEmpty, "\(line)") }
-    #expect(transcript.notes.count == lines.count, "\(transcript.notes)")
+    #expect(transcript.logLines.count == lines.count, "\(transcript.logLines)")
     #expect(transcript.send(#"{"type":"echo","msg_id":1}"#).count == 1)
   }
 
@@ -139,13 +140,13 @@ import Testing
 
   @Test func theNodeKnowsItsNameOnceInitIsAnswered() throws {
     let transcript = try Transcript(isInitialized: false) { node in
-      node.onInit { node.note("\(node.name) \(node.peers)") }
+      node.onInit { node.writeLog("\(node.name) \(node.peers)") }
     }
     #expect(
       transcript.initialize() == [
         #"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#
       ])
-    #expect(transcript.notes == [#"n0 ["n1", "n2"]"#])
+    #expect(transcript.logLines == [#"n0 ["n1", "n2"]"#])
     #expect(transcript.initialize().isEmpty, "init is answered once")
   }
 
@@ -168,8 +169,8 @@ import Testing
     #expect(transcript.initialize().count == 1)
   }
 
-  /// The node reuses the memory of a body, unless a handler has kept the message.
-  @Test func aKeptMessageIsNotOverwrittenByLaterOnes() throws {
+  /// The node reuses the memory of a body, unless a handler has retained the message.
+  @Test func aRetainedMessageIsNotOverwrittenByLaterOnes() throws {
     let transcript = try Transcript { node in
       var kept: [Message] = []
       node.on("keep") { message in
@@ -183,7 +184,7 @@ import Testing
     #expect(output == reply(#""type":"read_ok","values":[1,22,3],"in_reply_to":1"#))
   }
 
-  @Test func othersAreSpokenToAfterTheFirstMessage() throws {
+  @Test func messagesAreBufferedUntilTheFirstOneArrives() throws {
     func transcript(_ options: NodeOptions = NodeOptions()) throws -> Transcript {
       try Transcript(options, isInitialized: false) { node in
         node.onInit { node.send("hello", to: "n1") }
@@ -191,9 +192,9 @@ import Testing
       }
     }
     let hello = #"{"src":"n0","dest":"n1","body":{"type":"hello"}}"#
-    let spokenTo = try transcript()
-    #expect(spokenTo.initialize().count == 1)
-    #expect(spokenTo.send(#"{"type":"read","msg_id":1}"#).first == hello)
+    let hasReceivedMessage = try transcript()
+    #expect(hasReceivedMessage.initialize().count == 1)
+    #expect(hasReceivedMessage.send(#"{"type":"read","msg_id":1}"#).first == hello)
 
     let alone = try transcript()
     alone.initialize()
@@ -201,7 +202,7 @@ import Testing
     #expect(alone.wait(.milliseconds(1)) == [hello])
 
     var options = NodeOptions()
-    options.speaksAtOnce = true
+    options.sendsImmediately = true
     #expect(try transcript(options).initialize().count == 2)
   }
 
@@ -228,7 +229,7 @@ import Testing
     transcript.wait(.milliseconds(4_501))
     let output = transcript.send(#"{"type":"go"}"#)
     #expect(output == [#"{"src":"n0","dest":"n1","body":{"type":"wait_ok","in_reply_to":3}}"#])
-    #expect(transcript.notes.contains { $0.contains("given up waiting") })
+    #expect(transcript.logLines.contains { $0.contains("which has timed out") })
   }
 
   @Test func typedMessagesAreDecodedAndEncoded() throws {

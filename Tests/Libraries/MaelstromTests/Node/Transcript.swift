@@ -8,7 +8,7 @@ final class Transcript {
   let clock = SimulatedClock()
   let simulated: SimulatedNode
 
-  /// A node of the name n0, one of three, that has got `init` and a first message unless told otherwise.
+  /// A node of the name n0, one of three, that has got `init` and a first message by default.
   init(
     _ options: NodeOptions = NodeOptions(), isInitialized: Bool = true,
     _ program: @Sendable (isolated Node) throws -> Void
@@ -19,8 +19,8 @@ final class Transcript {
     send(#"{"type":"answer","in_reply_to":0}"#, from: "c9")
   }
 
-  /// What the node has said on standard error.
-  var notes: [String] { simulated.host.notes }
+  /// What the node has written to standard error.
+  var logLines: [String] { simulated.host.logLines }
 
   @discardableResult func initialize() -> [String] {
     send(

@@ -15,7 +15,7 @@ import Testing
     #"{"id":1,"src":"n1","dest":"n0","body":{"a":1,"b":-2,"a":"x","c":null,"d":1e5,"type":"many"}}"#,
   ]
 
-  /// The parts as a scanner reads them; nil if the line is no message.
+  /// The parts as a scanner reads them; nil if the line is not a message.
   private func scanned(_ line: [UInt8]) -> MessageParts? {
     (try? MessageParser.parts(of: line.bytes, from: 0)) ?? nil
   }

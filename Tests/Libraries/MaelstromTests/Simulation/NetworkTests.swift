@@ -6,7 +6,7 @@ import Testing
 
 /// Networks in virtual time.
 @Suite struct NetworkTests {
-  /// Nodes that pass on what they are told, and say what they have heard, with times.
+  /// Nodes that forward messages on request, and report what they have received and when.
   private static func gossip(_ node: isolated Node) {
     var heard: [String] = []
     node.on("tell") { message in
@@ -62,7 +62,7 @@ import Testing
     #expect(try run(seed) != run(seed &+ 1), "SEED=\(seed)")
   }
 
-  @Test func messagesTakeTheirTime() throws {
+  @Test func messagesHaveTheConfiguredLatency() throws {
     let network = try network()
     network.latency = .constant(.milliseconds(100))
     let before = network.time
@@ -84,7 +84,7 @@ import Testing
     network.heal()
     try tell(network, "n0", "b")
     #expect(try heard(network, "n2") == ["b"])
-    network.cut(from: "n1", to: "n0")
+    network.blockLink(from: "n1", to: "n0")
     try tell(network, "n1", "c")
     try tell(network, "n0", "d")
     #expect(try heard(network, "n0") == [])
@@ -99,14 +99,14 @@ import Testing
     }
     var changeCount = 0
     while network.time < .seconds(300) {
-      let cuts = network.cuts
-      network.run(atMost: .seconds(2)) { network.cuts != cuts }
+      let blockedLinks = network.blockedLinks
+      network.run(atMost: .seconds(2)) { network.blockedLinks != blockedLinks }
       changeCount += 1
     }
     #expect((250...350).contains(changeCount))
   }
 
-  @Test func lostAndRepeatedMessagesAreAsManyAsIsSaid() throws {
+  @Test func lossAndDuplicationFollowTheirRates() throws {
     let network = try network(nodes: 2)
     network.lossRate = 0.5
     network.duplicationRate = 0.5
@@ -132,7 +132,7 @@ import Testing
     #expect(try heard(network, "n2") == [], "a node that runs is killed first")
   }
 
-  @Test func tasksThatHandlersStartGoOnAfterWaiting() throws {
+  @Test func tasksThatHandlersStartResumeAfterWaiting() throws {
     let network = try Network.simulated(seed: 1, nodes: 1) { node in
       let store = KeyValueStore(.linearizable, of: node)
       node.on("add") { message in
@@ -179,7 +179,7 @@ import Testing
     }
   }
 
-  @Test func eventsComeInTheOrderOfTimeAndThenOfBeingAdded() {
+  @Test func eventsAreOrderedByTimeAndThenByInsertion() {
     var random = SeededGenerator()
     var queue = EventQueue<Int>()
     var expected: [(time: UInt64, number: Int)] = []
@@ -189,7 +189,7 @@ import Testing
       expected.append((time, number))
     }
     var order: [Int] = []
-    while let (number, _) = queue.takeDue(at: .distantFuture) { order.append(number) }
+    while let (number, _) = queue.popDue(at: .distantFuture) { order.append(number) }
     #expect(order == expected.sorted { ($0.time, $0.number) < ($1.time, $1.number) }.map(\.number))
   }
 }

@@ -38,12 +38,12 @@ struct CrashProof {
     let first = run(on: SimulatedDisk(), sent: &sent, .init(), promised: 0, isFirst: true)
     for moment in first.moments where violation == nil {
       check(moment.disk, sent, moment.progress, isKilled: true)
-      let cuts = moment.disk.powerCuts(limit: Effort.rounds(16), &self.random)
-      for cut in cuts { check(cut, sent, moment.progress, isKilled: false) }
+      let disks = moment.disk.powerCuts(limit: Effort.rounds(16), &self.random)
+      for disk in disks { check(disk, sent, moment.progress, isKilled: false) }
       // Second processes take most of the time.
       guard Effort.isExhaustive || mutation != nil || self.random.oneIn(3) else { continue }
       runAgain(on: moment.disk, after: sent, moment.progress, isKilled: true)
-      runAgain(on: self.random.pick(cuts), after: sent, moment.progress, isKilled: false)
+      runAgain(on: self.random.pick(disks), after: sent, moment.progress, isKilled: false)
     }
   }
 
@@ -122,8 +122,8 @@ struct CrashProof {
     for moment in second.moments where violation == nil {
       // Only this process exercises recovery, so that phase gets more power failures than
       // appending.
-      let cuts = moment.disk.powerCuts(limit: moment.progress == progress ? 48 : 4, &random)
-      for cut in cuts { check(cut, sent, moment.progress, isKilled: false) }
+      let disks = moment.disk.powerCuts(limit: moment.progress == progress ? 48 : 4, &random)
+      for disk in disks { check(disk, sent, moment.progress, isKilled: false) }
     }
   }
 

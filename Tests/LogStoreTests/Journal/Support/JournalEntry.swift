@@ -46,12 +46,12 @@ extension SimulatedDisk {
   /// Opens the journal on a copy of the disk, and returns what recovery has found.
   func recover(
     owner: [UInt8] = [0x6E], refusedIndex: Int? = nil
-  ) -> (entries: [JournalEntry], cut: JournalCut?, error: JournalError?, disk: SimulatedDisk) {
+  ) -> (entries: [JournalEntry], tornTail: TornTail?, error: JournalError?, disk: SimulatedDisk) {
     let files = SimulatedFiles(self)
     var found = JournalCollector(refusedIndex: refusedIndex)
     do {
       let journal = try found.open(files, owner: owner)
-      return (found.entries, journal.recovery.cut, nil, files.disk)
+      return (found.entries, journal.recovery.tornTail, nil, files.disk)
     } catch {
       return (found.entries, nil, error, files.disk)
     }

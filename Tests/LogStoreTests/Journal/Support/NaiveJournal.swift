@@ -9,7 +9,7 @@ struct NaiveJournal: Equatable {
 
   enum End: Equatable {
     case whole
-    case cut(position: Int, wholeFrameCount: Int)
+    case tornTail(position: Int, intactFrameCount: Int)
     /// Refused, at this byte; nil if the version is unknown.
     case refused(position: Int?)
   }
@@ -93,7 +93,7 @@ struct NaiveJournal: Equatable {
   }
 
   private mutating func classify(_ position: Int, _ next: UInt64, _ marker: UInt64) {
-    var wholeFrameCount = 0
+    var intactFrameCount = 0
     var later = position + 1
     var wasDurable = false
     while later < bytes.count {
@@ -102,13 +102,13 @@ struct NaiveJournal: Equatable {
         continue
       }
       if frame.durable >= next { wasDurable = true }
-      wholeFrameCount += frame.isIntact ? 1 : 0
+      intactFrameCount += frame.isIntact ? 1 : 0
       later = frame.isIntact ? frame.end : later + 1
     }
     end =
       wasDurable
       ? .refused(position: position)
-      : .cut(position: position, wholeFrameCount: wholeFrameCount)
+      : .tornTail(position: position, intactFrameCount: intactFrameCount)
   }
 
   /// Returns false if an entry is malformed; `end` then holds its position.
@@ -173,10 +173,10 @@ extension NaiveJournal {
     let found = disk.recover(owner: owner)
     guard found.entries == entries else { return "other entries are recovered" }
     let foundEnd: End
-    switch (found.error, found.cut) {
+    switch (found.error, found.tornTail) {
     case (nil, nil): foundEnd = .whole
-    case (nil, let cut?):
-      foundEnd = .cut(position: cut.position, wholeFrameCount: cut.wholeFrameCount)
+    case (nil, let tail?):
+      foundEnd = .tornTail(position: tail.position, intactFrameCount: tail.intactFrameCount)
     case (.damaged(_, let position, _), _): foundEnd = .refused(position: position)
     case (.unknownVersion, _): foundEnd = .refused(position: nil)
     case (let error?, _): return "the journal says \(error), the twin \(end)"
@@ -186,7 +186,7 @@ extension NaiveJournal {
     // Recovery must leave an intact journal with the same entries.
     let again = found.disk.recover(owner: owner)
     if let error = again.error { return "what was recovered is refused: \(error)" }
-    guard again.cut == nil else { return "what was cut off is cut off again" }
+    guard again.tornTail == nil else { return "the journal is truncated again" }
     return again.entries == entries ? nil : "the second recovery has other entries"
   }
 }

@@ -35,7 +35,7 @@ import Testing
     #expect(printed.isEmpty)
   }
 
-  @Test func whatStandardErrorDoesNotTakeIsCountedAsOmitted() {
+  @Test func linesThatWouldBlockAreCountedAsOmitted() {
     var diagnostics = Diagnostics(isQuiet: false)
     let time = Instant(nanoseconds: 0)
     diagnostics.report(.noSource, line: nil, at: time) { _ in false }

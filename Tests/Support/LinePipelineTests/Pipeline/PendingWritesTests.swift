@@ -4,10 +4,10 @@ import Testing
 @testable import LinePipeline
 @testable import Maelstrom
 
-/// What a service wants kept is kept before the lines that depend on it leave, and where it cannot be
-/// kept they never do.
+/// Pending writes are persisted before the lines that depend on them are written; on a failure
+/// those lines are dropped.
 ///
-/// Method: a service that answers each line with its number, and a pendingWrites that notes what had left when
+/// Method: a service that answers each line with its number, and pending writes that record what had been written when
 /// it was asked, in a pipeline without threads. With two threads: NodeTests' `DurabilityTests`.
 @Suite struct PendingWritesTests {
   /// Notes how many lines had been served and how many had left at each call.
@@ -38,11 +38,11 @@ import Testing
     Pipeline(WordService(clock: clock, pendingWrites: pendingWrites), on: host).soleWorker()
   }
 
-  private func takeText() -> String { String(decoding: host.takeOutput(), as: UTF8.self) }
+  private func takeText() -> String { String(decoding: host.removeOutput(), as: UTF8.self) }
 
-  @Test func whatCameWithOneReadIsKeptAtOnceAndBeforeItsRepliesLeave() {
+  @Test func oneReadIsPersistedTogetherBeforeItsRepliesAreWritten() {
     var worker = worker()
-    pendingWrites.hasCome = { _ in #expect(host.takeOutput().isEmpty) }
+    pendingWrites.hasCome = { _ in #expect(host.removeOutput().isEmpty) }
     host.send("a\nb\n".utf8)
     #expect(worker.turn() == .served)
     #expect(takeText() == "0 a\n1 b\n")
@@ -52,33 +52,33 @@ import Testing
     #expect(pendingWrites.kept == [2, 3])
   }
 
-  @Test func theLastLinesAreKeptAtTheEndOfTheInput() {
+  @Test func theLastLinesArePersistedAtTheEndOfTheInput() {
     var worker = worker()
-    pendingWrites.hasCome = { _ in #expect(host.takeOutput().isEmpty) }
+    pendingWrites.hasCome = { _ in #expect(host.removeOutput().isEmpty) }
     host.send("a\nb".utf8)
     host.endInput()
-    while worker.turn() == .served { _ = host.takeOutput() }
+    while worker.turn() == .served { _ = host.removeOutput() }
     #expect(pendingWrites.kept.last == 2)
     #expect(takeText() == "1 b\n")
   }
 
-  @Test func whatATimerSaysIsKeptBefore() {
+  @Test func changesOfATimerArePersistedBeforeItsOutput() {
     var worker = worker()
     host.send("+5\n".utf8)
     _ = worker.turn()
-    _ = host.takeOutput()
-    pendingWrites.hasCome = { _ in #expect(host.takeOutput().isEmpty) }
+    _ = host.removeOutput()
+    pendingWrites.hasCome = { _ in #expect(host.removeOutput().isEmpty) }
     clock.move(to: Instant(nanoseconds: 9))
     _ = worker.turn()
     #expect(takeText() == "ring 0\n")
     #expect(pendingWrites.kept.count == 2)
   }
 
-  @Test func repliesBeyondTheOutboxAreKeptPieceByPiece() {
+  @Test func eachFullOutboxIsPersistedSeparately() {
     var worker = worker()
     var keptCount = 0
     pendingWrites.hasCome = { servedCount in
-      let leftCount = host.takeOutput().count { $0 == LineFeed.byte }
+      let leftCount = host.removeOutput().count { $0 == LineFeed.byte }
       #expect(leftCount <= keptCount)
       keptCount = servedCount
     }
@@ -89,7 +89,7 @@ import Testing
     #expect(pendingWrites.kept.count > 3)
   }
 
-  @Test func whatCannotBeKeptIsNotAnsweredAndEndsThePipeline() {
+  @Test func aFailureToPersistEndsThePipelineWithoutReplies() {
     var worker = worker()
     pendingWrites.failingCall = 1
     host.send("a\n".utf8)
@@ -100,17 +100,17 @@ import Testing
     host.send("d\n".utf8)
     while worker.turn() == .served {}
     #expect(worker.turn() == .ended(.serviceFailed(ServiceFailure("the disk is full"))))
-    #expect(host.takeOutput().isEmpty)
-    // Nor is anything kept that came later.
+    #expect(host.removeOutput().isEmpty)
+    // Nothing later is persisted either.
     #expect(pendingWrites.kept == [1])
   }
 
-  @Test func aServiceThatCannotGoOnEndsThePipelineUnanswered() {
+  @Test func aFailedServiceEndsThePipelineWithoutReplies() {
     var worker = Pipeline(WordService(clock: clock, failingLine: 1), on: host).soleWorker()
     host.send("a\nb\nc\n".utf8)
     while worker.turn() == .served {}
     #expect(worker.turn() == .ended(.serviceFailed(ServiceFailure("line 1"))))
-    #expect(host.takeOutput().isEmpty)
+    #expect(host.removeOutput().isEmpty)
     #expect(PipelineEnd.serviceFailed(ServiceFailure("line 1")).problem == "line 1")
   }
 }

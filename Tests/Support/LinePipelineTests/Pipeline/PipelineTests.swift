@@ -30,7 +30,7 @@ import Testing
   @Test func withoutInputThereIsNothingToDo() {
     var worker = worker()
     #expect(worker.turn() == .idle)
-    #expect(host.takeOutput().isEmpty)
+    #expect(host.removeOutput().isEmpty)
   }
 
   @Test func linesAreServedInOrderHoweverTheyComeInPieces() {
@@ -48,10 +48,10 @@ import Testing
         host.send(piece)
         input.removeFirst(piece.count)
         if random.oneIn(2) { _ = worker.turn() }
-        output += host.takeOutput()
+        output += host.removeOutput()
       }
       while worker.turn() == .served {}
-      output += host.takeOutput()
+      output += host.removeOutput()
       #expect(text(output) == words.enumerated().map { "\($0) \($1)\n" }.joined())
     }
   }
@@ -62,7 +62,7 @@ import Testing
     host.endInput()
     #expect(worker.turn() == .served)
     #expect(worker.turn() == .ended(.inputEnded))
-    #expect(text(host.takeOutput()) == "0 a\n1 b\n")
+    #expect(text(host.removeOutput()) == "0 a\n1 b\n")
     #expect(worker.turn() == .ended(.inputEnded))
   }
 
@@ -70,17 +70,17 @@ import Testing
     var worker = worker()
     host.send("+5\n+3\n".utf8)
     #expect(worker.turn() == .served)
-    #expect(text(host.takeOutput()) == "0 +5\n1 +3\n")
+    #expect(text(host.removeOutput()) == "0 +5\n1 +3\n")
     clock.move(to: Instant(nanoseconds: 2))
     #expect(worker.turn() == .idle)
     clock.move(to: Instant(nanoseconds: 4))
     #expect(worker.turn() == .served)
-    #expect(text(host.takeOutput()) == "ring 1\n")
+    #expect(text(host.removeOutput()) == "ring 1\n")
     #expect(worker.turn() == .idle)
     clock.move(to: Instant(nanoseconds: 9))
     #expect(worker.turn() == .served)
-    #expect(text(host.takeOutput()) == "ring 0\n")
-    #expect(host.notes == ["timer 1", "timer 0"])
+    #expect(text(host.removeOutput()) == "ring 0\n")
+    #expect(host.logLines == ["timer 1", "timer 0"])
   }
 
   @Test func inputThatNeverStopsDoesNotKeepATimerWaiting() {
@@ -90,7 +90,7 @@ import Testing
     clock.move(to: Instant(nanoseconds: 7))
     host.send("a\n".utf8)
     #expect(worker.turn() == .served)
-    #expect(text(host.takeOutput()) == "0 +5\nring 0\n1 a\n")
+    #expect(text(host.removeOutput()) == "0 +5\nring 0\n1 a\n")
   }
 
   @Test func aTimerThatIsAlwaysDueDoesNotKeepTheInputWaiting() {
@@ -100,39 +100,39 @@ import Testing
     _ = worker.turn()
     host.send("a\n".utf8)
     #expect(worker.turn() == .served)
-    #expect(text(host.takeOutput()) == "0 +0\nring 0\n1 a\n")
+    #expect(text(host.removeOutput()) == "0 +0\nring 0\n1 a\n")
   }
 
-  @Test func whatIsDroppedIsToldTenTimesASecond() {
+  @Test func atMostTenDroppedLinesAreReportedPerSecond() {
     var worker = worker { $0.lineByteCountMax = 64 }
     host.send(String(repeating: "!\n", count: 25).utf8)
     host.send((String(repeating: "x", count: 65) + "\n").utf8)
     _ = worker.turn()
-    #expect(host.notes.count == 10)
+    #expect(host.logLines.count == 10)
     clock.move(to: Instant(nanoseconds: 1_000_000_000))
     host.send("!\n".utf8)
     _ = worker.turn()
     #expect(
-      host.notes.suffix(2) == [
+      host.logLines.suffix(2) == [
         "16 more problems were not printed", "dropped a message without a sender in \"src\": !",
       ])
-    #expect(host.takeOutput().isEmpty)
+    #expect(host.removeOutput().isEmpty)
   }
 
-  @Test func aQuietPipelineSaysNothing() {
+  @Test func aQuietPipelineLogsNothing() {
     var worker = worker { $0.isQuiet = true }
     host.send("!\n+0\n".utf8)
     _ = worker.turn()
     clock.move(to: Instant(nanoseconds: 1))
     _ = worker.turn()
-    #expect(host.notes.isEmpty)
-    #expect(text(host.takeOutput()) == "0 +0\nring 0\n")
+    #expect(host.logLines.isEmpty)
+    #expect(text(host.removeOutput()) == "0 +0\nring 0\n")
   }
 
   @Test(arguments: [
     (OutputOutcome.closed, PipelineEnd.outputClosed), (.failed(28), .writingFailed(28)),
   ])
-  func whereNobodyTakesTheOutputThePipelineEnds(_ outcome: OutputOutcome, _ end: PipelineEnd) {
+  func aClosedOutputEndsThePipeline(_ outcome: OutputOutcome, _ end: PipelineEnd) {
     var worker = worker()
     host.outputOutcome = outcome
     host.send("a\nb\n".utf8)
@@ -145,6 +145,6 @@ import Testing
     let line = String(repeating: "y", count: 60_000)
     host.send(String(repeating: line + "\n", count: 30).utf8)
     while worker.turn() == .served {}
-    #expect(text(host.takeOutput()) == (0..<30).map { "\($0) \(line)\n" }.joined())
+    #expect(text(host.removeOutput()) == (0..<30).map { "\($0) \(line)\n" }.joined())
   }
 }

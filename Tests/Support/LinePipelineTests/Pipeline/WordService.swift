@@ -6,7 +6,7 @@ import Platform
 
 /// The smallest service there is: answers each line with its number and the line itself.
 ///
-/// A line `!` is dropped; `+5` sets a timer for five nanoseconds later, which then says `ring`.
+/// A line `!` is dropped; `+5` sets a timer for five nanoseconds later, which then emits `ring`.
 struct WordService: Service, ~Copyable {
   typealias Parser = WordParser
 
@@ -49,7 +49,7 @@ struct WordService: Service, ~Copyable {
   mutating func fireTimers(at now: Instant, into outbox: inout Outbox) {
     var rung: [Int] = []
     defer { if repeatsTimers { for timer in rung { timers.add(timer, at: now) } } }
-    while let (timer, _) = timers.takeDue(at: now) {
+    while let (timer, _) = timers.popDue(at: now) {
       rung.append(timer)
       outbox.lines.literal("ring ".utf8.span.bytes)
       outbox.lines.digits(Int64(timer))

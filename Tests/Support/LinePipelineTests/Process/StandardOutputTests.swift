@@ -5,7 +5,7 @@ import Testing
 
 @testable import LinePipeline
 
-/// Replies leave whole and in order, whatever the reader does, and none leaves after its deadline.
+/// Replies are written complete and in order, whatever the reader does, and none after its deadline.
 @Suite(.waiting) struct StandardOutputTests {
   /// A pipe that a thread reads after a pause.
   private final class Reader: @unchecked Sendable {
@@ -70,7 +70,7 @@ import Testing
   }
 
   @Test(arguments: [true, false], [true, false])
-  func whatIsNotTakenByTheDeadlineIsDroppedInWholeLines(isBlocking: Bool, isLending: Bool) throws {
+  func linesUnreadAtTheDeadlineAreDroppedEntirely(isBlocking: Bool, isLending: Bool) throws {
     let lines = Self.lines(6_000)
     let reader = try Reader(isBlocking: isBlocking, pauseSeconds: 0.2)
     let outcome = write(lines, to: reader.sink, within: 0.1, isLending: isLending)
@@ -92,7 +92,7 @@ import Testing
     #expect(write([], to: -1) == .written)
   }
 
-  @Test func closedPipeAndWrongDescriptorAreTold() throws {
+  @Test func closedPipeAndInvalidDescriptorAreReported() throws {
     signal(SIGPIPE, SIG_IGN)
     let pipe = try PipeEnds()
     close(pipe.readEnd)
@@ -120,9 +120,9 @@ import Testing
   }
 
   @Test func aPipeIsWidenedWhereMoreIsWrittenThanItHolds() throws {
-    let usual = try pipeByteCount(after: 1)
-    #expect(try pipeByteCount(after: 65_536) == usual)
+    let common = try pipeByteCount(after: 1)
+    #expect(try pipeByteCount(after: 65_536) == common)
     #expect(try pipeByteCount(after: 65_537) == 1 << 20)
-    #expect(try pipeByteCount(after: 65_537, within: 600) == usual)
+    #expect(try pipeByteCount(after: 65_537, within: 600) == common)
   }
 }

@@ -42,14 +42,14 @@ import Testing
     }
   }
 
-  @Test func splitAtEveryPlaceGivesTheSameLines() {
+  @Test func splitAtEveryPositionGivesTheSameLines() {
     let text = Array("first\n\nthird line\r\n{\"a\":1}\nlast".utf8)
-    for place in 0...text.count {
+    for position in 0...text.count {
       var feed = Feed(lineByteCountMax: 100)
-      feed.feed(Array(text[..<place]))
-      let end = text[..<place].lastIndex(of: LineFeed.byte) ?? -1
+      feed.feed(Array(text[..<position]))
+      let end = text[..<position].lastIndex(of: LineFeed.byte) ?? -1
       #expect(feed.lines == Array(text.prefix(end + 1)))
-      feed.feed(Array(text[place...]))
+      feed.feed(Array(text[position...]))
       feed.end()
       #expect(feed.lines == text + [LineFeed.byte])
       #expect(feed.outcomes.last == .ended)
@@ -69,7 +69,7 @@ import Testing
 
   /// Lines around the limit, in pieces of many sizes.
   @Test(arguments: [1, 7, 100, 1_000, 65_536])
-  func linesOverTheLimitAreDroppedAndAllOthersKept(_ pieceByteCount: Int) {
+  func onlyLinesOverTheLimitAreDropped(_ pieceByteCount: Int) {
     let limit = 500
     var text: [UInt8] = []
     var kept: [[UInt8]] = []
@@ -125,7 +125,7 @@ import Testing
 
   /// Two buffers that read from one host, of which each goes on where the other has stopped.
   @Test(arguments: [1, 3, 64, 1_000, 65_536])
-  func anotherBufferGoesOnWithTheUnfinishedLine(_ pieceByteCount: Int) {
+  func anotherBufferResumesTheUnfinishedLine(_ pieceByteCount: Int) {
     var random = SeededGenerator()
     var text: [UInt8] = []
     var kept: [UInt8] = []
