@@ -15,28 +15,40 @@ enum OwnProgram {
     let folder = URL(fileURLWithPath: System.programPath ?? CommandLine.arguments[0])
       .deletingLastPathComponent()
     let path = folder.appendingPathComponent(name).path
-    if !isThere(path) { try build(name, in: folder) }
-    guard isThere(path) else {
+    if !exists(path) { try build(name, in: folder) }
+    guard exists(path) else {
       throw BenchFailure("there is no \(path); build it, or name a node with --bin")
     }
     return path
   }
 
-  private static func isThere(_ path: String) -> Bool {
+  private static func exists(_ path: String) -> Bool {
     FileManager.default.isExecutableFile(atPath: path)
   }
 
-  /// Builds a program if the folder is a build folder, such as `package/.build/machine/release`.
-  private static func build(_ name: String, in folder: URL) throws(BenchFailure) {
-    let builds = folder.deletingLastPathComponent().deletingLastPathComponent()
-    let package = builds.deletingLastPathComponent()
-    let manifest = package.appendingPathComponent("Package.swift").path
-    guard builds.path.hasSuffix("/.build"), FileManager.default.fileExists(atPath: manifest) else {
-      return
+  /// Returns the arguments of `swift build` that fill a folder below a package's `.build`; `nil` for any other
+  /// folder.
+  ///
+  /// The layout below `.build` depends on the build system: `x86_64-unknown-linux-gnu/release` for the native
+  /// one, and `out/Products/Release-linux` for Swift Build.
+  static func buildArguments(for folder: String) -> [String]? {
+    guard let builds: Range<String.Index> = folder.range(of: "/.build/", options: .backwards) else {
+      return nil
     }
-    let configuration = folder.path.hasSuffix("/debug") ? "debug" : "release"
-    let words = ["--package-path", package.path, "-c", configuration, "--product", name]
-    ErrorStream.write("stress: builds \(name) first: swift build \(words.joined(separator: " "))\n")
+    let layout: [Substring] = folder[builds.upperBound...].split(separator: "/")
+    let isDebug: Bool = layout.last?.lowercased().hasPrefix("debug") ?? false
+    let package: String = String(folder[..<builds.lowerBound])
+    guard FileManager.default.fileExists(atPath: package + "/Package.swift") else { return nil }
+    return ["--package-path", package, "-c", isDebug ? "debug" : "release"]
+      + (layout.contains("Products") ? ["--build-system", "swiftbuild"] : [])
+  }
+
+  /// Builds a program if the folder is one of a package's build folders.
+  private static func build(_ name: String, in folder: URL) throws(BenchFailure) {
+    guard let arguments: [String] = buildArguments(for: folder.path) else { return }
+    let words: [String] = arguments + ["--product", name]
+    ErrorStream.write(
+      "stress: building \(name) first: swift build \(words.joined(separator: " "))\n")
     ErrorStream.flush()
     let process = Process()
     process.executableURL = URL(fileURLWithPath: "/bin/sh")
@@ -49,7 +61,7 @@ enum OwnProgram {
     }
     process.waitUntilExit()
     guard process.terminationStatus == 0 else {
-      throw BenchFailure("\(name) could not be built; the reason stands above")
+      throw BenchFailure("\(name) could not be built; see the compiler's output above")
     }
   }
 }
