@@ -12,7 +12,7 @@ import Platform
 //    unknown.
 
 /// The values that a final read may show.
-struct AcceptableSums: Equatable {
+package struct AcceptableSums: Equatable {
   private var least: Int64
   private var words: [UInt64]
   /// The distance from the least sum to the greatest.
@@ -35,46 +35,46 @@ struct AcceptableSums: Equatable {
       var rest = count
       var step = 1
       while rest > 0 {
-        let taken = min(step, rest)
-        addMoved(by: Int(delta.magnitude) * taken)
-        rest -= taken
+        let groupCount = min(step, rest)
+        addShifted(by: Int(delta.magnitude) * groupCount)
+        rest -= groupCount
         step *= 2
       }
     }
   }
 
   /// ORs the bit set with itself, shifted up by `distance`.
-  private mutating func addMoved(by distance: Int) {
+  private mutating func addShifted(by distance: Int) {
     let wordDistance = distance / 64
     let bitDistance = UInt64(distance % 64)
     // Iterate from the top down, so that no word is read after it has been changed.
     for target in words.indices.reversed() where target >= wordDistance {
       let source = target - wordDistance
-      var moved = words[source] << bitDistance
-      if bitDistance > 0, source > 0 { moved |= words[source - 1] >> (64 - bitDistance) }
-      words[target] |= moved
+      var shifted = words[source] << bitDistance
+      if bitDistance > 0, source > 0 { shifted |= words[source - 1] >> (64 - bitDistance) }
+      words[target] |= shifted
     }
   }
 
   /// The least and the greatest sum.
-  var bounds: ClosedRange<Int64> { least...least + Int64(span) }
+  package var bounds: ClosedRange<Int64> { least...least + Int64(span) }
 
   /// Whether a final read may return `value`.
-  func contains(_ value: Int64) -> Bool {
-    let (place, hasOverflown) = value.subtractingReportingOverflow(least)
-    guard !hasOverflown, 0 <= place, place <= span else { return false }
-    return words[Int(place) / 64] & 1 << UInt64(place % 64) != 0
+  package func contains(_ value: Int64) -> Bool {
+    let (bit, overflows) = value.subtractingReportingOverflow(least)
+    guard !overflows, 0 <= bit, bit <= span else { return false }
+    return words[Int(bit) / 64] & 1 << UInt64(bit % 64) != 0
   }
 
   /// The values as Maelstrom reports them: closed ranges in ascending order.
-  var ranges: [ClosedRange<Int64>] {
+  package var ranges: [ClosedRange<Int64>] {
     var ranges: [ClosedRange<Int64>] = []
     var start: Int64?
-    for place in 0...Int64(span) + 1 {
-      if contains(least + place) {
-        start = start ?? least + place
+    for bit in 0...Int64(span) + 1 {
+      if contains(least + bit) {
+        start = start ?? least + bit
       } else if let first = start {
-        ranges.append(first...least + place - 1)
+        ranges.append(first...least + bit - 1)
         start = nil
       }
     }

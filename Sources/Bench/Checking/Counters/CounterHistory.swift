@@ -2,10 +2,10 @@
 // whose deltas are never negative.
 
 /// The history of a counter run, which the load generator records and the checker reads.
-package struct CounterHistory: ExplainedHistory {
+package struct CounterHistory {
   package private(set) var operations = Operations<CounterDetail>()
   /// Whether a negative delta is among the adds.
-  package private(set) var canFall = false
+  package private(set) var canDecrease = false
 
   package init() {}
 
@@ -16,21 +16,12 @@ package struct CounterHistory: ExplainedHistory {
   /// - Precondition: the magnitude of `delta` is below one million; generated deltas are below 6.
   package mutating func appendAdd(_ ended: EndedOperation, delta: Int64) {
     precondition(delta.magnitude < 1_000_000, "deltas are small")
-    if delta < 0 { canFall = true }
+    if delta < 0 { canDecrease = true }
     operations.append(ended, .add, CounterDetail(value: delta, isFinal: false))
   }
 
   /// Appends a read; the value of one that was not ok is ignored.
   package mutating func appendRead(_ ended: EndedOperation, value: Int64, isFinal: Bool) {
     operations.append(ended, .read, CounterDetail(value: value, isFinal: isFinal))
-  }
-
-  package func reconstructLine(_ place: LineLocation, in operation: CounterOperation) -> String {
-    switch (operation.kind, place.direction) {
-    case (.add, .request): "add of \(operation.delta)"
-    case (.add, .reply): operation.outcome == .ok ? "add_ok" : "error"
-    case (.read, .request): "read"
-    case (.read, .reply): operation.outcome == .ok ? "read_ok with \(operation.value)" : "error"
-    }
   }
 }

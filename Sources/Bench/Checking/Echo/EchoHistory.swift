@@ -1,5 +1,3 @@
-import Platform
-
 // Nearly every reply carries the value that was sent, so the history stores only the values that differ,
 // verbatim.
 
@@ -19,19 +17,19 @@ package struct EchoHistory {
   package mutating func appendEcho(
     _ ended: EndedOperation, number: UInt32, received: ReceivedEcho
   ) {
-    var place = EchoDetail.same
+    var index = EchoDetail.same
     if case .other(let value) = received, ended.outcome == .ok {
-      place = UInt32(differing.count)
+      index = UInt32(differing.count)
       differing.append(value)
     }
-    operations.append(ended, .echo, EchoDetail(number: number, differing: place))
+    operations.append(ended, .echo, EchoDetail(number: number, differing: index))
   }
 
   /// The value that an operation received; `nil` unless it was ok.
   package func received(by operation: EchoOperation) -> ReceivedEcho? {
     guard operation.outcome == .ok else { return nil }
-    let place = operation.detail.differing
-    return place == EchoDetail.same ? .same : .other(differing[Int(place)])
+    let index = operation.detail.differing
+    return index == EchoDetail.same ? .same : .other(differing[Int(index)])
   }
 
   /// The string that the workload sends for `number`.
@@ -71,15 +69,4 @@ package typealias EchoOperation = Operation<EchoDetail>
 extension EchoOperation {
   /// The number in the string that was sent.
   package var number: UInt32 { detail.number }
-}
-
-extension EchoHistory: ExplainedHistory {
-  package func reconstructLine(_ place: LineLocation, in operation: EchoOperation) -> String {
-    if place.direction == .request { return "echo of \"\(Self.value(operation.number))\"" }
-    return switch received(by: operation) {
-    case .same: "echo_ok"
-    case .other(let value): "echo_ok with \(PrintableText.of(value, byteCountMax: 40))"
-    case nil: "error"
-    }
-  }
 }

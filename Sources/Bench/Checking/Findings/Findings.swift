@@ -1,36 +1,33 @@
-/// The results of the checks: a count for each kind of anomaly, and its first few findings.
+/// The results of a workload's checks: a count for each kind of anomaly, and its first few findings.
 ///
-///     findings.add(.duplicate, describeDuplicate(id))
-///     findings.add(.pollSkip, following: origin, describeSkip(place))
+///     findings.add(.abortedRead, .refusedButRead(id, poll: number))
+///     findings.add(.pollSkip, following: origin, skip(from: last, to: first))
 ///
-/// A node that is wrong in every reply produces tens of millions of anomalies, so only the retained
-/// findings are described. A finding that follows from another anomaly is only counted.
-struct Findings<Kind: AnomalyKind> {
+/// A finding is a plain value, which the module Explaining puts into words. A node that is wrong in every
+/// reply produces tens of millions of anomalies, so only the retained findings are evaluated. One that
+/// follows from another anomaly is only counted.
+package struct Findings<Kind: Equatable, Finding> {
   /// The findings of one kind.
-  private struct Tally {
+  package struct Tally {
+    package let kind: Kind
     /// How many follow from no other anomaly.
-    var ownCount: Int = 0
-    var kept: [Finding] = []
+    package var ownCount: Int = 0
+    /// The first few of those.
+    package var examples: [Finding] = []
     /// The others, by the anomaly that they follow from.
-    var origins: [(kind: Kind, count: Int)] = []
-    var cause: String?
-    var excuse: Excuse?
-
-    mutating func attribute(_ count: Int, to origin: Kind) {
-      guard let index: Int = origins.firstIndex(where: { $0.kind == origin }) else {
-        return origins.append((origin, count))
-      }
-      origins[index].count += count
-    }
+    package var origins: [(kind: Kind, count: Int)] = []
+    package var excuse: Excuse?
   }
 
-  /// The number of findings of each kind that are retained for explanation.
-  private static var keptCount: Int { 3 }
+  private static var exampleCountMax: Int { 3 }
 
-  /// The kinds that occurred, in order of first occurrence.
-  private(set) var kinds: [Kind] = []
-  /// One tally for each of these kinds.
-  private var tallies: [Tally] = []
+  package let summary: HistorySummary
+  /// A tally for each kind that occurred; few do, so a linear search beats hashing.
+  package private(set) var tallies: [Tally] = []
+
+  init(_ summary: HistorySummary) { self.summary = summary }
+
+  package subscript(kind: Kind) -> Tally? { tallies.first { $0.kind == kind } }
 
   /// Counts a finding, and retains it if it is among the first few of its kind.
   ///
@@ -38,105 +35,39 @@ struct Findings<Kind: AnomalyKind> {
   mutating func add(
     _ kind: Kind, following origin: Kind? = nil, _ finding: @autoclosure () -> Finding
   ) {
-    if count(kind, following: origin) { keep(kind, finding()) }
+    if count(kind, following: origin) { retain(kind, finding()) }
   }
 
   /// Counts a finding.
   ///
-  /// - Returns: whether the caller should pass it to `keep(_:_:)`.
+  /// - Returns: whether the caller should pass it to `retain(_:_:)`.
   mutating func count(_ kind: Kind, following origin: Kind? = nil) -> Bool {
     let index: Int = index(of: kind)
-    if let origin, origin != kind {
-      tallies[index].attribute(1, to: origin)
-      return false
+    guard let origin, origin != kind else {
+      tallies[index].ownCount += 1
+      return tallies[index].ownCount <= Self.exampleCountMax
     }
-    tallies[index].ownCount += 1
-    return tallies[index].ownCount <= Self.keptCount
+    if let known: Int = tallies[index].origins.firstIndex(where: { $0.kind == origin }) {
+      tallies[index].origins[known].count += 1
+    } else {
+      tallies[index].origins.append((origin, 1))
+    }
+    return false
   }
 
   /// Retains a finding that has already been counted.
-  mutating func keep(_ kind: Kind, _ finding: Finding) {
-    tallies[index(of: kind)].kept.append(finding)
-  }
-
-  /// The retained findings of a kind.
-  func kept(_ kind: Kind) -> [Finding] {
-    kinds.firstIndex(of: kind).map { tallies[$0].kept } ?? []
-  }
-
-  /// Records one bug that explains several kinds of anomalies.
-  ///
-  /// The first of `kinds` that has findings of its own is reported with the cause, and the others
-  /// follow from it. Nothing changes if `cause` is `nil`, or if that kind has a cause already.
-  mutating func note(cause: String?, of kinds: [Kind]) {
-    let indices: [Int] = kinds.compactMap { self.kinds.firstIndex(of: $0) }
-      .filter { tallies[$0].ownCount > 0 }
-    guard let cause, let root: Int = indices.first, tallies[root].cause == nil else { return }
-    tallies[root].cause = cause
-    for index in indices.dropFirst() where tallies[index].cause == nil {
-      tallies[index].attribute(tallies[index].ownCount, to: self.kinds[root])
-      tallies[index].ownCount = 0
-      tallies[index].kept = []
-    }
+  mutating func retain(_ kind: Kind, _ finding: Finding) {
+    tallies[index(of: kind)].examples.append(finding)
   }
 
   /// Records the conditions under which a correct node has this kind of anomaly too, if it was found.
   mutating func excuse(_ kind: Kind, by excuse: Excuse) {
-    if let index: Int = kinds.firstIndex(of: kind) { tallies[index].excuse = excuse }
+    if self[kind] != nil { tallies[index(of: kind)].excuse = excuse }
   }
 
-  /// The index of a kind's tally; few kinds occur, so a linear search beats hashing.
   private mutating func index(of kind: Kind) -> Int {
-    if let index: Int = kinds.firstIndex(of: kind) { return index }
-    kinds.append(kind)
-    tallies.append(Tally())
+    if let index: Int = tallies.firstIndex(where: { $0.kind == kind }) { return index }
+    tallies.append(Tally(kind: kind))
     return tallies.count - 1
-  }
-
-  /// The origins of a tally, each traced back to an anomaly that has an explanation.
-  private func roots(of tally: Tally) -> [Anomaly.Origin] {
-    var traced: Tally = Tally()
-    for origin in tally.origins {
-      var root: Kind = origin.kind
-      for _ in kinds.indices {
-        guard let index: Int = kinds.firstIndex(of: root), tallies[index].ownCount == 0 else {
-          break
-        }
-        root = tallies[index].origins[0].kind
-      }
-      traced.attribute(origin.count, to: root)
-    }
-    return traced.origins.map { Anomaly.Origin(kind: $0.kind, count: $0.count) }
-  }
-
-  /// Judges the run that these findings belong to.
-  ///
-  /// - Parameters:
-  ///   - requests: the recorded requests, used for explanations together with `replies`.
-  ///   - isCutShort: whether the run ended before the final reads were complete. Missing values are then
-  ///     not a violation.
-  ///   - consequence: the effect of each kind on the verdict of this run.
-  func judgement<History: ExplainedHistory>(
-    on history: History, requests: (any RecordedLines)?, replies: (any RecordedLines)?,
-    isCutShort: Bool, consequence: (Kind) -> AnomalyConsequence = { $0.consequence }
-  ) -> Judgement {
-    let explainer = Explainer(history: history, requests: requests, replies: replies)
-    let circumstances = tallies.isEmpty ? .all : history.operations.circumstances()
-    let anomalies = Kind.allCases.compactMap { kind -> Anomaly? in
-      guard let index: Int = kinds.firstIndex(of: kind) else { return nil }
-      let tally: Tally = tallies[index]
-      var anomaly = Anomaly(
-        kind: kind, consequence: consequence(kind),
-        count: tally.origins.reduce(tally.ownCount) { $0 + $1.count },
-        explanations: tally.kept.map(explainer.explain))
-      anomaly.origins = roots(of: tally).filter { $0.kind.rawValue != kind.rawValue }
-      anomaly.circumstances = circumstances
-      anomaly.shownCause = tally.cause
-      anomaly.excuse = tally.excuse
-      return anomaly
-    }
-    return Judgement(
-      anomalies: anomalies, counts: history.operations.countsByKind(),
-      names: History.Detail.Kind.timed.map(history.name), isCutShort: isCutShort)
   }
 }

@@ -1,5 +1,4 @@
 import FastJSON
-import Platform
 
 /// Interns the values in a run's replies that the generator did not produce.
 ///
@@ -24,14 +23,8 @@ package struct InventedValues {
   }
 
   /// The bytes of an invented value; `nil` for a generated value and for `null`.
-  subscript(number: UInt32) -> [UInt8]? {
+  package subscript(number: UInt32) -> [UInt8]? {
     number < Self.firstNumber || number == Self.null ? nil : values[Int(number - Self.firstNumber)]
-  }
-
-  /// The printable form of any value, truncated if it is long.
-  func text(of number: UInt32) -> String {
-    if let value = self[number] { return PrintableText.of(value, byteCountMax: 40) }
-    return number == Self.null ? "null" : String(number)
   }
 
   func append(_ number: UInt32, to emitter: inout JSONEmitter) {

@@ -52,6 +52,11 @@ package struct Operation<Detail: OperationDetail>: Sendable {
   package let exchangeCount: UInt8
   package let kind: Detail.Kind
   package let outcome: Outcome
+
+  /// Whether neither of two operations is known to have ended before the other began.
+  package func overlaps(_ other: Operation) -> Bool {
+    invoked <= other.completed && other.invoked <= completed
+  }
 }
 
 /// The fields of a completed operation that all workloads share.

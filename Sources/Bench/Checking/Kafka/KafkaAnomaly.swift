@@ -1,7 +1,7 @@
 /// The anomalies of the kafka workload, with the names from `jepsen.tests.kafka`.
 ///
 /// The cases are in the order of the report: an anomaly comes before those that it can cause.
-package enum KafkaAnomaly: String, AnomalyKind {
+package enum KafkaAnomaly: String, CaseIterable, Sendable {
   /// The node had records before the first request, which explains all other anomalies.
   case earlierRecords = "earlier-records"
   /// A value was polled that was never sent: Jepsen's checker then gives up, and the verdict is unknown.

@@ -1,4 +1,3 @@
-import FastJSON
 import Platform
 
 /// One step into a JSON value.
@@ -9,46 +8,27 @@ package enum JSONStep: Equatable {
   case element(Int)
   /// To the first element of an array that is this integer.
   case integer(Int64)
-}
 
-extension JSONStep {
   /// The byte range of the value at `path`, or `nil` if there is none.
   package static func find(_ path: [JSONStep], in line: [UInt8]) -> Range<Int>? {
-    var value = JSONSlice(start: 0, end: line.count)
+    var range: Range<Int> = line.indices
     for step in path {
-      guard let next = try? step.follow(from: value.start, in: line) else { return nil }
-      value = next
+      guard let child: JSONChild = step.pick(JSONChild.all(of: range, in: line.bytes), line) else {
+        return nil
+      }
+      range = child.range
     }
-    return value.start..<value.end
+    return range
   }
 
-  /// Takes this step into the object or array that begins at `start`.
-  private func follow(from start: Int, in line: [UInt8]) throws(JSONError) -> JSONSlice? {
-    var scanner = JSONScanner(line.bytes, from: start)
+  private func pick(_ children: [JSONChild], _ line: [UInt8]) -> JSONChild? {
     switch self {
-    case .member(let name):
-      var last: JSONSlice?
-      try scanner.beginObject()
-      while let found = try scanner.nextName() {
-        let value = try scanner.value()
-        if scanner.text(of: found) == name { last = value }
-      }
-      return last
-    case .element(let index):
-      try scanner.beginArray()
-      for _ in 0..<index {
-        guard try scanner.nextElement() else { return nil }
-        try scanner.skipValue()
-      }
-      return try scanner.nextElement() ? scanner.value() : nil
+    case .member(let name): return children.last { $0.name == name }
+    case _ where children.first?.name != nil: return nil
+    case .element(let index): return children.dropFirst(index).first
     case .integer(let integer):
-      let digits = Array(String(integer).utf8)
-      try scanner.beginArray()
-      while try scanner.nextElement() {
-        let value = try scanner.value()
-        if line[value.start..<value.end].elementsEqual(digits) { return value }
-      }
-      return nil
+      let digits: [UInt8] = Array(String(integer).utf8)
+      return children.first { line[$0.range].elementsEqual(digits) }
     }
   }
 }

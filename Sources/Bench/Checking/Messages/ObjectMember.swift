@@ -5,35 +5,21 @@ import Platform
 package enum ObjectMember {
   /// The names and values of all members, in order; empty if the text is not an object.
   package static func all(of object: RawSpan) -> [(name: String, value: [UInt8])] {
-    var members: [(name: String, value: [UInt8])] = []
-    var scanner = JSONScanner(object)
-    do {
-      try scanner.beginObject()
-      while let name = try scanner.nextName() {
-        members.append((scanner.text(of: name), object.extracting(try scanner.value()).copy))
-      }
-    } catch {
-      return members
+    JSONChild.all(of: object.byteOffsets, in: object).compactMap { child in
+      child.name.map { ($0, object.extracting(child.range).copy) }
     }
-    return members
   }
 
   /// The elements of an array; empty if the text is not an array.
   package static func elements(of array: RawSpan) -> [[UInt8]] {
-    var elements: [[UInt8]] = []
-    var scanner = JSONScanner(array)
-    do {
-      try scanner.beginArray()
-      while try scanner.nextElement() {
-        elements.append(array.extracting(try scanner.value()).copy)
-      }
-    } catch {
-      return elements
+    JSONChild.all(of: array.byteOffsets, in: array).compactMap { child in
+      child.name == nil ? array.extracting(child.range).copy : nil
     }
-    return elements
   }
 
   /// The raw JSON of a member's value; if a name is repeated, the last member counts.
+  ///
+  /// This runs for every request to a service, so it builds no index.
   package static func value(_ name: StaticString, of object: RawSpan) -> [UInt8]? {
     var scanner = JSONScanner(object)
     var value: JSONSlice?

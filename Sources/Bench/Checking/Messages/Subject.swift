@@ -24,23 +24,6 @@ package struct Subject: Equatable, Hashable, Sendable {
     self.isRecord = isRecord
   }
 
-  /// Extracts the value at a location in a request; `nil` if that location holds no written value.
-  init?(at place: LineLocation, in line: [UInt8]) {
-    let keyPath: [JSONStep]?
-    switch place.steps {
-    case [.member("message")], [.member("element")]: keyPath = nil
-    case [.member("msg")], [.member("value")], [.member("to")]: keyPath = [.member("key")]
-    case let steps where steps.count == 3 && steps[0] == .member("txn"):
-      keyPath = [steps[0], steps[1], .element(1)]
-    default: return nil
-    }
-    guard let marked: Range<Int> = place.find(in: line) else { return nil }
-    let key: Range<Int>? = keyPath.flatMap { JSONStep.find([.member("body")] + $0, in: line) }
-    self.init(
-      value: Array(line[marked]), key: key.map { Array(Self.unquoted(line[$0])) },
-      isRecord: place.steps == [.member("msg")])
-  }
-
   /// The last position at which a message carries the value.
   package func find(in line: [UInt8]) -> Range<Int>? { occurrences(in: line).last }
 
@@ -55,7 +38,7 @@ package struct Subject: Equatable, Hashable, Sendable {
   }
 
   /// The characters of a string, or any other value as it is.
-  static func unquoted(_ token: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+  package static func unquoted(_ token: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
     token.first == UInt8(ascii: "\"") ? token.dropFirst().dropLast() : token
   }
 }

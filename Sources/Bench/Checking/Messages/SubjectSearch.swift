@@ -1,3 +1,5 @@
+import Platform
+
 /// Searches one message for a `Subject`, by the rules that are described there.
 struct SubjectSearch {
   private static let depthMax: Int = 12
@@ -17,7 +19,7 @@ struct SubjectSearch {
   let line: [UInt8]
 
   func occurrences(inBody body: Range<Int>) -> [Range<Int>] {
-    let members: [JSONChild] = JSONChild.all(of: body, in: line)
+    let members: [JSONChild] = JSONChild.all(of: body, in: line.bytes)
     func member(_ name: String) -> Range<Int>? { members.last { $0.name == name }?.range }
     let found: [Range<Int>] = search(body, isInKey: subject.key == nil, depth: 0)
     guard let type: Range<Int> = member("type"), ["write", "cas"].contains(text(type)),
@@ -40,7 +42,7 @@ struct SubjectSearch {
   {
     if isInKey, line[range].elementsEqual(subject.value) { return [range] }
     guard depth < Self.depthMax else { return [] }
-    let children: [JSONChild] = JSONChild.all(of: range, in: line)
+    let children: [JSONChild] = JSONChild.all(of: range, in: line.bytes)
     guard let first: JSONChild = children.first else { return [] }
     return first.name == nil
       ? search(elements: children.map(\.range), isInKey: isInKey, depth: depth, isElement)

@@ -28,7 +28,7 @@ import Platform
 /// Decides whether the operations of one key are linearizable.
 struct Linearizer {
   enum Result: Equatable {
-    case orderly
+    case linearizable
     /// No linearization lets the operation at this index take effect before its completion.
     case stuck(at: Int)
     case undecided
@@ -47,7 +47,7 @@ struct Linearizer {
   private var comparisonLimit: Int = 0
   private var current: [Possibility] = []
   private var seen = PossibilitySet()
-  private var kept = PossibilitySet()
+  private var retained = PossibilitySet()
   private var unexplored: [Possibility] = []
 
   private var open: [KeyOperation?] = Array(repeating: nil, count: slotCount)
@@ -57,7 +57,7 @@ struct Linearizer {
 
   init(baseBudget: Int = 300_000_000) { self.baseBudget = baseBudget }
 
-  private var comparisonCount: Int { seen.comparisonCount + kept.comparisonCount }
+  private var comparisonCount: Int { seen.comparisonCount + retained.comparisonCount }
 
   /// Searches for a linearization.
   ///
@@ -75,17 +75,17 @@ struct Linearizer {
     let ends = required.sorted { operations[$0].ended }
 
     var next = 0
-    for place in ends {
+    for index in ends {
       // Equal times prove no order, so an operation that begins at this end overlaps it.
-      while next < operations.count, operations[next].invoked <= operations[place].ended {
+      while next < operations.count, operations[next].invoked <= operations[index].ended {
         guard begin(operations[next], slot: &slots[next]) else { return .undecided }
         next += 1
       }
       comparisonLimit += Self.comparisonsPerOperation
-      guard end(slot: UInt64(slots[place])) else { return .undecided }
-      if current.isEmpty { return .stuck(at: place) }
+      guard end(slot: UInt64(slots[index])) else { return .undecided }
+      if current.isEmpty { return .stuck(at: index) }
     }
-    return .orderly
+    return .linearizable
   }
 
   /// Opens an operation.
@@ -126,18 +126,18 @@ struct Linearizer {
       return true
     }
     seen.removeAll()
-    kept.removeAll()
+    retained.removeAll()
     seen.reads = openReads & ~bit
-    kept.reads = openReads & ~bit
+    retained.reads = openReads & ~bit
     unexplored.removeAll(keepingCapacity: true)
     for possibility in current { reach(possibility, bit) }
     while let possibility = unexplored.popLast() {
       explore(possibility, bit)
-      if seen.count + kept.count > Self.possibilityCountMax { return false }
+      if seen.count + retained.count > Self.possibilityCountMax { return false }
       if comparisonCount > comparisonLimit { return false }
     }
     current.removeAll(keepingCapacity: true)
-    current += kept.elements
+    current += retained.elements
     return true
   }
 
@@ -145,7 +145,7 @@ struct Linearizer {
     if possibility.done & bit != 0 {
       var ended = possibility
       ended.done &= ~bit
-      _ = kept.insert(ended)
+      _ = retained.insert(ended)
     } else if seen.insert(possibility) {
       unexplored.append(possibility)
     }
@@ -164,13 +164,13 @@ struct Linearizer {
       satisfyReads(&next)
       reach(next, bit)
     }
-    for place in optional.indices where possibility.used & 1 << UInt64(place) == 0 {
-      guard let value = optional[place].apply(to: possibility.value), value != possibility.value,
-        !hasUnusedTwin(before: place, possibility)
+    for index in optional.indices where possibility.used & 1 << UInt64(index) == 0 {
+      guard let value = optional[index].apply(to: possibility.value), value != possibility.value,
+        !hasUnusedTwin(before: index, possibility)
       else { continue }
       var next = possibility
       next.value = value
-      next.used |= 1 << UInt64(place)
+      next.used |= 1 << UInt64(index)
       satisfyReads(&next)
       reach(next, bit)
     }
@@ -185,12 +185,12 @@ struct Linearizer {
     }
   }
 
-  private func hasUnusedTwin(before place: Int, _ possibility: Possibility) -> Bool {
-    let it = optional[place]
-    return optional[..<place].indices.contains { earlier in
+  private func hasUnusedTwin(before index: Int, _ possibility: Possibility) -> Bool {
+    let operation = optional[index]
+    return optional[..<index].indices.contains { earlier in
       let other = optional[earlier]
-      return possibility.used & 1 << UInt64(earlier) == 0 && other.kind == it.kind
-        && other.first == it.first && other.second == it.second
+      return possibility.used & 1 << UInt64(earlier) == 0 && other.kind == operation.kind
+        && other.first == operation.first && other.second == operation.second
     }
   }
 }

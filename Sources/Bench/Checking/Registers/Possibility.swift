@@ -32,7 +32,7 @@ struct PossibilitySet {
 
   mutating func removeAll() {
     // Clearing takes time in proportion to the elements, however large the table has grown.
-    for element in elements.indices { heads[place(of: elements[element])] = Self.none }
+    for element in elements.indices { heads[bucket(of: elements[element])] = Self.none }
     elements.removeAll(keepingCapacity: true)
     previous.removeAll(keepingCapacity: true)
   }
@@ -44,7 +44,7 @@ struct PossibilitySet {
   ///
   /// - Returns: whether it was added.
   mutating func insert(_ added: Possibility) -> Bool {
-    var index = heads[place(of: added)]
+    var index = heads[bucket(of: added)]
     while index != Self.none {
       comparisonCount += 1
       if covers(elements[Int(index)], added) { return false }
@@ -56,7 +56,7 @@ struct PossibilitySet {
   }
 
   private mutating func link(_ added: Possibility) {
-    let head = place(of: added)
+    let head = bucket(of: added)
     previous.append(heads[head])
     heads[head] = UInt32(elements.count)
     elements.append(added)
@@ -67,7 +67,7 @@ struct PossibilitySet {
       && one.done & other.done == other.done && one.used & other.used == one.used
   }
 
-  private func place(of element: Possibility) -> Int {
+  private func bucket(of element: Possibility) -> Int {
     let mixed =
       (UInt64(element.value) &+ 1) &* 0x9E37_79B9_7F4A_7C15
       ^ (element.done & ~reads) &* 0xC2B2_AE3D_27D4_EB4F
@@ -75,10 +75,10 @@ struct PossibilitySet {
   }
 
   private mutating func grow() {
-    let kept = elements
+    let old = elements
     heads = Array(repeating: Self.none, count: heads.count * 2)
     elements.removeAll(keepingCapacity: true)
     previous.removeAll(keepingCapacity: true)
-    for element in kept { link(element) }
+    for element in old { link(element) }
   }
 }

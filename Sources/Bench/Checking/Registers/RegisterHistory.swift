@@ -4,14 +4,14 @@ import FastJSON
 // any other value that a read returns is interned.
 
 /// The history of a lin-kv run, which the load generator records and the checker reads.
-package struct RegisterHistory: ExplainedHistory {
+package struct RegisterHistory {
   /// The value of a register that was never written, which a read returns as null.
   package static let unset: RegisterValue = InventedValues.null
 
   package private(set) var operations = Operations<RegisterDetail>()
   /// How many keys there are: one more than the highest.
   package private(set) var keyCount: UInt32 = 0
-  private var inventedValues = InventedValues()
+  package private(set) var inventedValues = InventedValues()
 
   package init() {}
 
@@ -46,32 +46,8 @@ package struct RegisterHistory: ExplainedHistory {
     operations.append(ended, kind, detail)
   }
 
-  // MARK: Explaining
-
-  /// The printable form of a value.
-  package func name(_ value: RegisterValue) -> String { inventedValues.text(of: value) }
-
-  /// The cause of a wrong read, if its value is a number in another form.
-  func causeOfChangedForm(_ value: RegisterValue) -> String? {
-    ChangedForm.cause(of: inventedValues[value])
-  }
-
+  /// Appends a value as JSON.
   package func append(_ value: RegisterValue, to emitter: inout JSONEmitter) {
     inventedValues.append(value, to: &emitter)
-  }
-
-  package func reconstructLine(_ place: LineLocation, in operation: RegisterOperation) -> String {
-    let key = "key \(operation.key)"
-    if place.direction == .reply {
-      guard operation.outcome == .ok else { return "error" }
-      return operation.kind == .read
-        ? "read_ok with \(name(operation.readValue))" : "\(operation.kind.name)_ok"
-    }
-    switch operation.kind {
-    case .read: return "read of \(key)"
-    case .write: return "write of \(name(operation.newValue)) to \(key)"
-    case .compareAndSet:
-      return "cas of \(key) from \(name(operation.expectedValue)) to \(name(operation.newValue))"
-    }
   }
 }

@@ -7,7 +7,7 @@
 // random, so a node that never receives a value usually passes.
 
 /// Finds values that never reached a node.
-struct ConvergenceChecks: SetDescribing {
+struct ConvergenceChecks {
   let history: SetHistory
   let states: ElementStates
   /// The elements that were reported as `lost`.
@@ -26,16 +26,22 @@ struct ConvergenceChecks: SetDescribing {
     for read in reads { all.formUnion(read.list) }
     // Which values count as lost depends on the node that was read last. If those never reached
     // that node, the values that never reached the other nodes have the same cause.
-    let areNotSpread: Bool =
-      !history.hasLosses && findings.kept(.lost).contains { $0.symptoms.contains(.notReceived) }
+    var areNotSpread: Bool = false
+    for case .lost(let absence, _) in findings[.lost]?.examples ?? [] where !history.hasLosses {
+      if absence.reach == .notReceived || absence.reach == .notStoredOrNotReceived {
+        areNotSpread = true
+      }
+    }
     for read in reads {
       let operation = history.operations[Int(read.number)]
       all.forEach(notIn: read.list, below: operation.detail.createdCount) { element in
-        let known = history.operations[Int(states.known[Int(element)])]
-        guard known.completed < operation.invoked else { return }
+        let known: UInt32 = states.known[Int(element)]
+        guard history.operations[Int(known)].completed < operation.invoked else { return }
         findings.add(
           .notConverged, following: areNotSpread || lost.contains(element) ? .lost : nil,
-          describe(element, read.number, among: reads))
+          .notSpread(
+            Absence(of: element, known: known, in: read.number, history),
+            holders: reads.filter { $0.list.contains(element) }.map { Int($0.number) }))
       }
     }
   }
@@ -55,22 +61,5 @@ struct ConvergenceChecks: SetDescribing {
       guard let number, history.operations[Int(number)].invoked >= loadEnd else { return nil }
       return LastRead(number: number, list: history.latestList(ofNode: node))
     }
-  }
-
-  private func describe(
-    _ element: SetElement, _ number: UInt32, among reads: [LastRead]
-  ) -> Finding {
-    let holders = reads.filter { $0.list.contains(element) }.map(\.number)
-    let names = holders.prefix(5).map { node($0) }.joined(separator: ", ")
-    let more = holders.count > 5 ? " and \(holders.count - 5) more" : ""
-    let known = states.known[Int(element)]
-    var evidence = adding(element) + [knowing(known, element)]
-    if let holder = holders.first, holder != known { evidence.append(finding(holder, element)) }
-    return Finding(
-      summary:
-        "The last read of \(node(number)) lacks the value \(element), which \(names)\(more) "
-        + "\(holders.count == 1 ? "has" : "have").",
-      evidence: evidence + [missing(number, element)],
-      symptoms: symptoms(ofMissing: element, in: number, known: known))
   }
 }

@@ -1,7 +1,7 @@
 import Platform
 
 /// Finds lost and stale elements, and computes the figures that Maelstrom reports.
-struct ElementChecks: SetDescribing {
+struct ElementChecks {
   let history: SetHistory
   let states: ElementStates
   private(set) var figures = SetFigures()
@@ -25,7 +25,7 @@ struct ElementChecks: SetDescribing {
         figures.lostLatencies.append(latency)
         lost.reserve(element + 1)
         _ = lost.insert(element)
-        findings.add(.lost, describeLost(element))
+        findings.add(.lost, loss(of: element))
       case .neverRead: figures.neverReadCount += 1
       }
     }
@@ -36,9 +36,9 @@ struct ElementChecks: SetDescribing {
     figures.staleCount = stale.count
     // The worst first, since only a few are reported.
     stale = stale.sorted { -$0.latency }
-    for (latency, element) in stale { findings.add(.stale, describeStale(element, latency)) }
+    for (latency, element) in stale { findings.add(.stale, delay(of: element, latency)) }
     if figures.lostLatencies.isEmpty, figures.stableLatencies.isEmpty {
-      findings.add(.nothingStable, describeNothingStable())
+      findings.add(.nothingStable, .nothingStable)
     }
   }
 
@@ -70,54 +70,26 @@ struct ElementChecks: SetDescribing {
     number == ElementStates.none ? nil : (history.operations[Int(number)].invoked, number)
   }
 
-  /// The whole milliseconds from `known` until just after the invocation of a read.
+  /// The milliseconds, rounded down, from `known` until just after the invocation of a read.
   private static func latency(from known: Int64, until read: Int64?) -> Int64 {
     max((read.map { $0 + 1 } ?? 0) - known, 0) / 1_000_000
   }
 
-  // MARK: Explanations
+  // MARK: Findings
 
-  private func describeLost(_ element: SetElement) -> Finding {
-    let known = states.known[Int(element)]
-    let present = states.lastPresent[Int(element)]
-    let absent = states.lastAbsent[Int(element)]
-    let wasKnown =
-      history.operations[Int(known)].kind == .add
-      ? "acknowledged by \(node(known))" : "read on \(node(known))"
-    var evidence = adding(element) + [knowing(known, element)]
-    var summary: String = "The value \(element) was \(wasKnown)"
-    if present != ElementStates.none, present != known {
-      summary += " and returned to \(client(present)) by \(node(present))"
-      evidence.append(finding(present, element))
-    }
-    summary += ", but a later read by \(client(absent)) on \(node(absent)) lacks it."
-    if present == ElementStates.none { summary += " No read ever returned it." }
-    return Finding(
-      summary: summary, evidence: evidence + [missing(absent, element)],
-      symptoms: symptoms(ofMissing: element, in: absent, known: known))
+  private func loss(of element: SetElement) -> SetFinding {
+    let (known, absent): (UInt32, UInt32) = (
+      states.known[Int(element)], states.lastAbsent[Int(element)]
+    )
+    let present: UInt32 = states.lastPresent[Int(element)]
+    return .lost(
+      Absence(of: element, known: known, in: absent, history),
+      lastPresent: present == ElementStates.none ? nil : Int(present))
   }
 
-  private func describeStale(_ element: SetElement, _ latency: Int64) -> Finding {
-    let known = states.known[Int(element)]
-    let absent = states.lastAbsent[Int(element)]
-    let summary =
-      "The value \(element) was known on \(node(known)); \(latency) ms later a read by "
-      + "\(client(absent)) on \(node(absent)) still lacked it."
-    return Finding(
-      summary: summary,
-      evidence: adding(element) + [
-        knowing(known, element), missing(absent, element),
-        finding(states.lastPresent[Int(element)], element),
-      ], symptoms: [node(known) == node(absent) ? .oneNode : .acrossNodes])
-  }
-
-  private func describeNothingStable() -> Finding {
-    let count: Int = history.operations.count { $0.kind == .add && $0.outcome == .ok }
-    let sent: String =
-      history.addCount == 1 ? "1 value was" : "\(history.addCount) values were"
-    return Finding(
-      summary: "\(sent) sent and \(count) acknowledged, and none is confirmed by the last read.",
-      evidence: [],
-      symptoms: [count == 0 ? .notStored : .unanswered])
+  private func delay(of element: SetElement, _ latency: Int64) -> SetFinding {
+    .late(
+      element, known: Int(states.known[Int(element)]), absent: Int(states.lastAbsent[Int(element)]),
+      present: Int(states.lastPresent[Int(element)]), milliseconds: latency)
   }
 }

@@ -1,5 +1,5 @@
 /// A set of elements, stored as a bit set.
-struct ElementSet {
+package struct ElementSet {
   /// Bit i of word w represents element 64 w + i.
   private(set) var words: [UInt64] = []
 
@@ -39,15 +39,15 @@ struct ElementSet {
 
   mutating func formUnion(_ other: ElementSet) {
     reserve(UInt32(other.words.count * 64))
-    for place in other.words.indices { words[place] |= other.words[place] }
+    for index in other.words.indices { words[index] |= other.words[index] }
   }
 
   /// Calls `body`, in ascending order, with each element below `limit` that is not in `other`.
   func forEach(notIn other: ElementSet, below limit: UInt32, _ body: (SetElement) -> Void) {
-    for (place, word) in words.enumerated() where place * 64 < Int(limit) {
-      var rest = place < other.words.count ? word & ~other.words[place] : word
+    for (index, word) in words.enumerated() where index * 64 < Int(limit) {
+      var rest = index < other.words.count ? word & ~other.words[index] : word
       while rest != 0 {
-        let element = SetElement(place * 64 + rest.trailingZeroBitCount)
+        let element = SetElement(index * 64 + rest.trailingZeroBitCount)
         if element < limit { body(element) }
         rest &= rest - 1
       }
@@ -55,7 +55,7 @@ struct ElementSet {
   }
 
   /// The elements as ranges of consecutive values.
-  var runs: [Range<SetElement>] {
+  package var runs: [Range<SetElement>] {
     var runs: [Range<SetElement>] = []
     forEach(notIn: ElementSet(), below: .max) { element in
       if let last = runs.last, last.upperBound == element {
@@ -71,34 +71,34 @@ struct ElementSet {
   ///
   /// - Parameter body: called with each range of consecutive elements that appeared or vanished.
   /// - Complexity: O(words + runs).
-  mutating func becomeContent(
-    of other: inout ElementSet, _ body: (Range<SetElement>, _ hasVanished: Bool) -> Void
+  mutating func replace(
+    with other: inout ElementSet, _ body: (Range<SetElement>, _ hasVanished: Bool) -> Void
   ) {
     reserve(UInt32(other.words.count * 64))
-    var came: Range<SetElement>?
+    var appeared: Range<SetElement>?
     var vanished: Range<SetElement>?
-    for place in other.words.indices {
-      let (old, new) = (words[place], other.words[place])
-      other.words[place] = 0
+    for index in other.words.indices {
+      let (old, new) = (words[index], other.words[index])
+      other.words[index] = 0
       guard old != new else { continue }
-      words[place] = new
-      Self.forEachRun(of: new & ~old, place, &came) { body($0, false) }
-      Self.forEachRun(of: old & ~new, place, &vanished) { body($0, true) }
+      words[index] = new
+      Self.forEachRun(of: new & ~old, index, &appeared) { body($0, false) }
+      Self.forEachRun(of: old & ~new, index, &vanished) { body($0, true) }
     }
-    if let came { body(came, false) }
+    if let appeared { body(appeared, false) }
     if let vanished { body(vanished, true) }
   }
 
   /// Extends the open run with the bits of a word, and calls `body` with each run that ends.
   private static func forEachRun(
-    of bits: UInt64, _ place: Int, _ open: inout Range<SetElement>?,
+    of bits: UInt64, _ index: Int, _ open: inout Range<SetElement>?,
     _ body: (Range<SetElement>) -> Void
   ) {
     var rest = bits
     while rest != 0 {
       let first = rest.trailingZeroBitCount
       let count = (~(rest >> UInt64(first))).trailingZeroBitCount
-      let start = SetElement(place * 64 + first)
+      let start = SetElement(index * 64 + first)
       if let run = open, run.upperBound == start {
         open = run.lowerBound..<start + SetElement(count)
       } else {

@@ -39,16 +39,16 @@ struct ElementStates {
   private mutating func findKnown(_ history: SetHistory) {
     for (number, operation) in history.operations.enumerated() where operation.outcome == .ok {
       if operation.kind == .add {
-        note(operation.element()..<operation.element() + 1, knownBy: number)
+        markKnown(operation.element()..<operation.element() + 1, by: number)
         continue
       }
       for index in operation.changes() where !history.changes[index].hasVanished {
-        note(history.changes[index].elements, knownBy: number)
+        markKnown(history.changes[index].elements, by: number)
       }
     }
   }
 
-  private mutating func note(_ elements: Range<SetElement>, knownBy number: Int) {
+  private mutating func markKnown(_ elements: Range<SetElement>, by number: Int) {
     for element in elements where known[Int(element)] == Self.none {
       known[Int(element)] = UInt32(number)
     }
@@ -56,30 +56,30 @@ struct ElementStates {
 
   /// Updates `lastPresent` and `lastAbsent` from the reads of one node.
   private mutating func findLast(_ history: SetHistory, _ reads: [UInt32]) {
-    var stretches = [Stretch](repeating: Stretch(start: 0, isListed: false), count: known.count)
-    var madeCount = 0
+    var streaks = [Streak](repeating: Streak(start: 0, isListed: false), count: known.count)
+    var createdCount = 0
     var latest = LatestReads()
-    for (place, number) in reads.enumerated() {
+    for (ordinal, number) in reads.enumerated() {
       let read = history.operations[Int(number)]
-      for element in madeCount..<max(madeCount, Int(read.detail.createdCount)) {
-        stretches[element] = Stretch(start: place, isListed: false)
+      for element in createdCount..<max(createdCount, Int(read.detail.createdCount)) {
+        streaks[element] = Streak(start: ordinal, isListed: false)
       }
-      madeCount = max(madeCount, Int(read.detail.createdCount))
+      createdCount = max(createdCount, Int(read.detail.createdCount))
       for index in read.changes() {
         let change = history.changes[index]
         for element in change.elements {
-          let stretch = stretches[Int(element)]
-          if stretch.start < place { note(Int(element), stretch, latest, history) }
-          stretches[Int(element)] = Stretch(start: place, isListed: !change.hasVanished)
+          let streak = streaks[Int(element)]
+          if streak.start < ordinal { endStreak(Int(element), streak, latest, history) }
+          streaks[Int(element)] = Streak(start: ordinal, isListed: !change.hasVanished)
         }
       }
-      latest.append(place, number, invoked: read.invoked)
+      latest.append(ordinal, number, invoked: read.invoked)
     }
-    for element in 0..<madeCount { note(element, stretches[element], latest, history) }
+    for element in 0..<createdCount { endStreak(element, streaks[element], latest, history) }
   }
 
   /// Consecutive reads of one node that all list an element or all lack it.
-  private struct Stretch {
+  private struct Streak {
     private let startAndSide: UInt32
 
     init(start: Int, isListed: Bool) { startAndSide = UInt32(start) << 1 | (isListed ? 1 : 0) }
@@ -88,12 +88,12 @@ struct ElementStates {
     var isListed: Bool { startAndSide & 1 == 1 }
   }
 
-  /// Records a sequence of reads that ends with the most recently appended one.
-  private mutating func note(
-    _ element: Int, _ stretch: Stretch, _ latest: LatestReads, _ history: SetHistory
+  /// Records a streak that ends with the most recently appended one.
+  private mutating func endStreak(
+    _ element: Int, _ streak: Streak, _ latest: LatestReads, _ history: SetHistory
   ) {
-    let read = latest.latest(from: stretch.start)
-    if stretch.isListed {
+    let read = latest.latest(from: streak.start)
+    if streak.isListed {
       if Self.isLater(read, than: lastPresent[element], history) {
         lastPresent[element] = read.number
       }
@@ -117,25 +117,25 @@ struct ElementStates {
 /// The stack is therefore no longer than the number of concurrent readers.
 struct LatestReads {
   struct Read {
-    let place: Int
+    let ordinal: Int
     let number: UInt32
     let invoked: Int64
   }
 
   private var reads: [Read] = []
 
-  /// Appends a read, whose index `place` must be higher than all previous ones.
-  mutating func append(_ place: Int, _ number: UInt32, invoked: Int64) {
+  /// Appends a read, whose `ordinal` in the sequence must be higher than all previous ones.
+  mutating func append(_ ordinal: Int, _ number: UInt32, invoked: Int64) {
     while let last = reads.last, (last.invoked, last.number) < (invoked, number) {
       reads.removeLast()
     }
-    reads.append(Read(place: place, number: number, invoked: invoked))
+    reads.append(Read(ordinal: ordinal, number: number, invoked: invoked))
   }
 
-  /// The last-invoked read among those from index `place` on.
+  /// The last-invoked read among those from `ordinal` on.
   ///
   /// - Precondition: such a read exists.
-  func latest(from place: Int) -> Read {
-    reads[lowerBound(in: reads.indices) { reads[$0].place < place }]
+  func latest(from ordinal: Int) -> Read {
+    reads[lowerBound(in: reads.indices) { reads[$0].ordinal < ordinal }]
   }
 }

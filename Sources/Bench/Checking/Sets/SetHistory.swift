@@ -2,7 +2,7 @@
 //
 //     operations   48 bytes each   the common fields; an add's element, a read's changes
 //     changes       8 bytes each   how a read differs from the previous read of the same node
-//     oddities     12 bytes each   reads that listed an element twice, or one that had not been added
+//     irregular    20 bytes each   reads that listed an element twice, or one that had not been added
 //
 // A read lists the whole set, so the total size of a run's lists is quadratic in its length. But a node's
 // reply mostly repeats its previous one. The history stores only the elements that appeared or vanished, as
@@ -10,18 +10,19 @@
 // however often it is read. So memory grows with operations and nodes, not with the size of the replies.
 
 /// The history of a set run, which the load generator records and the checker reads.
-package struct SetHistory: ExplainedHistory {
+package struct SetHistory {
   /// A read whose list has a duplicate or an element that had not been added.
-  package struct Oddity: Sendable {
-    package var operation: UInt32
-    package var repeated: UInt32?
-    package var invented: UInt32?
+  struct IrregularRead: Sendable {
+    let operation: UInt32
+    /// The indices in the list of the first duplicate, and of the first element that had not been added.
+    let repeated: UInt32?
+    let invented: UInt32?
   }
 
   package let words: SetWords
   package private(set) var operations = Operations<SetDetail>()
   package private(set) var changes = Chunks<SetChange>()
-  package private(set) var oddities = Chunks<Oddity>()
+  private(set) var irregular = Chunks<IrregularRead>()
   /// The number of elements that have been created.
   package private(set) var createdCount: UInt32 = 0
   /// How many adds have ended; fewer than `createdCount` if a replay skips element numbers.
@@ -31,10 +32,10 @@ package struct SetHistory: ExplainedHistory {
 
   /// What the latest read of each node listed.
   private var latestLists: [ElementSet] = []
-  /// The list from the last call of `take`, until its read is appended.
-  private var taken = ElementSet()
-  private var isTaken = false
-  /// The indices in that list of the first duplicate, and of the first element that had not been added.
+  /// The list of the read that is appended next.
+  private var pending = ElementSet()
+  private var hasPending = false
+  /// The irregular entries of that list; see `IrregularRead`.
   private var repeated: UInt32?
   private var invented: UInt32?
 
@@ -47,7 +48,7 @@ package struct SetHistory: ExplainedHistory {
   /// Creates the element for an add that is being invoked.
   package mutating func makeElement() -> SetElement {
     createdCount += 1
-    taken.reserve(createdCount)
+    pending.reserve(createdCount)
     return createdCount - 1
   }
 
@@ -63,23 +64,23 @@ package struct SetHistory: ExplainedHistory {
   /// - Parameter list: the values in any order; a negative value represents anything that is not a 64-bit
   ///   integer.
   package mutating func take(_ list: [Int64]) {
-    if isTaken { taken = ElementSet() }
-    taken.reserve(createdCount)
-    isTaken = true
+    if hasPending { pending = ElementSet() }
+    pending.reserve(createdCount)
+    hasPending = true
     repeated = nil
     invented = nil
     let limit = Int64(createdCount)
-    for place in list.indices {
-      let value = list[place]
+    for index in list.indices {
+      let value = list[index]
       if value < 0 || value >= limit {
-        invented = invented ?? UInt32(place)
-      } else if taken.insert(SetElement(value)) {
-        repeated = repeated ?? UInt32(place)
+        invented = invented ?? UInt32(index)
+      } else if pending.insert(SetElement(value)) {
+        repeated = repeated ?? UInt32(index)
       }
     }
   }
 
-  /// Appends a read; if it was ok, its result is the list that was passed to `take`.
+  /// Appends a read; if it was ok, its result is the list that was recorded last.
   ///
   /// - Complexity: O(changes + elements / 64).
   package mutating func appendRead(_ ended: EndedOperation) {
@@ -87,11 +88,11 @@ package struct SetHistory: ExplainedHistory {
       return operations.append(
         ended, .read, SetDetail(first: 0, changeCount: 0, createdCount: 0))
     }
-    if !isTaken { take([]) }
-    isTaken = false
+    if !hasPending { take([]) }
+    hasPending = false
     if repeated != nil || invented != nil {
-      oddities.append(
-        Oddity(operation: UInt32(count), repeated: repeated, invented: invented))
+      irregular.append(
+        IrregularRead(operation: UInt32(count), repeated: repeated, invented: invented))
     }
     let firstChange = changes.count
     let node = Int(ended.node)
@@ -99,13 +100,13 @@ package struct SetHistory: ExplainedHistory {
     // Both sets are moved out of `self`, because the closure mutates it.
     var (latest, new) = (ElementSet(), ElementSet())
     swap(&latest, &latestLists[node])
-    swap(&new, &taken)
-    latest.becomeContent(of: &new) { elements, hasVanished in
+    swap(&new, &pending)
+    latest.replace(with: &new) { elements, hasVanished in
       changes.append(SetChange(elements, hasVanished: hasVanished))
       if hasVanished { hasLosses = true }
     }
     swap(&latest, &latestLists[node])
-    swap(&new, &taken)
+    swap(&new, &pending)
     operations.append(
       ended, .read,
       SetDetail(
@@ -130,7 +131,7 @@ package struct SetHistory: ExplainedHistory {
   /// Reconstructs the list of a read, for an explanation.
   ///
   /// - Complexity: O(operations + changes) up to that read.
-  func list(ofRead number: Int) -> ElementSet {
+  package func list(ofRead number: Int) -> ElementSet {
     var list = ElementSet()
     let node = operations[number].node
     for operation in operations[...number]
@@ -145,24 +146,10 @@ package struct SetHistory: ExplainedHistory {
     read.changes().map { changes[$0] }
   }
 
-  package func name(of kind: SetOperationKind) -> String { words.name(of: kind) }
-
-  package func reconstructLine(_ place: LineLocation, in operation: Operation<SetDetail>) -> String
-  {
-    let name = words.name(of: operation.kind)
-    let reply = operation.outcome == .ok ? "\(name)_ok" : "error"
-    guard operation.kind == .read else {
-      return place.direction == .request ? "\(name) of \(operation.element())" : reply
-    }
-    if place.direction == .request { return name }
-    let number = operations.firstIndex {
-      $0.client == operation.client && $0.completed == operation.completed && $0.kind == .read
-    }
-    let runs = number.map { list(ofRead: $0).runs } ?? []
-    let shown = runs.prefix(4).map { run in
-      run.count == 1 ? "\(run.lowerBound)" : "\(run.lowerBound)…\(run.upperBound - 1)"
-    }
-    let rest = runs.count > 4 ? ", …" : ""
-    return "\(reply) with [\(shown.joined(separator: ", "))\(rest)]"
+  /// The operation that added an element, if the history has it.
+  ///
+  /// - Complexity: O(operations).
+  package func add(of element: SetElement) -> Int? {
+    operations.lastIndex { $0.kind == .add && $0.element() == element }
   }
 }

@@ -7,7 +7,7 @@ package struct SetDetail: OperationDetail {
   /// A read's count of changes.
   let changeCount: UInt32
   /// The number of elements that had been created when a read's reply arrived.
-  let createdCount: UInt32
+  package let createdCount: UInt32
 }
 
 extension Operation where Detail == SetDetail {

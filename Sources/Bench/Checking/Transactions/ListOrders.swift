@@ -13,8 +13,8 @@ struct ListOrders {
   /// The step with the longest read of each key; -1 if the key was never read.
   private(set) var longest: [Int]
   private let history: TransactionHistory
-  /// For each slot of `WriterTable`, the position of its element in its list.
-  private var position: [UInt32]
+  /// For each slot of `WriterTable`, the index of its element in its list.
+  private var listIndices: [UInt32]
   private var unread: [UInt32: [Unread]] = [:]
   /// Whether the longest read of some list has an element that no transaction appended.
   private(set) var haveInventedElement = false
@@ -23,7 +23,7 @@ struct ListOrders {
   init(_ history: TransactionHistory, _ writers: WriterTable) {
     self.history = history
     longest = Array(repeating: -1, count: history.keyNames.count)
-    position = Array(repeating: WriterTable.none, count: writers.writer.count)
+    listIndices = Array(repeating: WriterTable.none, count: writers.writer.count)
     for operation in history.operations where operation.outcome == .ok {
       for index in operation.steps where !history.steps[index].isWrite {
         let step = history.steps[index]
@@ -34,13 +34,13 @@ struct ListOrders {
       }
     }
     for key in 0..<UInt32(history.keyNames.count) {
-      for (place, index) in order(of: key).enumerated() {
+      for (ordinal, index) in order(of: key).enumerated() {
         let value = history.elements[index]
-        guard writers.writer(of: value, key) != nil, let written = writers.place(key, value) else {
+        guard writers.writer(of: value, key) != nil, let slot = writers.slot(key, value) else {
           haveInventedElement = true
           continue
         }
-        if position[written] == WriterTable.none { position[written] = UInt32(place) }
+        if listIndices[slot] == WriterTable.none { listIndices[slot] = UInt32(ordinal) }
       }
     }
     findUnread(writers)
@@ -50,7 +50,7 @@ struct ListOrders {
     for (number, operation) in history.operations.enumerated() where operation.outcome != .fail {
       for index in operation.steps where history.steps[index].isWrite {
         let step = history.steps[index]
-        guard let place = writers.place(step.key, step.value), position[place] == WriterTable.none
+        guard let slot = writers.slot(step.key, step.value), listIndices[slot] == WriterTable.none
         else { continue }
         unread[step.key, default: []].append(Unread(value: step.value, writer: UInt32(number)))
       }
@@ -63,9 +63,9 @@ struct ListOrders {
     return index < 0 ? 0..<0 : history.steps[index].list
   }
 
-  /// The position in its list of the element in a slot of `WriterTable`.
-  func position(_ place: Int) -> Int? {
-    position[place] == WriterTable.none ? nil : Int(position[place])
+  /// The index in its list of the element in a slot of `WriterTable`.
+  func listIndex(ofSlot slot: Int) -> Int? {
+    listIndices[slot] == WriterTable.none ? nil : Int(listIndices[slot])
   }
 
   /// The appends to a key that are not in its longest list.

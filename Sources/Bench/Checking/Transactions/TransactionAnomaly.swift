@@ -1,7 +1,7 @@
 /// The anomalies of the transaction workloads, with Elle's names where it has one.
 ///
 /// The cases are in the order of the report: an anomaly comes before those that it can cause.
-package enum TransactionAnomaly: String, AnomalyKind {
+package enum TransactionAnomaly: String, CaseIterable, Sendable {
   case altered = "altered-transaction"
   case invented
   case duplicateElements = "duplicate-elements"
@@ -30,30 +30,4 @@ package enum TransactionAnomaly: String, AnomalyKind {
   case unrepeatableRead = "unrepeatable-read"
   case fracturedRead = "fractured-read"
   case neverReplicated = "never-replicated"
-
-  /// The effect on the verdict if the model is unknown.
-  package var consequence: AnomalyConsequence { .none }
-
-  /// The effect on the verdict of a run that is checked against `model`.
-  package func consequence(under model: ConsistencyModel, _ style: TransactionStyle)
-    -> AnomalyConsequence
-  {
-    if model.forbids(self) { return .invalid }
-    switch self {
-    case .emptyGraph:
-      // Maelstrom's txn-rw-register treats as invalid what Elle leaves unknown.
-      return style == .registers
-        ? .invalid
-        : .unknown(because: "No transaction depends on another: Elle then has nothing to judge.")
-    case .severalWriters:
-      return .unknown(because: "A value was written twice: Elle then gives up.", endsAnalysis: true)
-    case .invented, .altered, .readBeforeWrite, .neverReplicated: return .beyond
-    // Under read-uncommitted another transaction may have written in between.
-    case .ownWriteMissed: return model >= .readCommitted ? .beyond : .none
-    case .fracturedRead, .unrepeatableRead: return model >= .readAtomic ? .beyond : .none
-    default: return .none
-    }
-  }
-
-  package var needsFinalRead: Bool { self == .emptyGraph || self == .neverReplicated }
 }

@@ -7,7 +7,7 @@ import FastJSON
 //     elements      4 bytes each   the elements that list reads returned
 
 /// The history of a transaction run, which the load generator records and the checker reads.
-package struct TransactionHistory: ExplainedHistory {
+package struct TransactionHistory {
   /// Null, which a read returns for a key that was never written.
   package static let unset: TransactionValue = InventedValues.null
 
@@ -15,7 +15,7 @@ package struct TransactionHistory: ExplainedHistory {
   /// The consistency model that the history is checked against.
   package var model: ConsistencyModel
   package private(set) var operations = Operations<TransactionDetail>()
-  private(set) var steps = Chunks<TransactionStep>()
+  package private(set) var steps = Chunks<TransactionStep>()
   private(set) var elements = Chunks<TransactionValue>()
   package private(set) var keyNames: [Int64] = []
   /// The number of each key: small names index an array, and the others are in a dictionary.
@@ -23,7 +23,7 @@ package struct TransactionHistory: ExplainedHistory {
   /// Generated keys count up from 0, and every step looks up its key.
   private var smallKeyNumbers: [UInt32] = []
   private var otherKeyNumbers: [Int64: UInt32] = [:]
-  private var inventedValues = InventedValues()
+  package private(set) var inventedValues = InventedValues()
 
   package init(
     _ style: TransactionStyle, promising model: ConsistencyModel = .strictSerializable
@@ -56,14 +56,6 @@ package struct TransactionHistory: ExplainedHistory {
   /// Interns a value that the generator did not produce; equal bytes get the same number.
   package mutating func inventedValue(_ value: [UInt8]) -> TransactionValue {
     inventedValues.number(of: value)
-  }
-
-  /// The printable form of a value.
-  func name(_ value: TransactionValue) -> String { inventedValues.text(of: value) }
-
-  /// The cause of a wrong read, if its value is a number in another form.
-  func causeOfChangedForm(_ value: TransactionValue) -> String? {
-    ChangedForm.cause(of: inventedValues[value])
   }
 
   // MARK: Appending transactions
@@ -100,17 +92,20 @@ package struct TransactionHistory: ExplainedHistory {
     openStep = steps.count
   }
 
-  // MARK: Explanations
+  // MARK: Reading back
 
-  /// Appends the steps of a transaction as JSON in wire format; read results are null unless it was ok.
-  package func appendSteps(of operation: TransactionOperation, to emitter: inout JSONEmitter) {
+  /// Appends the steps of a transaction as JSON in wire format; read results are null in a request,
+  /// and unless the transaction was ok.
+  package func appendSteps(
+    of operation: TransactionOperation, isRequest: Bool = false, to emitter: inout JSONEmitter
+  ) {
     emitter.beginArray()
     for index in operation.steps {
       let step = steps[index]
       emitter.beginArray()
       emitter.string(step.isWrite ? (style == .lists ? "append" : "w") : "r")
       emitter.integer(keyNames[Int(step.key)])
-      if step.isNull || !step.isWrite && operation.outcome != .ok {
+      if step.isNull || !step.isWrite && (isRequest || operation.outcome != .ok) {
         emitter.null()
       } else if step.isWrite || style == .registers {
         inventedValues.append(step.value, to: &emitter)
@@ -122,23 +117,5 @@ package struct TransactionHistory: ExplainedHistory {
       emitter.endArray()
     }
     emitter.endArray()
-  }
-
-  package func reconstructLine(_ place: LineLocation, in operation: TransactionOperation) -> String
-  {
-    if place.direction == .reply, operation.outcome != .ok { return "error" }
-    let told = operation.steps.map { index in
-      let step = steps[index]
-      let key = keyNames[Int(step.key)]
-      if step.isWrite {
-        return #"["\#(style == .lists ? "append" : "w")",\#(key),\#(name(step.value))]"#
-      }
-      if place.direction == .request || step.isNull { return #"["r",\#(key),null]"# }
-      guard style == .lists else { return #"["r",\#(key),\#(name(step.value))]"# }
-      let list = elements[step.list].map(name).joined(separator: ",")
-      return #"["r",\#(key),[\#(list)]]"#
-    }
-    let type = place.direction == .request ? "txn" : "txn_ok"
-    return "\(type) [\(told.joined(separator: ","))]"
   }
 }

@@ -28,7 +28,7 @@ package struct TransactionDetail: OperationDetail {
 package typealias TransactionOperation = Operation<TransactionDetail>
 
 extension TransactionOperation {
-  var steps: Range<Int> {
+  package var steps: Range<Int> {
     Int(detail.firstStep)..<Int(detail.firstStep) + Int(detail.stepCount)
   }
 }
@@ -36,9 +36,9 @@ extension TransactionOperation {
 /// One read or write of a transaction: Elle's micro-operation.
 package struct TransactionStep: Equatable, Sendable {
   /// The key's index in `TransactionHistory.keyNames`.
-  let key: UInt32
+  package let key: UInt32
   /// The value written or read; for a list read, its start index in `TransactionHistory.elements`.
-  let value: UInt32
+  package let value: UInt32
   private let countAndKind: UInt32
 
   init(key: UInt32, written value: TransactionValue) {
@@ -54,7 +54,7 @@ package struct TransactionStep: Equatable, Sendable {
   }
 
   /// Whether the step is a write or an append.
-  var isWrite: Bool { countAndKind >> 31 == 1 }
+  package var isWrite: Bool { countAndKind >> 31 == 1 }
 
   var isNull: Bool { !isWrite && value == TransactionHistory.unset }
 

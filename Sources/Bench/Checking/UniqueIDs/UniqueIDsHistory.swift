@@ -10,7 +10,7 @@ import Platform
 // and only if their bytes are. An id that is nested too deeply to canonicalize is stored verbatim.
 
 /// The history of a unique-ids run, which the load generator records and the checker reads.
-package struct UniqueIDsHistory: ExplainedHistory {
+package struct UniqueIDsHistory {
   package private(set) var operations = Operations<UniqueIDsDetail>()
   private var words = Chunks<UInt64>()
 
@@ -22,12 +22,12 @@ package struct UniqueIDsHistory: ExplainedHistory {
   ///
   /// - Precondition: `id` is not empty.
   package mutating func keep(_ id: RawSpan) -> UniqueIDsDetail {
-    if CanonicalJSON.isCanonical(id) { return keepWords(of: id) }
+    if CanonicalJSON.isCanonical(id) { return appendWords(of: id) }
     let spelling = CanonicalJSON.spelling(of: id) ?? id.copy
-    return keepWords(of: spelling.bytes)
+    return appendWords(of: spelling.bytes)
   }
 
-  private mutating func keepWords(of canonical: RawSpan) -> UniqueIDsDetail {
+  private mutating func appendWords(of canonical: RawSpan) -> UniqueIDsDetail {
     let firstWord = words.count
     var word: UInt64 = 0
     for index in 0..<canonical.byteCount {
@@ -80,12 +80,5 @@ package struct UniqueIDsHistory: ExplainedHistory {
   private func wordRange(of operation: UniqueIDsOperation) -> Range<Int> {
     let first = operation.detail.firstWord
     return first..<first + (Int(operation.detail.byteCount) + 7) / 8
-  }
-
-  // MARK: Explaining
-
-  package func reconstructLine(_ place: LineLocation, in operation: UniqueIDsOperation) -> String {
-    place.direction == .request
-      ? "generate" : "generate_ok with id \(String(decoding: id(of: operation), as: UTF8.self))"
   }
 }

@@ -31,7 +31,7 @@ extension MessageExplainer {
       }
     }
     judgement.account(for: conditions)
-    tell(in: &judgement.anomalies)
+    addMessages(to: &judgement.anomalies, faults: faults)
   }
 
   /// Whether a write or a compare-and-set is among the first requests to services.

@@ -21,7 +21,7 @@ import Platform
 package struct MessageExplainer {
   /// The maximum numbers of messages that are read for one value, and that are shown in one explanation.
   static let readCountMax = 4_000
-  private static let toldCountMax = 8
+  private static let shownCountMax = 8
   /// How many messages are shown after a request that was not answered.
   private static let unansweredCountMax = 8
   /// How many messages after a send are searched for its second write, which may follow a timeout.
@@ -49,11 +49,13 @@ package struct MessageExplainer {
   }
 
   /// Adds the relevant messages to all explanations.
-  package func tell(in anomalies: inout [Anomaly]) {
+  ///
+  /// - Parameter faults: the injected faults, which show when the partition of a lost message began.
+  func addMessages(to anomalies: inout [Anomaly], faults: [InjectedFault] = []) {
     guard !log.isEmpty else { return }
     for anomaly in anomalies.indices {
       for explanation in anomalies[anomaly].explanations.indices {
-        tell(in: &anomalies[anomaly].explanations[explanation])
+        addMessages(to: &anomalies[anomaly].explanations[explanation], faults)
       }
     }
   }
@@ -61,7 +63,7 @@ package struct MessageExplainer {
   /// The first messages that a node sent to other nodes and to services after a time, or got from them.
   package func messages(of node: Int, from start: Int64, until end: Int64) -> [ExplainedLine] {
     var messages: [ExplainedLine] = []
-    for entry in log[firstPlace(since: instant(start))...]
+    for entry in log[firstIndex(since: instant(start))...]
     where source(of: entry) == node || destination(of: entry) == node {
       let isLater = Int64(clamping: entry.sentAt.nanoseconds) > end
       if isLater || messages.count == Self.unansweredCountMax { break }
@@ -70,49 +72,49 @@ package struct MessageExplainer {
     return messages
   }
 
-  private func tell(in explanation: inout Explanation) {
+  private func addMessages(to explanation: inout Explanation, _ faults: [InjectedFault]) {
     let nodes = Set(explanation.lines.map(\.node))
     guard let first = explanation.lines.first, let last = explanation.lines.last else { return }
     let time = instant(first.time)...instant(last.time)
     var subjects: [Subject] = []
     /// For each message that is shown, the index of its subject.
-    var told: [Int: Int] = [:]
+    var shown: [Int: Int] = [:]
     var repeats: Set<Int> = []
     for line in explanation.lines {
       guard let subject = line.subject, !subjects.contains(subject) else { continue }
-      var places: Set<Int> = news(of: subject, from: line, to: nodes, until: time.upperBound)
+      var indices: Set<Int> = carriers(of: subject, from: line, to: nodes, until: time.upperBound)
       if explanation.symptoms.contains(.storedTwice),
         let (first, second) = bothWrites(of: subject, in: instant(line.time)...time.upperBound)
       {
-        places = [first, second]
+        indices = [first, second]
         repeats.insert(second)
       }
-      for place in places where told[place] == nil { told[place] = subjects.count }
+      for index in indices where shown[index] == nil { shown[index] = subjects.count }
       subjects.append(subject)
     }
     // An anomaly that involves one node, and reached no other, is explained without messages.
-    guard nodes.count > 1 || !told.isEmpty else { return }
-    let places = told.keys.sorted(on: \.self).prefix(Self.toldCountMax)
-    explanation.lines += places.map {
-      explain(log[$0], told[$0].map { subjects[$0] }, isRepeat: repeats.contains($0))
+    guard nodes.count > 1 || !shown.isEmpty else { return }
+    let indices = shown.keys.sorted(on: \.self).prefix(Self.shownCountMax)
+    explanation.lines += indices.map {
+      explain(log[$0], shown[$0].map { subjects[$0] }, isRepeat: repeats.contains($0), faults)
     }
     // The sort is stable.
     explanation.lines = explanation.lines.sorted(on: \.time)
-    explanation.surroundings = surroundings(of: Set(places), among: nodes, in: time)
+    explanation.surroundings = surroundings(of: Set(indices), among: nodes, in: time)
   }
 
   /// The first and last of the remaining messages between the same nodes and services.
   private func surroundings(
-    of told: Set<Int>, among nodes: Set<Int>, in time: ClosedRange<Instant>
+    of shown: Set<Int>, among nodes: Set<Int>, in time: ClosedRange<Instant>
   ) -> [ExplainedLine] {
-    let parties = nodes.union(told.flatMap { [source(of: log[$0]), destination(of: log[$0])] })
-    let range = firstPlace(since: time.lowerBound)..<firstPlace(since: time.upperBound)
-    func isMeant(_ place: Int) -> Bool {
-      !told.contains(place) && parties.contains(source(of: log[place]))
-        && parties.contains(destination(of: log[place]))
+    let parties = nodes.union(shown.flatMap { [source(of: log[$0]), destination(of: log[$0])] })
+    let range = firstIndex(since: time.lowerBound)..<firstIndex(since: time.upperBound)
+    func isRelevant(_ index: Int) -> Bool {
+      !shown.contains(index) && parties.contains(source(of: log[index]))
+        && parties.contains(destination(of: log[index]))
     }
-    let first = range.lazy.filter(isMeant).prefix(Self.surroundingCount)
-    let last = range.reversed().lazy.filter(isMeant).prefix(Self.surroundingCount)
+    let first = range.lazy.filter(isRelevant).prefix(Self.surroundingCount)
+    let last = range.reversed().lazy.filter(isRelevant).prefix(Self.surroundingCount)
     return Set(first).union(last).sorted(on: \.self).map { explain(log[$0], nil) }
   }
 
@@ -122,7 +124,7 @@ package struct MessageExplainer {
   private func instant(_ time: Int64) -> Instant { Instant(nanoseconds: UInt64(max(time, 0))) }
 
   /// The messages that carried a value to the given nodes and to services, or were lost on the way.
-  private func news(
+  private func carriers(
     of subject: Subject, from line: ExplainedLine, to nodes: Set<Int>, until end: Instant
   ) -> Set<Int> {
     let start = instant(line.time)
@@ -133,35 +135,37 @@ package struct MessageExplainer {
     }
     /// By receiver, the first lost message with the value, and the first of any content lost to a partition.
     var losses: [Int: Int] = [:]
-    var cuts: [Int: Int] = [:]
+    var partitioned: [Int: Int] = [:]
     var readCount = 0
-    for place in firstPlace(since: start)..<log.count {
-      let entry = log[place]
+    for index in firstIndex(since: start)..<log.count {
+      let entry = log[index]
       guard entry.sentAt <= end, readCount < Self.readCountMax else { break }
       let destination = destination(of: entry)
       guard knownSince(source(of: entry)) <= entry.sentAt, entry.sentAt < knownSince(destination)
       else { continue }
-      if entry.fate == .lostToCut, cuts[destination] == nil { cuts[destination] = place }
+      if entry.fate == .lostToCut, partitioned[destination] == nil {
+        partitioned[destination] = index
+      }
       if entry.fate != .arrived, losses[destination] != nil { continue }
       readCount += 1
       guard let text = text(of: entry), subject.find(in: text) != nil else { continue }
       if entry.fate != .arrived {
-        losses[destination] = place
-      } else if entry.endedAt < knownSince(destination), !isRefused(place, text) {
-        arrivals[destination] = place
+        losses[destination] = index
+      } else if entry.endedAt < knownSince(destination), !isRefused(index, text) {
+        arrivals[destination] = index
       }
     }
-    var told: Set<Int> = []
-    let others = nodes.count == 1 ? Set(losses.keys).union(cuts.keys) : nodes
+    var shown: Set<Int> = []
+    let others = nodes.count == 1 ? Set(losses.keys).union(partitioned.keys) : nodes
     for party in others.union(endpoints.nodeCount..<endpoints.count) where party != line.node {
       var next = arrivals[party]
-      while let place = next, told.insert(place).inserted {
-        next = arrivals[source(of: log[place])]
+      while let index = next, shown.insert(index).inserted {
+        next = arrivals[source(of: log[index])]
       }
-      let loss = losses[party] ?? (arrivals[party] == nil ? cuts[party] : nil)
-      if let loss { told.insert(loss) }
+      let loss = losses[party] ?? (arrivals[party] == nil ? partitioned[party] : nil)
+      if let loss { shown.insert(loss) }
     }
-    return told
+    return shown
   }
 
   /// The first two messages that brought a value to one node or service.
@@ -170,39 +174,39 @@ package struct MessageExplainer {
   /// the same. So a later message counts only if it has the value more often than the first did,
   /// stores it under another key, or is the same request again.
   private func bothWrites(of subject: Subject, in time: ClosedRange<Instant>) -> (Int, Int)? {
-    var firsts: [Int: (place: Int, count: Int, key: [UInt8]?, content: [[UInt8]])] = [:]
-    for place in (firstPlace(since: time.lowerBound)..<log.count).prefix(Self.retryDistanceMax) {
-      let entry: DeliveryLog.Entry = log[place]
+    var firsts: [Int: (index: Int, count: Int, key: [UInt8]?, content: [[UInt8]])] = [:]
+    for index in (firstIndex(since: time.lowerBound)..<log.count).prefix(Self.retryDistanceMax) {
+      let entry: DeliveryLog.Entry = log[index]
       guard entry.sentAt <= time.upperBound else { break }
       guard entry.fate == .arrived, source(of: entry) < endpoints.nodeCount,
         let text: [UInt8] = text(of: entry)
       else { continue }
       let count: Int = subject.occurrences(in: text).count
-      guard count > 0, !isRefused(place, text) else { continue }
+      guard count > 0, !isRefused(index, text) else { continue }
       let body: [UInt8] = ObjectMember.value("body", of: text.bytes) ?? []
       let key: [UInt8]? = ObjectMember.value("key", of: body.bytes)
       let content: [[UInt8]] = ObjectMember.all(of: body.bytes).filter { $0.name != "msg_id" }
         .map(\.value)
       guard let first = firsts[destination(of: entry)] else {
-        firsts[destination(of: entry)] = (place, count, key, content)
+        firsts[destination(of: entry)] = (index, count, key, content)
         continue
       }
       if count > first.count || key != first.key || content == first.content {
-        return (first.place, place)
+        return (first.index, index)
       }
     }
     return nil
   }
 
   /// Whether a message is a request to a service that was answered with an error.
-  private func isRefused(_ place: Int, _ request: [UInt8]) -> Bool {
+  private func isRefused(_ index: Int, _ request: [UInt8]) -> Bool {
     func member(_ name: String, of line: [UInt8]) -> ArraySlice<UInt8>? {
       JSONStep.find([.member("body"), .member(name)], in: line).map { line[$0] }
     }
-    let sent: DeliveryLog.Entry = log[place]
+    let sent: DeliveryLog.Entry = log[index]
     guard destination(of: sent) >= endpoints.nodeCount, let id = member("msg_id", of: request)
     else { return false }
-    for entry in log[place...].prefix(Self.replyDistanceMax)
+    for entry in log[index...].prefix(Self.replyDistanceMax)
     where source(of: entry) == destination(of: sent) && destination(of: entry) == source(of: sent) {
       guard let reply: [UInt8] = text(of: entry), member("in_reply_to", of: reply) == id else {
         continue
@@ -212,17 +216,20 @@ package struct MessageExplainer {
     return false
   }
 
-  private func firstPlace(since time: Instant) -> Int {
+  private func firstIndex(since time: Instant) -> Int {
     lowerBound(in: log.indices) { log[$0].sentAt < time }
   }
 
   func text(of entry: DeliveryLog.Entry) -> [UInt8]? {
-    let isAnswer = source(of: entry) >= endpoints.nodeCount
-    return (isAnswer ? requests : replies).line(at: Int64(entry.tag))
+    let isFromService = source(of: entry) >= endpoints.nodeCount
+    return (isFromService ? requests : replies).line(at: Int64(entry.tag))
   }
 
   /// Converts a message to a line of an explanation; without a subject, the line is only context.
-  private func explain(_ entry: DeliveryLog.Entry, _ subject: Subject?, isRepeat: Bool = false)
+  private func explain(
+    _ entry: DeliveryLog.Entry, _ subject: Subject?, isRepeat: Bool = false,
+    _ faults: [InjectedFault] = []
+  )
     -> ExplainedLine
   {
     let destination = endpoints.endpoint(destination(of: entry)).name
@@ -237,12 +244,24 @@ package struct MessageExplainer {
       case .arrived where subject == nil: ""
       case .arrived where end == ExplainedLine.seconds(sent): receives
       case .arrived: "\(receives) at \(end) s"
-      case .lostToCut: "never arrives: the link was cut at \(end) s"
-      case .lostByChance: "never arrives: it was lost by chance"
+      case .lostToCut: "never arrives: the link \(partition(of: entry, among: faults))"
+      case .lostByChance: "never arrives: it was dropped at random"
       case .lostToKill: "never arrives: \(destination) was down at \(end) s"
       }
     var line = ExplainedLine(route, time: sent, note: note)
     if let text = text(of: entry) { line.show(text, around: subject?.find(in: text)) }
     return line
+  }
+
+  /// Says since when the link of a lost message was partitioned, if only one fault can have done that.
+  private func partition(of entry: DeliveryLog.Entry, among faults: [InjectedFault]) -> String {
+    let isServiceLink: Bool = max(source(of: entry), destination(of: entry)) >= endpoints.nodeCount
+    let kinds: [FaultKind] = isServiceLink ? [.services] : [.partition, .oneWay]
+    let active: [InjectedFault] = faults.filter {
+      kinds.contains($0.event.kind) && $0.start <= entry.endedAt.nanoseconds
+        && entry.endedAt.nanoseconds <= $0.end ?? .max
+    }
+    guard active.count == 1 else { return "was partitioned" }
+    return "has been partitioned since \(ExplainedLine.seconds(Int64(clamping: active[0].start))) s"
   }
 }

@@ -118,7 +118,7 @@ struct KafkaCauseTests {
       CauseCase("no-writer-of", stray("null"), [], "default value"),
       CauseCase("no-writer-of", stray(#"{"m":1}"#), [], "wraps"),
       CauseCase("no-writer-of", stray("9"), [], "another key"),
-      CauseCase("no-writer-of", stray(#""1""#), [], "another form"),
+      CauseCase("no-writer-of", stray(#""1""#), [], "different form"),
       CauseCase("empty-list", Log().poll(1, "k", []).judge(), [], "gets a list"),
       CauseCase("earlier-records", earlier, [], "directory"),
     ]

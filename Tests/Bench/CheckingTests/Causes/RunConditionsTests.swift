@@ -3,19 +3,19 @@ import Testing
 
 @testable import Checking
 
-/// A correct node is not accused of what the network or an injected fault did.
+/// A correct node is not blamed for the effects of the network or of an injected fault.
 struct RunConditionsTests {
   private static let second: Int64 = 1_000_000_000
 
   @Test(
     arguments: [
-      // Seconds of load; until which second messages arrive; their delay; silence; the accusation.
+      // Seconds of load; until which second messages arrive; their delay; whether none is sent; the result.
       (8, 8, 0, false, true), (8, 0, 0, false, false), (8, 1, 0, false, false),
       (8, 8, 4, false, false), (1, 8, 0, false, false), (8, 0, 0, true, true),
       (1, 0, 0, true, false),
     ] as [(Int64, Int64, Int64, Bool, Bool)])
   func neverReplicatedNeedsAChanceToReplicate(
-    seconds: Int64, connected: Int64, delay: Int64, isSilent: Bool, isAccused: Bool
+    seconds: Int64, connected: Int64, delay: Int64, isSilent: Bool, isBlamed: Bool
   ) {
     var conditions = RunConditions()
     conditions.connectedPeriods = [0...connected * Self.second]
@@ -23,16 +23,16 @@ struct RunConditionsTests {
     conditions.circumstances = isSilent ? .silence : .nodeMessages
     var judgement = isolatedNodes(seconds: seconds)
     judgement.account(for: conditions)
-    #expect(judgement.beyond.isEmpty != isAccused)
+    #expect(judgement.beyond.isEmpty != isBlamed)
   }
 
   @Test(arguments: [(1, 15, false), (0, 15, true), (1, 25, true)] as [(Int, Int64, Bool)])
-  func aNodeThatIsDownNeedNotEcho(downNode: Int, downSince: Int64, isAccused: Bool) {
+  func aNodeThatIsDownNeedNotEcho(downNode: Int, downSince: Int64, isBlamed: Bool) {
     var conditions = RunConditions()
     conditions.downtimes = [NodePeriod(node: downNode, period: downSince...30)]
     var judgement = EchoRun().echo(1).echo(2, .info, time: 10...20).judge()
     judgement.account(for: conditions)
-    #expect(judgement.beyond.isEmpty != isAccused)
+    #expect(judgement.beyond.isEmpty != isBlamed)
   }
 
   @Test func aReadFromTheMiddleOfTheRunSaysNothingAboutConvergence() {

@@ -67,7 +67,7 @@ struct TransactionCauseTests {
       CauseCase("invented", pair(write, [.read(1, 0)], .after), [], "default value"),
       CauseCase("invented", run(.registers, .after, [.read(1, 7)]), [], "another key"),
       CauseCase("invented", invented(#"{"v":1}"#), [], "wraps"),
-      CauseCase("invented", invented(#""1""#), [], "another form"),
+      CauseCase("invented", invented(#""1""#), [], "different form"),
       CauseCase("read-before-write", pair(one, write, .after), [], "earlier run"),
       CauseCase("altered-transaction", altered.judge(.readCommitted), [], "not built from"),
       CauseCase("empty-transaction-graph", run(.registers, .after, write), [], "too short"),
@@ -133,7 +133,7 @@ struct TransactionCauseTests {
       CauseCase("G0-realtime", writers(.after, reversed, one, two), [], "is dropped"),
       CauseCase(
         "G0-realtime", writers(.remote, reversed, one, two), [], "is dropped", "without agreeing"),
-      CauseCase("G1c-realtime", chain.judge(.strictSerializable), [], "another order"),
+      CauseCase("G1c-realtime", chain.judge(.strictSerializable), [], "different order"),
     ]
   }
 
@@ -153,7 +153,7 @@ struct TransactionCauseTests {
     #expect(lost.followOns == ["G2-item": "lost-update"])
   }
 
-  @Test func nothingFollowsFromWhatTheModelAllows() {
+  @Test func nothingIsAttributedToAnAllowedAnomaly() {
     let judgement = run(
       .registers, .after, [.write(1, 1)], [.write(1, 2), .read(1, 1)], model: .readCommitted)
     #expect(judgement.explained.contains("own-write-missed") && judgement.followOns.isEmpty)

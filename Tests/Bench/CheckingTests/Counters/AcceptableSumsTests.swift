@@ -4,14 +4,14 @@ import Testing
 
 @testable import Checking
 
-/// The acceptable sums, as Maelstrom's own test has them, and beside every subset of the unknown adds.
+/// The acceptable sums, compared with Maelstrom's own example and with every subset of the unknown adds.
 struct AcceptableSumsTests {
   @Test func theExampleOfMaelstromsTests() {
     let sums = AcceptableSums(definite: 10, unknown: [5: 1, -1: 2])
     #expect(sums.ranges == [8...10, 13...15])
   }
 
-  @Test func withoutUnknownAddsThereIsOne() {
+  @Test func withoutUnknownAddsOneSumIsAcceptable() {
     let sums = AcceptableSums(definite: -3, unknown: [:])
     #expect(sums.ranges == [-3...(-3)])
     #expect(sums.contains(-3) && !sums.contains(-2) && !sums.contains(-4))
@@ -37,7 +37,7 @@ struct AcceptableSumsTests {
     }
   }
 
-  @Test func manyUnknownAddsAreFewMoves() {
+  @Test func manyUnknownAddsAreSummedQuickly() {
     let deltas = [Int64: Int](
       uniqueKeysWithValues: (Int64(-5)...4).map { ($0, 50_000) })
     let sums = AcceptableSums(definite: 0, unknown: deltas)

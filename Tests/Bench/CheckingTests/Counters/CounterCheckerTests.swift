@@ -25,29 +25,29 @@ struct CounterCheckerTests {
       .expect(["wrong-final-read": 1, "impossible-read": 1], .invalid)
   }
 
-  @Test func aReadWhileTheLoadRunsIsNotHeldAgainstMaelstromsSums() {
+  @Test func onlyFinalReadsMustBeAcceptableSums() {
     CounterRun().add(0, 4).read(0, 3).read(0, 4, isFinal: true).expect([:], .valid)
     CounterRun().add(0, 4).read(0, 4).read(0, 3).read(0, 4, isFinal: true)
       .expect(["read-went-back": 1], .valid)
   }
 
-  @Test func withNegativeDeltasACounterMayFall() {
+  @Test func withNegativeDeltasACounterMayDecrease() {
     CounterRun().add(0, 4).read(0, 4).add(0, -1).read(0, 3).read(0, 3, isFinal: true).expect([:])
   }
 
-  @Test func whatNoAddsMakeIsFoundBeyond() {
+  @Test func aReadOutsideThePossibleSumsIsImpossible() {
     for value in [Int64.min, -3, -2, 4, 5, .max] {
       CounterRun().add(0, 4).add(1, -2).read(0, value).read(0, 2, isFinal: true)
         .expect((-2...4).contains(value) ? [:] : ["impossible-read": 1], .valid)
     }
   }
 
-  @Test func nodesThatDifferAreFoundBeyondWhereBothAreAcceptable() {
+  @Test func differentAcceptableSumsHaveNotConverged() {
     CounterRun().add(0, 4).add(1, 3, .info).read(0, 4, isFinal: true).read(1, 7, isFinal: true)
       .expect(["not-converged": 1], .valid)
   }
 
-  @Test func aRunThatWasCutShortIsNotHeldAgainstItsSums() {
+  @Test func finalSumsAreNotCheckedInARunThatWasCutShort() {
     let run = CounterRun().add(0, 4).read(0, 0, isFinal: true)
     #expect(run.judge().verdict == .invalid)
     #expect(run.judge(isCutShort: true).verdict == .unknown)

@@ -3,8 +3,8 @@ import TestSupport
 
 @testable import Checking
 
-/// A small run, and the definitions word for word.
-final class CounterRun: MadeUpRun {
+/// A small counter history, and a naive checker that follows the definitions literally.
+final class CounterRun: SyntheticRun {
   private(set) var history = CounterHistory()
   private(set) var lines = ExchangedLines()
   private var events: [(ended: EndedOperation, value: Int64, isAdd: Bool, isFinal: Bool)] = []
@@ -37,18 +37,19 @@ final class CounterRun: MadeUpRun {
   func fill(_ random: inout SeededGenerator) {
     var spans = RandomSpans()
     let deltas: ClosedRange<Int64> = random.oneIn(2) ? -5...4 : 0...4
-    let wildness = random.pick([0, 3])
+    let errorRate = random.pick([0, 3])
     var sum: Int64 = 0
-    for place in 0..<10 {
+    for index in 0..<10 {
       let outcome: Outcome = random.oneIn(5) ? random.pick([.info, .fail]) : .ok
       let ended = spans.next(&random, clientCount: 4, nodeCount: 2, outcome: outcome)
-      if place < 7, random.oneIn(2) {
+      if index < 7, random.oneIn(2) {
         let delta = Int64.random(in: deltas, using: &random)
         if outcome != .fail { sum += delta }
         append(ended, delta, isAdd: true)
       } else {
-        let error = Int64(wildness == 0 ? 0 : Int.random(in: -wildness...wildness, using: &random))
-        append(ended, sum + error, isAdd: false, isFinal: place >= 7)
+        let error = Int64(
+          errorRate == 0 ? 0 : Int.random(in: -errorRate...errorRate, using: &random))
+        append(ended, sum + error, isAdd: false, isFinal: index >= 7)
       }
     }
   }
@@ -64,7 +65,7 @@ final class CounterRun: MadeUpRun {
     let isGrowing = adds.allSatisfy { $0.value >= 0 }
     var counts: [String: Int] = [:]
     var lastOnNode: [UInt16: Int64] = [:]
-    for (place, read) in reads.enumerated() {
+    for (index, read) in reads.enumerated() {
       if read.isFinal {
         counts["wrong-final-read", default: 0] += acceptable.contains(read.value) ? 0 : 1
         lastOnNode[read.ended.node] = read.value
@@ -76,7 +77,7 @@ final class CounterRun: MadeUpRun {
       let greatest = begun.filter { $0 > 0 }.reduce(0, +)
       let isPossible = least <= read.value && read.value <= greatest
       counts["impossible-read", default: 0] += isPossible ? 0 : 1
-      let before = reads[..<place].last { $0.ended.client == read.ended.client }
+      let before = reads[..<index].last { $0.ended.client == read.ended.client }
       if let before, isGrowing, read.value < before.value {
         counts["read-went-back", default: 0] += 1
       }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Checking
 
-/// Hand-made histories: each anomaly beside the nearest history that is legal, and what is told of it.
+/// Small histories: each anomaly beside the nearest history that is legal, and its explanation.
 @Suite struct EchoCheckerTests {
   @Test func oneOtherValueAmongManyIsInvalidEvenIfTheRunWasCutShort() throws {
     let run = EchoRun().echo(5).echo(7, other: #""Please echo 8""#).echo(5)
@@ -33,18 +33,18 @@ import Testing
     #expect(short.verdict == .unknown && short.anomalies.isEmpty)
   }
 
-  @Test func aLineThatWasNotKeptIsToldFromTheHistory() {
+  @Test func anUnrecordedLineIsReconstructedFromTheHistory() {
     let judgement = EchoRun().echo(5, other: "[1,2]").history.judge()
     #expect(
       judgement.explanation("wrong-echo")?.lines.map(\.text) == [
-        #"(the line was not kept) echo of "Please echo 5""#,
-        "(the line was not kept) echo_ok with [1,2]",
+        #"(not recorded) echo of "Please echo 5""#,
+        "(not recorded) echo_ok with [1,2]",
       ])
   }
 
-  /// The definition in `maelstrom.workload.echo`, as it stands: invocations and completions in pairs.
+  /// The definition in `maelstrom.workload.echo`, taken literally: invocations and completions in pairs.
   ///
-  /// What has an unknown outcome makes no pair there. Here it is an error that does not count for the
+  /// An operation with an unknown outcome forms no pair there. Here it is an error that does not count for the
   /// verdict.
   private struct Naive {
     var pairs: [(sent: String, received: String?, isUnknown: Bool)] = []
@@ -56,23 +56,23 @@ import Testing
     }
   }
 
-  @Test func randomHistoriesAreJudgedAsTheDefinitionSays() {
+  @Test func checkerAndNaiveTwinAgree() {
     var random = SeededGenerator()
     var validCount = 0
     for round in 0..<2_000 {
       let run = EchoRun()
       var naive = Naive()
-      // Half of the histories have no fault at all.
-      let faultChance = round % 2 == 0 ? 0 : 4
+      // Half of the histories have no error at all.
+      let errorChance = round % 2 == 0 ? 0 : 4
       for _ in 0..<random.next() % 12 {
         let number = UInt32(random.next() % 128)
         let sent = "Please echo \(number)"
         let other = UInt32(random.next() % 128)
         switch Int(random.next() % 12) {
-        case 0..<faultChance where other != number:
+        case 0..<errorChance where other != number:
           run.echo(number, other: "\"Please echo \(other)\"")
           naive.pairs.append((sent, "Please echo \(other)", false))
-        case 4..<4 + faultChance / 2:
+        case 4..<4 + errorChance / 2:
           let isUnknown = random.next() % 2 == 0
           run.echo(number, isUnknown ? .info : .fail)
           naive.pairs.append((sent, nil, isUnknown))

@@ -2,7 +2,7 @@
 @testable import Checking
 
 /// A small history of the echo workload, on n1.
-final class EchoRun: MadeUpRun {
+final class EchoRun: SyntheticRun {
   private(set) var history = EchoHistory()
   private(set) var lines = ExchangedLines()
 

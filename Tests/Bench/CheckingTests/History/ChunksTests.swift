@@ -6,7 +6,7 @@ import Testing
 struct ChunksTests {
   /// Counts around the boundaries of the first chunks, of 16,384 elements each.
   @Test(arguments: [0, 1, 16_383, 16_384, 16_385, 40_000])
-  func elementsComeBackInTheirOrder(count: Int) {
+  func elementsAreReadBackInOrder(count: Int) {
     var chunks = Chunks<Int>()
     for element in 0..<count { chunks.append(element * 3) }
     #expect(chunks.count == count)

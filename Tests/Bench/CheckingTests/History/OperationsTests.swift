@@ -3,7 +3,7 @@ import Testing
 
 @testable import Checking
 
-/// What every history has, whatever its workload; here of one made up for the purpose.
+/// The storage that all histories share, tested with a synthetic workload.
 struct OperationsTests {
   private struct Detail: OperationDetail {
     enum Kind: UInt8, OperationKind {
@@ -26,7 +26,7 @@ struct OperationsTests {
       laterLines: laterLines)
   }
 
-  @Test func operationsComeBackAsTheyWereAppended() {
+  @Test func operationsAreReadBackAsAppended() {
     var operations = Operations<Detail>()
     operations.append(
       ended(.info, client: 7, node: 513, lines: Exchange(request: 1)), .write,

@@ -5,9 +5,9 @@ import Testing
 @testable import Checking
 
 /// How long the analysis of a long run takes, and how much memory it needs, on a simulated log
-/// without faults: 100 clients, half sends and half polls of about 70 records, 16 writes a key.
+/// without bugs: 100 clients, half sends and half polls of about 70 records, 16 writes a key.
 ///
-/// Small among the tests, to show that such a log is valid at any size. In full, with figures:
+/// By default the runs are short, and only the verdicts are checked. For full runs with figures:
 ///
 ///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter KafkaCheckerSpeedTests
 struct KafkaCheckerSpeedTests {
@@ -87,8 +87,8 @@ private struct SimulatedRun {
 
   private mutating func send(_ client: Int) {
     // The number of trailing zeros halves from one to the next, as the popularity of keys does.
-    let place = (Int.random(in: 0..<1 << 10, using: &random) | 1 << 9).trailingZeroBitCount
-    let key = live[place]
+    let index = (Int.random(in: 0..<1 << 10, using: &random) | 1 << 9).trailingZeroBitCount
+    let key = live[index]
     let offset = lengths[Int(key)]
     lengths[Int(key)] += 1
     history.appendSend(
@@ -98,16 +98,16 @@ private struct SimulatedRun {
       offset: Int64(offset))
     if lengths[Int(key)] == Self.writesPerKey {
       addKey()
-      live[place] = live.removeLast()
+      live[index] = live.removeLast()
     }
   }
 
   /// Gives the client the newest keys instead of the oldest that it has, then polls.
   private mutating func poll(_ client: Int) {
     let newest = max(lengths.count - 14, 0)
-    let kept = positions[client].filter { $0.log >= newest }
-    let known = (kept.last?.log).map { $0 + 1 } ?? newest
-    positions[client] = kept + (known..<lengths.count).map { (log: $0, next: 0) }
+    let retained = positions[client].filter { $0.log >= newest }
+    let known = (retained.last?.log).map { $0 + 1 } ?? newest
+    positions[client] = retained + (known..<lengths.count).map { (log: $0, next: 0) }
     if random.oneIn(32) {
       let keys = history.keySet(positions[client].map { KeyNumber($0.log) })
       history.appendAssign(
@@ -120,15 +120,15 @@ private struct SimulatedRun {
 
   private mutating func appendPoll(_ client: Int, as name: UInt32) {
     history.beginPolled()
-    for place in positions[client].indices {
-      let (log, next) = positions[client][place]
+    for index in positions[client].indices {
+      let (log, next) = positions[client][index]
       history.appendPolled(
         key: KeyNumber(log),
         (next..<lengths[log]).map {
           ShownRecord(offset: Int64($0), value: ValueNumber($0 + 1))
         })
       polledCount += lengths[log] - next
-      positions[client][place].next = lengths[log]
+      positions[client][index].next = lengths[log]
     }
     let lines = Exchange(request: 0, reply: 0)
     history.appendPoll(

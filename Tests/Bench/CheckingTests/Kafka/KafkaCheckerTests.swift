@@ -3,9 +3,9 @@ import Testing
 
 @testable import Checking
 
-/// Hand-made histories of a few operations: each anomaly beside the nearest history that is legal.
+/// Small histories of a few operations: each anomaly beside the nearest history that is legal.
 ///
-/// What is expected was worked out from the definitions in jepsen.tests.kafka.
+/// The expected results follow from the definitions in jepsen.tests.kafka.
 struct KafkaCheckerTests {
   @Test func legalHistoriesAreValid() {
     // An empty history is valid.
@@ -40,7 +40,7 @@ struct KafkaCheckerTests {
     builder.send(0, "l", 2, at: 1)
     builder.expect(["empty-list": 1, "unseen": 1], .unknown)
 
-    // A poll that was not ok names nothing, and shows nothing.
+    // A poll that was not ok is ignored.
     HistoryBuilder().send(0, "k", 1, .fail).poll(1, "k", [], .info).poll(2, []).expect([:])
   }
 
@@ -63,7 +63,7 @@ struct KafkaCheckerTests {
       .poll(9, "k", [(3, 1), (3, 2), (3, 3)])
       .expect(["inconsistent-offsets": 1])
 
-    // Overwriting a record loses it as Maelstrom says.
+    // Overwriting a record loses it, as in Maelstrom.
     HistoryBuilder(sending: 3).send(1, "k", 4, at: 2).send(1, "k", 5, at: 3)
       .poll(2, "k", [(0, 1), (1, 2), (2, 4), (3, 5)])
       .expect(["inconsistent-offsets": 1, "lost-write": 1, "unseen": 1], .invalid)
@@ -138,7 +138,7 @@ struct KafkaCheckerTests {
       .poll(1, "k", [(2, 3)]).poll(2, "k", [(0, 1), (1, 2), (2, 3)])
       .expect(["poll-skip": 1])
 
-    // An empty list hides where the client stands.
+    // An empty list hides the position of the client.
     HistoryBuilder(sending: 3).poll(1, "k", [(0, 1)]).poll(1, "k", []).poll(1, "k", [(2, 3)])
       .poll(2, "k", [(0, 1), (1, 2), (2, 3)])
       .expect([:])
@@ -172,12 +172,12 @@ struct KafkaCheckerTests {
       .expect([:])
   }
 
-  @Test func aClientsSendsGetRisingOffsets() {
+  @Test func aClientsSendsGetIncreasingOffsets() {
     // One client's sends with falling offsets are nonmonotonic.
     HistoryBuilder().send(1, "k", 1, at: 5).send(1, "k", 2, at: 4).poll(2, "k", [(4, 2), (5, 1)])
       .expect(["nonmonotonic-send": 1, "G0-realtime": 1])
 
-    // Two clients' sends with falling offsets are only noted.
+    // Two clients' sends with falling offsets are only a hint.
     HistoryBuilder().send(1, "k", 1, at: 5).send(2, "k", 2, at: 4).poll(3, "k", [(4, 2), (5, 1)])
       .expect(["G0-realtime": 1], .valid)
 

@@ -3,9 +3,9 @@ import Testing
 
 @testable import Checking
 
-/// Explanations from real lines: what is shown of them, and the bytes that are pointed out.
+/// Explanations from recorded lines: their excerpts, and the bytes that are marked.
 struct KafkaExplanationTests {
-  @Test func aSkipIsToldAsAUserSeesIt() {
+  @Test func aSkipIsPrintedWithItsRuleCauseAndLines() {
     let wire = Wire().send(1, "5", 1, offset: 0).send(1, "5", 2, offset: 1)
       .send(1, "5", 3, offset: 2).poll(2, "5", from: 0, [(0, 1)]).poll(2, "5", from: 1, [(2, 3)])
       .poll(3, "5", from: 0, [(0, 1), (1, 2), (2, 3)])
@@ -50,7 +50,7 @@ struct KafkaExplanationTests {
     #expect(wire.marks("poll-skip") == ["2", "2", "[1,1]", "2", "[3,3]"])
   }
 
-  @Test func goingBackPointsAtWhatWasAskedAndWhatCame() {
+  @Test func aStepBackMarksTheRequestedAndTheReturnedOffset() {
     let wire = Wire().send(1, "k\"1", 1, offset: 70).send(1, "k\"1", 2, offset: 80)
       .poll(2, "k\"1", from: 0, [(70, 1), (80, 2)]).poll(2, "k\"1", from: 81, [(80, 2)])
     #expect(wire.marks("nonmonotonic-poll") == ["[80,2]", "81", "[80,2]"])
@@ -71,7 +71,7 @@ struct KafkaExplanationTests {
     #expect(tail.marks("unseen") == ["2", "2", "[1,1]"])
   }
 
-  @Test func duplicatesAndConflictsShowEveryPlace() {
+  @Test func duplicatesAndConflictsShowEveryOffset() {
     let wire = Wire().send(1, "5", 1, offset: 10).send(2, "5", 2, offset: 20)
       .poll(3, "5", from: 0, [(10, 1), (20, 1)])
     #expect(wire.marks("duplicate") == ["1", "10", "[10,1]", "[20,1]"])
@@ -109,14 +109,14 @@ struct KafkaExplanationTests {
     #expect(wire.marks("G1c-realtime") == ["[0,1]", "1", "0"])
   }
 
-  @Test func onlyTheFirstFewAreToldAndAllAreCounted() throws {
+  @Test func onlyTheFirstFewAreExplainedAndAllAreCounted() throws {
     let wire = Wire(sending: 9).poll(3, "5", from: 0, [])
     let report = try #require(wire.judge().anomalies.first)
     #expect(report.kafkaKind == .unseen && report.count == 9 && report.explanations.count == 3)
     #expect(report.text().contains("… and 6 more"))
   }
 
-  @Test func longLinesAreCutAroundThePlaceAndSayHowMuch() throws {
+  @Test func longLinesAreTruncatedAroundTheMarkWithByteCounts() throws {
     let wire = Wire()
     let values = 1...200 as ClosedRange<ValueNumber>
     for value in values where value != 100 { wire.send(1, "5", value, offset: Int64(value)) }
@@ -130,14 +130,14 @@ struct KafkaExplanationTests {
     #expect(wire.marks("G1a")?.last == "[100,100]")
   }
 
-  @Test func ofALongRecordOnlyItsBeginningIsMarked() {
+  @Test func onlyTheStartOfALongRecordIsMarked() {
     let wire = Wire()
     let filling = String(repeating: "x", count: 300)
     wire.poll(3, "5", from: 0, [(1000, 1)], payloads: [#""1 \#(filling)""#])
     #expect(wire.marks("no-writer-of") == [#"[1000,"1 xxxxxxxxxxxxxxx"#])
   }
 
-  @Test func aCutIsNeverShorterThanItsNotice() throws {
+  @Test func anOmissionIsNeverShorterThanItsMarker() throws {
     for count in 0..<120 {
       let wire = Wire()
       let filling = String(repeating: "x", count: count)
@@ -148,16 +148,16 @@ struct KafkaExplanationTests {
     }
   }
 
-  @Test func theCaretStandsUnderItsPlaceBehindWideCharacters() throws {
+  @Test func theCaretIsAlignedAfterWideCharacters() throws {
     let wire = Wire().poll(3, "日本😀", from: 0, [(7, 1)])
     let lines = wire.judge().text().split(separator: "\n")
-    let place = try #require(lines.firstIndex { $0.contains("[[7,1]]") })
-    let before = try #require(lines[place].split(separator: "[7,1]").first)
-    // Three wide characters take three columns more than they are.
-    #expect(lines[place + 1].prefix { $0 == " " }.count == before.count + 3)
+    let index = try #require(lines.firstIndex { $0.contains("[[7,1]]") })
+    let before = try #require(lines[index].split(separator: "[7,1]").first)
+    // Three wide characters take three extra columns.
+    #expect(lines[index + 1].prefix { $0 == " " }.count == before.count + 3)
   }
 
-  @Test func everyCutOfALineIsOfWholeCharacters() throws {
+  @Test func truncationNeverSplitsACharacter() throws {
     // The payload shifts the window over text of 2, 3 and 4 bytes a character, byte by byte.
     for shift in 0..<12 {
       let wire = Wire()
@@ -171,7 +171,7 @@ struct KafkaExplanationTests {
     }
   }
 
-  @Test func charactersThatATerminalWouldObeyAreEscaped() throws {
+  @Test func controlCharactersAreEscaped() throws {
     let wire = Wire().poll(3, "5\t\u{1B}[31m", from: 0, [(0, 1)])
     let line = try #require(wire.judge().anomalies.first?.explanations.first?.lines.first)
     #expect(line.text.contains(#""5\t\u001b[31m""#))
@@ -179,14 +179,14 @@ struct KafkaExplanationTests {
     #expect(line.mark == nil)
   }
 
-  /// Of equal names the last one counts, and a name may be written with escapes.
-  @Test func aPlaceIsFoundBehindEscapesAndEqualNames() {
+  /// The last of repeated names counts, and a name may be written with escapes.
+  @Test func aLocationIsFoundDespiteEscapesAndRepeatedNames() {
     let line =
       Array(
         #"{"body":{"offset":1},"b\u006fdy":{"offset":2,"msgs":{"5":[[0,1]],"\u0035":[[0,7],[1,8]]},"#
           .utf8) + Array(#""o\u0066fset":3}}"#.utf8)
-    func text(_ place: LineLocation) -> String? {
-      place.find(in: line).map { String(decoding: line[$0], as: UTF8.self) }
+    func text(_ location: LineLocation) -> String? {
+      location.find(in: line).map { String(decoding: line[$0], as: UTF8.self) }
     }
     #expect(text(.acknowledgedOffset) == "3")
     #expect(text(.record(key: "5", ordinal: 1)) == "[1,8]")
@@ -195,7 +195,7 @@ struct KafkaExplanationTests {
     #expect(text(.errorCode) == nil)
   }
 
-  @Test func linesThatWereNotKeptAreRetold() throws {
+  @Test func unrecordedLinesAreReconstructed() throws {
     let wire = Wire().send(1, "5", 1, offset: 7).send(1, "5", 2, offset: 8)
       .send(1, "5", 3, offset: 9).poll(2, "5", from: 0, [(7, 1)])
       .poll(2, "5", from: 0, [(8, 2)], commitCode: 11).poll(2, "5", from: 0, [(9, 3)])
@@ -203,15 +203,15 @@ struct KafkaExplanationTests {
     let lines = try #require(wire.history.judge().anomalies.first?.explanations.first?.lines)
     let expected = [
       #"send of value 2 to key "5""#, "send_ok with offset 8", #"poll_ok with [7,1] in key "5""#,
-      "error, in answer to the commit", #"poll of key "5""#, #"poll_ok with [9,3] in key "5""#,
+      "error, in reply to the commit", #"poll of key "5""#, #"poll_ok with [9,3] in key "5""#,
     ]
-    #expect(lines.map(\.text) == expected.map { "(the line was not kept) " + $0 })
+    #expect(lines.map(\.text) == expected.map { "(not recorded) " + $0 })
     #expect(lines.allSatisfy { $0.mark == nil && $0.cutBefore == 0 && $0.cutAfter == 0 })
   }
 }
 
 /// A history together with the lines that went over the pipes.
-private final class Wire: MadeUpRun {
+private final class Wire: SyntheticRun {
   private(set) var history = KafkaHistory()
   private(set) var lines = ExchangedLines()
   private var now: Int64 = 0

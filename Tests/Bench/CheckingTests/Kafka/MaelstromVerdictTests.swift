@@ -4,31 +4,31 @@ import Testing
 
 @testable import Checking
 
-/// What Maelstrom said of nodes with one fault each, said again by the checker.
+/// The checker reproduces Maelstrom's verdicts on nodes with one bug each.
 ///
 /// The node and its clients are simulated, with the work that Maelstrom's generator makes: ten live
 /// keys of halving popularity, 16 writes a key, half sends and half polls, assigns, crashes, and at
 /// the end everybody reads everything. The expected sets were found by running Maelstrom itself on
 /// such nodes.
 struct MaelstromVerdictTests {
-  private static let verdicts: [(Fault, Verdict, Set<KafkaAnomaly>)] = [
+  private static let verdicts: [(NodeBug, Verdict, Set<KafkaAnomaly>)] = [
     (.none, .valid, []),
     (.holes, .valid, []),
     (.losesSends, .invalid, [.intPollSkip, .lostWrite, .pollSkip, .unseen]),
     (.overwritesRecords, .invalid, [.inconsistentOffsets, .lostWrite, .unseen]),
-    (.givesOffsetsTwice, .invalid, [.inconsistentOffsets]),
+    (.reusesOffsets, .invalid, [.inconsistentOffsets]),
     (.reversesPolls, .invalid, [.intNonmonotonicPoll, .pollSkip]),
-    (.leavesOutRecords, .invalid, [.intPollSkip]),
+    (.omitsRecords, .invalid, [.intPollSkip]),
     (.hidesNewest, .invalid, [.unseen]),
     (.refusesAndStores, .invalid, [.abortedRead]),
     (.storesAndIsUncertain, .valid, []),
-    (.fallsSilent, .invalid, [.unseen]),
+    (.stopsReplying, .invalid, [.unseen]),
     (.inventsRecords, .unknown, [.noWriter]),
   ]
 
   @Test(arguments: verdicts)
-  func theVerdictIsMaelstroms(fault: Fault, verdict: Verdict, kinds: Set<KafkaAnomaly>) {
-    var run = FaultyRun(fault: fault)
+  func theVerdictIsMaelstroms(bug: NodeBug, verdict: Verdict, kinds: Set<KafkaAnomaly>) {
+    var run = BuggyRun(bug: bug)
     run.work(operationCount: Effort.isExhaustive ? 6000 : 2500)
     run.readEverything()
     let report = run.builder.judge()
@@ -62,19 +62,19 @@ struct MaelstromVerdictTests {
   }
 }
 
-/// What is wrong with a simulated node.
-enum Fault: String {
-  case none, holes, losesSends, overwritesRecords, givesOffsetsTwice, reversesPolls
-  case leavesOutRecords, hidesNewest, refusesAndStores, storesAndIsUncertain, fallsSilent
+/// The bug of a simulated node.
+enum NodeBug: String {
+  case none, holes, losesSends, overwritesRecords, reusesOffsets, reversesPolls
+  case omitsRecords, hidesNewest, refusesAndStores, storesAndIsUncertain, stopsReplying
   case inventsRecords
 }
 
-/// A node with a fault, the clients that drive it, and the history that they leave behind.
-private struct FaultyRun {
+/// A node with a bug, the clients that drive it, and the history that they leave behind.
+private struct BuggyRun {
   private typealias Record = (offset: Int64, value: ValueNumber)
 
   let builder = HistoryBuilder()
-  private let fault: Fault
+  private let bug: NodeBug
   private var random = SeededGenerator(seed: 5)
   private var isSilent = false
 
@@ -84,19 +84,19 @@ private struct FaultyRun {
   private var liveKeys: [KeyNumber] = []
   private var unread = Set<KeyNumber>()
 
-  /// Each client's number, and where it stands in the keys that it is assigned.
+  /// Each client's number, and its position in each key that it is assigned.
   private var clients: [(number: UInt32, positions: [KeyNumber: Int64])] = []
   private var clientCount: UInt32 = 0
 
-  init(fault: Fault) {
-    self.fault = fault
+  init(bug: NodeBug) {
+    self.bug = bug
     for _ in 0..<10 { liveKeys.append(addKey()) }
     for _ in 0..<6 { clients.append((newClient(), [:])) }
   }
 
   mutating func work(operationCount: Int) {
     for number in 0..<operationCount {
-      if fault == .fallsSilent, number == operationCount / 2 { isSilent = true }
+      if bug == .stopsReplying, number == operationCount / 2 { isSilent = true }
       let client = Int.random(in: clients.indices, using: &random)
       if random.oneIn(300) {
         crash(client)
@@ -122,11 +122,11 @@ private struct FaultyRun {
   // MARK: The clients
 
   private mutating func send(_ client: Int) {
-    let place = min((Int.random(in: 0..<1024, using: &random) | 512).trailingZeroBitCount, 9)
-    let key = liveKeys[place]
+    let index = min((Int.random(in: 0..<1024, using: &random) | 512).trailingZeroBitCount, 9)
+    let key = liveKeys[index]
     sentCounts[Int(key)] += 1
     let value = sentCounts[Int(key)]
-    if value == 16 { liveKeys[place] = addKey() }
+    if value == 16 { liveKeys[index] = addKey() }
     let (offset, outcome) = isSilent ? (0, Outcome.info) : store(value, key)
     builder.send(clients[client].number, String(key), value, at: offset, outcome)
     if outcome == .ok { unread.insert(key) }
@@ -177,7 +177,7 @@ private struct FaultyRun {
   private mutating func store(_ value: ValueNumber, _ key: KeyNumber) -> (Int64, Outcome) {
     let log = Int(key)
     var offset = nextOffset[log]
-    switch fault {
+    switch bug {
     case .losesSends where random.oneIn(50):
       nextOffset[log] += 1
       return (offset, .ok)
@@ -185,7 +185,7 @@ private struct FaultyRun {
       let last = logs[log].removeLast()
       logs[log].append((last.offset, value))
       return (last.offset, .ok)
-    case .givesOffsetsTwice where random.oneIn(50) && offset > 0:
+    case .reusesOffsets where random.oneIn(50) && offset > 0:
       offset -= 1
     case .holes:
       offset += .random(in: 0...3, using: &random)
@@ -193,7 +193,7 @@ private struct FaultyRun {
     }
     logs[log].append((offset, value))
     nextOffset[log] = offset + 1
-    switch fault {
+    switch bug {
     case .refusesAndStores where random.oneIn(50): return (0, .fail)
     case .storesAndIsUncertain where random.oneIn(50): return (0, .info)
     case .inventsRecords where random.oneIn(200):
@@ -206,11 +206,11 @@ private struct FaultyRun {
 
   private mutating func records(of key: KeyNumber, from position: Int64) -> [Record] {
     var log = logs[Int(key)]
-    if fault == .hidesNewest { log.removeLast(min(5, log.count)) }
+    if bug == .hidesNewest { log.removeLast(min(5, log.count)) }
     var records = log.filter { $0.offset >= position }
-    switch fault {
+    switch bug {
     case .reversesPolls where random.oneIn(20): records.reverse()
-    case .leavesOutRecords where random.oneIn(20) && records.count > 2: records.remove(at: 1)
+    case .omitsRecords where random.oneIn(20) && records.count > 2: records.remove(at: 1)
     default: break
     }
     return records

@@ -1,8 +1,8 @@
 @testable import Explaining
 @testable import Checking
 
-/// The checker's twin: the definitions of jepsen.tests.kafka written down as they stand, with sets
-/// and dictionaries, over and over the whole history, and with a real graph for the cycles.
+/// The checker's twin: the definitions of jepsen.tests.kafka taken literally, with sets and
+/// dictionaries, many passes over the history, and with a real graph for the cycles.
 struct NaiveChecker {
   struct Read {
     var key: KeyNumber
@@ -62,7 +62,7 @@ struct NaiveChecker {
     return log.map { (offset: $0.key, values: $0.value) }.sorted { $0.offset < $1.offset }
   }
 
-  /// The value that is taken to stand at each index: the smallest that was sent, or else the one
+  /// The value that is chosen for each index: the smallest that was sent, or else the one
   /// that was polled first.
   func byIndex(_ key: KeyNumber) -> [ValueNumber] {
     let polled = readRecords(key).map(\.value)

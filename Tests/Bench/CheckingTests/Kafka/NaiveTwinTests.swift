@@ -15,12 +15,12 @@ struct NaiveTwinTests {
       var found: [KafkaAnomaly: Int] = [:]
       for kind in KafkaAnomaly.allCases { found[kind] = counts[kind.rawValue] }
       for kind in found.keys { occurred[kind, default: 0] += 1 }
-      // Told instead of all else.
+      // This anomaly replaces all others.
       if found[.earlierRecords] != nil { continue }
       let twin = NaiveChecker(builder.history)
 
       // Cycles are counted in different ways, so only whether there are any is compared. Edges
-      // between sends need a version order in which each value stands once and was sent.
+      // between sends need a version order in which each value appears once and was sent.
       let hasReadCycle = found.removeValue(forKey: .realtimeCycle) != nil
       #expect(hasReadCycle == twin.hasCycle(wr: true, ww: false))
       let hasWriteCycle = found.removeValue(forKey: .realtimeWriteCycle) != nil
@@ -34,13 +34,13 @@ struct NaiveTwinTests {
   }
 }
 
-/// Histories of a dozen operations on two keys, some nearly right and some wild.
+/// Histories of a dozen operations on two keys, from nearly correct to mostly wrong.
 private struct RandomHistories {
   var generator: SeededGenerator
 
   mutating func next() -> HistoryBuilder {
     let builder = HistoryBuilder()
-    let wildness = [0, 5, 30].randomElement(using: &generator) ?? 0
+    let errorRate = [0, 5, 30].randomElement(using: &generator) ?? 0
     var logs: [[ValueNumber?]] = [[], []]
     var sentCounts: [ValueNumber] = [0, 0]
     var read: [UInt32: [Int]] = [:]
@@ -65,7 +65,7 @@ private struct RandomHistories {
         sentCounts[key] += 1
         let outcome = outcome()
         var offset = Int64(logs[key].count)
-        if chance(wildness) {
+        if chance(errorRate) {
           offset = .random(in: -2...7, using: &generator)
         } else if outcome == .ok {
           logs[key].append(sentCounts[key])
@@ -79,7 +79,7 @@ private struct RandomHistories {
           var records = logs[key].indices.filter { $0 >= start }.compactMap { offset in
             logs[key][offset].map { (Int64(offset), $0) }
           }
-          disturb(&records, wildness, sentCounts[key])
+          disturb(&records, errorRate, sentCounts[key])
           return (String(key), records)
         }
         builder.poll(client, listings, outcome(), time: time)
@@ -89,20 +89,20 @@ private struct RandomHistories {
   }
 
   private mutating func disturb(
-    _ records: inout [(Int64, ValueNumber)], _ wildness: Int, _ sentCount: ValueNumber
+    _ records: inout [(Int64, ValueNumber)], _ errorRate: Int, _ sentCount: ValueNumber
   ) {
-    if chance(wildness) { records.reverse() }
-    if chance(wildness), !records.isEmpty {
+    if chance(errorRate) { records.reverse() }
+    if chance(errorRate), !records.isEmpty {
       records.remove(at: .random(in: records.indices, using: &generator))
     }
-    if chance(wildness) {
+    if chance(errorRate) {
       records.insert(
         (
           .random(in: -2...7, using: &generator),
           .random(in: 1...sentCount + 2, using: &generator)
         ), at: .random(in: 0...records.count, using: &generator))
     }
-    if chance(wildness / 3) { records.shuffle(using: &generator) }
+    if chance(errorRate / 3) { records.shuffle(using: &generator) }
   }
 
   private mutating func outcome() -> Outcome {

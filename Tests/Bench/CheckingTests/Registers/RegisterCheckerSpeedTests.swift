@@ -7,22 +7,22 @@ import Testing
 /// How long the analysis of a long run of lin-kv takes, and how much memory it needs: 100 clients in groups
 /// of two or of ten, each group on one key for the whole run, as it is when every request is answered.
 ///
-/// Small among the tests. In full, with figures, and with one read in a thousand that is stale:
+/// A faulty store returns one stale read in a thousand. By default the runs are short. For full runs with figures:
 ///
 ///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter RegisterCheckerSpeedTests
 struct RegisterCheckerSpeedTests {
   @Test(arguments: [2, 10], [false, true])
-  func aLongRunIsJudgedInLinearTime(groupSize: Int, isSick: Bool) {
+  func aLongRunIsJudgedInLinearTime(groupSize: Int, isFaulty: Bool) {
     let speed = CheckerSpeed(smallCount: 5000)
-    var store = SimulatedRegisters(groupSize: groupSize, staleReadIn: isSick ? 1000 : .max)
-    let judgement = speed.measure("lin-kv, \(groupSize) a key\(isSick ? ", sick" : "")") {
+    var store = SimulatedRegisters(groupSize: groupSize, staleReadIn: isFaulty ? 1000 : .max)
+    let judgement = speed.measure("lin-kv, \(groupSize) a key\(isFaulty ? ", faulty" : "")") {
       store.run(speed.count)
       return store.history
     }
-    #expect(isSick || judgement.verdict == .valid && judgement.anomalies.isEmpty)
+    #expect(isFaulty || judgement.verdict == .valid && judgement.anomalies.isEmpty)
   }
 
-  /// Writes without a reply stay open for good, and multiply the orders that are possible.
+  /// Writes without a reply stay open forever, and multiply the orders that are possible.
   @Test func aRunWithTimeoutsEnds() {
     let speed = CheckerSpeed(smallCount: 500)
     var store = SimulatedRegisters(groupSize: 10, staleReadIn: .max)

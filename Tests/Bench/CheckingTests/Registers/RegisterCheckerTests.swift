@@ -7,12 +7,12 @@ import Testing
 struct RegisterCheckerTests {
   private let noOrder = ["not-linearizable": 1]
 
-  @Test func aReadReturnsWhatWasWrittenLast() {
+  @Test func aReadReturnsTheLastWrite() {
     RegisterRun().write(0, 1).write(1, 2).read(2, 2).expect([:])
     RegisterRun().write(0, 1).write(1, 2).read(2, 1).expect(noOrder, .invalid)
   }
 
-  @Test func whatOverlapsMayGoEitherWay() {
+  @Test func overlappingOperationsMayTakeEitherOrder() {
     for value in [UInt32(1), 2] {
       RegisterRun().write(0, 1, time: 1...10).write(1, 2, time: 2...9).read(2, value, time: 11...12)
         .expect([:])
@@ -20,7 +20,7 @@ struct RegisterCheckerTests {
     }
   }
 
-  @Test func whatOneReadHasSeenTheNextSeesToo() {
+  @Test func aLaterReadSeesTheWriteThatAnEarlierOneSaw() {
     // The write overlaps both reads, but the second began after the first had ended.
     RegisterRun().write(0, 1, time: 1...2).read(2, 2, time: 4...5).read(3, 1, time: 6...7)
       .write(1, 2, time: 3...9)
@@ -33,7 +33,7 @@ struct RegisterCheckerTests {
   @Test func aCompareAndSetThatSucceededFoundItsValue() {
     RegisterRun().write(0, 1).cas(1, 1, 2).read(2, 2).expect([:])
     RegisterRun().write(0, 1).cas(1, 3, 2).expect(noOrder)
-    // Of two at once from one value only one can succeed.
+    // Only one of two concurrent operations from the same value can succeed.
     RegisterRun().write(0, 1, time: 1...2).cas(1, 1, 2, time: 3...8).cas(2, 1, 3, time: 4...9)
       .expect(noOrder)
     RegisterRun().write(0, 1, time: 1...2).cas(1, 1, 2, time: 3...8).cas(2, 2, 3, time: 4...9)
@@ -41,11 +41,11 @@ struct RegisterCheckerTests {
       .expect([:])
   }
 
-  @Test func whatWasRefusedDidNotHappen() {
+  @Test func aRefusedWriteHasNoEffect() {
     RegisterRun().write(0, 1).write(1, 2, .fail).read(2, 2).expect(noOrder)
   }
 
-  @Test func whatWasNeverAnsweredMayHappenAnyTimeLaterOnce() {
+  @Test func anUnansweredWriteTakesEffectAtMostOnceAtAnyLaterTime() {
     RegisterRun().write(0, 2, .info).write(1, 1).read(1, 1).read(1, 2).expect([:])
     RegisterRun().write(0, 2, .info).write(1, 1).read(1, 2).write(1, 1).read(1, 2).expect(noOrder)
     RegisterRun().write(0, 2, .info).write(0, 2, .info).write(1, 1).read(1, 2).write(1, 1)
@@ -54,13 +54,13 @@ struct RegisterCheckerTests {
     RegisterRun().read(1, 2).write(0, 2, .info).expect(noOrder)
   }
 
-  @Test func keysAreJudgedEachByItself() {
+  @Test func keysAreJudgedIndependently() {
     RegisterRun().write(0, 1, key: 3).write(0, 2, key: 5).read(0, 1, key: 3).read(0, 2, key: 5)
       .read(0, 2, key: 3).read(0, 1, key: 5).read(0, 1, key: 5)
       .expect(["not-linearizable": 2])
   }
 
-  @Test func nullPassesForAnyValueAndIsFoundBeyond() {
+  @Test func aNullReadIsLinearizableButReported() {
     RegisterRun().read(0, nil).write(0, 1).read(1, nil).read(1, 1).expect(["null-read": 1], .valid)
     RegisterRun().write(0, 1, time: 1...5).read(1, nil, time: 5...6).expect([:])
   }
@@ -72,7 +72,7 @@ struct RegisterCheckerTests {
   }
 
   @Test func manyUnansweredWritesOfFewValuesAreDecided() {
-    // Each doubles what may have happened, and hardly any of it differs.
+    // Each doubles the possible orders, but few of them lead to different states.
     let run = RegisterRun()
     for round in 0..<UInt32(50) {
       run.write(0, round % 5, .info).write(1, round % 3).read(2, round % 3)
@@ -82,7 +82,7 @@ struct RegisterCheckerTests {
 
   // MARK: Explanations
 
-  @Test func aStaleReadAmongManyIsToldByTwoOperations() throws {
+  @Test func aStaleReadAmongManyIsExplainedByTwoOperations() throws {
     let run = RegisterRun()
     for round in 0..<UInt32(100) {
       run.write(0, round % 5)
@@ -101,7 +101,7 @@ struct RegisterCheckerTests {
     #expect(explanation.lines.map(\.marked) == ["3", "", "", "1"])
   }
 
-  @Test func aValueFromNowhereIsToldByItsReadAlone() throws {
+  @Test func anUnwrittenValueIsExplainedByItsReadAlone() throws {
     let run = RegisterRun().write(0, 1).read(1, 4).write(0, 4)
     let explanation = try #require(run.judge().explanation("not-linearizable"))
     #expect(
@@ -111,24 +111,24 @@ struct RegisterCheckerTests {
     #expect(explanation.lines.map(\.marked) == ["", "4"])
   }
 
-  @Test func whatNeedsAnUnsetKeyIsToldSo() throws {
+  @Test func aCompareAndSetOnAnUnsetKeyIsNamed() throws {
     let run = RegisterRun().cas(0, 1, 2).write(0, 1).cas(0, 1, 2)
     let explanation = try #require(run.judge().explanation("not-linearizable"))
     #expect(explanation.summary.contains("cas from 1 to 2 by c0 on n0"))
   }
 
-  @Test func withoutTheirLinesOperationsAreRetold() throws {
+  @Test func unrecordedOperationsAreReconstructed() throws {
     let run = RegisterRun().write(0, 1).write(0, 2).cas(1, 1, 3)
     let judgement = run.history.judge()
     let explanation = try #require(judgement.explanation("not-linearizable"))
     #expect(
       explanation.lines.map(\.text)
         == [
-          "write of 2 to key 0", "write_ok", "cas of key 0 from 1 to 3", "cas_ok",
-        ].map { "(the line was not kept) " + $0 })
+          "write of 2 on key 0", "write_ok", "cas from 1 to 3 on key 0", "cas_ok",
+        ].map { "(not recorded) " + $0 })
   }
 
-  @Test func whatIsNoneOfTheGeneratorsValuesHasANumberOfItsOwn() {
+  @Test func inventedValuesAreInterned() {
     var history = RegisterHistory()
     let value = history.inventedValue(Array(#""x""#.utf8))
     #expect(history.inventedValue(Array(#""x""#.utf8)) == value)

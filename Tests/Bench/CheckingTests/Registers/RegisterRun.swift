@@ -4,7 +4,7 @@
 /// A small history of the lin-kv workload.
 ///
 /// Operations follow one another unless times are given; a client's node is its number modulo 3.
-final class RegisterRun: MadeUpRun {
+final class RegisterRun: SyntheticRun {
   private(set) var history = RegisterHistory()
   private(set) var lines = ExchangedLines()
 

@@ -5,15 +5,15 @@ import Testing
 
 /// The checker of broadcast and g-set: each rule and its nearest legal neighbour, and explanations.
 struct SetCheckerTests {
-  @Test func whatIsReadToTheEndIsValid() {
+  @Test func elementsPresentInTheLastReadAreValid() {
     SetRun().add(0).read(0, [0]).add(1).read(0, [1, 0]).read(1, [0, 1]).expect([:], .valid)
   }
 
-  @Test func whatWasAcknowledgedAndIsMissingInTheLastReadIsLost() {
+  @Test func anAcknowledgedElementMissingFromTheLastReadIsLost() {
     SetRun().add(0).read(0, [0]).read(3, []).expect(["lost": 1], .invalid)
   }
 
-  @Test func whatWasMissedBeforeItWasFoundIsNotLost() {
+  @Test func anElementThatAppearsLateIsNotLost() {
     SetRun().add(0).read(3, []).read(0, [0]).expect([:], .valid)
   }
 
@@ -27,40 +27,40 @@ struct SetCheckerTests {
     }
   }
 
-  @Test func whatWasNeverAcknowledgedIsLostOnlyOnceItWasRead() {
+  @Test func anUnacknowledgedElementCanBeLostOnlyAfterItWasRead() {
     SetRun().add(0).add(1, .info).read(0, [0]).read(0, [0]).expect([:], .valid)
     SetRun().add(1, .info).read(0, [0]).read(3, []).expect(["lost": 1], .invalid)
   }
 
-  @Test func whatAReadThatWasNotOKListedCountsForNothing() {
+  @Test func theListOfAnUnsuccessfulReadIsIgnored() {
     SetRun().add(0).read(0, [0]).read(3, [], .info).read(3, [7, 7], .fail).expect([:])
   }
 
-  @Test func withoutAnyStableValueNothingIsKnown() {
+  @Test func withoutAStableElementTheVerdictIsUnknown() {
     let run = SetRun().add(0).add(0, .info)
     run.history.appendRead(EndedOperation(client: 9, invoked: 0, completed: 9, lines: nil))
     run.expect(["no-stable-element": 1], .unknown)
   }
 
-  @Test func aNodeThatNeverLearnsPassesMaelstromByLuckAndIsFoundBeyond() {
+  @Test func aNodeThatNeverConvergesIsReportedEvenIfMaelstromMissesIt() {
     SetRun().add(0).read(1, []).read(0, [0]).expect(["not-converged": 1], .valid)
     SetRun().add(0).read(0, [0]).read(1, []).expect(["lost": 1, "not-converged": 1], .invalid)
     SetRun().add(0).read(1, []).read(0, [0]).read(1, [0]).expect([:])
   }
 
-  @Test func whatMaelstromPassesInAReadIsFoundBeyond() {
+  @Test func duplicatedAndInventedElementsAreReportedButValid() {
     SetRun().add(0).read(0, [0, 0]).expect(["duplicated": 1], .valid)
     for value in [Int64(1), -1, .max, nil] {
       SetRun().add(0).read(0, [0, value]).expect(["invented": 1], .valid)
     }
   }
 
-  @Test func aDuplicateIsBeyondWhatMaelstromChecks() {
+  @Test func aDuplicateCountsOnlyInAStrictJudgement() {
     let run = SetRun().add(0).read(0, [0, 0])
     #expect(run.judge().beyond.count == 1)
   }
 
-  @Test func aClientThatNoLongerFindsWhatItHadReadIsFoundBeyond() {
+  @Test func anElementThatVanishesForAClientIsReported() {
     SetRun().add(0).add(0).read(0, [0, 1]).read(3, [1]).read(0, [1, 0]).expect([:])
     SetRun().add(0).add(0).read(0, [0, 1]).read(0, [1]).read(0, [0, 1])
       .expect(["read-went-back": 1], .valid)
@@ -97,7 +97,7 @@ struct SetCheckerTests {
 
   // MARK: Explanations
 
-  @Test func aLossIsToldFromTheAddToTheReadThatMissed() throws {
+  @Test func aLossIsExplainedFromTheAddToTheReadThatMissedIt() throws {
     let run = SetRun().add(0).add(0).read(1, [1, 0]).read(2, [0])
     let explanation = try #require(run.judge().explanation("lost"))
     #expect(
@@ -111,7 +111,7 @@ struct SetCheckerTests {
       ])
   }
 
-  @Test func whatIsWrongInAListIsPointedOut() {
+  @Test func theWrongEntryOfAListIsMarked() {
     let run = SetRun().add(0).read(0, [0, 99, 0])
     #expect(run.marks("invented") == ["99"])
     #expect(run.marks("duplicated") == ["0"])
@@ -122,7 +122,7 @@ struct SetCheckerTests {
         == "The last read of n1 lacks the value 0, which n0, n2 have.")
   }
 
-  @Test func withoutItsLinesAReadIsRetoldFromTheHistory() throws {
+  @Test func anUnrecordedReadIsReconstructed() throws {
     let run = SetRun()
     for _ in 0..<5 { run.add(0) }
     run.read(0, [0, 1, 2, 4])
@@ -131,11 +131,11 @@ struct SetCheckerTests {
     let explanation = try #require(judgement.explanation("read-went-back"))
     #expect(
       explanation.lines.map(\.text) == [
-        "(the line was not kept) read_ok with [0…2, 4]", "(the line was not kept) read_ok with [0]",
+        "(not recorded) read_ok with [0…2, 4]", "(not recorded) read_ok with [0]",
       ])
   }
 
-  @Test func theSetOfAnotherWorkloadHasItsOwnWords() {
+  @Test func gSetLinesAreMarkedByTheirOwnFieldNames() {
     var history = SetHistory(.growOnlySet)
     var lines = ExchangedLines()
     let element = history.makeElement()

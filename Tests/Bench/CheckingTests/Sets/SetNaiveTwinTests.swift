@@ -35,8 +35,8 @@ struct SetNaiveTwinTests {
     for kind in SetAnomaly.allCases { #expect(occurred[kind.rawValue, default: 0] > 20, "\(kind)") }
   }
 
-  /// What is kept of a list is in what it differs from the one before it by its node.
-  @Test func aListInAnyOrderComesBack() {
+  /// A list is stored as its differences from the node's previous list.
+  @Test func aListInAnyOrderIsReadBack() {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(60) {
       var history = SetHistory(.broadcast)
@@ -110,7 +110,7 @@ private struct RandomSetRun {
   }
 }
 
-/// Set-full's definitions, word for word.
+/// Set-full's definitions, taken literally.
 private struct NaiveSetFull {
   private struct Element {
     var known: Int?
@@ -124,7 +124,7 @@ private struct NaiveSetFull {
 
   init(_ run: RandomSetRun) {
     elements = Array(repeating: Element(), count: Int(run.history.createdCount))
-    /// Of two reads the one that began later; of equal times, the one that ended later.
+    /// The read that began later or, at equal times, ended later.
     func later(_ a: Int?, _ b: Int) -> Int {
       guard let a else { return b }
       let (first, second) = (run.events[a].ended.invoked, run.events[b].ended.invoked)
@@ -144,7 +144,7 @@ private struct NaiveSetFull {
         }
       }
     }
-    for (place, element) in elements.enumerated() {
+    for (index, element) in elements.enumerated() {
       let present = element.lastPresent.map { run.events[$0].ended.invoked }
       let absent = element.lastAbsent.map { run.events[$0].ended.invoked }
       let isPresentLater =
@@ -153,7 +153,7 @@ private struct NaiveSetFull {
       if present != nil, isPresentLater {
         stable.append(max(0, (absent.map { $0 + 1 } ?? 0) - known) / 1_000_000)
       } else if let absent, !isPresentLater, known < absent {
-        lost.append(place)
+        lost.append(index)
       }
     }
   }

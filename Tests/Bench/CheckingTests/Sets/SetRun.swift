@@ -4,7 +4,7 @@
 /// A small history of the broadcast workload.
 ///
 /// Each operation ends one millisecond after it began; a client's node is its number modulo 3.
-final class SetRun: MadeUpRun {
+final class SetRun: SyntheticRun {
   var history = SetHistory(.broadcast)
   var lines = ExchangedLines(pause: 1_000_000)
 

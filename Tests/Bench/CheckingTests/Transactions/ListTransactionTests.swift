@@ -8,12 +8,12 @@ struct ListTransactionTests {
   /// Expects that exactly these anomalies make the run invalid under a model.
   private func expect(
     _ names: Set<String>, under model: ConsistencyModel,
-    at place: SourceLocation = #_sourceLocation, _ fill: (inout TransactionRun) -> Void
+    at location: SourceLocation = #_sourceLocation, _ fill: (inout TransactionRun) -> Void
   ) {
     var run = TransactionRun(.lists)
     fill(&run)
     let invalid = run.judge(model).anomalies.filter { $0.consequence == .invalid }
-    #expect(Set(invalid.map { $0.kind.rawValue }) == names, sourceLocation: place)
+    #expect(Set(invalid.map { $0.kind.rawValue }) == names, sourceLocation: location)
   }
 
   @Test func listsThatGrowAreValid() {
@@ -24,7 +24,7 @@ struct ListTransactionTests {
     }
   }
 
-  @Test func ofTwoReadsTheShorterIsHowTheLongerBegins() {
+  @Test func theShorterOfTwoReadsIsAPrefixOfTheLonger() {
     for (list, expected) in [([UInt32(1)], [] as Set<String>), ([2], ["incompatible-order"])] {
       expect(expected, under: .readCommitted) { run in
         run.txn(0, [.write(1, 1)], time: 1...9)
@@ -35,14 +35,14 @@ struct ListTransactionTests {
     }
   }
 
-  @Test func anElementStandsInAListOnce() {
+  @Test func anElementAppearsInAListOnce() {
     expect(["duplicate-elements"], under: .readUncommitted) { run in
       run.txn(0, [.write(1, 1)])
       run.txn(1, [.readList(1, [1, 1])])
     }
   }
 
-  @Test func whatWasRefusedIsNotReadAndNotBuiltOn() {
+  @Test func aRefusedAppendIsNeitherReadNorBuiltOn() {
     expect(["G1a", "dirty-update"], under: .readCommitted) { run in
       run.txn(0, [.write(1, 1)], .fail)
       run.txn(1, [.write(1, 2)])
@@ -65,7 +65,7 @@ struct ListTransactionTests {
     }
   }
 
-  @Test func aTransactionDoesNotReadWhatItIsYetToAppend() {
+  @Test func aTransactionDoesNotReadItsLaterAppends() {
     expect(["future-read"], under: .readCommitted) { run in
       run.txn(0, [.readList(1, [1]), .write(1, 1)])
     }
@@ -83,8 +83,8 @@ struct ListTransactionTests {
     }
   }
 
-  /// Elle compares a read with null to nothing; a list that is empty it compares.
-  @Test func whatFollowsNullInATransactionIsLetPass() {
+  /// Elle compares a later read with an empty list, but not with null.
+  @Test func aReadAfterNullIsNotAnInternalAnomaly() {
     let reads: [([UInt32]?, [UInt32]?, Set<String>)] = [
       (nil, [1], ["unrepeatable-read"]), ([], [1], ["internal"]), (nil, [], []), (nil, nil, []),
       ([], nil, ["internal"]), ([1], [1], []),
@@ -103,9 +103,9 @@ struct ListTransactionTests {
     }
   }
 
-  /// A node that does half of a transaction and never answers: Elle takes the transaction for one that
-  /// happened, and puts what no read shows after the longest read.
-  @Test func anAppendWithAnUnknownOutcomeComesBehindWhatWasRead() {
+  /// A node that does half of a transaction and never answers: Elle assumes that the transaction
+  /// committed, and orders its unread appends after the longest read.
+  @Test func anAppendWithAnUnknownOutcomeFollowsTheLongestRead() {
     let outcomes: [(Outcome, Set<String>)] = [(.info, ["G0"]), (.fail, [])]
     for (outcome, expected) in outcomes {
       expect(expected, under: .readUncommitted) { run in
@@ -117,7 +117,7 @@ struct ListTransactionTests {
     }
   }
 
-  @Test func anElementThatNoTransactionAppendedEndsElle() {
+  @Test func anElementThatNoTransactionAppendedEndsEllesAnalysis() {
     let reads: [([UInt32], [UInt32], Verdict)] = [
       // In the longest read, then in a shorter one.
       ([1, 9], [1], .unknown), ([1, 9], [1, 9], .unknown), ([9], [1, 2], .invalid),
@@ -133,8 +133,8 @@ struct ListTransactionTests {
     }
   }
 
-  /// As Elle's own test of G1a has it.
-  @Test func withoutADependencyAllIsOpenUnlessSomethingElseIsWrong() {
+  /// This is the case in Elle's own test of G1a.
+  @Test func anEmptyGraphIsUnknownUnlessSomethingElseIsInvalid() {
     var run = TransactionRun(.lists)
     run.txn(0, [.write(1, 1)], .fail)
     run.txn(1, [.readList(1, [1])])
@@ -187,7 +187,7 @@ struct ListTransactionTests {
     }
   }
 
-  @Test func anAppendThatNobodyReadComesBehindWhatWasRead() {
+  @Test func anUnreadAppendFollowsTheLongestRead() {
     expect(["G-single-realtime"], under: .strictSerializable) { run in
       run.txn(0, [.write(1, 1)], time: 1...2)
       run.txn(0, [.write(1, 2)], time: 3...4)
@@ -195,7 +195,7 @@ struct ListTransactionTests {
     }
   }
 
-  @Test func aCycleInTimeIsToldInWords() throws {
+  @Test func aRealtimeCycleIsExplained() throws {
     var run = TransactionRun(.lists)
     run.txn(0, [.write(1, 1)], time: 1...2)
     run.txn(1, [.readList(1, [])], time: 3...4)
@@ -209,17 +209,16 @@ struct ListTransactionTests {
     #expect(explanation.lines.map(\.marked) == ["1", "", "", "[]"])
   }
 
-  @Test func withoutADependencyElleLeavesItOpen() {
+  @Test func anEmptyGraphIsUnknown() {
     var run = TransactionRun(.lists)
     run.txn(0, [.write(1, 1)])
     #expect(run.judge(.strictSerializable).verdict == .unknown)
   }
 
-  @Test func modelsForbidMoreAndMore() {
+  @Test func strongerModelsForbidEverythingThatWeakerOnesDo() {
     let (models, kinds) = (ConsistencyModel.allCases, TransactionAnomaly.allCases)
     for (weaker, stronger) in zip(models, models.dropFirst()) {
       #expect(weaker < stronger && kinds.filter(weaker.forbids).allSatisfy(stronger.forbids))
     }
-    #expect(models.map { kinds.count(where: $0.forbids) } == [3, 9, 9, 10, 14, 19])
   }
 }

@@ -9,7 +9,7 @@ struct RegisterTransactionTests {
   private func expect(
     _ names: Set<String>, beyond: Set<String>? = nil,
     under model: ConsistencyModel = .readCommitted, verdict: Verdict? = nil,
-    at place: SourceLocation = #_sourceLocation, _ fill: (inout TransactionRun) -> Void
+    at location: SourceLocation = #_sourceLocation, _ fill: (inout TransactionRun) -> Void
   ) {
     var run = TransactionRun(.registers)
     // Something that another transaction depends on, so that there is a graph.
@@ -18,14 +18,14 @@ struct RegisterTransactionTests {
     fill(&run)
     let judgement = run.judge(model)
     let invalid = judgement.anomalies.filter { $0.consequence == .invalid }
-    #expect(Set(invalid.map { $0.kind.rawValue }) == names, sourceLocation: place)
+    #expect(Set(invalid.map { $0.kind.rawValue }) == names, sourceLocation: location)
     let verdict = verdict ?? (names.isEmpty ? .valid : .invalid)
-    #expect(judgement.verdict == verdict, sourceLocation: place)
+    #expect(judgement.verdict == verdict, sourceLocation: location)
     guard let beyond else { return }
-    #expect(Set(judgement.beyond.map { $0.kind.rawValue }) == beyond, sourceLocation: place)
+    #expect(Set(judgement.beyond.map { $0.kind.rawValue }) == beyond, sourceLocation: location)
   }
 
-  @Test func whatWasWrittenTogetherAndReadTogetherIsValid() {
+  @Test func atomicWritesAndReadsAreValid() {
     expect([], beyond: [], under: .readAtomic) { run in
       run.txn(0, [.write(1, 1), .write(2, 1)])
       run.txn(1, [.read(1, 1), .read(2, 1), .write(1, 2), .read(1, 2)])
@@ -60,7 +60,7 @@ struct RegisterTransactionTests {
     }
   }
 
-  @Test func transactionsThatReadOfEachOtherAreACycle() {
+  @Test func transactionsThatReadFromEachOtherAreACycle() {
     expect(["G1c"]) { run in
       run.txn(0, [.write(1, 1), .read(2, 1)], time: 10...20)
       run.txn(1, [.write(2, 1), .read(1, 1)], time: 11...21)
@@ -80,7 +80,7 @@ struct RegisterTransactionTests {
       run.txn(0, [.read(2, 1), .write(2, 2), .write(1, 1)], time: 10...20)
       run.txn(1, [.read(1, 1), .write(1, 2), .write(2, 1)], time: 11...21)
     }
-    // Only the reads could tell in which order they wrote.
+    // Only the reads could show in which order they wrote.
     expect([], under: .readUncommitted) { run in
       run.txn(0, [.write(2, 2), .write(1, 1)], time: 10...20)
       run.txn(1, [.write(1, 2), .write(2, 1)], time: 11...21)
@@ -94,7 +94,7 @@ struct RegisterTransactionTests {
     }
   }
 
-  @Test func whatWasReadOrWrittenBeforeIsReadAgain() {
+  @Test func aReadAgreesWithEarlierStepsOfItsTransaction() {
     expect(["internal"], beyond: ["own-write-missed"], under: .readAtomic) { run in
       run.txn(0, [.write(1, 1)])
       run.txn(1, [.write(1, 2), .read(1, 1)])
@@ -110,7 +110,7 @@ struct RegisterTransactionTests {
     }
   }
 
-  @Test func whatExplainsTheOthersIsToldFirst() {
+  @Test func theAnomalyThatExplainsTheOthersComesFirst() {
     var run = TransactionRun(.registers)
     run.txn(0, [.write(1, 1)])
     run.txn(1, [.write(1, 2), .read(1, 7)])
@@ -118,7 +118,7 @@ struct RegisterTransactionTests {
     #expect(kinds.first == "invented" && kinds.contains("internal"))
   }
 
-  @Test func whatMaelstromPassesIsFoundBeyond() {
+  @Test func anomaliesThatMaelstromAcceptsAreReported() {
     expect([], beyond: ["invented"]) { run in
       run.txn(1, [.read(90, 7)])
     }
@@ -131,7 +131,7 @@ struct RegisterTransactionTests {
     }
   }
 
-  @Test func aTransactionOfWhichHalfIsSeenIsFoundBeyondWhereItMatters() {
+  @Test func aFracturedReadIsReportedFromReadAtomicOn() {
     for (model, isBeyond) in [(ConsistencyModel.readCommitted, false), (.readAtomic, true)] {
       expect([], beyond: isBeyond ? ["fractured-read"] : [], under: model) { run in
         run.txn(0, [.write(1, 1), .write(2, 1)])
@@ -150,8 +150,8 @@ struct RegisterTransactionTests {
     }
   }
 
-  @Test func nodesThatNeverTellEachOtherAreFoundBeyond() {
-    func run(_ isTelling: Bool) -> Judgement {
+  @Test func nodesThatNeverReplicateAreReported() {
+    func run(_ isReplicating: Bool) -> Judgement {
       var run = TransactionRun(.registers)
       for value in 1...30 as ClosedRange<UInt32> {
         for client in 0...1 as ClosedRange<UInt32> {
@@ -159,14 +159,14 @@ struct RegisterTransactionTests {
           run.txn(client + 2, [.read(Int64(client), value)])
         }
       }
-      if isTelling { run.txn(0, [.read(1, 30)]) }
+      if isReplicating { run.txn(0, [.read(1, 30)]) }
       return run.judge(.readCommitted)
     }
     #expect(run(false).beyond.map { $0.kind.rawValue } == ["never-replicated"])
     #expect(run(false).verdict == .valid && run(true).beyond.isEmpty)
   }
 
-  @Test func withoutADependencyMaelstromSaysInvalid() {
+  @Test func anEmptyGraphIsInvalid() {
     var run = TransactionRun(.registers)
     run.txn(0, [.write(1, 1)])
     run.txn(1, [.write(1, 2)])
@@ -179,14 +179,14 @@ struct RegisterTransactionTests {
     #expect(run.judge(.readCommitted).verdict == .valid)
   }
 
-  @Test func twoWritesOfOneValueLeaveItOpen() {
+  @Test func twoWritesOfOneValueMakeTheVerdictUnknown() {
     expect([], verdict: .unknown) { run in
       run.txn(0, [.write(1, 1)])
       run.txn(1, [.write(1, 1)])
     }
   }
 
-  @Test func updatesOfOneValueAreLostUpdatesThatNoModelHereForbids() {
+  @Test func readCommittedAllowsLostUpdates() {
     var run = TransactionRun(.registers)
     run.txn(0, [.write(1, 1)])
     for client in 0...2 as ClosedRange<UInt32> {
@@ -198,7 +198,7 @@ struct RegisterTransactionTests {
 
   // MARK: Explanations
 
-  @Test func aCycleIsToldInWordsWithItsFourLines() throws {
+  @Test func aCycleIsExplainedWithItsFourLines() throws {
     var run = TransactionRun(.registers)
     run.txn(3, [.write(3, 7), .read(5, 2)], time: 10...20)
     run.txn(4, [.write(5, 2), .read(3, 7)], time: 11...21)
@@ -212,7 +212,7 @@ struct RegisterTransactionTests {
     #expect(explanation.lines.map(\.marked) == ["7", "2", "2", "7"])
   }
 
-  @Test func anAbortedReadIsToldWithTheRefusal() throws {
+  @Test func anAbortedReadIsExplainedWithTheRefusal() throws {
     var run = TransactionRun(.registers)
     run.txn(0, [.read(1, nil), .write(3, 7)], .fail)
     run.txn(1, [.read(3, 7)])
@@ -223,7 +223,7 @@ struct RegisterTransactionTests {
     #expect(explanation.lines.map(\.marked) == ["7", "30", "7"])
   }
 
-  @Test func withoutTheirLinesTransactionsAreRetold() throws {
+  @Test func unrecordedTransactionsAreReconstructed() throws {
     var run = TransactionRun(.registers)
     run.txn(0, [.read(1, nil), .write(3, 7)], .fail)
     run.txn(1, [.read(3, 7)])
@@ -235,6 +235,6 @@ struct RegisterTransactionTests {
       explanation.lines.map(\.text)
         == [
           #"txn [["r",1,null],["w",3,7]]"#, "error", #"txn_ok [["r",3,7]]"#,
-        ].map { "(the line was not kept) " + $0 })
+        ].map { "(not recorded) " + $0 })
   }
 }

@@ -7,21 +7,21 @@ import Testing
 /// How long the analysis of a long run takes, and how much memory it needs, on a simulated store: 100
 /// clients, transactions of one to four steps on ten live keys, 16 writes a key.
 ///
-/// Small among the tests, to show that such a store is valid at any size. In full, with figures, and with
-/// one read in a hundred that is stale:
+/// A faulty store returns one stale read in a hundred. By default the runs are short, and only the verdicts
+/// are checked. For full runs with figures:
 ///
 ///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter TransactionCheckerSpeedTests
 struct TransactionCheckerSpeedTests {
   @Test(arguments: [TransactionStyle.registers, .lists], [false, true])
-  func aLongRunIsJudgedInLinearTime(style: TransactionStyle, isSick: Bool) {
+  func aLongRunIsJudgedInLinearTime(style: TransactionStyle, isFaulty: Bool) {
     let speed = CheckerSpeed(smallCount: 2000)
-    var store = SimulatedStore(style, staleReadIn: isSick ? 100 : .max)
-    let judgement = speed.measure("\(style)\(isSick ? ", sick" : "")") {
+    var store = SimulatedStore(style, staleReadIn: isFaulty ? 100 : .max)
+    let judgement = speed.measure("\(style)\(isFaulty ? ", faulty" : "")") {
       store.run(speed.count)
       return store.history
     }
-    #expect(judgement.verdict == (isSick ? .invalid : .valid))
-    #expect(isSick || judgement.anomalies.isEmpty)
+    #expect(judgement.verdict == (isFaulty ? .invalid : .valid))
+    #expect(isFaulty || judgement.anomalies.isEmpty)
   }
 
   /// Every reader precedes every writer of the one key.
@@ -66,7 +66,7 @@ private struct SimulatedStore {
       now += 1000
       history.beginSteps()
       for _ in 0...Int.random(in: 0...3, using: &random) { appendStep() }
-      // As many are under way at a time as there are clients.
+      // As many are in flight at a time as there are clients.
       history.appendTransaction(
         EndedOperation(
           client: UInt32(number % Self.clientCount), outcome: .ok,
@@ -76,19 +76,19 @@ private struct SimulatedStore {
   }
 
   private mutating func appendStep() {
-    let place = min((random.next() | 1 << 9).trailingZeroBitCount, 9)
+    let index = min((random.next() | 1 << 9).trailingZeroBitCount, 9)
     let isWrite = random.oneIn(2)
-    if isWrite, counts[place] == 16 {
-      keys[place] = keyCount
+    if isWrite, counts[index] == 16 {
+      keys[index] = keyCount
       keyCount += 1
-      counts[place] = 0
+      counts[index] = 0
     }
-    let key = history.key(named: Int64(keys[place]))
+    let key = history.key(named: Int64(keys[index]))
     if isWrite {
-      counts[place] += 1
-      return history.appendWrite(key: key, value: counts[place])
+      counts[index] += 1
+      return history.appendWrite(key: key, value: counts[index])
     }
-    var value = counts[place]
+    var value = counts[index]
     if staleReadIn < .max, random.oneIn(staleReadIn), value > 1 { value -= 1 }
     if history.style == .lists {
       history.appendRead(key: key, list: value == 0 ? [] : Array(1...value))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Checking
 
-/// The checker against Elle's definitions, word for word, on random small histories: every two
+/// The checker against Elle's definitions, taken literally, on random small histories: every two
 /// transactions, every two steps, and the closure of all dependencies.
 struct TransactionNaiveTwinTests {
   @Test func checkerAndNaiveTwinAgreeOnRegisters() throws {
@@ -32,16 +32,18 @@ struct TransactionNaiveTwinTests {
       ])
   }
 
-  /// Compares until each of the kinds occurred twice, since some are rare: at least the usual
-  /// number of histories, at most twenty times as many.
+  /// Compares the checker with the naive twin, and fails at the first history on which they differ.
+  ///
+  /// Further histories are drawn only for coverage, until each of the rare kinds has occurred twice. If
+  /// twenty times the normal number is not enough for that, the test fails too.
   private func compare(
     _ style: TransactionStyle, _ model: ConsistencyModel, _ kinds: [String]
   ) throws {
     var random = SeededGenerator("\(style), \(model)")
     var occurred: [String: Int] = [:]
-    let usual = Effort.rounds(1_200)
-    for round in 0..<20 * usual {
-      if round >= usual, kinds.allSatisfy({ occurred[$0, default: 0] > 1 }) { break }
+    let roundCount = Effort.rounds(1_200)
+    for round in 0..<20 * roundCount {
+      if round >= roundCount, kinds.allSatisfy({ occurred[$0, default: 0] > 1 }) { break }
       var run = TransactionRun(style)
       run.fill(&random)
       let judgement = run.judge(model)
@@ -74,7 +76,7 @@ extension TransactionRun {
     var spans = RandomSpans()
     var values: [[UInt32]] = [[], []]
     var written: [UInt32] = [0, 0]
-    let wildness = random.pick([1, 1, 1, 2, 6, 40])
+    let errorRate = random.pick([1, 1, 1, 2, 6, 40])
     for _ in 0..<Int.random(in: 1...8, using: &random) {
       let outcome: Outcome = random.oneIn(6) ? random.pick([.info, .fail]) : .ok
       let ended = spans.next(&random, clientCount: 3, nodeCount: 1, outcome: outcome)
@@ -86,14 +88,14 @@ extension TransactionRun {
           let value = written[key]
           steps.append(.write(Int64(key), value))
           if outcome == .ok || random.oneIn(2) {
-            let isMisplaced = random.oneIn(wildness)
-            let place = isMisplaced ? Int.random(in: 0...values[key].count, using: &random) : nil
-            values[key].insert(value, at: place ?? values[key].count)
+            let isMisplaced = random.oneIn(errorRate)
+            let index = isMisplaced ? Int.random(in: 0...values[key].count, using: &random) : nil
+            values[key].insert(value, at: index ?? values[key].count)
           }
         } else {
-          steps.append(read(key, values[key], written[key], wildness, &random))
+          steps.append(read(key, values[key], written[key], errorRate, &random))
           // Only what is read and then written shows an order of the values of a register.
-          if history.style == .registers, wildness == 1, !random.oneIn(3) {
+          if history.style == .registers, errorRate == 1, !random.oneIn(3) {
             written[key] += 1
             steps.append(.write(Int64(key), written[key]))
           }
@@ -104,18 +106,18 @@ extension TransactionRun {
   }
 
   private func read(
-    _ key: Int, _ values: [UInt32], _ written: UInt32, _ wildness: Int,
+    _ key: Int, _ values: [UInt32], _ written: UInt32, _ errorRate: Int,
     _ random: inout SeededGenerator
   ) -> Step {
-    if history.style == .registers, wildness == 1 {
+    if history.style == .registers, errorRate == 1 {
       return .read(Int64(key), UInt32.random(in: 1...written + 3, using: &random))
     }
     var list = values
-    if random.oneIn(wildness) { list.removeLast(Int.random(in: 0...list.count, using: &random)) }
-    if random.oneIn(wildness * 2) {
+    if random.oneIn(errorRate) { list.removeLast(Int.random(in: 0...list.count, using: &random)) }
+    if random.oneIn(errorRate * 2) {
       list.append(UInt32.random(in: 1...written + 2, using: &random))
     }
-    if random.oneIn(wildness * 3) { list.shuffle(using: &random) }
+    if random.oneIn(errorRate * 3) { list.shuffle(using: &random) }
     guard history.style == .lists else { return .read(Int64(key), list.last) }
     return .readList(Int64(key), list.isEmpty && random.oneIn(2) ? nil : list)
   }
@@ -135,7 +137,7 @@ private struct NaiveElle {
     all = run.transactions
     isLists = run.history.style == .lists
     for (number, transaction) in all.enumerated() where transaction.ended.outcome == .ok {
-      for place in transaction.steps.indices { checkRead(number, place) }
+      for index in transaction.steps.indices { checkRead(number, index) }
     }
     checkUpdates()
     if isLists { checkLists() } else { checkVersions() }
@@ -174,9 +176,9 @@ private struct NaiveElle {
     return nil
   }
 
-  private mutating func checkRead(_ number: Int, _ place: Int) {
+  private mutating func checkRead(_ number: Int, _ index: Int) {
     let steps = all[number].steps
-    guard let (key, list, isNull) = reading(steps[place]) else { return }
+    guard let (key, list, isNull) = reading(steps[index]) else { return }
     for value in list {
       guard let writer = writer(key, value) else {
         anomalies.insert("invented")
@@ -194,11 +196,11 @@ private struct NaiveElle {
       anomalies.insert("G1b")
     }
     if Set(list).count < list.count { anomalies.insert("duplicate-elements") }
-    let later = steps[place...].compactMap { writing($0) }
+    let later = steps[index...].compactMap { writing($0) }
     if isLists, later.contains(where: { $0.key == key && list.contains($0.value) }) {
       anomalies.insert("future-read")
     }
-    checkInternal(Array(steps[..<place]), key, list, isNull: isNull)
+    checkInternal(Array(steps[..<index]), key, list, isNull: isNull)
   }
 
   private mutating func checkInternal(
@@ -276,9 +278,9 @@ private struct NaiveElle {
           if !order.starts(with: read.list) { anomalies.insert("incompatible-order") }
         }
       }
-      for (place, value) in order.enumerated() {
+      for (index, value) in order.enumerated() {
         guard let writer = writer(key, value), all[writer].ended.outcome == .fail else { continue }
-        let behind = order[place...].compactMap { self.writer(key, $0) }
+        let behind = order[index...].compactMap { self.writer(key, $0) }
         if behind.contains(where: { all[$0].ended.outcome == .ok }) {
           anomalies.insert("dirty-update")
         }
@@ -321,7 +323,7 @@ private struct NaiveElle {
     }
   }
 
-  /// Whether one of some edges lies on a way that comes back by others.
+  /// Whether one of some edges lies on a cycle whose other edges are among `others`.
   private static func isCycle(_ edges: [(Int, Int)], backBy others: [(Int, Int)]) -> Bool {
     let back = closure(others)
     return edges.contains { edge in back.contains { $0 == (edge.1, edge.0) } }
@@ -394,8 +396,8 @@ private struct NaiveElle {
           if let last = read.list.last {
             guard writer(key, last) != nil else { continue }
             if let writer = live(key, last) { edges.wr.append((writer, number)) }
-            guard let place = order.firstIndex(of: last) else { continue }
-            next = place + 1
+            guard let index = order.firstIndex(of: last) else { continue }
+            next = index + 1
           }
           if next < order.count {
             if let writer = live(key, order[next]) { edges.rw.append((number, writer)) }

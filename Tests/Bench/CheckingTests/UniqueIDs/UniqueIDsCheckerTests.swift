@@ -8,16 +8,16 @@ import Testing
 struct UniqueIDsCheckerTests {
   private func history(_ ids: [String]) -> UniqueIDsHistory {
     var history = UniqueIDsHistory()
-    for (place, id) in ids.enumerated() {
-      history.append(ended(place), id: history.keep(Array(id.utf8).bytes))
+    for (index, id) in ids.enumerated() {
+      history.append(ended(index), id: history.keep(Array(id.utf8).bytes))
     }
     return history
   }
 
-  private func ended(_ place: Int, _ outcome: Outcome = .ok) -> EndedOperation {
+  private func ended(_ index: Int, _ outcome: Outcome = .ok) -> EndedOperation {
     EndedOperation(
-      client: UInt32(place), node: UInt16(place % 3), outcome: outcome,
-      invoked: Int64(place) * 2, completed: Int64(place) * 2 + 1, lines: nil)
+      client: UInt32(index), node: UInt16(index % 3), outcome: outcome,
+      invoked: Int64(index) * 2, completed: Int64(index) * 2 + 1, lines: nil)
   }
 
   @Test(arguments: [
@@ -56,7 +56,7 @@ struct UniqueIDsCheckerTests {
     #expect(judgement.verdict == verdict)
   }
 
-  @Test func whatWasNotAcknowledgedDoesNotCount() {
+  @Test func unacknowledgedOperationsDoNotCount() {
     var history = history([#""a""#])
     history.append(ended(1, .info))
     history.append(ended(2, .info))
@@ -67,7 +67,7 @@ struct UniqueIDsCheckerTests {
     #expect(judgement.figure("duplicated-count") == "0")
   }
 
-  @Test func aDuplicateIsToldWithTheNodesThatGaveIt() throws {
+  @Test func aDuplicateNamesTheNodesThatReturnedIt() throws {
     var lines = ExchangedLines()
     var history = UniqueIDsHistory()
     for client in 0..<UInt32(3) {
@@ -81,7 +81,7 @@ struct UniqueIDsCheckerTests {
     #expect(explanation.lines.map(\.note).last == "returned again by n2")
   }
 
-  @Test func anIDComesBackAsItWasKept() {
+  @Test func anIDIsReadBackUnchanged() {
     for text in [#""""#, "7", #""1234567""#, #""12345678""#, #""1234567890abcdef!""#] {
       let history = history([text])
       #expect(history.id(of: history.operations[0]) == Array(text.utf8))
@@ -103,7 +103,7 @@ struct UniqueIDsCheckerTests {
         random.pick(Self.twins)
       }
       let values = drawn.map(\.value)
-      // The definition: values that stand in the list more than once.
+      // The definition: values that appear in the list more than once.
       let expected = Set(values.filter { value in values.filter { $0 == value }.count > 1 }).count
       let judgement = history(drawn.map(\.text)).judge()
       #expect(judgement.counts["duplicated", default: 0] == expected, "\(drawn)")

@@ -25,7 +25,7 @@ struct RefusedReplyTests {
       ),
       (
         #""type":"send_ok","inReplyTo":1"#, .sendOK,
-        "in_reply_to is missing (inReplyTo is another name); it must be 1, the msg_id of the request"
+        "in_reply_to is missing (inReplyTo is a different name); it must be 1, the msg_id of the request"
       ),
       (#""type":"send_ok","in_reply_to":1.0"#, .sendOK, "in_reply_to is 1.0 and must be 1"),
       (#""type":"send_ok","in_reply_to":"1""#, .sendOK, #"in_reply_to is "1" and must be 1"#),
@@ -56,7 +56,8 @@ struct RefusedReplyTests {
 
   @Test func aReplyToAnEarlierRequestIsCalledThat() {
     let line = Array(#"{"src":"n0","dest":"c1","body":{"in_reply_to":2}}"#.utf8)
-    #expect(RefusedReply(line.bytes).reason(answering: 3)?.contains("answered or given up") == true)
+    #expect(
+      RefusedReply(line.bytes).reason(answering: 3)?.contains("answered or has timed out") == true)
   }
 
   /// What languages print in the place of JSON.

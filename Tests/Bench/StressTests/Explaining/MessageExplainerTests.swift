@@ -8,8 +8,8 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Lines in the order in which they were said, at positions that count them.
-private struct SaidLines: RecordedLines {
+/// Recorded lines, whose positions are their indices.
+private struct StoredLines: RecordedLines {
   var lines: [String] = []
 
   func line(at position: Int64) -> [UInt8]? {
@@ -24,22 +24,25 @@ private struct SaidLines: RecordedLines {
     text: String
   )
 
-  private func told(_ messages: [Message], replyOf node: Int = 2, symptoms: Set<Symptom> = [])
+  private func explain(
+    _ messages: [Message], replyOf node: Int = 2, symptoms: Set<Symptom> = [],
+    faults: [InjectedFault] = []
+  )
     -> Explanation
   {
     let endpoints = EndpointNumbers(nodeCount: 3)
     var log = DeliveryLog()
-    var said = SaidLines()
+    var stored = StoredLines()
     for message in messages {
       let link =
         (endpoints.number(of: message.from) ?? 0) * endpoints.count
         + (endpoints.number(of: message.to) ?? 0)
       log.append(
-        message.fate, link: link, tag: UInt64(said.lines.count), sentAt: at(message.sentAt),
+        message.fate, link: link, tag: UInt64(stored.lines.count), sentAt: at(message.sentAt),
         endedAt: at(message.endedAt))
       let isBody = message.text.hasPrefix(#"{"type""#)
       let body = isBody ? message.text : #"{"type":"gossip","x":\#(message.text)}"#
-      said.lines.append(#"{"body":\#(body)}"#)
+      stored.lines.append(#"{"body":\#(body)}"#)
     }
     var request = ExplainedLine(time: 1_000_000, client: 3, direction: .request, text: "send")
     request.subject = Subject(value: Array("7".utf8), key: Array("q".utf8))
@@ -51,7 +54,8 @@ private struct SaidLines: RecordedLines {
         explanations: [Explanation(summary: "It is missing.", lines: [request, reply])])
     ]
     anomalies[0].explanations[0].symptoms = symptoms
-    MessageExplainer(log, between: endpoints, requests: said, replies: said).tell(in: &anomalies)
+    MessageExplainer(log, between: endpoints, requests: stored, replies: stored).addMessages(
+      to: &anomalies, faults: faults)
     return anomalies[0].explanations[0]
   }
 
@@ -59,17 +63,17 @@ private struct SaidLines: RecordedLines {
     Instant(nanoseconds: UInt64(milliseconds * 1e6))
   }
 
-  private static let news = #"{"q":[7]}"#
+  private static let payload = #"{"q":[7]}"#
 
-  @Test func theWayOfTheValueIsTold() {
-    let explanation = told([
-      (.node(0), .node(2), 0.5, 1.5, .arrived, Self.news),  // before it was sent: another one
-      (.node(0), .node(1), 2, 3, .arrived, #"{"q":[8]}"#),  // of something else
-      (.node(1), .node(2), 2.5, 3.5, .arrived, Self.news),  // n1 does not know of it yet
-      (.node(0), .node(1), 3, 4, .arrived, Self.news),
-      (.node(0), .node(1), 3.5, 4.5, .arrived, Self.news),  // which is no news any more
-      (.node(1), .node(2), 5, 6, .arrived, Self.news),
-      (.node(2), .node(0), 7, 8, .arrived, Self.news),  // who knows
+  @Test func thePathOfTheValueIsShown() {
+    let explanation = explain([
+      (.node(0), .node(2), 0.5, 1.5, .arrived, Self.payload),  // before the request
+      (.node(0), .node(1), 2, 3, .arrived, #"{"q":[8]}"#),  // a different value
+      (.node(1), .node(2), 2.5, 3.5, .arrived, Self.payload),  // n1 does not have it yet
+      (.node(0), .node(1), 3, 4, .arrived, Self.payload),
+      (.node(0), .node(1), 3.5, 4.5, .arrived, Self.payload),  // n1 has it already
+      (.node(1), .node(2), 5, 6, .arrived, Self.payload),
+      (.node(2), .node(0), 7, 8, .arrived, Self.payload),  // n0 has it already
     ])
     let lines = explanation.lines
     #expect(lines.map(\.parties) == ["c3 ->", "n0 -> n1", "n1 -> n2", "c5 <-"])
@@ -79,10 +83,10 @@ private struct SaidLines: RecordedLines {
     #expect(explanation.surroundings.map(\.time) == [2_000_000, 2_500_000, 3_500_000, 7_000_000])
   }
 
-  @Test func aServiceHearsOfItToo() {
-    let lines = told([
-      (.node(0), .service(.linearizable), 2, 2, .arrived, Self.news),
-      (.service(.linearizable), .node(2), 3, 3, .arrived, Self.news),
+  @Test func messagesToAndFromServicesAreShown() {
+    let lines = explain([
+      (.node(0), .service(.linearizable), 2, 2, .arrived, Self.payload),
+      (.service(.linearizable), .node(2), 3, 3, .arrived, Self.payload),
     ]).lines
     #expect(lines.map(\.parties) == ["c3 ->", "n0 -> lin-kv", "lin-kv -> n2", "c5 <-"])
     #expect(lines[1].note == "lin-kv receives the value")
@@ -94,7 +98,7 @@ private struct SaidLines: RecordedLines {
       let body = #"{"type":"cas","msg_id":\#(id),"key":"q","from":\#(from),"to":\#(to)}"#
       return (.node(0), store, Double(id), Double(id), .arrived, body)
     }
-    let lines = told(
+    let lines = explain(
       [
         cas(2, "[]", "[7]"),
         (store, .node(0), 2.5, 2.5, .arrived, #"{"type":"error","code":22,"in_reply_to":2}"#),
@@ -107,7 +111,7 @@ private struct SaidLines: RecordedLines {
 
   /// Two nodes return only their own writes for eight seconds, and send a message every second.
   @Test(arguments: [DeliveryLog.Fate.arrived, .lostToCut])
-  func nodesThatWereCutOffAreNotAccused(fate: DeliveryLog.Fate) {
+  func partitionedNodesAreNotBlamed(fate: DeliveryLog.Fate) {
     var history = TransactionHistory(.registers, promising: .readCommitted)
     let key = history.key(named: 0)
     for step in 0..<Int64(100) {
@@ -127,7 +131,7 @@ private struct SaidLines: RecordedLines {
     }
     var judgement = history.judge()
     MessageExplainer(
-      log, between: EndpointNumbers(nodeCount: 2), requests: SaidLines(), replies: SaidLines()
+      log, between: EndpointNumbers(nodeCount: 2), requests: StoredLines(), replies: StoredLines()
     ).review(&judgement, faults: [], hasLosses: fate != .arrived, isSilent: false)
     #expect(judgement.beyond.isEmpty == (fate != .arrived))
   }
@@ -138,36 +142,46 @@ private struct SaidLines: RecordedLines {
     var log = DeliveryLog()
     log.append(
       .arrived, link: endpoints.number(of: .linearizable), tag: 0, sentAt: at(1), endedAt: at(1))
-    let said = SaidLines(lines: [#"{"body":{"type":"\#(type)"}}"#])
+    let stored = StoredLines(lines: [#"{"body":{"type":"\#(type)"}}"#])
     var judgement = Judgement(
       anomalies: [Anomaly(kind: KafkaAnomaly.duplicate, count: 1, explanations: [])], counts: [],
       names: [])
-    MessageExplainer(log, between: endpoints, requests: said, replies: said)
+    MessageExplainer(log, between: endpoints, requests: stored, replies: stored)
       .review(&judgement, faults: [], hasLosses: false, isSilent: false)
     #expect(judgement.anomalies[0].circumstances.contains(.services) == (type == "cas"))
   }
 
   private static let losses: [(DeliveryLog.Fate, String, String?)] = [
-    (.lostToCut, news, "never arrives: the link was cut at 0.003000 s"),
-    (.lostByChance, news, "never arrives: it was lost by chance"),
-    (.lostToKill, news, "never arrives: n2 was down at 0.003000 s"),
-    // Over a link that was cut nothing could have come; of other losses only what names the value counts.
-    (.lostToCut, "0", "never arrives: the link was cut at 0.003000 s"),
+    (.lostToCut, payload, "never arrives: the link was partitioned"),
+    (.lostByChance, payload, "never arrives: it was dropped at random"),
+    (.lostToKill, payload, "never arrives: n2 was down at 0.003000 s"),
+    // Nothing can cross a partition; other losses count only if the message carries the value.
+    (.lostToCut, "0", "never arrives: the link was partitioned"),
     (.lostByChance, "0", nil),
   ]
 
   @Test(arguments: losses.indices)
-  func whatNeverCameIsTold(number: Int) {
+  func lostMessagesAreShown(number: Int) {
     let (fate, text, note) = Self.losses[number]
-    let lines = told([
+    let lines = explain([
       (.node(0), .node(2), 2, 3, fate, text), (.node(0), .node(2), 3, 4, fate, text),
     ]).lines
     #expect(lines.dropFirst().dropLast().map(\.note) == (note.map { [$0] } ?? []))
     if note != nil { #expect(lines[1].parties == "n0 -x n2") }
   }
 
-  @Test func whatHappenedAtOneNodeNeedsNoMessages() {
-    let explanation = told([(.node(0), .node(1), 2, 3, .arrived, "0")], replyOf: 0)
+  @Test func aLostMessageNamesTheStartOfItsPartition() {
+    let faults = [
+      InjectedFault(.cutServices([0]), start: 0, end: 1_000_000),
+      InjectedFault(.cutServices([0]), start: 1_500_000),
+    ]
+    let lost: Message = (.node(0), .service(.linearizable), 2, 3, .lostToCut, Self.payload)
+    let note = explain([lost], faults: faults).lines[1].note
+    #expect(note == "never arrives: the link has been partitioned since 0.001500 s")
+  }
+
+  @Test func anAnomalyOnOneNodeNeedsNoMessages() {
+    let explanation = explain([(.node(0), .node(1), 2, 3, .arrived, "0")], replyOf: 0)
     #expect(explanation.lines.count == 2 && explanation.surroundings.isEmpty)
   }
 }

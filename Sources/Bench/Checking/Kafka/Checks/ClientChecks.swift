@@ -5,7 +5,7 @@
 // index step greater than 1 is a skip, and one less than 1 is a step back. Values without an index are not
 // checked.
 //
-// A reply lists runs of a key's `ShownLog`. A prefix sum counts the steps in that log that are not exactly
+// A reply lists runs of a key's `ObservedLog`. A prefix sum counts the steps in that log that are not exactly
 // 1, so one subtraction shows that a run has none.
 //
 // An assign preserves a client's positions in the keys that stay assigned and discards all others. An
@@ -17,12 +17,19 @@
 // in jepsen.tests.kafka.
 
 /// Checks the operations of each client in order.
-struct ClientChecks: KafkaDescribing {
+struct ClientChecks {
+  /// Two values that a client read in succession, and where a reply lists the second.
+  private struct Step {
+    let from: ValueID
+    let to: ValueID
+    let target: RecordLocation
+  }
+
   let history: KafkaHistory
   let table: ValueTable
-  /// The index of each value in its log; see `VersionOrder.enter(into:)`.
+  /// The index of each value in its log; see `VersionOrder.storeIndices(in:)`.
   let index: [UInt32]
-  /// For each position in `ValueTable.shownIDs`, the number of wrong steps up to that position.
+  /// For each slot of `ValueTable.observedIDs`, the number of wrong steps up to that slot.
   private let wrongStepCounts: [UInt32]
   private let origins: KafkaOrigins
   /// For the current client's polls, the keys whose records are out of order; filled on demand.
@@ -36,14 +43,14 @@ struct ClientChecks: KafkaDescribing {
   private var lateStartCount = 0
   private var otherStartCount = 0
   /// The current client's last poll whose commit did not succeed, which often explains a skip.
-  private(set) var uncommittedPoll: Int?
+  private var uncommittedPoll: Int?
 
   init(_ history: KafkaHistory, _ table: ValueTable, index: [UInt32], origins: KafkaOrigins) {
     self.origins = origins
     self.history = history
     self.table = table
     self.index = index
-    wrongStepCounts = Self.wrongStepCounts(table.shownIDs, index)
+    wrongStepCounts = Self.wrongStepCounts(table.observedIDs, index)
     read = Positions(keyCount: history.keyNames.count)
     sent = read
   }
@@ -55,7 +62,7 @@ struct ClientChecks: KafkaDescribing {
     var previous = ValueTable.none
     for id in ids {
       let next = id == ValueTable.none ? ValueTable.none : index[Int(id)]
-      // A value without an index counts as wrong here; `checkRun` looks at it again.
+      // A value without an index counts as wrong here; `poll` looks at it again.
       if previous == ValueTable.none || next != previous &+ 1 { count &+= 1 }
       counts.append(count)
       previous = next
@@ -88,8 +95,8 @@ struct ClientChecks: KafkaDescribing {
 
   private mutating func assign(_ operation: KafkaOperation) {
     guard operation.outcome != .fail else { return }
-    read.keep(operation.assigned, of: history)
-    sent.keep(operation.assigned, of: history)
+    read.retain(operation.assigned, of: history)
+    sent.retain(operation.assigned, of: history)
   }
 
   // MARK: Sends
@@ -100,10 +107,10 @@ struct ClientChecks: KafkaDescribing {
     guard operation.outcome != .fail,
       let id = table.id(key: operation.key, value: operation.value)
     else { return }
-    if let last = sent[operation.key], let lastID = last.id, step(from: lastID, to: id) < 1 {
+    if let last = sent[operation.key], let lastID = last.id, distance(from: lastID, to: id) < 1 {
       findings.add(
         .nonmonotonicSend, following: origins.origin(from: lastID, to: id, index: index),
-        describeNonmonotonicSend(lastID, id, by: number))
+        .sendWentBack(lastID, id, send: number))
     }
     sent.move(operation.key, to: id, by: number)
   }
@@ -118,31 +125,41 @@ struct ClientChecks: KafkaDescribing {
       return
     }
     var previousKey: KeyNumber?
-    for index in operation.polled.range {
-      let run = history.runs[index]
-      let last = read[run.key]
+    // How many records of the current key precede the run in this reply.
+    var listedCount: Int = 0
+    for run in history.runs[operation.polled.range] {
+      let last: Positions.Position? = read[run.key]
+      if run.key != previousKey { listedCount = 0 }
+      defer {
+        previousKey = run.key
+        listedCount += Int(run.count)
+      }
       guard run.count > 0 else {
         read.move(run.key, to: nil, by: number)
-        previousKey = run.key
         continue
       }
-      let places = table.places(of: run)
-      let first = table.shownIDs[places.lowerBound]
-      if run.key != previousKey { countStart(last, first) }
-      if let last, let lastID = last.id {
-        let place = PolledPlace(operation: number, run: index, step: 0)
+      let slots: Range<Int> = table.slots(of: run)
+      func step(from id: ValueID, to slot: Int) -> Step {
+        let index: Int = listedCount + slot - slots.lowerBound
+        return Step(
+          from: id, to: table.observedIDs[slot],
+          target: RecordLocation(poll: number, key: run.key, index: index))
+      }
+      if run.key != previousKey { countStart(last, table.observedIDs[slots.lowerBound]) }
+      if let last, let id: ValueID = last.id {
         if run.key == previousKey {
-          checkInside(lastID, first, at: place, &findings)
+          checkInside(step(from: id, to: slots.lowerBound), &findings)
         } else {
-          checkBetween(last.operation, lastID, first, at: place, &findings)
+          checkBetween(step(from: id, to: slots.lowerBound), after: last.operation, &findings)
         }
       }
-      let end = places.upperBound - 1
-      if wrongStepCounts[places.lowerBound] != wrongStepCounts[end] {
-        checkRun(index, places, number, &findings)
+      let end: Int = slots.upperBound - 1
+      if wrongStepCounts[slots.lowerBound] != wrongStepCounts[end] {
+        for slot in slots.dropFirst() {
+          checkInside(step(from: table.observedIDs[slot - 1], to: slot), &findings)
+        }
       }
-      read.move(run.key, to: table.shownIDs[end], by: number)
-      previousKey = run.key
+      read.move(run.key, to: table.observedIDs[end], by: number)
     }
   }
 
@@ -162,60 +179,59 @@ struct ClientChecks: KafkaDescribing {
     }
   }
 
-  /// The cause of skipped records, if polls consistently began one record late.
-  var causeOfSkips: String? {
+  /// Whether polls consistently began one record late.
+  var pollsStartLate: Bool {
     lateStartCount > 1 && exactStartCount == 0 && otherStartCount * 10 < lateStartCount
-      ? "Polls start one record after the requested offset. The record at that offset belongs in "
-        + "the reply too." : nil
   }
 
-  /// Checks each step inside a run.
-  private mutating func checkRun(
-    _ number: Int, _ places: Range<Int>, _ operation: Int, _ findings: inout KafkaFindings
-  ) {
-    for place in places.dropFirst() {
-      checkInside(
-        table.shownIDs[place - 1], table.shownIDs[place],
-        at: PolledPlace(
-          operation: operation, run: number, step: UInt32(place - places.lowerBound)),
-        &findings)
+  /// Checks the step from a value to the next of the same reply.
+  private mutating func checkInside(_ step: Step, _ findings: inout KafkaFindings) {
+    let distance: Int = distance(from: step.from, to: step.to)
+    guard distance != 1 else { return }
+    var origin: KafkaAnomaly? = origins.origin(from: step.from, to: step.to, index: index)
+    if distance < 1 {
+      return findings.add(.intNonmonotonicPoll, following: origin, finding(step, after: nil))
     }
+    if origin == nil { origin = disorder(of: step.target.key, in: step.target.poll) }
+    findings.add(.intPollSkip, following: origin, finding(step, after: nil))
   }
 
-  /// Checks the step from a value to the next of the same reply, which is listed at `place`.
-  private mutating func checkInside(
-    _ a: ValueID, _ b: ValueID, at place: PolledPlace, _ findings: inout KafkaFindings
-  ) {
-    let step: Int = step(from: a, to: b)
-    guard step != 1 else { return }
-    let origin: KafkaAnomaly? = origins.origin(from: a, to: b, index: index)
-    if step < 1 {
-      return findings.add(
-        .intNonmonotonicPoll, following: origin, describeStepBackInside(at: place))
-    }
-    let disorder: KafkaAnomaly? =
-      origin ?? disorder(of: history.runs[place.run].key, in: place.operation)
-    findings.add(.intPollSkip, following: disorder, describeSkipInside(a, b, at: place))
-  }
-
-  /// Checks the step from the last value of one poll to the first value of a later one, listed at `place`.
-  private mutating func checkBetween(
-    _ last: Int, _ a: ValueID, _ b: ValueID, at place: PolledPlace, _ findings: inout KafkaFindings
-  ) {
-    let step: Int = step(from: a, to: b)
-    guard step != 1 else { return }
-    let key: KeyNumber = history.runs[place.run].key
-    var origin: KafkaAnomaly? = origins.origin(from: a, to: b, index: index)
+  /// Checks the step from the last value of the poll `last` to the first value of a later one.
+  private mutating func checkBetween(_ step: Step, after last: Int, _ findings: inout KafkaFindings)
+  {
+    let distance: Int = distance(from: step.from, to: step.to)
+    guard distance != 1 else { return }
+    let key: KeyNumber = step.target.key
+    var origin: KafkaAnomaly? = origins.origin(from: step.from, to: step.to, index: index)
     if origin == nil { origin = disorder(of: key, in: last) }
-    if origin == nil { origin = disorder(of: key, in: place.operation) }
-    if step < 1 {
-      stepsBack[key] = place.operation
-      return findings.add(
-        .nonmonotonicPoll, following: origin, describeStepBack(last, a, b, at: place))
+    if origin == nil { origin = disorder(of: key, in: step.target.poll) }
+    if distance < 1 {
+      stepsBack[key] = step.target.poll
+      return findings.add(.nonmonotonicPoll, following: origin, finding(step, after: last))
     }
     // A client never moves back, so it seems to skip after a reply that did.
     if origin == nil, stepsBack[key] == last { origin = .nonmonotonicPoll }
-    findings.add(.pollSkip, following: origin, describeSkip(last, a, b, at: place))
+    findings.add(.pollSkip, following: origin, finding(step, after: last))
+  }
+
+  /// The finding for a wrong step, which begins in the poll `last` or else in the reply in which it ends.
+  private func finding(_ step: Step, after last: Int?) -> KafkaFinding {
+    let target: RecordLocation = step.target
+    let source: RecordLocation =
+      last.flatMap { history.lastRecord(of: target.key, in: $0) }
+      ?? RecordLocation(poll: target.poll, key: target.key, index: target.index - 1)
+    let (lower, upper): (UInt32, UInt32) = (index[Int(step.from)], index[Int(step.to)])
+    guard lower < upper else {
+      return .stepBack(
+        from: source, to: target, isSameValue: step.from == step.to, isFirstOfLog: upper == 0)
+    }
+    let order: VersionOrder = VersionOrder(of: target.key, in: table)
+    let uncommitted: Int? = uncommittedPoll.flatMap {
+      $0 > source.poll ? history.lastRecord(of: target.key, in: $0)?.poll : nil
+    }
+    return .skip(
+      from: source, to: target, order.chosenEntries(after: lower, before: upper),
+      uncommittedPoll: uncommitted)
   }
 
   /// Returns `int-nonmonotonic-poll` if a reply lists the records of a key out of order.
@@ -231,8 +247,8 @@ struct ClientChecks: KafkaDescribing {
     var previous: (key: KeyNumber, id: ValueID)?
     for run in history.runs[history.operations[poll].polled.range] {
       if run.count == 0 { previous = nil }
-      for id in table.shownIDs[table.places(of: run)] {
-        if let previous, previous.key == run.key, step(from: previous.id, to: id) < 1,
+      for id in table.observedIDs[table.slots(of: run)] {
+        if let previous, previous.key == run.key, distance(from: previous.id, to: id) < 1,
           origins.origin(from: previous.id, to: id, index: index) == nil
         {
           keys.insert(run.key)
@@ -244,7 +260,7 @@ struct ClientChecks: KafkaDescribing {
   }
 
   /// The index distance from `a` to `b` in their log; 1 if either has no index.
-  private func step(from a: ValueID, to b: ValueID) -> Int {
+  private func distance(from a: ValueID, to b: ValueID) -> Int {
     let from = index[Int(a)]
     let to = index[Int(b)]
     return from == ValueTable.none || to == ValueTable.none ? 1 : Int(to) - Int(from)

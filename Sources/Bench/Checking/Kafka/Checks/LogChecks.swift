@@ -6,13 +6,13 @@ import Platform
 // Sources: `duplicate-cases`, `version-orders`, `lost-write-cases` and `unseen` in jepsen.tests.kafka.
 
 /// Checks one key's log.
-struct LogChecks: KafkaDescribing {
+struct LogChecks {
   let history: KafkaHistory
   let table: ValueTable
   let order: VersionOrder
 
   /// The first and last index of each value that appears at several offsets; nearly always empty.
-  let spans: [ValueID: ClosedRange<UInt32>]
+  private let spans: [ValueID: ClosedRange<UInt32>]
   /// For each index, the anomaly of its offset; empty if each offset has one value that was sent.
   private var offsetOrigins: [KafkaAnomaly?] = []
 
@@ -21,31 +21,31 @@ struct LogChecks: KafkaDescribing {
     self.table = table
     self.order = order
     spans = table.irregular[order.key] == nil ? [:] : Self.spans(of: order)
-    let offsetCount: Int = order.places.last.map { Int($0.index) + 1 } ?? 0
-    if table.irregular[order.key] != nil || offsetCount < order.places.count {
+    let offsetCount: Int = order.entries.last.map { Int($0.index) + 1 } ?? 0
+    if table.irregular[order.key] != nil || offsetCount < order.entries.count {
       offsetOrigins = findOffsetOrigins()
     }
   }
 
   private func findOffsetOrigins() -> [KafkaAnomaly?] {
     var origins: [KafkaAnomaly?] = []
-    var rest: ArraySlice<VersionOrder.Place> = order.places[...]
+    var rest: ArraySlice<VersionOrder.Entry> = order.entries[...]
     while let index: UInt32 = rest.first?.index {
-      let places: ArraySlice<VersionOrder.Place> = rest.prefix { $0.index == index }
-      rest = rest.dropFirst(places.count)
-      let isConflict: Bool = places.count { origin(of: $0.id) == nil } > 1
+      let entries: ArraySlice<VersionOrder.Entry> = rest.prefix { $0.index == index }
+      rest = rest.dropFirst(entries.count)
+      let isConflict: Bool = entries.count { origin(of: $0.id) == nil } > 1
       origins.append(
-        isConflict ? .inconsistentOffsets : places.lazy.compactMap { origin(of: $0.id) }.first)
+        isConflict ? .inconsistentOffsets : entries.lazy.compactMap { origin(of: $0.id) }.first)
     }
     return origins
   }
 
   private static func spans(of order: VersionOrder) -> [ValueID: ClosedRange<UInt32>] {
     var spans: [ValueID: ClosedRange<UInt32>] = [:]
-    for place in order.places {
+    for entry in order.entries {
       // The entries are in ascending order, so the last one is the highest.
-      let first = spans[place.id]?.lowerBound ?? place.index
-      spans[place.id] = first...place.index
+      let first = spans[entry.id]?.lowerBound ?? entry.index
+      spans[entry.id] = first...entry.index
     }
     return spans.filter { $0.value.count > 1 }
   }
@@ -59,18 +59,18 @@ struct LogChecks: KafkaDescribing {
     let lost: [ValueID: KafkaAnomaly] = findLostWrites(&findings)
     findUnseen(lost: lost, &findings)
     findRealtimeWriteCycles(&findings)
-    if !lost.isEmpty || !offsetOrigins.isEmpty { enter(lost: lost, into: &origins) }
+    if !lost.isEmpty || !offsetOrigins.isEmpty { recordOrigins(lost: lost, in: &origins) }
   }
 
   /// Records which anomalies of this log account for the skips and steps back of its readers.
-  private func enter(lost: [ValueID: KafkaAnomaly], into origins: inout KafkaOrigins) {
+  private func recordOrigins(lost: [ValueID: KafkaAnomaly], in origins: inout KafkaOrigins) {
     var gap: KafkaOrigins.Gap?
-    for position in order.places.indices.reversed() where order.isChosen(position) {
-      let place: VersionOrder.Place = order.places[position]
-      if let origin: KafkaAnomaly = origin(of: place.id) { origins.misplaced[place.id] = origin }
-      if let gap { origins.gaps[place.id] = gap }
-      gap = (origin(ofOffset: place) ?? lost[place.id]).map {
-        KafkaOrigins.Gap(origin: $0, end: gap?.end ?? place.index + 1)
+    for slot in order.entries.indices.reversed() where order.isChosen(slot) {
+      let entry: VersionOrder.Entry = order.entries[slot]
+      if let origin: KafkaAnomaly = origin(of: entry.id) { origins.misplaced[entry.id] = origin }
+      if let gap { origins.gaps[entry.id] = gap }
+      gap = (origin(ofOffset: entry) ?? lost[entry.id]).map {
+        KafkaOrigins.Gap(origin: $0, end: gap?.end ?? entry.index + 1)
       }
     }
   }
@@ -78,17 +78,17 @@ struct LogChecks: KafkaDescribing {
   /// Finds values that appear at several offsets, as when a send is applied twice.
   private func findDuplicates(_ findings: inout KafkaFindings) {
     for id in spans.keys.sorted(on: \.self) {
-      findings.add(.duplicate, following: origin(of: id), describeDuplicate(id))
+      findings.add(.duplicate, following: origin(of: id), duplicate(id))
     }
   }
 
   /// Finds offsets that hold several values; each such offset counts once.
   private func findInconsistentOffsets(_ findings: inout KafkaFindings) {
-    for position in order.places.indices.dropFirst()
-    where !order.isChosen(position) && order.isChosen(position - 1) {
+    for slot in order.entries.indices.dropFirst()
+    where !order.isChosen(slot) && order.isChosen(slot - 1) {
       findings.add(
-        .inconsistentOffsets, following: origin(ofOffset: order.places[position]),
-        describeInconsistentOffset(at: position - 1))
+        .inconsistentOffsets, following: origin(ofOffset: order.entries[slot]),
+        conflict(at: slot - 1))
     }
   }
 
@@ -99,13 +99,13 @@ struct LogChecks: KafkaDescribing {
   ///
   /// - Returns: for each lost value, the anomaly under which its loss is explained.
   private func findLostWrites(_ findings: inout KafkaFindings) -> [ValueID: KafkaAnomaly] {
-    let read = order.places.lazy.filter { isRead($0.id) }
+    let read = order.entries.lazy.filter { isRead($0.id) }
     guard let bound = read.map({ firstIndex($0) }).max() else { return [:] }
     var lost: [ValueID: KafkaAnomaly] = [:]
-    for place in order.places
-    where place.index <= bound && lastIndex(place) == place.index && isUnseen(place.id) {
-      findings.add(.lostWrite, following: origin(ofOffset: place), describeLostWrite(place))
-      lost[place.id] = origin(ofOffset: place) ?? .lostWrite
+    for entry in order.entries
+    where entry.index <= bound && lastIndex(entry) == entry.index && isUnseen(entry.id) {
+      findings.add(.lostWrite, following: origin(ofOffset: entry), loss(of: entry))
+      lost[entry.id] = origin(ofOffset: entry) ?? .lostWrite
     }
     return lost
   }
@@ -113,7 +113,7 @@ struct LogChecks: KafkaDescribing {
   /// Finds acknowledged values that no poll returned.
   private func findUnseen(lost: [ValueID: KafkaAnomaly], _ findings: inout KafkaFindings) {
     for id in table.ids(of: order.key) where isUnseen(id) {
-      findings.add(.unseen, following: lost[id], describeUnseen(id))
+      findings.add(.unseen, following: lost[id], unseen(id))
     }
   }
 
@@ -125,17 +125,17 @@ struct LogChecks: KafkaDescribing {
     // The most recently invoked send among those with lower offsets.
     var latest: KafkaOperation?
     var latestID: ValueID = 0
-    for position in order.places.indices where order.isChosen(position) {
-      let place = order.places[position]
-      guard let writer = operation(table.writer[Int(place.id)]) else { continue }
+    for slot in order.entries.indices where order.isChosen(slot) {
+      let entry = order.entries[slot]
+      guard let writer = table.send(of: entry.id).map({ history.operations[$0] }) else { continue }
       if let latest, writer.outcome == .ok, writer.completed < latest.invoked {
         findings.add(
-          .realtimeWriteCycle, following: origin(of: latestID) ?? origin(of: place.id),
-          describeRealtimeWriteCycle(low: latestID, high: place.id))
+          .realtimeWriteCycle, following: origin(of: latestID) ?? origin(of: entry.id),
+          .sentLaterBelow(low: latestID, high: entry.id))
       }
       if latest.map({ $0.invoked < writer.invoked }) ?? true {
         latest = writer
-        latestID = place.id
+        latestID = entry.id
       }
     }
   }
@@ -143,33 +143,90 @@ struct LogChecks: KafkaDescribing {
   // MARK: Facts
 
   /// The anomaly of the value itself, if it was never sent or has several offsets.
-  func origin(of id: ValueID) -> KafkaAnomaly? {
-    if table.writer[Int(id)] == ValueTable.none { return .noWriter }
+  private func origin(of id: ValueID) -> KafkaAnomaly? {
+    if table.send(of: id) == nil { return .noWriter }
     return spans[id] == nil ? nil : .duplicate
   }
 
-  private func origin(ofOffset place: VersionOrder.Place) -> KafkaAnomaly? {
-    offsetOrigins.isEmpty ? nil : offsetOrigins[Int(place.index)]
+  private func origin(ofOffset entry: VersionOrder.Entry) -> KafkaAnomaly? {
+    offsetOrigins.isEmpty ? nil : offsetOrigins[Int(entry.index)]
   }
 
-  func isRead(_ id: ValueID) -> Bool {
-    table.firstReader[Int(id)] != ValueTable.none
-  }
+  private func isRead(_ id: ValueID) -> Bool { table.firstPoll(of: id) != nil }
 
   /// Whether the value was acknowledged, and no poll returned it.
   private func isUnseen(_ id: ValueID) -> Bool {
-    !isRead(id) && isAcknowledged(id)
+    !isRead(id) && table.isAcknowledged(id)
   }
 
-  private func operation(_ number: UInt32) -> KafkaOperation? {
-    number == ValueTable.none ? nil : history.operations[Int(number)]
+  private func firstIndex(_ entry: VersionOrder.Entry) -> UInt32 {
+    spans[entry.id]?.lowerBound ?? entry.index
   }
 
-  private func firstIndex(_ place: VersionOrder.Place) -> UInt32 {
-    spans[place.id]?.lowerBound ?? place.index
+  private func lastIndex(_ entry: VersionOrder.Entry) -> UInt32 {
+    spans[entry.id]?.upperBound ?? entry.index
+  }
+}
+
+// The facts that support a finding. They are gathered only for the few findings that are retained, so
+// each may take a pass over the history.
+extension LogChecks {
+  private func duplicate(_ id: ValueID) -> KafkaFinding {
+    let offsets: [Int64] = order.entries.filter { $0.id == id }.map(\.offset)
+    let value: ValueNumber = table.value(of: id, key: order.key)
+    for (number, poll) in history.operations.enumerated()
+    where poll.kind == .poll && poll.outcome == .ok {
+      let records: [ShownRecord] = history.records(of: order.key, in: poll)
+      guard let first: Int = records.firstIndex(where: { $0.value == value }),
+        let second: Int = records.firstIndex(where: { $0.value == value && $0 != records[first] })
+      else { continue }
+      return .listedTwice(
+        id, offsets: offsets, RecordLocation(poll: number, key: order.key, index: first),
+        RecordLocation(poll: number, key: order.key, index: second))
+    }
+    return .moved(id, offsets: offsets, hasConcurrentSend: hasConcurrentSend(id))
   }
 
-  private func lastIndex(_ place: VersionOrder.Place) -> UInt32 {
-    spans[place.id]?.upperBound ?? place.index
+  /// - Parameter slot: the first of the entries that share an offset.
+  private func conflict(at slot: Int) -> KafkaFinding {
+    let offset: Int64 = order.entries[slot].offset
+    let ids: [ValueID] = order.entries[slot...].prefix { $0.offset == offset }.map(\.id)
+    let regular: [ValueID] = ids.filter { origin(of: $0) == nil }
+    return .conflict(Array(regular.prefix(2)), offset: offset, valueCount: ids.count)
+  }
+
+  private func loss(of entry: VersionOrder.Entry) -> KafkaFinding {
+    let later: VersionOrder.Entry? = order.entries.first {
+      $0.index > entry.index && isRead($0.id) && spans[$0.id] == nil
+    }
+    return .lost(entry, laterRead: later, hasConcurrentSend: hasConcurrentSend(entry.id))
+  }
+
+  private func unseen(_ id: ValueID) -> KafkaFinding {
+    let node: UInt16? = table.send(of: id).map { history.operations[$0].node }
+    var lastPolled: RecordLocation?
+    // The node's last two polls. One failure proves nothing: the end of the run may have interrupted it.
+    var outcomes: [Outcome] = []
+    for number in history.operations.indices.reversed()
+    where history.operations[number].kind == .poll {
+      let poll: KafkaOperation = history.operations[number]
+      if poll.node == node, outcomes.count < 2 { outcomes.append(poll.outcome) }
+      if lastPolled == nil, poll.outcome == .ok {
+        lastPolled = history.lastRecord(of: order.key, in: number)
+      }
+      if lastPolled != nil, outcomes.count == 2 { break }
+    }
+    let hasStopped: Bool = outcomes.count == 2 && !outcomes.contains(.ok)
+    return .unseen(id, lastPolled: lastPolled, hasNodeStopped: hasStopped)
+  }
+
+  /// Whether another send to this key overlapped the send of a value.
+  private func hasConcurrentSend(_ id: ValueID) -> Bool {
+    guard let send: KafkaOperation = table.send(of: id).map({ history.operations[$0] }) else {
+      return false
+    }
+    return table.ids(of: order.key).contains { other in
+      other != id && table.send(of: other).map { history.operations[$0].overlaps(send) } == true
+    }
   }
 }

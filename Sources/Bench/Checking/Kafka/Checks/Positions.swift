@@ -45,7 +45,7 @@ struct Positions {
   /// Removes the position of every key that is not in `keys`.
   ///
   /// - Complexity: O(keys); O(1) if there are no positions.
-  mutating func keep(_ keys: KeySet, of history: KafkaHistory) {
+  mutating func retain(_ keys: KeySet, of history: KafkaHistory) {
     guard !isEmpty else { return }
     let old = stamp
     stamp += 1

@@ -25,7 +25,7 @@
 // `realtime-graph` in elle.core.
 
 /// Checks each value that was read.
-struct ReadChecks: KafkaDescribing {
+struct ReadChecks {
   let history: KafkaHistory
   let table: ValueTable
 
@@ -33,36 +33,25 @@ struct ReadChecks: KafkaDescribing {
   ///
   /// - Complexity: O(values), and O(polled records) only if there is an aborted read.
   func run(into findings: inout KafkaFindings) {
-    var isAborted = Set<ValueID>()
+    var aborted: Set<ValueID> = []
     for key in 0..<KeyNumber(history.keyNames.count) {
-      for id in table.ids(of: key) { check(id, key, &isAborted, &findings) }
-      if let poll = table.emptyPoll(ofUnshown: key) {
-        findings.add(.emptyList, describeEmptyList(key, poll))
+      if let poll: Int = table.emptyPoll(ofUnread: key) {
+        findings.add(.emptyList, .emptyList(key, poll: poll))
       }
     }
-    for (place, stray) in table.strays.enumerated() {
-      check(table.strayID(place), stray.key, &isAborted, &findings)
+    for id in 0..<ValueID(table.count) {
+      // If the first poll to complete does not precede the send, no poll does.
+      guard let poll: Int = table.firstPoll(of: id) else { continue }
+      guard let send: KafkaOperation = table.send(of: id).map({ history.operations[$0] }) else {
+        findings.add(.noWriter, .neverSent(id, poll: poll))
+        continue
+      }
+      if history.operations[poll].completed < send.invoked {
+        findings.add(.realtimeCycle, .readBeforeSend(id, poll: poll))
+      }
+      if send.outcome == .fail { aborted.insert(id) }
     }
-    if !isAborted.isEmpty { findAbortedReads(of: isAborted, &findings) }
-  }
-
-  private func check(
-    _ id: ValueID, _ key: KeyNumber, _ isAborted: inout Set<ValueID>,
-    _ findings: inout KafkaFindings
-  ) {
-    let readerNumber = table.firstReader[Int(id)]
-    guard readerNumber != ValueTable.none else { return }
-    let writerNumber = table.writer[Int(id)]
-    guard writerNumber != ValueTable.none else {
-      findings.add(.noWriter, describeNoWriter(id, key))
-      return
-    }
-    let writer = history.operations[Int(writerNumber)]
-    // If the first reader to complete does not precede the send, no reader does.
-    if history.operations[Int(readerNumber)].completed < writer.invoked {
-      findings.add(.realtimeCycle, describeRealtimeCycle(id, key))
-    }
-    if writer.outcome == .fail { isAborted.insert(id) }
+    if !aborted.isEmpty { findAbortedReads(of: aborted, &findings) }
   }
 
   /// Counts every read of every value whose send failed.
@@ -70,8 +59,8 @@ struct ReadChecks: KafkaDescribing {
     for (number, operation) in history.operations.enumerated()
     where operation.kind == .poll && operation.outcome == .ok {
       for run in history.runs[operation.polled.range] {
-        for id in table.shownIDs[table.places(of: run)] where aborted.contains(id) {
-          findings.add(.abortedRead, describeAbortedRead(id, run.key, reader: number))
+        for id in table.observedIDs[table.slots(of: run)] where aborted.contains(id) {
+          findings.add(.abortedRead, .refusedButRead(id, poll: number))
         }
       }
     }

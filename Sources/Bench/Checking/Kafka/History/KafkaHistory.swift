@@ -2,8 +2,8 @@
 //
 //     operations   48 bytes each   the common fields; a send's key, value and offset; the runs that
 //                                  a poll returned; the keys that an assign named
-//     shown        12 bytes each   the polled records by key, deduplicated (`ShownLog`)
-//     runs         12 bytes each   the ranges of `shown` that each reply listed
+//     observed     12 bytes each   the polled records by key, deduplicated (`ObservedLog`)
+//     runs         12 bytes each   the ranges of `observed` that each reply listed
 //     keySets       4 bytes each   the keys of the assigns
 //
 // The records of a poll are appended when its reply is read, which is before the operation completes
@@ -22,11 +22,11 @@ package struct KafkaHistory {
   package private(set) var operations = Operations<KafkaDetail>()
   package private(set) var runs = Chunks<PolledRun>()
   /// The records that polls have returned for each key.
-  package private(set) var shown: [ShownLog] = []
+  private(set) var observed: [ObservedLog] = []
   package private(set) var keySets = Chunks<KeyNumber>()
   package private(set) var keyNames: [String] = []
   private var keyNumbers: [String: KeyNumber] = [:]
-  private var inventedPayloads = InventedValues()
+  package private(set) var inventedPayloads = InventedValues()
 
   package init() {}
 
@@ -38,7 +38,7 @@ package struct KafkaHistory {
   package mutating func addKey(_ name: String) -> KeyNumber {
     let number = KeyNumber(keyNames.count)
     keyNames.append(name)
-    shown.append(ShownLog())
+    observed.append(ObservedLog())
     keyNumbers[name] = number
     return number
   }
@@ -71,11 +71,11 @@ package struct KafkaHistory {
 
   /// Adds the records that the current reply lists for one key, in their order.
   package mutating func appendPolled(key: KeyNumber, _ records: [ShownRecord]) {
-    var place = 0
-    while place < records.count {
-      let run = PolledRun(key: key, shown[Int(key)].take(records, from: place))
+    var index = 0
+    while index < records.count {
+      let run = PolledRun(key: key, observed[Int(key)].intern(records, from: index))
       runs.append(run)
-      place += Int(run.count)
+      index += Int(run.count)
     }
   }
 
@@ -133,7 +133,23 @@ package struct KafkaHistory {
 
   /// The record at a zero-based index in a run.
   package func record(_ step: UInt32, of run: PolledRun) -> ShownRecord {
-    shown[Int(run.key)].records[Int(run.start) + Int(step)]
+    observed[Int(run.key)].records[Int(run.start) + Int(step)]
+  }
+
+  /// The records that a poll lists for a key, in their order.
+  package func records(of key: KeyNumber, in poll: KafkaOperation) -> [ShownRecord] {
+    var records: [ShownRecord] = []
+    for run in runs[poll.polled.range] where run.key == key {
+      records += observed[Int(key)].records[Int(run.start)..<Int(run.start + run.count)]
+    }
+    return records
+  }
+
+  /// The last record that a poll lists for a key; `nil` if it lists none.
+  func lastRecord(of key: KeyNumber, in poll: Int) -> RecordLocation? {
+    records(of: key, in: operations[poll]).indices.last.map {
+      RecordLocation(poll: poll, key: key, index: $0)
+    }
   }
 
   /// Calls `body` with each key of an assign.

@@ -1,16 +1,16 @@
-/// Consecutive records of one key in a reply, as a range of that key's `ShownLog`.
+/// Consecutive records of one key in a reply, as a range of that key's `ObservedLog`.
 ///
 /// A count of 0 means that the reply named the key with an empty list.
 package struct PolledRun: Equatable, Sendable {
   package let key: KeyNumber
-  /// The index of the first record in the key's `ShownLog`.
+  /// The index of the first record in the key's `ObservedLog`.
   package let start: UInt32
   package let count: UInt32
 
-  init(key: KeyNumber, _ places: Range<Int>) {
+  init(key: KeyNumber, _ indices: Range<Int>) {
     self.key = key
-    start = UInt32(places.lowerBound)
-    count = UInt32(places.count)
+    start = UInt32(indices.lowerBound)
+    count = UInt32(indices.count)
   }
 }
 

@@ -11,15 +11,15 @@
 //     index    0   1   2   2   3        value 6: none
 
 /// The values of one key in offset order.
-struct VersionOrder {
-  struct Place {
-    var offset: Int64
-    var index: UInt32
-    var id: ValueID
+package struct VersionOrder {
+  package struct Entry {
+    package var offset: Int64
+    package var index: UInt32
+    package var id: ValueID
   }
 
   let key: KeyNumber
-  private(set) var places: [Place] = []
+  private(set) var entries: [Entry] = []
 
   /// Sorts the entries of `key`.
   ///
@@ -28,39 +28,39 @@ struct VersionOrder {
     self.key = key
     let ids = table.ids(of: key)
     let irregular = table.irregular[key] ?? []
-    places.reserveCapacity(ids.count + irregular.count)
+    entries.reserveCapacity(ids.count + irregular.count)
     for id in ids where table.hasOffset[Int(id)] {
-      places.append(Place(offset: table.offset[Int(id)], index: 0, id: id))
+      entries.append(Entry(offset: table.offset[Int(id)], index: 0, id: id))
     }
-    for place in irregular {
-      places.append(Place(offset: place.offset, index: 0, id: place.id))
+    for entry in irregular {
+      entries.append(Entry(offset: entry.offset, index: 0, id: entry.id))
     }
-    func isBefore(_ a: Place, _ b: Place) -> Bool { (a.offset, a.id) < (b.offset, b.id) }
-    if places.indices.dropFirst().contains(where: { isBefore(places[$0], places[$0 - 1]) }) {
-      places.sort(by: isBefore)
+    func isBefore(_ a: Entry, _ b: Entry) -> Bool { (a.offset, a.id) < (b.offset, b.id) }
+    if entries.indices.dropFirst().contains(where: { isBefore(entries[$0], entries[$0 - 1]) }) {
+      entries.sort(by: isBefore)
     }
-    for next in places.indices.dropFirst() {
-      let isNewOffset = places[next].offset != places[next - 1].offset
-      places[next].index = places[next - 1].index + (isNewOffset ? 1 : 0)
+    for next in entries.indices.dropFirst() {
+      let isNewOffset = entries[next].offset != entries[next - 1].offset
+      entries[next].index = entries[next - 1].index + (isNewOffset ? 1 : 0)
     }
   }
 
-  /// Whether `places[position]` is the chosen entry among those at its offset.
-  func isChosen(_ position: Int) -> Bool {
-    position == 0 || places[position - 1].index != places[position].index
+  /// Whether `entries[slot]` is the chosen entry among those at its offset.
+  func isChosen(_ slot: Int) -> Bool {
+    slot == 0 || entries[slot - 1].index != entries[slot].index
   }
 
   /// Stores the index of each value of this key in `index`, by value id.
-  func enter(into index: inout [UInt32]) {
-    for position in places.indices where isChosen(position) {
-      index[Int(places[position].id)] = places[position].index
+  func storeIndices(in index: inout [UInt32]) {
+    for slot in entries.indices where isChosen(slot) {
+      index[Int(entries[slot].id)] = entries[slot].index
     }
   }
 
   /// The chosen entries strictly between two indices, one for each offset.
-  func chosenPlaces(after lower: UInt32, before upper: UInt32) -> [Place] {
-    places.indices.filter {
-      isChosen($0) && lower < places[$0].index && places[$0].index < upper
-    }.map { places[$0] }
+  func chosenEntries(after lower: UInt32, before upper: UInt32) -> [Entry] {
+    entries.indices.filter {
+      isChosen($0) && lower < entries[$0].index && entries[$0].index < upper
+    }.map { entries[$0] }
   }
 }

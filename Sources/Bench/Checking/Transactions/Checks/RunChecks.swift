@@ -1,7 +1,7 @@
 import Platform
 
 /// Checks the properties of a whole run of transactions.
-struct RunChecks: TransactionDescribing {
+struct RunChecks {
   /// How many values a node must have returned before it is suspicious that all are its own.
   private static let readCountMin: Int = 20
 
@@ -13,57 +13,31 @@ struct RunChecks: TransactionDescribing {
     for (number, operation) in history.operations.enumerated()
     where operation.detail.isAltered && operation.outcome == .ok {
       findings.blame(number, for: .altered)
-      findings.all.add(
-        .altered,
-        Finding(
-          summary: "The reply to \(client(number)) lists other steps than its request.",
-          evidence: [
-            Evidence(number, .request(.member("txn")), "requested"),
-            Evidence(number, .reply(.member("txn")), "returned"),
-          ]))
+      findings.all.add(.altered, .altered(transaction: number))
     }
   }
 
   /// Runs the other checks, after those of single transactions.
   ///
   /// - Parameter isEmpty: whether no transaction depends on another.
-  func run(isEmpty: Bool, into findings: inout Findings<TransactionAnomaly>) {
+  func run(isEmpty: Bool, into findings: inout Findings<TransactionAnomaly, TransactionFinding>) {
     if isEmpty, history.count > 0 {
-      let origin: TransactionAnomaly? = [.altered, .invented].first(where: findings.kinds.contains)
-      findings.add(.emptyGraph, following: origin, describeEmptyGraph())
+      let origin: TransactionAnomaly? = [.altered, .invented].first { findings[$0] != nil }
+      findings.add(.emptyGraph, following: origin, .noDependencies)
     }
-    if let twice = writers.twice {
-      let isAltered: Bool = [twice.first, twice.second].contains {
+    if let (first, second, key, value) = writers.doubleWrite {
+      let isAltered: Bool = [first, second].contains {
         history.operations[Int($0)].detail.isAltered && history.operations[Int($0)].outcome == .ok
       }
-      findings.add(.severalWriters, following: isAltered ? .altered : nil, describe(twice))
-    }
-    if findings.kinds.contains(.invented) {
-      findings.note(cause: causeOfConstantReads(), of: [.invented])
+      findings.add(
+        .severalWriters, following: isAltered ? .altered : nil,
+        .doubleWrite(Int(first), Int(second), key: key, value))
     }
     findNeverReplicated(&findings)
   }
 
-  private func describeEmptyGraph() -> Finding {
-    let okCount: Int = history.operations.count { $0.outcome == .ok }
-    return Finding(
-      summary: "No transaction depends on another; \(okCount) of \(history.count) succeeded.",
-      evidence: [], symptoms: okCount == 0 ? [.unanswered] : [])
-  }
-
-  private func describe(
-    _ twice: (first: UInt32, second: UInt32, key: UInt32, value: TransactionValue)
-  ) -> Finding {
-    Finding(
-      summary: "\(client(Int(twice.first))) and \(client(Int(twice.second))) both wrote "
-        + "\(history.name(twice.value)) to \(name(twice.key)).",
-      evidence: [twice.first, twice.second].flatMap {
-        writing(Int($0), twice.key, twice.value, "written here")
-      })
-  }
-
-  /// The cause of invented values if every read of a register returns the same one.
-  private func causeOfConstantReads() -> String? {
+  /// The value that every read of a register returns, if there are many and all return the same one.
+  func constantRead() -> TransactionValue? {
     guard history.style == .registers else { return nil }
     var constant: TransactionValue?
     var count: Int = 0
@@ -74,9 +48,7 @@ struct RunChecks: TransactionDescribing {
         count += 1
       }
     }
-    guard let constant, count >= Self.readCountMin else { return nil }
-    return "Every read returns \(history.name(constant)). A read must return the last value that "
-      + "was written to its key, or null if there is none."
+    return count >= Self.readCountMin ? constant : nil
   }
 
   // MARK: Replication
@@ -84,14 +56,16 @@ struct RunChecks: TransactionDescribing {
   /// Finds nodes that only ever return their own writes.
   ///
   /// The history cannot show whether they were able to communicate, so the finding has an `Excuse`.
-  private func findNeverReplicated(_ findings: inout Findings<TransactionAnomaly>) {
-    guard history.operations.circumstances().contains(.severalNodes) else { return }
+  private func findNeverReplicated(
+    _ findings: inout Findings<TransactionAnomaly, TransactionFinding>
+  ) {
+    guard findings.summary.circumstances.contains(.severalNodes) else { return }
     var readCounts: [UInt32: Int] = [:]
     for operation in history.operations where operation.outcome == .ok {
       for index in operation.steps where !history.steps[index].isWrite {
         let step: TransactionStep = history.steps[index]
         var isOwn: Bool = false
-        for value in values(of: step) {
+        for value in history.values(of: step) {
           guard let writer: UInt32 = writers.writer(of: value, step.key) else { continue }
           if history.operations[Int(writer)].node != operation.node { return }
           isOwn = true
@@ -102,12 +76,7 @@ struct RunChecks: TransactionDescribing {
     let nodes: [UInt32] = readCounts.compactMap { $1 >= Self.readCountMin ? $0 : nil }
       .sorted(on: \.self)
     guard nodes.count > 1 else { return }
-    let names: String = nodes.map { "n\($0)" }.joined(separator: ", ")
-    findings.add(
-      .neverReplicated,
-      Finding(
-        summary: "Reads on \(names) only ever returned values that were written on the same node.",
-        evidence: []))
+    findings.add(.neverReplicated, .isolated(nodes: nodes))
     let load: Int64 = (history.operations.last?.completed ?? 0) - history.operations[0].invoked
     findings.excuse(.neverReplicated, by: .isolation(loadNanoseconds: load, chances: chances()))
   }

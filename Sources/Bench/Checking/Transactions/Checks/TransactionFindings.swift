@@ -9,7 +9,7 @@
 
 /// The findings of a transaction workload, each attributed to the first anomaly that accounts for it.
 struct TransactionFindings {
-  var all: Findings<TransactionAnomaly> = Findings()
+  var all: Findings<TransactionAnomaly, TransactionFinding>
 
   private let history: TransactionHistory
   /// The first reported anomaly of each transaction; empty until there is one.
@@ -17,17 +17,18 @@ struct TransactionFindings {
   /// The transaction that is being checked, and the first reported anomaly of each of its keys.
   private var current: Int = -1
   private var keyOrigins: [UInt32: TransactionAnomaly] = [:]
-  /// Whether the report shows a kind, for the kinds that occurred.
-  private var reportedKinds: [(kind: TransactionAnomaly, isReported: Bool)] = []
 
-  init(_ history: TransactionHistory) { self.history = history }
+  init(_ history: TransactionHistory) {
+    self.history = history
+    all = Findings(HistorySummary(history.operations))
+  }
 
   /// Adds a finding about the reads of one key in one transaction.
   ///
   /// - Parameter origin: the anomaly that it follows from, if the caller knows of one.
   mutating func add(
     _ kind: TransactionAnomaly, of key: UInt32, in number: Int,
-    following origin: TransactionAnomaly? = nil, _ finding: @autoclosure () -> Finding
+    following origin: TransactionAnomaly? = nil, _ finding: @autoclosure () -> TransactionFinding
   ) {
     if current != number {
       current = number
@@ -39,6 +40,14 @@ struct TransactionFindings {
     guard let root: TransactionAnomaly = origin ?? (isReported(kind) ? kind : nil) else { return }
     keyOrigins[key] = root
     blame(number, for: root)
+  }
+
+  /// Adds a finding about one read.
+  mutating func add(
+    _ kind: TransactionAnomaly, in read: StepChecks.Read,
+    _ finding: @autoclosure () -> TransactionFinding
+  ) {
+    add(kind, of: read.step.key, in: read.number, finding())
   }
 
   /// Counts a cycle through the given transactions.
@@ -61,10 +70,5 @@ struct TransactionFindings {
   }
 
   /// Whether the report shows a kind under the model of this run.
-  mutating func isReported(_ kind: TransactionAnomaly) -> Bool {
-    if let known = reportedKinds.first(where: { $0.kind == kind }) { return known.isReported }
-    let isReported: Bool = kind.consequence(under: history.model, history.style) != .none
-    reportedKinds.append((kind, isReported))
-    return isReported
-  }
+  func isReported(_ kind: TransactionAnomaly) -> Bool { !history.model.allows(kind) }
 }

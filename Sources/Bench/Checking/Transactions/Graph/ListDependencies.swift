@@ -17,7 +17,7 @@ struct ListDependencies: DependencySource {
   let orders: ListOrders
   let time: TimeDependencies
 
-  func forEachDependencyOfValues(_ body: (Dependency) -> Void) {
+  func forEachDataDependency(_ body: (Dependency) -> Void) {
     for key in 0..<UInt32(history.keyNames.count) { forEachWriteWrite(key, body) }
     for (number, operation) in history.operations.enumerated() where operation.outcome == .ok {
       for index in operation.steps where !history.steps[index].isWrite {
@@ -61,13 +61,13 @@ struct ListDependencies: DependencySource {
     let last = history.elements[step.list].last
     var next = 0
     if let last {
-      guard let place = writers.place(step.key, last) else { return }
+      guard let slot = writers.slot(step.key, last) else { return }
       if let writer = writer(last, step.key), writer != reader {
         body(Dependency(from: writer, to: reader, kinds: .writeRead, key: step.key, value: last))
       }
       // If the longest read lacks the element, its successor is unknown.
-      guard let position = orders.position(place) else { return }
-      next = position + 1
+      guard let index = orders.listIndex(ofSlot: slot) else { return }
+      next = index + 1
     }
     let order = orders.order(of: step.key)
     let value = last ?? TransactionHistory.unset

@@ -20,16 +20,16 @@ struct RegisterDependencies: DependencySource {
   var replacements: RegisterReplacements?
   let time: TimeDependencies
 
-  func forEachDependencyOfValues(_ body: (Dependency) -> Void) {
+  func forEachDataDependency(_ body: (Dependency) -> Void) {
     for (number, operation) in history.operations.enumerated() where operation.outcome == .ok {
       for index in operation.steps {
         let step = history.steps[index]
         guard !step.isWrite, history.isFirst(index, in: operation) else { continue }
         forEachReadWrite(step, UInt32(number), body)
         guard step.value != TransactionHistory.unset,
-          let place = writers.place(step.key, step.value), writers.isFinal[place]
+          let slot = writers.slot(step.key, step.value), writers.isFinal[slot]
         else { continue }
-        let writer = writers.writer[place]
+        let writer = writers.writer[slot]
         guard writer != WriterTable.none, writer != UInt32(number),
           history.operations[Int(writer)].outcome == .ok
         else { continue }
@@ -55,32 +55,5 @@ struct RegisterDependencies: DependencySource {
           from: reader, to: replacement.writer, kinds: .readWrite, key: step.key,
           value: step.value, next: replacement.value))
     }
-  }
-}
-
-extension TransactionHistory {
-  /// Whether a step is its transaction's first step on its key.
-  func isFirst(_ index: Int, in operation: TransactionOperation) -> Bool {
-    let key = steps[index].key
-    for earlier in operation.steps.lowerBound..<index where steps[earlier].key == key {
-      return false
-    }
-    return true
-  }
-
-  func lastWrite(of key: UInt32, in operation: TransactionOperation) -> TransactionValue? {
-    for index in operation.steps.reversed()
-    where steps[index].isWrite && steps[index].key == key {
-      return steps[index].value
-    }
-    return nil
-  }
-
-  /// The index of a transaction's first read of a key; `nil` if there is none or a write precedes it.
-  func firstRead(of key: UInt32, in operation: TransactionOperation) -> Int? {
-    for index in operation.steps where steps[index].key == key {
-      return steps[index].isWrite ? nil : index
-    }
-    return nil
   }
 }

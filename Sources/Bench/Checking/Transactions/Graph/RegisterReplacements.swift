@@ -47,22 +47,22 @@ struct RegisterReplacements {
 
   private func index(of value: TransactionValue, _ key: UInt32) -> Int? {
     if value == TransactionHistory.unset { return valueCount + Int(key) }
-    return writers.place(key, value) ?? unwritten[WriterTable.name(key, value)]
+    return writers.slot(key, value) ?? unwritten[WriterTable.pair(key, value)]
   }
 
   private mutating func makeIndex(of value: TransactionValue, _ key: UInt32) -> Int {
     if let index: Int = index(of: value, key) { return index }
-    unwritten[WriterTable.name(key, value)] = heads.count
+    unwritten[WriterTable.pair(key, value)] = heads.count
     heads.append(Self.none)
     counts.append(0)
     return heads.count - 1
   }
 
-  private mutating func add(_ writer: UInt32, _ value: TransactionValue, at place: Int) {
-    guard counts[place] < Self.countMax else { return }
-    counts[place] += 1
-    replacements.append(Replacement(writer: writer, value: value, next: heads[place]))
-    heads[place] = UInt32(replacements.count - 1)
+  private mutating func add(_ writer: UInt32, _ value: TransactionValue, at slot: Int) {
+    guard counts[slot] < Self.countMax else { return }
+    counts[slot] += 1
+    replacements.append(Replacement(writer: writer, value: value, next: heads[slot]))
+    heads[slot] = UInt32(replacements.count - 1)
   }
 
   /// Calls `body` with each replacement of a value of a key; the value may be null.

@@ -26,7 +26,7 @@ struct TimeDependencies {
   /// Whether any transaction had ended before another one began.
   ///
   /// - Complexity: O(transactions).
-  var areAny: Bool {
+  var hasDependencies: Bool {
     guard let first = ends.first else { return false }
     return history.operations.contains { $0.outcome != .fail && first < $0.invoked }
   }

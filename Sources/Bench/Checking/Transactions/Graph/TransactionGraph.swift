@@ -1,36 +1,40 @@
 /// How one transaction depends on another.
-struct DependencyKinds: OptionSet {
-  let rawValue: UInt8
+package struct DependencyKinds: OptionSet, Sendable {
+  package let rawValue: UInt8
+
+  package init(rawValue: UInt8) { self.rawValue = rawValue }
 
   /// It overwrote what the other had written.
-  static let writeWrite = DependencyKinds(rawValue: 1)
+  package static let writeWrite = DependencyKinds(rawValue: 1)
   /// It read what the other had written.
-  static let writeRead = DependencyKinds(rawValue: 2)
+  package static let writeRead = DependencyKinds(rawValue: 2)
   /// It overwrote what the other had read.
-  static let readWrite = DependencyKinds(rawValue: 4)
+  package static let readWrite = DependencyKinds(rawValue: 4)
   /// It began after the other had ended.
-  static let realtime = DependencyKinds(rawValue: 8)
+  package static let realtime = DependencyKinds(rawValue: 8)
 }
 
 /// One dependency: `from` comes before `to`, because of values of a key.
-struct Dependency {
-  var from: UInt32
-  var to: UInt32
-  var kinds: DependencyKinds
-  var key: UInt32 = 0
+package struct Dependency {
+  package var from: UInt32
+  package var to: UInt32
+  package var kinds: DependencyKinds
+  package var key: UInt32 = 0
   /// The value that was written or read first.
-  var value: TransactionValue = 0
+  package var value: TransactionValue = 0
   /// The value that followed it.
-  var next: TransactionValue = 0
+  package var next: TransactionValue = 0
+
+  /// Both transactions as one number.
+  var ends: UInt64 { UInt64(from) << 32 | UInt64(to) }
 }
 
 /// Lists the dependencies of a history, as often as needed and always in the same order.
 protocol DependencySource {
   var history: TransactionHistory { get }
-  var writers: WriterTable { get }
   var time: TimeDependencies { get }
   /// Calls `body` with every dependency but the real-time ones.
-  func forEachDependencyOfValues(_ body: (Dependency) -> Void)
+  func forEachDataDependency(_ body: (Dependency) -> Void)
 }
 
 extension DependencySource {
@@ -38,13 +42,13 @@ extension DependencySource {
   var nodeCount: Int { history.count + time.nodeCount }
 
   func forEachDependency(_ body: (Dependency) -> Void) {
-    forEachDependencyOfValues(body)
+    forEachDataDependency(body)
     time.forEach(body)
   }
 }
 
 // Most transactions complete in dependency order. A transaction outside every backward interval
-// (`BackwardStretches`) is in no cycle, and is left out of the graph.
+// (`BackwardIntervals`) is in no cycle, and is left out of the graph.
 //
 // The graph is built in two passes over the dependencies: one counts the edges of each node, and one stores
 // them contiguously. Strongly connected components are found with Tarjan's algorithm, using an explicit
@@ -59,10 +63,10 @@ struct TransactionGraph {
   fileprivate var kinds: [UInt8]
 
   /// - Complexity: O(nodes + dependencies).
-  init(_ source: some DependencySource, within stretches: BackwardStretches) {
+  init(_ source: some DependencySource, within intervals: BackwardIntervals) {
     var counts = [UInt32](repeating: 0, count: source.nodeCount + 1)
     source.forEachDependency {
-      if stretches.areTogether($0.from, $0.to) { counts[Int($0.from) + 1] += 1 }
+      if intervals.areTogether($0.from, $0.to) { counts[Int($0.from) + 1] += 1 }
     }
     for node in 0..<source.nodeCount { counts[node + 1] += counts[node] }
     let edgeCount = Int(counts.last ?? 0)
@@ -70,11 +74,11 @@ struct TransactionGraph {
     var targets = [UInt32](repeating: 0, count: edgeCount)
     var kinds = [UInt8](repeating: 0, count: edgeCount)
     source.forEachDependency { dependency in
-      guard stretches.areTogether(dependency.from, dependency.to) else { return }
-      let place = Int(counts[Int(dependency.from)])
+      guard intervals.areTogether(dependency.from, dependency.to) else { return }
+      let edge = Int(counts[Int(dependency.from)])
       counts[Int(dependency.from)] += 1
-      targets[place] = dependency.to
-      kinds[place] = dependency.kinds.rawValue
+      targets[edge] = dependency.to
+      kinds[edge] = dependency.kinds.rawValue
     }
     self.targets = targets
     self.kinds = kinds
@@ -105,8 +109,8 @@ struct TransactionGraph {
       low[Int(root)] = next
       next += 1
       stack.append(root)
-      while let (node, place) = path.last {
-        let edge = Int(place)
+      while let (node, nextEdge) = path.last {
+        let edge = Int(nextEdge)
         if edge < edges(of: node).upperBound {
           path[path.count - 1].edge += 1
           guard kinds[edge] & allowed.rawValue != 0 else { continue }
@@ -141,7 +145,7 @@ struct TransactionGraph {
 ///
 /// All searches share the same arrays. Each resets only the entries that it set, so it takes time
 /// in proportion to the nodes that it visits.
-struct WaySearch {
+struct PathSearch {
   private static let none = UInt32.max
 
   private let graph: TransactionGraph
@@ -160,7 +164,7 @@ struct WaySearch {
   }
 
   /// Limits the searches to the nodes of one component.
-  mutating func enter(_ component: [UInt32]) {
+  mutating func restrict(to component: [UInt32]) {
     for member in members { areMembers[Int(member)] = false }
     members = component
     for member in members { areMembers[Int(member)] = true }
@@ -186,11 +190,11 @@ struct WaySearch {
     }
     queue.append(start)
     origins[Int(start)] = start
-    var place = 0
-    while place < queue.count, origins[Int(end)] == Self.none, budget > 0 {
+    var head = 0
+    while head < queue.count, origins[Int(end)] == Self.none, budget > 0 {
       budget -= 1
-      let node = queue[place]
-      place += 1
+      let node = queue[head]
+      head += 1
       for edge in graph.edges(of: node) where graph.kinds[edge] & allowed.rawValue != 0 {
         let target = graph.targets[edge]
         guard areMembers[Int(target)], origins[Int(target)] == Self.none else { continue }
@@ -200,14 +204,14 @@ struct WaySearch {
       }
     }
     guard origins[Int(end)] != Self.none else { return nil }
-    var way: [Dependency] = []
+    var path: [Dependency] = []
     var node = end
     while node != start {
       let before = origins[Int(node)]
-      way.append(
+      path.append(
         Dependency(from: before, to: node, kinds: DependencyKinds(rawValue: kinds[Int(node)])))
       node = before
     }
-    return way.reversed()
+    return path.reversed()
   }
 }

@@ -4,7 +4,7 @@
 /// A small history of the kafka workload; operations follow one another unless times are given.
 ///
 /// Clients 0 to 99 use n0, and clients from 100 on use n1.
-final class HistoryBuilder: MadeUpRun {
+final class HistoryBuilder: SyntheticRun {
   typealias Records = [(offset: Int64, value: ValueNumber)]
 
   var history = KafkaHistory()

@@ -3,9 +3,9 @@ import Testing
 
 @testable import Checking
 
-/// What is put into a history is what the checker finds there, in the sizes that are promised.
+/// A kafka history returns what was recorded, and has the documented sizes.
 struct KafkaHistoryTests {
-  @Test func recordsTakeTheSpaceThatIsPromised() {
+  @Test func recordsHaveNoPaddingBeyondTheirDocumentedSizes() {
     #expect(MemoryLayout<KafkaOperation>.stride == 48)
     #expect(MemoryLayout<Exchange>.stride == 16)
     #expect(MemoryLayout<PolledRun>.stride == 12)

@@ -1,0 +1,59 @@
+/// The properties of a run that can give rise to anomalies.
+package struct Circumstances: OptionSet, Sendable {
+  package let rawValue: UInt16
+
+  package init(rawValue: UInt16) { self.rawValue = rawValue }
+
+  // Circumstances that the history shows.
+
+  package static let severalNodes: Circumstances = .init(rawValue: 1 << 0)
+  /// Operations of several clients ran at the same time.
+  package static let overlap: Circumstances = .init(rawValue: 1 << 1)
+  /// Some operations were refused with a definite error.
+  package static let refusals: Circumstances = .init(rawValue: 1 << 2)
+
+  // Circumstances that only the network shows; see `RunConditions`.
+
+  /// Some messages of nodes did not arrive.
+  package static let lostMessages: Circumstances = .init(rawValue: 1 << 3)
+  /// Nodes sent messages to each other.
+  package static let nodeMessages: Circumstances = .init(rawValue: 1 << 4)
+  /// Nodes wrote to a key-value service.
+  package static let services: Circumstances = .init(rawValue: 1 << 5)
+  /// Nodes sent requests to `seq-kv`.
+  package static let sequentialStore: Circumstances = .init(rawValue: 1 << 6)
+  /// Nodes sent requests to `lww-kv`.
+  package static let lastWriteWinsStore: Circumstances = .init(rawValue: 1 << 7)
+  /// The bench killed a node.
+  package static let restarts: Circumstances = .init(rawValue: 1 << 8)
+  /// There were several nodes, and none sent a message to another node or to a service.
+  package static let silence: Circumstances = .init(rawValue: 1 << 9)
+
+  /// What is assumed of a run whose history and network are unknown.
+  package static let all: Circumstances = [
+    .severalNodes, .overlap, .refusals, .lostMessages, .nodeMessages,
+  ]
+}
+
+/// What the judgement of any workload needs to know about a whole history.
+package struct HistorySummary {
+  /// The outcomes of each kind of operation, indexed by the kind's raw value.
+  package let counts: [OperationCounts]
+  /// With several nodes, this assumes that they sent messages and that some were lost.
+  package private(set) var circumstances: Circumstances = []
+
+  /// - Complexity: O(operations).
+  init<Detail>(_ operations: Operations<Detail>) {
+    counts = operations.countsByKind()
+    var latestEnd: Int64 = .min
+    let firstNode: UInt16? = operations.first?.node
+    for operation in operations {
+      if operation.node != firstNode {
+        circumstances.formUnion([.severalNodes, .nodeMessages, .lostMessages])
+      }
+      if operation.invoked < latestEnd { circumstances.insert(.overlap) }
+      latestEnd = max(latestEnd, operation.completed)
+      if operation.outcome == .fail { circumstances.insert(.refusals) }
+    }
+  }
+}

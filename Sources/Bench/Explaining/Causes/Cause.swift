@@ -1,0 +1,59 @@
+import Checking
+
+// A report lists a cause only if the evidence fits it. Each cause states what it requires:
+//
+// - *symptoms*, which one of the reported examples must show, such as a sum that is too low;
+// - *circumstances*, which the run must have had, such as lost messages.
+
+/// A bug that can produce an anomaly, and the evidence that it requires.
+package struct Cause: Sendable {
+  /// A clause, without a capital and a full stop.
+  package let text: String
+  /// The symptoms that an example must show for this to be its cause.
+  let symptoms: Set<Symptom>
+  /// The circumstances without which this cannot be the cause.
+  package let needs: Circumstances
+  /// Whether this cause, where it fits, rules out all that are not conclusive.
+  let isConclusive: Bool
+
+  package init(
+    _ text: String, when symptoms: Set<Symptom> = [], needs: Circumstances = [],
+    isConclusive: Bool = false
+  ) {
+    self.text = text
+    self.symptoms = symptoms
+    self.needs = needs
+    self.isConclusive = isConclusive
+  }
+
+  /// The nodes never communicated, which explains why one lacks what another has.
+  static func silence(when symptoms: Set<Symptom>) -> Cause {
+    Cause(
+      "the nodes sent no messages to each other or to a service, so each knows only the requests "
+        + "of its own clients", when: symptoms, needs: .silence, isConclusive: true)
+  }
+
+  /// A node lost its state when the bench killed it.
+  static func restart(when symptoms: Set<Symptom> = []) -> Cause {
+    Cause(
+      "a node was killed and restarted without the state that it had in memory", when: symptoms,
+      needs: .restarts)
+  }
+
+  /// An update was still spreading when the final reads began.
+  static func shortRecovery(when symptoms: Set<Symptom>) -> Cause {
+    Cause(
+      "the read came before the nodes had had time to converge (try a longer --recovery)",
+      when: symptoms.union([.soonAfterWrite]), needs: .severalNodes)
+  }
+}
+
+extension [Cause] {
+  /// The causes that fit one example.
+  func fitting(_ symptoms: Set<Symptom>, in circumstances: Circumstances) -> [Cause] {
+    let fitting: [Cause] = filter {
+      symptoms.isSuperset(of: $0.symptoms) && circumstances.isSuperset(of: $0.needs)
+    }
+    return fitting.first(where: \.isConclusive).map { [$0] } ?? fitting
+  }
+}

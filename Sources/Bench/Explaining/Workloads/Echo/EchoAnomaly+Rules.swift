@@ -1,0 +1,38 @@
+import Checking
+
+extension EchoAnomaly: AnomalyKind {
+  package var consequence: AnomalyConsequence { .invalid }
+
+  package var needsFinalRead: Bool { self == .noEcho }
+
+  package var rule: String {
+    switch self {
+    case .wrongEcho: "A reply carries the value that its request asked to be echoed."
+    case .noEcho: "Every request is answered with the value that it asked to be echoed."
+    }
+  }
+
+  package var causes: [Cause] {
+    switch self {
+    case .wrongEcho:
+      [
+        Cause(
+          "concurrent requests share a variable, so one is answered with another's value",
+          when: [.misplaced, .concurrent]),
+        Cause("the node answers with the value of an earlier request", when: [.stale]),
+        Cause("the echo field of the request is not copied to the reply", when: [.placeholder]),
+        Cause("the node changes the value, or replaces it with its own", when: [.malformed]),
+      ]
+    case .noEcho:
+      [
+        Cause("the node refuses the request with an error", when: [.refused]),
+        Cause(
+          "the node replies with an indefinite error, or with a body that is not a valid echo_ok",
+          when: [.wrongReply]),
+        Cause(
+          "the node has stopped, or its reply is not flushed, comes after 5 s or lacks in_reply_to",
+          when: [.unanswered]),
+      ]
+    }
+  }
+}

@@ -1,0 +1,149 @@
+import Checking
+
+extension KafkaAnomaly {
+  package var causes: [Cause] {
+    switch self {
+    case .duplicate: Self.duplicateCauses
+    case .inconsistentOffsets: Self.conflictCauses
+    case .lostWrite: Self.lossCauses
+    case .unseen:
+      [
+        Cause("the node stopped answering polls", when: [.unanswered], isConclusive: true),
+        Cause("the record is acknowledged but not stored"),
+        Cause("polls stop before the end of the log"), .restart(),
+      ]
+    case .pollSkip:
+      [
+        Cause(
+          "the node refused a commit, so the client moved on but its poll does not count: never "
+            + "refuse commit_offsets", when: [.refused], isConclusive: true),
+        Cause("a poll starts above the requested offset", when: [.sequential]),
+      ] + Self.gapCauses
+    case .intPollSkip:
+      [Cause("polls drop records from the middle of a reply", when: [.sequential])] + Self.gapCauses
+    case .nonmonotonicPoll:
+      [
+        Cause(
+          "a poll starts one record below the requested offset, for example at the committed offset",
+          when: [.repeated], isConclusive: true),
+        Cause(
+          "a poll starts at the beginning of the log instead of at the requested offset",
+          when: [.first], isConclusive: true),
+        Cause("a poll starts below the requested offset"),
+      ]
+    case .intNonmonotonicPoll:
+      [
+        Cause(
+          "a reply is merged from sources that overlap, such as a cache and a store",
+          when: [.repeated], isConclusive: true),
+        Cause(
+          "offsets are sorted as strings, so that 10 comes before 2", when: [.textOrder],
+          isConclusive: true),
+        Cause(
+          "records are not sorted by offset: they come from a hash table, or in order of arrival"),
+      ]
+    case .nonmonotonicSend:
+      [
+        Cause("the offsets of a key do not come from one counter that only increases"),
+        Cause("concurrent sends write an older value back to the counter", needs: .overlap),
+        .restart(),
+      ]
+    case .abortedRead:
+      [
+        Cause(
+          "the node stores a send and also refuses it: if the outcome is uncertain, reply with an "
+            + "indefinite error (0 or 13) or not at all")
+      ]
+    case .realtimeCycle:
+      [Cause("the node returns records of another key, or records left by an earlier run")]
+    case .realtimeWriteCycle:
+      [
+        Cause(
+          "a node assigns an offset before it has learned of another node's higher one",
+          when: [.acrossNodes]),
+        Cause("an offset that was left unused is assigned later"),
+      ]
+    case .noWriter:
+      [
+        Cause("polls return a default value for an offset without a record", when: [.placeholder]),
+        Cause("the node changes or wraps the message before it returns it", when: [.malformed]),
+        Cause(
+          "the node returns a record of another key, or another number in place of the message",
+          when: [.misplaced]),
+      ]
+    case .emptyList:
+      [
+        Cause(
+          "every requested key gets a list, even if it has no records: reply with "
+            + "{\"msgs\":{}} instead of {\"msgs\":{\"k\":[]}}")
+      ]
+    case .earlierRecords:
+      [
+        Cause(
+          "the node keeps its records in a directory that an earlier run has used: give each run "
+            + "an empty one")
+      ]
+    }
+  }
+
+  private static let duplicateCauses: [Cause] = [
+    Cause("one send is appended twice", when: [.storedTwice]),
+    Cause(
+      "a write to a service is retried although it had succeeded", when: [.storedTwice],
+      needs: .services),
+    Cause(
+      "a record that arrives twice from another node is stored both times", when: [.storedTwice],
+      needs: .nodeMessages),
+    Cause(
+      "each node stores the record at its own next offset instead of the one that was assigned",
+      when: [.moved, .acrossNodes]),
+    Cause(
+      "the offset is chosen and the record is stored in separate steps, with another send in "
+        + "between: do both under one lock", when: [.moved, .concurrent]),
+    Cause(
+      "sends and polls compute offsets differently, or records move within the log",
+      when: [.moved, .oneNode]),
+  ]
+
+  private static let conflictCauses: [Cause] = [
+    .silence(when: [.acrossNodes]),
+    Cause(
+      "concurrent sends take the same next offset, because it is read and incremented without a "
+        + "lock", when: [.acknowledged, .concurrent, .oneNode]),
+    Cause(
+      "the next offset is read from a service and written back without a compare-and-set",
+      when: [.acknowledged, .concurrent], needs: .services),
+    Cause(
+      "the next offset is read from seq-kv, which may return an old value",
+      when: [.acknowledged, .acrossNodes], needs: .sequentialStore),
+    Cause("each node assigns offsets on its own", when: [.acrossNodes]),
+    Cause(
+      "the next offset is not incremented after a send, or is set back",
+      when: [.acknowledged, .oneNode]),
+    Cause("a stored record is overwritten", when: [.replaced]), .restart(),
+  ]
+
+  private static let lossCauses: [Cause] = [
+    Cause("the record is acknowledged but not stored"),
+    Cause("a concurrent send overwrites the log that held it", when: [.concurrent]),
+    Cause("polls skip the first record of a log", when: [.first]),
+    Cause("polls leave the record out"),
+    Cause(
+      "the message that carried the record was lost and not sent again", needs: .lostMessages),
+    .restart(),
+  ]
+
+  /// The causes of a poll that skips an existing record.
+  private static let gapCauses: [Cause] = [
+    Cause(
+      "a send is assigned an offset below one that a poll has already returned", when: [.late],
+      isConclusive: true),
+    Cause(
+      "a record becomes visible while one with a lower offset is still being stored: end each poll "
+        + "at the first missing offset", when: [.concurrent]),
+    Cause(
+      "the node polls its own copy, which lacks a record of another node: end each poll at the "
+        + "first missing offset", when: [.acrossNodes]),
+    Cause("a record is acknowledged before polls can see it", when: [.sequential]),
+  ]
+}
