@@ -27,7 +27,7 @@ import Testing
       log: text)
     let log = try #require(run.log)
     #expect(
-      log.nodes == ["n0", "n1"] && log.availability == "total" && log.workload == .txnRWRegister)
+      log.nodes == ["n0", "n1"] && log.availability == .total && log.workload == .txnRWRegister)
     #expect(log.models == ["read-committed", "snapshot-isolation"])
     _ = run.judge()
     #expect(run.guessedModel == nil)

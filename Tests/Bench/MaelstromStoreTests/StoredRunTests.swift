@@ -296,6 +296,19 @@ import Testing
     #expect(VerdictComparison(run.judge(), run).verdict == .invalid)
   }
 
+  @Test(arguments: [
+    (" :availability :total\n", "{:valid? false}", "100 %"),
+    (" :availability 0.9\n", "{:valid? false}", "90.00 %"),
+    (nil, "{:availability {:valid? false}, :valid? false}", "more"),
+  ])
+  func lowAvailabilityMakesARunInvalid(log: String?, results: String, required: String) throws {
+    let writer = try StoreWriter(.echo(1), .echo(2, type: "info", error: ":net-timeout"))
+    let run = try writer.read(results: results, log: log)
+    let comparison = VerdictComparison(run.judge(), run)
+    let reason = "50.00 % of the operations succeeded, but --availability requires \(required)."
+    #expect(comparison.verdict == .invalid && comparison.reasons == [reason])
+  }
+
   @Test func anExceptionThatIsNoEDNDoesNotSpoilItsLine() throws {
     var odd = StoreWriter.Operation.echo(2)
     odd.options = ", :exception {:my key 1"

@@ -14,8 +14,6 @@ struct StoreExplanation {
   let run: StoredRun
   /// Problems that are independent of the workload.
   let diagnostics: [Anomaly]
-  /// The checker's findings for the workload.
-  let judgement: Judgement
   let comparison: VerdictComparison
   let faults: [InjectedFault]
   /// By node, the last lines on stderr.
@@ -32,7 +30,6 @@ struct StoreExplanation {
     ).review(
       &judgement, faults: faults, hasLosses: !messages.haveAllArrived,
       isSilent: messages.areNone && !run.isUnfinished)
-    self.judgement = judgement
     comparison = VerdictComparison(judgement, run)
     stderrTail = run.nodesToHear.prefix(Self.nodeCountTold).compactMap { node in
       let lines = run.lastLines(of: node, countMax: Self.lineCountTold)
@@ -80,15 +77,10 @@ struct StoreExplanation {
 
   /// The reasons for the verdict, and Maelstrom's verdict if it differs.
   var sentences: [String] {
-    var sentences = comparison.reasons
-    if !comparison.areEqual { sentences.append(comparison.maelstrom) }
-    if comparison.anomalies.count == judgement.anomalies.count,
-      let beyond: String = judgement.beyondSentence
-    {
-      sentences.append(beyond)
-    }
-    if let remark: String = comparison.modelRemark { sentences.append(remark) }
-    sentences += run.fileProblems
-    return sentences
+    let remarks: [String?] = [
+      comparison.areEqual ? nil : comparison.maelstrom, comparison.outcome.remark,
+      comparison.modelRemark,
+    ]
+    return comparison.reasons + remarks.compactMap(\.self) + run.fileProblems
   }
 }

@@ -1,98 +1,83 @@
 import Checking
+import Cluster
 import Driving
 import Explaining
 import Platform
 
 /// The verdict on a stored run, compared with Maelstrom's.
 struct VerdictComparison: Sendable {
-  /// The verdict on everything that Maelstrom judges: the workload, whether each kind of operation
-  /// succeeded, and the requested availability.
-  private(set) var verdict: Verdict
-  /// Why the verdict is not `valid`, a sentence each.
-  private(set) var reasons: [String]
+  let outcome: RunVerdict
   /// The anomalies of the workload, without those that gaps in the history could have produced.
-  private(set) var anomalies: [Anomaly]
+  let anomalies: [Anomaly]
   /// Maelstrom's verdict in words.
   private(set) var maelstrom: String = ""
   /// Whether Maelstrom's verdict is the same.
   private(set) var areEqual: Bool = false
-  /// A remark if the consistency model was guessed.
-  private(set) var modelRemark: String?
+  /// A remark if the consistency model was inferred.
+  let modelRemark: String?
+
+  var verdict: Verdict { outcome.verdict }
+  var reasons: [String] { outcome.reasons }
 
   init(_ judgement: Judgement, _ run: StoredRun) {
-    verdict = judgement.verdict
-    reasons = run.hasBegun ? judgement.reasons : ["The test did not begin."]
-    anomalies = judgement.anomalies
-    if !run.hasBegun { verdict = .unknown }
-    if run.damage.isEmpty { checkAvailability(judgement, run) } else { discountDamage(run) }
-    if let model: ConsistencyModel = run.guessedModel { noteGuess(of: model, run) }
+    var evidence: RunVerdict.Evidence = RunVerdict.Evidence(
+      gaps: (run.hasBegun ? [] : ["The test did not begin."]) + run.damage.sentences,
+      doubt: Self.doubt(about: run))
     for (node, _) in run.log?.ended ?? [] {
-      verdict = .invalid
-      reasons.append("\(PrintableText.of(node)) exited before the test ended.")
+      evidence.violations.add(.exited, of: PrintableText.of(node), time: 0)
     }
-    if verdict == .valid, let doubt: String = Self.doubt(about: run) {
-      verdict = .unknown
-      reasons.append(doubt)
+    if run.damage.isEmpty, !run.isUnfinished {
+      evidence.availability = run.log?.availability
+      evidence.hasFailedAvailability = run.verdict?.otherFaults.contains("availability") ?? false
     }
+    let check: Judgement = evidence.gaps.isEmpty ? judgement : Self.certainPart(of: judgement, run)
+    outcome = RunVerdict(check, evidence)
+    anomalies = check.anomalies
+    modelRemark = run.guessedModel.map { Self.remark(on: $0, run) }
     maelstrom = compare(with: run)
   }
 
-  // MARK: The verdict
+  // MARK: Evidence
 
-  private mutating func checkAvailability(_ judgement: Judgement, _ run: StoredRun) {
-    guard !run.isUnfinished else { return }
-    let requested: String? = run.log?.availability
-    let isTooLow: Bool =
-      requested.map { judgement.okFraction < ($0 == "total" ? 1 : Double($0) ?? 0) }
-      ?? run.verdict?.otherFaults.contains("availability") ?? false
-    guard isTooLow else { return }
-    verdict = .invalid
-    let value: String = requested.map { " \(PrintableText.of($0, byteCountMax: 40))" } ?? ""
-    reasons.append("Fewer operations succeeded than --availability\(value) asks for.")
-  }
-
-  /// A damaged history is never valid.
-  ///
-  /// It is invalid only if the damage cannot be the reason.
-  private mutating func discountDamage(_ run: StoredRun) {
-    let theirs: Verdict? = run.verdict.map { Verdict($0.workload ?? $0.overall) }
-    let isDoubtful: Bool = run.damage.hasGaps ? theirs != .invalid : theirs == .valid
-    if isDoubtful {
+  /// Reduces the judgement of an incomplete history to the violations that its gaps cannot have produced.
+  private static func certainPart(of judgement: Judgement, _ run: StoredRun) -> Judgement {
+    var anomalies: [Anomaly] = judgement.anomalies
+    let theirs: Verdict? = run.verdict.map { $0.workload ?? $0.overall }
+    if run.damage.hasGaps ? theirs != .invalid : theirs == .valid {
       anomalies = []
     } else if run.damage.hasGaps {
-      // Only what Maelstrom confirms is kept. Some of its checkers do not name their anomalies.
+      // Only what Maelstrom confirms remains. Some of its checkers do not name their anomalies.
       let names: [String] = run.verdict?.anomalies ?? []
       anomalies.removeAll {
         $0.consequence != .invalid || !names.isEmpty && !names.contains($0.kind.rawValue)
       }
     }
-    let violations: [Anomaly] = anomalies.filter { $0.consequence == .invalid }
-    let list: String = violations.map { "\($0.kind.rawValue) (\($0.count))" }.joined(
-      separator: ", ")
-    verdict = violations.isEmpty ? .unknown : .invalid
-    reasons = violations.isEmpty ? [] : ["Rules were broken: \(list)."]
-    reasons += run.damage.sentences
+    var certain: Judgement = Judgement(
+      anomalies: anomalies.filter { $0.consequence == .invalid }, counts: [], names: [])
+    certain.anomalies = anomalies
+    return certain
   }
 
-  private mutating func noteGuess(of model: ConsistencyModel, _ run: StoredRun) {
+  private static func remark(on model: ConsistencyModel, _ run: StoredRun) -> String {
     let names: [String] = run.log?.models ?? []
     let problem: String =
       names.isEmpty
       ? "The requested consistency model is not known"
         + (run.log == nil ? " without jepsen.log" : "")
       : "The consistency model \(PrintableText.of(names.joined(separator: ", "), byteCountMax: 100)) is not known"
-    modelRemark =
+    return
       "\(problem), so the run was judged as \(model.rawValue). --consistency-models sets the model."
-    if verdict == .valid, model != .strictSerializable, run.verdict?.workload != "true" {
-      verdict = .unknown
-      reasons.append("The run is \(model.rawValue), and violates the stronger models.")
-    }
   }
 
   /// Returns the reason why a run without anomalies cannot be called valid, if there is one.
   private static func doubt(about run: StoredRun) -> String? {
+    if let model: ConsistencyModel = run.guessedModel, model != .strictSerializable,
+      run.verdict?.workload != .valid
+    {
+      return "The run is \(model.rawValue), and violates the stronger models."
+    }
     if let theirs: MaelstromVerdict = run.verdict {
-      return Verdict(theirs.overall) == .invalid
+      return theirs.overall == .invalid
         ? "No violation was found in the history, but Maelstrom found one." : nil
     }
     if run.isVerdictUnreadable { return "No violation was found, but results.edn is unreadable." }
@@ -118,7 +103,7 @@ struct VerdictComparison: Sendable {
         ? "Maelstrom has no verdict: the run was interrupted, or is still in progress."
         : "Maelstrom has no verdict: its analysis was interrupted, or is still in progress."
     }
-    let overall: Verdict = Verdict(theirs.overall)
+    let overall: Verdict = theirs.overall
     if overall == .unknown, !theirs.failures.isEmpty { return Self.describeFailure(theirs, run) }
     if overall == verdict {
       areEqual = true
@@ -137,10 +122,10 @@ struct VerdictComparison: Sendable {
       text += ": \(failure.reason)\(failure.reason.hasSuffix(".") ? "" : ".")"
       text += cause(of: failure, run.workload).map { " \($0)" } ?? ""
     }
-    if let workload: String = theirs.workload,
+    if let workload: Verdict = theirs.workload,
       !theirs.failures.contains(where: { $0.part == "workload" })
     {
-      text += " Its checker of the workload says \(Verdict(workload).rawValue)."
+      text += " Its checker of the workload says \(workload.rawValue)."
     }
     return text
   }
@@ -167,12 +152,5 @@ struct VerdictComparison: Sendable {
       return "Its checker needs memory for each offset up to the highest, and for each operation."
     }
     return nil
-  }
-}
-
-extension Verdict {
-  /// Creates the verdict for a value of `:valid?`.
-  init(_ word: String) {
-    self = word == "true" ? .valid : word == "false" ? .invalid : .unknown
   }
 }

@@ -45,8 +45,8 @@ enum JSONResult {
 extension JSONEmitter {
   fileprivate mutating func append(_ judgement: RunJudgement) {
     member("verdict", judgement.verdict.rawValue)
-    member("verdict_of_maelstrom", judgement.verdictOfMaelstrom.rawValue)
-    member("beyond_maelstrom", judgement.toleratedViolations.map(\.name))
+    member("verdict_of_maelstrom", judgement.outcome.verdictOfMaelstrom.rawValue)
+    member("beyond_maelstrom", judgement.outcome.toleratedNames)
     member("reasons", judgement.reasons)
     member("warnings", [judgement.overload].compactMap(\.self) + judgement.warnings)
     object("workload_figures") { emitter in

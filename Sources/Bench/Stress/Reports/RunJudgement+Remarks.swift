@@ -3,48 +3,9 @@ import Checking
 import Cluster
 import Driving
 
-// What a reader needs to know beside the verdict: violations that Maelstrom tolerates, and circumstances
-// that distorted the run.
+// The circumstances that distorted a run.
 
 extension RunJudgement {
-  // MARK: Tolerated violations
-
-  /// The protocol violations that Maelstrom tolerates although no correct node commits them.
-  var toleratedProtocolViolations: [ProtocolViolationKind] {
-    result.faults.kinds.filter(\.isToleratedViolation)
-  }
-
-  /// The names of all tolerated violations, with their counts.
-  var toleratedViolations: [(name: String, count: Int)] {
-    check.beyond.map { ($0.kind.rawValue, $0.count) }
-      + toleratedProtocolViolations.map { ($0.name, result.faults.count(of: $0)) }
-  }
-
-  /// Describes the tolerated violations; `nil` if there are none.
-  var toleratedSentences: String? {
-    guard !toleratedViolations.isEmpty else { return nil }
-    let list: String = toleratedViolations.map { "\($0.name) (\($0.count))" }.joined(
-      separator: ", ")
-    var text: String = "Maelstrom lets this pass, and no correct node does it: \(list)."
-    let malformedCount: Int = result.faults.count(of: .malformedReply)
-    if malformedCount > 0 {
-      text +=
-        malformedCount == 1
-        ? " 1 reply was malformed" : " \(Quantity.grouped(malformedCount)) replies were malformed"
-      // Maelstrom accepts such a kind if it succeeds in the final phase.
-      for tally in result.figures.occurred where tally.counts.ok == 0 {
-        text += "; no \(tally.name) of the load succeeded"
-      }
-      text += "."
-    }
-    if toleratedProtocolViolations.contains(.earlyMessage) {
-      text += " An early message does break a Maelstrom run in which the peer starts late."
-    }
-    return text
-  }
-
-  // MARK: Circumstances
-
   /// Sentences on what distorted the run.
   ///
   /// They do not change the verdict.

@@ -3,20 +3,13 @@ import Checking
 import Cluster
 import Driving
 
-/// A run with its verdict, which combines the checker's verdict, protocol violations and `--assert`
-/// conditions.
+/// A run of the bench with its verdict and the results of its `--assert` conditions.
 struct RunJudgement: Sendable {
   let result: RunResult
   let check: Judgement
   /// The number of operations checked, including those of the final phase.
   let operationCount: Int
-  let verdictOfMaelstrom: Verdict
-  /// Maelstrom's verdict, except that a strict run also fails for anomalies that Maelstrom accepts.
-  private(set) var verdict: Verdict
-  /// Why the verdict is not `valid`, a plain sentence each.
-  private(set) var reasons: [String]
-  /// What Maelstrom accepts although no correct node does it; a strict run has it among the reasons instead.
-  private(set) var remark: String?
+  let outcome: RunVerdict
   /// How the two JSON parsers differed on a reply, if they did.
   var disagreement: String?
   /// Errors and timeouts.
@@ -41,20 +34,22 @@ struct RunJudgement: Sendable {
     self.operationCount = operationCount
     self.analysisSeconds = analysisSeconds
     disagreement = result.secondReading.disagreement
-    (verdict, reasons) = Self.combine(check, result.options.availability, result.faults)
-    verdictOfMaelstrom = verdict
+    var evidence: RunVerdict.Evidence = RunVerdict.Evidence(
+      violations: result.faults, availability: result.options.availability,
+      kindsWithoutSuccess: result.figures.occurred.filter { $0.counts.ok == 0 }.map(\.name),
+      isStrict: result.options.isStrict)
     if let limit: PhaseLimit = result.expiredPhase {
-      reasons.append(
-        "\(limit.name) was stopped at its limit of \(Quantity.duration(limit.nanoseconds)).")
+      evidence.gaps = [
+        "\(limit.name) was stopped at its limit of \(Quantity.duration(limit.nanoseconds))."
+      ]
     }
-    guard let beyond = toleratedSentences else { return }
-    if result.options.isStrict {
-      verdict = .invalid
-      reasons.append(beyond)
-    } else {
-      remark = "\(beyond) With --strict it counts."
-    }
+    outcome = RunVerdict(check, evidence)
   }
+
+  var verdict: Verdict { outcome.verdict }
+  var reasons: [String] { outcome.reasons }
+  /// The violations that Maelstrom tolerates; a strict run has them among the reasons instead.
+  var remark: String? { outcome.remark.map { "\($0) --strict makes such a run invalid." } }
 
   var conditions: [Condition] {
     result.options.assertions.map { Condition(assertion: $0, value: value(of: $0.metric)) }
@@ -95,40 +90,6 @@ struct RunJudgement: Sendable {
 
   var isSuccess: Bool { exitStatus == StressCommand.Status.valid }
 
-  /// Combines the checker's verdict with the availability requirement and the protocol violations.
-  ///
-  /// A node that exited early always fails Maelstrom's test. The output of a muted node was not read to the
-  /// end, so the run cannot be called valid.
-  private static func combine(
-    _ check: Judgement, _ availability: Availability?, _ faults: ProtocolViolations
-  ) -> (verdict: Verdict, reasons: [String]) {
-    var check = check
-    for kind in faults.kinds where kind.consequence == .leavesVerdictOpen {
-      check.endAnalysis(because: kind.rule)
-    }
-    var verdict = check.verdict
-    var reasons = check.reasons
-    if let availability, !availability.holds(check.okFraction) {
-      verdict = .invalid
-      reasons.append(
-        "\(Quantity.share(check.okFraction)) of the operations succeeded, and \(availability.text) "
-          + "was asked for.")
-    }
-    if faults.contain(.mutesNode) {
-      verdict = .invalid
-      let kinds: [String] = faults.kinds.filter { $0.consequence == .mutesNode }.map(\.name)
-      reasons.append(
-        "Maelstrom would lose contact with \(faults.names(causing: .mutesNode)): "
-          + "\(kinds.joined(separator: ", ")).")
-    }
-    if faults.contain(.failsTest) {
-      verdict = .invalid
-      reasons.append(
-        "\(faults.names(causing: .failsTest)) ended before the test did, or did not come back.")
-    }
-    return (verdict, reasons)
-  }
-
   private func value(of metric: Assertion.Metric) -> Double? {
     let figures = result.figures
     let hasOperations = figures.operationCount > 0
@@ -147,40 +108,6 @@ struct RunJudgement: Sendable {
       guard result.faults.count(of: .notPaused) == 0 else { return nil }
       return result.usage.peakMemoryByteCount.map { Double($0) }
     }
-  }
-}
-
-extension Judgement {
-  /// Names the anomalies that Maelstrom accepts although no correct node has them, if there are any.
-  var beyondSentence: String? {
-    let list = beyond.map { "\($0.kind.rawValue) (\($0.count))" }.joined(separator: ", ")
-    return list.isEmpty ? nil : "Maelstrom lets this pass, and no correct node does it: \(list)."
-  }
-}
-
-extension Verdict {
-  var exitStatus: Int32 {
-    switch self {
-    case .valid: StressCommand.Status.valid
-    case .invalid: StressCommand.Status.invalid
-    case .unknown: StressCommand.Status.unknown
-    }
-  }
-}
-
-extension Availability {
-  fileprivate var text: String {
-    switch self {
-    case .total: "total availability"
-    case .share(let least): "an availability of \(Quantity.share(least))"
-    }
-  }
-}
-
-extension ProtocolViolations {
-  /// The names of the nodes whose retained violations have this consequence.
-  fileprivate func names(causing consequence: ProtocolViolationKind.Consequence) -> String {
-    kept.filter { $0.kind.consequence == consequence }.map(\.node).distinct.joined(separator: ", ")
   }
 }
 

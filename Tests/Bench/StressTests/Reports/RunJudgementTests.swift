@@ -121,7 +121,7 @@ import Testing
       counts: [OperationCounts(ok: 1)], names: ["read"])
     let judgement = run.judgement
     #expect(judgement.verdict == verdict && judgement.exitStatus == status)
-    #expect(judgement.verdictOfMaelstrom == (kind == .lost ? .invalid : .valid))
+    #expect(judgement.outcome.verdictOfMaelstrom == (kind == .lost ? .invalid : .valid))
     #expect((judgement.remark != nil) == (kind == .repeated && !isStrict))
     #expect(
       judgement.headline

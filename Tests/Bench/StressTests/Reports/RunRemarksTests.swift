@@ -40,7 +40,7 @@ import Testing
       run.figures.record(2, outcome: .info, nanoseconds: 1, at: 1)
       run.faults.add(.malformedReply, of: "n0", time: 0)
     }
-    let sentence = "24 replies were malformed; no assign of the load succeeded."
+    let sentence = "24 replies were malformed; no assign succeeded during the load."
     #expect(run.judgement.remark?.contains(sentence) == true)
   }
 

@@ -1,3 +1,4 @@
+import Checking
 import MaelstromStore
 import Platform
 
@@ -14,10 +15,10 @@ struct MaelstromVerdict {
     let reason: String
   }
 
-  /// The verdict on the whole run: `true`, `false` or `unknown`.
-  private(set) var overall = "unknown"
-  /// The verdict of the workload's checker: `true`, `false` or `unknown`.
-  private(set) var workload: String?
+  /// The verdict on the whole run.
+  private(set) var overall: Verdict = .unknown
+  /// The verdict of the workload's checker.
+  private(set) var workload: Verdict?
   /// The other checkers that found the run invalid, such as `stats` and `availability`.
   private(set) var otherFaults: [String] = []
   /// The names of the anomalies that the workload's checker found.
@@ -35,7 +36,7 @@ struct MaelstromVerdict {
       let value = try scanner.skipValue()
       switch name {
       case "valid?":
-        overall = Self.text(value, text)
+        overall = Self.verdict(value, text)
         hasVerdict = true
       case "error": failures.append(Failure(part: "", reason: Self.reason(value, text)))
       default: try readPart(name, text.extracting(value))
@@ -53,9 +54,9 @@ struct MaelstromVerdict {
       let value = try scanner.skipValue()
       switch name {
       case "valid?":
-        let verdict = Self.text(value, text)
+        let verdict = Self.verdict(value, text)
         if part == "workload" { workload = verdict }
-        if part != "workload", verdict == "false" { otherFaults.append(PrintableText.of(part)) }
+        if part != "workload", verdict == .invalid { otherFaults.append(PrintableText.of(part)) }
       case "error": failures.append(Failure(part: part, reason: Self.reason(value, text)))
       case "count" where part == "stats": operationCount = Int(Self.text(value, text))
       case "anomaly-types", "bad-error-types":
@@ -110,6 +111,12 @@ struct MaelstromVerdict {
       return messages
     }
     return messages
+  }
+
+  /// Converts a value of `:valid?`.
+  private static func verdict(_ range: Range<Int>, _ text: RawSpan) -> Verdict {
+    let word: String = Self.text(range, text)
+    return word == "true" ? .valid : word == "false" ? .invalid : .unknown
   }
 
   private static func text(_ range: Range<Int>, _ text: RawSpan) -> String {

@@ -17,8 +17,8 @@ struct RunLog: Sendable {
   private(set) var concurrency: Int?
   /// The names of the consistency models that were requested.
   private(set) var models: [String] = []
-  /// The value of `--availability`: `total`, or a fraction.
-  private(set) var availability: String?
+  /// The value of `--availability`.
+  private(set) var availability: Availability?
   /// The nodes' names, in the order in which workers are assigned to them.
   private(set) var nodes: [String] = []
   /// The nodes that exited before the test ended, with their exit statuses.
@@ -80,7 +80,9 @@ struct RunLog: Sendable {
     if let count: Int = values["concurrency"]?.first.flatMap({ Int($0) }), count > 0 {
       concurrency = count
     }
-    if let value: String = values["availability"]?.first, value != "nil" { availability = value }
+    if let value: String = values["availability"]?.first, value != "nil" {
+      availability = value == "total" ? .total : .share(Double(value) ?? 0)
+    }
     models = values["consistency-models"]?.filter { $0 != "nil" } ?? models
     nodes = values["nodes"] ?? nodes
   }

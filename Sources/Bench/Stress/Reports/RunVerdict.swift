@@ -1,0 +1,133 @@
+import Checking
+import Cluster
+import Driving
+import Explaining
+
+/// The verdict on a whole run, whether the bench drove it or Maelstrom stored it.
+///
+/// It starts from the checker's verdict and applies these rules in order:
+///
+/// 1. *Unknown* if a protocol violation makes Maelstrom's checker fail.
+/// 2. *Invalid* if the availability is too low, if Maelstrom would stop reading a node, or if a node exited.
+/// 3. *Unknown* instead of valid if the record of the run is incomplete or in doubt.
+/// 4. *Invalid* in a strict run if it has a violation that Maelstrom tolerates.
+struct RunVerdict: Sendable {
+  /// What is known about a run besides the checker's judgement.
+  struct Evidence {
+    var violations: ProtocolViolations = ProtocolViolations()
+    /// The required availability, if there is one and it is known.
+    var availability: Availability?
+    /// Whether Maelstrom found the availability too low; this counts if the requirement is not known.
+    var hasFailedAvailability: Bool = false
+    /// Why the record of the run is incomplete, one sentence each.
+    var gaps: [String] = []
+    /// Why the run cannot be called valid even if no rule is broken.
+    var doubt: String?
+    /// The kinds of operations that never succeeded before the final phase.
+    var kindsWithoutSuccess: [String] = []
+    /// Whether the violations that Maelstrom tolerates make the run invalid.
+    var isStrict: Bool = false
+  }
+
+  let verdict: Verdict
+  /// The verdict without the last rule.
+  let verdictOfMaelstrom: Verdict
+  /// Why the verdict is not `valid`, one sentence each.
+  let reasons: [String]
+  /// The names of the violations that Maelstrom tolerates, although no correct node commits them.
+  let toleratedNames: [String]
+  /// A description of those violations; `nil` if there are none, or if they are among the reasons.
+  let remark: String?
+
+  init(_ check: Judgement, _ evidence: Evidence) {
+    let violations: ProtocolViolations = evidence.violations
+    var check: Judgement = check
+    for kind in violations.kinds where kind.consequence == .leavesVerdictOpen {
+      check.endAnalysis(because: kind.rule)
+    }
+    let failures: [String] = [
+      evidence.lowAvailability(check.okFraction), violations.mutedNodes, violations.exitedNodes,
+    ].compactMap(\.self)
+    var verdict: Verdict = failures.isEmpty ? check.verdict : .invalid
+    var reasons: [String] = check.reasons + failures + evidence.gaps
+    if verdict == .valid, !evidence.gaps.isEmpty { verdict = .unknown }
+    if verdict == .valid, let doubt: String = evidence.doubt {
+      verdict = .unknown
+      reasons.append(doubt)
+    }
+    let tolerated: [(name: String, count: Int)] =
+      check.beyond.map { ($0.kind.rawValue, $0.count) }
+      + violations.kinds.filter(\.isToleratedViolation).map { ($0.name, violations.count(of: $0)) }
+    let description: String? = tolerated.isEmpty ? nil : evidence.describe(tolerated)
+    verdictOfMaelstrom = verdict
+    if evidence.isStrict, let description {
+      verdict = .invalid
+      reasons.append(description)
+    }
+    self.verdict = verdict
+    self.reasons = reasons
+    toleratedNames = tolerated.map(\.name)
+    remark = evidence.isStrict ? nil : description
+  }
+}
+
+extension RunVerdict.Evidence {
+  /// Returns a reason if the share of successful operations is below the requirement.
+  fileprivate func lowAvailability(_ share: Double) -> String? {
+    guard availability.map({ !$0.holds(share) }) ?? hasFailedAvailability else { return nil }
+    let required: String =
+      switch availability {
+      case .total: Quantity.share(1)
+      case .share(let minimum): Quantity.share(minimum)
+      case nil: "more"
+      }
+    return
+      "\(Quantity.share(share)) of the operations succeeded, but --availability requires \(required)."
+  }
+
+  fileprivate func describe(_ tolerated: [(name: String, count: Int)]) -> String {
+    let list: String = tolerated.map { "\($0.name) (\($0.count))" }.joined(separator: ", ")
+    var text: String = "Maelstrom tolerates this, but no correct node does it: \(list)."
+    let count: Int = violations.count(of: .malformedReply)
+    if count > 0 {
+      text += count == 1 ? " 1 reply was" : " \(Quantity.grouped(count)) replies were"
+      // Maelstrom accepts such a kind if it succeeds in the final phase.
+      let kinds: [String] = kindsWithoutSuccess.map { "; no \($0) succeeded during the load" }
+      text += " malformed\(kinds.joined())."
+    }
+    if violations.count(of: .earlyMessage) > 0 {
+      text += " An early message does break a Maelstrom run in which the peer starts late."
+    }
+    return text
+  }
+}
+
+extension ProtocolViolations {
+  fileprivate var mutedNodes: String? {
+    guard contain(.mutesNode) else { return nil }
+    let names: [String] = kinds.filter { $0.consequence == .mutesNode }.map(\.name)
+    return
+      "Maelstrom would lose contact with \(nodes(.mutesNode)): \(names.joined(separator: ", "))."
+  }
+
+  fileprivate var exitedNodes: String? {
+    guard contain(.failsTest) else { return nil }
+    let alternative: String = count(of: .notInitialized) > 0 ? ", or failed to restart" : ""
+    return "\(nodes(.failsTest)) exited before the test ended\(alternative)."
+  }
+
+  /// The names of the nodes whose retained violations have this consequence.
+  private func nodes(_ consequence: ProtocolViolationKind.Consequence) -> String {
+    kept.filter { $0.kind.consequence == consequence }.map(\.node).distinct.joined(separator: ", ")
+  }
+}
+
+extension Verdict {
+  var exitStatus: Int32 {
+    switch self {
+    case .valid: StressCommand.Status.valid
+    case .invalid: StressCommand.Status.invalid
+    case .unknown: StressCommand.Status.unknown
+    }
+  }
+}
