@@ -5,7 +5,7 @@ import Testing
 @testable import MaelstromStore
 @testable import Stress
 
-/// Runs whose files are incomplete: never valid, and never an accusation of a correct node.
+/// Runs whose files are incomplete: they are never valid, and never show a violation of a correct node.
 @Suite struct DamagedRunTests {
   private static let valid = "{:stats {:count 4}, :workload {:valid? true}, :valid? true}"
 
@@ -44,7 +44,7 @@ import Testing
     }
   }
 
-  @Test func aViolationBeforeTheTruncationStands() throws {
+  @Test func aViolationBeforeTheTruncationIsReported() throws {
     var writer = try StoreWriter(.send("9", 1, at: 0), .send("9", 2, at: 0), .poll("9", [(0, 2)]))
     writer.history.removeLast()
     let comparison = try compare(writer, "{:workload {:valid? false}, :valid? false}")
@@ -65,13 +65,13 @@ import Testing
     #expect(try compare(correctRun(), results).verdict == .unknown)
   }
 
-  @Test func aDamagedJournalIsNamedAndAccusesNobody() throws {
+  @Test func aDamagedJournalIsReportedAndCausesNoAnomaly() throws {
     var writer = try StoreWriter()
     for number in 0..<4 {
       writer.append(.echo(number))
       writer.wait(seconds: 2)
     }
-    writer.damageNodes(at: 0)
+    writer.corruptNodeJournal(at: 0)
     let run = try writer.read(results: Self.valid)
     #expect(run.diagnostics.isEmpty && VerdictComparison(run.judge(), run).verdict == .valid)
     #expect(run.fileProblems.first?.contains("1.fressian is damaged at byte 0") == true)
@@ -81,9 +81,9 @@ import Testing
     from source: String
   ) throws {
     var poll = StoreWriter.Operation.poll("9", [(0, 1)])
-    poll.told = "[[:poll]]"
+    poll.result = "[[:poll]]"
     let assign = StoreWriter.Operation(
-      name: "assign", asked: "[9]", options: ", :seek-to-beginning? true", exchanges: [])
+      name: "assign", value: "[9]", options: ", :seek-to-beginning? true", exchanges: [])
     var writer = try StoreWriter(.send("9", 1, at: 0), assign, poll)
     if source != "journal" { writer.removeJournal() }
     let log = [

@@ -14,7 +14,7 @@ import Testing
     return String(decoding: json.bytes.array, as: UTF8.self)
   }
 
-  @Test func valuesBecomeThoseOfJSON() throws {
+  @Test func valuesAreConvertedToJSON() throws {
     for (edn, expected) in [
       ("nil", "null"), ("true", "true"), ("-5", "-5"), ("1.0E300", "1.0E300"),
       ("7541056799143657472N", "7541056799143657472"), (":start-partition", "\"start-partition\""),
@@ -29,7 +29,7 @@ import Testing
     }
   }
 
-  @Test func whatIsNoValueIsRefused() {
+  @Test func malformedValuesAreRefused() {
     for edn in [
       "", "[1", "{:a}", "[1}", "]", "01", "1/2", "1.5M", "{:a 1 :b}", "\"a", "{[1] 2}",
       "{#{1} 2}", "{#\"a\" 2}",
@@ -47,8 +47,8 @@ import Testing
     }
   }
 
-  /// Damaged text is refused, or still gives JSON; and who steps over a value ends where its reader does.
-  @Test func damagedTextDoesNoHarm() throws {
+  /// Skipping a value must also end at the same position as converting it.
+  @Test func corruptTextIsRefusedOrGivesValidJSON() throws {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(3000) {
       var edn = Array(TestValue.random(depth: 3, using: &random).edn.utf8)
@@ -62,8 +62,8 @@ import Testing
     }
   }
 
-  /// Random texts of the characters that have a meaning of their own.
-  @Test func textOfPunctuationDoesNoHarm() {
+  /// Random strings of EDN's special characters.
+  @Test func randomPunctuationIsRefusedOrGivesValidJSON() {
     var random = SeededGenerator()
     let characters = Array("##{{}}[]()\"\\:;, a1-N".utf8)
     for _ in 0..<Effort.rounds(30000) {

@@ -15,7 +15,7 @@ import Testing
     return try JournalFile(folder.path + "/journal", names)
   }
 
-  /// Events with random bodies, as Maelstrom writes them, and what each says as JSON.
+  /// Events with random bodies, in Maelstrom's format, and each message as JSON.
   private func journal(
     _ count: Int, _ random: inout SeededGenerator
   ) -> (bytes: [UInt8], lines: [String]) {
@@ -40,7 +40,7 @@ import Testing
     #expect(NetJournal.numbers(ofNodes: names).map { Int($0) } == numbers)
   }
 
-  @Test func eventsAreReadAgainFromWhereTheyBegin() throws {
+  @Test func eventsAreReadAgainByPosition() throws {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(20) {
       let (bytes, lines) = journal(100, &random)
@@ -59,7 +59,7 @@ import Testing
     }
   }
 
-  @Test func namespacesAndTypesThatAreNoStringsAreRead() throws {
+  @Test func namespacesAndNonStringTypesAreRead() throws {
     let types: [TestValue] = [
       .integer(5000), .list([.string("x")]), .string("5000"), .integer(5000),
     ]
@@ -78,7 +78,7 @@ import Testing
     }
   }
 
-  @Test func aTornFileIsReadUpToItsLastWholeEvent() throws {
+  @Test func aTornFileIsReadUpToItsLastCompleteEvent() throws {
     var random = SeededGenerator()
     let (bytes, _) = journal(5, &random)
     var counts: [Int] = []
@@ -94,7 +94,7 @@ import Testing
     #expect(counts == counts.sorted() && counts.last == 5)
   }
 
-  @Test func damagedBytesDoNoHarm() {
+  @Test func corruptBytesAreRefusedOrGiveValidJSON() {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(1000) {
       var (bytes, _) = journal(3, &random)

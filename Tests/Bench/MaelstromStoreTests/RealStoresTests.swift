@@ -8,7 +8,7 @@ import Testing
 
 private let directory = ProcessInfo.processInfo.environment["MAELSTROM_STORES"]
 
-/// Runs that Maelstrom itself has written.
+/// Runs written by Maelstrom itself.
 @Suite(.enabled(if: directory != nil, "MAELSTROM_STORES does not name a directory of runs"))
 struct RealStoresTests {
   private static let folders: [String] = StoreFile.names(in: directory ?? "").sorted()
@@ -27,6 +27,6 @@ struct RealStoresTests {
     // If the analysis itself failed, its cause is named instead.
     #expect(comparison.areEqual || !theirs.failures.isEmpty, "\(comparison.reasons)")
     #expect(run.journal.isComplete)
-    #expect(run.log == nil || run.guessedModel == nil)
+    #expect(run.log == nil || run.inferredModel == nil)
   }
 }

@@ -48,7 +48,7 @@ import Testing
     #expect(try finds(Self.old, from: "store/latest"))
   }
 
-  @Test func aFileOutsideARunStandsAlone() throws {
+  @Test func aFileOutsideARunIsReadAlone() throws {
     try write("{:type :invoke, :f :echo, :value 1, :process 0, :time 0}\n", to: "copy.edn")
     let location = try RunLocation("\(folder.path)/copy.edn")
     #expect(location == .file("\(folder.path)/copy.edn"))

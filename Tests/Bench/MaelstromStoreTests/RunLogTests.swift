@@ -5,7 +5,7 @@ import Testing
 @testable import MaelstromStore
 @testable import Stress
 
-/// What `jepsen.log` says about a run.
+/// The options and problems that `jepsen.log` records.
 @Suite struct RunLogTests {
   private static let valid = "{:workload {:valid? true}, :valid? true}"
 
@@ -23,22 +23,22 @@ import Testing
     let results = LogText.info(
       "jepsen.core: {:perf {}\n :availability {:valid? true}\n :workload {}}")
     let text = (LogText.head(options) + results).replacing("\n", with: newline)
-    let run = try StoreWriter(.init(name: "txn", asked: "[[:w 9 1]]", exchanges: [])).read(
+    let run = try StoreWriter(.init(name: "txn", value: "[[:w 9 1]]", exchanges: [])).read(
       log: text)
     let log = try #require(run.log)
     #expect(
       log.nodes == ["n0", "n1"] && log.availability == .total && log.workload == .txnRWRegister)
     #expect(log.models == ["read-committed", "snapshot-isolation"])
     _ = run.judge()
-    #expect(run.guessedModel == nil)
+    #expect(run.inferredModel == nil)
   }
 
   @Test func anUnknownModelNeverMakesARunInvalid() throws {
     // The second read misses a completed write, which only strict serializability forbids.
     let writer = try StoreWriter(
-      .init(name: "txn", asked: "[[:append 9 1]]", exchanges: []),
-      .init(name: "txn", asked: "[[:r 9 nil]]", told: "[[:r 9 [1]]]", exchanges: []),
-      .init(name: "txn", asked: "[[:r 9 nil]]", told: "[[:r 9 []]]", exchanges: []))
+      .init(name: "txn", value: "[[:append 9 1]]", exchanges: []),
+      .init(name: "txn", value: "[[:r 9 nil]]", result: "[[:r 9 [1]]]", exchanges: []),
+      .init(name: "txn", value: "[[:r 9 nil]]", result: "[[:r 9 []]]", exchanges: []))
     let run = try writer.read(log: LogText.head())
     let comparison = VerdictComparison(run.judge(), run)
     #expect(comparison.verdict == .unknown)
@@ -54,9 +54,9 @@ import Testing
     "Node n0 printed a line to STDOUT which was not well-formed JSON:\n\(line)\nDid you mean to encode"
   }
 
-  private static func malformed(_ message: String, _ faults: String) -> String {
+  private static func malformed(_ message: String, _ mismatches: String) -> String {
     "Malformed network message. Node n0 tried to send the following message via STDOUT:\n\n"
-      + "\(message)\n\nThis is malformed because:\n\n\(faults)\n\nSee doc/protocol.md"
+      + "\(message)\n\nThis is malformed because:\n\n\(mismatches)\n\nSee doc/protocol.md"
   }
 
   private static let rejections: [(warning: String, text: String, cause: String)] = [
@@ -103,10 +103,10 @@ import Testing
   func theRejectedLineIsExplained(warning: String, text: String, cause: String) throws {
     let writer = try StoreWriter(.echo(1), .echo(2, type: "info", error: ":net-timeout"))
     let run = try writer.read(results: Self.valid, log: LogText.head() + LogText.rejection(warning))
-    let trouble = try #require(run.diagnostics.first)
-    #expect(trouble.kind.rawValue == "node-not-heard")
-    #expect(trouble.explanations[0].summary.contains(text), "\(trouble.explanations[0].summary)")
-    #expect(trouble.cause.contains(cause), "\(trouble.cause)")
+    let anomaly = try #require(run.diagnostics.first)
+    #expect(anomaly.kind.rawValue == "node-not-heard")
+    #expect(anomaly.explanations[0].summary.contains(text), "\(anomaly.explanations[0].summary)")
+    #expect(anomaly.cause.contains(cause), "\(anomaly.cause)")
   }
 
   @Test func anInitOKAfterTheTimeoutIsNotASecondOne() throws {
@@ -121,7 +121,7 @@ import Testing
   @Test(
     arguments: ["c1", "n1"],
     ["jepsen.core: Run complete, writing", "maelstrom.db: Tearing down n1"])
-  func aMessageAfterTheLoadIsNotHeldAgainstANode(destination: String, end: String) throws {
+  func aMessageAfterTheLoadIsNotAViolation(destination: String, end: String) throws {
     let warning = LogText.rejection(Self.reply(to: destination, "gossip", 1))
     let log = LogText.head() + LogText.info(end) + warning
     #expect(try StoreWriter(.echo(1)).read(results: Self.valid, log: log).diagnostics.isEmpty)
@@ -149,7 +149,7 @@ import Testing
       run.diagnostics.flatMap(\.explanations).map(\.summary) == [
         #"n0 answered the echo "Hi" of process 0 at 0.000000 s with {:type "echo_ok", :in_reply_to 1}, "#
           + "which is malformed: echo is missing.",
-        #"n1 let the echo "Hi" of process 1 at 0.000000 s time out."#,
+        #"n1 did not answer the echo "Hi" of process 1 at 0.000000 s before the timeout."#,
         #"14 abort "no": once, in answer to echo."#,
       ])
     #expect(!StoredMessages(run).areNone && !StoredMessages(run).haveAllArrived)

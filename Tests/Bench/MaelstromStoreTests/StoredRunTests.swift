@@ -26,7 +26,7 @@ import Testing
     #expect(comparison.areEqual)
   }
 
-  @Test func aNodeThatIsHeardNoMoreIsNamedFirst() throws {
+  @Test func aSilentNodeIsReportedFirst() throws {
     var writer = try StoreWriter()
     for number in 0..<3 { writer.append(.echo(number)) }
     for number in 3..<9 {
@@ -39,24 +39,24 @@ import Testing
     let first = try #require(run.diagnostics.first)
     #expect(first.kind.rawValue == "node-not-heard")
     #expect(first.explanations.first?.summary.contains("6 requests went unanswered") == true)
-    #expect(run.nodesToHear == ["n0"])
+    #expect(run.suspectNodes == ["n0"])
     // Maelstrom does not look at echoes whose outcome is unknown.
     #expect(run.judge().verdict == .valid)
   }
 
-  /// What a node says is kept in another file than what it is asked, and a killed run lacks the end of each.
-  @Test func aNodeWhoseLastWordsAreMissingIsNotAccused() throws {
+  /// Requests and replies are in different files, and a killed run lacks the end of each.
+  @Test func aTruncatedJournalDoesNotMakeANodeSilent() throws {
     var writer = try StoreWriter()
     for number in 0..<9 {
       writer.append(.echo(number))
       writer.wait(seconds: 1)
     }
-    writer.tearEndOfNodes(byteCount: 200)
+    writer.truncateNodeJournal(byteCount: 200)
     let run = try writer.read(log: Self.log, hasHistory: false)
     #expect(run.diagnostics.allSatisfy { $0.kind.rawValue != "node-not-heard" })
   }
 
-  @Test func repliesOfAWrongFormAndErrorsAreTold() throws {
+  @Test func malformedRepliesAndErrorsAreReported() throws {
     var writer = try StoreWriter(.echo(1))
     var malformed = StoreWriter.Operation.echo(
       2, type: "info",
@@ -74,7 +74,7 @@ import Testing
     let run = try writer.read(results: Self.invalid)
     let diagnostics = run.diagnostics
     #expect(diagnostics.map { $0.kind.rawValue } == ["malformed-reply", "error"])
-    #expect(diagnostics[0].explanations[0].summary.hasSuffix(#"the key "extra" is one too many."#))
+    #expect(diagnostics[0].explanations[0].summary.hasSuffix(#"the key "extra" is not allowed."#))
     #expect(
       diagnostics[1].explanations[0].summary
         == #"11 temporarily-unavailable "not now": once, in answer to echo."#)
@@ -103,31 +103,31 @@ import Testing
       ),
       (
         [("type", .string("ok")), ("in_reply_to", .integer(1))], "c0",
-        #"n0 answered init with something else: type is "ok" and must be "init_ok"."#
+        #"n0 answered init incorrectly: type is "ok" and must be "init_ok"."#
       ),
       (
         [("type", .string("init_ok")), ("in_reply_to", .integer(1))], "n0",
         "n0 did not answer init: dest is n0 and must be c0."
       ),
-      (nil, "c0", "n0 did not answer init, and nothing came from its stdout."),
+      (nil, "c0", "n0 did not answer init, and wrote nothing to stdout."),
     ] as [(TestValue.Members?, String, String)])
-  func aNodeThatDoesNotTakeItsInitIsExplained(
+  func aFailedInitIsExplained(
     reply: TestValue.Members?, receiver: String, summary: String
   ) throws {
     var writer = try StoreWriter()
-    writer.setUp("init", saying: reply, to: receiver)
+    writer.setUp("init", reply: reply, to: receiver)
     let run = try writer.read(log: Self.crash, hasHistory: false)
-    let told = try #require(run.diagnostics.first)
-    #expect(told.kind.rawValue == "not-started")
-    #expect(told.explanations.map(\.summary) == [summary])
-    #expect(told.explanations[0].lines.last?.mark != nil || reply == nil)
+    let anomaly = try #require(run.diagnostics.first)
+    #expect(anomaly.kind.rawValue == "not-started")
+    #expect(anomaly.explanations.map(\.summary) == [summary])
+    #expect(anomaly.explanations[0].lines.last?.mark != nil || reply == nil)
     let comparison = VerdictComparison(run.judge(), run)
     #expect(comparison.verdict == .unknown)
     #expect(comparison.reasons == ["The test did not begin."])
     #expect(comparison.maelstrom.contains("Expected node n0 to respond"))
   }
 
-  @Test func aRunWhoseNodeCannotBeStartedSaysWhy() throws {
+  @Test func aNodeThatCannotBeStartedIsExplained() throws {
     let log = """
        :nodes ["n0"]
       2026-12-22 14:07:28,447{GMT}\tWARN\t[jepsen test runner] jepsen.core: Test crashed!
@@ -135,16 +135,16 @@ import Testing
 
       """
     let run = try StoreWriter().read(log: log, hasHistory: false)
-    let told = try #require(run.diagnostics.first)
+    let anomaly = try #require(run.diagnostics.first)
     #expect(
-      told.explanations[0].summary.hasPrefix(#"Maelstrom says: Cannot run program "./node.py""#))
-    #expect(told.cause.contains("chmod"))
+      anomaly.explanations[0].summary.hasPrefix(#"Maelstrom says: Cannot run program "./node.py""#))
+    #expect(anomaly.cause.contains("chmod"))
   }
 
   @Test(arguments: [
     (
       "{:id missing-required-key, :value disallowed-key}",
-      #"id is missing, and the key "value" is one too many"#
+      #"id is missing, and the key "value" is not allowed"#
     ),
     (#"{:type (not (= "echo_ok" "echo"))}"#, #"type is "echo" and must be "echo_ok""#),
     (#"{:offset (named (not (integer? "3")) "offset")}"#, #"offset is "3" and must be an integer"#),
@@ -153,7 +153,7 @@ import Testing
     ("{:txn [nil (not (sequential? 3))]}", #"txn must have steps such as ["r", 1, null]"#),
     (
       "{:offsets {\"9\" (not (integer? nil))}}",
-      "in offsets, something is null and must be an integer"
+      "in offsets, a value is null and must be an integer"
     ),
     (
       #"{:msgs {"8" [(not (sequential? a-clojure.lang.PersistentArrayMap))]}}"#,
@@ -161,8 +161,8 @@ import Testing
     ),
     ("{:a (odd)}", "a: (odd)"), ("odd", "odd"),
   ])
-  func faultsOfASchemaAreToldInPlainWords(faults: String, text: String) {
-    #expect(SchemaViolation.text(of: faults.utf8) == text)
+  func schemaMismatchesAreTranslated(mismatches: String, text: String) {
+    #expect(SchemaMismatch.text(of: mismatches.utf8) == text)
   }
 
   @Test func keysThatComeBackAsStringsAreNamed() throws {
@@ -170,7 +170,7 @@ import Testing
     let steps = TestValue.list([.list([.string("w"), .string("9"), .integer(1)])])
     writer.append(
       StoreWriter.Operation(
-        name: "txn", asked: "[[:w 9 1]]", told: "[[:w \"9\" 1]]",
+        name: "txn", value: "[[:w 9 1]]", result: "[[:w \"9\" 1]]",
         exchanges: [
           (
             [("type", .string("txn")), ("txn", steps)],
@@ -182,32 +182,32 @@ import Testing
     let judgement = run.judge()
     #expect(run.damage.isEmpty)
     #expect(judgement.verdict == .unknown)
-    let told = try #require(judgement.anomalies.first)
-    #expect(told.kind.rawValue == "key-of-other-type")
-    #expect(told.explanations[0].lines.map(\.direction) == [.request, .reply])
+    let anomaly = try #require(judgement.anomalies.first)
+    #expect(anomaly.kind.rawValue == "key-of-other-type")
+    #expect(anomaly.explanations[0].lines.map(\.direction) == [.request, .reply])
   }
 
   /// Elle compares a later read with an empty list, but not with null.
   @Test(arguments: ["nil", "[]"]) func aListThatIsReadAsNullIsNotEmpty(first: String) throws {
     let writer = try StoreWriter(
-      .init(name: "txn", asked: "[[:append 9 1]]", exchanges: []),
+      .init(name: "txn", value: "[[:append 9 1]]", exchanges: []),
       .init(
-        name: "txn", asked: "[[:r 9 nil] [:r 9 nil]]", told: "[[:r 9 \(first)] [:r 9 [1]]]",
+        name: "txn", value: "[[:r 9 nil] [:r 9 nil]]", result: "[[:r 9 \(first)] [:r 9 [1]]]",
         exchanges: []))
     let run = try writer.read(log: " :consistency-models [:read-atomic]\n")
     #expect(run.judge().verdict == (first == "nil" ? .valid : .invalid))
   }
 
-  @Test func aReplyToTheWrongOneIsFound() throws {
+  @Test func aMisdirectedReplyIsFound() throws {
     var writer = try StoreWriter(.echo(1), .echo(2, type: "info", error: ":net-timeout"))
-    writer.say([("type", .string("echo_ok")), ("in_reply_to", .integer(2))], to: "n0")
+    writer.appendMessage([("type", .string("echo_ok")), ("in_reply_to", .integer(2))], to: "n0")
     writer.append(.echo(3))
     let run = try writer.read(results: Self.valid)
-    let told = try #require(run.diagnostics.first)
+    let anomaly = try #require(run.diagnostics.first)
     #expect(
-      told.explanations[0].summary
+      anomaly.explanations[0].summary
         == "n0 did not answer the echo of c1: dest is n0 and must be c1.")
-    #expect(told.cause == "A reply goes to the src of its request.")
+    #expect(anomaly.cause == "A reply goes to the src of its request.")
   }
 
   @Test func aFailedAnalysisIsNamedWithItsCause() throws {
@@ -223,7 +223,7 @@ import Testing
     #expect(comparison.verdict == .valid)
     #expect(comparison.maelstrom.contains(#"Cannot run program "gnuplot""#))
     #expect(comparison.maelstrom.contains("Install gnuplot"))
-    #expect(comparison.maelstrom.hasSuffix("Its checker of the workload says valid."))
+    #expect(comparison.maelstrom.hasSuffix("Its workload checker says valid."))
   }
 
   @Test func anErrorWithoutAMessageIsNamedByItsType() throws {
@@ -279,7 +279,7 @@ import Testing
         == "Maelstrom has no verdict: its analysis was interrupted, or is still in progress.")
   }
 
-  @Test func aNodeThatEndedIsNamedFromTheLog() throws {
+  @Test func aNodeThatExitedIsNamedFromTheLog() throws {
     let writer = try StoreWriter(.echo(1))
     defer { withExtendedLifetime(writer) {} }
     let log = """
@@ -291,7 +291,7 @@ import Testing
     let run = try writer.read(log: log, nodeLogs: ["n0": "one\nFatal error\n"])
     let first = try #require(run.diagnostics.first)
     #expect(first.explanations.first?.summary == "n0 exited with status 3.")
-    #expect(run.nodesToHear == ["n0"])
+    #expect(run.suspectNodes == ["n0"])
     #expect(run.lastLines(of: "n0", countMax: 1) == ["Fatal error"])
     #expect(VerdictComparison(run.judge(), run).verdict == .invalid)
   }
@@ -309,7 +309,7 @@ import Testing
     #expect(comparison.verdict == .invalid && comparison.reasons == [reason])
   }
 
-  @Test func anExceptionThatIsNoEDNDoesNotSpoilItsLine() throws {
+  @Test func aLineWithAnExceptionThatIsNotEDNIsRead() throws {
     var odd = StoreWriter.Operation.echo(2)
     odd.options = ", :exception {:my key 1"
     let run = try StoreWriter(.echo(1), odd).read(results: Self.valid)

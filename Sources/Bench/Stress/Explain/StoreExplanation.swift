@@ -31,7 +31,7 @@ struct StoreExplanation {
       &judgement, faults: faults, hasLosses: !messages.haveAllArrived,
       isSilent: messages.areNone && !run.isUnfinished)
     comparison = VerdictComparison(judgement, run)
-    stderrTail = run.nodesToHear.prefix(Self.nodeCountTold).compactMap { node in
+    stderrTail = run.suspectNodes.prefix(Self.nodeCountTold).compactMap { node in
       let lines = run.lastLines(of: node, countMax: Self.lineCountTold)
       return lines.isEmpty ? nil : (node: node, lines: lines)
     }
@@ -63,7 +63,7 @@ struct StoreExplanation {
     return sections.joined(separator: "\n")
   }
 
-  var workloadName: String { run.workload?.rawValue ?? "a run of Maelstrom" }
+  var workloadName: String { run.workload?.rawValue ?? "unknown workload" }
 
   var heading: String {
     "\(workloadName), \(Quantity.counted(run.operationCount, "operation"))"

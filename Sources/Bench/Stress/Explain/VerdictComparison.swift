@@ -23,17 +23,17 @@ struct VerdictComparison: Sendable {
     var evidence: RunVerdict.Evidence = RunVerdict.Evidence(
       gaps: (run.hasBegun ? [] : ["The test did not begin."]) + run.damage.sentences,
       doubt: Self.doubt(about: run))
-    for (node, _) in run.log?.ended ?? [] {
+    for (node, _) in run.log?.exits ?? [] {
       evidence.violations.add(.exited, of: PrintableText.of(node), time: 0)
     }
     if run.damage.isEmpty, !run.isUnfinished {
       evidence.availability = run.log?.availability
-      evidence.hasFailedAvailability = run.verdict?.otherFaults.contains("availability") ?? false
+      evidence.hasFailedAvailability = run.verdict?.failedCheckers.contains("availability") ?? false
     }
     let check: Judgement = evidence.gaps.isEmpty ? judgement : Self.certainPart(of: judgement, run)
     outcome = RunVerdict(check, evidence)
     anomalies = check.anomalies
-    modelRemark = run.guessedModel.map { Self.remark(on: $0, run) }
+    modelRemark = run.inferredModel.map { Self.remark(on: $0, run) }
     maelstrom = compare(with: run)
   }
 
@@ -71,7 +71,7 @@ struct VerdictComparison: Sendable {
 
   /// Returns the reason why a run without anomalies cannot be called valid, if there is one.
   private static func doubt(about run: StoredRun) -> String? {
-    if let model: ConsistencyModel = run.guessedModel, model != .strictSerializable,
+    if let model: ConsistencyModel = run.inferredModel, model != .strictSerializable,
       run.verdict?.workload != .valid
     {
       return "The run is \(model.rawValue), and violates the stronger models."
@@ -109,7 +109,7 @@ struct VerdictComparison: Sendable {
       areEqual = true
       return "Maelstrom says the same."
     }
-    let found: [String] = theirs.anomalies + theirs.otherFaults
+    let found: [String] = theirs.anomalies + theirs.failedCheckers
     let isExplained: Bool = overall != .valid && !found.isEmpty
     return "Maelstrom says \(overall.rawValue)"
       + (isExplained ? ", for \(found.joined(separator: ", "))." : ".")
@@ -125,7 +125,7 @@ struct VerdictComparison: Sendable {
     if let workload: Verdict = theirs.workload,
       !theirs.failures.contains(where: { $0.part == "workload" })
     {
-      text += " Its checker of the workload says \(workload.rawValue)."
+      text += " Its workload checker says \(workload.rawValue)."
     }
     return text
   }
@@ -139,10 +139,11 @@ struct VerdictComparison: Sendable {
       return "Install gnuplot, which draws its plots; the workload is judged without it."
     }
     if reason.contains("\"dot\"") {
-      return "Install Graphviz, whose dot draws cycles of transactions, allowed ones too."
+      return
+        "Install Graphviz, which Maelstrom needs to draw transaction cycles, even allowed ones."
     }
     if reason.contains("No transaction wrote") {
-      return "A node returned a value that nobody wrote."
+      return "A node returned a value that no client wrote."
     }
     guard workload == .kafka, failure.part != "perf" else { return nil }
     if reason.contains("IndexOutOfBounds") || reason.contains("out of bounds") {

@@ -1,20 +1,20 @@
 /// Writes a file of a journal as Maelstrom does.
 struct FressianWriter {
   var bytes: [UInt8] = []
-  /// The names in the cache; a keyword takes a place of its own before its name's.
+  /// The names in the cache; a keyword has its own entry before that of its name.
   private var cache: [String] = []
   private var hasRecords = false
 
-  /// Notes that a message was sent or received.
+  /// Appends the sending or receipt of a message.
   mutating func event(
     _ id: Int, at time: Int64, isSend: Bool, message: Int, from source: String,
     to destination: String, _ body: TestValue.Members
   ) {
-    beginRecord("ev", place: 0)
+    beginRecord("ev", index: 0)
     integer(Int64(id))
     integer(time)
     keyword(isSend ? "send" : "recv")
-    beginRecord("msg", place: 1)
+    beginRecord("msg", index: 1)
     hasRecords = true
     integer(Int64(message))
     name(source)
@@ -31,8 +31,8 @@ struct FressianWriter {
     bytes.append(0xFD)
   }
 
-  private mutating func beginRecord(_ tag: String, place: UInt8) {
-    if hasRecords { return bytes.append(0xA0 + place) }
+  private mutating func beginRecord(_ tag: String, index: UInt8) {
+    if hasRecords { return bytes.append(0xA0 + index) }
     bytes.append(0xEF)
     string(tag)
     integer(4)
@@ -67,27 +67,27 @@ struct FressianWriter {
     integer(Int64(count))
   }
 
-  /// Writes an integer in as few bytes as it has a code for.
+  /// Writes an integer in its shortest encoding.
   mutating func integer(_ value: Int64) {
     if value == -1 { return bytes.append(0xFF) }
     if (0..<64).contains(value) { return bytes.append(UInt8(value)) }
-    let codes: [(zero: Int64, reach: Range<Int64>)] = [
+    let codes: [(zero: Int64, range: Range<Int64>)] = [
       (0x50, -16..<16), (0x68, -8..<8), (0x72, -2..<2), (0x76, -2..<2), (0x7A, -2..<2),
       (0x7E, -2..<2),
     ]
-    for (place, code) in codes.enumerated() {
-      let bits = Int64(8 * (place + 1))
-      guard code.reach.contains(value >> bits) else { continue }
+    for (index, code) in codes.enumerated() {
+      let bits = Int64(8 * (index + 1))
+      guard code.range.contains(value >> bits) else { continue }
       bytes.append(UInt8(code.zero + value >> bits))
-      return append(value, byteCount: place + 1)
+      return append(value, byteCount: index + 1)
     }
     bytes.append(0xF8)
     append(value, byteCount: 8)
   }
 
   private mutating func append(_ value: Int64, byteCount: Int) {
-    for place in (0..<byteCount).reversed() {
-      bytes.append(UInt8(truncatingIfNeeded: value >> Int64(8 * place)))
+    for index in (0..<byteCount).reversed() {
+      bytes.append(UInt8(truncatingIfNeeded: value >> Int64(8 * index)))
     }
   }
 
@@ -95,9 +95,9 @@ struct FressianWriter {
     var magnitude: [UInt8] = [0]
     for digit in digits.utf8 where digit != UInt8(ascii: "-") {
       var carry = Int(digit) - 0x30
-      for place in magnitude.indices.reversed() {
-        let value = Int(magnitude[place]) * 10 + carry
-        magnitude[place] = UInt8(value & 0xFF)
+      for index in magnitude.indices.reversed() {
+        let value = Int(magnitude[index]) * 10 + carry
+        magnitude[index] = UInt8(value & 0xFF)
         carry = value >> 8
       }
       if carry > 0 { magnitude.insert(UInt8(carry), at: 0) }
@@ -105,9 +105,9 @@ struct FressianWriter {
     if magnitude[0] >= 0x80 { magnitude.insert(0, at: 0) }
     if digits.first == "-" {
       var carry = true
-      for place in magnitude.indices.reversed() {
-        magnitude[place] = ~magnitude[place]
-        if carry { (magnitude[place], carry) = magnitude[place].addingReportingOverflow(1) }
+      for index in magnitude.indices.reversed() {
+        magnitude[index] = ~magnitude[index]
+        if carry { (magnitude[index], carry) = magnitude[index].addingReportingOverflow(1) }
       }
     }
     bytes += [0xC6, 0xD9]
@@ -115,7 +115,7 @@ struct FressianWriter {
     bytes += magnitude
   }
 
-  /// Writes a string by its UTF-16 units, as Java does; a long one in parts.
+  /// Writes a string by its UTF-16 units, as Java does; a long one in chunks.
   private mutating func string(_ text: String) {
     var encoded: [UInt8] = []
     for unit in text.utf16 {
@@ -128,7 +128,7 @@ struct FressianWriter {
         ]
       }
     }
-    // A part may end within a character; real ones have some 65,536 bytes.
+    // A chunk may end within a character; real ones have about 65,536 bytes.
     while encoded.count > 100 {
       bytes += [0xE2, 50]
       bytes += encoded.prefix(50)
@@ -156,18 +156,18 @@ struct FressianWriter {
     for part in parts.count == 2 ? parts : [text] { name(part) }
   }
 
-  /// Writes a reference to a name that is in the cache; puts one there that is not.
+  /// Writes a reference to a cached name, or else adds the name to the cache and returns `false`.
   private mutating func reference(_ name: String) -> Bool {
-    guard let place = cache.firstIndex(of: name) else {
+    guard let index = cache.firstIndex(of: name) else {
       cache.append(name)
       bytes.append(0xCD)
       return false
     }
-    if place < 32 {
-      bytes.append(0x80 + UInt8(place))
+    if index < 32 {
+      bytes.append(0x80 + UInt8(index))
     } else {
       bytes.append(0xCC)
-      integer(Int64(place))
+      integer(Int64(index))
     }
     return true
   }

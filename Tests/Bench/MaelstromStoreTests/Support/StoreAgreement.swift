@@ -3,22 +3,22 @@ import Platform
 
 @testable import MaelstromStore
 
-/// What must hold of any bytes that are read as EDN or Fressian.
+/// The invariants of the EDN and Fressian readers, which hold for any input.
 enum StoreAgreement {
-  /// What is wrong with how a text is read as EDN; `nil` if all is well.
+  /// Reads bytes as EDN, and describes the first broken invariant, if any.
   static func disagreement(onEDN text: RawSpan) -> String? {
     var json = JSONEmitter()
     var reader = EDNScanner(text)
     do throws(DataError) { try reader.convertValue(to: &json) } catch { return nil }
-    if let complaint = complaint(json.bytes) { return complaint }
+    if let syntaxError = syntaxError(json.bytes) { return syntaxError }
     var skipper = EDNScanner(text)
     guard (try? skipper.skipValue()) != nil, skipper.position == reader.position else {
-      return "a value ends at \(reader.position), and is stepped over to \(skipper.position)"
+      return "a value ends at \(reader.position), but skipping it ends at \(skipper.position)"
     }
     return nil
   }
 
-  /// The same of a file of a journal, event after event.
+  /// Reads bytes as a journal file, and describes the first broken invariant, if any.
   static func disagreement(onFressian bytes: RawSpan) -> String? {
     var caches = FressianCaches(table: NameTable())
     var rest = bytes
@@ -29,25 +29,25 @@ enum StoreAgreement {
       var reader = FressianScanner(rest, addsNames: false)
       do throws(DataError) {
         try reader.convertMessage(to: &json, &caches)
-        if let complaint = complaint(json.bytes) { return complaint }
+        if let syntaxError = syntaxError(json.bytes) { return syntaxError }
         guard reader.position == indexer.position else {
           return "an event ends at \(indexer.position), and at \(reader.position) the second time"
         }
       } catch {
-        // Who steps over a value does not look at the names of its members.
+        // Skipping a value does not validate the names of its members, so only this pass may fail.
       }
       rest = rest.extracting(droppingFirst: indexer.position)
     }
     return nil
   }
 
-  private static func complaint(_ json: RawSpan) -> String? {
+  private static func syntaxError(_ json: RawSpan) -> String? {
     var scanner = JSONScanner(json)
     do throws(JSONError) {
       try scanner.skipValue()
       try scanner.end()
     } catch {
-      return "what was written is no JSON: \(error)"
+      return "the output is not JSON: \(error)"
     }
     return nil
   }

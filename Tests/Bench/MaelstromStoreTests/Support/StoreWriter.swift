@@ -4,16 +4,16 @@ import TestSupport
 @testable import MaelstromStore
 @testable import Stress
 
-/// Writes the folder of a run as Maelstrom leaves it, operation after operation.
+/// Writes the folder of a run in Maelstrom's format, one operation at a time.
 struct StoreWriter {
-  /// An operation with what went over the wire for it.
+  /// An operation and its messages.
   struct Operation {
     var process = 0
     let name: String
-    /// What was asked and what the history says at the end, as EDN.
-    var asked = "nil"
+    /// The value of the invocation, as EDN; `result` is that of the completion.
+    var value = "nil"
     var type = "ok"
-    var told: String?
+    var result: String?
     var error: String?
     var options = ""
     var exchanges: [(request: TestValue.Members, reply: TestValue.Members?)]
@@ -27,7 +27,7 @@ struct StoreWriter {
   private var eventCount = 0
   private var messageCount = 0
   private var requestCounts: [Int: Int] = [:]
-  /// The journal's clock began at another time.
+  /// The offset of the journal's clock from the history's.
   private static let clock: Int64 = 5_000_000_000
 
   init(_ operations: Operation..., concurrency: Int = 1) throws {
@@ -37,12 +37,12 @@ struct StoreWriter {
     for operation in operations { append(operation) }
   }
 
-  /// Lets time go by.
+  /// Advances the clock.
   mutating func wait(seconds: Int64) { time += seconds * 1_000_000_000 }
 
   /// Appends an operation that ends before the next begins.
   mutating func append(_ operation: Operation) {
-    line(operation, "invoke", operation.asked)
+    line(operation, "invoke", operation.value)
     let client = "c\(operation.process + 1)"
     for (request, reply) in operation.exchanges {
       let number = requestCounts[operation.process, default: 0] + 1
@@ -54,20 +54,20 @@ struct StoreWriter {
         concurrency, "n0", client, reply + [("in_reply_to", .integer(Int64(number)))],
         receiver: worker)
     }
-    line(operation, operation.type, operation.told ?? operation.asked, operation.error)
+    line(operation, operation.type, operation.result ?? operation.value, operation.error)
   }
 
-  /// What a node is asked before the load, and what it says then, to whom and with what it likes.
+  /// Appends a setup request and, if there is one, its reply.
   mutating func setUp(
-    _ type: String, saying reply: TestValue.Members? = nil,
+    _ type: String, reply: TestValue.Members? = nil,
     to receiver: String = "c0"
   ) {
     message(0, "c0", "n0", [("type", .string(type)), ("msg_id", .integer(1))])
-    if let reply { say(reply, to: receiver) }
+    if let reply { appendMessage(reply, to: receiver) }
   }
 
-  /// What a node says unasked.
-  mutating func say(_ body: TestValue.Members, to receiver: String) {
+  /// Appends a message from n0.
+  mutating func appendMessage(_ body: TestValue.Members, to receiver: String) {
     message(concurrency, "n0", receiver, body, receiver: 0)
   }
 
@@ -96,11 +96,15 @@ struct StoreWriter {
     messageCount += 1
   }
 
-  /// Takes away the end of what the nodes said, as where a run is killed.
-  mutating func tearEndOfNodes(byteCount: Int) { journals[concurrency].bytes.removeLast(byteCount) }
+  /// Takes away the end of what the nodes sentLine, as where a run is killed.
+  mutating func truncateNodeJournal(byteCount: Int) {
+    journals[concurrency].bytes.removeLast(byteCount)
+  }
 
-  /// Overwrites a byte in the middle of what the nodes said.
-  mutating func damageNodes(at position: Int) { journals[concurrency].bytes[position] = 0xF1 }
+  /// Overwrites a byte in the middle of what the nodes sentLine.
+  mutating func corruptNodeJournal(at position: Int) {
+    journals[concurrency].bytes[position] = 0xF1
+  }
 
   /// Removes the journal, as in a copy of a run or a short run that was interrupted.
   mutating func removeJournal() { journals = [] }
@@ -128,11 +132,11 @@ struct StoreWriter {
 }
 
 extension StoreWriter.Operation {
-  /// A send of the kafka workload that is stored.
+  /// A successful send of the kafka workload.
   static func send(_ key: String, _ value: Int64, at offset: Int64, by process: Int = 0) -> Self {
     Self(
-      process: process, name: "send", asked: "[[:send \"\(key)\" \(value)]]",
-      told: "[[:send \"\(key)\" [\(offset) \(value)]]]",
+      process: process, name: "send", value: "[[:send \"\(key)\" \(value)]]",
+      result: "[[:send \"\(key)\" [\(offset) \(value)]]]",
       exchanges: [
         (
           [("type", .string("send")), ("key", .string(key)), ("msg", .integer(value))],
@@ -145,8 +149,8 @@ extension StoreWriter.Operation {
   static func poll(_ key: String, _ records: [(Int64, Int64)], by process: Int = 0) -> Self {
     let list = records.map { TestValue.list([.integer($0.0), .integer($0.1)]) }
     return Self(
-      process: process, name: "poll", asked: "[[:poll]]",
-      told: "[[:poll {\"\(key)\" \(TestValue.list(list).edn)}]]",
+      process: process, name: "poll", value: "[[:poll]]",
+      result: "[[:poll {\"\(key)\" \(TestValue.list(list).edn)}]]",
       exchanges: [
         (
           [("type", .string("poll")), ("offsets", .object([(key, .integer(0))]))],
@@ -159,12 +163,12 @@ extension StoreWriter.Operation {
       ])
   }
 
-  /// An echo that comes back only if `type` is `ok`.
+  /// An echo that is answered only if `type` is `ok`.
   static func echo(_ number: Int, type: String = "ok", error: String? = nil) -> Self {
     let text = "Please echo \(number)"
     return Self(
-      name: "echo", asked: "\"\(text)\"", type: type,
-      told: type == "ok" ? "{:type \"echo_ok\", :echo \"\(text)\"}" : nil, error: error,
+      name: "echo", value: "\"\(text)\"", type: type,
+      result: type == "ok" ? "{:type \"echo_ok\", :echo \"\(text)\"}" : nil, error: error,
       exchanges: [
         (
           [("type", .string("echo")), ("echo", .string(text))],

@@ -2,12 +2,12 @@ import FastJSON
 import Platform
 import TestSupport
 
-/// A value as Maelstrom may have it, with the three ways in which it is written.
+/// A value of a message, which can be written as JSON, EDN or Fressian.
 enum TestValue: Sendable {
   case null
   case boolean(Bool)
   case integer(Int64)
-  /// A whole number of any size, by its digits.
+  /// An integer of any size, as its digits.
   case digits(String)
   case string(String)
   case keyword(String)
@@ -16,7 +16,7 @@ enum TestValue: Sendable {
 
   typealias Members = [(name: String, value: TestValue)]
 
-  /// A value of a random form, in which lists and maps lie `depth` deep at most.
+  /// A random value whose lists and maps are nested at most `depth` deep.
   static func random(depth: Int, using random: inout SeededGenerator) -> TestValue {
     switch Int.random(in: 0..<(depth > 0 ? 9 : 7), using: &random) {
     case 0: return .null

@@ -19,8 +19,8 @@ struct ErrorReply {
     let code = member("code").map { String(decoding: $0, as: UTF8.self) } ?? "no code"
     self.code = StandardErrorCode(Int64(code))
     let name = self.code.map { " \($0.name)" } ?? ""
-    let told = member("text").map { " " + PrintableText.of($0, byteCountMax: 120) } ?? ""
-    text = "\(code)\(name)\(told)"
+    let message = member("text").map { " " + PrintableText.of($0, byteCountMax: 120) } ?? ""
+    text = "\(code)\(name)\(message)"
   }
 
   /// Reads the error of an operation, which has the name of its code.
@@ -32,7 +32,7 @@ struct ErrorReply {
   }
 
   /// Whether a correct node returns this error: the key does not exist, or the precondition of a cas failed.
-  func isUsual(for request: String) -> Bool {
+  func isExpected(for request: String) -> Bool {
     code == .keyDoesNotExist && ["read", "cas"].contains(request)
       || code == .preconditionFailed && request == "cas"
   }

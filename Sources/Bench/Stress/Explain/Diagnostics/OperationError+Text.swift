@@ -25,7 +25,7 @@ extension OperationError {
         .map { $0.drop { $0 == " " } }.joined(separator: " ")
     }
     return (
-      paragraph(after: "This is malformed because:").map { SchemaViolation.text(of: $0.utf8) },
+      paragraph(after: "This is malformed because:").map { SchemaMismatch.text(of: $0.utf8) },
       paragraph(after: "but instead received").map { PrintableText.of($0, byteCountMax: 300) }
     )
   }

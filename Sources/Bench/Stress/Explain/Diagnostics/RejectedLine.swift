@@ -8,7 +8,7 @@ import Platform
 // existing parties, and leaves only a warning in `jepsen.log`:
 //
 //     Node n0 printed a line to STDOUT which was not well-formed JSON:⏎ LINE ⏎Did you mean …
-//     Malformed network message. Node n0 tried …:⏎⏎ MESSAGE ⏎⏎This is malformed because:⏎⏎ FAULTS ⏎⏎See …
+//     Malformed network message. Node n0 tried …:⏎⏎ MESSAGE ⏎⏎This is malformed because:⏎⏎ ERRORS ⏎⏎See …
 //     Assert failed: Invalid dest for message #maelstrom.net.message.Message{… :dest "c7", …}
 //     Assert failed: Invalid source for message …
 //     nth not supported on this type: Character
@@ -53,13 +53,13 @@ struct RejectedLine: Sendable {
     {
       return diagnoseInvalidJSON(line)
     }
-    if let faults: String = warning.part(from: "malformed because:\n\n", to: "\n\nSee doc") {
-      return diagnoseEnvelope(faults)
+    if let mismatches: String = warning.part(from: "malformed because:\n\n", to: "\n\nSee doc") {
+      return diagnoseEnvelope(mismatches)
     }
     if headline.hasSuffix("nth not supported on this type: Character") {
       return Diagnosis(
         text: "\(name) printed a line that is a JSON string, or whose body is one.",
-        cause: "The message or its body was encoded twice, or text for people was printed as JSON.")
+        cause: "The message or its body was encoded twice, or log output was printed as JSON.")
     }
     if headline.contains("nth not supported on this type") {
       return Diagnosis(
@@ -91,14 +91,14 @@ struct RejectedLine: Sendable {
     let fallback: String =
       line.drop { $0 == " " }.hasPrefix("{")
       ? "The message is incomplete or badly encoded, or two threads wrote to stdout at once."
-      : "Output for people, such as that of print, belongs on stderr. stdout is only for messages."
+      : "Log output, such as that of print, belongs on stderr. stdout is only for messages."
     return Diagnosis(
       text:
         "\(name) printed a line that is not JSON: \"\(PrintableText.of(line, byteCountMax: 300))\".",
       cause: hint.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." } ?? fallback)
   }
 
-  private func diagnoseEnvelope(_ faults: String) -> Diagnosis {
+  private func diagnoseEnvelope(_ mismatches: String) -> Diagnosis {
     let message: String = warning.part(from: "via STDOUT:\n\n", to: "\n\nThis is malformed") ?? ""
     if message == "{:body {}}" {
       return Diagnosis(
@@ -106,7 +106,7 @@ struct RejectedLine: Sendable {
         cause: "A message ends with two newlines, or a handler's empty result is printed.")
     }
     return Diagnosis(
-      text: "\(name) sent a malformed message (\(SchemaViolation.text(of: faults.utf8))): "
+      text: "\(name) sent a malformed message (\(SchemaMismatch.text(of: mismatches.utf8))): "
         + PrintableText.of(message.replacing("\n", with: " "), byteCountMax: 300) + ".",
       cause:
         "A message has the strings src and dest, a body, optionally an integer id, and no other members."
@@ -143,14 +143,14 @@ struct RejectedLine: Sendable {
     let call: NetJournal.Call? = calls.first { $0.number == number }
     let sent: String = "\(name) sent \(type) to c\(client)"
     if type == "init_ok" {
-      // The client of init leaves when it has a reply, or after 10 s.
+      // The client of init disconnects when it has a reply, or after 10 s.
       let wasAnswered: Bool =
         call?.answeredAt != nil || log.areNodesInitialized
         || millisecondsSinceStart ?? .max < 10_000
       if wasAnswered {
         return Diagnosis(
           text:
-            "\(name) answered init twice: it sent a second init_ok to c\(client), which had gone.",
+            "\(name) answered init twice: it sent a second init_ok to c\(client), which had disconnected.",
           cause: "init must be answered once. Maelstrom's libraries, such as the one for Go, send "
             + "init_ok themselves, so a handler of init must not.")
       }
@@ -162,23 +162,23 @@ struct RejectedLine: Sendable {
     }
     if number == nil {
       return Diagnosis(
-        text: "\(sent), a client that had gone. The message has no integer in_reply_to.",
+        text: "\(sent), a client that had disconnected. The message has no integer in_reply_to.",
         cause:
           "Clients receive only replies, and a reply has the msg_id of its request as in_reply_to."
       )
     }
     if call?.answeredAt != nil {
       return Diagnosis(
-        text: "\(sent), a client that had gone. Its request had already been answered.",
+        text: "\(sent), a client that had disconnected. Its request had already been answered.",
         cause: "A request was answered twice.")
     }
     guard let call, journal.isComplete else {
       return Diagnosis(
-        text: "\(sent), a client that had gone.",
+        text: "\(sent), a client that had disconnected.",
         cause: "The reply came after its client had timed out, or the request was answered twice.")
     }
     return Diagnosis(
-      text: "\(sent), a client that had timed out and gone.",
+      text: "\(sent), a client that had timed out and disconnected.",
       cause: "The reply came later than \(type == "init_ok" ? 10 : 5) s after its request.",
       lateCall: call)
   }

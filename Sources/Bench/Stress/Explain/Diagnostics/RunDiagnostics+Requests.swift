@@ -113,13 +113,13 @@ extension RunDiagnostics {
   }
 
   private static func cause(ofMalformedReply reason: String) -> String {
-    switch (reason.contains(" is missing"), reason.contains(" is one too many")) {
-    case (true, true): "A member has another name than in Maelstrom's doc/workloads.md."
+    switch (reason.contains(" is missing"), reason.contains(" is not allowed")) {
+    case (true, true): "A member's name differs from Maelstrom's doc/workloads.md."
     case (true, false):
       "The handler does not set the member, or the JSON library leaves it out because it is empty or 0."
     case (false, true):
       "The reply has an extra member, such as one that was copied from the request."
-    case (false, false): "A member has another type or value than in Maelstrom's doc/workloads.md."
+    case (false, false): "A member's type or value differs from Maelstrom's doc/workloads.md."
     }
   }
 
@@ -144,7 +144,7 @@ extension RunDiagnostics {
         "The reply was late, or had a wrong dest or in_reply_to; or the request has no handler, or "
         + "its handler failed or is blocked. The network journal is incomplete and does not show which."
       let summary: String =
-        "\(journal.names.text(of: failure.node)) let \(requestName(failure)) time out."
+        "\(start) before the timeout."
       return (Explanation(summary: summary, lines: lines), cause)
     }
     return (Explanation(summary: "\(start).", lines: lines), nil)
@@ -156,7 +156,7 @@ extension RunDiagnostics {
     var groups: [String: ErrorGroup] = [:]
     for failure in failures.prefix(Self.errorCountMax) {
       let type: String = type(of: failure)
-      guard let error: ErrorReply = errorReply(of: failure), !error.isUsual(for: type) else {
+      guard let error: ErrorReply = errorReply(of: failure), !error.isExpected(for: type) else {
         continue
       }
       groups[error.text, default: ErrorGroup(first: failure)].count += 1
@@ -169,11 +169,11 @@ extension RunDiagnostics {
     return anomaly(
       .errorReply, count: sorted.reduce(0) { $0 + $1.value.count },
       sorted.prefix(Self.exampleCount).map { text, group in
-        let times: String = group.count == 1 ? "once" : "\(group.count) times"
+        let times: String = Quantity.times(group.count)
         let types: String = group.types.sorted().joined(separator: ", ")
         let explanation: Explanation = Explanation(
           summary: "\(text): \(qualifier)\(times), in answer to \(types).",
-          lines: lines(of: group.first, replyNote: "the first of them"))
+          lines: lines(of: group.first, replyNote: "the first such reply"))
         return (explanation, nil)
       })
   }

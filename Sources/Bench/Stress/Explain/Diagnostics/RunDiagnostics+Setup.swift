@@ -40,18 +40,19 @@ extension RunDiagnostics {
     let type = journal.names.text(of: call.type)
     if call.answeredAt != nil {
       guard let bytes = call.reply.flatMap(journal.line) else { return nil }
-      let refusal = RefusedReply(bytes.bytes)
-      let found = refusal.value("type") ?? "missing"
+      let invalid = RefusedReply(bytes.bytes)
+      let found = invalid.value("type") ?? "missing"
       if found == "\"\(type)_ok\"" { return nil }
       let reason =
-        call.isError ? refusal.error : "type is \(found) and must be \"\(type)_ok\""
+        call.isError ? invalid.error : "type is \(found) and must be \"\(type)_ok\""
       let reply = line(call.reply, call, .reply, at: call.answeredAt ?? 0, "", marking: "type")
       return (
         Explanation(
-          summary: "\(name) answered \(type) with something else: \(reason).",
+          summary: "\(name) answered \(type) incorrectly: \(reason).",
           lines: [request(call, ""), reply]),
         call.isError
-          ? "See the text of the error." : "The type of a reply is that of its request and _ok."
+          ? "See the text of the error."
+          : "The type of a reply is that of its request followed by _ok."
       )
     }
     if let reply = misdirectedReply(to: call) {
@@ -63,13 +64,13 @@ extension RunDiagnostics {
     }
     // If the run was interrupted, the node may not have had enough time.
     guard journal.isComplete, log == nil || log?.crash != nil else { return nil }
-    let hasSpoken = journal.lastSent[call.node] != nil
+    let hasOutput = journal.lastSent[call.node] != nil
     return (
       Explanation(
         summary: "\(name) did not answer \(type)"
-          + (hasSpoken ? "." : ", and nothing came from its stdout."),
+          + (hasOutput ? "." : ", and wrote nothing to stdout."),
         lines: [request(call, "no answer")]),
-      hasSpoken
+      hasOutput
         ? "\(type) has no handler, or its handler waits for something." : Self.causeOfNoOutput
     )
   }
@@ -83,7 +84,7 @@ extension RunDiagnostics {
 
   /// Finds a message that appears to be meant as the reply to a request, and explains why it does not count.
   func misdirectedReply(to call: Call) -> MisdirectedReply? {
-    let times = call.sentAt...call.sentAt + Self.patience
+    let times = call.sentAt...call.sentAt + Self.replyTimeoutMax
     let unmatched = journal.unmatchedReplies.first {
       $0.node == call.node && times.contains($0.sentAt)
         && ($0.client == call.client || $0.request == call.number)
@@ -93,10 +94,10 @@ extension RunDiagnostics {
         RefusedReply($0.bytes).reason(answering: Int(call.number))
       }
       guard let reason else { return nil }
-      return said(unmatched.line, at: unmatched.sentAt, "", marking: Self.inReplyTo).map {
+      return sentLine(unmatched.line, at: unmatched.sentAt, "", marking: Self.inReplyTo).map {
         MisdirectedReply(
           line: $0, reason: reason,
-          cause: "A reply has the msg_id of its request as in_reply_to, as the number that it is.")
+          cause: "A reply has the msg_id of its request as in_reply_to, and it must be an integer.")
       }
     }
     let toItself = journal.messages.first {
@@ -105,7 +106,8 @@ extension RunDiagnostics {
     let other = unmatched.map { ($0.line, $0.sentAt) } ?? toItself.map { ($0.line, $0.sentAt) }
     guard let other, let bytes = journal.line(at: other.0),
       RefusedReply(bytes.bytes).reason(answering: Int(call.number)) == nil,
-      let line = said(other.0, at: other.1, "", marking: [.member("dest")]), let route = line.route
+      let line = sentLine(other.0, at: other.1, "", marking: [.member("dest")]),
+      let route = line.route
     else { return nil }
     return MisdirectedReply(
       line: line, reason: "dest is \(route.destination) and must be c\(call.client)",
@@ -113,6 +115,6 @@ extension RunDiagnostics {
   }
 
   /// The longest time that Maelstrom waits for a reply.
-  private static let patience: Int64 = 10_000_000_000
+  private static let replyTimeoutMax: Int64 = 10_000_000_000
   private static let inReplyTo: [JSONStep] = [.member("body"), .member("in_reply_to")]
 }

@@ -24,10 +24,10 @@ struct RunDiagnostics {
   /// Returns the problems, the most fundamental first.
   func anomalies() -> [Anomaly] {
     let silent: [Silence] = silentNodes()
-    let explainedNodes: Set<NameNumber> = Set(silent.map(\.node) + endedNodes)
-    let notHeard: [Anomaly] = anomaly(
-      .nodeNotHeard, count: silent.count, silent.prefix(Self.exampleCount).map(describeSilence))
-    return nodesEnded() + notHeard + notStarted(explainedNodes: explainedNodes)
+    let explainedNodes: Set<NameNumber> = Set(silent.map(\.node) + exitedNodes)
+    let silence: [Anomaly] = anomaly(
+      .nodeSilent, count: silent.count, silent.prefix(Self.exampleCount).map(describeSilence))
+    return exitAnomalies() + silence + notStarted(explainedNodes: explainedNodes)
       + failedRequests(explainedNodes: explainedNodes)
   }
 
@@ -56,12 +56,12 @@ struct RunDiagnostics {
 
   // MARK: Nodes that exited
 
-  private var endedNodes: [NameNumber] { (log?.ended ?? []).map { number(of: $0.node) } }
+  private var exitedNodes: [NameNumber] { (log?.exits ?? []).map { number(of: $0.node) } }
 
-  private func nodesEnded() -> [Anomaly] {
+  private func exitAnomalies() -> [Anomaly] {
     anomaly(
-      .nodeEnded,
-      (log?.ended ?? []).map { node, status in
+      .nodeExited,
+      (log?.exits ?? []).map { node, status in
         let summary: String =
           "\(PrintableText.of(node)) exited\(status.map { " with status \($0)" } ?? "")."
         let lines: [ExplainedLine] = lastLine(of: number(of: node)).map { [$0] } ?? []
@@ -104,7 +104,7 @@ struct RunDiagnostics {
     }
     let rejectedLines: [RejectedLine] = log?.rejectedLines ?? []
     let suspects: Set<NameNumber> = Set(later.keys).union(rejectedLines.map { number(of: $0.node) })
-    let ended: [NameNumber] = endedNodes
+    let ended: [NameNumber] = exitedNodes
     return suspects.sorted().compactMap { node in
       let rejectedLine: RejectedLine? = rejectedLines.first { number(of: $0.node) == node }
       // In an incomplete journal, the node's later messages may be missing.
@@ -130,7 +130,7 @@ struct RunDiagnostics {
         journal.lastSent[silence.node].map {
           "Maelstrom received \(name)'s last message at \(seconds($0.time)) s"
         } ?? "Maelstrom received no message from \(name)"
-      let requests: String = count == 1 ? "one request" : "\(count) requests"
+      let requests: String = Quantity.counted(count, "request")
       sentences.append(last + (count == 0 ? "." : ", and \(requests) went unanswered after that."))
       if let line: ExplainedLine = lastLine(of: silence.node) { lines.append(line) }
       if let first: Call = silence.unanswered.first {
@@ -141,7 +141,7 @@ struct RunDiagnostics {
     let stall: String =
       "The node is blocked, for example by a deadlock or by waiting for a message that never comes; or "
       + "it has no handler for these requests; or it does not flush stdout."
-      + (endedNodes.isEmpty
+      + (exitedNodes.isEmpty
         ? "" : " Or it exited too: Maelstrom reports only one node that exited.")
     return (
       Explanation(summary: sentences.joined(separator: " "), lines: lines.sorted(on: \.time)),
@@ -153,7 +153,7 @@ struct RunDiagnostics {
     guard journal.isComplete, let last: (time: Int64, line: Int64) = journal.lastSent[node] else {
       return nil
     }
-    return said(last.line, at: last.time, "the last message of \(journal.names.text(of: node))")
+    return sentLine(last.line, at: last.time, "the last message of \(journal.names.text(of: node))")
   }
 
   // MARK: Lines
@@ -184,7 +184,7 @@ struct RunDiagnostics {
   }
 
   /// Returns the explanation line for any message that a node sent.
-  func said(
+  func sentLine(
     _ position: Int64, at time: Int64, _ note: String, marking path: [JSONStep] = []
   ) -> ExplainedLine? {
     guard let bytes = journal.line(at: position), let event = journal.event(at: position) else {

@@ -3,8 +3,8 @@ import Explaining
 
 /// A problem between a node and Maelstrom, independent of the workload's rules.
 enum StoreAnomaly: String, AnomalyKind {
-  case nodeEnded = "node-ended"
-  case nodeNotHeard = "node-not-heard"
+  case nodeExited = "node-ended"
+  case nodeSilent = "node-not-heard"
   case notStarted = "not-started"
   /// Maelstrom crashed before the load, and no node is known to be the reason.
   case testCrashed = "test-crashed"
@@ -14,7 +14,7 @@ enum StoreAnomaly: String, AnomalyKind {
 
   var consequence: AnomalyConsequence {
     switch self {
-    case .nodeEnded, .nodeNotHeard, .notStarted, .testCrashed: .invalid
+    case .nodeExited, .nodeSilent, .notStarted, .testCrashed: .invalid
     case .malformedReply: .beyond
     // A partition alone can cause these.
     case .unanswered, .errorReply: .none
@@ -25,41 +25,42 @@ enum StoreAnomaly: String, AnomalyKind {
 
   var rule: String {
     switch self {
-    case .nodeEnded: "A node runs until Maelstrom ends it."
-    case .nodeNotHeard:
+    case .nodeExited: "A node runs until Maelstrom ends it."
+    case .nodeSilent:
       "A node keeps answering, and each line on its stdout is a message to a node, client or service "
         + "that exists. After any other line, Maelstrom stops reading the node, and later requests fail."
     case .notStarted:
-      "Before anything else a node answers init with init_ok, and in broadcast topology with topology_ok."
+      "A node first answers init with init_ok and, in the broadcast workload, topology with topology_ok."
     case .testCrashed: "Maelstrom must be able to start the nodes and to write its store."
     case .malformedReply:
-      "A reply has the members that its type asks for, and no others but msg_id and in_reply_to."
-    case .unanswered: "A request is answered within 5 s; of lin-kv, within 1 s."
+      "A reply has the members that its type requires, and no others except msg_id and in_reply_to."
+    case .unanswered: "A request is answered within 5 s, or within 1 s in the lin-kv workload."
     case .errorReply:
-      "A request is granted where that is possible. An error with a definite code says that nothing "
-        + "was changed, and never will be."
+      "A node fulfils a request if it can. A definite error code guarantees that the request "
+        + "had no effect and never will."
     }
   }
 
   var causes: [Cause] {
     switch self {
-    case .nodeEnded: [Cause("an uncaught error"), Cause("main returns before stdin is closed")]
-    case .nodeNotHeard:
+    case .nodeExited: [Cause("an uncaught error"), Cause("main returns before stdin is closed")]
+    case .nodeSilent:
       [
-        Cause("a reply came after its client had timed out and gone"),
-        Cause("output for people was written to stdout instead of stderr"),
+        Cause("a reply came after its client had timed out and disconnected"),
+        Cause("log output was written to stdout instead of stderr"),
         Cause("two threads wrote at once"), Cause("the node is blocked"),
       ]
     case .notStarted: [Cause("the request has no handler"), Cause("stdout is not flushed")]
     case .testCrashed: [Cause("see Maelstrom's message")]
     case .malformedReply:
       [
-        Cause("a member has another name or type than in Maelstrom's doc/workloads.md"),
+        Cause("a member has a name or type that differs from Maelstrom's doc/workloads.md"),
         Cause("a request's members are copied into the reply"),
       ]
     case .unanswered:
       [
-        Cause("the node waits for another node that a partition cuts off", needs: .lostMessages),
+        Cause(
+          "the node waits for another node on the other side of a partition", needs: .lostMessages),
         Cause("the request has no handler"), Cause("its handler failed or is blocked"),
       ]
     case .errorReply: [Cause("see the text of the error")]

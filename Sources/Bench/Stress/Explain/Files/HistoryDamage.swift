@@ -51,7 +51,7 @@ struct HistoryDamage {
   }
 
   /// Records operations whose values the checker cannot use.
-  mutating func noteUnreadableValues(count: Int, pollWithoutRecordsCount: Int) {
+  mutating func addUnreadableValues(count: Int, pollWithoutRecordsCount: Int) {
     if count > 0, !hasGaps {
       sentences.append(
         "The value of \(count == 1 ? "one operation" : "\(count) operations") cannot be read.")
@@ -66,7 +66,7 @@ struct HistoryDamage {
   }
 
   /// Records that the operations come from the log, which has no gaps.
-  mutating func noteUseOfLog() {
+  mutating func recordFallbackToLog() {
     sentences.append("The operations were read from jepsen.log instead.")
     hasGaps = false
   }

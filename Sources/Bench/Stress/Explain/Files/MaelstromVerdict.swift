@@ -20,7 +20,7 @@ struct MaelstromVerdict {
   /// The verdict of the workload's checker.
   private(set) var workload: Verdict?
   /// The other checkers that found the run invalid, such as `stats` and `availability`.
-  private(set) var otherFaults: [String] = []
+  private(set) var failedCheckers: [String] = []
   /// The names of the anomalies that the workload's checker found.
   private(set) var anomalies: [String] = []
   private(set) var failures: [Failure] = []
@@ -56,7 +56,7 @@ struct MaelstromVerdict {
       case "valid?":
         let verdict = Self.verdict(value, text)
         if part == "workload" { workload = verdict }
-        if part != "workload", verdict == .invalid { otherFaults.append(PrintableText.of(part)) }
+        if part != "workload", verdict == .invalid { failedCheckers.append(PrintableText.of(part)) }
       case "error": failures.append(Failure(part: part, reason: Self.reason(value, text)))
       case "count" where part == "stats": operationCount = Int(Self.text(value, text))
       case "anomaly-types", "bad-error-types":
@@ -73,11 +73,11 @@ struct MaelstromVerdict {
   /// message.
   private static func reason(_ error: Range<Int>, _ text: RawSpan) -> String {
     let messages = (try? messages(text.extracting(error))) ?? []
-    let told =
+    let message =
       messages.first { $0.contains("Cannot run program") } ?? messages.last
       ?? Self.text(error, text)
     // Up to Maelstrom 0.2.3, the error is a string with the stack trace.
-    let text: Substring = told.dropFirst(messages.isEmpty && told.hasPrefix("\"") ? 1 : 0)
+    let text: Substring = message.dropFirst(messages.isEmpty && message.hasPrefix("\"") ? 1 : 0)
     let line: Substring = text.replacing("\\n", with: "\n").split(separator: "\n").first ?? ""
     return PrintableText.of(line.replacing("\\\"", with: "\"").utf8, byteCountMax: 300)
   }
@@ -97,16 +97,16 @@ struct MaelstromVerdict {
       scanner.position += 1
       while try scanner.next() != UInt8(ascii: "]") {
         try scanner.beginMap()
-        var told: (type: String, message: String?) = ("", nil)
+        var exception: (type: String, message: String?) = ("", nil)
         while let name = try scanner.nextName() {
           let value = try scanner.skipValue()
           switch Self.text(name, error) {
-          case "type": told.type = Self.text(value, error)
-          case "message": told.message = Self.text(value.dropFirst().dropLast(), error)
+          case "type": exception.type = Self.text(value, error)
+          case "message": exception.message = Self.text(value.dropFirst().dropLast(), error)
           default: break
           }
         }
-        messages.append(told.message ?? told.type)
+        messages.append(exception.message ?? exception.type)
       }
       return messages
     }

@@ -41,7 +41,7 @@ enum RunLocation: Equatable, Sendable {
         .first
       guard let found else {
         throw StoreError(
-          description: "there is no run of Maelstrom in ./store or below the current directory")
+          description: "there is no Maelstrom run in ./store or below the current directory")
       }
       self = .directory(found)
       return
@@ -80,7 +80,7 @@ enum RunLocation: Equatable, Sendable {
     } catch {
       if error.number != ENOTDIR { return "cannot be read: \(SystemError.text(of: error.number))" }
     }
-    return "contains no run of Maelstrom: there is no history.edn, jepsen.log or net-journal"
+    return "contains no run: there is no history.edn, jepsen.log or net-journal"
   }
 
   // MARK: Searching

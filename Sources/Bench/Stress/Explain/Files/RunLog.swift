@@ -22,7 +22,7 @@ struct RunLog: Sendable {
   /// The nodes' names, in the order in which workers are assigned to them.
   private(set) var nodes: [String] = []
   /// The nodes that exited before the test ended, with their exit statuses.
-  private(set) var ended: [(node: String, status: Int?)] = []
+  private(set) var exits: [(node: String, status: Int?)] = []
   /// For each node, the line after which Maelstrom stopped reading its stdout.
   private(set) var rejectedLines: [RejectedLine] = []
   /// Maelstrom's reason if the test itself crashed.
@@ -128,9 +128,9 @@ struct RunLog: Sendable {
     }
     let words: [Substring] = line[..<phrase.lowerBound].split(separator: " ")
     guard let node: Substring = words.last, words.dropLast().last?.hasSuffix("Node") == true,
-      !ended.contains(where: { $0.node == node })
+      !exits.contains(where: { $0.node == node })
     else { return }
     let status: Substring = line[phrase.upperBound...].prefix { $0 == "-" || $0.isNumber }
-    ended.append((String(node), Int(status)))
+    exits.append((String(node), Int(status)))
   }
 }

@@ -16,7 +16,7 @@ struct StoreError: Error, CustomStringConvertible {
   let description: String
 }
 
-/// The files that a run of Maelstrom has written.
+/// The files of a Maelstrom run.
 final class StoredRun {
   let location: RunLocation
   /// `nil` if neither the log nor an operation shows it.
@@ -26,13 +26,13 @@ final class StoredRun {
   let isUnfinished: Bool
   /// Whether any request was sent after the setup of the nodes.
   let hasBegun: Bool
-  /// The consistency model under which transactions were judged, if it had to be guessed.
-  private(set) var guessedModel: ConsistencyModel?
+  /// The consistency model under which transactions were judged, if it had to be inferred.
+  private(set) var inferredModel: ConsistencyModel?
 
   private let files: RunFiles
   /// The consistency model that was requested, if it is known.
   private let model: ConsistencyModel?
-  /// The damage that the first reading found.
+  /// The damage that the first pass found.
   private let indexDamage: HistoryDamage
   /// All damage to the history; complete after `judge()`.
   private(set) var damage: HistoryDamage
@@ -47,7 +47,7 @@ final class StoredRun {
   ///
   /// - Parameters:
   ///   - location: the run's directory or its only file.
-  ///   - models: the consistency models to check, in place of those in the log.
+  ///   - models: the consistency models to check, instead of those in the log.
   ///   - reportProgress: called at intervals while large files are read.
   /// - Throws: `StoreError` if the files contain nothing that can be explained.
   init(
@@ -81,7 +81,7 @@ final class StoredRun {
       source = HistorySource(file: logFile, isLog: true)
       detector = WorkloadDetector()
       index = HistoryIndex(source) { detector.examine($0, $1) }
-      if !isUnfinished { damage.noteUseOfLog() }
+      if !isUnfinished { damage.recordFallbackToLog() }
     }
     hasBegun = !index.operations.isEmpty || !journal.calls.isEmpty
     let hasProblem: Bool = log.map { $0.crash != nil || !$0.rejectedLines.isEmpty } ?? false
@@ -121,9 +121,9 @@ final class StoredRun {
   /// The nodes whose stderr may show what went wrong.
   ///
   /// These are the nodes that exited or went silent, or all nodes if none did and Maelstrom has no verdict.
-  var nodesToHear: [String] {
-    let troubled: [String] = (log?.ended ?? []).map(\.node) + diagnosticsBuilder.silentNodeNames
-    if !troubled.isEmpty || verdict != nil { return Array(Set(troubled)).sorted() }
+  var suspectNodes: [String] {
+    let suspects: [String] = (log?.exits ?? []).map(\.node) + diagnosticsBuilder.silentNodeNames
+    if !suspects.isEmpty || verdict != nil { return Array(Set(suspects)).sorted() }
     return StoreFile.names(in: "\(location.path)/node-logs").sorted().compactMap {
       $0.hasSuffix(".log") ? String($0.dropLast(4)) : nil
     }
@@ -159,19 +159,19 @@ final class StoredRun {
       let isConsistent: Bool = judgement.anomalies.allSatisfy {
         $0.consequence != .invalid || verdict?.anomalies.contains($0.kind.rawValue) ?? false
       }
-      guessedModel = model
+      inferredModel = model
       if isConsistent { return judgement }
     }
-    guessedModel = .readUncommitted
+    inferredModel = .readUncommitted
     return judge(under: .readUncommitted)
   }
 
   private func judge(under model: ConsistencyModel) -> Judgement {
-    // Without a successful read, the operations do not show whether they are of a set or a counter.
+    // Without a successful read, the operations do not show whether they belong to a set or a counter.
     let imported: ImportedJudgement = (workload ?? .pnCounter).importAndJudge(
       operations, model: model, isCutShort: isUnfinished || !indexDamage.isEmpty)
     damage = indexDamage
-    damage.noteUnreadableValues(
+    damage.addUnreadableValues(
       count: imported.unreadableCount, pollWithoutRecordsCount: imported.pollWithoutRecordsCount)
     return imported.judgement
   }

@@ -8,52 +8,53 @@ import Platform
 //     {:type (not (= "echo_ok" "echo")), :offset (not (integer? "3"))}
 
 /// Translates Maelstrom's schema errors into plain English.
-enum SchemaViolation {
+enum SchemaMismatch {
   /// Describes a map of schema errors; input of any other form is returned in printable form.
-  static func text(of faults: some Sequence<UInt8>) -> String {
-    let bytes = Array(faults)
+  static func text(of mismatches: some Sequence<UInt8>) -> String {
+    let bytes = Array(mismatches)
     let map = bytes.bytes
-    var told: [String] = []
+    var sentences: [String] = []
     var scanner = EDNScanner(map)
     do throws(DataError) {
       try scanner.beginMap()
       while let name = try scanner.nextName() {
         let member = PrintableText.of(map.extracting(name).copy, byteCountMax: 40)
         let value = try scanner.skipValue()
-        told.append(sentence(member, String(decoding: map.extracting(value).copy, as: UTF8.self)))
+        sentences.append(
+          sentence(member, String(decoding: map.extracting(value).copy, as: UTF8.self)))
       }
     } catch {
-      told = []
+      sentences = []
     }
-    return told.isEmpty
-      ? PrintableText.of(bytes, byteCountMax: 200) : told.joined(separator: ", and ")
+    return sentences.isEmpty
+      ? PrintableText.of(bytes, byteCountMax: 200) : sentences.joined(separator: ", and ")
   }
 
-  private static func sentence(_ member: String, _ fault: String) -> String {
-    if fault == "missing-required-key" { return "\(member) is missing" }
-    if fault == "disallowed-key" { return "the key \"\(member)\" is one too many" }
-    if fault.hasPrefix("(named ") { return sentence(member, String(fault.dropFirst(7))) }
+  private static func sentence(_ member: String, _ mismatch: String) -> String {
+    if mismatch == "missing-required-key" { return "\(member) is missing" }
+    if mismatch == "disallowed-key" { return "the key \"\(member)\" is not allowed" }
+    if mismatch.hasPrefix("(named ") { return sentence(member, String(mismatch.dropFirst(7))) }
     // The error may be nested: [nil (not (integer? "3"))].
-    guard let start = fault.firstRange(of: "(not (") else { return "\(member): \(fault)" }
-    let isWhole = start.lowerBound == fault.startIndex
-    if !isWhole, let form = forms[member] { return "\(member) must have \(form)" }
-    let place = isWhole ? "\(member) is " : "in \(member), something is "
-    let clause = fault[start.upperBound...].prefix { $0 != ")" }
+    guard let start = mismatch.firstRange(of: "(not (") else { return "\(member): \(mismatch)" }
+    let isTopLevel = start.lowerBound == mismatch.startIndex
+    if !isTopLevel, let form = forms[member] { return "\(member) must have \(form)" }
+    let subject = isTopLevel ? "\(member) is " : "in \(member), a value is "
+    let clause = mismatch[start.upperBound...].prefix { $0 != ")" }
     let words = clause.split(separator: " ", maxSplits: 1).map(String.init)
-    guard words.count == 2 else { return "\(member): \(fault)" }
+    guard words.count == 2 else { return "\(member): \(mismatch)" }
     switch words[0] {
     case "=":
       let values = words[1].split(separator: " ", maxSplits: 1).map { value(String($0)) }
-      if values.count == 2 { return "\(place)\(values[1]) and must be \(values[0])" }
+      if values.count == 2 { return "\(subject)\(values[1]) and must be \(values[0])" }
     case "instance?":
       let rest = words[1].split(separator: " ", maxSplits: 1).map(String.init)
       if rest.count == 2, let kind = kinds[rest[0]] {
-        return "\(place)\(value(rest[1])) and must be \(kind)"
+        return "\(subject)\(value(rest[1])) and must be \(kind)"
       }
     default:
-      if let kind = kinds[words[0]] { return "\(place)\(value(words[1])) and must be \(kind)" }
+      if let kind = kinds[words[0]] { return "\(subject)\(value(words[1])) and must be \(kind)" }
     }
-    return "\(member): \(fault)"
+    return "\(member): \(mismatch)"
   }
 
   /// The expected forms of members whose errors are nested.
