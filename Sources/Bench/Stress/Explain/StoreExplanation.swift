@@ -8,8 +8,8 @@ import Platform
 /// A Maelstrom run with its verdict and explanations.
 struct StoreExplanation {
   /// The maximum numbers of nodes whose stderr is shown, and of lines for each.
-  private static let nodeCountTold = 5
-  private static let lineCountTold = 10
+  private static let stderrNodeCountMax = 5
+  private static let stderrLineCountMax = 10
 
   let run: StoredRun
   /// Problems that are independent of the workload.
@@ -31,24 +31,24 @@ struct StoreExplanation {
       &judgement, faults: faults, hasLosses: !messages.haveAllArrived,
       isSilent: messages.areNone && !run.isUnfinished)
     comparison = VerdictComparison(judgement, run)
-    stderrTail = run.suspectNodes.prefix(Self.nodeCountTold).compactMap { node in
-      let lines = run.lastLines(of: node, countMax: Self.lineCountTold)
+    stderrTail = run.suspectNodes.prefix(Self.stderrNodeCountMax).compactMap { node in
+      let lines = run.lastLines(of: node, countMax: Self.stderrLineCountMax)
       return lines.isEmpty ? nil : (node: node, lines: lines)
     }
   }
 
-  /// The anomalies to show: no mere hints, and no second report that a request had no good reply.
+  /// The anomalies to show: no mere hints, and no second report of a failed request.
   var anomalies: [Anomaly] {
-    let isTold = !diagnostics.isEmpty
+    let hasDiagnostics = !diagnostics.isEmpty
     return diagnostics
       + comparison.anomalies.filter {
         $0.consequence != .none
-          && !(isTold && $0.consequence == .beyond
+          && !(hasDiagnostics && $0.consequence == .beyond
             && $0.kind.rawValue == EchoAnomaly.noEcho.rawValue)
       }
   }
 
-  // MARK: Text
+  // MARK: Output
 
   func text(columnCount: Int?) -> String {
     var sections = stderrTail.map { node, lines in
@@ -56,11 +56,24 @@ struct StoreExplanation {
     }
     sections += anomalies.map { $0.text(columnCount: columnCount) }
     let width = TerminalColumns.sentence(within: columnCount)
-    let told = sentences.map {
+    let wrapped = sentences.map {
       TerminalColumns.wrapped($0, head: "", indent: 2, columnCount: width)
     }
-    sections.append(([heading, "", headline] + told).joined(separator: "\n"))
+    sections.append(([heading, "", headline] + wrapped).joined(separator: "\n"))
     return sections.joined(separator: "\n")
+  }
+
+  /// The explanation as an HTML page.
+  var html: String {
+    let header: String = HTML.header(
+      title: workloadName, verdict: comparison.verdict,
+      subtitle: "\(heading) · \(PrintableText.of(run.location.path))",
+      sentences.map { ($0, false) }
+        + (comparison.areEqual ? [(comparison.maelstrom, comparison.verdict == .valid)] : []))
+    let parts: [String] = anomalies.map { $0.html(faults: faults) } + HTML.stderrTails(stderrTail)
+    return HTML.page(
+      title: "\(workloadName): \(comparison.verdict.rawValue)",
+      header + "\n" + HTML.section("What went wrong", parts))
   }
 
   var workloadName: String { run.workload?.rawValue ?? "unknown workload" }

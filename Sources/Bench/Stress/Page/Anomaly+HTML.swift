@@ -1,21 +1,28 @@
-import Explaining
 import Checking
 import Cluster
 import Driving
-import Foundation
+import Explaining
 
 extension Anomaly {
   /// The rule, its usual cause, and the first few findings with their messages.
+  ///
+  /// Only the first finding is expanded.
   func html(faults: [InjectedFault]) -> String {
     let tone = consequence == .invalid ? "bad" : "open"
     let items = explanations.map { explanation in
       """
-      <li><p>\(HTML.escape(explanation.summary))</p>
+      <p>\(HTML.escape(explanation.summary))</p>
       \(IntervalDrawing(intervals: explanation.intervals).svg)
       <div class="lines">\(explanation.lines.map(\.html).joined(separator: "\n"))</div>\
-      \(SpaceTimeDiagram(explanation, faults)?.html ?? "")</li>
+      \(SpaceTimeDiagram(explanation, faults)?.html ?? "")
       """
     }
+    let others: String = items.dropFirst().map { "<li>\($0)</li>" }.joined(separator: "\n")
+    let more: String =
+      items.count < 2
+      ? ""
+      : "<details><summary>\(Quantity.counted(items.count - 1, "more example"))</summary>"
+        + "<ol start=\"2\">\(others)</ol></details>"
     let rest: String = remainder.map { "<p class=\"note\">\(HTML.escape($0)).</p>" } ?? ""
     return """
       <details open>
@@ -23,8 +30,7 @@ extension Anomaly {
       \(HTML.escape(consequence.remark))</summary>
       <p>\(HTML.escape(kind.rule))</p>
       <p class="note">Cause: \(HTML.escape(cause))</p>
-      <ol>\(items.joined(separator: "\n"))</ol>
-      \(rest)
+      \(items.first.map { "<ol><li>\($0)</li></ol>" } ?? "")\(more)\(rest)
       </details>
       """
   }
@@ -32,14 +38,14 @@ extension Anomaly {
 
 extension ExplainedLine {
   var html: String {
-    let parties = parties.replacingOccurrences(of: "->", with: "→")
-      .replacingOccurrences(of: "<-", with: "←").replacingOccurrences(of: "-x", with: "⇥")
+    let parties = parties.replacing("->", with: "→")
+      .replacing("<-", with: "←").replacing("-x", with: "⇥")
     let scalars = Array(text.unicodeScalars)
-    func piece(_ range: Range<Int>) -> String {
+    func part(_ range: Range<Int>) -> String {
       HTML.escape(String(String.UnicodeScalarView(scalars[range.clamped(to: scalars.indices)])))
     }
     let marked = mark.map {
-      "\(piece(0..<$0.lowerBound))<mark>\(piece($0))</mark>\(piece($0.upperBound..<Int.max))"
+      "\(part(0..<$0.lowerBound))<mark>\(part($0))</mark>\(part($0.upperBound..<Int.max))"
     }
     let body = marked ?? HTML.escape(text)
     let note = note.isEmpty ? "" : "<span class=\"hint\">\(HTML.escape(note))</span>"

@@ -21,6 +21,18 @@ struct Chart {
     let points: [Point]
   }
 
+  /// A shaded range of the x axis.
+  struct Band {
+    /// Its name in the legend.
+    let name: String
+    /// The class that gives it its colour.
+    let style: String
+    let start: Double
+    let end: Double
+    /// The text of its tooltip.
+    let title: String
+  }
+
   struct Point {
     let x: Double
     let y: Double
@@ -42,17 +54,18 @@ struct Chart {
   let xEnd: Double
   let xTicks: [Tick]
   let yTicks: [Tick]
+  var bands: [Band] = []
   var height = 280.0
   /// What the chart shows, in words for a screen reader.
   let description: String
 
   /// The chart with lines through the points of each series; a series of few points also gets dots.
   func lines(_ series: [Series], dotCountMax: Int = 60) -> String {
-    let paths = series.map { one in
-      let dots = (one.points.count <= dotCountMax ? one.points : []).map { point in
-        "<circle class=\"\(one.style)\" cx=\"\(x(point.x))\" cy=\"\(y(point.y))\" r=\"2.5\"/>"
+    let paths = series.map { layer in
+      let dots = (layer.points.count <= dotCountMax ? layer.points : []).map { point in
+        "<circle class=\"\(layer.style)\" cx=\"\(x(point.x))\" cy=\"\(y(point.y))\" r=\"2.5\"/>"
       }.joined()
-      return "<path class=\"line \(one.style)\" d=\"\(line(one.points))\"/>\(dots)"
+      return "<path class=\"line \(layer.style)\" d=\"\(line(layer.points))\"/>\(dots)"
     }
     return frame(paths.joined(separator: "\n"), series)
   }
@@ -63,11 +76,11 @@ struct Chart {
     guard let count = series.map(\.points.count).min() else { return frame("", series) }
     var floor = [Double](repeating: 0, count: count)
     var bars: [String] = []
-    for one in series {
+    for layer in series {
       var path = ""
       for index in 0..<count {
-        let point = one.points[index]
-        let next = index + 1 < count ? one.points[index + 1].x : xEnd
+        let point = layer.points[index]
+        let next = index + 1 < count ? layer.points[index + 1].x : xEnd
         let ceiling = floor[index] + point.y
         // Leave a gap between the bars if there are few.
         let gap = count <= 120 ? 1.0 : 0
@@ -76,12 +89,12 @@ struct Chart {
           "M\(x(point.x)) \(y(floor[index]))V\(y(ceiling))h\(fixed(barWidth))V\(y(floor[index]))Z"
         floor[index] = ceiling
       }
-      bars.append("<path class=\"area \(one.style)\" d=\"\(path)\"/>")
+      bars.append("<path class=\"area \(layer.style)\" d=\"\(path)\"/>")
     }
     return frame(bars.joined(separator: "\n"), series)
   }
 
-  // MARK: Pieces
+  // MARK: Drawing
 
   private func frame(_ content: String, _ series: [Series]) -> String {
     let grid = yTicks.map { tick in
@@ -97,9 +110,12 @@ struct Chart {
       return "<text class=\"tick\" text-anchor=\"\(anchor)\" x=\"\(x(tick.value))\" y=\"\(below)\">"
         + "\(HTML.escape(tick.label))</text>"
     }
-    let legend = series.map { one in
-      "<span class=\"key\"><i class=\"\(one.style)\"></i>\(HTML.escape(one.name))</span>"
-    }
+    let visible: [Band] = bands.filter { $0.start < xEnd }
+    let keys: [(style: String, name: String)] =
+      series.map { ($0.style, $0.name) } + visible.map { ("shade \($0.style)", $0.name) }
+    let legend: [String] = keys.map { style, name in
+      "<span class=\"key\"><i class=\"\(style)\"></i>\(HTML.escape(name))</span>"
+    }.distinct
     return """
       <div class="legend">\(legend.joined())</div>
       <svg viewBox="0 0 \(Int(Self.width)) \(Int(height))" role="img" \
@@ -107,9 +123,20 @@ struct Chart {
       \(grid.joined(separator: "\n"))
       \(labels.joined(separator: "\n"))
       \(content)
+      \(visible.map(shade).joined(separator: "\n"))
       <path class="axis" d="M\(fixed(Self.left)) \(fixed(height - Self.bottom))\
       H\(fixed(Self.width - Self.right))"/>
       </svg>
+      """
+  }
+
+  /// Draws a band over the full height of the plot; a very short one is still one unit wide.
+  private func shade(_ band: Band) -> String {
+    let width: Double = max(position(min(band.end, xEnd)) - position(band.start), 1)
+    return """
+      <rect class="shade \(band.style)" x="\(x(band.start))" y="\(fixed(Self.top))" \
+      width="\(fixed(width))" height="\(fixed(height - Self.top - Self.bottom))">\
+      <title>\(HTML.escape(band.title))</title></rect>
       """
   }
 

@@ -1,3 +1,4 @@
+import Checking
 import Platform
 
 /// Building blocks of HTML pages.
@@ -25,29 +26,56 @@ enum HTML {
     """
   }
 
+  /// The top of a page: the verdict, an optional second badge, and the sentences that explain the verdict.
+  static func header(
+    title: String, verdict: Verdict, badge: String? = nil, subtitle: String,
+    _ sentences: [(text: String, isGood: Bool)]
+  ) -> String {
+    let paragraphs: [String] = sentences.map { text, isGood in
+      "<p class=\"reason\(isGood ? " met" : "")\">\(escape(text))</p>"
+    }
+    return """
+      <header>
+      <h1>\(escape(title)) <span class="verdict \(verdict.rawValue)">\(verdict.rawValue)</span>\
+      \(badge.map { " <span class=\"verdict unknown\">\(escape($0))</span>" } ?? "")</h1>
+      <p class="sub">\(escape(subtitle))</p>
+      \(paragraphs.joined(separator: "\n"))
+      </header>
+      """
+  }
+
+  /// A section with a heading; empty if it has no parts.
+  static func section(_ heading: String, _ parts: [String]) -> String {
+    parts.isEmpty ? "" : "<section><h2>\(heading)</h2>\n\(parts.joined(separator: "\n"))</section>"
+  }
+
   /// A table in which the first cell of each row is its heading.
-  static func table(_ head: [String], _ rows: [[String]]) -> String {
-    let lines = rows.map { row in
-      let cells = row.dropFirst().map { "<td>\(escape($0))</td>" }
+  ///
+  /// Each cell carries the name of its column, which a narrow window shows instead of the table's head.
+  static func table(_ head: [String], _ rows: [[String]], isProse: Bool = false) -> String {
+    let lines: [String] = rows.map { row in
+      let cells: [String] = zip(head, row).dropFirst().map { name, cell in
+        "<td data-label=\"\(name)\">\(escape(cell))</td>"
+      }
       return "<tr><th>\(escape(row[0]))</th>\(cells.joined())</tr>"
     }
     return """
-      <div class="scroll"><table>
+      <table\(isProse ? " class=\"prose\"" : "")>
       <thead><tr>\(head.map { "<th>\($0)</th>" }.joined())</tr></thead>
       <tbody>
       \(lines.joined(separator: "\n"))
-      </tbody></table></div>
+      </tbody></table>
       """
   }
 
   /// The last lines that some nodes wrote to stderr.
-  static func stderrTail(_ nodes: [(node: String, lines: [String])]) -> String {
+  static func stderrTails(_ nodes: [(node: String, lines: [String])]) -> [String] {
     nodes.filter { !$0.lines.isEmpty }.map { node, lines in
       """
       <details open><summary><b>stderr</b> the last lines of \(escape(node))</summary>
       <pre>\(escape(lines.joined(separator: "\n")))</pre></details>
       """
-    }.joined(separator: "\n")
+    }
   }
 
   /// Escapes HTML's five special characters, and invisible ones (`PrintableText`) except newlines.

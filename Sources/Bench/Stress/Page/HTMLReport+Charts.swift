@@ -1,7 +1,9 @@
-import Explaining
 import Checking
+import Cluster
 import Driving
+import Explaining
 import Foundation
+import Platform
 
 // The three charts of a report: throughput over time by kind, latency percentiles over time, and
 // the distribution of latencies over the percentiles.
@@ -11,17 +13,17 @@ extension HTMLReport {
     """
     <section class="charts">
     <figure>
-    <figcaption><h2>Throughput</h2><p>operations that ended, by kind, each second</p></figcaption>
+    <figcaption><h2>Throughput</h2><p>completed operations per second, by kind</p></figcaption>
     \(throughput)
     </figure>
     <figure>
-    <figcaption><h2>Latency over time</h2><p>each second’s median, 99th percentile and \
-    longest</p></figcaption>
+    <figcaption><h2>Latency over time</h2><p>median, 99th percentile and maximum \
+    of each second</p></figcaption>
     \(latencyOverTime)
     </figure>
     <figure class="wide">
-    <figcaption><h2>Latency distribution</h2><p>up to which latency a share of the operations \
-    stayed; each step to the right leaves out nine tenths of the rest</p></figcaption>
+    <figcaption><h2>Latency distribution</h2><p>latency by percentile, for each \
+    kind of operation</p></figcaption>
     \(distribution)
     </figure>
     </section>
@@ -31,15 +33,26 @@ extension HTMLReport {
   /// The CSS class of a kind of operation, by its index.
   private static func style(ofKind kind: Int) -> String { "kind\(kind)" }
 
-  /// When each interval begins, in seconds, and when the last one ends.
+  /// When each interval begins and when the last one ends, in seconds on the clock of faults and messages.
   private var times: (starts: [Double], end: Double) {
     var starts: [Double] = []
-    var end = 0.0
+    var end: Double = Double(result.figures.startedAt.nanoseconds) / 1e9
     for interval in result.timeline {
       starts.append(end)
       end += interval.seconds
     }
     return (starts, max(end, 1e-9))
+  }
+
+  /// The periods of the faults that had an effect.
+  private var bands: [Chart.Band] {
+    result.injectedFaults.filter { !$0.event.isWithoutEffect }.map { fault in
+      let kind: FaultKind = fault.event.kind
+      return Chart.Band(
+        name: kind.noun, style: FaultKind.ofNodes.contains(kind) ? "downtime" : "partition",
+        start: Double(fault.start) / 1e9, end: fault.end.map { Double($0) / 1e9 } ?? .infinity,
+        title: fault.text)
+    }
   }
 
   private var timeTicks: [Chart.Tick] {
@@ -54,8 +67,8 @@ extension HTMLReport {
     let rates = result.timeline.map { Double($0.operationCount) / $0.seconds }
     let ticks = Chart.linearTicks(to: rates.max() ?? 1) { Quantity.grouped(Quantity.whole($0)) }
     let chart = Chart(
-      scale: .linear, xEnd: end, xTicks: timeTicks, yTicks: ticks,
-      description: "Operations a second over time, by kind")
+      scale: .linear, xEnd: end, xTicks: timeTicks, yTicks: ticks, bands: bands,
+      description: "Operations per second over time, by kind")
     let series = result.figures.tallies.enumerated().map { kind, tally in
       Chart.Series(
         name: tally.name, style: Self.style(ofKind: kind),
@@ -85,7 +98,7 @@ extension HTMLReport {
     let values = all.flatMap(\.points).map(\.y)
     let ticks = latencyTicks(values)
     let chart = Chart(
-      scale: .logarithmic, xEnd: end, xTicks: timeTicks, yTicks: ticks,
+      scale: .logarithmic, xEnd: end, xTicks: timeTicks, yTicks: ticks, bands: bands,
       description: "Latency percentiles of each second")
     return chart.lines(all)
   }
@@ -101,21 +114,21 @@ extension HTMLReport {
       guard latencies.count > 0 else { return nil }
       // The curve ends at the percentile that leaves a single operation.
       let known = shares.filter { (1 - $0) * Double(latencies.count) >= 1 } + [1]
-      let places = known.map { $0 == 1 ? log10(Double(latencies.count)) : -log10(1 - $0) }
+      let positions = known.map { $0 == 1 ? log10(Double(latencies.count)) : -log10(1 - $0) }
       return Chart.Series(
         name: tally.name, style: Self.style(ofKind: kind),
-        points: zip(places, latencies.values(at: known)).map { place, value in
-          Chart.Point(x: place, y: Double(max(value, 1)))
+        points: zip(positions, latencies.values(at: known)).map { position, value in
+          Chart.Point(x: position, y: Double(max(value, 1)))
         })
     }
     let ticks = latencyTicks(series.flatMap(\.points).map(\.y))
-    let marks: [(Double, String)] = [
+    let labels: [(Double, String)] = [
       (log10(2), "50 %"), (1, "90 %"), (2, "99 %"), (3, "99.9 %"), (4, "99.99 %"),
       (5, "99.999 %"), (6, "99.9999 %"), (7, "99.99999 %"),
     ]
     let chart = Chart(
       scale: .logarithmic, xEnd: nines,
-      xTicks: marks.filter { $0.0 <= nines }.map { Chart.Tick(value: $0.0, label: $0.1) },
+      xTicks: labels.filter { $0.0 <= nines }.map { Chart.Tick(value: $0.0, label: $0.1) },
       yTicks: ticks, height: 200,
       description: "Latency by percentile, for each kind of operation")
     return chart.lines(series, dotCountMax: 0)

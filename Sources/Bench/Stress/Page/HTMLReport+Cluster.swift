@@ -6,18 +6,11 @@ import Driving
 
 extension HTMLReport {
   /// Links are listed one by one up to this number, which ten nodes have.
-  private static let linkCountTold = 90
+  private static let listedLinkCountMax = 90
 
   var cluster: String {
     guard result.options.nodeCount > 1 || result.network.servers.sent > 0 else { return "" }
-    return """
-      <section>
-      <h2>Cluster</h2>
-      \(nodes)
-      \(messages)
-      \(injectedFaults)
-      </section>
-      """
+    return HTML.section("Cluster", [nodes, messages, injectedFaults])
   }
 
   private var nodes: String {
@@ -30,43 +23,44 @@ extension HTMLReport {
         usage.peakMemoryByteCount.map(Quantity.size) ?? "unknown", String(node.startCount),
       ]
     }
-    return HTML.table(["node", "user", "system", "peak memory", "lives"], rows)
+    return HTML.table(["node", "user", "system", "peak memory", "incarnations"], rows)
   }
 
   private var messages: String {
     let network = result.network
     let head = [
-      "messages", "sent", "an operation", "delivered", "lost to cuts", "lost by chance",
-      "to nodes that were down", "sent twice", "overtaken",
+      "messages", "sent", "per operation", "delivered", "lost to partitions", "dropped at random",
+      "receiver down", "duplicated", "reordered",
     ]
     var rows = [
       row("all", network.all), row("clients", network.clients),
-      row("servers: nodes and services", network.servers),
+      row("nodes and services", network.servers),
     ]
     for (name, counts) in zip(result.messageKinds, network.byKind) where counts.sent > 0 {
-      rows.append(row("of type \(name)", counts))
+      rows.append(row("type \(name)", counts))
     }
     let links = network.usedLinks.map { row("\($0.source) → \($0.destination)", $0.counts) }
-    if links.count <= Self.linkCountTold { rows += links }
-    return HTML.table(head, rows)
+    if links.count <= Self.listedLinkCountMax { rows += links }
+    // Ways of losing or disturbing a message that never occurred get no column.
+    let columns: [Int] = head.indices.filter { $0 < 4 || rows[0][$0] != "0" }
+    return HTML.table(columns.map { head[$0] }, rows.map { row in columns.map { row[$0] } })
   }
 
   private var injectedFaults: String {
-    guard let summary = InjectedFaultCounts.text(result.injectedFaults) else { return "" }
+    guard !result.injectedFaults.isEmpty else { return "" }
     let rows = result.injectedFaults.map { fault in
-      let end = fault.end.map { Quantity.duration($0) } ?? "to the end"
+      let end = fault.end.map { Quantity.duration($0) } ?? "the end"
       return [fault.event.kind.rawValue, Quantity.duration(fault.start), end, fault.event.text]
     }
-    return "<p class=\"note\">\(HTML.escape(summary))</p>"
-      + HTML.table(["fault", "from", "to", "what"], rows)
+    return HTML.table(["fault", "from", "to", "effect"], rows, isProse: true)
   }
 
   private func row(_ name: String, _ counts: MessageCounts) -> [String] {
     let share = judgement.perOperation(counts).map { Quantity.fixed($0, digits: 3) } ?? "–"
-    let fates = [
+    let outcomes = [
       counts.delivered, counts.lostToPartitions, counts.lostByChance, counts.lostToKills,
       counts.duplicated, counts.reordered,
     ]
-    return [name, Quantity.grouped(counts.sent), share] + fates.map(Quantity.grouped)
+    return [name, Quantity.grouped(counts.sent), share] + outcomes.map(Quantity.grouped)
   }
 }

@@ -25,7 +25,7 @@ struct SpaceTimeDiagram {
     let start: Int64
     let end: Int64
     let text: String
-    /// The class that gives it its colour: `asked` of clients, `told` between nodes, `lost`, `passing`.
+    /// The class that gives it its colour: `client`, `peer`, `lost` or `context`.
     let style: String
   }
 
@@ -40,7 +40,7 @@ struct SpaceTimeDiagram {
   /// Clients, nodes and services from left to right, each client beside its node.
   let parties: [String]
   /// The times of the rows.
-  private let moments: [Int64]
+  private let times: [Int64]
   /// For each arrow its first and its last row.
   private let rows: [(start: Int, end: Int)]
 
@@ -50,8 +50,8 @@ struct SpaceTimeDiagram {
       Set(explanation.lines.map(\.node)).count > 1
         || explanation.lines.contains(where: { $0.route != nil })
     else { return nil }
-    let told = explanation.lines.map { Arrow($0, isPassing: false) }
-    let arrows = told + explanation.surroundings.map { Arrow($0, isPassing: true) }
+    let evidence = explanation.lines.map { Arrow($0, isContext: false) }
+    let arrows = evidence + explanation.surroundings.map { Arrow($0, isContext: true) }
     self.arrows = arrows
     parties = Self.parties(explanation)
 
@@ -68,7 +68,7 @@ struct SpaceTimeDiagram {
       rows[end.arrow].end = row
     }
     self.rows = rows
-    moments = ends.map(\.time)
+    times = ends.map(\.time)
     let (first, last) = (ends.first?.time ?? 0, ends.last?.time ?? 0)
     self.faults = faults.filter {
       !$0.event.isWithoutEffect && Int64(clamping: $0.start) <= last
@@ -87,7 +87,7 @@ struct SpaceTimeDiagram {
     } + services
   }
 
-  // MARK: Places
+  // MARK: Coordinates
 
   private func x(_ party: String) -> Double {
     Self.left + (Double(parties.firstIndex(of: party) ?? 0) + 0.5) * Self.columnWidth
@@ -96,30 +96,28 @@ struct SpaceTimeDiagram {
   private func y(_ row: Int) -> Double { Self.top + (Double(row) + 0.7) * Self.rowHeight }
 
   private var width: Double { Self.left + Double(parties.count) * Self.columnWidth }
-  private var height: Double { Self.top + (Double(moments.count) + 0.4) * Self.rowHeight }
+  private var height: Double { Self.top + (Double(times.count) + 0.4) * Self.rowHeight }
 
   /// The border between the rows before a time and those from it on.
   private func border(at time: UInt64) -> Double {
-    let row = moments.firstIndex { $0 >= Int64(clamping: time) } ?? moments.count
+    let row = times.firstIndex { $0 >= Int64(clamping: time) } ?? times.count
     return y(row) - Self.rowHeight / 2
   }
 
-  // MARK: Pieces
+  // MARK: Drawing
 
-  /// The picture, with a legend of the faults.
+  /// The diagram, with a legend of the faults.
   var html: String {
-    let legend = faults.map { fault in
-      let end = fault.end.map { "to \(Quantity.duration($0))" } ?? "to the end"
-      return "<p class=\"note\"><span class=\"bad\">▨</span> "
-        + HTML.escape("\(Quantity.duration(fault.start)) \(end): \(fault.event.text)") + "</p>"
+    let legend: [String] = faults.map {
+      "<p class=\"note\"><span class=\"bad\">▨</span> \(HTML.escape($0.text))</p>"
     }
     return """
       <div class="space"><svg viewBox="0 0 \(fixed(width)) \(fixed(height))" \
       width="\(fixed(width))" style="min-width: \(fixed(width * 0.72))px" role="img" \
-      aria-label="Who said what to whom, from top to bottom">
+      aria-label="Messages in time order, from top to bottom">
       \(faults.map(band).joined())
       \(parties.map(lifeline).joined())
-      \(times)
+      \(timeLabels)
       \(arrows.indices.reversed().map(arrow).joined(separator: "\n"))
       </svg>\(legend.joined())</div>
       """
@@ -135,8 +133,8 @@ struct SpaceTimeDiagram {
         + "height=\"\(fixed(max(bottom - top, 2)))\"/>"
     }
     switch fault.event {
-    case .kill(let struck), .pause(let struck), .cutServices(let struck):
-      return nodes.filter { struck.map { "n\($0)" }.contains($0) }
+    case .kill(let affected), .pause(let affected), .cutServices(let affected):
+      return nodes.filter { affected.map { "n\($0)" }.contains($0) }
         .map { box(x($0) - 14, x($0) + 14) }.joined()
     default:
       guard let first = nodes.first, let last = nodes.last else { return "" }
@@ -146,19 +144,19 @@ struct SpaceTimeDiagram {
 
   private func lifeline(_ party: String) -> String {
     let x = fixed(x(party))
-    return "<path class=\"life\" d=\"M\(x) \(fixed(Self.top - 12))V\(fixed(height))\"/>"
+    return "<path class=\"lifeline\" d=\"M\(x) \(fixed(Self.top - 12))V\(fixed(height))\"/>"
       + "<text class=\"party\" text-anchor=\"middle\" x=\"\(x)\" y=\"\(fixed(Self.top - 20))\">"
       + "\(HTML.escape(party))</text>"
   }
 
   /// The time of each row, if it differs from the row before.
-  private var times: String {
+  private var timeLabels: String {
     var before = ""
-    return moments.enumerated().map { row, moment in
-      let text = ExplainedLine.seconds(moment) + " s"
+    return times.enumerated().map { row, time in
+      let text = ExplainedLine.seconds(time) + " s"
       defer { before = text }
       guard text != before else { return "" }
-      return "<text class=\"moment\" text-anchor=\"end\" x=\"\(fixed(Self.left - 8))\" "
+      return "<text class=\"time\" text-anchor=\"end\" x=\"\(fixed(Self.left - 8))\" "
         + "y=\"\(fixed(y(row)))\" dy=\"0.35em\">\(text)</text>"
     }.joined()
   }
@@ -182,10 +180,10 @@ struct SpaceTimeDiagram {
     }
     let end =
       isLost
-      ? "<path class=\"ray\" d=\"M\(point(5, 5))L\(point(-5, -5))M\(point(5, -5))L\(point(-5, 5))\"/>"
+      ? "<path class=\"arrow\" d=\"M\(point(5, 5))L\(point(-5, -5))M\(point(5, -5))L\(point(-5, 5))\"/>"
       : "<path class=\"head\" d=\"M\(point(0, 0))L\(point(9, 4))L\(point(9, -4))Z\"/>"
     return """
-      <g class="\(arrow.style)"><path class="ray" \
+      <g class="\(arrow.style)"><path class="arrow" \
       d="M\(fixed(startX)) \(fixed(startY))L\(point(isLost ? 0 : 6, 0))"/>\(end)\
       <text text-anchor="middle" x="\(fixed((startX + endX) / 2))" \
       y="\(fixed((startY + endY) / 2 - 5))">\(HTML.escape(arrow.text))</text></g>
@@ -199,7 +197,7 @@ extension SpaceTimeDiagram.Arrow {
   /// The longest value that is shown next to an arrow.
   private static let valueCharacterCountMax = 12
 
-  fileprivate init(_ line: ExplainedLine, isPassing: Bool) {
+  fileprivate init(_ line: ExplainedLine, isContext: Bool) {
     let (client, node) = ("c\(line.client)", "n\(line.node)")
     let isRequest = line.direction == .request
     source = line.route?.source ?? (isRequest ? client : node)
@@ -210,9 +208,9 @@ extension SpaceTimeDiagram.Arrow {
       String(String.UnicodeScalarView(Array(line.text.unicodeScalars)[mark]))
     }
     let shown = value.flatMap { $0.count <= Self.valueCharacterCountMax ? " \($0)" : nil } ?? ""
-    text = line.type + (isPassing ? "" : shown)
+    text = line.type + (isContext ? "" : shown)
     style =
       line.route?.isLost == true
-      ? "lost" : isPassing ? "passing" : line.route == nil ? "asked" : "told"
+      ? "lost" : isContext ? "context" : line.route == nil ? "client" : "peer"
   }
 }

@@ -81,10 +81,10 @@ extension FailedRequests {
     let messages = explainer().messages(
       of: unanswered.node, from: unanswered.begun, until: unanswered.ended)
     let summary =
-      "The first was made by c\(unanswered.client); n\(unanswered.node) "
+      "The first came from c\(unanswered.client). "
       + (messages.isEmpty
-        ? "sent nothing to other nodes or services after it."
-        : "and the nodes and services that it spoke with then said this.")
+        ? "After it, n\(unanswered.node) sent nothing to other nodes or services."
+        : "These messages of n\(unanswered.node) and its peers followed.")
     let report = FailureReport(
       code: nil, name: FailureReport.noReply, text: nil, count: max(timeoutCount, 1),
       explanation: Explanation(

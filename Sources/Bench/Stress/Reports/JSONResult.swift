@@ -5,9 +5,9 @@ import CommandOptions
 import Driving
 import FastJSON
 
-/// The whole result of a run as one JSON document.
+/// The complete result of a run as one JSON document.
 ///
-/// Durations are in nanoseconds unless their name says otherwise, sizes in bytes.
+/// Durations are in nanoseconds unless their name has another unit, and sizes are in bytes.
 enum JSONResult {
   fileprivate static let quantiles: [(name: StaticString, quantile: Double)] = [
     ("p50", 0.5), ("p90", 0.9), ("p99", 0.99), ("p99.9", 0.999), ("max", 1),
@@ -161,17 +161,17 @@ extension JSONEmitter {
     }
   }
 
-  fileprivate mutating func append(_ faults: ProtocolViolations) {
-    objects("protocol_faults", faults.kinds) { emitter, kind in
+  fileprivate mutating func append(_ violations: ProtocolViolations) {
+    objects("protocol_faults", violations.kinds) { emitter, kind in
       emitter.member("kind", kind.name)
-      emitter.member("count", faults.count(of: kind))
+      emitter.member("count", violations.count(of: kind))
       emitter.member("rule", kind.rule)
       emitter.member("maelstrom", kind.verdictOfMaelstrom)
-      emitter.objects("first", faults.kept.filter { $0.kind == kind }) { emitter, fault in
-        emitter.member("node", fault.node)
-        emitter.member("time", fault.time)
-        emitter.member("detail", fault.detail)
-        emitter.member("line", fault.line)
+      emitter.objects("first", violations.kept.filter { $0.kind == kind }) { emitter, violation in
+        emitter.member("node", violation.node)
+        emitter.member("time", violation.time)
+        emitter.member("detail", violation.detail)
+        emitter.member("line", violation.line)
       }
     }
   }

@@ -17,17 +17,17 @@ import FastJSON
 /// `f` and `type` are Jepsen's terms; times are nanoseconds since the run began. The remaining members depend
 /// on the workload; the examples show kafka and echo. An error is written as the node sent it.
 enum OperationLog {
-  private static let blockByteCount = 1 << 20
+  private static let bufferByteCount = 1 << 20
 
   static func write(_ workload: AnyWorkload, replies: any RecordedLines, to path: String) throws {
     try OutputFile.write(to: path) { file in
-      var emitter = JSONEmitter(capacity: blockByteCount)
+      var emitter = JSONEmitter(capacity: bufferByteCount)
       for number in 0..<workload.operationCount() {
         emitter.beginObject()
         workload.appendOperation(number, replies, &emitter)
         emitter.endObject()
         emitter.newline()
-        guard emitter.count >= blockByteCount else { continue }
+        guard emitter.count >= bufferByteCount else { continue }
         try file.append(emitter.bytes)
         emitter.removeAll()
       }

@@ -13,9 +13,9 @@ struct OutputFile: ~Copyable {
   /// The temporary file and the one it replaces; `nil` if the target is written to directly.
   private var replacement: (new: String, old: String)?
 
-  /// Creates a file, lets `fill` write to it, and puts it in place.
+  /// Creates a file, lets `fill` write to it, and moves it to its path.
   ///
-  /// - Throws: `BenchFailure` that names the file and says why it cannot be written.
+  /// - Throws: `BenchFailure` that names the file and explains why it cannot be written.
   static func write(to path: String, _ fill: (borrowing OutputFile) throws -> Void) throws {
     var file = try OutputFile(path: path)
     try fill(file)
@@ -31,7 +31,7 @@ struct OutputFile: ~Copyable {
     if let open = Self.openDescriptor(path) {
       descriptor = dup(open)
     } else if let old = Self.replaceable(path) {
-      createBeside(old)
+      createTemporaryFile(old)
     } else {
       descriptor = Paths.openFile(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode: 0o666)
     }
@@ -46,7 +46,7 @@ struct OutputFile: ~Copyable {
 
   /// Checks before a run that the file can be written, without modifying it.
   ///
-  /// - Throws: `BenchFailure` that names the file and says why it cannot be written.
+  /// - Throws: `BenchFailure` that names the file and explains why it cannot be written.
   static func check(_ path: String) throws(BenchFailure) {
     if let status = Paths.status(path) {
       if status.st_mode & S_IFMT == S_IFDIR { throw failure(path, EISDIR) }
@@ -59,7 +59,7 @@ struct OutputFile: ~Copyable {
     }
   }
 
-  /// Closes the file and puts it in place; if that fails, the old file remains.
+  /// Closes the file and moves it to its path; if that fails, the old file remains.
   private mutating func finish() throws(BenchFailure) {
     // Some file systems report a full disk only on close.
     let isClosed = close(descriptor) == 0
@@ -81,10 +81,10 @@ struct OutputFile: ~Copyable {
     }
   }
 
-  // MARK: Where to write
+  // MARK: The target
 
   /// Creates the temporary file with the old file's mode; if that fails, opens the old file.
-  private mutating func createBeside(_ old: String) {
+  private mutating func createTemporaryFile(_ old: String) {
     let status = Paths.status(old)
     let folder = Self.directory(of: old)
     var number = 0

@@ -6,7 +6,7 @@ import Driving
 // The circumstances that distorted a run.
 
 extension RunJudgement {
-  /// Sentences on what distorted the run.
+  /// Warnings about circumstances that distorted the run.
   ///
   /// They do not change the verdict.
   var warnings: [String] {
@@ -14,16 +14,17 @@ extension RunJudgement {
     if let flood: ProtocolViolation = result.faults.kept.first(where: { $0.kind == .flood }) {
       warnings.append("There was a flood of messages: \(flood.detail).")
     }
-    if let fault: ProtocolViolation = result.faults.kept.first(where: { $0.kind == .notPaused }) {
-      warnings.append("Faults did not reach \(fault.node). \(fault.kind.rule)")
+    if let violation: ProtocolViolation = result.faults.kept.first(where: { $0.kind == .notPaused })
+    {
+      warnings.append("Faults did not reach \(violation.node). \(violation.kind.rule)")
     }
     return warnings
   }
 
-  /// A run is behind its rate if this share of its operations was never begun.
-  private static let lostShareMin: Double = 0.1
-  /// Fewer lost operations than this are the noise of a short run.
-  private static let lostCountMin: Int = 20
+  /// A run is behind its rate if this share of its operations was never started.
+  private static let skippedShareMin: Double = 0.1
+  /// Fewer skipped operations than this are the noise of a short run.
+  private static let skippedCountMin: Int = 20
   /// The machine is overloaded if a thread waited for a processor for this share of the load.
   private static let runQueueShareMin: Double = 0.2
   /// The bench is the bottleneck if it was busy for this share of the load.
@@ -40,7 +41,7 @@ extension RunJudgement {
     if waitShare >= Self.runQueueShareMin, shortfall != nil || hasMissedDeadline {
       return "The machine could not keep up: a node or the bench waited for a processor "
         + "\(Quantity.whole(waitShare * 100)) % of the time\(shortfall.map { ", and \($0)" } ?? ""). "
-        + "Latencies and timeouts may not be the node's fault."
+        + "Latencies and timeouts may not be caused by the node."
     }
     if let shortfall, figures.benchBusyShare >= Self.benchBusyShareMin {
       return "The bench could not keep up: \(shortfall)."
@@ -60,9 +61,11 @@ extension RunJudgement {
 
   /// How much of the requested rate was reached, if that was clearly less than all of it.
   private var shortfall: String? {
-    let lostCount: Int = result.figures.neverBegunCount
-    let dueCount: Double = Double(lostCount) + Double(result.figures.operationCount)
-    guard lostCount >= Self.lostCountMin, Double(lostCount) >= Self.lostShareMin * dueCount else {
+    let skippedCount: Int = result.figures.neverBegunCount
+    let scheduledCount: Double = Double(skippedCount) + Double(result.figures.operationCount)
+    guard skippedCount >= Self.skippedCountMin,
+      Double(skippedCount) >= Self.skippedShareMin * scheduledCount
+    else {
       return nil
     }
     return result.rateText.map { "the run reached \($0)" }

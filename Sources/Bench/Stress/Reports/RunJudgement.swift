@@ -1,7 +1,8 @@
-import Explaining
 import Checking
 import Cluster
 import Driving
+import Explaining
+import Platform
 
 /// A run of the bench with its verdict and the results of its `--assert` conditions.
 struct RunJudgement: Sendable {
@@ -57,8 +58,8 @@ struct RunJudgement: Sendable {
 
   /// Why the bench's own results are unreliable; `nil` if they are sound.
   var benchFailure: String? {
-    result.crash.map { "\($0); what it had recorded until then was judged." }
-      ?? disagreement.map { "FastJSON and Foundation read a line differently: \($0)" }
+    result.crash.map { "\($0); the operations recorded until then were judged." }
+      ?? disagreement.map { "FastJSON and Foundation parsed a line differently: \($0)" }
   }
 
   /// Operations per second of load, final phase and analysis together.
@@ -76,6 +77,13 @@ struct RunJudgement: Sendable {
   var headline: String {
     remark != nil && verdict == .valid
       ? "valid for Maelstrom, and wrong beyond what it judges" : verdict.rawValue
+  }
+
+  /// The sentences that follow the verdict: warnings, reasons and remarks.
+  func sentences(includingOverload: Bool) -> [String] {
+    let remarks: [String?] = [remark, benchFailure.map { "The bench itself failed: \($0)" }]
+    let first: [String] = includingOverload ? overload.map { [$0] } ?? [] : []
+    return first + warnings + reasons + remarks.compactMap(\.self)
   }
 
   /// A failure of the bench takes precedence, then an invalid verdict or a failed condition.
@@ -104,7 +112,7 @@ struct RunJudgement: Sendable {
     case .messagesPerOperation: return perOperation(result.network.servers)
     case .stableLatency(let quantile): return check.stableLatency(quantile).map { Double($0) * 1e6 }
     case .memory:
-      // The figure is only a wrapper's if the process that does the work is out of reach.
+      // The figure is only a wrapper's if the bench cannot find the process that does the work.
       guard result.faults.count(of: .notPaused) == 0 else { return nil }
       return result.usage.peakMemoryByteCount.map { Double($0) }
     }
@@ -117,8 +125,8 @@ extension RunJudgement.Condition {
     guard let value else {
       return switch assertion.metric {
       case .latency(let kind?, _): "no \(kind)"
-      case .stableLatency: "no value that every read found"
-      case .memory: "no figure of the node's memory"
+      case .stableLatency: "no stable value"
+      case .memory: "no memory figure"
       default: "no operation"
       }
     }
@@ -131,9 +139,12 @@ extension RunJudgement.Condition {
     }
   }
 
-  /// Whether it holds and why, in words.
-  var finding: String {
-    guard value != nil else { return "FAILS, there is \(valueText) to hold it against" }
-    return "\(holds ? "holds" : "FAILS"), it is \(valueText)"
+  /// The condition and its result: `p99<1ms: FAILS, it is 1.09 ms`.
+  var text: String {
+    let result: String =
+      value == nil
+      ? "FAILS, there is \(valueText) to hold it against"
+      : "\(holds ? "holds" : "FAILS"), it is \(valueText)"
+    return "\(PrintableText.of(assertion.text)): \(result)"
   }
 }

@@ -4,7 +4,7 @@ import Cluster
 import Driving
 
 extension RunResult {
-  /// What the nodes used: the times of all of them, and the memory of the largest.
+  /// The total processor time of the nodes, and the peak memory of the largest.
   var usage: NodeProcess.Usage { nodes.reduce(NodeProcess.Usage()) { $0.adding($1.ending.usage) } }
 
   /// The options, with the program and the seed that were actually used.
@@ -15,23 +15,31 @@ extension RunResult {
     return options
   }
 
-  /// The command that makes the same requests again.
+  /// The command that repeats the same requests.
   var command: String { repeatableOptions.command }
 
-  /// The kind of load in a few words, for headings.
-  var loadText: String {
+  /// The setup of the run, for headings: `3 nodes, 5 clients, closed loop, 2.0 s, seed 42`.
+  var setupText: String {
+    (options.nodeCount == 1 ? "" : "\(Quantity.grouped(options.nodeCount)) nodes, ")
+      + "\(Quantity.counted(options.clientCount, "client")), \(loadText), "
+      + "\(Quantity.fixed(figures.seconds, digits: 1)) s, seed \(seed)"
+      + (isInterrupted ? ", interrupted" : "")
+  }
+
+  private var loadText: String {
+    if options.replay != nil { return "replay" }
     guard let rate: Double = options.ratePerSecond else { return "closed loop" }
     return switch options.pacing {
-    case .even: "\(Quantity.rate(rate)) due each second"
-    case .random: "up to \(Quantity.rate(rate)) a second"
-    case .bursts: "up to \(Quantity.rate(rate)) a second in bursts"
+    case .even: "\(Quantity.rate(rate)) ops/s"
+    case .random: "up to \(Quantity.rate(rate)) ops/s"
+    case .bursts: "up to \(Quantity.rate(rate)) ops/s in bursts"
     }
   }
 
   /// The share of the requested rate that was reached; `nil` if the run had no rate.
   ///
   /// It compares counts of operations, so that random gaps do not change it.
-  var reachedRateShare: Double? {
+  private var reachedRateShare: Double? {
     guard let rate: Double = options.ratePerSecond, rate > 0, figures.operationCount > 0 else {
       return nil
     }
@@ -39,7 +47,7 @@ extension RunResult {
     return count / (count + Double(figures.neverBegunCount))
   }
 
-  /// Describes the reached rate: `162 of the 1,000 operations a second that were asked for (16 %)`.
+  /// Describes the reached rate: `162 of the requested 1,000 ops/s (16 %)`.
   var rateText: String? {
     guard let rate: Double = options.ratePerSecond, let share: Double = reachedRateShare else {
       return nil
@@ -50,20 +58,25 @@ extension RunResult {
       ? Quantity.rate(rate)
       : reached < 100
         ? Quantity.fixed(reached, digits: 1) : Quantity.grouped(Quantity.whole(reached))
-    return "\(number) of the \(Quantity.rate(rate)) operations a second that were asked for "
-      + "(\(Quantity.whole(share * 100)) %)"
+    return
+      "\(number) of the requested \(Quantity.rate(rate)) ops/s (\(Quantity.whole(share * 100)) %)"
   }
 
-  /// From when latencies are measured.
+  /// The moment from which latencies are measured.
   var latencyOriginText: String {
     options.ratePerSecond != nil && options.pacing == .even
-      ? "latency counts from when an operation was due" : "latency counts from the request"
+      ? "latency is measured from the scheduled start" : "latency is measured from the request"
   }
 
   var programName: String { program.split(separator: "/").last.map(String.init) ?? program }
 }
 
 extension LoadFigures {
+  /// The headings of `rows(_:)`.
+  static let columnNames: [String] = [
+    "", "count", "ops/s", "errors", "p50", "p90", "p99", "p99.9", "max",
+  ]
+
   /// A row for each kind of operation and one for all: name, count, rate, errors and five latencies.
   func rows(_ number: (Int) -> String) -> [[String]] {
     func row(_ name: String, _ counts: OperationCounts, _ latencies: LatencyRecorder) -> [String] {

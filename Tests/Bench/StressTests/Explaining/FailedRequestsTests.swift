@@ -21,7 +21,7 @@ struct FailedRequestsTests {
       log, between: EndpointNumbers(nodeCount: 1), requests: try Spool(), replies: try Spool())
   }
 
-  @Test func errorsAreToldByCodeAndTextWithTheFirstOfEach() throws {
+  @Test func errorsAreGroupedByCodeAndText() throws {
     let requests = try Spool()
     let replies = try Spool()
     var failures = FailedRequests()
@@ -48,7 +48,7 @@ struct FailedRequestsTests {
       reports[0].text(columnCount: nil).hasPrefix(#"error 13 (crash): "no handler", 2 times."#))
   }
 
-  @Test func manyTextsAreNotAllKept() {
+  @Test func theNumberOfErrorTextsIsLimited() {
     var failures = FailedRequests()
     for number in 0..<200 {
       let text = Array(String(number).utf8)
@@ -58,7 +58,7 @@ struct FailedRequestsTests {
     #expect(failures.errors.count == 50)
   }
 
-  @Test func ofRequestsWithoutAReplyTheFirstIsTold() throws {
+  @Test func theFirstTimeoutIsExplained() throws {
     var failures = FailedRequests()
     failures.addUnanswered(request(4))
     failures.addUnanswered(request(5))
@@ -67,6 +67,6 @@ struct FailedRequestsTests {
     #expect(reports.map(\.title) == ["no reply"] && reports[0].count == 2)
     #expect(
       reports[0].explanation.summary
-        == "The first was made by c4; n0 sent nothing to other nodes or services after it.")
+        == "The first came from c4. After it, n0 sent nothing to other nodes or services.")
   }
 }

@@ -7,7 +7,6 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Who is in the picture, what is drawn, and which faults lie behind it.
 @Suite struct SpaceTimeDiagramTests {
   private func explanation() -> Explanation {
     var request = ExplainedLine(
@@ -31,16 +30,16 @@ import Testing
     return explanation
   }
 
-  @Test func clientsStandBesideTheirNodesAndServicesAtTheEnd() throws {
+  @Test func clientsAreBesideTheirNodesAndServicesComeLast() throws {
     let diagram = try #require(SpaceTimeDiagram(explanation(), []))
     #expect(diagram.parties == ["c3", "n0", "c4", "n1", "n2", "lin-kv"])
     #expect(diagram.arrows.map(\.text) == ["send 7", "a&b", "poll_ok", "a&b"])
-    #expect(diagram.arrows.map(\.style) == ["asked", "told", "asked", "lost"])
+    #expect(diagram.arrows.map(\.style) == ["client", "peer", "client", "lost"])
     #expect(diagram.arrows.map(\.source) == ["c4", "n1", "n0", "n1"])
     let html = diagram.html
     #expect(html.contains(">a&amp;b</text>") && !html.contains("a&b"))
-    // Six moments, since two messages take time; each has its time beside it.
-    #expect(html.matches(of: /class="moment"/).count == 6)
+    // There are six rows, because two messages have latency.
+    #expect(html.matches(of: /class="time"/).count == 6)
   }
 
   private static let spans: [(start: UInt64, end: UInt64?, isShown: Bool)] = [
@@ -48,7 +47,7 @@ import Testing
   ]
 
   @Test(arguments: spans.indices)
-  func faultsAreShownThatStruckMeanwhile(number: Int) throws {
+  func faultsDuringTheDiagramAreShaded(number: Int) throws {
     let span = Self.spans[number]
     let faults = [
       InjectedFault(.kill([1]), start: span.start, end: span.end),
@@ -59,7 +58,7 @@ import Testing
     #expect(diagram.html.contains("class=\"band\"") == span.isShown)
   }
 
-  @Test func whatHappenedAtOneNodeHasNoPicture() {
+  @Test func anAnomalyOfOneNodeHasNoDiagram() {
     let line = ExplainedLine(time: 1, client: 1, direction: .request, text: "")
     #expect(SpaceTimeDiagram(Explanation(summary: "", lines: [line, line]), []) == nil)
   }

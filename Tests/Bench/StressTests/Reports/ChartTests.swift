@@ -16,7 +16,7 @@ import Testing
     #expect(abs(last - end) < end / 1e6)
   }
 
-  @Test func anAxisWithNothingOnItStillHasTwoMarks() {
+  @Test func anEmptyAxisHasTwoTicks() {
     #expect(Chart.linearTicks(to: 0) { String($0) }.count == 2)
   }
 
@@ -35,12 +35,12 @@ import Testing
     let points = [(0.0, 0.0), (1, 5), (2, 20), (4, 10)].map { Chart.Point(x: $0.0, y: $0.1) }
     let svg = chart.lines([Chart.Series(name: "one", style: "send", points: points)])
     let path = svg.firstMatch(of: /class="line send" d="([^"]*)"/)?.output.1 ?? ""
-    // 72 to 628 across, 250 up to 12; what is too high stops at the top.
+    // 72 to 628 across, 250 up to 12; a higher value is clamped.
     #expect(path == "M72.0 250.0L211.0 131.0L350.0 12.0L628.0 12.0")
     #expect(svg.contains("&lt;10&gt;"))
   }
 
-  @Test func barsStandOnEachOther() {
+  @Test func barsAreStacked() {
     let chart = Chart(scale: .linear, xEnd: 2, xTicks: [], yTicks: ticks, description: "")
     func series(_ style: String, _ values: [Double]) -> Chart.Series {
       let points = values.enumerated().map { Chart.Point(x: Double($0.offset), y: $0.element) }

@@ -6,7 +6,7 @@ import Testing
 @testable import Stress
 
 @Suite struct ClusterTextTests {
-  @Test func faultsAreCountedByKindAndThoseWithoutEffectToo() {
+  @Test func faultsAreCountedByKindAndEffect() {
     var random = SplitMix64(seed: 1)
     let one = FaultEvent.partition(Grudge(.one, nodeCount: 2, random: &random))
     let none = FaultEvent.partition(Grudge(.minorityThird, nodeCount: 2, random: &random))
@@ -14,29 +14,30 @@ import Testing
       InjectedFault($0, start: 0)
     }
     #expect(
-      InjectedFaultCounts.text(faults)
-        == "3 partitions, 1 of them without effect; 2 kills; 1 service cut")
-    #expect(InjectedFaultCounts.text([]) == nil)
+      faults.summary
+        == "3 partitions, 1 of them without effect; 2 kills; 1 service partition")
+    #expect([InjectedFault]().summary == nil)
   }
 
-  @Test func aFaultSaysWhomItStrikes() {
+  @Test func aFaultNamesTheAffectedNodes() {
     var random = SplitMix64(seed: 1)
     let grudge = Grudge(.one, nodeCount: 2, random: &random)
     #expect(
-      FaultEvent.partition(grudge).text == "one: n0 does not hear n1; n1 does not hear n0")
+      FaultEvent.partition(grudge).text
+        == "one: n0 cannot receive from n1; n1 cannot receive from n0")
     let none = Grudge(.minorityThird, nodeCount: 3, random: &random)
-    #expect(FaultEvent.partition(none).text == "minority-third: nothing is cut")
-    #expect(FaultEvent.kill([0, 2]).text == "n0, n2 ended")
-    #expect(FaultEvent.pause([]).text == "nobody stopped")
-    #expect(FaultEvent.cutServices([1]).text == "n1 cut off from the services")
+    #expect(FaultEvent.partition(none).text == "minority-third: no link is blocked")
+    #expect(FaultEvent.kill([0, 2]).text == "n0, n2 killed")
+    #expect(FaultEvent.pause([]).text == "no node paused")
+    #expect(FaultEvent.cutServices([1]).text == "n1 partitioned from the services")
   }
 
-  @Test func whatDidNotSimplyArriveIsTold() {
+  @Test func lostAndReorderedMessagesAreCounted() {
     var counts = MessageCounts()
     counts.sent = 5000
     #expect(counts.linkFaultsText == nil)
     counts.lostToPartitions = 1200
     counts.reordered = 3
-    #expect(counts.linkFaultsText == "1,200 lost to cuts, 3 overtaken")
+    #expect(counts.linkFaultsText == "1,200 lost to partitions, 3 reordered")
   }
 }

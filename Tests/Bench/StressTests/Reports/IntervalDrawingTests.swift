@@ -11,7 +11,7 @@ import Testing
       text: text, client: 3, node: 1, start: time.lowerBound, end: time.upperBound)
   }
 
-  @Test func whatHadEndedBeforeStandsBeforeAndTheLastToEndIsMarked() {
+  @Test func barsFollowTheOrderOfEventsAndTheLastIsHighlighted() {
     // The times are far apart and the bars are not.
     let svg = IntervalDrawing(intervals: [
       interval("reads 2", 5_000_000...6_000_000), interval("writes <1>", 1...2),

@@ -5,7 +5,6 @@ import Testing
 @testable import Platform
 @testable import Stress
 
-/// Where a text goes that is written to a path of any kind.
 @Suite final class OutputFileTests {
   private let folder = NSTemporaryDirectory() + "stress \(UUID().uuidString)"
 
@@ -26,7 +25,7 @@ import Testing
     ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
   }
 
-  @Test func theOldFileStaysUntilTheNewOneIsWhole() throws {
+  @Test func theOldFileRemainsUntilTheNewOneIsComplete() throws {
     let path = folder + "/r.json"
     try OutputFile.write("old", to: path)
     chmod(path, 0o640)
@@ -43,7 +42,7 @@ import Testing
   @Test func aLinkStaysALink() throws {
     let path = folder + "/link"
     symlink("target", path)
-    // The first time the link leads to nothing, the second time to a file.
+    // The link is dangling the first time, and leads to a file the second time.
     for text in ["first", "second"] {
       try OutputFile.check(path)
       try OutputFile.write(text, to: path)
@@ -72,11 +71,11 @@ import Testing
     }
   }
 
-  @Test func aFileInAFolderThatNothingCanBeAddedToIsWrittenTo() throws {
+  @Test func aFileInAReadOnlyDirectoryIsWrittenTo() throws {
     let path = folder + "/r.json"
     try OutputFile.write("old", to: path)
     chmod(folder, 0o555)
-    // For root no folder is closed, and the file is replaced as everywhere.
+    // Root can write to any directory, so for root the file is replaced as usual.
     try OutputFile.check(path)
     try OutputFile.write("new", to: path)
     #expect(read(path) == "new")
@@ -90,7 +89,7 @@ import Testing
     #expect(read(path) == "old" && names == ["old"])
   }
 
-  @Test func whatCannotBeWrittenIsNamedByCheckAndByOpening() throws {
+  @Test func anUnwritablePathIsRefusedWithTheReason() throws {
     try OutputFile.write("x", to: folder + "/file")
     for (path, reason) in [
       ("/no/such/x", "No such file or directory"), (folder, "Is a directory"),

@@ -8,12 +8,12 @@ import Testing
 
 @Suite struct RunJudgementTests {
   private func judgement(
-    _ verdict: Verdict, faults: [ProtocolViolationKind] = [], assertions: [String] = []
+    _ verdict: Verdict, violations: [ProtocolViolationKind] = [], assertions: [String] = []
   ) throws -> RunJudgement {
     var run = SampleRun()
     run.addLoad()
     run.check.verdict = verdict
-    for kind in faults { run.faults.add(kind, of: "n0", time: 0) }
+    for kind in violations { run.faults.add(kind, of: "n0", time: 0) }
     run.options.assertions = try assertions.map { try Assertion(parsing: $0) }
     return run.judgement
   }
@@ -27,10 +27,10 @@ import Testing
       (.unknown, [.notJSON], .invalid, 1), (.valid, [.foreignKey], .unknown, 2),
       (.invalid, [.foreignKey], .unknown, 2),
     ] as [(Verdict, [ProtocolViolationKind], Verdict, Int32)])
-  func faultsOfTheProtocolCountBesideTheCheckersVerdict(
-    check: Verdict, faults: [ProtocolViolationKind], verdict: Verdict, status: Int32
+  func protocolViolationsChangeTheCheckersVerdict(
+    check: Verdict, violations: [ProtocolViolationKind], verdict: Verdict, status: Int32
   ) throws {
-    let judgement = try judgement(check, faults: faults)
+    let judgement = try judgement(check, violations: violations)
     #expect(judgement.verdict == verdict)
     #expect(judgement.exitStatus == status)
   }
@@ -40,7 +40,7 @@ import Testing
       (nil, 0.5, .valid), (.total, 1, .valid), (.total, 0.9999, .invalid),
       (.share(0.9), 0.9, .valid), (.share(0.9), 0.89, .invalid), (.share(0), 0, .valid),
     ] as [(Availability?, Double, Verdict)])
-  func fewerOperationsThanWereAskedForMakeTheRunInvalid(
+  func lowAvailabilityMakesARunInvalid(
     availability: Availability?, share: Double, verdict: Verdict
   ) {
     for before in [Verdict.valid, .unknown] {
@@ -65,7 +65,7 @@ import Testing
     ("messages-per-op<2.5", "1.50"), ("memory==20MB", "20.0 MB"), ("max<2ms", "1.10 ms"),
     ("send.max<2ms", "1.10 ms"), ("assign.max<2ms", "1.05 ms"), ("p50<1ms", "599 µs"),
   ])
-  func eachConditionIsHeldAgainstItsFigure(text: String, value: String) throws {
+  func eachConditionIsComparedWithItsMetric(text: String, value: String) throws {
     var run = try SampleRun.cluster()
     run.operationCount = 2
     run.options.assertions = [try Assertion(parsing: text)]
@@ -73,14 +73,12 @@ import Testing
     #expect(condition.holds && condition.valueText == value)
   }
 
-  /// A run in which nothing happened holds no condition, of whatever kind it is: there is nothing
-  /// that it could be held against.
   @Test(arguments: [
     ("p50<1s", "no operation"), ("max>=0ns", "no operation"), ("send.p99<1us", "no send"),
     ("poll.p50>=0ns", "no poll"), ("assign.max<1ns", "no assign"), ("rate<1", "no operation"),
     ("rate>=0", "no operation"), ("availability>=1", "no operation"),
     ("errors==0", "no operation"), ("messages-per-op<1", "no operation"),
-    ("memory<1GB", "no figure of the node's memory"),
+    ("memory<1GB", "no memory figure"),
   ])
   func withoutSamplesNoConditionHolds(text: String, missing: String) throws {
     var run = SampleRun()
@@ -88,7 +86,7 @@ import Testing
     let judgement = run.judgement
     let condition = try #require(judgement.conditions.first)
     #expect(!condition.holds && condition.value == nil && condition.valueText == missing)
-    #expect(condition.finding == "FAILS, there is \(missing) to hold it against")
+    #expect(condition.text == "\(text): FAILS, there is \(missing) to hold it against")
     #expect(judgement.verdict == .valid && judgement.exitStatus == 1)
   }
 
@@ -98,20 +96,19 @@ import Testing
     #expect(judgement.exitStatus == 2)
   }
 
-  @Test func aBenchThatCannotTrustItsReaderVouchesForNothing() throws {
+  @Test func aDisagreementOfTheParsersIsAFailureOfTheBench() throws {
     var judgement = SampleRun().judgement
     judgement.disagreement = "offset: {}"
     #expect(judgement.exitStatus == 2)
     #expect(judgement.benchFailure?.contains("offset: {}") == true)
   }
 
-  /// What Maelstrom lets pass is told beside its verdict, and counts where that was asked for.
   @Test(
     arguments: [
       (SetAnomaly.repeated, false, Verdict.valid, Int32(0)), (.repeated, true, .invalid, 1),
       (.lost, false, .invalid, 1), (.lost, true, .invalid, 1), (.stale, true, .valid, 0),
     ])
-  func whatIsBeyondMaelstromCountsIfAskedFor(
+  func toleratedAnomaliesFailOnlyAStrictRun(
     kind: SetAnomaly, isStrict: Bool, verdict: Verdict, status: Int32
   ) {
     var run = SampleRun()

@@ -19,7 +19,7 @@ import Testing
   @Test(
     arguments: ProtocolViolationKind.all.filter { $0.consequence == .isIgnored } + [.malformedReply]
   )
-  func aToleratedFaultIsRemarkedAndCountsUnderStrict(kind: ProtocolViolationKind) {
+  func aToleratedViolationIsReportedAndFailsAStrictRun(kind: ProtocolViolationKind) {
     let advisory: [ProtocolViolationKind] = [.lateReply, .flood, .notPaused, .restless, .silent]
     let (lenient, strict) = (judge(kind, isStrict: false), judge(kind, isStrict: true))
     #expect(lenient.exitStatus == 0 && strict.exitStatus == (advisory.contains(kind) ? 0 : 1))
@@ -44,23 +44,23 @@ import Testing
     #expect(run.judgement.remark?.contains(sentence) == true)
   }
 
-  /// Each row has the operations never begun, the timeouts, the seconds spent waiting for a processor, and
+  /// Each row has the operations never started, the timeouts, the seconds spent waiting for a processor, and
   /// the start of the sentence.
   @Test(
     arguments: [
       (0, 0, 0, nil), (50, 0, 0, nil), (0, 0, 1.5, nil), (3000, 4, 0, nil),
-      (3000, 0, 0, "The node could not keep up: the run reached 500 of the 2,000 operations a"),
+      (3000, 0, 0, "The node could not keep up: the run reached 500 of the requested 2,000 ops/s"),
       (
         3000, 0, 1, "The machine could not keep up: a node or the bench waited for a processor 50 %"
       ),
       (0, 4, 1, "The machine could not keep up"),
     ] as [(Int, Int, Double, String?)])
   func anOverloadIsReportedIfItAffectedTheRun(
-    lostCount: Int, timeoutCount: Int, waitSeconds: Double, start: String?
+    skippedCount: Int, timeoutCount: Int, waitSeconds: Double, start: String?
   ) {
     let overload = run {
       $0.options.ratePerSecond = 2000
-      $0.figures.neverBegunCount = lostCount
+      $0.figures.neverBegunCount = skippedCount
       $0.figures.timeoutCount = timeoutCount
       $0.figures.runQueueSeconds = waitSeconds
     }.overload
@@ -83,7 +83,7 @@ import Testing
     #expect(judgement.toldFailures.count == shownCount)
   }
 
-  @Test func aMemoryLimitDoesNotHoldForANodeOutOfReach() throws {
+  @Test func aMemoryLimitFailsIfOnlyAWrapperWasMeasured() throws {
     let assertion = try Assertion(parsing: "memory<1GB")
     let judgement = run {
       $0.options.assertions = [assertion]

@@ -5,7 +5,7 @@
 @testable import Driving
 @testable import Stress
 
-/// A made-up run for the tests of reports; by default nothing has happened in it.
+/// A synthetic run for the tests of reports; by default nothing has happened in it.
 struct SampleRun {
   var options = Options()
   var program = "/opt/a<b/node"
@@ -28,12 +28,12 @@ struct SampleRun {
       seed: seed, figures: figures, timeline: timeline.intervals, faults: faults,
       secondReading: SecondReading(), final: final, network: network, messageKinds: kinds.names,
       injectedFaults: injectedFaults,
-      nodes: [NodeOutcome(name: "n0", ending: ending, stderrTail: ["last words"])],
+      nodes: [NodeOutcome(name: "n0", ending: ending, stderrTail: ["panic: oops"])],
       isInterrupted: true)
     return RunJudgement(check, of: result, operationCount: operationCount, analysisSeconds: 0.25)
   }
 
-  /// A run of one node with load, a protocol fault, an anomaly and a condition that fails.
+  /// A run of one node with load, a protocol violation, an anomaly and a condition that fails.
   static func failed() throws -> SampleRun {
     var run = SampleRun()
     run.addLoad()
@@ -81,7 +81,7 @@ struct SampleRun {
       counts: [OperationCounts(ok: 3, fail: 0, info: 1)], names: ["send"])
   }
 
-  /// A run of three nodes, in which n0 is cut off while it sends two of its three messages to n1.
+  /// A run of three nodes, in which n0 is partitioned while it sends two of its three messages to n1.
   static func cluster() throws -> SampleRun {
     var run = try failed()
     run.options.nodeCount = 3

@@ -15,18 +15,18 @@ import Testing
     #expect(lines.contains("assert       p99<1ms: FAILS, it is 1.09 ms"))
   }
 
-  @Test func ofAClusterItSaysWhatStruckIt() throws {
+  @Test func aClusterListsItsMessagesAndFaults() throws {
     let text = TerminalSummary(judgement: try SampleRun.cluster().judgement, columnCount: 200).text
     for words in [
       "3 nodes, 5 clients",
-      "servers      3 messages of nodes and services, 0.003 an operation; 2 lost to cuts\n",
+      "servers      3 messages from nodes and services, 0.003 per operation; 2 lost to partitions\n",
       "faults       1 partition, 1 of them without effect; 1 kill\n",
-      "each         n0 0.75 s, 20.0 MB\n", "busy         nodes 38 %",
+      "per node     n0 0.75 s, 20.0 MB\n", "busy         nodes 38 %",
     ] {
       #expect(text.contains(words), "\(words): \(text)")
     }
     let single = TerminalSummary(judgement: try SampleRun.failed().judgement).text
-    for words in ["\nservers", "\neach", "\nnodes", "\nfaults"] {
+    for words in ["\nservers", "\nper node", "\nnodes", "\nfaults"] {
       #expect(!single.contains(words), "\(words)")
     }
   }
@@ -55,12 +55,12 @@ import Testing
     for line in lines(run) { #expect(line.count <= 79, "\(line)") }
   }
 
-  @Test func whatWasNeverMeasuredHasNoLatency() throws {
+  @Test func anEmptyRunHasNoLatencies() throws {
     let row = try #require(lines(SampleRun()).first { $0.hasPrefix("all ") })
     #expect(row.split(separator: " ") == ["all", "0", "0", "0", "–", "–", "–", "–", "–"])
   }
 
-  @Test func aNameIsShownWithoutWhatATerminalWouldObey() {
+  @Test func controlCharactersInANameAreEscaped() {
     let run = SampleRun(program: "/x/\u{1B}[31mred")
     #expect(lines(run)[0].hasPrefix(#"\u001b[31mred   100 clients"#))
   }
@@ -77,15 +77,15 @@ import Testing
     #expect(rows[3].suffix(2) == ["1.10", "ms"])
   }
 
-  @Test func factsVerdictAndReasonsAreTold() throws {
+  @Test func factsVerdictAndReasonsAreShown() throws {
     var run = try SampleRun.failed()
     run.options.ratePerSecond = 500
-    // Lines are broken where a terminal ends.
+    // Undo the wrapping of lines.
     let text = lines(run)
       .map { $0.hasPrefix(" ") ? $0.drop { $0 == " " } : $0[...] }.joined(separator: " ")
     for part in [
-      "500 due each second", "100 kB to the node, 90.0 kB from it, 190 an operation",
-      "2.30 an operation", "0.50 s user and 0.25 s system, 750.00 µs an operation",
+      "500 ops/s", "100 kB to the node, 90.0 kB from it, 190 per operation",
+      "2.30 per operation", "0.50 s user and 0.25 s system, 750.00 µs per operation",
       "4 of 5 clients read 30 keys",
       "node 38 % and bench 75 % of a core during the load", "1,010 operations in 0.25 s", "99.80 %",
       "  invalid ",
