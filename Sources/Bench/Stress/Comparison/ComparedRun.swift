@@ -4,24 +4,26 @@ import Platform
 
 /// The parts of a `--json` result that a comparison needs.
 struct ComparedRun {
-  /// The whole document is held in memory.
+  /// The document is held in memory.
   private static let byteCountMax: Int = 256_000_000
 
   let verdict: String
-  /// The options, and a few figures of the whole run.
-  let run: [String: JSONValue]
-  /// The figures of each kind of operation, and of all.
-  let operations: [String: JSONValue]
+  /// The options, and a few figures of the whole run, as text.
+  private(set) var run: [String: String] = [:]
+  /// The operations per second of each kind, and of `all`.
+  private(set) var rates: [String: Double] = [:]
+  /// The latency quantiles of all operations, by name.
+  let latencies: [String: Double]
   let errorCount: Double?
   /// Messages of nodes and services per operation.
-  let messageShare: Double?
-  /// The nodes' processor time per operation.
-  let microseconds: Double?
-  let peakMemory: Double?
+  let messagesPerOperation: Double?
+  /// The nodes' processor time per operation, in microseconds.
+  let microseconds: Double
+  private(set) var peakMemory: Double?
   /// The count of each anomaly and each protocol violation, in the order of the file.
-  let findings: [(kind: String, count: Double)]
-  /// The whole seconds of the timeline; its last interval is usually shorter.
-  let seconds: [JSONValue]
+  private(set) var findings: [(kind: String, count: Double)] = []
+  /// The figures of each full second of the timeline; its last interval is usually shorter.
+  private(set) var seconds: [[String: Double]] = []
 
   /// - Throws: `BenchFailure` when the file cannot be read, or holds something else.
   init(path: String) throws(BenchFailure) {
@@ -33,34 +35,74 @@ struct ComparedRun {
       throw BenchFailure(error.description)
     }
     guard !text.isEmpty else { throw BenchFailure("\(path) is empty") }
-    let document: JSONValue
     do {
-      document = try JSONValue(parsing: text.bytes)
+      let document: JSONDocument = try JSONDocument(text.bytes)
+      try self.init(document)
     } catch {
-      throw BenchFailure("\(path) is no result of --json: it is not JSON (\(error.description))")
+      let reason: String = error is JSONError ? "it is not JSON (\(error))" : "\(error)"
+      throw BenchFailure("\(path) is not a result of --json: \(reason)")
     }
-    guard let verdict = document["verdict"]?.string, let run = document["run"]?.members,
-      let operations = document["operations"]?.members, let nodes = document["nodes"]?.elements,
-      let operationCount = document["checked"]?["operations"]?.number,
-      let anomalies = document["anomalies"]?.elements,
-      let faults = document["protocol_faults"]?.elements,
-      let timeline = document["timeline"]?.elements
-    else { throw BenchFailure("\(path) is no result of --json: it is JSON of another kind") }
-    self.verdict = verdict
-    self.run = run
-    self.operations = operations
-    let all = operations["all"]
-    errorCount = all?["ok"]?.number.flatMap { ok in all?["count"]?.number.map { $0 - ok } }
-    messageShare = document["network"]?["servers"]?["messages_per_operation"]?.number
-    let times = nodes.flatMap { [$0["user_seconds"], $0["system_seconds"]] }
-    microseconds = times.compactMap { $0?.number }.reduce(0, +) * 1e6 / max(operationCount, 1)
-    peakMemory = nodes.compactMap { $0["peak_memory_bytes"]?.number }.max()
-    findings = (anomalies + faults).compactMap { finding in
-      guard let kind = finding["kind"]?.string, let count = finding["count"]?.number else {
-        return nil
+  }
+
+  init(_ document: JSONDocument) throws(JSONViewError) {
+    verdict = try document["verdict"].string()
+    var options: JSONViewValues = try document["run"].values()
+    while let option: JSONView = options.next() { run[options.name] = try Self.text(of: option) }
+    var kinds: JSONViewValues = try document["operations"].values()
+    while let kind: JSONView = kinds.next() { rates[kinds.name] = try? kind["per_second"].double() }
+    latencies = (try? Self.numbers(in: document["operations"]["all"]["latency"])) ?? [:]
+    errorCount =
+      try? document["operations"]["all"]["count"].double()
+      - document["operations"]["all"]["ok"].double()
+    messagesPerOperation = try? document["network"]["servers"]["messages_per_operation"].double()
+    var processorSeconds: Double = 0
+    var nodes: JSONViewValues = try document["nodes"].values()
+    while let node: JSONView = nodes.next() {
+      let usage: [String: Double] = try Self.numbers(in: node)
+      processorSeconds += usage["user_seconds", default: 0] + usage["system_seconds", default: 0]
+      if let memory: Double = usage["peak_memory_bytes"] {
+        peakMemory = max(peakMemory ?? 0, memory)
       }
-      return (kind, count)
     }
-    seconds = timeline.filter { $0["seconds"]?.number == 1 }
+    microseconds = processorSeconds * 1e6 / max(try document["checked"]["operations"].double(), 1)
+    for name in ["anomalies", "protocol_faults"] {
+      var list: JSONViewValues = try document[name].values()
+      while let finding: JSONView = list.next() {
+        findings.append((try finding["kind"].string(), try finding["count"].double()))
+      }
+    }
+    var timeline: JSONViewValues = try document["timeline"].values()
+    while let interval: JSONView = timeline.next() {
+      let figures: [String: Double] = try Self.numbers(in: interval)
+      if figures["seconds"] == 1 { seconds.append(figures) }
+    }
+  }
+
+  /// The members of an object that are numbers.
+  private static func numbers(in object: JSONView) throws(JSONViewError) -> [String: Double] {
+    var numbers: [String: Double] = [:]
+    var members: JSONViewValues = try object.values()
+    while let member: JSONView = members.next() {
+      if member.kind == .number { numbers[members.name] = try? member.double() }
+    }
+    return numbers
+  }
+
+  /// Formats a value for a table; equal numbers get the same text, however they are spelled.
+  private static func text(of value: JSONView) throws(JSONViewError) -> String {
+    switch value.kind {
+    case .null: return "none"
+    case .boolean: return String(try value.boolean())
+    case .string: return try value.string()
+    case .number:
+      // A seed may have more digits than a Double holds.
+      if let integer: UInt64 = try? value.integer(as: UInt64.self) { return String(integer) }
+      return try value.double().exactText
+    case .array, .object:
+      var texts: [String] = []
+      var elements: JSONViewValues = try value.values()
+      while let element: JSONView = elements.next() { texts.append(try text(of: element)) }
+      return texts.joined(separator: " ")
+    }
   }
 }

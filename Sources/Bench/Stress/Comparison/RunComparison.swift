@@ -1,6 +1,5 @@
 import Explaining
-import Checking
-import Driving
+import Platform
 
 // No two runs are identical, so a difference is measured against the variation within each run. The mean of a
 // run's n seconds has a standard error of their standard deviation over √n. A difference below three times
@@ -9,7 +8,8 @@ import Driving
 
 /// Two results side by side: what changed, by how much, and what is noise.
 struct RunComparison {
-  private static let uncertaintyCount = 3.0
+  /// A difference is significant if it exceeds this many standard errors.
+  private static let standardErrorCountMin: Double = 3
   /// Fewer seconds give no estimate of the spread.
   private static let intervalCountMin = 3
   /// The members of `run` that are not options.
@@ -42,13 +42,13 @@ struct RunComparison {
 
   /// Appends a row of text.
   private mutating func append(_ name: String, _ old: String, _ new: String) {
-    rows.append(([name, old, new], old == new ? "" : "changed"))
+    rows.append(([name, old, new].map { PrintableText.of($0) }, old == new ? "" : "changed"))
   }
 
   /// Appends a row for a quantity that `value` reads from each run, and `inSecond` from each second.
   private mutating func append(
     _ name: String, as text: (Double) -> String = { Quantity.grouped(Quantity.whole($0)) },
-    inSecond: ((JSONValue) -> Double?)? = nil, value: (ComparedRun) -> Double?
+    inSecond: (([String: Double]) -> Double?)? = nil, value: (ComparedRun) -> Double?
   ) {
     let (old, new) = (value(before), value(after))
     guard let old, let new else {
@@ -57,25 +57,25 @@ struct RunComparison {
     }
     var change = Self.change(from: old, to: new)
     if let inSecond, old != new {
-      change += Self.meaning(
+      change += Self.significance(
         before.seconds.compactMap(inSecond), after.seconds.compactMap(inSecond))
     }
-    rows.append(([name, text(old), text(new)], change))
+    rows.append(([PrintableText.of(name), text(old), text(new)], change))
   }
 
   static func change(from old: Double, to new: Double) -> String {
     if old == new { return "" }
-    guard old != 0 else { return "from nothing" }
+    guard old != 0 else { return "new" }
     let percent = (new / old - 1) * 100
     return "\(percent < 0 ? "-" : "+")\(Quantity.fixed(abs(percent), digits: 1)) %"
   }
 
   /// A remark if the difference is within the spread of the seconds.
-  static func meaning(_ old: [Double], _ new: [Double]) -> String {
+  static func significance(_ old: [Double], _ new: [Double]) -> String {
     guard min(old.count, new.count) >= intervalCountMin else { return ", too short to tell" }
-    let uncertainty = (variance(old) / Double(old.count) + variance(new) / Double(new.count))
+    let standardError = (variance(old) / Double(old.count) + variance(new) / Double(new.count))
       .squareRoot()
-    return abs(mean(old) - mean(new)) > uncertaintyCount * uncertainty ? "" : ", noise"
+    return abs(mean(old) - mean(new)) > standardErrorCountMin * standardError ? "" : ", noise"
   }
 
   private static func mean(_ values: [Double]) -> Double {
@@ -87,13 +87,13 @@ struct RunComparison {
     return values.reduce(0) { $0 + ($1 - mean) * ($1 - mean) } / Double(values.count - 1)
   }
 
-  // MARK: What is compared
+  // MARK: Compared figures
 
   /// Appends the options that differ.
   private mutating func appendOptions() {
     for name in Set(before.run.keys).union(after.run.keys).subtracting(Self.runFigures).sorted() {
-      let (old, new) = (before.run[name] ?? .null, after.run[name] ?? .null)
-      if old != new { append(name, old.description, new.description) }
+      let (old, new) = (before.run[name] ?? "none", after.run[name] ?? "none")
+      if old != new { append(name, old, new) }
     }
   }
 
@@ -104,14 +104,14 @@ struct RunComparison {
   }
 
   private mutating func appendRates() {
-    let kinds = Set(before.operations.keys).intersection(after.operations.keys)
+    let kinds = Set(before.rates.keys).intersection(after.rates.keys)
     let names = kinds.subtracting(["all"]).sorted()
     for name in (names.count > 1 ? names : []) + ["all"] {
       let counted = name == "all" ? names : [name]
       append(
         name == "all" ? "ops/s" : "\(name)/s",
-        inSecond: { second in counted.compactMap { second[$0]?.number }.reduce(0, +) },
-        value: { $0.operations[name]?["per_second"]?.number })
+        inSecond: { second in counted.compactMap { second[$0] }.reduce(0, +) },
+        value: { $0.rates[name] })
     }
   }
 
@@ -119,14 +119,16 @@ struct RunComparison {
     for name in ["p50", "p99", "max"] {
       append(
         name, as: { Quantity.duration(UInt64(clamping: Quantity.whole($0))) },
-        inSecond: { $0[name]?.number }, value: { $0.operations["all"]?["latency"]?[name]?.number })
+        inSecond: { $0[name] }, value: { $0.latencies[name] })
     }
   }
 
   private mutating func appendCosts() {
     append("errors", value: \.errorCount)
-    append("servers' messages/op", as: { Quantity.fixed($0, digits: 3) }, value: \.messageShare)
-    append("nodes' time/op", as: { Quantity.fixed($0, digits: 2) + " µs" }, value: \.microseconds)
+    append(
+      "servers' messages/op", as: { Quantity.fixed($0, digits: 3) }, value: \.messagesPerOperation)
+    append(
+      "nodes' time/op", as: { Quantity.fixed($0, digits: 2) + " µs" }, value: { $0.microseconds })
     append("nodes' memory", as: { Quantity.size(Quantity.whole($0)) }, value: \.peakMemory)
   }
 }

@@ -15,7 +15,7 @@ import Testing
     return path
   }
 
-  @Test func whatDiffersBetweenTwoRunsIsTold() throws {
+  @Test func differencesBetweenTwoRunsAreListed() throws {
     let folder = try TemporaryFolder()
     let good = try result(folder, "good.json", [])
     let bad = try result(
@@ -28,7 +28,7 @@ import Testing
     }
     #expect(row("max_txn_length") == ["max_txn_length", "4", "3", "changed"])
     #expect(row("verdict") == ["verdict", "valid", "invalid", "changed"])
-    #expect(row("G1a")?.prefix(2) == ["G1a", "0"] && row("G1a")?.suffix(2) == ["from", "nothing"])
+    #expect(row("G1a")?.prefix(2) == ["G1a", "0"] && row("G1a")?.last == "new")
     #expect(row("ops/s")?.suffix(4) == ["too", "short", "to", "tell"])
     #expect(row("seed") == nil)
 
@@ -46,9 +46,9 @@ import Testing
       (["a", "b", "c"], 64, "compare takes two files that --json has written"),
       (["/nowhere", "/nowhere"], 2, "/nowhere cannot be read: No such file"),
       (["/dev/null", "/nowhere"], 2, "/dev/null is empty"),
-      (["/proc/self/status", "/nowhere"], 2, "/proc/self/status is no result of --json"),
+      (["/proc/self/status", "/nowhere"], 2, "/proc/self/status is not a result of --json"),
     ] as [([String], Int32, String)])
-  func whatIsNoResultIsSaidToBeNone(words: [String], status: Int32, text: String) throws {
+  func aFileThatIsNotAResultIsRefused(words: [String], status: Int32, text: String) throws {
     let result = try StressProcess.run(["compare"] + words)
     #expect(result.status == status && result.errors.hasPrefix("stress: \(text)"))
   }

@@ -1,3 +1,5 @@
+import FastJSON
+import Platform
 import Testing
 
 @testable import Driving
@@ -12,17 +14,35 @@ import Testing
     ([5.0, 5, 5], [6.0, 6, 6], ""),
   ])
   func aDifferenceWithinTheSpreadOfTheSecondsIsNoise(
-    old: [Double], new: [Double], meaning: String
+    old: [Double], new: [Double], significance: String
   ) {
-    #expect(RunComparison.meaning(old, new) == meaning)
-    #expect(RunComparison.meaning(new, old) == meaning)
+    #expect(RunComparison.significance(old, new) == significance)
+    #expect(RunComparison.significance(new, old) == significance)
+  }
+
+  /// Another program may have reformatted a result.
+  @Test(arguments: [
+    ("[0,1.50,1e3]", "[0.0, 1.5, 1000]", nil),
+    ("18446744073709551615", "18446744073709551614", "18446744073709551615 18446744073709551614"),
+    ("null", #"[true,"\u001b",-2.0]"#, #"none true \u001b -2"#),
+  ])
+  func optionsAreComparedByValue(old: String, new: String, cells: String?) throws {
+    func run(_ option: String) throws -> ComparedRun {
+      let result = JSONResult.text(of: SampleRun().judgement)
+      let bytes = Array(result.replacing(#""seed":42"#, with: #""seed":\#(option)"#).utf8)
+      let document = try JSONDocument(bytes.bytes)
+      return try ComparedRun(document)
+    }
+    let row = try RunComparison(run(old), run(new)).text("a", "b").split(separator: "\n")
+      .first { $0.hasPrefix("seed") }?.split(separator: " ").joined(separator: " ")
+    #expect(row == cells.map { "seed \($0) changed" })
   }
 
   @Test(arguments: [
-    (100.0, 150.0, "+50.0 %"), (100, 50, "-50.0 %"), (3, 3, ""), (0, 4, "from nothing"),
+    (100.0, 150.0, "+50.0 %"), (100, 50, "-50.0 %"), (3, 3, ""), (0, 4, "new"),
     (4, 0, "-100.0 %"), (0, 0, ""),
   ])
-  func aChangeIsToldInPercent(old: Double, new: Double, text: String) {
+  func aChangeIsShownInPercent(old: Double, new: Double, text: String) {
     #expect(RunComparison.change(from: old, to: new) == text)
   }
 }

@@ -1,22 +1,32 @@
+import FastJSON
+import Platform
 import Testing
 
 @testable import Stress
 
 @Suite struct JSONResultTests {
-  /// Checks the values at paths such as `nodes.0.name`; `#` is the length of an array.
+  /// Checks the JSON text at paths such as `nodes.0.name`; `#` is the length of an array.
   private func expect(_ run: SampleRun, has values: [String: String]) throws {
-    let root = try JSONValue(parsing: Array(JSONResult.text(of: run.judgement).utf8).bytes)
-    for (path, text) in values {
-      let value = path.split(separator: ".").reduce(Optional(root)) { value, step in
-        guard let elements = value?.elements else { return value?[String(step)] }
-        guard let index = Int(step) else { return .number(JSONNumber(text: "\(elements.count)")) }
-        return elements.dropFirst(index).first
+    let bytes = Array(JSONResult.text(of: run.judgement).utf8)
+    let document = try JSONDocument(bytes.bytes)
+    func text(at steps: ArraySlice<Substring>, in view: JSONView) throws -> String {
+      guard let step = steps.first else {
+        return String(decoding: bytes[view.slice.start..<view.slice.end], as: UTF8.self)
       }
-      #expect(try value == JSONValue(parsing: Array(text.utf8).bytes), "\(path)")
+      if let index = Int(step) { return try text(at: steps.dropFirst(), in: view[index]) }
+      guard step == "#" else { return try text(at: steps.dropFirst(), in: view[step]) }
+      var elements = try view.values()
+      var count = 0
+      while elements.next() != nil { count += 1 }
+      return String(count)
+    }
+    for (path, expected) in values {
+      let found = try text(at: path.split(separator: ".")[...], in: document.root)
+      #expect(found == expected, "\(path)")
     }
   }
 
-  @Test func ofAClusterItHasMessagesAndFaults() throws {
+  @Test func aClusterHasMessagesAndFaults() throws {
     let values = [
       "network.servers.sent": "3", "network.servers.lost_to_cuts": "2",
       "network.servers.delivered": "1", "network.servers.messages_per_operation": "\(3.0 / 1010)",
@@ -30,7 +40,7 @@ import Testing
     try expect(.cluster(), has: values)
   }
 
-  @Test func theWholeResultIsOneJSONDocument() throws {
+  @Test func theResultIsOneJSONDocument() throws {
     let values = [
       "verdict": #""invalid""#, "exit_status": "1", "assertions.0.holds": "false",
       "run.seed": "42", "run.program": #""/opt/a<b/node""#, "run.interrupted": "true",
