@@ -49,6 +49,10 @@ struct RunJudgement: Sendable {
 
   var verdict: Verdict { outcome.verdict }
   var reasons: [String] { outcome.reasons }
+  /// The protocol violations that Maelstrom tolerates, although no correct node commits them.
+  var toleratedProtocolViolations: [ProtocolViolationKind] {
+    result.faults.kinds.filter(\.isToleratedViolation)
+  }
   /// The violations that Maelstrom tolerates; a strict run has them among the reasons instead.
   var remark: String? { outcome.remark.map { "\($0) --strict makes such a run invalid." } }
 

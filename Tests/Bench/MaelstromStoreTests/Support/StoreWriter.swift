@@ -96,12 +96,12 @@ struct StoreWriter {
     messageCount += 1
   }
 
-  /// Takes away the end of what the nodes sentLine, as where a run is killed.
+  /// Truncates the nodes' journal file, as killing a run does.
   mutating func truncateNodeJournal(byteCount: Int) {
     journals[concurrency].bytes.removeLast(byteCount)
   }
 
-  /// Overwrites a byte in the middle of what the nodes sentLine.
+  /// Overwrites a byte in the nodes' journal file.
   mutating func corruptNodeJournal(at position: Int) {
     journals[concurrency].bytes[position] = 0xF1
   }
