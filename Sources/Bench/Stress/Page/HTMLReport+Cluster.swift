@@ -10,7 +10,7 @@ extension HTMLReport {
 
   var cluster: String {
     guard result.options.nodeCount > 1 || result.network.servers.sent > 0 else { return "" }
-    return HTML.section("Cluster", [nodes, messages, injectedFaults])
+    return HTML.section("Nodes", [nodes]) + HTML.section("Messages", [messages]) + injectedFaults
   }
 
   private var nodes: String {
@@ -29,7 +29,7 @@ extension HTMLReport {
   private var messages: String {
     let network = result.network
     let head = [
-      "messages", "sent", "per operation", "delivered", "lost to partitions", "dropped at random",
+      "", "sent", "per operation", "delivered", "lost to partitions", "dropped at random",
       "receiver down", "duplicated", "reordered",
     ]
     var rows = [
@@ -52,7 +52,8 @@ extension HTMLReport {
       let end = fault.end.map { Quantity.duration($0) } ?? "the end"
       return [fault.event.kind.rawValue, Quantity.duration(fault.start), end, fault.event.text]
     }
-    return HTML.table(["fault", "from", "to", "effect"], rows, isProse: true)
+    return HTML.section(
+      "Injected faults", [HTML.table(["fault", "from", "to", "effect"], rows, isProse: true)])
   }
 
   private func row(_ name: String, _ counts: MessageCounts) -> [String] {

@@ -40,13 +40,13 @@ import Testing
   @Test func aClusterHasTables() throws {
     let page = html(try .cluster())
     for words in [
-      "<h2>Cluster</h2>", "3 nodes, 5 clients", #"<th>n0 → n1</th><td data-label="sent">3</td>"#,
+      "<h2>Messages</h2>", "3 nodes, 5 clients", #"<th>n0 → n1</th><td data-label="sent">3</td>"#,
       "<th>type gossip</th>", "1 partition, 1 of them without effect; 1 kill",
       ">n2 killed</td>", "minority-third: no link is blocked", "<th>lost to partitions</th>",
     ] {
       #expect(page.contains(words), "\(words)")
     }
-    #expect(try !html(.failed()).contains("<h2>Cluster</h2>") && !page.contains("<th>reordered"))
+    #expect(try !html(.failed()).contains("<h2>Messages</h2>") && !page.contains("<th>reordered"))
   }
 
   @Test func violationsPrecedeTheFiguresAndHintsFollowThem() throws {

@@ -35,7 +35,7 @@ import Testing
       "injected_faults.0.kind": #""kill""#, "injected_faults.1.kind": #""partition""#,
       "injected_faults.0.end": "2000000", "injected_faults.1.end": "null",
       "injected_faults.0.has_effect": "true", "injected_faults.1.has_effect": "false",
-      "injected_faults.#": "2", "run.node_count": "3", "run.latency": "0",
+      "injected_faults.#": "2", "run.node_count": "3", "run.latency": "0.0",
     ]
     try expect(.cluster(), has: values)
   }
