@@ -42,7 +42,7 @@ extension HTMLReport {
     .tile, figure, details { background: var(--sheet); border: 1px solid var(--rule);
       border-radius: 10px; }
     .tile { padding: 12px 14px; }
-    .tile b { display: block; font-size: 20px; line-height: 1.3; white-space: nowrap;
+    .tile b { display: block; font-size: 20px; line-height: 1.3;
       font-variant-numeric: tabular-nums; }
     .tile span { color: var(--soft); font-size: 13px; }
     .charts { display: grid; grid-template-columns: 1fr 1fr; gap: 16px; }

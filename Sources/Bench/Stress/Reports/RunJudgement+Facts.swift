@@ -52,10 +52,11 @@ extension RunJudgement {
 
   private var usage: String {
     let memory = result.usage.peakMemoryByteCount.map { "\(Quantity.size($0)) peak memory" }
-    let time = result.figures.nodeTimeText ?? "unknown time"
+    let time =
+      result.figures.nodeTimeText.map { "\($0) per operation" } ?? "unknown time an operation"
     return "\(Quantity.fixed(result.usage.userSeconds, digits: 2)) s user and "
       + "\(Quantity.fixed(result.usage.systemSeconds, digits: 2)) s system, "
-      + "\(time) per operation, \(memory ?? "memory unknown")"
+      + "\(time), \(memory ?? "memory unknown")"
   }
 
   private var usagePerNode: String? {
