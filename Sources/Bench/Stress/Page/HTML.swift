@@ -1,4 +1,4 @@
-import Checking
+import Explaining
 import Platform
 
 /// Building blocks of HTML pages.

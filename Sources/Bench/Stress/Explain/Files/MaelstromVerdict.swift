@@ -1,4 +1,4 @@
-import Checking
+import Explaining
 import MaelstromStore
 import Platform
 
