@@ -89,7 +89,6 @@ package struct Load: ~Copyable {
     nodes = NodeNames(count: options.nodeCount)
     clients = Clients(
       count: options.clientCount, nodeCount: nodes.count, hasSetup: workload.setup(nodes) != nil)
-    workload.makeClients(clients.count)
     var seeds: SplitMix64 = SplitMix64(seed: seed)
     router = Router(options, requestSpool: requestSpool, seeds: &seeds)
     scheduleSeeds = (seeds.next(), seeds.next())
@@ -235,12 +234,10 @@ package struct Load: ~Copyable {
   private mutating func beginReplayed(_ index: Int) {
     guard let operation: Replay.Operation = options.replay?.operations[index] else { return }
     replaceIfGone(operation.client)
-    let isPoll: Bool = operation.body.type == "poll"
-    let positions: [KeyPosition] = isPoll ? pollPositions(of: operation.client) : []
-    guard let request = workload.beginReplayed(operation.client, stamp(), operation.body) else {
+    let moment: EndedOperation = clients[operation.client].moment(.ok, at: stamp())
+    guard let request = workload.beginReplayed(operation.client, moment, operation.body) else {
       preconditionFailure("ReplayReader has validated the request")
     }
-    if !positions.isEmpty { recordSeek(by: operation.client, from: positions) }
     begin(request, operation.client, dueAt: now, at: stamp())
   }
 

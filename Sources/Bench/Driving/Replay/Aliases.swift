@@ -1,6 +1,7 @@
 import Explaining
 import Checking
 import NodeServices
+import FastJSON
 import Platform
 
 // Workloads and checkers know keys and values as small integers, which index their tables. A replay file
@@ -13,28 +14,28 @@ import Platform
 // Small integers stand for themselves. Aliases lie above them, where an explanation has no other
 // numbers to confuse them with.
 
-/// The integers that stand for the keys and values of a replay.
-struct Aliases {
-  /// How a workload writes an integer in a message.
-  private struct Form {
-    var prefix: String = ""
-    var suffix: String = ""
-    var minimum: Int = 0
+/// How a workload writes an integer in a message.
+struct NumberForm: Sendable {
+  var prefix: String = ""
+  var suffix: String = ""
+  var minimum: Int = 0
 
-    func text(of number: Int) -> [UInt8] { Array("\(prefix)\(number)\(suffix)".utf8) }
+  func text(of number: Int) -> [UInt8] { Array("\(prefix)\(number)\(suffix)".utf8) }
 
-    func number(in text: [UInt8]) -> Int? {
-      let digits: ArraySlice<UInt8> = text.dropFirst(prefix.utf8.count).dropLast(suffix.utf8.count)
-      guard let number: Int = ReplyReader.canonicalNumber(digits.bytes), number >= minimum,
-        text.starts(with: prefix.utf8), text.suffix(suffix.utf8.count).elementsEqual(suffix.utf8)
-      else { return nil }
-      return number
-    }
+  func number(in text: [UInt8]) -> Int? {
+    let digits: ArraySlice<UInt8> = text.dropFirst(prefix.utf8.count).dropLast(suffix.utf8.count)
+    guard let number: Int = canonicalNumber(digits.bytes), number >= minimum,
+      text.starts(with: prefix.utf8), text.suffix(suffix.utf8.count).elementsEqual(suffix.utf8)
+    else { return nil }
+    return number
   }
+}
 
+/// The integers that stand for the keys and values of a replay.
+final class Aliases {
   /// The aliases of all keys, or of the values of one key.
   private struct Table {
-    let form: Form
+    let form: NumberForm
     /// Integers up to this one stand for themselves.
     let limit: Int
     /// By the literal's canonical spelling.
@@ -43,7 +44,7 @@ struct Aliases {
     var literals: [Int: [UInt8]] = [:]
     private var first: Int = 0
 
-    init(_ form: Form, limit: Int) {
+    init(_ form: NumberForm, limit: Int) {
       self.form = form
       self.limit = limit
     }
@@ -53,7 +54,7 @@ struct Aliases {
     /// - Parameter usedCount: how many aliases other tables have. Each table starts above them, up to
     ///   twice its limit, so that the aliases of a small file are distinct.
     mutating func add(_ literal: [UInt8], usedCount: Int) {
-      let text: [UInt8] = Aliases.canonical(literal)
+      let text: [UInt8] = canonicalSpelling(literal)
       guard form.number(in: text) ?? .max > limit, aliases[text] == nil else { return }
       if aliases.isEmpty { first = limit + 1 + min(usedCount, limit) }
       literals[first + aliases.count] = literal
@@ -61,7 +62,7 @@ struct Aliases {
     }
 
     func alias(of literal: [UInt8]) -> [UInt8] {
-      let text: [UInt8] = Aliases.canonical(literal)
+      let text: [UInt8] = canonicalSpelling(literal)
       if let alias: Int = aliases[text] { return form.text(of: alias) }
       guard let number: Int = form.number(in: text) else { return literal }
       // A node that invents the alias itself must not be credited with the literal.
@@ -73,77 +74,59 @@ struct Aliases {
     }
   }
 
-  /// The usual limit of a table.
+  /// The default limit of a table.
   ///
   /// Aliases above it are replaced in explanations.
-  private static let usualLimit: Int = 70_000
+  private static let defaultLimit: Int = 70_000
   /// The sum of the limits of all value tables, unless the file has more values.
   ///
   /// A checker needs some 20 bytes for each integer up to the highest of each key.
   private static let limitSum: Int = 2_000_000
-  /// Kafka's history has the names of keys, so their aliases need not be recognisable.
-  private static let kafkaKeyLimit: Int = 1000
+  /// The limit for keys that are strings; the history has their names, so aliases need not be recognisable.
+  private static let namedKeyLimit: Int = 1000
 
-  let schema: MessageSchema
+  private let isPerKey: Bool
   private var keys: Table
-  /// By the canonical spelling of their key.
+  /// By the canonical spelling of their key if `isPerKey`; otherwise there is one table, whose key is empty.
   private var values: [[UInt8]: Table] = [:]
   /// The literals that replace aliases in explanations, with the aliases as messages have them.
   private var replacements: [Int: (alias: String, literal: String)] = [:]
 
   /// Assigns the aliases of a run; returns `nil` if all its keys and values can stand for themselves.
   init?(_ run: Replay, _ options: Options) {
-    let workload: WorkloadName = options.workload
-    let schema: MessageSchema = MessageSchema(workload)
-    let keyForm: Form = workload == .kafka ? Form(prefix: "\"", suffix: "\"") : Form()
-    let isPerKey: Bool = [.kafka, .txnRWRegister, .txnListAppend].contains(workload)
-    let valueForm: Form =
-      workload == .echo
-      ? Form(prefix: "\"Please echo ", suffix: "\"") : Form(minimum: isPerKey ? 1 : 0)
-    // With `--payload`, the values are the generator's payloads.
-    let hasValues: Bool = workload != .kafka || options.kafka.payload == .integer
-
-    // The first pass finds the limits. A literal counts as an integer above all limits.
-    var keyNumbers: [[UInt8]: Int] = [:]
-    var usage: [[UInt8]: (count: Int, highest: Int)] = [:]
-    run.forEachLiteral(schema) { key in
-      keyNumbers[key] = keyForm.number(in: key) ?? .max
-    } value: { value, key in
-      guard hasValues else { return }
-      let key: [UInt8] = Self.canonical(key)
-      let (count, highest): (Int, Int) = usage[key] ?? (0, 0)
-      usage[key] = (count + 1, max(highest, valueForm.number(in: value) ?? .max))
+    let facts: WorkloadFacts = options.workload.facts
+    isPerKey = facts.uniqueness == .perKey
+    var keyLiterals: [[UInt8]] = []
+    var valueLiterals: [[UInt8]: [[UInt8]]] = [:]
+    for operation in run.operations {
+      guard let index: Int = facts.rpcIndex(of: operation.body) else { continue }
+      for literal in facts.rpcs[index].literals(in: operation.body.text.bytes) {
+        guard let key: [UInt8] = literal.key else {
+          keyLiterals.append(literal.text)
+          continue
+        }
+        guard !options.hasGeneratedPayloads else { continue }
+        valueLiterals[isPerKey ? canonicalSpelling(key) : [], default: []].append(literal.text)
+      }
     }
-    let keyLimit: Int = workload == .kafka ? Self.kafkaKeyLimit : Self.usualLimit
-    let valueLimit: Int = min(Self.usualLimit, Self.limitSum / max(usage.count, 1))
-    var keys: Table = Table(keyForm, limit: max(keyNumbers.count, keyLimit))
-    var values: [[UInt8]: Table] = usage.mapValues {
-      Table(valueForm, limit: max($0.count, valueLimit))
-    }
-    guard
-      keyNumbers.values.contains(where: { $0 > keys.limit })
-        || usage.values.contains(where: { $0.highest > max($0.count, valueLimit) })
-    else { return nil }
 
-    run.forEachLiteral(schema, key: { keys.add($0, usedCount: 0) }, value: { _, _ in })
+    let keyLimit: Int = facts.keyForm.prefix.isEmpty ? Self.defaultLimit : Self.namedKeyLimit
+    keys = Table(facts.keyForm, limit: max(Set(keyLiterals).count, keyLimit))
+    for literal in keyLiterals { keys.add(literal, usedCount: 0) }
     var usedCount: Int = keys.aliases.count
-    var literalsByKey: [(key: [UInt8], value: [UInt8])] = []
-    run.forEachLiteral(
-      schema, key: { _ in }, value: { literalsByKey.append((Self.canonical($1), $0)) })
-    // Each table is filled in one go, so that its aliases are contiguous.
-    var previousKey: [UInt8] = []
-    for (key, value) in literalsByKey.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
-      if key != previousKey { usedCount += values[previousKey]?.aliases.count ?? 0 }
-      previousKey = key
-      values[key]?.add(value, usedCount: usedCount)
+    var isEachCanonical: Bool = keyLiterals.allSatisfy { facts.keyForm.number(in: $0) != nil }
+    let valueLimit: Int = min(Self.defaultLimit, Self.limitSum / max(valueLiterals.count, 1))
+    for (key, literals) in valueLiterals.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
+      var table: Table = Table(facts.valueForm, limit: max(literals.count, valueLimit))
+      for literal in literals { table.add(literal, usedCount: usedCount) }
+      usedCount += table.aliases.count
+      values[key] = table
+      if literals.contains(where: { table.form.number(in: $0) == nil }) { isEachCanonical = false }
     }
-    self.schema = schema
-    self.keys = keys
-    self.values = values
-    guard usedCount + (values[previousKey]?.aliases.count ?? 0) < Self.usualLimit,
-      run.operations.count < Self.usualLimit
-    else { return }
-    for table in [keys] + values.values where table.limit == Self.usualLimit {
+    if usedCount == 0, isEachCanonical { return nil }
+
+    guard usedCount < Self.defaultLimit, run.operations.count < Self.defaultLimit else { return }
+    for table in [keys] + values.values where table.limit == Self.defaultLimit {
       for (alias, literal) in table.literals {
         replacements[alias] = (
           String(decoding: table.form.text(of: alias), as: UTF8.self),
@@ -153,31 +136,68 @@ struct Aliases {
     }
   }
 
-  /// The spelling that equal JSON values have in common.
-  static func canonical(_ text: [UInt8]) -> [UInt8] {
-    text.isEmpty || CanonicalJSON.isCanonical(text.bytes)
-      ? text : CanonicalJSON.spelling(of: text.bytes) ?? text
-  }
-
   /// The literals of the keys that have an alias.
   var keyLiterals: [Int: [UInt8]] { keys.literals }
 
-  /// Replaces the literals in a body from the file or from a node.
-  func withAliases(_ body: RawSpan) -> [UInt8] {
-    schema.map(body, keys: keys.alias) { value, key in
-      values[Self.canonical(key)]?.alias(of: value) ?? value
+  /// The table of the values of a key.
+  private func table(of key: [UInt8]) -> Table? { values[isPerKey ? canonicalSpelling(key) : []] }
+
+  private func alias(of literal: Literal) -> [UInt8] {
+    guard let key: [UInt8] = literal.key else { return keys.alias(of: literal.text) }
+    return table(of: key)?.alias(of: literal.text) ?? literal.text
+  }
+
+  /// Replaces the literals in the body of a request from the file.
+  func withAliases(_ body: [UInt8], _ rpc: RPC) -> [UInt8] {
+    Literal.replace(rpc.literals(in: body.bytes), in: body.bytes, by: alias)
+  }
+
+  /// Returns the member at a position of a node's reply, with its literals replaced.
+  func withAliases(_ role: MemberRole, at position: Int, of line: RawSpan) -> [UInt8] {
+    var scanner: JSONScanner = JSONScanner(line, from: position)
+    guard let slice: JSONSlice = try? scanner.value() else { return [] }
+    let member: RawSpan = line.extracting(slice)
+    let literals: [Literal] = role.literals(at: JSONSlice(start: 0, end: slice.count), of: member)
+    return Literal.replace(literals, in: member, by: alias)
+  }
+
+  /// Replaces the aliases in the body of a request that an operation has written.
+  func withLiterals(_ body: [UInt8], _ rpc: RPC) -> [UInt8] {
+    Literal.replace(rpc.literals(in: body.bytes), in: body.bytes) { alias in
+      guard let key: [UInt8] = alias.key else { return keys.literal(of: alias.text) }
+      return table(of: keys.literal(of: key))?.literal(of: alias.text) ?? alias.text
     }
   }
 
-  /// Replaces the aliases in a body that the workload has written.
-  func withLiterals(_ body: RawSpan) -> [UInt8] {
-    schema.map(body, keys: keys.literal) { value, key in
-      values[Self.canonical(keys.literal(of: key))]?.literal(of: value) ?? value
+  /// Replaces the aliases in the explanations of a judgement.
+  func withLiterals(_ judgement: Judgement) -> Judgement {
+    var judgement: Judgement = judgement
+    judgement.anomalies = judgement.anomalies.map(withLiterals)
+    judgement.allowed = judgement.allowed.map(withLiterals)
+    return judgement
+  }
+
+  private func withLiterals(_ anomaly: Anomaly) -> Anomaly {
+    var anomaly: Anomaly = anomaly
+    anomaly.explanations = anomaly.explanations.map(withLiterals)
+    anomaly.shownCause = anomaly.shownCause.map(withLiterals)
+    return anomaly
+  }
+
+  private func withLiterals(_ explanation: Explanation) -> Explanation {
+    var explanation: Explanation = explanation
+    explanation.summary = withLiterals(explanation.summary)
+    for index in explanation.lines.indices {
+      explanation.lines[index].note = withLiterals(explanation.lines[index].note)
     }
+    for index in explanation.intervals.indices {
+      explanation.intervals[index].text = withLiterals(explanation.intervals[index].text)
+    }
+    return explanation
   }
 
   /// Replaces the aliases in a sentence of an explanation.
-  func withLiterals(_ sentence: String) -> String {
+  private func withLiterals(_ sentence: String) -> String {
     var result: String = ""
     var rest: Substring = sentence[...]
     while let start: String.Index = rest.firstIndex(where: \.isNumber) {
@@ -198,28 +218,13 @@ struct Aliases {
   }
 }
 
-extension Replay {
-  /// Visits the keys and values of all requests.
-  fileprivate func forEachLiteral(
-    _ schema: MessageSchema, key: ([UInt8]) -> Void, value: ([UInt8], _ key: [UInt8]) -> Void
-  ) {
-    for operation in operations {
-      schema.forEachLiteral(in: operation.body, key: key, value: value)
-    }
-  }
+/// The spelling that equal JSON values have in common.
+package func canonicalSpelling(_ text: [UInt8]) -> [UInt8] {
+  text.isEmpty || CanonicalJSON.isCanonical(text.bytes)
+    ? text : CanonicalJSON.spelling(of: text.bytes) ?? text
 }
 
-extension MessageSchema {
-  /// Visits the keys and values of a request.
-  func forEachLiteral(
-    in body: ReplayBody, key: ([UInt8]) -> Void, value: ([UInt8], _ key: [UInt8]) -> Void
-  ) {
-    _ = map(body.text.bytes) { literal in
-      key(literal)
-      return []
-    } values: { literal, key in
-      value(literal, key)
-      return []
-    }
-  }
+extension Options {
+  /// Whether the values of a replay must be payloads that `--payload` generates, and so need no aliases.
+  package var hasGeneratedPayloads: Bool { workload == .kafka && kafka.payload != .integer }
 }

@@ -1,5 +1,3 @@
-import Explaining
-import Checking
 import FastJSON
 import Platform
 
@@ -11,56 +9,44 @@ package struct ReplayBody: Equatable, Sendable {
 
   /// Returns `nil` if `text` is not a JSON object with a string as its type.
   package init?(_ text: [UInt8], keepsOffsets: Bool = true) {
-    var members = ObjectMember.all(of: text.bytes)
-    guard let place = members.firstIndex(where: { $0.name == "type" }),
-      let type: String = ReplayReader.string(members[place].value)
-    else { return nil }
-    members.insert(members.remove(at: place), at: 0)
-    var emitter = JSONEmitter(capacity: text.count)
-    emitter.beginObject()
-    for (name, value) in members where name != "msg_id" && (keepsOffsets || name != "offsets") {
-      emitter.name(name)
-      emitter.raw(value.bytes)
+    var emitter: JSONEmitter = JSONEmitter(capacity: text.count)
+    do {
+      let document: JSONDocument = try JSONDocument(text.bytes)
+      let typeSlice: JSONSlice = try document["type"].slice
+      type = try document["type"].string()
+      emitter.beginObject()
+      emitter.member("type", type)
+      for (name, slice) in try document.root.map({ ($0, $1.slice) })
+      where slice != typeSlice && name != "msg_id" && (keepsOffsets || name != "offsets") {
+        emitter.name(name)
+        emitter.raw(text.bytes.extracting(slice))
+      }
+      emitter.endObject()
+    } catch {
+      return nil
     }
-    emitter.endObject()
     self.text = emitter.bytes.copy
-    self.type = type
   }
 
   /// The body of a recorded request, without the offsets of a poll, which depend on earlier replies.
   package init?(inLine line: [UInt8]) {
-    guard let body = ObjectMember.value("body", of: line.bytes) else { return nil }
+    guard let body: [UInt8] = try? JSONDocument(line.bytes).text(of: "body") else { return nil }
     self.init(body, keepsOffsets: false)
   }
 
+  /// Creates a body from the members that an operation has written.
+  init(type: StaticString, members: [UInt8]) {
+    self.type = "\(type)"
+    text = Array("{\"type\":\"\(type)\"\(members.isEmpty ? "" : ",")".utf8) + members + "}".utf8
+  }
+
   /// The JSON text of a member's value.
-  package subscript(name: StaticString) -> [UInt8]? { ObjectMember.value(name, of: text.bytes) }
+  package subscript(name: String) -> [UInt8]? { try? JSONDocument(text.bytes).text(of: name) }
+}
 
-  /// The elements of a member that is an array; none if it is not.
-  package func elements(_ name: StaticString) -> [[UInt8]] {
-    guard let array = self[name] else { return [] }
-    return ObjectMember.elements(of: array.bytes)
-  }
-
-  /// A member that is an integer in a range.
-  package func integer(_ name: StaticString, in range: ClosedRange<Int> = Self.numbers) -> Int? {
-    self[name].flatMap { Self.integer($0, in: range) }
-  }
-
-  /// The integers that workloads accept as keys and values; `Aliases` keeps them small.
-  static let numbers: ClosedRange<Int> = 0...Int(Int32.max)
-  /// The offsets that a request may have: those that every JSON reader holds exactly.
-  static let offsets: ClosedRange<Int> = 0...(1 << 53)
-
-  package static func integer(_ text: [UInt8], in range: ClosedRange<Int> = numbers) -> Int? {
-    parsedInteger(text).flatMap { range.contains($0) ? $0 : nil }
-  }
-
-  /// Parses the quoted name of a key, which is its number.
-  static func key(_ text: [UInt8]) -> Int? {
-    guard text.count > 2, text.first == UInt8(ascii: "\""), text.last == UInt8(ascii: "\"") else {
-      return nil
-    }
-    return integer(Array(text.dropFirst().dropLast()))
+extension WorkloadFacts {
+  /// The index in `rpcs` of a request; `nil` if the workload has none of its type.
+  package func rpcIndex(of body: ReplayBody) -> Int? {
+    rpcs.firstIndex { $0.type.description == body.type }
   }
 }

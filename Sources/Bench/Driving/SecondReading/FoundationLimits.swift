@@ -18,14 +18,14 @@ enum FoundationLimits {
   /// Returns the document in a form that Foundation can parse.
   ///
   /// - Complexity: O(n).
-  static func mended(_ text: some Sequence<UInt8>) -> [UInt8] {
+  static func sanitized(_ text: some Sequence<UInt8>) -> [UInt8] {
     var bytes = Array(text)
     var index = 0
     var depth = 0
     var deepStart = 0
     while index < bytes.count {
       switch bytes[index] {
-      case UInt8(ascii: "\""): index = mendString(&bytes, after: index)
+      case UInt8(ascii: "\""): index = sanitizeString(&bytes, after: index)
       case UInt8(ascii: "["), UInt8(ascii: "{"):
         depth += 1
         if depth == depthMax + 1 { deepStart = index }
@@ -35,7 +35,7 @@ enum FoundationLimits {
         if depth == depthMax + 1 { replace(deepStart..<index, in: &bytes) }
         depth -= 1
       case UInt8(ascii: "-"), UInt8(ascii: "0")...UInt8(ascii: "9"):
-        index = mendNumber(&bytes, from: index)
+        index = sanitizeNumber(&bytes, from: index)
       default: index += 1
       }
     }
@@ -48,7 +48,7 @@ enum FoundationLimits {
     bytes[range.upperBound - 1] = UInt8(ascii: "0")
   }
 
-  private static func mendNumber(_ bytes: inout [UInt8], from start: Int) -> Int {
+  private static func sanitizeNumber(_ bytes: inout [UInt8], from start: Int) -> Int {
     let end =
       bytes[start...].firstIndex { !"0123456789+-.eE".utf8.contains($0) } ?? bytes.count
     let number = Double(String(decoding: bytes[start..<end], as: UTF8.self))
@@ -57,9 +57,9 @@ enum FoundationLimits {
   }
 
   /// Skips the string whose opening quote is at `start`, replacing lone surrogates and byte order marks.
-  private static func mendString(_ bytes: inout [UInt8], after start: Int) -> Int {
+  private static func sanitizeString(_ bytes: inout [UInt8], after start: Int) -> Int {
     var index = start + 1
-    mendMark(&bytes, at: index)
+    replaceByteOrderMark(&bytes, at: index)
     while index < bytes.count, bytes[index] != UInt8(ascii: "\"") {
       guard bytes[index] == UInt8(ascii: "\\") else {
         index += 1
@@ -73,12 +73,12 @@ enum FoundationLimits {
         index += 6
       default: index += 2
       }
-      mendMark(&bytes, at: index)
+      replaceByteOrderMark(&bytes, at: index)
     }
     return index + 1
   }
 
-  private static func mendMark(_ bytes: inout [UInt8], at index: Int) {
+  private static func replaceByteOrderMark(_ bytes: inout [UInt8], at index: Int) {
     if bytes.dropFirst(index).starts(with: "\u{FEFF}".utf8) {
       bytes.replaceSubrange(index..<index + 3, with: "\u{FFFD}".utf8)
     }

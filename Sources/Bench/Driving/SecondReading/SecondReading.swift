@@ -9,16 +9,16 @@ import Platform
 /// This exposes bugs in the scanner, which the node and the bench share. Differences that RFC 8259 permits
 /// are ignored; see `FoundationLimits`.
 package struct SecondReading: Sendable {
-  typealias BodyDifference = ([String: Any], _ text: [UInt8], _ right: ReplyFields) -> String?
+  typealias BodyDifference = (MemberRole, _ other: Any?, _ line: [UInt8]) -> Bool
 
   /// The first lines are all cross-checked, and then one in 4,096, because Foundation takes about 50 µs a
   /// line.
-  private static let wholeCount = 200
+  private static let firstLineCount = 200
   private static let sampleMask = 4095
   /// The budget of bytes to cross-check: a fixed amount, plus a fraction of the bytes received.
   ///
   /// Foundation parses about 50 MB per second, and long lines must not slow the bench down.
-  private static let wholeByteCount = 1 << 18
+  private static let firstByteCount = 1 << 18
   private static let byteSampleShift = 9
 
   private var lineCount = 0
@@ -33,14 +33,14 @@ package struct SecondReading: Sendable {
   mutating func isDue(byteCount: Int) -> Bool {
     lineCount &+= 1
     self.byteCount &+= byteCount
-    guard lineCount <= Self.wholeCount || lineCount & Self.sampleMask == 0 else { return false }
-    let allowance = Self.wholeByteCount + self.byteCount >> Self.byteSampleShift
+    guard lineCount <= Self.firstLineCount || lineCount & Self.sampleMask == 0 else { return false }
+    let allowance = Self.firstByteCount + self.byteCount >> Self.byteSampleShift
     return comparedByteCount + byteCount <= allowance
   }
 
   /// Compares the bench's parse of a line with Foundation's.
   ///
-  /// - Parameter bodyDifference: see `ReplyBody.difference`.
+  /// - Parameter bodyDifference: see `ReplyBody.differs`.
   mutating func compare(
     _ line: RawSpan, from nodes: NodeNames, with reply: ReadReply, _ bodyDifference: BodyDifference
   ) {
@@ -55,7 +55,7 @@ package struct SecondReading: Sendable {
   private static func difference(
     _ line: RawSpan, _ nodes: [String], _ reply: ReadReply, _ bodyDifference: BodyDifference
   ) -> String? {
-    let text = FoundationLimits.mended(line.copy)
+    let text = FoundationLimits.sanitized(line.copy)
     let root = try? JSONSerialization.jsonObject(with: Data(text))
     guard let message = root as? [String: Any], let body = message["body"] as? [String: Any] else {
       // A null body counts as an empty object.
@@ -67,7 +67,7 @@ package struct SecondReading: Sendable {
     let type = body["type"] as? String ?? ""
     if reply.kind == .other {
       if let known = reply.format.kinds.first(where: { "\($0.wireName)" == type }) {
-        return "type \(known)"
+        return "type \(known.wireName)"
       }
     } else if "\(reply.kind.wireName)" != type {
       return "type"
@@ -75,8 +75,9 @@ package struct SecondReading: Sendable {
     if reply.hasRight(.inReplyTo), body["in_reply_to"] as? Int64 != reply.inReplyTo {
       return "in_reply_to"
     }
-    if let difference = bodyDifference(body, text, reply.present.subtracting(reply.wrong)) {
-      return difference
+    for (member, field) in reply.format.members where reply.hasRight(field) {
+      let name: String = "\(member.name)"
+      if bodyDifference(member.role, body[name], text) { return name }
     }
     if let code = reply.code, body["code"] as? Int64 != code { return "code" }
     return nil

@@ -1,4 +1,5 @@
 import Checking
+import Cluster
 import Explaining
 import FastJSON
 import MaelstromStore
@@ -15,52 +16,58 @@ package struct ImportedJudgement {
 
 extension WorkloadName {
   /// Whether the verdict depends on `--consistency-models`.
-  package var hasConsistencyModel: Bool { self == .txnRWRegister || self == .txnListAppend }
+  package var hasConsistencyModel: Bool { facts.optionGroups.contains(.transactions) }
 
   /// Reads the values of a stored run's operations, and judges them with this workload's checker.
   package func importAndJudge(
     _ operations: StoredOperations, model: ConsistencyModel, isCutShort: Bool
   ) -> ImportedJudgement {
-    let history: any StoredHistory =
-      switch self {
-      case .echo: StoredEchoes()
-      case .uniqueIDs: StoredIDs()
-      case .broadcast: StoredSet(.broadcast)
-      case .gSet: StoredSet(.growOnlySet)
-      case .gCounter, .pnCounter: StoredSums()
-      case .linKV: StoredRegisters()
-      case .txnRWRegister: StoredTransactions(.registers, promising: model)
-      case .txnListAppend: StoredTransactions(.lists, promising: model)
-      case .kafka: StoredLogs()
-      }
-    var importer: HistoryImporter = HistoryImporter(history, operations)
+    var options: Options = Options()
+    options.workload = self
+    options.transactions.models = ConsistencyModels(model.rawValue) ?? .default
+    var importer: HistoryImporter = HistoryImporter(options.makeWorkload(seed: 0), operations)
     operations.source?.forEachLine { line, bytes in importer.append(line, bytes) }
     importer.finish()
     return ImportedJudgement(
-      judgement: importer.history.judge(operations.journal, isCutShort: isCutShort),
+      judgement: importer.judge(isCutShort: isCutShort),
       unreadableCount: importer.unreadableCount,
       pollWithoutRecordsCount: importer.pollWithoutRecordsCount)
   }
 }
 
-/// Builds the history of a workload, line by line.
-struct HistoryImporter: ~Copyable {
-  private(set) var history: any StoredHistory
+/// The invocation of an operation in a history that Maelstrom wrote.
+package struct StoredOperation {
+  /// Its index among the invocations.
+  let number: Int
+  let name: OperationName
+  /// Jepsen's `:value`, as JSON.
+  let value: [UInt8]
+  /// Whether it is one of the final reads.
+  let isFinal: Bool
+  /// When the reply to its first request arrived, if a second request followed.
+  let repliedAt: Int64?
+}
+
+/// Passes the operations of a stored history to a workload, line by line.
+private struct HistoryImporter: ~Copyable {
   /// The number of operations with invalid values, whose outcome counts as unknown.
   private(set) var unreadableCount = 0
   /// How many polls succeeded with records that no file has.
   private(set) var pollWithoutRecordsCount: Int = 0
 
+  private let workload: AnyWorkload
   private let index: HistoryIndex
   private let journal: NetJournal
   private let parties: ProcessParties
   private let pollRecords: PollRecords
-  private var open: [Int32: BegunOperation] = [:]
+  private var open: [Int32: StoredOperation] = [:]
   private var begunCount = 0
+  /// The first transaction whose reply names a key that is not an integer.
+  private var firstWithOtherKeys: EndedOperation?
   private var json = JSONEmitter()
 
-  init(_ history: any StoredHistory, _ operations: StoredOperations) {
-    self.history = history
+  init(_ workload: AnyWorkload, _ operations: StoredOperations) {
+    self.workload = workload
     index = operations.index
     journal = operations.journal
     parties = operations.parties
@@ -72,16 +79,16 @@ struct HistoryImporter: ~Copyable {
     guard let process = line.process else { return }
     do {
       if line.outcome == nil {
-        if let lost = open.removeValue(forKey: process), lost.name.changesAnything {
+        if let lost = open.removeValue(forKey: process), !lost.name.isReadOnly {
           // The completion line of the process's previous operation could not be read.
           try endWithoutResult(lost, process, at: line.time)
         }
         let number = begunCount
         begunCount += 1
-        let operation = BegunOperation(
+        let operation = StoredOperation(
           number: number, name: line.name, value: try json(line, bytes), isFinal: line.isFinal,
           repliedAt: repliedAt(number))
-        try history.begin(operation)
+        try workload.importInvocation(operation)
         open[process] = operation
       } else if let outcome = line.outcome, let operation = open.removeValue(forKey: process) {
         let ended = ended(operation, process, Outcome(outcome), at: line.time)
@@ -94,7 +101,11 @@ struct HistoryImporter: ~Copyable {
             pollWithoutRecordsCount += 1
             return try endWithoutResult(operation, process, at: line.time)
           }
-          try history.end(operation, ended, value: value.bytes)
+          let violations: [ProtocolViolationKind] = try workload.importCompletion(
+            operation, ended, value: value.bytes)
+          if violations.contains(.keyOfOtherType) {
+            firstWithOtherKeys = firstWithOtherKeys ?? ended
+          }
         } catch {
           unreadableCount += 1
           try endWithoutResult(operation, process, at: line.time)
@@ -113,12 +124,20 @@ struct HistoryImporter: ~Copyable {
     open = [:]
   }
 
+  func judge(isCutShort: Bool) -> Judgement {
+    var judgement: Judgement = workload.judge(journal, journal, isCutShort)
+    if let first: EndedOperation = firstWithOtherKeys {
+      StoredTransactionAnomaly.report(first, journal, in: &judgement)
+    }
+    return judgement
+  }
+
   private mutating func endWithoutResult(
-    _ operation: BegunOperation, _ process: Int32, at time: Int64
-  ) throws(JSONError) {
+    _ operation: StoredOperation, _ process: Int32, at time: Int64
+  ) throws {
     let ended = ended(operation, process, .info, at: time)
     let none: [UInt8] = []
-    try history.end(operation, ended, value: none.bytes)
+    _ = try workload.importCompletion(operation, ended, value: none.bytes)
   }
 
   /// The value of a line as JSON.
@@ -132,7 +151,7 @@ struct HistoryImporter: ~Copyable {
   // MARK: Messages
 
   private func ended(
-    _ operation: BegunOperation, _ process: Int32, _ outcome: Outcome, at time: Int64
+    _ operation: StoredOperation, _ process: Int32, _ outcome: Outcome, at time: Int64
   ) -> EndedOperation {
     let indexed = index.operations[operation.number]
     let lines = indexed.calls.prefix(2).map { position in
@@ -163,11 +182,8 @@ extension Outcome {
 }
 
 extension OperationName {
-  /// Whether the operation has effects that other operations can observe.
-  fileprivate var changesAnything: Bool {
-    switch self {
-    case .echo, .generate, .read, .poll: false
-    default: true
-    }
-  }
+  /// Whether the operation is known to have no effects that other operations can observe.
+  fileprivate var isReadOnly: Bool { ["echo", "generate", "read", "poll"].contains(rawValue) }
 }
+
+extension NetJournal: RecordedLines {}

@@ -27,7 +27,7 @@ package struct NodeNames: Equatable, Sendable {
       let digit = Int(name.byte(at: 1)) - 0x30
       return digit >= 0 && digit < min(count, 10) ? digit : nil
     }
-    let number = ReplyReader.canonicalNumber(name.extracting(droppingFirst: 1))
+    let number = canonicalNumber(name.extracting(droppingFirst: 1))
     return number.flatMap { $0 < count ? $0 : nil }
   }
 }

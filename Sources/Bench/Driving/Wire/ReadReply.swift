@@ -24,7 +24,7 @@ struct ReadReply {
   /// The location of an error's text; `nil` if it has none.
   var text: JSONSlice?
   /// The number of lines to clients that missed the fast path.
-  var missedGuessCount = 0
+  var fastPathMissCount = 0
 
   init(_ format: ReplyFormat) { self.format = format }
 
@@ -46,9 +46,9 @@ struct ReadReply {
   }
 
   /// Records a field; if a name is repeated, the last occurrence counts.
-  mutating func note(_ field: ReplyFields, isRight: Bool) {
+  mutating func record(_ field: ReplyFields, isValid: Bool) {
     present.insert(field)
-    if isRight { wrong.remove(field) } else { wrong.insert(field) }
+    if isValid { wrong.remove(field) } else { wrong.insert(field) }
   }
 
   /// Whether a field is present and well-formed.
@@ -63,7 +63,7 @@ struct ReadReply {
     guard kind == expected else { return false }
     // Maelstrom checks only the type of an init_ok.
     if expected == .initOK { return true }
-    let own = expected.fields.union([.type, .inReplyTo])
+    let own = expected.field.union([.type, .inReplyTo])
     return present.subtracting(.messageID) == own && wrong.isEmpty
   }
 }
@@ -92,59 +92,44 @@ enum Party: Equatable {
 }
 
 /// The schema of a workload's replies.
-struct ReplyFormat: Sendable {
-  /// The reply types, including `error` and `init_ok`, which all workloads have.
-  let kinds: [ReplyKind]
-  /// The workload's own fields, with their names.
-  let fieldNames: [(ReplyFields, String)]
-  /// Whether the value of a `read_ok` is a list.
-  let hasLists: Bool
+package struct ReplyFormat: Sendable {
+  /// The reply to each RPC, followed by the replies that all workloads have.
+  private(set) var kinds: [ReplyKind] = []
+  /// The workload's own members.
+  private(set) var members: [(member: RPC.Member, field: ReplyFields)] = []
 
-  init(_ kinds: [ReplyKind], _ fieldNames: [(ReplyFields, String)], hasLists: Bool = false) {
-    self.kinds = kinds + [.error, .initOK]
-    self.fieldNames = fieldNames
-    self.hasLists = hasLists
+  init(_ rpcs: [RPC]) {
+    for rpc in rpcs {
+      let field: ReplyFields = rpc.result.map { self.field(of: $0) } ?? []
+      kinds.append(ReplyKind(number: Int8(kinds.count), wireName: rpc.replyType, field: field))
+    }
+    kinds += [.error, .initOK, .topologyOK]
+  }
+
+  /// The field of a member; members of the same name share one, and must have the same role.
+  private mutating func field(of member: RPC.Member) -> ReplyFields {
+    let index: Int = members.prefix { "\($0.member.name)" != "\(member.name)" }.count
+    if index == members.count { members.append((member, ReplyFields(ownIndex: index))) }
+    return members[index].field
   }
 }
 
 /// The `type` of a reply's body.
-enum ReplyKind: WireName {
-  case initOK = "init_ok", error = "error"
-  case echoOK = "echo_ok"
-  case generateOK = "generate_ok"
-  case topologyOK = "topology_ok", broadcastOK = "broadcast_ok"
-  case addOK = "add_ok", readOK = "read_ok", writeOK = "write_ok", casOK = "cas_ok"
-  case sendOK = "send_ok", pollOK = "poll_ok"
-  case commitOffsetsOK = "commit_offsets_ok", listCommittedOffsetsOK = "list_committed_offsets_ok"
-  case txnOK = "txn_ok"
-  /// Any type that the workload does not define.
-  case other = "another"
-
+struct ReplyKind: Equatable, Sendable {
+  /// The index of its RPC; negative for a reply that all workloads have.
+  fileprivate let number: Int8
   /// The `type` on the wire.
-  var wireName: StaticString { rawValue.text }
+  let wireName: StaticString
+  /// The field that such a reply must have beside `type` and `in_reply_to`, if any.
+  var field: ReplyFields = []
 
-  /// The fields that such a reply must have beside `type` and `in_reply_to`.
-  var fields: ReplyFields {
-    switch self {
-    case .echoOK, .generateOK, .readOK: .value
-    case .sendOK: .offset
-    case .pollOK: .messages
-    case .listCommittedOffsetsOK: .offsets
-    case .txnOK: .txn
-    case .initOK, .error, .topologyOK, .broadcastOK, .addOK, .writeOK, .casOK, .commitOffsetsOK,
-      .other:
-      []
-    }
-  }
-}
+  static let error: ReplyKind = ReplyKind(number: -1, wireName: "error")
+  static let initOK: ReplyKind = ReplyKind(number: -2, wireName: "init_ok")
+  static let topologyOK: ReplyKind = ReplyKind(number: -3, wireName: "topology_ok")
+  /// Any type that the workload does not define.
+  static let other: ReplyKind = ReplyKind(number: -4, wireName: "")
 
-/// The `type` of a body on the wire, as the raw value of a kind.
-struct WireName: ExpressibleByStringLiteral, Equatable {
-  let text: StaticString
-
-  init(stringLiteral text: StaticString) { self.text = text }
-
-  static func == (left: WireName, right: WireName) -> Bool { "\(left.text)" == "\(right.text)" }
+  static func == (left: ReplyKind, right: ReplyKind) -> Bool { left.number == right.number }
 }
 
 /// The fields that a body can have; `other` is any field that the protocol does not define.
@@ -157,34 +142,9 @@ struct ReplyFields: OptionSet, Equatable {
   static let code = ReplyFields(rawValue: 8)
   static let text = ReplyFields(rawValue: 16)
   static let other = ReplyFields(rawValue: 32)
-
-  /// The value of a single-valued reply, whatever its name in the workload.
-  static let value = ReplyFields(rawValue: 64)
-  static let offset = ReplyFields(rawValue: 128)
-  static let messages = ReplyFields(rawValue: 256)
-  static let offsets = ReplyFields(rawValue: 512)
-  static let txn = ReplyFields(rawValue: 1024)
 }
 
-/// The workload's own members of a reply.
-///
-/// One value is reused for every line, and its arrays keep their capacity. A field that the current line
-/// lacks holds stale data from an earlier line.
-protocol ReplyBody {
-  var format: ReplyFormat { get }
-
-  /// Reads a member's value if the workload defines its name, and otherwise reads nothing.
-  ///
-  /// - Returns: the field, and whether its value is well-formed; `nil` if the workload does not define the
-  ///   name.
-  /// - Throws: `JSONError` for invalid JSON, and, if `reader` is on the fast path, for valid JSON that misses
-  ///   it.
-  mutating func read(
-    _ name: JSONString, _ scanner: inout JSONScanner, _ reader: ReplyReader
-  ) throws(JSONError) -> (field: ReplyFields, isRight: Bool)?
-
-  /// The part of the body that Foundation reads differently, if any.
-  ///
-  /// - Parameter right: the workload's fields that are present and well-formed.
-  func difference(from body: [String: Any], in text: [UInt8], right: ReplyFields) -> String?
+extension ReplyFields {
+  /// The field of one of a workload's own members, of which there may be ten.
+  fileprivate init(ownIndex: Int) { self.init(rawValue: UInt16(64 << ownIndex)) }
 }

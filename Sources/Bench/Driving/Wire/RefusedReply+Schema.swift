@@ -12,29 +12,31 @@ extension RefusedReply {
       }
       return "type is \(type) and must be \"\(expected.wireName)\""
     }
-    let allowed = ["type", "in_reply_to", "msg_id"] + reply.format.names(of: expected.fields)
-    var faults: [String] = []
+    let own: RPC.Member? = reply.format.members.first { $0.field == expected.field }?.member
+    let allowed: [String] = ["type", "in_reply_to", "msg_id"] + (own.map { ["\($0.name)"] } ?? [])
+    var problems: [String] = []
     let missing = allowed.filter { name in
       name != "msg_id" && !members.contains { $0.name == name }
     }
-    if !missing.isEmpty { faults.append("\(missing.joined(separator: ", ")) is missing") }
+    if !missing.isEmpty { problems.append("\(missing.joined(separator: ", ")) is missing") }
     let extra = members.map(\.name).filter { !allowed.contains($0) }
     if !extra.isEmpty {
       let names = extra.prefix(4).map { "\"\(PrintableText.of($0, byteCountMax: 40))\"" }
-      faults.append(
+      problems.append(
         extra.count == 1
           ? "the key \(names[0]) is one too many"
           : "the keys \(names.joined(separator: ", ")) are too many")
     }
-    if !faults.isEmpty { return faults.joined(separator: ", and ") }
-    let wrong = reply.format.names(of: reply.wrong).first ?? "msg_id"
-    return
-      "\(wrong) is \(value(wrong) ?? "missing") and must be \(reply.format.description(of: wrong))"
-      + (wrong == "msgs" ? wrongRecord : "")
+    if !problems.isEmpty { return problems.joined(separator: ", and ") }
+    let malformed: RPC.Member =
+      (reply.wrong.isDisjoint(with: expected.field) ? nil : own) ?? RPC.Member("msg_id", .integer())
+    let found: String = value("\(malformed.name)") ?? "missing"
+    return "\(malformed.name) is \(found) and must be \(malformed.role.formInReply)"
+      + (malformed.role == .records ? malformedRecord : "")
   }
 
   /// Describes the first record of a poll that is not a pair of an offset and a message.
-  private var wrongRecord: String {
+  private var malformedRecord: String {
     let keys = members.last { $0.name == "msgs" }?.value ?? []
     for (key, list) in ObjectMember.all(of: keys.bytes) {
       for record in ObjectMember.elements(of: list.bytes) {
@@ -49,21 +51,16 @@ extension RefusedReply {
   }
 }
 
-extension ReplyFormat {
-  /// The names of a workload's own fields, as on the wire.
-  fileprivate func names(of fields: ReplyFields) -> [String] {
-    fieldNames.filter { fields.contains($0.0) }.map(\.1)
-  }
-
-  /// What the value of a field must be.
-  fileprivate func description(of name: String) -> String {
-    switch name {
-    case "msgs": "an object with a list of pairs [offset, message] for each key"
-    case "offsets": "an object with an integer for each key"
-    case "txn": "a list of steps such as [\"r\", 1, null]"
-    case "messages": "a list"
-    case "value" where hasLists: "a list"
-    default: "an integer"
+extension MemberRole {
+  fileprivate var formInReply: String {
+    switch self {
+    case .records: "an object with a list of pairs [offset, message] for each key"
+    case .offsets: "an object with an integer for each key"
+    case .steps: "a list of steps such as [\"r\", 1, null]"
+    case .values, .stringKeys: "a list"
+    case .integer: "an integer"
+    case .stringKey: "a string"
+    case .key, .value: "a JSON value"
     }
   }
 }

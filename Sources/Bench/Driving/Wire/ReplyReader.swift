@@ -28,9 +28,8 @@ import Platform
 ///    `StreamReadConstraints`).
 struct ReplyReader {
   /// Reads a workload-specific member of a body; see `ReplyBody.read`.
-  typealias MemberReading = (JSONString, inout JSONScanner, ReplyReader) throws(JSONError) -> (
-    field: ReplyFields, isRight: Bool
-  )?
+  typealias MemberReading = (MemberRole, inout JSONScanner, _ isFastPath: Bool) throws(JSONError) ->
+    Bool
 
   /// The reason why a line is not a valid message.
   struct Defect: Equatable {
@@ -42,24 +41,24 @@ struct ReplyReader {
   static func read(
     _ line: RawSpan, from nodes: NodeNames, into reply: inout ReadReply, _ readMember: MemberReading
   ) -> Defect? {
-    if reply.missedGuessCount < missedGuessCountMax {
+    if reply.fastPathMissCount < fastPathMissCountMax {
       do {
-        return try ReplyReader(nodes: nodes, guesses: true).read(line, &reply, readMember)
+        return try ReplyReader(nodes: nodes, isFastPath: true).read(line, &reply, readMember)
       } catch {
-        let defect = readWithoutGuess(line, from: nodes, into: &reply, readMember)
+        let defect = readOnSlowPath(line, from: nodes, into: &reply, readMember)
         // Messages between nodes have arbitrary bodies, so they do not count as misses.
-        if case .client = reply.destination { reply.missedGuessCount += 1 }
+        if case .client = reply.destination { reply.fastPathMissCount += 1 }
         return defect
       }
     }
-    return readWithoutGuess(line, from: nodes, into: &reply, readMember)
+    return readOnSlowPath(line, from: nodes, into: &reply, readMember)
   }
 
-  private static func readWithoutGuess(
+  private static func readOnSlowPath(
     _ line: RawSpan, from nodes: NodeNames, into reply: inout ReadReply, _ readMember: MemberReading
   ) -> Defect? {
     do {
-      return try ReplyReader(nodes: nodes, guesses: false).read(line, &reply, readMember)
+      return try ReplyReader(nodes: nodes, isFastPath: false).read(line, &reply, readMember)
     } catch {
       if firstByte(of: line, from: 0) == nil { return Defect(kind: .blankLine, detail: "") }
       let kind: ProtocolViolationKind =
@@ -78,11 +77,11 @@ struct ReplyReader {
   private static let excessDepth = JSONScanner.maximumDepth - 1_000
 
   /// The number of misses after which the fast path costs more than it saves.
-  private static let missedGuessCountMax = 100
+  private static let fastPathMissCountMax = 100
 
   private let nodes: NodeNames
   /// Whether the body is parsed on the fast path.
-  let guesses: Bool
+  private let isFastPath: Bool
 
   private func read(
     _ line: RawSpan, _ reply: inout ReadReply, _ readMember: MemberReading
@@ -111,17 +110,17 @@ struct ReplyReader {
     while let name = try scanner.nextName() {
       if scanner.matches(name, "src") {
         let party = try readParty(&scanner)
-        envelope.source = party == nil ? .wrong : .right
+        envelope.source = party == nil ? .malformed : .valid
         reply.source = party ?? .stranger
       } else if scanner.matches(name, "dest") {
         let party = try readParty(&scanner)
-        envelope.destination = party == nil ? .wrong : .right
+        envelope.destination = party == nil ? .malformed : .valid
         reply.destination = party ?? .stranger
       } else if scanner.matches(name, "body") {
         if envelope.body != .missing { reply.resetBody() }
-        envelope.body = try readBody(&scanner, &reply, readMember) ? .right : .wrong
+        envelope.body = try readBody(&scanner, &reply, readMember) ? .valid : .malformed
       } else if scanner.matches(name, "id") {
-        envelope.id = try readInteger(&scanner) == nil ? .wrong : .right
+        envelope.id = try scanner.integerOrNil() == nil ? .malformed : .valid
         reply.hasUsualEnvelope = false
       } else {
         envelope.extraKey = scanner.text(of: name)
@@ -149,28 +148,17 @@ struct ReplyReader {
       return nil
     }
     let name = try scanner.string()
-    let party = withText(of: name, scanner) { text -> Party in
+    let party = scanner.withText(of: name) { text -> Party in
       if text.byteCount > 0, text.byte(at: 0) == UInt8(ascii: "c") {
-        let number = Self.canonicalNumber(text.extracting(droppingFirst: 1))
+        let number = canonicalNumber(text.extracting(droppingFirst: 1))
         return number.map { .client($0) } ?? .stranger
       }
       return nodes.node(named: text).map { .node($0) } ?? .stranger
     }
     if party != .stranger { return party }
-    return withText(of: name, scanner) { text -> Party in
+    return scanner.withText(of: name) { text -> Party in
       Services.Name(text).map { .service($0) } ?? .stranger
     }
-  }
-
-  /// Calls `body` with a string's decoded bytes, which are copied only if it has escapes.
-  func withText<Result>(
-    of string: JSONString, _ scanner: borrowing JSONScanner,
-    _ body: (RawSpan) -> Result
-  ) -> Result {
-    guard string.hasEscapes else { return body(scanner.bytes.extracting(string.slice)) }
-    var decoded: [UInt8] = []
-    scanner.decode(string, into: &decoded)
-    return body(decoded.bytes)
   }
 
   // MARK: The body
@@ -192,24 +180,26 @@ struct ReplyReader {
     try scanner.beginObject()
     while let name = try scanner.nextName() {
       if scanner.matches(name, "type") {
-        reply.note(.type, isRight: true)
+        reply.record(.type, isValid: true)
         reply.kind = try readKind(&scanner, &reply)
       } else if scanner.matches(name, "in_reply_to") {
-        let number = try readInteger(&scanner)
-        reply.note(.inReplyTo, isRight: number != nil)
+        let number = try scanner.integerOrNil()
+        reply.record(.inReplyTo, isValid: number != nil)
         reply.inReplyTo = number ?? 0
       } else if scanner.matches(name, "msg_id") {
-        reply.note(.messageID, isRight: try readInteger(&scanner) != nil)
-      } else if let own = try readMember(name, &scanner, self) {
-        reply.note(own.field, isRight: own.isRight)
+        reply.record(.messageID, isValid: try scanner.integerOrNil() != nil)
+      } else if let own = reply.format.members.first(where: {
+        scanner.matches(name, $0.member.name)
+      }) {
+        reply.record(own.field, isValid: try readMember(own.member.role, &scanner, isFastPath))
       } else if scanner.matches(name, "code") {
-        reply.note(.code, isRight: true)
-        reply.code = try readInteger(&scanner)
+        reply.record(.code, isValid: true)
+        reply.code = try scanner.integerOrNil()
       } else if scanner.matches(name, "text") {
-        reply.note(.text, isRight: true)
+        reply.record(.text, isValid: true)
         reply.text = try scanner.value()
       } else {
-        reply.note(.other, isRight: true)
+        reply.record(.other, isValid: true)
         try scanner.skipValue()
       }
     }
@@ -227,42 +217,12 @@ struct ReplyReader {
     reply.type = name.slice
     return reply.format.kinds.first { scanner.matches(name, $0.wireName) } ?? .other
   }
-
-  // MARK: Numbers
-
-  /// Reads an integer; returns `nil` for any other value, including a fraction, an exponent or a 64-bit
-  /// overflow.
-  func readInteger(_ scanner: inout JSONScanner) throws(JSONError) -> Int64? {
-    guard try scanner.peek() == .number else {
-      try scanner.skipValue()
-      return nil
-    }
-    let slice = try scanner.value()
-    let digits = scanner.bytes.extracting(slice)
-    // Up to 18 digits without a sign cannot overflow, which covers nearly every number.
-    if let number = Self.canonicalNumber(digits) { return Int64(number) }
-    return parsedInteger(digits.copy).map { Int64($0) }
-  }
-
-  /// Parses a canonical decimal number: only digits, without leading zeros.
-  static func canonicalNumber(_ digits: RawSpan) -> Int? {
-    let count = digits.byteCount
-    guard 1...18 ~= count else { return nil }
-    if digits.byte(at: 0) == UInt8(ascii: "0") && count > 1 { return nil }
-    var number = 0
-    for position in 0..<count {
-      let digit = digits.byte(at: position)
-      guard digit >= UInt8(ascii: "0"), digit <= UInt8(ascii: "9") else { return nil }
-      number = number * 10 + Int(digit - UInt8(ascii: "0"))
-    }
-    return number
-  }
 }
 
 /// The state of each member of an envelope; if a name is repeated, the last occurrence counts.
 private struct EnvelopeMembers {
   enum Member {
-    case missing, right, wrong
+    case missing, valid, malformed
   }
 
   var source = Member.missing
@@ -273,18 +233,18 @@ private struct EnvelopeMembers {
 
   /// The reason why the envelope is invalid; `nil` if it is valid.
   var defect: String? {
-    if source == .right && destination == .right && body != .wrong && id != .wrong
+    if source == .valid && destination == .valid && body != .malformed && id != .malformed
       && extraKey == nil
     {
       return nil
     }
-    if source == .wrong { return "src is no string" }
-    if destination == .wrong { return "dest is no string" }
-    if body == .wrong {
+    if source == .malformed { return "src is no string" }
+    if destination == .malformed { return "dest is no string" }
+    if body == .malformed {
       return
         "body is no object (nor is a string with JSON in it: write the whole message as JSON once)"
     }
-    if id == .wrong { return "id is no integer" }
+    if id == .malformed { return "id is no integer" }
     if let extraKey {
       return "the key \"\(PrintableText.of(extraKey, byteCountMax: 40))\" is one too many"
         + (LineHint.text(forExtraKey: extraKey).map { ": \($0)" } ?? "")

@@ -12,7 +12,7 @@ struct WireNumber: Equatable {
   static let null = WireNumber(number: nil, slice: nil)
 
   /// The largest number that a generator produces.
-  private static let numberMax: Int64 = (1 << 31) - 1
+  static let numberMax: Int64 = (1 << 31) - 1
 
   private init(number: UInt32?, slice: JSONSlice?) {
     self.number = number
@@ -28,7 +28,7 @@ struct WireNumber: Equatable {
   /// Creates a value from any JSON in a line.
   init(of slice: JSONSlice, in line: RawSpan) {
     let bytes = line.extracting(slice)
-    if let number = ReplyReader.canonicalNumber(bytes) {
+    if let number = canonicalNumber(bytes) {
       self.init(Int64(number), at: slice)
     } else {
       self.init(number: nil, slice: bytes.isEqual(to: Self.nullBytes.bytes) ? nil : slice)

@@ -1,88 +1,127 @@
-import Explaining
 import Checking
 import Cluster
+import Explaining
 import FastJSON
 
-/// A workload of the bench: its requests, the meaning of their replies, and its history.
+/// One operation of a workload: its arguments and, once a reply has arrived, its result.
 ///
-/// `Load` does the work that all workloads share: clients, messages, the closed and the open loop,
-/// timeouts, figures and phases. It calls its workload at these points:
+/// Keys and values are small integers; `Aliases` translates any others in a replay.
+protocol WorkloadOperation {
+  /// The types of requests; the raw value is an index in `WorkloadFacts.rpcs`.
+  associatedtype Kind: RawRepresentable<UInt8>
+  /// What else determines the text of a request, such as the names of its members.
+  associatedtype Format = Void
+
+  /// The type of its current request.
+  var kind: Kind { get }
+
+  /// Reads the body of a request.
+  init(_ kind: Kind, _ body: JSONDocument, _ format: Format) throws
+
+  /// Appends the members of its current request, except `type` and `msg_id`.
+  func write(_ format: Format, to buffer: inout ByteBuffer)
+
+  /// The operations that the shrinker tries in its place.
+  var simplerForms: [Self] { get }
+
+  /// Returns the operation with 0 as its only key, or `nil` if it depends on its keys.
+  ///
+  /// - Parameter valueCount: the last value of that key, if each write needs a new one.
+  func withOneKey(_ valueCount: inout Int) -> Self?
+}
+
+/// A workload of the bench: its operations, the meaning of their replies, and its history.
 ///
-///     next ──▶ begin ──▶ write ──▶ take ──▶ end
-///              step      request   reply    operation
-///                          ▲────────┘
-///                  another request of the same operation
+/// An operation is generated, or read from a replay or from a history that Maelstrom wrote. All three
+/// take the same way into the history:
 ///
-/// Only a workload's own code and `WorkloadSession` are compiled for each workload. The load is compiled
-/// once, and calls them through `AnyWorkload`. All times are those of the history's clock.
+///     generate ────────┐
+///     Operation.init ──┴─▶ begin ──▶ write ──▶ receive ──▶ append ──▶ history
+///                                      ▲─────────┘ ▲
+///                                 another request  │
+///     operation(invokedBy:) ──▶ result(of:) ───────┘
+///
+/// `Load` does the work that all workloads share: clients, messages, schedules, timeouts, figures and
+/// phases. It identifies a client by its slot. All times are those of the history's clock.
 protocol Workload: ~Copyable {
-  /// One operation as the generator produces it.
-  associatedtype Step
-  /// The kinds of requests. If each operation is one request, these are the kinds of operations.
-  associatedtype Request
-  associatedtype ClientState: WorkloadClientState
-  associatedtype Body: ReplyBody
+  associatedtype Operation: WorkloadOperation
+  associatedtype Reply: ReplyBody
   associatedtype History: ExplainedHistory
 
-  var facts: WorkloadFacts { get }
+  /// The description of one of the workloads that this type implements.
+  static func facts(of name: WorkloadName) -> WorkloadFacts
 
-  /// Creates the value that all replies are parsed into.
-  func makeBody() -> Body
+  init(_ options: Options, seed: UInt64)
 
-  /// Describes a request, so that the load can send and count it.
-  func describe(_ request: Request) -> ClientRequest
+  var format: Operation.Format { get }
+  var history: History { get set }
+
+  // MARK: Operations
+
+  /// Generates the next operation.
+  mutating func generate() -> Operation
+
+  /// Begins an operation, and fills in the arguments that depend on its client or on earlier operations.
+  mutating func begin(_ operation: inout Operation, by slot: Int, at time: Int64)
+
+  /// Handles a reply of the expected type and form; the slices of `reply` refer to `line`.
+  mutating func receive(
+    _ reply: Reply, in line: RawSpan, to operation: inout Operation, _ context: inout ReplyContext)
 
   /// The outcome of an operation that got an error, or timed out.
   ///
   /// - Parameter isDefinite: whether the error code means that the operation did not and will not take
   ///   effect.
-  func outcome(of request: Request, isDefinite: Bool) -> Outcome
+  func outcome(of kind: Operation.Kind, isDefinite: Bool) -> Outcome
+
+  /// Appends an operation to a history.
+  static func append(_ operation: Operation, _ ended: EndedOperation, to history: inout History)
+
+  /// Updates the generator and the client after an operation has been appended to the history.
+  mutating func end(_ operation: Operation, by slot: Int, _ outcome: Outcome)
+
+  /// Appends an operation's details as members of its line in the operation log.
+  func appendDetail(of operation: Checking.Operation<History.Detail>, to emitter: inout JSONEmitter)
+
+  /// The details of a violation that `receive` has just reported; empty if its rule needs none.
+  func detail(of violation: ProtocolViolationKind, requests: any RecordedLines) -> String
+
+  // MARK: Maelstrom's histories
+
+  /// Reads and begins the operation of an invocation, whose value is `value`.
+  mutating func operation(
+    invokedBy stored: StoredOperation, _ kind: Operation.Kind, _ value: JSONDocument
+  )
+    throws -> Operation
+
+  /// Locates the reply's member in the value of a successful completion; `nil` if there is none to read.
+  func result(of operation: Operation, in value: RawSpan) throws -> JSONSlice?
+
+  // MARK: Replays
+
+  /// Receives the keys of a replay that have an alias, as JSON, by their aliases.
+  mutating func nameKeys(_ literals: [Int: [UInt8]])
+
+  /// Prepares an operation of a replay before it begins; `moment` has the client and the time.
+  mutating func prepare(toReplay operation: Operation, by slot: Int, _ moment: EndedOperation)
+
+  // MARK: Clients
+
+  var replyTimeoutNanoseconds: UInt64 { get }
 
   /// The request, if any, that each node gets between `init` and the load.
   ///
   /// A restarted node does not get it again, as in Maelstrom.
   func setup(of nodes: NodeNames) -> SetupRequest?
 
-  // MARK: The load
-
   /// Decides whether a client crashes, and restarts under a new name, before its next operation.
   mutating func crashesClient(at time: Int64) -> Bool
 
-  /// Generates the next operation.
-  mutating func next() -> Step
-
-  /// Begins a generated operation, and returns its first request.
-  mutating func begin(_ step: Step, by client: inout ClientState, at time: Int64) -> Request
-
-  /// Begins an operation from a replay; returns `nil` if the body is not a request of this workload.
-  mutating func begin(_ body: ReplayBody, by client: inout ClientState, at time: Int64) -> Request?
-
-  /// Appends the members of a request's body, except `type` and `msg_id`.
-  ///
-  /// The client is not modified; it is `inout` only to avoid a copy for each request.
-  func write(_ request: Request, of client: inout ClientState, to buffer: inout ByteBuffer)
-
-  /// Handles a reply of the expected type and form.
-  ///
-  /// - Parameters:
-  ///   - time: when it was read.
-  ///   - faults: receives the violations in the reply, although it is well-formed.
-  /// - Returns: the next request of the same operation; `nil` if the operation has completed successfully.
-  mutating func take(
-    _ body: Body, to request: Request, of client: inout ClientState, in line: InputBuffer.Line,
-    at time: Int64, faults: inout [ProtocolViolationKind]
-  ) -> Request?
-
-  /// The details of a violation that `take` has just reported; empty if its rule needs none.
-  ///
-  /// - Parameter requests: the requests that have been sent so far.
-  func detail(of violation: ProtocolViolationKind, requests: any RecordedLines) -> String
-
-  /// Appends an operation to the history; `request` was its last one.
-  mutating func end(_ request: Request, of client: inout ClientState, _ ended: EndedOperation)
-
   /// Appends a client's crash to the history, if the workload counts that as an operation.
-  mutating func noteCrash(_ ended: EndedOperation)
+  mutating func recordCrash(_ ended: EndedOperation)
+
+  /// Resets the state of a client that restarts under a new name.
+  mutating func replaceClient(_ slot: Int)
 
   // MARK: The final phase
 
@@ -92,88 +131,57 @@ protocol Workload: ~Copyable {
   /// Begins the final phase, and returns how many clients take part.
   mutating func beginFinalPhase(clientCount: Int) -> Int
 
-  /// Prepares a client for the final phase; `place` is its index among the participants.
-  mutating func joinFinalPhase(_ client: inout ClientState, place: Int)
-
-  /// Returns a client's next step in the final phase.
-  ///
-  /// - Parameters:
-  ///   - moment: the client and the time, for an operation that takes no time.
-  ///   - isAfterPause: whether it has just paused, because of `pause` or of an operation that was
-  ///     not ok.
-  mutating func nextFinal(
-    by client: inout ClientState, _ moment: EndedOperation, isAfterPause: Bool
-  ) -> FinalStep<Step>
-
-  // MARK: The judgement
-
-  /// The history of the run.
-  var history: History { get }
-
-  /// Appends an operation's details as members of its line in the operation log.
-  static func appendDetail(
-    of operation: Operation<History.Detail>, in history: History, to emitter: inout JSONEmitter)
+  /// Returns a client's next step in the final phase; `moment` has the client and the time.
+  mutating func nextFinal(by slot: Int, after event: FinalPhaseEvent, _ moment: EndedOperation)
+    -> FinalStep<Operation>
 }
 
-/// Most workloads have no setup, no crashes and no final phase.
+/// Most workloads have no setup, no state for each client, no crashes and no final phase.
 extension Workload where Self: ~Copyable {
-  func outcome(of request: Request, isDefinite: Bool) -> Outcome { isDefinite ? .fail : .info }
-  func setup(of nodes: NodeNames) -> SetupRequest? { nil }
+  mutating func begin(_ operation: inout Operation, by slot: Int, at time: Int64) {}
+  func outcome(of kind: Operation.Kind, isDefinite: Bool) -> Outcome { isDefinite ? .fail : .info }
+  mutating func end(_ operation: Operation, by slot: Int, _ outcome: Outcome) {}
   func detail(of violation: ProtocolViolationKind, requests: any RecordedLines) -> String { "" }
+  func result(of operation: Operation, in value: RawSpan) -> JSONSlice? {
+    JSONSlice(start: 0, end: value.byteCount)
+  }
+  mutating func nameKeys(_ literals: [Int: [UInt8]]) {}
+  mutating func prepare(toReplay operation: Operation, by slot: Int, _ moment: EndedOperation) {}
+
+  var replyTimeoutNanoseconds: UInt64 { 5_000_000_000 }
+  func setup(of nodes: NodeNames) -> SetupRequest? { nil }
   mutating func crashesClient(at time: Int64) -> Bool { false }
-  mutating func noteCrash(_ ended: EndedOperation) {}
+  mutating func recordCrash(_ ended: EndedOperation) {}
+  mutating func replaceClient(_ slot: Int) {}
 
   var finalSubjectCount: Int { 0 }
   mutating func beginFinalPhase(clientCount: Int) -> Int { 0 }
-  mutating func joinFinalPhase(_ client: inout ClientState, place: Int) {}
-  mutating func nextFinal(
-    by client: inout ClientState, _ moment: EndedOperation, isAfterPause: Bool
-  ) -> FinalStep<Step> { .done }
+  mutating func nextFinal(by slot: Int, after event: FinalPhaseEvent, _ moment: EndedOperation)
+    -> FinalStep<Operation>
+  { .done }
 }
 
-/// A request that every node must answer before the load.
-package struct SetupRequest {
-  let type: StaticString
-  /// The body's own members.
-  let members: String
-  let reply: ReplyKind
+extension Workload where Self: ~Copyable, Operation.Format == Void {
+  var format: Void { () }
 }
 
-/// What the clients of a workload read in the final phase.
-package struct FinalSubject: Equatable, Sendable {
-  /// Its name in the singular: `key`.
-  let noun: String
-  /// How it is read, if that needs saying: ` from start to end`.
-  var manner: String = ""
-
-  /// Its name in the plural: `keys`.
-  package var name: String { noun + "s" }
-
-  /// Describes this many of them: `30 keys from start to end`.
-  package func text(count: Int) -> String { Quantity.counted(count, noun) + manner }
+/// The circumstances of a reply, and what the workload concludes from it.
+struct ReplyContext {
+  let slot: Int
+  /// When the reply was read.
+  let time: Int64
+  /// The violations in the reply, although it is well-formed.
+  var violations: [ProtocolViolationKind] = []
+  /// Whether the operation continues with another request.
+  var continues: Bool = false
 }
 
-/// What a client does next in the final phase.
-enum FinalStep<Step> {
-  case operation(Step)
-  /// The client pauses briefly, because it found nothing new.
-  case pause
-  /// The client has completed its final reads.
-  case done
-}
+/// The error for a request or a value that no operation of the workload has.
+struct UnreadableOperation: Error {}
 
-/// A workload's own state for one client.
-protocol WorkloadClientState {
-  init()
-  /// Creates the state of the client that replaces a crashed one.
-  init(succeeding: Self)
-  /// Assigns the client its slot before its first operation; a successor copies the slot from its
-  /// predecessor.
-  mutating func take(place: Int)
-}
-
-/// Most clients pass no state to their successors, and do not need their slot.
-extension WorkloadClientState {
-  init(succeeding predecessor: Self) { self.init() }
-  mutating func take(place: Int) {}
+/// What has just happened to a client in the final phase.
+enum FinalPhaseEvent {
+  case joined, operationEnded
+  /// The client has paused, because of `FinalStep.pause` or of an operation that was not ok.
+  case pauseEnded
 }

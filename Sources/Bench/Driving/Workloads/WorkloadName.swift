@@ -1,7 +1,4 @@
-import Explaining
-import Checking
-
-/// The workloads by name, for the command line.
+/// The workloads, by Maelstrom's names for them.
 package enum WorkloadName: String, CaseIterable, Sendable {
   case kafka, echo
   case uniqueIDs = "unique-ids"
@@ -12,53 +9,51 @@ package enum WorkloadName: String, CaseIterable, Sendable {
   case txnRWRegister = "txn-rw-register"
   case txnListAppend = "txn-list-append"
   case linKV = "lin-kv"
+}
+
+// Each workload has its own subclass of `WorkloadSession`. The compiler specialises the session's methods
+// for a concrete conformance, but not for that of a generic class.
+
+private final class Kafka: WorkloadSession<KafkaWorkload>, RunningWorkload {}
+private final class Echo: WorkloadSession<EchoWorkload>, RunningWorkload {}
+private final class UniqueIDs: WorkloadSession<UniqueIDsWorkload>, RunningWorkload {}
+private final class Sets: WorkloadSession<SetWorkload>, RunningWorkload {}
+private final class Counters: WorkloadSession<CounterWorkload>, RunningWorkload {}
+private final class Transactions: WorkloadSession<TransactionWorkload>, RunningWorkload {}
+private final class LinKV: WorkloadSession<LinKVWorkload>, RunningWorkload {}
+
+extension WorkloadName {
+  /// The list of workloads, which live runs, replays, shrinking and `explain` all use.
+  fileprivate var implementation: any RunningWorkload.Type {
+    switch self {
+    case .kafka: Kafka.self
+    case .echo: Echo.self
+    case .uniqueIDs: UniqueIDs.self
+    case .broadcast, .gSet: Sets.self
+    case .gCounter, .pnCounter: Counters.self
+    case .txnRWRegister, .txnListAppend: Transactions.self
+    case .linKV: LinKV.self
+    }
+  }
+
+  /// The description of the workload.
+  package var facts: WorkloadFacts { implementation.facts(of: self) }
 
   /// The default node: the name of a program beside the bench, and its first arguments.
   package var program: (name: String, arguments: [String]) {
-    switch self {
-    case .kafka: ("maelstrom-kafka", [])
-    default: ("maelstrom-challenges", [rawValue])
-    }
+    facts.program.map { ($0, []) } ?? ("maelstrom-challenges", [rawValue])
   }
-
-  /// The names of the kinds of operations that any workload has.
-  package static let allKindNames = allCases.flatMap(\.kindNames)
 
   /// The names of the kinds of its operations.
-  package var kindNames: [String] {
-    switch self {
-    case .kafka: KafkaOperationKind.timed.map(\.name)
-    case .echo: EchoOperationKind.timed.map(\.name)
-    case .uniqueIDs: UniqueIDsOperationKind.timed.map(\.name)
-    case .broadcast: SetOperationKind.timed.map(SetWords.broadcast.name)
-    case .gSet: SetOperationKind.timed.map(SetWords.growOnlySet.name)
-    case .gCounter, .pnCounter: CounterOperationKind.timed.map(\.name)
-    case .txnRWRegister, .txnListAppend: TransactionOperationKind.timed.map(\.name)
-    case .linKV: RegisterOperationKind.timed.map(\.name)
-    }
-  }
+  package var kindNames: [String] { facts.kindNames }
+
+  /// The names of the kinds of operations of all workloads.
+  package static let allKindNames: [String] = allCases.flatMap(\.kindNames)
 }
 
-/// The properties of a workload that stay the same during a run.
-package struct WorkloadFacts: Equatable, Sendable {
-  let workload: WorkloadName
-  /// One sentence that says what a run without an anomaly has shown.
-  package let validSummary: String
-  /// Whether a client keeps its name when the outcome of its operation is unknown.
-  ///
-  /// Jepsen calls such clients reusable. Other clients are replaced, and a late reply to one mutes the node.
-  var keepsClients = false
-  var replyTimeoutNanoseconds: UInt64 = 5_000_000_000
-
-  /// `nil` for a workload without a final phase.
-  package var finalSubject: FinalSubject?
-  /// How many clients are in the final phase at a time; the next joins when one is done.
-  var finalClientsAtOnce = 0
-  /// Whether a client joins the final phase under a new name.
-  var crashesBeforeFinalPhase = false
-  /// Whether a client reads only once in the final phase, so that the nodes must agree before it.
-  var readsOnceInTheEnd = false
-
-  package var name: String { workload.rawValue }
-  var kindNames: [String] { workload.kindNames }
+extension Options {
+  /// Creates the selected workload.
+  package func makeWorkload(seed: UInt64) -> AnyWorkload {
+    workload.implementation.init(self, seed: seed)
+  }
 }

@@ -1,12 +1,27 @@
 import Platform
 
 /// The kind of an operation in a history: Jepsen's `:f`.
-package enum OperationName: String {
-  case echo, generate, broadcast, read, add, write, cas, txn, send, poll, assign, crash
-  case startPartition = "start-partition"
-  case stopPartition = "stop-partition"
-  /// An operation that no checker looks at. The nemesis's other operations are read as this, too.
-  case ignored = "debug-topic-partitions"
+package struct OperationName: Equatable, Sendable {
+  package let rawValue: String
+
+  package static let poll: OperationName = OperationName(rawValue: "poll")
+  package static let assign: OperationName = OperationName(rawValue: "assign")
+  package static let crash: OperationName = OperationName(rawValue: "crash")
+  package static let startPartition: OperationName = OperationName(rawValue: "start-partition")
+  package static let stopPartition: OperationName = OperationName(rawValue: "stop-partition")
+  /// An operation that no checker looks at, or one of the nemesis that is not about partitions.
+  static let ignored: OperationName = OperationName(rawValue: "debug-topic-partitions")
+}
+
+extension OperationName {
+  /// Reads a keyword without its colon; `nil` if a client's is not a short lowercase name.
+  init?(_ keyword: String, isNemesis: Bool) {
+    self.init(rawValue: keyword)
+    if isNemesis, self != .startPartition, self != .stopPartition { self = .ignored }
+    guard 1...40 ~= rawValue.utf8.count,
+      rawValue.utf8.allSatisfy({ 0x61...0x7A ~= $0 || $0 == 0x2D || $0 == 0x5F })
+    else { return nil }
+  }
 }
 
 /// The `:type` of a line that completes an operation.
@@ -40,7 +55,7 @@ extension HistoryLine {
   /// Members may appear in any order, and unknown members are ignored.
   init(_ line: RawSpan) throws(DataError) {
     var type: String?
-    var name: OperationName?
+    var keyword: String = ""
     var process: String?
     var time: Int64?
     var value: Range<Int>?
@@ -56,7 +71,7 @@ extension HistoryLine {
       guard let found = try? scanner.skipValue() else { break }
       switch line.extracting(member) {
       case "type": type = Self.keyword(found, line)
-      case "f": name = OperationName(rawValue: Self.keyword(found, line))
+      case "f": keyword = Self.keyword(found, line)
       case "index": index = Int(Self.text(found, line))
       case "process": process = Self.text(found, line)
       case "time": time = Int64(Self.text(found, line))
@@ -67,7 +82,7 @@ extension HistoryLine {
       default: break
       }
     }
-    if process == ":nemesis", name == nil { name = .ignored }
+    let name: OperationName? = OperationName(keyword, isNemesis: process == ":nemesis")
     guard let type, let name, let process, let time, (0...DataLimits.timeMax).contains(time),
       let value
     else { throw .malformed }

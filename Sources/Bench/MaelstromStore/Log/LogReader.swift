@@ -21,7 +21,10 @@ struct LogReader {
       .split(separator: 0x09, maxSplits: 4, omittingEmptySubsequences: false)
     guard fields.count >= 4, let time: Int64 = record.milliseconds else { return nil }
     let texts: [String] = fields.prefix(3).map { String(decoding: $0, as: UTF8.self) }
-    guard let name: OperationName = OperationName(rawValue: String(texts[2].dropFirst())) else {
+    guard
+      let name: OperationName = OperationName(
+        String(texts[2].dropFirst()), isNemesis: texts[0] == ":nemesis")
+    else {
       return nil
     }
     let outcome: StoredOutcome?

@@ -7,12 +7,16 @@ import Driving
 
 extension WorkloadName {
   /// The sections of workload options that apply to this workload.
-  var sections: Set<OptionSection> {
+  var sections: Set<OptionSection> { Set(facts.optionGroups.map(\.section)) }
+}
+
+extension WorkloadFacts.OptionGroup {
+  var section: OptionSection {
     switch self {
-    case .kafka: [.keys, .kafka]
-    case .broadcast, .gSet: [.sets]
-    case .txnRWRegister, .txnListAppend: [.keys, .transactions]
-    default: []
+    case .keys: .keys
+    case .kafka: .kafka
+    case .sets: .sets
+    case .transactions: .transactions
     }
   }
 }

@@ -1,7 +1,6 @@
 import Explaining
 import Checking
 import Driving
-import FastJSON
 
 // The simplifications of a replay: fewer operations, milder faults, one key, shorter transactions.
 
@@ -67,19 +66,29 @@ extension Replay {
     }
     return runs
   }
+}
 
-  /// The run with a single key and values numbered from 1; `nil` if that is unchanged or impossible.
+extension Options {
+  /// The replay with a single key and values numbered from 1; `nil` if that is unchanged or impossible.
   ///
   /// Such a run is easier to read, and a node's per-key counter keeps advancing whichever operations are
   /// removed.
-  var ofOneKey: Replay? {
-    var run = self
-    var valueCount = 0
-    for place in operations.indices {
-      guard let body = operations[place].body.ofOneKey(&valueCount) else { return nil }
-      run.operations[place].body = body
+  var replayWithOneKey: Replay? {
+    guard var run: Replay = replay else { return nil }
+    let workload: AnyWorkload = makeWorkload(seed: 0)
+    var valueCount: Int = 0
+    for (index, operation) in run.operations.enumerated() {
+      guard let body: ReplayBody = workload.withOneKey(operation.body, &valueCount) else {
+        return nil
+      }
+      run.operations[index].body = body
     }
-    return run == self ? nil : run
+    return run == replay ? nil : run
+  }
+
+  /// The simpler forms of one of the replay's requests.
+  func simplerForms(of body: ReplayBody) -> [ReplayBody] {
+    makeWorkload(seed: 0).simplerForms(of: body)
   }
 }
 
@@ -105,55 +114,5 @@ extension ReplayFault {
   func during(_ operations: Range<Int>) -> ReplayFault? {
     guard !operations.isEmpty || self.operations.isEmpty else { return nil }
     return ReplayFault(kind: kind, targets: targets, operations: operations)
-  }
-}
-
-extension ReplayBody {
-  /// Variants of a transaction, each without one of its steps.
-  var lighter: [ReplayBody] {
-    let steps = elements("txn")
-    guard steps.count > 1 else { return [] }
-    return steps.indices.compactMap { left in
-      let rest = steps.indices.filter { $0 != left }.map { steps[$0] }
-      return ReplayBody(
-        Array("{\"type\":\"txn\",\"txn\":[".utf8) + Array(rest.joined(separator: [0x2C]))
-          + Array("]}".utf8))
-    }
-  }
-
-  /// The request with key 0 and the next value; `nil` if it has explicit offsets or a non-integer payload.
-  fileprivate func ofOneKey(_ valueCount: inout Int) -> ReplayBody? {
-    switch type {
-    case "send":
-      guard integer("msg") != nil else { return nil }
-      valueCount += 1
-      return ReplayBody(type, [("key", "\"0\""), ("msg", "\(valueCount)")])
-    case "list_committed_offsets": return ReplayBody(type, [("keys", "[\"0\"]")])
-    case "txn":
-      let steps = elements("txn").map { step in
-        let parts = ObjectMember.elements(of: step.bytes).map {
-          String(decoding: $0, as: UTF8.self)
-        }
-        if parts.first == "\"r\"" { return "[\"r\",0,null]" }
-        valueCount += 1
-        return "[\(parts.first ?? "null"),0,\(valueCount)]"
-      }
-      return ReplayBody(type, [("txn", "[\(steps.joined(separator: ","))]")])
-    default:
-      guard self["offsets"] == nil else { return nil }
-      guard self["key"] != nil else { return self }
-      let members = ObjectMember.all(of: text.bytes).filter { $0.name != "type" }
-      return ReplayBody(
-        type,
-        members.map {
-          ($0.name, $0.name == "key" ? "0" : String(decoding: $0.value, as: UTF8.self))
-        }
-      )
-    }
-  }
-
-  private init?(_ type: String, _ members: [(name: String, value: String)]) {
-    let texts = members.map { "\"\($0.name)\":\($0.value)" }
-    self.init(Array("{\"type\":\"\(type)\",\(texts.joined(separator: ","))}".utf8))
   }
 }

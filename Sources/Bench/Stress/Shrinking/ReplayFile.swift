@@ -16,12 +16,9 @@ import Platform
 //     {"end":"partition"}
 
 extension Options {
-  private typealias Refusal = ReplayReader.Refusal
-
   /// The sections whose options a replay file may set: the load and the cluster.
-  private static let writtenSections: Set<OptionSection> = [
-    .load, .cluster, .keys, .kafka, .sets, .transactions,
-  ]
+  private static let replaySections: Set<OptionSection> = Set(
+    [.load, .cluster] + WorkloadFacts.OptionGroup.allCases.map(\.section))
   /// The options that shape a generated load, which the requests of a file replace.
   private static let generatorOptions: [String] = [
     "--rate", "--count", "--time-limit", "--concurrency",
@@ -53,32 +50,32 @@ extension Options {
         ErrorStream.report("preparing \(Quantity.counted(run.operations.count, "request"))")
       }
       return options.playing(run)
-    } catch let refusal as Refusal {
+    } catch let error as ReplayError {
       throw BenchFailure(
-        "\(PrintableText.of(replayPath)), line \(file.lineNumber): \(refusal.reason)")
+        "\(PrintableText.of(replayPath)), line \(file.lineNumber): \(error.reason)")
     }
   }
 
   /// Returns these options merged with the first line of a file.
-  private func readingHead(_ line: RawSpan) throws(Refusal) -> Options {
-    let members: [(name: String, value: [UInt8])] = try ReplayReader.members(of: line)
-    guard members.contains(where: { $0.name == "options" }) else {
-      throw Refusal(
+  private func readingHead(_ bytes: RawSpan) throws(ReplayError) -> Options {
+    let line: JSONDocument = try JSONDocument(replayLine: bytes)
+    guard line.text(of: "options") != nil else {
+      throw ReplayError(
         "the first line must have the options, such as {\"options\":[\"-w\",\"kafka\"]}")
     }
-    try ReplayReader.check(members, of: "the first line", allowed: ["options", "held"])
+    try line.checkNames(of: "the first line", allowed: ["options", "held"])
     var options: Options
-    let words: [String] = try Self.words("options", in: members)
+    let words: [String] = try Self.words("options", in: line)
     do throws(UsageError) {
       options = try merged(with: words)
     } catch {
-      throw Refusal(error.message)
+      throw ReplayError(error.message)
     }
     let nodes: NodeNames = NodeNames(count: options.nodeCount)
     var held: [HeldMessage] = []
-    for text in try Self.words("held", in: members) {
+    for text in try Self.words("held", in: line) {
       guard let message: HeldMessage = HeldMessage(text, between: nodes) else {
-        throw Refusal(
+        throw ReplayError(
           "held has \"\(PrintableText.of(text, byteCountMax: 60))\", and must name a node, a node or "
             + "service, and a number from 1, such as \"n0 lin-kv 3\"")
       }
@@ -89,37 +86,34 @@ extension Options {
   }
 
   /// Returns the elements of an array of strings and numbers; none if the member is absent.
-  private static func words(
-    _ name: String, in members: [(name: String, value: [UInt8])]
-  ) throws(Refusal) -> [String] {
-    guard let text: [UInt8] = members.first(where: { $0.name == name })?.value else { return [] }
-    let elements: [[UInt8]] = ObjectMember.elements(of: text.bytes)
-    let words: [String] = elements.compactMap { element in
-      let number: String = String(decoding: element, as: UTF8.self)
-      return ReplayReader.string(element) ?? (Double(number) == nil ? nil : number)
+  private static func words(_ name: String, in line: JSONDocument) throws(ReplayError) -> [String] {
+    guard let text: [UInt8] = line.text(of: name) else { return [] }
+    let words: [String]? = try? line[name].map { _, word in
+      guard word.kind == .number else { return try word.string() }
+      return String(decoding: line.bytes.extracting(word.slice).copy, as: UTF8.self)
     }
-    guard text.first == UInt8(ascii: "["), words.count == elements.count else {
-      throw Refusal(
-        "\(name) is \(PrintableText.of(text, byteCountMax: 60)), and must be an array of strings")
+    guard text.first == UInt8(ascii: "["), let words else {
+      throw line.mismatch(name, "an array of strings")
     }
     return words
   }
 
   /// The options of a file's first line, overridden by those set here.
   private func merged(with words: [String]) throws(UsageError) -> Options {
-    guard case .run(let written) = try Self.table.parse(words), written.programArguments.isEmpty
+    guard case .run(let fileOptions) = try Self.table.parse(words),
+      fileOptions.programArguments.isEmpty
     else { throw UsageError(message: "options has a word that is not an option of a run") }
     for word in words where Self.generatorOptions.contains(String(word.prefix { $0 != "=" })) {
       throw UsageError(
         message: "\(PrintableText.of(word)) has no effect: the file lists the requests")
     }
-    for option in Self.rows where !Self.writtenSections.contains(option.section) {
-      guard option.words(for: written, unlike: Options()).isEmpty else {
+    for option in Self.rows where !Self.replaySections.contains(option.section) {
+      guard option.words(for: fileOptions, unlike: Options()).isEmpty else {
         throw UsageError(message: "\(option.name) is for the command line")
       }
     }
     let table = OptionTable(
-      Self.rows, defaults: written,
+      Self.rows, defaults: fileOptions,
       helpText: OptionTable<Options>.HelpText(introduction: "", conclusion: ""),
       takeRest: { $0.programArguments += $1 })
     guard case .run(let options) = try table.parse(self.words) else { return self }

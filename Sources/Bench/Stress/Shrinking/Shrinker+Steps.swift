@@ -125,7 +125,7 @@ extension Shrinker {
   mutating func shortenTransactions() {
     var place = run.operations.count - 1
     while place >= 0, run.operations.count <= Self.shortRunCountMax, !isOver {
-      let lighter = run.operations[place].body.lighter.map { body in
+      let lighter = options(run).simplerForms(of: run.operations[place].body).map { body in
         var run = run
         run.operations[place].body = body
         return options(run)
@@ -186,7 +186,7 @@ extension Shrinker {
   }
 
   private mutating func useOneKey() {
-    if let run = run.ofOneKey { _ = take([options(run)]) }
+    if let run = options(run).replayWithOneKey { _ = take([options(run)]) }
   }
 
   private mutating func useFewerClients() {

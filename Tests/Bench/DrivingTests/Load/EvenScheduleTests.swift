@@ -32,16 +32,16 @@ import Testing
       load.beginDue()
       for slot in 0..<load.clients.count where random.next() % 3 == 0 {
         let client = load.clients[slot]
-        guard client.request != nil, let request = load.kafka.clients[slot].request else {
+        guard client.request != nil, let operation = load.kafka.clients[slot].operation else {
           continue
         }
-        let state = load.kafka.clients[slot].state
-        if request == .send {
+        if operation.kind == .send {
           sent[client.name, default: []].append(
-            Sent(key: state.key, value: state.value, due: client.dueAt))
+            Sent(key: operation.key, value: operation.value, due: client.dueAt))
         }
         load.answer(
-          reply(to: request, value: state.value), client: client.name, messageID: client.messageID,
+          reply(to: operation.kind, value: operation.value), client: client.name,
+          messageID: client.messageID,
           at: now)
       }
     }

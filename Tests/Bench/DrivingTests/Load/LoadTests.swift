@@ -75,12 +75,12 @@ import Testing
     }
     #expect(load.requests.text.contains(#""keys":["0"],"type":"list_committed_offsets""#))
     load.answer(#""type":"list_committed_offsets_ok","offsets":{"0":9}"#, messageID: 1)
-    #expect(load.kafka.clients[0].state.positions == [KeyPosition(key: 0, offset: 0)])
-    load.kafka.clients[0].state.positions = [
+    #expect(load.kafka.workload.clients[0].positions == [KeyPosition(key: 0, offset: 0)])
+    load.kafka.workload.clients[0].positions = [
       KeyPosition(key: 0, offset: 4), KeyPosition(key: 7, offset: 2),
     ]
     load.answer(#""type":"list_committed_offsets_ok","offsets":{}"#, messageID: 2)
-    #expect(load.kafka.clients[0].state.positions == [KeyPosition(key: 0, offset: 4)])
+    #expect(load.kafka.workload.clients[0].positions == [KeyPosition(key: 0, offset: 4)])
   }
 
   @Test(arguments: [

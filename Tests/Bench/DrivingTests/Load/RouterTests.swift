@@ -177,7 +177,7 @@ import Testing
     for _ in 0..<200 {
       _ = load.receive(#"{"src":"n0","dest":"n1","body":{"type":"poll_ok","msgs":{"k":"?"}}}"#)
     }
-    #expect(load.reply.missedGuessCount == 0)
+    #expect(load.reply.fastPathMissCount == 0)
   }
 
   // MARK: init

@@ -4,8 +4,8 @@ import Testing
 @testable import Driving
 
 @Suite struct FoundationLimitsTests {
-  private func mended(_ text: String) -> String {
-    String(decoding: FoundationLimits.mended(text.utf8), as: UTF8.self)
+  private func sanitized(_ text: String) -> String {
+    String(decoding: FoundationLimits.sanitized(text.utf8), as: UTF8.self)
   }
 
   @Test(arguments: [
@@ -19,8 +19,8 @@ import Testing
     ("1.5e3", "1.5e3"), (#"{"\udfff":1e999}"#, #"{"\ufffd":    0}"#), ("", ""), ("\"\\", "\"\\"),
     (#""\ud8"#, #""\ud8"#), ("]]", "]]"), ("1.", "1."),
   ])
-  func whatFoundationRefusesIsReplacedInItsPlace(text: String, mended: String) {
-    #expect(self.mended(text) == mended)
+  func whatFoundationRefusesIsReplacedInItsPlace(text: String, sanitized: String) {
+    #expect(self.sanitized(text) == sanitized)
   }
 
   @Test(arguments: [1, 511, 512, 513, 514, 1024])
@@ -28,9 +28,9 @@ import Testing
     let text =
       String(repeating: #"["]",{"a":"#, count: depth / 2) + "[1,2]"
       + String(repeating: "},[]]", count: depth / 2)
-    let mended = mended(text)
-    #expect(mended.utf8.count == text.utf8.count)
-    #expect((mended == text) == (depth + 1 <= 512))
-    _ = try JSONSerialization.jsonObject(with: Data(mended.utf8))
+    let sanitized = sanitized(text)
+    #expect(sanitized.utf8.count == text.utf8.count)
+    #expect((sanitized == text) == (depth + 1 <= 512))
+    _ = try JSONSerialization.jsonObject(with: Data(sanitized.utf8))
   }
 }

@@ -31,18 +31,18 @@ import Testing
     #expect(disagreement(send) { $0.body.offset = 8 } == "offset")
     #expect(disagreement(send) { $0.inReplyTo = 5 } == "in_reply_to")
     #expect(disagreement(send) { $0.kind = .pollOK } == "type")
-    #expect(disagreement(send) { $0.kind = .other } == "type sendOK")
+    #expect(disagreement(send) { $0.kind = .other } == "type send_ok")
     #expect(disagreement(send) { $0.destination = .client(13) } == "dest")
     #expect(disagreement(send) { $0.source = .service(.sequential) } == "src")
-    #expect(disagreement(poll) { $0.body.polledKeys[0].recordCount = 1 } == "the records of key 7")
+    #expect(disagreement(poll) { $0.body.polledKeys[0].records = 0..<1 } == "msgs")
     #expect(
       disagreement(poll) { reply in
         reply.body.records[1] = KafkaReply.Record(offset: 1, payload: reply.body.records[1].payload)
-      } == "an offset of key 7")
+      } == "msgs")
     #expect(
       disagreement(poll) { reply in
         reply.body.records[1] = KafkaReply.Record(offset: 2, payload: reply.body.records[0].payload)
-      } == "a payload of key 7")
+      } == "msgs")
   }
 
   /// What RFC 8259 leaves to each reader is no difference: Foundation refuses it, or names that are
@@ -67,7 +67,7 @@ import Testing
     #expect(disagreement(line) == nil)
     #expect(disagreement(line) { $0.body.offset = 1 } == nil)
     #expect(disagreement(line) { $0.inReplyTo = 5 } == "in_reply_to")
-    #expect(disagreement(line) { $0.body.polledKeys.removeLast() } == "the keys")
+    #expect(disagreement(line) { $0.body.polledKeys.removeLast() } == "msgs")
   }
 
   @Test(arguments: [
@@ -110,10 +110,10 @@ import Testing
   func longLinesAreReadTwiceOnlyWithinABudget(byteCount: Int) {
     let line = [UInt8](repeating: UInt8(ascii: " "), count: byteCount)
     var reading = SecondReading()
-    let reply = ReadReply(KafkaReply().format)
+    let reply = ReadReply(.kafka)
     let lineCount = 300
     for _ in 0..<lineCount where reading.isDue(byteCount: byteCount) {
-      reading.compare(line.bytes, from: NodeNames(count: 1), with: reply) { _, _, _ in nil }
+      reading.compare(line.bytes, from: NodeNames(count: 1), with: reply) { _, _, _ in false }
     }
     #expect(reading.comparedCount * byteCount <= 1 << 18 + lineCount * byteCount >> 9)
     #expect(byteCount > 1000 || reading.comparedCount == 200)

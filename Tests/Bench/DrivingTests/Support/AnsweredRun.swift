@@ -99,7 +99,7 @@ struct AnsweredRun {
       Array((head + (members.isEmpty ? "" : ",")).utf8) + members + Array("}}".utf8)
     // Whether a body looks as was guessed must make no difference.
     var replies = [ReadReply(load.workload.replyFormat), ReadReply(load.workload.replyFormat)]
-    replies[1].missedGuessCount = 1000
+    replies[1].fastPathMissCount = 1000
     var defects: [ReplyReader.Defect?] = []
     for index in replies.indices {
       defects.append(

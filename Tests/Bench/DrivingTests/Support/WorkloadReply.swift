@@ -11,14 +11,17 @@ struct WorkloadReply<Body: ReplyBody> {
   var reply: ReadReply
   var body: Body
 
-  init(_ line: some Sequence<UInt8>, into body: Body = KafkaReply(), guesses: Bool = true) {
+  init(
+    _ line: some Sequence<UInt8>, into body: Body = KafkaReply(), _ format: ReplyFormat = .kafka,
+    isFastPath: Bool = true
+  ) {
     let line = Array(line)
     var body = body
-    var reply = ReadReply(body.format)
-    if !guesses { reply.missedGuessCount = 1000 }
+    var reply = ReadReply(format)
+    if !isFastPath { reply.fastPathMissCount = 1000 }
     defect = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply) {
-      name, scanner, reader throws(JSONError) in
-      try body.read(name, &scanner, reader)
+      role, scanner, isFastPath throws(JSONError) in
+      try body.read(role, &scanner, isFastPath: isFastPath)
     }
     (self.line, self.reply, self.body) = (line, reply, body)
   }
@@ -33,7 +36,18 @@ struct WorkloadReply<Body: ReplyBody> {
   /// The part of the line that Foundation reads differently, if any.
   var disagreement: String? {
     var reading = SecondReading()
-    reading.compare(line.bytes, from: NodeNames(count: 1), with: reply, body.difference)
+    reading.compare(line.bytes, from: NodeNames(count: 1), with: reply, body.differs)
     return reading.disagreement.map { String($0.prefix { $0 != ":" }) }
   }
+}
+
+extension ReplyFormat {
+  static let kafka = ReplyFormat(WorkloadName.kafka.facts.rpcs)
+}
+
+extension ReplyKind {
+  static let sendOK = ReplyFormat.kafka.kinds[0]
+  static let pollOK = ReplyFormat.kafka.kinds[1]
+  static let commitOffsetsOK = ReplyFormat.kafka.kinds[2]
+  static let listCommittedOffsetsOK = ReplyFormat.kafka.kinds[3]
 }

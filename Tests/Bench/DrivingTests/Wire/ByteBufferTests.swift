@@ -16,13 +16,6 @@ import Testing
     }
   }
 
-  @Test func membersOfNumbersAreSeparatedByCommas() {
-    var buffer = ByteBuffer(capacity: 1)
-    buffer.appendMember(0, .min, isFirst: true)
-    buffer.appendMember(.max, 0, isFirst: false)
-    #expect(buffer.text == "\"0\":\(Int.min),\"\(Int.max)\":0")
-  }
-
   @Test func everyPieceGrowsTheBlock() {
     var buffer = ByteBuffer(capacity: 1)
     buffer.append("one")

@@ -125,7 +125,7 @@ import Testing
       + #"{"12":[[3,"a"],[5,[1,2]]],"k":[[0,7]],"7":[]}}}"#
     let reply = read(line)
     #expect(reply.body.polledKeys.map(\.key) == [12, nil, 7])
-    #expect(reply.body.polledKeys.map(\.recordCount) == [2, 1, 0])
+    #expect(reply.body.polledKeys.map(\.records.count) == [2, 1, 0])
     #expect(reply.body.records.map(\.offset) == [3, 5, 0])
     let bytes = Array(line.utf8)
     let payloads = reply.body.records.map {
@@ -170,7 +170,7 @@ import Testing
         + #""body":{"type":"send_ok","in_reply_to":5,"offset":4}}"#)
     #expect(reply.defect == nil)
     #expect(reply.source == .node(0) && reply.destination == .client(2))
-    #expect(!reply.present.contains(.messages))
+    #expect(reply.present.isDisjoint(with: ReplyKind.pollOK.field))
     #expect(reply.inReplyTo == 5 && reply.hasForm(of: .sendOK))
     let wrong = read(#"{"src":"n0","dest":"c1","body":{},"dest":3}"#)
     #expect(wrong.defect?.detail == "dest is no string")
@@ -193,7 +193,7 @@ import Testing
   ) {
     let reply = body(#"{"type":"poll_ok","in_reply_to":1,"msgs":\#(messages)}"#)
     #expect(reply.body.polledKeys.map(\.key) == keys)
-    #expect(reply.body.polledKeys.map(\.recordCount) == counts)
+    #expect(reply.body.polledKeys.map(\.records.count) == counts)
     #expect(reply.hasForm(of: .pollOK) == isRight)
   }
 
@@ -256,7 +256,7 @@ import Testing
   @Test func aReplyKnowsNothingOfTheLineBefore() {
     var reply = body(#"{"type":"poll_ok","in_reply_to":1,"msgs":{"1":[[0,1]]}}"#).reply
     let line = Array(#"{"src":"n0","dest":"c1","body":{}}"#.utf8)
-    _ = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply) { _, _, _ in nil }
+    _ = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply) { _, _, _ in true }
     #expect(reply.present.isEmpty && reply.kind == .other)
   }
 }

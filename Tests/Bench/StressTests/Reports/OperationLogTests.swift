@@ -47,9 +47,9 @@ private struct OneError: RecordedLines {
     history.appendCrash(client: 1, at: 27)
 
     let path = folder.path + "/history"
-    var workload = KafkaWorkload(KafkaOptions(), seed: 1)
-    workload.history = history
-    try OperationLog.write(AnyWorkload(workload), replies: OneError(), to: path)
+    let workload = Options().makeWorkload(seed: 1)
+    (workload as? WorkloadSession<KafkaWorkload>)?.workload.history = history
+    try OperationLog.write(workload, replies: OneError(), to: path)
     let expected = [
       #"{"client":"c1","f":"send","type":"ok","invoked":10,"completed":20,"key":"0","value":3,"#
         + #""offset":2}"#,

@@ -24,10 +24,10 @@ import Testing
     let head = #"{"options":["-w","\#(workload)"]}"#
     let options = try Options().replaying(([head] + lines).joined(separator: "\n"))
     let workload = options.makeWorkload(seed: 0)
-    workload.makeClients(options.clientCount)
     for (index, (operation, step)) in zip(options.replay?.operations ?? [], script).enumerated() {
       let time = Int64(index + 1) * 1_000_000_000
-      #expect(workload.beginReplayed(0, time, operation.body) != nil)
+      let moment = EndedOperation(client: 1, invoked: time, completed: time, lines: nil)
+      #expect(workload.beginReplayed(0, moment, operation.body) != nil)
       var buffer = ByteBuffer()
       workload.write(0, &buffer)
       let sent = String(decoding: buffer.bytes.copy, as: UTF8.self)
@@ -37,8 +37,8 @@ import Testing
         #"{"src":"n0","dest":"c1","body":{"type":"\#(step.type)_ok"\#(members)}}"#.utf8)
       var reply = ReadReply(workload.replyFormat)
       _ = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply, workload.readMember)
-      var faults: [ProtocolViolationKind] = []
-      _ = workload.take(0, InputBuffer.Line(bytes: line.bytes, position: 0), time, &faults)
+      var violations: [ProtocolViolationKind] = []
+      _ = workload.take(0, InputBuffer.Line(bytes: line.bytes, position: 0), time, &violations)
       workload.end(
         0,
         EndedOperation(

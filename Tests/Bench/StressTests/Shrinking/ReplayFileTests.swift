@@ -65,32 +65,36 @@ struct ReplayFileTests {
     #expect(Set(milder.flatMap(\.faults).map(\.targets)) == [["n0", "n1"], ["n0"], ["n1"]])
   }
 
-  @Test(arguments: [
+  private static let runsWithManyKeys: [(WorkloadName, [String], [String]?)] = [
     (
+      .kafka,
       [
-        #"{"type":"send","key":"4","msg":7}"#, #"{"type":"poll"}"#,
-        #"{"type":"list_committed_offsets","keys":["4","5"]}"#,
-        #"{"type":"send","key":"5","msg":7}"#,
+        #""send","key":"4","msg":7"#, #""poll""#, #""list_committed_offsets","keys":["4","k"]"#,
+        #""send","key":"k","msg":"text""#,
       ],
       [
-        #"{"type":"send","key":"0","msg":1}"#, #"{"type":"poll"}"#,
-        #"{"type":"list_committed_offsets","keys":["0"]}"#,
-        #"{"type":"send","key":"0","msg":2}"#,
+        #""send","key":"0","msg":1"#, #""poll""#, #""list_committed_offsets","keys":["0"]"#,
+        #""send","key":"0","msg":2"#,
       ]
     ),
     (
-      [#"{"type":"txn","txn":[["r",3,null],["append",4,9],["append",3,9]]}"#],
-      [#"{"type":"txn","txn":[["r",0,null],["append",0,1],["append",0,2]]}"#]
+      .txnListAppend, [#""txn","txn":[["r",3,null],["append",4,9],["append",3,9]]"#],
+      [#""txn","txn":[["r",0,null],["append",0,1],["append",0,2]]"#]
     ),
-    ([#"{"type":"cas","key":3,"from":1,"to":2}"#], [#"{"type":"cas","key":0,"from":1,"to":2}"#]),
-    ([#"{"type":"send","key":"0","msg":1}"#], nil), ([#"{"type":"add","element":3}"#], nil),
-    ([#"{"type":"send","key":"1","msg":"long text"}"#], nil),
-  ])
-  func allKeysBecomeOne(bodies: [String], ofOneKey: [String]?) throws {
-    let run = Replay(
-      operations: try bodies.map { Replay.Operation(client: 0, body: try Self.body($0)) })
-    let texts = run.ofOneKey?.operations.map { String(decoding: $0.body.text, as: UTF8.self) }
-    #expect(texts == ofOneKey)
+    (.linKV, [#""cas","key":"k","from":1,"to":"x""#], [#""cas","key":0,"from":1,"to":"x""#]),
+    (.kafka, [#""send","key":"0","msg":1"#], nil), (.gSet, [#""add","element":3"#], nil),
+    (.kafka, [#""send","key":"1","msg":1"#, #""poll","offsets":{"1":0}"#], nil),
+  ]
+
+  @Test(arguments: runsWithManyKeys)
+  func allKeysBecomeOne(workload: WorkloadName, bodies: [String], expected: [String]?) throws {
+    func run(_ bodies: [String]) throws -> Replay {
+      Replay(
+        operations: try bodies.map { .init(client: 0, body: try Self.body(#"{"type":\#($0)}"#)) })
+    }
+    var options = Options()
+    options.workload = workload
+    #expect(try options.playing(run(bodies)).replayWithOneKey == expected.map(run))
   }
 
   @Test func aFileSaysAllThatARunNeeds() throws {

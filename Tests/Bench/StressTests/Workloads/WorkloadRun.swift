@@ -1,5 +1,6 @@
 @testable import Explaining
 import Foundation
+import Testing
 
 @testable import Checking
 @testable import Cluster
@@ -13,7 +14,8 @@ struct WorkloadRun<History: ExplainedHistory> {
 
   /// Drives nodes with a fault from a fixed seed.
   init<W: Workload & ~Copyable>(
-    _ workload: consuming W, fault: String, _ options: Options
+    _ type: W.Type, fault: String, _ options: Options,
+    changeForWorkload change: (inout Options) -> Void = { _ in }
   ) throws where W.History == History {
     var options = options
     // Named, it is given no arguments of a node that stands beside the bench.
@@ -22,10 +24,13 @@ struct WorkloadRun<History: ExplainedHistory> {
     // The count ends the load, however long the machine takes for it.
     options.timeLimitSeconds = 600
     options.isQuiet = true
-    let session = WorkloadSession(workload)
+    var workloadOptions = options
+    change(&workloadOptions)
+    let workload = workloadOptions.makeWorkload(seed: 1)
     var bench = try Bench(
-      options, AnyWorkload(session), program: StressProcess.product("FaultyNode"), seed: 1)
+      options, workload, program: StressProcess.product("FaultyNode"), seed: 1)
     try bench.run()
+    let session = try #require(workload as? WorkloadSession<W>)
     history = session.workload.history
     record = bench.record
     result = bench.result

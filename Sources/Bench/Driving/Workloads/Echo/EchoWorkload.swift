@@ -1,6 +1,5 @@
-import Explaining
 import Checking
-import Cluster
+import Explaining
 import FastJSON
 import Platform
 
@@ -9,87 +8,90 @@ import Platform
 
 /// Maelstrom's echo workload: `doc/workloads.md` § Echo and `maelstrom.workload.echo`.
 struct EchoWorkload: ~Copyable, Workload {
-  typealias Request = EchoOperationKind
+  /// An echo of the string `Please echo N`.
+  struct Operation: WorkloadOperation {
+    let kind: EchoOperationKind = .echo
+    let number: UInt32
+    var received: ReceivedEcho = .same
+
+    init(number: UInt32) { self.number = number }
+
+    init(_ kind: EchoOperationKind, _ body: JSONDocument, _: Void) throws {
+      try self.init(text: body["echo"].string())
+    }
+
+    init(text: String) throws {
+      guard let number: UInt32 = UInt32(text.trimmingPrefix("Please echo ")) else {
+        throw UnreadableOperation()
+      }
+      self.number = number
+    }
+
+    func write(_: Void, to buffer: inout ByteBuffer) {
+      buffer.append("\"echo\":\"Please echo ")
+      buffer.append(decimal: Int(number))
+      buffer.append("\"")
+    }
+
+    var simplerForms: [Operation] { [] }
+    func withOneKey(_ valueCount: inout Int) -> Operation? { self }
+  }
+
+  static func facts(of name: WorkloadName) -> WorkloadFacts {
+    let echo: RPC.Member = RPC.Member("echo", .value)
+    return WorkloadFacts(
+      workload: name, rpcs: [RPC("echo", echo, reply: "echo_ok", echo)],
+      validSummary: "Every request was answered with the value that it carried.",
+      valueForm: NumberForm(prefix: "\"Please echo ", suffix: "\""))
+  }
 
   private var random: SplitMix64
-  private(set) var history = EchoHistory()
+  var history: EchoHistory = EchoHistory()
 
-  init(seed: UInt64) { random = SplitMix64(seed: seed) }
+  init(_ options: Options, seed: UInt64) { random = SplitMix64(seed: seed) }
 
-  var facts: WorkloadFacts {
-    WorkloadFacts(
-      workload: .echo, validSummary: "Every request was answered with the value that it carried.")
-  }
+  mutating func generate() -> Operation { Operation(number: UInt32(random.next() & 127)) }
 
-  func makeBody() -> EchoReply { EchoReply() }
-
-  func describe(_ request: Request) -> ClientRequest {
-    ClientRequest("echo", of: request, reply: .echoOK)
-  }
-
-  /// Generates the number N, from 0 to 127, of the text `Please echo N`.
-  mutating func next() -> UInt32 { UInt32(truncatingIfNeeded: random.next() & 127) }
-
-  mutating func begin(_ number: UInt32, by client: inout EchoClient, at time: Int64) -> Request {
-    client.number = number
-    client.received = .same
-    return .echo
-  }
-
-  func write(_ request: Request, of client: inout EchoClient, to buffer: inout ByteBuffer) {
-    buffer.append("\"echo\":\"Please echo ")
-    buffer.append(decimal: Int(client.number))
-    buffer.append("\"")
-  }
-
-  mutating func take(
-    _ body: EchoReply, to request: Request, of client: inout EchoClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
-  ) -> Request? {
-    let value = line.bytes.extracting(body.value)
-    client.received = Self.isEcho(value, of: client.number) ? .same : .other(value.copy)
-    return nil
-  }
-
-  /// Whether a value is the string that was sent, regardless of escapes.
-  private static func isEcho(_ value: RawSpan, of number: UInt32) -> Bool {
-    var scanner = JSONScanner(value)
-    guard let kind = try? scanner.peek(), kind == .string, let text = try? scanner.string() else {
-      return false
+  func receive(
+    _ reply: ValueReply, in line: RawSpan, to operation: inout Operation, _: inout ReplyContext
+  ) {
+    // Strings are compared regardless of their escapes.
+    var scanner: JSONScanner = JSONScanner(line, from: reply.value.start)
+    if let text: JSONString = try? scanner.string(),
+      scanner.text(of: text) == EchoHistory.value(operation.number)
+    {
+      return
     }
-    return scanner.text(of: text) == EchoHistory.value(number)
+    operation.received = .other(line.extracting(reply.value).copy)
   }
 
-  mutating func end(_ request: Request, of client: inout EchoClient, _ ended: EndedOperation) {
-    history.appendEcho(ended, number: client.number, received: client.received)
+  static func append(_ operation: Operation, _ ended: EndedOperation, to history: inout EchoHistory)
+  {
+    history.appendEcho(ended, number: operation.number, received: operation.received)
   }
 
   /// Appends `"value":"Please echo 5"` to the operation log, and `"echo":…` if a value was returned.
-  static func appendDetail(
-    of operation: EchoOperation, in history: EchoHistory, to emitter: inout JSONEmitter
-  ) {
-    let value = EchoHistory.value(operation.number)
+  func appendDetail(of operation: EchoOperation, to emitter: inout JSONEmitter) {
+    let value: String = EchoHistory.value(operation.number)
     emitter.member("value", value)
-    guard let received = history.received(by: operation) else { return }
+    guard let received: ReceivedEcho = history.received(by: operation) else { return }
     emitter.name("echo")
     switch received {
     case .same: emitter.string(value)
     case .other(let other): emitter.raw(other.bytes)
     }
   }
-}
 
-/// The state of an echo client: the value that it sent and the value that it received.
-struct EchoClient: WorkloadClientState {
-  var number: UInt32 = 0
-  var received = ReceivedEcho.same
-}
+  // In Maelstrom's history, an invocation has the string, and a completion has the body of the reply.
 
-/// The body of a reply in the echo workload: any JSON value.
-typealias EchoReply = ValueReply<EchoValueForm>
+  func operation(invokedBy: StoredOperation, _: EchoOperationKind, _ value: JSONDocument) throws
+    -> Operation
+  {
+    try Operation(text: value.root.string())
+  }
 
-enum EchoValueForm: ReplyValueForm {
-  static let name: StaticString = "echo"
-  static let isInteger = false
-  static let kinds = [ReplyKind.echoOK]
+  func result(of operation: Operation, in value: RawSpan) throws -> JSONSlice? {
+    let body: JSONDocument = try JSONDocument(value)
+    return try body["echo"].slice
+  }
 }

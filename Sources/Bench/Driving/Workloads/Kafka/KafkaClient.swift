@@ -1,34 +1,19 @@
-import Explaining
-import Checking
-
-/// The state of a kafka client: its assigned keys and its current operation.
-struct KafkaClient: WorkloadClientState {
-  /// The key and value of its send, and the offset that it was given.
-  var key = 0
-  var value = 0
-  var offset: Int64 = 0
-  var keysToAssign: [Int] = []
-  /// The records that its poll returned, and the highest offset of each key among them.
-  var polled = PolledRecords.none
-  var highestPolled: [KeyPosition] = []
-  /// When the reply to its poll was read, or the poll was begun.
-  var polledAt: Int64 = 0
-
+/// The state of a kafka client between its operations.
+struct KafkaClient {
   /// Its assigned keys, each with the offset that it reads next.
   var positions: [KeyPosition] = []
-
+  /// The highest offset of each key among the records of its latest poll.
+  var highestPolled: [KeyPosition] = []
   /// The commits that its last request checks: each key with the offset after the committed one.
   var committed: [KeyPosition] = []
-
   /// Its progress in the final phase.
   var finalReading: FinalReading?
 
-  init() {}
-
-  /// In the final phase, the successor restarts the group of keys that its predecessor was reading.
-  init(succeeding predecessor: KafkaClient) {
-    finalReading = predecessor.finalReading
-    finalReading?.keysLeft = nil
+  /// The client that replaces it after a crash, and restarts its current group of the final phase.
+  var successor: KafkaClient {
+    var successor: KafkaClient = KafkaClient(finalReading: finalReading)
+    successor.finalReading?.keysLeft = nil
+    return successor
   }
 
   /// Advances the client's offset in a key; the offset never decreases.
@@ -55,7 +40,7 @@ struct KafkaClient: WorkloadClientState {
 }
 
 /// A key with an offset, which is the next one that a client reads or the one that it commits.
-struct KeyPosition: Equatable, Sendable {
+struct KeyPosition: Hashable, Sendable {
   let key: Int
   var offset: Int64
 }

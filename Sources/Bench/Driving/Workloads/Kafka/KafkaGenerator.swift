@@ -13,12 +13,7 @@ import Platform
 /// The operations depend only on the seed and the replies. Against a node that answers in request order, a
 /// closed loop makes the same requests every time, up to the time limit.
 struct KafkaGenerator: Sendable {
-  /// An operation.
-  enum Step: Equatable, Sendable {
-    case send(key: Int, value: Int)
-    case poll
-    case assign(keys: [Int])
-  }
+  typealias Operation = KafkaWorkload.Operation
 
   private static let unpolledChance = Chance(1.0 / 3)
 
@@ -29,12 +24,12 @@ struct KafkaGenerator: Sendable {
 
   private(set) var liveKeys: LiveKeys
   /// The highest offsets of each key, indexed by key.
-  private var marks: [Marks]
+  private var highest: [HighestOffsets]
   /// The keys with acknowledged offsets above every polled one.
   private(set) var unpolledKeys: [Int] = []
 
   /// The highest known offsets of a key; -1 if there is none.
-  private struct Marks {
+  private struct HighestOffsets {
     /// The highest acknowledged offset since the key was last polled to its end.
     var sent: Int64 = -1
     /// The highest polled offset since the key was last polled to its end.
@@ -45,46 +40,47 @@ struct KafkaGenerator: Sendable {
     var unpolledIndex: Int32 = -1
   }
 
-  init(_ workload: KafkaOptions, _ keys: KeyOptions = KeyOptions(), seed: UInt64) {
+  init(_ options: KafkaOptions, _ keys: KeyOptions = KeyOptions(), seed: UInt64) {
     random = SplitMix64(seed: seed)
-    pollChance = Chance(workload.pollRatio)
-    assignChance = Chance(workload.assignRatio)
-    crashChance = Chance(workload.crashRatio ?? 0)
+    pollChance = Chance(options.pollRatio)
+    assignChance = Chance(options.assignRatio)
+    crashChance = Chance(options.crashRatio ?? 0)
     liveKeys = LiveKeys(keys)
-    marks = Array(repeating: Marks(), count: keys.count)
+    highest = Array(repeating: HighestOffsets(), count: keys.count)
   }
 
   /// The number of keys created so far.
-  var keyCount: Int { marks.count }
+  var keyCount: Int { highest.count }
 
   /// Creates all keys up to this one.
-  mutating func know(key: Int) {
-    while marks.count <= key { marks.append(Marks()) }
+  mutating func createKeys(through key: Int) {
+    while highest.count <= key { highest.append(HighestOffsets()) }
   }
 
   /// The highest offset that was acknowledged or polled for a key; `nil` when there is none.
   func highestOffset(ofKey key: Int) -> Int64? {
-    marks[key].seen < 0 ? nil : marks[key].seen
+    highest[key].seen < 0 ? nil : highest[key].seen
   }
 
-  /// Decides at random whether the client crashes before its next step.
+  /// Decides at random whether the client crashes before its next operation.
   mutating func drawCrash() -> Bool { random.chance(crashChance) }
 
-  /// Generates the next step.
+  /// Generates the next operation.
   ///
-  /// O(1), but O(unpolled keys) for an assign that adds them.
-  mutating func next() -> Step {
-    if random.chance(assignChance) { return .assign(keys: drawKeys()) }
-    if random.chance(pollChance) { return .poll }
-    let place = liveKeys.drawPlace(&random)
-    if liveKeys.replaceIfFull(at: place) { marks.append(Marks()) }
-    let value = liveKeys.nextValue(at: place)
-    return .send(key: liveKeys.names[place], value: value)
+  /// - Complexity: O(1), but O(unpolled keys) for an assign that adds them.
+  mutating func next() -> Operation {
+    if random.chance(assignChance) {
+      return Operation(kind: .listCommittedOffsets, keys: drawKeys())
+    }
+    if random.chance(pollChance) { return Operation(kind: .poll) }
+    let index: Int = liveKeys.drawIndex(&random)
+    if liveKeys.replaceIfFull(at: index) { highest.append(HighestOffsets()) }
+    return Operation(kind: .send, key: liveKeys.names[index], value: liveKeys.nextValue(at: index))
   }
 
   /// Records that a send was acknowledged.
   mutating func acknowledge(key: Int, offset: Int64) {
-    marks[key].sent = max(marks[key].sent, offset)
+    highest[key].sent = max(highest[key].sent, offset)
     updateUnpolled(key, offset)
   }
 
@@ -92,34 +88,34 @@ struct KafkaGenerator: Sendable {
   ///
   /// Unknown keys are ignored, because no assign requests them.
   mutating func polled(key: Int, offset: Int64) {
-    guard key < marks.count else { return }
-    marks[key].polled = max(marks[key].polled, offset)
+    guard key < highest.count else { return }
+    highest[key].polled = max(highest[key].polled, offset)
     updateUnpolled(key, offset)
   }
 
   private mutating func updateUnpolled(_ key: Int, _ offset: Int64) {
-    if offset > marks[key].seen { marks[key].seen = offset }
-    if marks[key].polled < marks[key].sent {
-      if marks[key].unpolledIndex < 0 {
-        marks[key].unpolledIndex = Int32(unpolledKeys.count)
+    if offset > highest[key].seen { highest[key].seen = offset }
+    if highest[key].polled < highest[key].sent {
+      if highest[key].unpolledIndex < 0 {
+        highest[key].unpolledIndex = Int32(unpolledKeys.count)
         unpolledKeys.append(key)
       }
       return
     }
-    marks[key].sent = -1
-    marks[key].polled = -1
-    let index = Int(marks[key].unpolledIndex)
+    highest[key].sent = -1
+    highest[key].polled = -1
+    let index = Int(highest[key].unpolledIndex)
     guard index >= 0 else { return }
-    marks[key].unpolledIndex = -1
+    highest[key].unpolledIndex = -1
     let last = unpolledKeys.removeLast()
     if last != key {
       unpolledKeys[index] = last
-      marks[last].unpolledIndex = Int32(index)
+      highest[last].unpolledIndex = Int32(index)
     }
   }
 
   private mutating func drawKeys() -> [Int] {
-    let key = liveKeys.names[liveKeys.drawPlace(&random)]
+    let key = liveKeys.names[liveKeys.drawIndex(&random)]
     var keys = random.chance(Self.unpolledChance) ? unpolledKeys : []
     if !keys.contains(key) { keys.append(key) }
     return keys

@@ -5,97 +5,94 @@ import FastJSON
 // its start on the slow path. After repeated misses, the fast path is disabled.
 
 extension KafkaReply {
-  mutating func read(
-    _ name: JSONString, _ scanner: inout JSONScanner, _ reader: ReplyReader
-  ) throws(JSONError) -> (field: ReplyFields, isRight: Bool)? {
-    if scanner.matches(name, "offset") {
-      let number = try reader.readInteger(&scanner)
+  mutating func read(_ role: MemberRole, _ scanner: inout JSONScanner, isFastPath: Bool)
+    throws(JSONError) -> Bool
+  {
+    if case .integer = role {
+      let number: Int64? = try scanner.integerOrNil()
       offset = number ?? 0
-      return (.offset, number != nil)
+      return number != nil
     }
-    if scanner.matches(name, "msgs") {
-      removeRecords()
-      return (.messages, try readMessages(&scanner, reader))
+    guard try scanner.peek() == .object else {
+      try scanner.skipValue()
+      return false
     }
-    if scanner.matches(name, "offsets") { return (.offsets, try readOffsets(&scanner, reader)) }
-    return nil
+    return try role == .records
+      ? readMessages(&scanner, isFastPath: isFastPath) : readOffsets(&scanner)
   }
 
   /// Reads `{key: [[offset, msg], …], …}`.
   /// - Returns: whether the value has that form; malformed records are skipped.
   private mutating func readMessages(
-    _ scanner: inout JSONScanner, _ reader: ReplyReader
+    _ scanner: inout JSONScanner, isFastPath: Bool
   ) throws(JSONError) -> Bool {
-    guard try scanner.peek() == .object else {
-      try scanner.skipValue()
-      return false
-    }
+    polledKeys.removeAll(keepingCapacity: true)
+    records.removeAll(keepingCapacity: true)
     try scanner.beginObject()
     while let name = try scanner.nextName() {
-      var polled = PolledKey(
-        key: reader.withText(of: name, scanner, ReplyReader.canonicalNumber),
-        firstRecord: records.count, recordCount: 0)
+      let first: Int = records.count
+      var isValid: Bool = true
       switch try scanner.peek() {
-      case .array where reader.guesses: try guessRecords(&scanner)
+      case .array where isFastPath: try matchRecords(&scanner)
       case .array:
         try scanner.beginArray()
         while try scanner.nextElement() {
-          if let record = try readRecord(&scanner, reader) {
+          if let record = try readRecord(&scanner) {
             records.append(record)
           } else {
-            polled.isRight = false
+            isValid = false
           }
         }
       case .null: try scanner.null()
       default:
         try scanner.skipValue()
-        polled.isRight = false
+        isValid = false
       }
-      polled.recordCount = records.count - polled.firstRecord
-      polledKeys.append(polled)
+      polledKeys.append(
+        PolledKey(
+          name: name, key: scanner.withText(of: name, canonicalNumber),
+          records: first..<records.count, isValid: isValid))
     }
-    keepLastOfEqualKeys()
-    return polledKeys.allSatisfy(\.isRight)
+    removeRepeatedKeys()
+    return polledKeys.allSatisfy(\.isValid)
   }
 
   /// The fast path, which matches exactly `[]` or `[[offset,number],[offset,number]]`.
   ///
   /// - Throws: `JSONError` on a miss, even if the list is valid.
-  private mutating func guessRecords(
-    _ scanner: inout JSONScanner
-  ) throws(JSONError) {
-    var guess = JSONGuess(scanner.bytes, from: scanner.position)
-    if !guess.advance(over: "[]") {
-      guard guess.advance(over: "[[") else { throw JSONError(.expectedArray, at: guess.position) }
+  private mutating func matchRecords(_ scanner: inout JSONScanner) throws(JSONError) {
+    var matcher = JSONMatcher(scanner.bytes, from: scanner.position)
+    if !matcher.advance(over: "[]") {
+      guard matcher.advance(over: "[[") else {
+        throw JSONError(.expectedArray, at: matcher.position)
+      }
       repeat {
-        let offset = guess.plainInteger()
-        let isComma = guess.advance(over: ",")
-        let start = guess.position
-        let integer = guess.plainInteger()
-        let payload = JSONSlice(start: start, end: guess.position)
-        guard let offset, isComma, integer != nil, guess.advance(over: "]") else {
+        let offset = matcher.plainInteger()
+        let isComma = matcher.advance(over: ",")
+        let start = matcher.position
+        let integer = matcher.plainInteger()
+        let payload = JSONSlice(start: start, end: matcher.position)
+        guard let offset, isComma, integer != nil, matcher.advance(over: "]") else {
           throw JSONError(.expectedValue, at: start)
         }
         records.append(Record(offset: offset, payload: payload, integer: integer))
-      } while guess.advance(over: ",[")
-      guard guess.advance(over: "]") else {
-        throw JSONError(.expectedCommaOrBracket, at: guess.position)
+      } while matcher.advance(over: ",[")
+      guard matcher.advance(over: "]") else {
+        throw JSONError(.expectedCommaOrBracket, at: matcher.position)
       }
     }
-    try scanner.skipValue(endingAt: guess.position)
+    try scanner.skipValue(endingAt: matcher.position)
   }
 
   /// `[offset, msg]`; `nil` when the value is anything else.
-  private func readRecord(
-    _ scanner: inout JSONScanner, _ reader: ReplyReader
-  ) throws(JSONError) -> Record? {
+  private func readRecord(_ scanner: inout JSONScanner) throws(JSONError) -> Record? {
     guard try scanner.peek() == .array else {
       try scanner.skipValue()
       return nil
     }
     try scanner.beginArray()
     guard try scanner.nextElement() else { return nil }
-    let offset = try reader.readInteger(&scanner)
+    let offset = try scanner.integerOrNil()
     guard try scanner.nextElement() else { return nil }
     let payload = try scanner.value()
     var hasMore = false
@@ -108,22 +105,18 @@ extension KafkaReply {
   }
 
   /// Reads `{key: offset, …}`, and returns whether the value has that form.
-  private func readOffsets(
-    _ scanner: inout JSONScanner, _ reader: ReplyReader
-  ) throws(JSONError) -> Bool {
-    guard try scanner.peek() == .object else {
-      try scanner.skipValue()
-      return false
-    }
-    var wrongNames: Set<String> = []
+  private mutating func readOffsets(_ scanner: inout JSONScanner) throws(JSONError) -> Bool {
+    offsets.start = scanner.position
+    var malformedKeys: Set<String> = []
     try scanner.beginObject()
     while let name = try scanner.nextName() {
-      if try reader.readInteger(&scanner) == nil {
-        wrongNames.insert(scanner.text(of: name))
-      } else if !wrongNames.isEmpty {
-        wrongNames.remove(scanner.text(of: name))
+      if try scanner.integerOrNil() == nil {
+        malformedKeys.insert(scanner.text(of: name))
+      } else if !malformedKeys.isEmpty {
+        malformedKeys.remove(scanner.text(of: name))
       }
     }
-    return wrongNames.isEmpty
+    offsets.end = scanner.position
+    return malformedKeys.isEmpty
   }
 }

@@ -1,15 +1,15 @@
 import FastJSON
 
-/// The body of a kafka reply: the offset of a `send_ok`, or the records of a `poll_ok`.
+/// The body of a kafka reply: the offset of a `send_ok`, the records of a `poll_ok`, or committed offsets.
 struct KafkaReply: ReplyBody {
   /// One key of `msgs`, with its records: a range of `records`.
   struct PolledKey: Equatable {
+    let name: JSONString
     /// The key's number; `nil` when its name is not a number as the bench writes them.
     let key: Int?
-    let firstRecord: Int
-    var recordCount: Int
+    var records: Range<Int>
     /// Whether all of its records are well-formed.
-    var isRight = true
+    var isValid: Bool = true
   }
 
   /// One `[offset, msg]` of `msgs`.
@@ -21,31 +21,37 @@ struct KafkaReply: ReplyBody {
     var integer: Int64?
   }
 
-  var format: ReplyFormat {
-    ReplyFormat(
-      [.sendOK, .pollOK, .commitOffsetsOK, .listCommittedOffsetsOK],
-      [(.offset, "offset"), (.messages, "msgs"), (.offsets, "offsets")])
-  }
-
   var offset: Int64 = 0
   var polledKeys: [PolledKey] = []
   var records: [Record] = []
+  /// The location of the committed offsets in the line.
+  var offsets: JSONSlice = JSONSlice(start: 0, end: 0)
 
-  mutating func removeRecords() {
-    polledKeys.removeAll(keepingCapacity: true)
-    records.removeAll(keepingCapacity: true)
+  func differs(_ role: MemberRole, from other: Any?, in line: [UInt8]) -> Bool {
+    if case .integer = role { return other as? Int64 != offset }
+    guard role == .records else { return false }
+    guard let messages: [String: Any] = other as? [String: Any],
+      Set(messages.keys.compactMap(SecondReading.number)) == Set(polledKeys.compactMap(\.key))
+    else { return true }
+    return polledKeys.contains { polled in
+      guard let key: Int = polled.key else { return false }
+      return !records[polled.records].elementsEqual(messages[String(key)] as? [[Any]] ?? []) {
+        $1.count == 2 && $1[0] as? Int64 == $0.offset
+          && SecondReading.isEqual($0.payload, of: line, to: $1[1])
+      }
+    }
   }
 
   /// Drops the records of a key that is repeated later in `msgs`, because the last occurrence counts.
   ///
   /// Nodes usually list keys in ascending order, which rules out repeats.
-  mutating func keepLastOfEqualKeys() {
+  mutating func removeRepeatedKeys() {
     var highest = -1
-    let isRising = polledKeys.allSatisfy { polled in
+    let isAscending = polledKeys.allSatisfy { polled in
       defer { highest = polled.key ?? highest }
       return polled.key.map { $0 > highest } ?? true
     }
-    if isRising { return }
+    if isAscending { return }
     var last: [Int: Int] = [:]
     for (index, polled) in polledKeys.enumerated() {
       if let key = polled.key { last[key] = index }

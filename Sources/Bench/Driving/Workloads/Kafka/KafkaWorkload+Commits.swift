@@ -1,6 +1,7 @@
 import Explaining
 import Checking
 import Cluster
+import FastJSON
 import Platform
 
 /// A committed offset that `list_committed_offsets` does not return.
@@ -15,25 +16,21 @@ struct WrongCommit {
 
 extension KafkaWorkload {
   /// Compares the committed offsets in a reply with those that a client committed last.
-  mutating func checkCommits(
-    of client: inout KafkaClient, in line: InputBuffer.Line, faults: inout [ProtocolViolationKind]
-  ) {
-    let body: [UInt8] = ObjectMember.value("body", of: line.bytes) ?? []
-    let offsets: [UInt8] = ObjectMember.value("offsets", of: body.bytes) ?? []
+  mutating func checkCommits(of slot: Int, _ offsets: RawSpan) -> [ProtocolViolationKind] {
+    guard let document: JSONDocument = try? JSONDocument(offsets) else { return [] }
     var listed: [Int: Int] = [:]
-    for (name, offset) in ObjectMember.all(of: offsets.bytes) {
-      guard let key: Int = ReplyReader.canonicalNumber(Array(name.utf8).bytes) else { continue }
-      listed[key] = parsedInteger(offset)
+    for (name, offset) in (try? document.root.map { ($0, try? $1.integer()) }) ?? [] {
+      if let key: Int = canonicalNumber(Array(name.utf8).bytes) { listed[key] = offset }
     }
     // A client's position is the offset after the one that it committed.
-    let wrong: [WrongCommit] = client.committed
+    let wrong: [WrongCommit] = clients[slot].committed
       .map { WrongCommit(key: $0.key, committed: $0.offset - 1, listed: listed[$0.key]) }
       .filter { commit in commit.listed.map { $0 < commit.committed } ?? true }
     wrongCommits = ProtocolViolationKind.ofCommits.compactMap { kind in
       wrong.first { $0.kind == kind }
     }
-    client.committed.removeAll()
-    faults += wrongCommits.map(\.kind)
+    clients[slot].committed.removeAll()
+    return wrongCommits.map(\.kind)
   }
 
   /// Names the key, the offset and the client of a wrong commit, and quotes its request.

@@ -53,7 +53,7 @@ extension KafkaWorkload {
 
   /// The approximate size of a record in a reply, in bytes.
   private var recordByteCount: Int {
-    12 + (options.payload == .integer ? 0 : options.payloadByteCount)
+    12 + (format.payload == .integer ? 0 : format.payloadByteCount)
   }
 
   var finalSubjectCount: Int { finalKeys.count }
@@ -65,57 +65,50 @@ extension KafkaWorkload {
   }
 
   /// How many clients read everything.
-  func finalReaderCount(of clientCount: Int) -> Int {
+  private func finalReaderCount(of clientCount: Int) -> Int {
     let byCount = Self.recordCountMax / recordCount
     let bySize = Self.recordByteCountMax / (recordCount * recordByteCount)
     return min(max(min(byCount, bySize), 2), clientCount)
   }
 
-  func joinFinalPhase(_ client: inout KafkaClient, place: Int) {
-    let placeAtOnce = place % facts.finalClientsAtOnce
-    client.finalReading = FinalReading(
-      group: placeAtOnce * groupCount / facts.finalClientsAtOnce, groupsLeft: groupCount)
-  }
-
   /// The next poll, the next group of keys, or a pause.
-  mutating func nextFinal(
-    by client: inout KafkaClient, _ moment: EndedOperation, isAfterPause: Bool
-  ) -> FinalStep<KafkaGenerator.Step> {
-    guard var reading = client.finalReading else { return .done }
-    if reading.keysLeft == 0, !isAfterPause {
-      reading.group = (reading.group + 1) % groupCount
-      reading.groupsLeft -= 1
-      reading.keysLeft = nil
-      client.finalReading = reading
-      if reading.groupsLeft == 0 { return endReading(of: &client) }
+  mutating func nextFinal(by slot: Int, after event: FinalPhaseEvent, _ moment: EndedOperation)
+    -> FinalStep<Operation>
+  {
+    if event == .joined {
+      let group: Int = slot % Self.finalClientsAtOnce * groupCount / Self.finalClientsAtOnce
+      clients[slot].finalReading = FinalReading(group: group, groupsLeft: groupCount)
+    }
+    guard var reading: FinalReading = clients[slot].finalReading else { return .done }
+    if reading.keysLeft == 0, event != .pauseEnded {
+      reading = FinalReading(
+        group: (reading.group + 1) % groupCount, groupsLeft: reading.groupsLeft - 1)
+      clients[slot].finalReading = reading
+      if reading.groupsLeft == 0 { return endReading(of: slot) }
     }
     if reading.keysLeft == nil {
-      beginGroup(reading.group, by: &client, moment)
-    } else if client.highestPolled.isEmpty, !isAfterPause {
+      beginGroup(reading.group, by: slot, moment)
+    } else if clients[slot].highestPolled.isEmpty, event != .pauseEnded {
       return .pause
     }
-    return .operation(.poll)
+    return .operation(Operation(kind: .poll))
   }
 
   /// Ends a client's final reads; the last client to finish lists the committed offsets of its last keys.
-  private mutating func endReading(
-    of client: inout KafkaClient
-  ) -> FinalStep<KafkaGenerator.Step> {
-    client.finalReading = nil
+  private mutating func endReading(of slot: Int) -> FinalStep<Operation> {
+    clients[slot].finalReading = nil
     readingCount -= 1
     guard readingCount == 0, areFinalCommitsKnown else { return .done }
-    client.committed = client.positions.filter { $0.offset > 0 }
-    return .operation(.assign(keys: client.committed.map(\.key)))
+    let committed: [KeyPosition] = clients[slot].positions.filter { $0.offset > 0 }
+    clients[slot].committed = committed
+    return .operation(Operation(kind: .listCommittedOffsets, keys: committed.map(\.key)))
   }
 
   /// Assigns a group of keys, from the start; Maelstrom's client sends nothing for it.
-  private mutating func beginGroup(
-    _ group: Int, by client: inout KafkaClient, _ moment: EndedOperation
-  ) {
-    let start = group * groupKeyCount
-    let keys = finalKeys[start..<min(start + groupKeyCount, finalKeys.count)]
-    client.positions = keys.map { KeyPosition(key: $0, offset: 0) }
-    client.finalReading?.keysLeft = keys.count
+  private mutating func beginGroup(_ group: Int, by slot: Int, _ moment: EndedOperation) {
+    let keys: ArraySlice<Int> = finalKeys[(group * groupKeyCount)...].prefix(groupKeyCount)
+    clients[slot].positions = keys.map { KeyPosition(key: $0, offset: 0) }
+    clients[slot].finalReading?.keysLeft = keys.count
     history.appendAssign(moment, keys: history.keySet(keys.map { KeyNumber($0) }))
   }
 }

@@ -12,15 +12,13 @@ import Platform
 /// Values are numbers even if the payloads were strings or objects; the first send to a key has the value 1.
 /// A payload that was never sent is written verbatim.
 extension KafkaWorkload {
-  static func appendDetail(
-    of operation: KafkaOperation, in history: KafkaHistory, to emitter: inout JSONEmitter
-  ) {
+  func appendDetail(of operation: KafkaOperation, to emitter: inout JSONEmitter) {
     switch operation.kind {
     case .send:
       emitter.member("key", history.keyNames[Int(operation.key)])
       emitter.member("value", operation.value)
       if operation.outcome == .ok { emitter.member("offset", operation.offset) }
-    case .poll: appendRecords(operation.polled, in: history, to: &emitter)
+    case .poll: appendRecords(operation.polled, to: &emitter)
     case .assign:
       emitter.name("keys")
       emitter.beginArray()
@@ -32,9 +30,7 @@ extension KafkaWorkload {
     }
   }
 
-  private static func appendRecords(
-    _ polled: PolledRecords, in history: KafkaHistory, to emitter: inout JSONEmitter
-  ) {
+  private func appendRecords(_ polled: PolledRecords, to emitter: inout JSONEmitter) {
     emitter.name("msgs")
     emitter.beginObject()
     var key: KeyNumber?
@@ -46,25 +42,19 @@ extension KafkaWorkload {
         emitter.name(history.keyNames[Int(run.key)])
         emitter.beginArray()
       }
-      for place in 0..<run.count {
-        let record = history.record(place, of: run)
+      for step in 0..<run.count {
+        let record = history.record(step, of: run)
         emitter.beginArray()
         emitter.integer(record.offset)
-        append(value: record.value, in: history, to: &emitter)
+        if let payload: [UInt8] = history.inventedPayload(record.value) {
+          emitter.raw(payload.bytes)
+        } else {
+          emitter.integer(record.value)
+        }
         emitter.endArray()
       }
     }
     if key != nil { emitter.endArray() }
     emitter.endObject()
-  }
-
-  private static func append(
-    value: ValueNumber, in history: KafkaHistory, to emitter: inout JSONEmitter
-  ) {
-    if let payload = history.inventedPayload(value) {
-      emitter.raw(payload.bytes)
-    } else {
-      emitter.integer(value)
-    }
   }
 }

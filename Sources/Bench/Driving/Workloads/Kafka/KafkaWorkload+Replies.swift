@@ -8,75 +8,73 @@ import Platform
 // an assign replaces its keys.
 
 extension KafkaWorkload {
-  mutating func take(
-    _ reply: KafkaReply, to request: KafkaRequest, of client: inout KafkaClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
-  ) -> KafkaRequest? {
-    switch request {
-    case .send: client.offset = reply.offset
+  mutating func receive(
+    _ reply: KafkaReply, in line: RawSpan, to operation: inout Operation,
+    _ context: inout ReplyContext
+  ) {
+    switch operation.kind {
+    case .send: operation.offset = reply.offset
     case .poll:
-      client.polledAt = time
-      takeRecords(reply, of: &client, in: line, faults: &faults)
-      // Maelstrom's client commits after each nonempty poll.
-      return client.highestPolled.isEmpty ? nil : .commitOffsets
+      // Release the client's positions, so that they are advanced in place.
+      operation.offsets = nil
+      operation.polledAt = context.time
+      operation.polled = receiveRecords(reply, in: line, &context)
+      guard operation.commits, !clients[context.slot].highestPolled.isEmpty else { return }
+      operation.kind = .commitOffsets
+      operation.offsets = clients[context.slot].highestPolled
+      context.continues = true
     case .commitOffsets: break
     case .listCommittedOffsets:
-      if !client.committed.isEmpty { checkCommits(of: &client, in: line, faults: &faults) }
-      assign(&client)
+      if !clients[context.slot].committed.isEmpty {
+        context.violations = checkCommits(of: context.slot, line.extracting(reply.offsets))
+      }
+      assign(operation.keys, to: context.slot)
     }
-    return nil
   }
 
   // MARK: Polls
 
   /// Adds the records of a poll to the history, and advances the client's offsets past them.
-  private mutating func takeRecords(
-    _ reply: KafkaReply, of client: inout KafkaClient, in line: InputBuffer.Line,
-    faults: inout [ProtocolViolationKind]
-  ) {
-    var cursor = 0
+  private mutating func receiveRecords(
+    _ reply: KafkaReply, in line: RawSpan, _ context: inout ReplyContext
+  ) -> PolledRecords {
+    var cursor: Int = 0
     history.beginPolled()
-    for index in reply.polledKeys.indices {
-      let polled = reply.polledKeys[index]
-      guard let key = polled.key, key < history.keyNames.count else {
-        faults.append(.foreignKey)
+    for polled in reply.polledKeys {
+      guard let key: Int = key(of: polled, in: line) else {
+        context.violations.append(.foreignKey)
         continue
       }
-      if polled.recordCount == 0 {
+      if polled.records.isEmpty {
         history.appendPolledNothing(key: KeyNumber(truncatingIfNeeded: key))
         continue
       }
-      let highest = takeRecords(of: polled, in: reply, KeyNumber(truncatingIfNeeded: key), line)
+      polledRecords.removeAll(keepingCapacity: true)
+      var highest: Int64 = -1
+      for index in polled.records {
+        let record: KafkaReply.Record = reply.records[index]
+        highest = max(highest, record.offset)
+        polledRecords.append(ShownRecord(offset: record.offset, value: value(of: record, line)))
+      }
+      history.appendPolled(key: KeyNumber(truncatingIfNeeded: key), polledRecords)
+      if isImporting { continue }
       // `txn-offsets` starts from 0, so no lower offset is committed.
-      client.highestPolled.append(KeyPosition(key: key, offset: max(highest, 0)))
-      client.move(
-        key: key, to: max(highest, -1) &+ 1, target: target(ofKey: key), cursor: &cursor)
+      clients[context.slot].highestPolled.append(KeyPosition(key: key, offset: max(highest, 0)))
+      let target: Int64 = target(ofKey: key)
+      clients[context.slot].move(key: key, to: highest &+ 1, target: target, cursor: &cursor)
     }
-    client.polled = history.endPolled()
+    return history.endPolled()
   }
 
-  /// Puts the records of one key into the history.
-  ///
-  /// - Returns: the highest of their offsets.
-  private mutating func takeRecords(
-    of polled: KafkaReply.PolledKey, in reply: KafkaReply, _ key: KeyNumber,
-    _ line: InputBuffer.Line
-  ) -> Int64 {
-    polledRecords.removeAll(keepingCapacity: true)
-    var highest = Int64.min
-    for place in polled.firstRecord..<polled.firstRecord + polled.recordCount {
-      let record = reply.records[place]
-      highest = max(highest, record.offset)
-      polledRecords.append(ShownRecord(offset: record.offset, value: value(of: record, line)))
-    }
-    history.appendPolled(key: key, polledRecords)
-    return highest
+  /// The number of a polled key; `nil` if the bench has not created it.
+  private mutating func key(of polled: KafkaReply.PolledKey, in line: RawSpan) -> Int? {
+    if isImporting { return Int(history.key(named: JSONScanner(line).text(of: polled.name))) }
+    return polled.key ?? .max < history.keyNames.count ? polled.key : nil
   }
 
-  private mutating func value(of record: KafkaReply.Record, _ line: InputBuffer.Line) -> ValueNumber
-  {
+  private mutating func value(of record: KafkaReply.Record, _ line: RawSpan) -> ValueNumber {
     if let integer = record.integer, let value = payloads.value(of: integer) { return value }
-    let payload = line.bytes.extracting(record.payload)
+    let payload = line.extracting(record.payload)
     return payloads.value(of: payload) ?? history.inventedValue(payload.copy)
   }
 
@@ -90,14 +88,11 @@ extension KafkaWorkload {
   ///
   /// Maelstrom's client is meant to start at the committed offset, but looks for it outside `offsets` in the
   /// reply and never finds it.
-  private func assign(_ client: inout KafkaClient) {
+  private mutating func assign(_ keys: [Int], to slot: Int) {
     // If polls miss records, an assign names every key with such a record: thousands in a long run.
     var offsets: [Int: Int64] = [:]
-    for position in client.positions.reversed() { offsets[position.key] = position.offset }
-    client.positions.removeAll(keepingCapacity: true)
-    for key in client.keysToAssign {
-      client.positions.append(KeyPosition(key: key, offset: offsets[key] ?? 0))
-    }
+    for position in clients[slot].positions.reversed() { offsets[position.key] = position.offset }
+    clients[slot].positions = keys.map { KeyPosition(key: $0, offset: offsets[$0] ?? 0) }
   }
 }
 

@@ -1,6 +1,5 @@
 import Explaining
 import Checking
-import Cluster
 import FastJSON
 import NodeServices
 import Platform
@@ -14,13 +13,13 @@ import Platform
 struct PolledValueReader: ~Copyable {
   private let shape: PayloadShape
   private let byteCount: Int
-  private var rendering = ByteBuffer(capacity: 4096)
+  private var rendering = ByteBuffer(capacity: 256)
   private var spellings: [[UInt8]: ValueNumber] = [:]
   private static let spellingCountMax = 4096
 
-  init(_ workload: KafkaOptions) {
-    shape = workload.payload
-    byteCount = workload.payloadByteCount
+  init(_ options: KafkaOptions) {
+    shape = options.payload
+    byteCount = options.payloadByteCount
   }
 
   /// The value number of a payload, whether or not it was sent; `nil` if the generator cannot produce it.
@@ -36,9 +35,9 @@ struct PolledValueReader: ~Copyable {
 
   /// The value number of an integer payload; `nil` if the generator cannot produce it.
   func value(of integer: Int64) -> ValueNumber? {
-    let isOurs =
+    let isGenerated =
       shape == .integer || shape == .mixed && shape.resolved(for: Int(integer)) == .integer
-    return isOurs && integer > 0 && integer < 1_000_000_000
+    return isGenerated && integer > 0 && integer < 1_000_000_000
       ? ValueNumber(truncatingIfNeeded: integer) : nil
   }
 
@@ -59,14 +58,7 @@ struct PolledValueReader: ~Copyable {
   }
 
   private func number(in digits: RawSpan) -> ValueNumber? {
-    guard 1...9 ~= digits.byteCount, digits.byte(at: 0) != UInt8(ascii: "0") else { return nil }
-    var number: ValueNumber = 0
-    for position in 0..<digits.byteCount {
-      let digit = digits.byte(at: position)
-      guard digit >= UInt8(ascii: "0"), digit <= UInt8(ascii: "9") else { return nil }
-      number = number &* 10 &+ ValueNumber(digit &- UInt8(ascii: "0"))
-    }
-    return number
+    canonicalNumber(digits).flatMap { 1..<1_000_000_000 ~= $0 ? ValueNumber($0) : nil }
   }
 
   private mutating func equalsRendering(
@@ -88,26 +80,21 @@ struct PolledValueReader: ~Copyable {
 
   /// The number in front of a string, or the one called `n` in an object.
   private func numberByMeaning(of payload: RawSpan) -> ValueNumber? {
-    var scanner = JSONScanner(payload)
-    do {
-      switch try scanner.peek() {
-      case .string:
-        let string = try scanner.string()
-        let digits = scanner.text(of: string).utf8.prefix { 0x30...0x39 ~= $0 }
-        return number(in: Array(digits).bytes)
-      case .object:
-        var value: ValueNumber?
-        try scanner.beginObject()
-        while let name = try scanner.nextName() {
-          let isNumber = scanner.matches(name, "n")
-          let slice = try scanner.value()
-          if isNumber { value = number(in: payload.extracting(slice)) }
-        }
-        return value
-      default: return nil
-      }
-    } catch {
-      return nil
+    guard let document: JSONDocument = try? JSONDocument(payload) else { return nil }
+    if let text: String = try? document.root.string() {
+      return number(in: Array(text.utf8.prefix { 0x30...0x39 ~= $0 }).bytes)
     }
+    let members: [(name: String, slice: JSONSlice)] =
+      (try? document.root.map { ($0, $1.slice) }) ?? []
+    guard let last: JSONSlice = members.last(where: { $0.name == "n" })?.slice else { return nil }
+    return number(in: payload.extracting(last))
+  }
+}
+
+extension KafkaOptions {
+  /// The value number of a payload; `nil` if these options do not generate it.
+  package func value(of payload: [UInt8]) -> ValueNumber? {
+    var reader: PolledValueReader = PolledValueReader(self)
+    return reader.value(of: payload.bytes)
   }
 }

@@ -9,14 +9,14 @@ struct LiveKeys: Sendable {
   /// Their names, most popular first.
   private(set) var names: [Int]
   /// The number of keys created so far.
-  private var bornCount: Int
+  private var createdCount: Int
   /// The number of writes to each active key.
   private var writeCounts: [Int]
   private let writesPerKeyMax: Int
 
   init(_ options: KeyOptions) {
     names = Array(0..<options.count)
-    bornCount = options.count
+    createdCount = options.count
     writeCounts = Array(repeating: 0, count: options.count)
     writesPerKeyMax = options.writesPerKeyMax
   }
@@ -24,27 +24,27 @@ struct LiveKeys: Sendable {
   /// Draws the index of a key, each with half the probability of the one before.
   ///
   /// The index is the number of trailing zeros of a random word, redrawn if it is out of range.
-  func drawPlace(_ random: inout SplitMix64) -> Int {
+  func drawIndex(_ random: inout SplitMix64) -> Int {
     while true {
-      let place = random.next().trailingZeroBitCount
-      if place < names.count { return place }
+      let index = random.next().trailingZeroBitCount
+      if index < names.count { return index }
     }
   }
 
   /// Replaces the key at an index with a fresh one if it has reached its maximum number of writes.
   ///
   /// - Returns: whether the key was replaced.
-  mutating func replaceIfFull(at place: Int) -> Bool {
-    guard writeCounts[place] == writesPerKeyMax else { return false }
-    names[place] = bornCount
-    bornCount += 1
-    writeCounts[place] = 0
+  mutating func replaceIfFull(at index: Int) -> Bool {
+    guard writeCounts[index] == writesPerKeyMax else { return false }
+    names[index] = createdCount
+    createdCount += 1
+    writeCounts[index] = 0
     return true
   }
 
   /// Returns the next value of the key at an index.
-  mutating func nextValue(at place: Int) -> Int {
-    writeCounts[place] += 1
-    return writeCounts[place]
+  mutating func nextValue(at index: Int) -> Int {
+    writeCounts[index] += 1
+    return writeCounts[index]
   }
 }

@@ -1,7 +1,7 @@
 /// Assigns keys to clients, like `independent/concurrent-generator` and `jepsen.tests.linearizable-register`.
 ///
 /// In a cluster of n nodes, clients form groups of 2n: one reader and one writer for each node. A group works
-/// on one key until 20 processes have used it, then takes the next unused key. A client whose operation was
+/// on one key until 20 processes have used it, then moves to the next unused key. A client whose operation was
 /// indeterminate continues as a new process.
 package struct LinKVGroups: Sendable {
   private static let processCountMax = 20
@@ -22,11 +22,11 @@ package struct LinKVGroups: Sendable {
   package static func clientCount(nodeCount: Int) -> Int { 2 * nodeCount }
 
   /// Whether the client in a slot is a reader; otherwise it is a writer.
-  func isReader(place: Int) -> Bool { place % (2 * nodeCount) < nodeCount }
+  func isReader(_ slot: Int) -> Bool { slot % (2 * nodeCount) < nodeCount }
 
   /// The current key of the client in a slot.
-  mutating func key(ofPlace place: Int) -> UInt32 {
-    let group = place / (2 * nodeCount)
+  mutating func key(of slot: Int) -> UInt32 {
+    let group = slot / (2 * nodeCount)
     while groups.count <= group {
       groups.append(Group(key: keyCount, processCount: 2 * nodeCount))
       keyCount += 1
@@ -35,8 +35,10 @@ package struct LinKVGroups: Sendable {
   }
 
   /// Records that the client in a slot continues as a new process.
-  mutating func replaceProcess(atPlace place: Int) {
-    let group = place / (2 * nodeCount)
+  mutating func replaceProcess(in slot: Int) {
+    let group = slot / (2 * nodeCount)
+    // The operations of a replay have no groups.
+    guard group < groups.count else { return }
     groups[group].processCount += 1
     // With more than ten nodes a group exceeds the limit from the start, and in Maelstrom it does nothing.
     guard groups[group].processCount > max(Self.processCountMax, 2 * nodeCount) else { return }

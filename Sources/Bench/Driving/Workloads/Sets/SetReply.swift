@@ -1,5 +1,4 @@
 import FastJSON
-import Foundation
 
 // A read lists all values, so nearly all bytes of a run are lists of small numbers. The fast path matches the
 // form `[0,1,2]`. For any other form, or with spaces, the line is parsed again from its start on the slow
@@ -7,63 +6,50 @@ import Foundation
 
 /// The body of a reply to a read: a list of values.
 struct SetReply: ReplyBody {
-  /// The name of the member that holds the list.
-  let listMember: StaticString
-  let addReply: ReplyKind
-
-  var format: ReplyFormat {
-    ReplyFormat([.readOK, addReply, .topologyOK], [(.value, "\(listMember)")], hasLists: true)
-  }
-
   /// The values in list order; a non-integer is stored as -1, which is never added.
   private(set) var list: [Int64] = []
 
-  mutating func read(
-    _ name: JSONString, _ scanner: inout JSONScanner, _ reader: ReplyReader
-  ) throws(JSONError) -> (field: ReplyFields, isRight: Bool)? {
-    guard scanner.matches(name, listMember) else { return nil }
+  mutating func read(_ role: MemberRole, _ scanner: inout JSONScanner, isFastPath: Bool)
+    throws(JSONError) -> Bool
+  {
     list.removeAll(keepingCapacity: true)
     switch try scanner.peek() {
-    case .array where reader.guesses: try guessList(&scanner)
+    case .array where isFastPath: try matchList(&scanner)
     case .array:
       try scanner.beginArray()
-      while try scanner.nextElement() { list.append(try reader.readInteger(&scanner) ?? -1) }
+      while try scanner.nextElement() { list.append(try scanner.integerOrNil() ?? -1) }
     // Maelstrom accepts null as an empty list.
     case .null: try scanner.null()
     default:
       try scanner.skipValue()
-      return (.value, false)
+      return false
     }
-    return (.value, true)
+    return true
   }
 
   /// The fast path, which matches exactly `[]` or `[0,1,2]`.
   ///
   /// - Throws: `JSONError` on a miss, even if the list is valid.
-  private mutating func guessList(_ scanner: inout JSONScanner) throws(JSONError) {
-    var guess = JSONGuess(scanner.bytes, from: scanner.position)
-    if !guess.advance(over: "[]") {
-      guard guess.advance(over: "[") else { throw JSONError(.expectedArray, at: guess.position) }
+  private mutating func matchList(_ scanner: inout JSONScanner) throws(JSONError) {
+    var matcher = JSONMatcher(scanner.bytes, from: scanner.position)
+    if !matcher.advance(over: "[]") {
+      guard matcher.advance(over: "[") else {
+        throw JSONError(.expectedArray, at: matcher.position)
+      }
       repeat {
-        guard let number = guess.plainInteger() else {
-          throw JSONError(.expectedValue, at: guess.position)
+        guard let number = matcher.plainInteger() else {
+          throw JSONError(.expectedValue, at: matcher.position)
         }
         list.append(number)
-      } while guess.advance(over: ",")
-      guard guess.advance(over: "]") else {
-        throw JSONError(.expectedCommaOrBracket, at: guess.position)
+      } while matcher.advance(over: ",")
+      guard matcher.advance(over: "]") else {
+        throw JSONError(.expectedCommaOrBracket, at: matcher.position)
       }
     }
-    try scanner.skipValue(endingAt: guess.position)
+    try scanner.skipValue(endingAt: matcher.position)
   }
 
-  func difference(from body: [String: Any], in text: [UInt8], right: ReplyFields) -> String? {
-    guard right.contains(.value) else { return nil }
-    let name = "\(listMember)"
-    let theirs = body[name] as? [Any] ?? []
-    let isSame =
-      theirs.count == list.count
-      && zip(theirs, list).allSatisfy { $1 < 0 || $0 as? Int64 == $1 }
-    return isSame ? nil : name
+  func differs(_ role: MemberRole, from other: Any?, in line: [UInt8]) -> Bool {
+    !list.elementsEqual(other as? [Any] ?? []) { $0 < 0 || $0 == $1 as? Int64 }
   }
 }

@@ -1,6 +1,5 @@
-import Explaining
 import Checking
-import Cluster
+import Explaining
 import FastJSON
 import Platform
 
@@ -12,50 +11,66 @@ import Platform
 
 /// The grow-only set workloads: `maelstrom.workload.broadcast` and `maelstrom.workload.g-set`.
 struct SetWorkload: ~Copyable, Workload {
-  typealias Request = SetOperationKind
+  struct Operation: WorkloadOperation {
+    let kind: SetOperationKind
+    /// The element of an add; `nil` in a generated one until it begins.
+    var element: SetElement?
 
-  let words: SetWords
+    init(_ kind: SetOperationKind) { self.kind = kind }
+
+    init(_ kind: SetOperationKind, _ body: JSONDocument, _ words: SetWords) throws {
+      self.kind = kind
+      if kind == .add { element = try body[words.elementMember].number() }
+    }
+
+    func write(_ words: SetWords, to buffer: inout ByteBuffer) {
+      guard let element else { return }
+      buffer.append("\"")
+      buffer.append(words.elementMember)
+      buffer.append("\":")
+      buffer.append(decimal: Int(element))
+    }
+
+    var simplerForms: [Operation] { [] }
+    func withOneKey(_ valueCount: inout Int) -> Operation? { self }
+  }
+
+  /// The limit on the total number of elements in all final reads; above it, fewer clients read.
+  private static let listedCountMax: Int = 100_000_000
+  /// The limit on consecutive elements that a damaged history of Maelstrom may lack.
+  private static let gapCountMax: SetElement = 1000
+
+  static func facts(of name: WorkloadName) -> WorkloadFacts {
+    let words: SetWords = name == .broadcast ? .broadcast : .growOnlySet
+    return WorkloadFacts(
+      workload: name,
+      rpcs: [
+        RPC(
+          words.add, RPC.Member(words.elementMember, .value),
+          reply: name == .broadcast ? "broadcast_ok" : "add_ok"),
+        RPC("read", reply: "read_ok", RPC.Member(words.listMember, .values)),
+      ],
+      validSummary: "Every value that was acknowledged was found by every last read.",
+      optionGroups: [.sets], uniqueness: .global, finalSubject: FinalSubject(noun: "value"),
+      finalClientsAtOnce: 25, readsOnceInTheEnd: true)
+  }
+
+  let format: SetWords
   private let isBroadcast: Bool
   private let topology: Topology
   private let nodeCount: Int
   private let readChance: Chance
   private var random: SplitMix64
-  private(set) var history: SetHistory
+  var history: SetHistory
 
-  init(isBroadcast: Bool, _ options: SetOptions, nodeCount: Int, seed: UInt64) {
-    self.isBroadcast = isBroadcast
-    words = isBroadcast ? .broadcast : .growOnlySet
-    history = SetHistory(words)
-    topology = options.topology
-    self.nodeCount = nodeCount
-    readChance = Chance(options.readRatio)
+  init(_ options: Options, seed: UInt64) {
+    isBroadcast = options.workload == .broadcast
+    format = isBroadcast ? .broadcast : .growOnlySet
+    history = SetHistory(format)
+    topology = options.sets.topology
+    nodeCount = options.nodeCount
+    readChance = Chance(options.sets.readRatio)
     random = SplitMix64(seed: seed)
-  }
-
-  var facts: WorkloadFacts {
-    WorkloadFacts(
-      workload: isBroadcast ? .broadcast : .gSet,
-      validSummary: "Every value that was acknowledged was found by every last read.",
-      finalSubject: FinalSubject(noun: "value"), finalClientsAtOnce: 25,
-      readsOnceInTheEnd: true)
-  }
-
-  func makeBody() -> SetReply {
-    SetReply(listMember: words.listMember, addReply: describe(.add).reply)
-  }
-
-  @inline(__always)
-  func describe(_ request: Request) -> ClientRequest {
-    switch request {
-    case .add: ClientRequest(words.add, of: request, reply: isBroadcast ? .broadcastOK : .addOK)
-    case .read: ClientRequest("read", of: request, reply: .readOK)
-    }
-  }
-
-  /// Maelstrom's broadcast client treats a read as free of side effects; its g-set client ignores even error
-  /// codes.
-  func outcome(of request: Request, isDefinite: Bool) -> Outcome {
-    isBroadcast && (isDefinite || request == .read) ? .fail : .info
   }
 
   func setup(of nodes: NodeNames) -> SetupRequest? {
@@ -64,77 +79,80 @@ struct SetWorkload: ~Copyable, Workload {
       type: "topology", members: "\"topology\":\(topology.text(for: nodes))", reply: .topologyOK)
   }
 
-  // MARK: The load
+  mutating func generate() -> Operation { Operation(random.chance(readChance) ? .read : .add) }
 
-  mutating func next() -> Request { random.chance(readChance) ? .read : .add }
-
-  mutating func begin(_ step: Request, by client: inout SetClient, at time: Int64) -> Request {
-    // Values count up from 0, in the order in which they are sent.
-    if case .add = step { client.element = history.makeElement() }
-    return step
+  /// Creates the element of an add; generated elements count up from 0 in the order in which they are sent.
+  mutating func begin(_ operation: inout Operation, by slot: Int, at time: Int64) {
+    guard operation.kind == .add else { return }
+    let element: SetElement = operation.element ?? history.createdCount
+    // The history creates elements in sequence, including those that a replay skips.
+    while history.createdCount <= element { _ = history.makeElement() }
+    operation.element = element
   }
 
-  func write(_ request: Request, of client: inout SetClient, to buffer: inout ByteBuffer) {
-    guard case .add = request else { return }
-    buffer.append("\"")
-    buffer.append(words.elementMember)
-    buffer.append("\":")
-    buffer.append(decimal: Int(client.element))
+  mutating func receive(
+    _ reply: SetReply, in line: RawSpan, to operation: inout Operation, _: inout ReplyContext
+  ) {
+    if operation.kind == .read { history.take(reply.list) }
   }
 
-  mutating func take(
-    _ body: SetReply, to request: Request, of client: inout SetClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
-  ) -> Request? {
-    if case .read = request { history.take(body.list) }
-    return nil
+  /// Maelstrom's broadcast client treats a read as free of side effects; its g-set client ignores even error
+  /// codes.
+  func outcome(of kind: SetOperationKind, isDefinite: Bool) -> Outcome {
+    isBroadcast && (isDefinite || kind == .read) ? .fail : .info
   }
 
-  mutating func end(_ request: Request, of client: inout SetClient, _ ended: EndedOperation) {
-    switch request {
-    case .add: history.appendAdd(ended, element: client.element)
-    case .read: history.appendRead(ended)
+  static func append(_ operation: Operation, _ ended: EndedOperation, to history: inout SetHistory)
+  {
+    guard let element: SetElement = operation.element else { return history.appendRead(ended) }
+    history.appendAdd(ended, element: element)
+  }
+
+  /// In Maelstrom's history, the value of an add is its element.
+  mutating func operation(
+    invokedBy: StoredOperation, _ kind: SetOperationKind, _ value: JSONDocument
+  ) throws -> Operation {
+    var operation: Operation = Operation(kind)
+    if kind == .add { operation.element = try value.root.number() }
+    guard operation.element ?? 0 < history.createdCount + Self.gapCountMax else {
+      throw UnreadableOperation()
     }
+    begin(&operation, by: 0, at: 0)
+    return operation
   }
 
   // MARK: The final phase: every client reads once
 
-  /// The limit on the total number of elements in all final reads; above it, fewer clients read.
-  private static let listedCountMax = 100_000_000
-
   var finalSubjectCount: Int { history.addCount }
 
   /// Returns how many clients read: as many as the limit allows, but at least the first client of each node.
-  mutating func beginFinalPhase(clientCount: Int) -> Int {
+  func beginFinalPhase(clientCount: Int) -> Int {
     min(max(Self.listedCountMax / max(Int(history.createdCount), 1), nodeCount), clientCount)
   }
 
-  mutating func nextFinal(
-    by client: inout SetClient, _ moment: EndedOperation, isAfterPause: Bool
-  ) -> FinalStep<Request> {
-    guard !client.hasReadFinally else { return .done }
-    client.hasReadFinally = true
-    return .operation(.read)
+  func nextFinal(by slot: Int, after event: FinalPhaseEvent, _: EndedOperation)
+    -> FinalStep<Operation>
+  {
+    event == .joined ? .operation(Operation(.read)) : .done
   }
+
+  // MARK: The operation log
 
   /// Appends an operation's details to the operation log.
   ///
   /// An add has `"value":7`. A read has its node and the difference from that node's previous read, as
   /// inclusive ranges: `"node":"n0","new":[[0,6],[8,9]]`, and `"gone"` if values have disappeared.
-  static func appendDetail(
-    of operation: Operation<SetDetail>, in history: SetHistory,
-    to emitter: inout JSONEmitter
-  ) {
+  func appendDetail(of operation: Checking.Operation<SetDetail>, to emitter: inout JSONEmitter) {
     if operation.kind == .add { return emitter.member("value", Int(operation.element())) }
     guard operation.outcome == .ok else { return }
     emitter.member("node", "n\(operation.node)")
     let changes = history.changes(of: operation)
-    append(changes.filter { !$0.hasVanished }, named: "new", to: &emitter)
+    appendRanges(changes.filter { !$0.hasVanished }, named: "new", to: &emitter)
     let gone = changes.filter(\.hasVanished)
-    if !gone.isEmpty { append(gone, named: "gone", to: &emitter) }
+    if !gone.isEmpty { appendRanges(gone, named: "gone", to: &emitter) }
   }
 
-  private static func append(
+  private func appendRanges(
     _ changes: [SetChange], named name: StaticString, to emitter: inout JSONEmitter
   ) {
     emitter.name(name)
@@ -147,15 +165,4 @@ struct SetWorkload: ~Copyable, Workload {
     }
     emitter.endArray()
   }
-}
-
-/// The state of a client of a set workload.
-struct SetClient: WorkloadClientState {
-  /// The element of its add.
-  var element: SetElement = 0
-  /// Whether it has begun its final read, which is not retried.
-  var hasReadFinally = false
-
-  init() {}
-  init(succeeding predecessor: SetClient) { hasReadFinally = predecessor.hasReadFinally }
 }

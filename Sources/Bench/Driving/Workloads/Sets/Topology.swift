@@ -1,3 +1,5 @@
+import FastJSON
+
 /// The neighbours of each node, as Maelstrom's `--topology` arranges them.
 ///
 /// The topology is only a suggestion: a node may send to any other node.
@@ -25,11 +27,16 @@ package enum Topology: String, CaseIterable, Sendable {
 
   /// The object in a `topology` request.
   func text(for nodes: NodeNames) -> String {
-    let members = neighbours(nodeCount: nodes.count).enumerated().map { node, neighbours in
-      let names = neighbours.map { "\"\(nodes.name(of: $0))\"" }.joined(separator: ",")
-      return "\"\(nodes.name(of: node))\":[\(names)]"
+    var emitter: JSONEmitter = JSONEmitter()
+    emitter.beginObject()
+    for (node, neighbours) in neighbours(nodeCount: nodes.count).enumerated() {
+      emitter.name(nodes.name(of: node))
+      emitter.beginArray()
+      for neighbour in neighbours { emitter.string(nodes.name(of: neighbour)) }
+      emitter.endArray()
     }
-    return "{\(members.joined(separator: ","))}"
+    emitter.endObject()
+    return emitter.text
   }
 
   private static func grid(_ nodeCount: Int) -> [[Int]] {

@@ -1,20 +1,13 @@
 import Platform
 
-/// A micro-operation of a generated transaction: a read or a write.
-struct PlannedStep: Equatable, Sendable {
-  let key: Int32
-  /// What is written; 0 for a read.
-  let value: Int32
-
-  var isWrite: Bool { value != 0 }
-}
-
 /// Generates transactions like `elle.txn/wr-txns`, with uniformly distributed lengths and half of the steps
 /// writes.
 ///
 /// If a write selects a key that has reached its maximum of writes, a fresh key replaces it and the step is
 /// redrawn.
 struct TransactionGenerator: Sendable {
+  typealias Step = TransactionWorkload.Step
+
   private var random: SplitMix64
   private(set) var keys: LiveKeys
   private let lengthMax: UInt64
@@ -25,19 +18,16 @@ struct TransactionGenerator: Sendable {
     self.lengthMax = UInt64(lengthMax)
   }
 
-  mutating func next() -> [PlannedStep] {
+  mutating func next() -> [Step] {
     let length = 1 + Int(random.next().multipliedFullWidth(by: lengthMax).high)
-    var steps: [PlannedStep] = []
+    var steps: [Step] = []
     steps.reserveCapacity(length)
     while steps.count < length {
       let isWrite = random.next() >> 63 == 1
-      let place = keys.drawPlace(&random)
-      if isWrite, keys.replaceIfFull(at: place) { continue }
-      let value = isWrite ? keys.nextValue(at: place) : 0
-      steps.append(
-        PlannedStep(
-          key: Int32(truncatingIfNeeded: keys.names[place]),
-          value: Int32(truncatingIfNeeded: value)))
+      let index: Int = keys.drawIndex(&random)
+      if isWrite, keys.replaceIfFull(at: index) { continue }
+      let value: UInt32? = isWrite ? UInt32(keys.nextValue(at: index)) : nil
+      steps.append(Step(key: Int64(keys.names[index]), value: value))
     }
     return steps
   }

@@ -1,41 +1,51 @@
 import FastJSON
-import Foundation
+import Platform
 
-/// The body of a `txn_ok`: the steps of the transaction, with the values that were read.
+/// The steps of a transaction, with the values that were read.
+///
+/// This is the only parser of steps. It also reads those of requests, in replays and in Maelstrom's
+/// histories.
 struct TransactionReply: ReplyBody {
-  struct Step: Equatable {
+  struct Key {
+    /// The key, if it is an integer or a string that holds one.
+    let number: Int64?
+    let slice: JSONSlice
+    var isInteger: Bool = true
+  }
+
+  struct Step {
     let isWrite: Bool
-    /// The key; `nil` if it is not an integer.
-    let key: Int64?
+    let key: Key
     /// What was written or read, as a range of `values`: one value, or those of a list.
     var values: Range<Int>
     /// Whether a list was read, and not null.
-    var isList = false
+    var isList: Bool = false
   }
 
-  var format: ReplyFormat { ReplyFormat([.txnOK], [(.txn, "txn")]) }
-
   /// Whether keys hold lists rather than single values.
-  let hasLists: Bool
+  var hasLists: Bool = false
   var steps: [Step] = []
   var values: [WireNumber] = []
 
-  /// The name of a write on the wire.
-  var writeName: StaticString { hasLists ? "append" : "w" }
-
-  func difference(from body: [String: Any], in text: [UInt8], right: ReplyFields) -> String? {
-    guard right.contains(.txn) else { return nil }
-    let theirs = body["txn"] as? [[Any]] ?? []
-    guard theirs.count == steps.count else { return "the length of txn" }
-    for (step, other) in zip(steps, theirs) {
-      let name = step.isWrite ? "\(writeName)" : "r"
-      let list = step.isList ? other[2] as? [Any] ?? [] : [other[2]]
+  func differs(_ role: MemberRole, from other: Any?, in line: [UInt8]) -> Bool {
+    !steps.elementsEqual(other as? [[Any]] ?? []) { step, other in
+      let list: [Any] = step.isList ? other[2] as? [Any] ?? [] : [other[2]]
       // Foundation also converts 1.0 and true to integers.
-      guard other[0] as? String == name, step.key == nil || other[1] as? Int64 == step.key,
-        list.count == step.values.count,
-        zip(values[step.values], list).allSatisfy({ $0.isEqual(to: $1, in: text) })
-      else { return "a step of txn" }
+      return other[0] as? String == (step.isWrite ? hasLists ? "append" : "w" : "r")
+        && (!step.key.isInteger || other[1] as? Int64 == step.key.number)
+        && values[step.values].elementsEqual(list) { $0.isEqual(to: $1, in: line) }
     }
-    return nil
+  }
+}
+
+extension MemberRole {
+  /// Whether a value is a nonempty list of steps in which exactly the values of reads are null.
+  package func isRequestedTransaction(_ text: RawSpan) -> Bool {
+    var transaction: TransactionReply = TransactionReply()
+    return transaction.read(self, of: text) && !transaction.steps.isEmpty
+      && transaction.steps.allSatisfy { step in
+        !step.isList && WireNumber(of: step.key.slice, in: text) != .null
+          && step.isWrite == (transaction.values[step.values.lowerBound] != .null)
+      }
   }
 }

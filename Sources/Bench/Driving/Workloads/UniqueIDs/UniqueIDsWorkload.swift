@@ -1,70 +1,57 @@
-import Explaining
 import Checking
-import Cluster
+import Explaining
 import FastJSON
+import Platform
 
 /// Maelstrom's unique-ids workload: `doc/workloads.md` § Unique-ids and `maelstrom.workload.unique-ids`.
 struct UniqueIDsWorkload: ~Copyable, Workload {
-  typealias Request = UniqueIDsOperationKind
+  /// A request for an ID, which has no arguments.
+  struct Operation: WorkloadOperation {
+    let kind: UniqueIDsOperationKind = .generate
+    /// The location in the history of the ID that it received.
+    var id: UniqueIDsDetail = .none
 
-  private(set) var history = UniqueIDsHistory()
+    init() {}
+    init(_ kind: UniqueIDsOperationKind, _ body: JSONDocument, _: Void) {}
+    func write(_: Void, to buffer: inout ByteBuffer) {}
+    var simplerForms: [Operation] { [] }
+    func withOneKey(_ valueCount: inout Int) -> Operation? { self }
+  }
 
-  var facts: WorkloadFacts {
+  static func facts(of name: WorkloadName) -> WorkloadFacts {
     WorkloadFacts(
-      workload: .uniqueIDs, validSummary: "No id was given twice.", keepsClients: true)
+      workload: name, rpcs: [RPC("generate", reply: "generate_ok", RPC.Member("id", .value))],
+      validSummary: "No id was given twice.", keepsClients: true)
   }
 
-  func makeBody() -> UniqueIDsReply { UniqueIDsReply() }
+  var history: UniqueIDsHistory = UniqueIDsHistory()
 
-  func describe(_ request: Request) -> ClientRequest {
-    ClientRequest("generate", of: request, reply: .generateOK)
+  init(_ options: Options, seed: UInt64) {}
+
+  func generate() -> Operation { Operation() }
+
+  mutating func receive(
+    _ reply: ValueReply, in line: RawSpan, to operation: inout Operation, _: inout ReplyContext
+  ) {
+    operation.id = history.keep(line.extracting(reply.value))
   }
 
-  /// Returns the only kind of request, which has no random part.
-  mutating func next() -> Request { .generate }
-
-  mutating func begin(
-    _ step: Request, by client: inout UniqueIDsClient, at time: Int64
-  ) -> Request {
-    client.id = .none
-    return step
-  }
-
-  /// A `generate` has no members of its own.
-  func write(_ request: Request, of client: inout UniqueIDsClient, to buffer: inout ByteBuffer) {}
-
-  mutating func take(
-    _ body: UniqueIDsReply, to request: Request, of client: inout UniqueIDsClient,
-    in line: InputBuffer.Line, at time: Int64, faults: inout [ProtocolViolationKind]
-  ) -> Request? {
-    client.id = history.keep(line.bytes.extracting(body.value))
-    return nil
-  }
-
-  mutating func end(_ request: Request, of client: inout UniqueIDsClient, _ ended: EndedOperation) {
-    history.append(ended, id: client.id)
+  static func append(
+    _ operation: Operation, _ ended: EndedOperation, to history: inout UniqueIDsHistory
+  ) {
+    history.append(ended, id: operation.id)
   }
 
   /// Appends `"id":…` to the operation log if an ID was returned.
-  static func appendDetail(
-    of operation: UniqueIDsOperation, in history: UniqueIDsHistory, to emitter: inout JSONEmitter
-  ) {
+  func appendDetail(of operation: UniqueIDsOperation, to emitter: inout JSONEmitter) {
     guard operation.outcome == .ok else { return }
     emitter.name("id")
     emitter.raw(history.id(of: operation).bytes)
   }
-}
 
-/// The state of a unique-ids client: the location in the history of the ID that it received.
-struct UniqueIDsClient: WorkloadClientState {
-  var id = UniqueIDsDetail.none
-}
-
-/// The body of a unique-ids reply: an ID, which may be any JSON value.
-typealias UniqueIDsReply = ValueReply<UniqueIDsValueForm>
-
-enum UniqueIDsValueForm: ReplyValueForm {
-  static let name: StaticString = "id"
-  static let isInteger = false
-  static let kinds = [ReplyKind.generateOK]
+  func operation(invokedBy: StoredOperation, _: UniqueIDsOperationKind, _: JSONDocument)
+    -> Operation
+  {
+    Operation()
+  }
 }

@@ -7,10 +7,10 @@ import Testing
 /// The echo workload without a load: what it asks, what it makes of replies, and what the log says.
 @Suite struct EchoWorkloadTests {
   @Test func numbersAreDrawnFrom0To127AndRepeatableByTheSeed() {
-    var workload = EchoWorkload(seed: 3)
-    var same = EchoWorkload(seed: 3)
-    let drawn = (0..<4000).map { _ in workload.next() }
-    let again = (0..<4000).map { _ in same.next() }
+    let session = WorkloadSession<EchoWorkload>(.echo, seed: 3)
+    let same = WorkloadSession<EchoWorkload>(.echo, seed: 3)
+    let drawn = (0..<4000).map { _ in session.workload.generate().number }
+    let again = (0..<4000).map { _ in same.workload.generate().number }
     #expect(drawn == again)
     #expect(Set(drawn) == Set(0...127))
   }
@@ -21,10 +21,10 @@ import Testing
     ("5", false), ("null", false), (#"["Please echo 5"]"#, false), (#"{"a":1}"#, false),
   ])
   func aValueIsTheEchoIfItIsTheSameString(value: String, isEcho: Bool) {
-    var workload = EchoWorkload(seed: 1)
-    let echo = workload.perform(5, reply: #""type":"echo_ok","echo":\#(value)"#)
+    let session = WorkloadSession<EchoWorkload>(.echo, seed: 1)
+    let echo = session.perform(.init(number: 5), reply: #""type":"echo_ok","echo":\#(value)"#)
     #expect(echo.request == #"echo "echo":"Please echo 5""#)
-    let received = workload.history.received(by: workload.history.operations[0])
+    let received = session.workload.history.received(by: session.workload.history.operations[0])
     #expect(received == (isEcho ? .same : .other(Array(value.utf8))))
     let logged = isEcho ? #""Please echo 5""# : value
     #expect(echo.logged == #"{"value":"Please echo 5","echo":\#(logged)}"#)
@@ -36,7 +36,7 @@ import Testing
     #""type":"echo_ok","echo":1,"took":3"#,
   ])
   func aBodyIsHeldToTheSchema(body: String) {
-    var workload = EchoWorkload(seed: 1)
-    #expect(workload.perform(7, reply: body).logged == #"{"value":"Please echo 7"}"#)
+    let session = WorkloadSession<EchoWorkload>(.echo, seed: 1)
+    #expect(session.perform(.init(number: 7), reply: body).logged == #"{"value":"Please echo 7"}"#)
   }
 }

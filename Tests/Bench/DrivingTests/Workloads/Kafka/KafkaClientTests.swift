@@ -52,7 +52,7 @@ import Testing
   @Test func aSuccessorHasTheFinalReadingAndNothingElse() {
     var client = reader([(1, 2)])
     client.finalReading = FinalReading(group: 3, groupsLeft: 2, keysLeft: 1)
-    let successor = KafkaClient(succeeding: client)
+    let successor = client.successor
     #expect(successor.positions.isEmpty)
     #expect(successor.finalReading?.group == 3 && successor.finalReading?.groupsLeft == 2)
     #expect(successor.finalReading?.keysLeft == nil)

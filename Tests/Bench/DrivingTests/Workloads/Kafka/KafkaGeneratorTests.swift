@@ -9,11 +9,15 @@ import Testing
   private func steps(
     seed: UInt64, _ keys: KeyOptions = KeyOptions(),
     _ change: (inout KafkaOptions) -> Void = { _ in }
-  ) -> (steps: [KafkaGenerator.Step?], generator: KafkaGenerator) {
+  ) -> (steps: [KafkaWorkload.Operation?], generator: KafkaGenerator) {
     var workload = KafkaOptions()
     change(&workload)
     var generator = KafkaGenerator(workload, keys, seed: seed)
     return ((0..<Self.count).map { _ in generator.drawCrash() ? nil : generator.next() }, generator)
+  }
+
+  private func sends(_ steps: [KafkaWorkload.Operation?]) -> [(key: Int, value: Int)] {
+    steps.compactMap(\.self).filter { $0.kind == .send }.map { ($0.key, $0.value) }
   }
 
   @Test func aSeedRepeatsItsStepsAndAnotherDoesNot() {
@@ -24,7 +28,7 @@ import Testing
   @Test func eachKeyGetsTheValuesFromOneToSixteenInOrder() {
     let run = steps(seed: 3)
     var latest: [Int: Int] = [:]
-    for case .send(let key, let value) in run.steps {
+    for (key, value) in sends(run.steps) {
       #expect(value == latest[key, default: 0] + 1)
       latest[key] = value
     }
@@ -37,8 +41,7 @@ import Testing
 
   @Test func freshKeysAreNumberedInTheOrderInWhichTheyComeToLife() {
     var next = 10
-    for case .send(let key, let value) in steps(seed: 4).steps
-    where value == 1 && key >= 10 {
+    for (key, value) in sends(steps(seed: 4).steps) where value == 1 && key >= 10 {
       #expect(key == next)
       next += 1
     }
@@ -50,7 +53,7 @@ import Testing
     // Keys that never fill keep their rank, so that a key's sends are its rank's.
     let run = steps(seed: 5, KeyOptions(count: keyCount, writesPerKeyMax: .max))
     var counts = [Int](repeating: 0, count: keyCount)
-    for case .send(let key, _) in run.steps { counts[key] += 1 }
+    for (key, _) in sends(run.steps) { counts[key] += 1 }
     let total = Double(counts.reduce(0, +))
     for rank in 0..<keyCount {
       let weight: Int = 1 << (keyCount - 1 - rank)
@@ -68,8 +71,8 @@ import Testing
       $0.crashRatio = 0.01
     }
     let crashes = run.steps.count { $0 == nil }
-    let assigns = run.steps.count { if case .assign = $0 { true } else { false } }
-    let polls = run.steps.count { $0 == .poll }
+    let assigns = run.steps.count { $0?.kind == .listCommittedOffsets }
+    let polls = run.steps.count { $0?.kind == .poll }
     let whole = Double(Self.count)
     #expect(abs(Double(crashes) / whole - 0.01) < 0.002)
     #expect(abs(Double(assigns) / whole - 0.99 * 0.125) < 0.008)
@@ -80,7 +83,8 @@ import Testing
     var generator = KafkaGenerator(KafkaOptions(), seed: 8)
     var count = 0
     for _ in 0..<20_000 {
-      guard case .assign(let keys) = generator.next() else { continue }
+      let keys = generator.next().keys
+      if keys.isEmpty { continue }
       count += 1
       #expect(keys.count == 1)
       #expect(generator.liveKeys.names.contains(keys[0]))
@@ -94,7 +98,8 @@ import Testing
     var withAll = 0
     var assigns = 0
     while assigns < 3000 {
-      guard case .assign(let keys) = generator.next() else { continue }
+      let keys = generator.next().keys
+      if keys.isEmpty { continue }
       assigns += 1
       #expect(Set(keys).count == keys.count)
       if Set(0..<5).isSubset(of: keys) { withAll += 1 }

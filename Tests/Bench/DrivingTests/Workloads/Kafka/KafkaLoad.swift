@@ -13,16 +13,17 @@ extension Load {
     var options = Options()
     options.nodeCount = nodeCount
     options.clientCount = nodeCount
+    options.kafka.crashSeconds = 0
     change(&options)
     self.init(
-      options, AnyWorkload(KafkaWorkload(options.kafka, options.keys, seed: seed)), seed: seed,
+      options, options.makeWorkload(seed: seed), seed: seed,
       requestSpool: try Spool(), replySpool: try Spool())
     beginMainPhase(at: now)
   }
 
   /// What the workload knows, which must be kafka.
   var kafka: WorkloadSession<KafkaWorkload> {
-    guard let session = workload.session as? WorkloadSession<KafkaWorkload> else {
+    guard let session = workload as? WorkloadSession<KafkaWorkload> else {
       preconditionFailure("another workload than kafka")
     }
     return session

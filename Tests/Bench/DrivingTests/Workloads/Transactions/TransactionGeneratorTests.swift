@@ -5,7 +5,7 @@ import Testing
 @Suite struct TransactionGeneratorTests {
   private func transactions(
     _ count: Int, lengthMax: Int = 4, _ keys: KeyOptions = KeyOptions(), seed: UInt64 = 1
-  ) -> [[PlannedStep]] {
+  ) -> [[TransactionWorkload.Step]] {
     var generator = TransactionGenerator(lengthMax: lengthMax, keys, seed: seed)
     return (0..<count).map { _ in generator.next() }
   }
@@ -24,12 +24,12 @@ import Testing
   }
 
   @Test func halfTheStepsWriteAndEachKeyGetsTheValuesFromOneToSixteenInOrder() {
-    var latest: [Int32: Int32] = [:]
+    var latest: [Int64: UInt32] = [:]
     var stepCount = 0
     var writeCount = 0
     for step in transactions(20_000).joined() {
       stepCount += 1
-      guard step.isWrite else { continue }
+      guard step.value != nil else { continue }
       writeCount += 1
       #expect(step.value == latest[step.key, default: 0] + 1)
       latest[step.key] = step.value

@@ -4,22 +4,21 @@ import Testing
 
 /// The transaction workloads without a load: what they ask, and what they make of replies.
 @Suite struct TransactionWorkloadTests {
-  private static let steps = [
-    PlannedStep(key: 8, value: 0), PlannedStep(key: 9, value: 1), PlannedStep(key: 9, value: 0),
+  private static let steps: [TransactionWorkload.Step] = [
+    .init(key: 8, value: nil), .init(key: 9, value: 1), .init(key: 9, value: nil),
   ]
 
   private func perform(
-    hasLists: Bool = false, reply: String? = nil, guesses: Bool = true
-  ) -> OneOperation<TransactionClient> {
-    var workload = TransactionWorkload(
-      hasLists: hasLists, TransactionOptions(), KeyOptions(), seed: 1)
-    return workload.perform(Self.steps, reply: reply, guesses: guesses)
+    hasLists: Bool = false, reply: String? = nil, isFastPath: Bool = true
+  ) -> OneOperation<TransactionWorkload.Operation> {
+    WorkloadSession<TransactionWorkload>(hasLists ? .txnListAppend : .txnRWRegister)
+      .perform(.init(steps: Self.steps), reply: reply, isFastPath: isFastPath)
   }
 
   @Test(arguments: [(false, "w"), (true, "append")])
   func aRequestIsMaelstroms(hasLists: Bool, write: String) {
-    let operation = perform(hasLists: hasLists)
-    #expect(operation.request == #"txn "txn":[["r",8,null],["\#(write)",9,1],["r",9,null]]"#)
+    let result = perform(hasLists: hasLists)
+    #expect(result.request == #"txn "txn":[["r",8,null],["\#(write)",9,1],["r",9,null]]"#)
   }
 
   /// What is logged of a reply is what was taken from it.
@@ -35,13 +34,13 @@ import Testing
       (#"[["r",8,null],["w",9,1]]"#, nil, true), ("[]", nil, true), ("null", "[]", true),
     ] as [(String, String?, Bool)])
   func theStepsOfTheReplyCount(txn: String, logged: String?, isAltered: Bool) {
-    for guesses in [true, false] {
+    for isFastPath in [true, false] {
       for text in [txn, txn.replacing(",", with: ", ")] {
-        let operation = perform(
-          reply: #""type":"txn_ok","txn":\#(text)"#, guesses: guesses)
-        #expect(operation.isAnswered && operation.faults.isEmpty)
-        #expect(operation.logged == #"{"txn":\#(logged ?? txn)}"#)
-        #expect(operation.client.isAltered == isAltered)
+        let result = perform(
+          reply: #""type":"txn_ok","txn":\#(text)"#, isFastPath: isFastPath)
+        #expect(result.isAnswered && result.violations.isEmpty)
+        #expect(result.logged == #"{"txn":\#(logged ?? txn)}"#)
+        #expect(result.operation?.isAltered == isAltered)
       }
     }
   }
@@ -53,11 +52,12 @@ import Testing
       #"[["r",8,["x",null]],["append",9,1],["r",9,[[1]]]]"#,
     ])
   func aListIsTakenElementByElement(txn: String) {
-    for guesses in [true, false] {
-      let operation = perform(
-        hasLists: true, reply: #""type":"txn_ok","txn":\#(txn)"#, guesses: guesses)
-      #expect(operation.isAnswered && operation.faults.isEmpty && !operation.client.isAltered)
-      #expect(operation.logged == #"{"txn":\#(txn)}"#)
+    for isFastPath in [true, false] {
+      let result = perform(
+        hasLists: true, reply: #""type":"txn_ok","txn":\#(txn)"#, isFastPath: isFastPath)
+      #expect(
+        result.isAnswered && result.violations.isEmpty && result.operation?.isAltered == false)
+      #expect(result.logged == #"{"txn":\#(txn)}"#)
     }
   }
 
@@ -74,16 +74,17 @@ import Testing
     #""type":"txn","txn":[]"#,
   ])
   func aBodyIsHeldToTheSchema(reply: String) {
-    let operation = perform(reply: reply)
-    #expect(!operation.isAnswered)
+    let result = perform(reply: reply)
+    #expect(!result.isAnswered)
     // Its outcome is unknown, and what was asked for may have happened.
-    #expect(operation.logged == #"{"txn":[["r",8,null],["w",9,1],["r",9,null]]}"#)
+    #expect(result.logged == #"{"txn":[["r",8,null],["w",9,1],["r",9,null]]}"#)
   }
 
   @Test func aKeyThatIsNoIntegerLeavesTheVerdictOpen() {
-    let operation = perform(
+    let result = perform(
       reply: #""type":"txn_ok","txn":[["r","8",1],["r",8.5,1],["w",9,1]]"#)
-    #expect(operation.isAnswered && operation.faults == [.keyOfOtherType])
-    #expect(operation.faults[0].consequence == .leavesVerdictOpen && operation.client.isAltered)
+    #expect(result.isAnswered && result.violations == [.keyOfOtherType])
+    #expect(
+      result.violations[0].consequence == .leavesVerdictOpen && result.operation?.isAltered == true)
   }
 }

@@ -15,9 +15,9 @@ import Testing
     (#""type":"generate_ok","id":1,"node":3"#, "{}"),
   ])
   func requestsAndRepliesAreMaelstroms(reply: String, logged: String) {
-    var workload = UniqueIDsWorkload()
-    workload.perform(.generate, reply: #""type":"generate_ok","id":"earlier""#)
-    let operation = workload.perform(.generate, reply: reply)
+    let session = WorkloadSession<UniqueIDsWorkload>(.uniqueIDs)
+    session.perform(.init(), reply: #""type":"generate_ok","id":"earlier""#)
+    let operation = session.perform(.init(), reply: reply)
     #expect(operation.request == "generate " && operation.logged == logged)
   }
 }

@@ -18,8 +18,9 @@ import Testing
     options.clientCount = 8
     options.operationCount = 2000
     // This latency only lets clients wait a minute rather than a second.
-    let run = try WorkloadRun(
-      LinKVWorkload(nodeCount: 1, latency: 6000, seed: 1), fault: fault, options)
+    let run = try WorkloadRun(LinKVWorkload.self, fault: fault, options) {
+      $0.network.latency = 6000
+    }
     #expect(run.result.faults.kinds.isEmpty)
     let judgement = run.history.judge(requests: run.record.requests, replies: run.record.replies)
     #expect(judgement.verdict == (isInvalid ? .invalid : .valid))

@@ -12,12 +12,11 @@ import Testing
     hasLists: Bool, _ fault: String, nodeCount: Int, count: Int = 1000
   ) throws -> WorkloadRun<TransactionHistory> {
     var options = Options()
+    options.workload = hasLists ? .txnListAppend : .txnRWRegister
     options.nodeCount = nodeCount
     options.clientCount = 10
     options.operationCount = count
-    return try WorkloadRun(
-      TransactionWorkload(hasLists: hasLists, options.transactions, options.keys, seed: 1),
-      fault: fault, options)
+    return try WorkloadRun(TransactionWorkload.self, fault: fault, options)
   }
 
   private func judge(
