@@ -89,7 +89,8 @@ let bench: [Target] = [
     ],
     settings: unoptimized),
   module(
-    "Sources/Bench/Explaining", uses: ["Checking", "FastJSON", "NodeServices", "Platform"],
+    "Sources/Bench/Explaining",
+    uses: ["Checking", "Cluster", "FastJSON", "NodeServices", "Platform"],
     settings: unoptimized),
   module(
     "Sources/Bench/Driving",

@@ -4,16 +4,16 @@ import Platform
 /// A newly spawned child process and its pipes.
 struct ChildProcess {
   let processID: pid_t
-  let requests: PipeEnds
-  let replies: PipeEnds
-  let complaints: PipeEnds?
+  let input: PipeEnds
+  let output: PipeEnds
+  let errors: PipeEnds?
 
   init(
     _ program: String, _ arguments: [String], _ standardError: NodeStandardError
   ) throws(SystemError) {
-    requests = try PipeEnds()
-    replies = try PipeEnds()
-    complaints = if case .file = standardError { nil } else { try PipeEnds() }
+    input = try PipeEnds()
+    output = try PipeEnds()
+    errors = if case .file = standardError { nil } else { try PipeEnds() }
 
     // SAFETY: the file actions and attributes live until the function returns and are destroyed exactly once.
     // Each string is null-terminated and outlives its call, and posix_spawn copies its arguments before it
@@ -21,14 +21,14 @@ struct ChildProcess {
     var actions = unsafe System.newFileActions
     unsafe posix_spawn_file_actions_init(&actions)
     defer { unsafe posix_spawn_file_actions_destroy(&actions) }
-    unsafe posix_spawn_file_actions_adddup2(&actions, requests.readEnd, 0)
-    unsafe posix_spawn_file_actions_adddup2(&actions, replies.writeEnd, 1)
+    unsafe posix_spawn_file_actions_adddup2(&actions, input.readEnd, 0)
+    unsafe posix_spawn_file_actions_adddup2(&actions, output.writeEnd, 1)
     if case .file(let path) = standardError {
       // Append, because several nodes, or several incarnations of one node, may share the file.
       let flags = O_WRONLY | O_CREAT | O_APPEND
       unsafe posix_spawn_file_actions_addopen(&actions, 2, path, flags, 0o644)
-    } else if let complaints {
-      unsafe posix_spawn_file_actions_adddup2(&actions, complaints.writeEnd, 2)
+    } else if let errors {
+      unsafe posix_spawn_file_actions_adddup2(&actions, errors.writeEnd, 2)
     }
 
     var attributes = unsafe System.newSpawnAttributes
@@ -64,11 +64,11 @@ struct ChildProcess {
     if failure == ENOEXEC, Script.isText(at: program) {
       failure = spawn("/bin/sh", [program] + arguments)
     }
-    for end in [requests.readEnd, replies.writeEnd, complaints?.writeEnd] {
+    for end in [input.readEnd, output.writeEnd, errors?.writeEnd] {
       if let end { close(end) }
     }
     guard failure == 0 else {
-      for end in [requests.writeEnd, replies.readEnd, complaints?.readEnd] {
+      for end in [input.writeEnd, output.readEnd, errors?.readEnd] {
         if let end { close(end) }
       }
       throw SystemError(call: "posix_spawn \(program)", number: failure)

@@ -63,7 +63,7 @@ package struct NodeProcess: ~Copyable {
   /// The highest peak memory observed while the node was running.
   private var peakMemoryByteCount = 0
   /// The bench's own peak memory when the child executed the node's program; see `wait`.
-  private let peakOfParent: Int
+  private let parentPeakByteCount: Int
   /// The processes that the node is known to have started.
   private var members: Set<ProcessStatus.Identity> = []
 
@@ -84,12 +84,12 @@ package struct NodeProcess: ~Copyable {
       try ChildProcess(program, arguments, standardError)
     }
     // Read this after the spawn, because the child shared the bench's memory until it called exec.
-    peakOfParent = System.peakMemoryByteCount
+    parentPeakByteCount = System.peakMemoryByteCount
     processID = child.processID
     Watchdog.nodeStarted(group: processID)
-    input = child.requests.writeEnd
-    output = child.replies.readEnd
-    errors = child.complaints?.readEnd
+    input = child.input.writeEnd
+    output = child.output.readEnd
+    errors = child.errors?.readEnd
     for descriptor in [input, output, errors] {
       guard let descriptor else { continue }
       _ = fcntl(descriptor, F_SETFL, fcntl(descriptor, F_GETFL) | O_NONBLOCK)
@@ -131,7 +131,7 @@ package struct NodeProcess: ~Copyable {
   @discardableResult
   package mutating func end(in table: @autoclosure () -> ProcessTable = ProcessTable()) -> Ending {
     if let ending { return ending }
-    notePeakMemory()
+    samplePeakMemory()
     let family: [ProcessStatus] = processes(in: table())
     var others: Usage = Usage()
     for process in family where process.id != processID {
@@ -176,7 +176,7 @@ package struct NodeProcess: ~Copyable {
   }
 
   /// Samples the peak memory of the running node.
-  package mutating func notePeakMemory() {
+  package mutating func samplePeakMemory() {
     let peak = ProcessStatus.peakMemoryByteCount(of: processID) ?? 0
     peakMemoryByteCount = max(peakMemoryByteCount, peak)
   }
@@ -218,7 +218,7 @@ package struct NodeProcess: ~Copyable {
     let reported = System.byteCount(ofPeak: usage.ru_maxrss)
     let own = Usage(
       userSeconds: usage.ru_utime.seconds, systemSeconds: usage.ru_stime.seconds,
-      peakMemoryByteCount: max(peakMemoryByteCount, reported > peakOfParent ? reported : 0))
+      peakMemoryByteCount: max(peakMemoryByteCount, reported > parentPeakByteCount ? reported : 0))
     // The macros WIFEXITED, WEXITSTATUS and WTERMSIG are not imported: the low seven bits are the
     // signal, the next eight the status.
     let signal = status & 0x7F

@@ -34,8 +34,8 @@ package enum Watchdog {
       let link: String = "/proc/self/exe"
       let program: String = Paths.allow(link, X_OK) ? link : System.programPath ?? link
       let child: ChildProcess = try ChildProcess(program, [argument], .file("/dev/null"))
-      close(child.replies.readEnd)
-      running = (child.processID, child.requests.writeEnd)
+      close(child.output.readEnd)
+      running = (child.processID, child.input.writeEnd)
     }
   }
 

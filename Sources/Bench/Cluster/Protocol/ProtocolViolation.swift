@@ -7,9 +7,7 @@ package struct ProtocolViolation: Equatable, Sendable {
   package let node: String
   /// Nanoseconds since the run began.
   package let time: UInt64
-  /// The offending byte, key or value.
-  ///
-  /// Empty if the kind needs no further detail.
+  /// The offending byte, key or value; empty if the kind needs no further detail.
   package let detail: String
   /// The offending line, made printable by `PrintableText` and truncated to a readable length.
   package let line: String
@@ -17,7 +15,7 @@ package struct ProtocolViolation: Equatable, Sendable {
 
 /// The protocol violations of a run: a count of all, and the first few of each kind in full.
 package struct ProtocolViolations: Equatable, Sendable {
-  package static let keptCountMax = 5
+  private static let exampleCountMax = 5
   /// The length at which a stored line is truncated, in bytes.
   private static let lineByteCountMax = 2000
 
@@ -39,15 +37,15 @@ package struct ProtocolViolations: Equatable, Sendable {
   ) -> ProtocolViolation? {
     counts[kind, default: 0] += 1
     if counts[kind] == 1 { kinds.append(kind) }
-    guard counts[kind, default: 0] <= Self.keptCountMax else { return nil }
+    guard counts[kind, default: 0] <= Self.exampleCountMax else { return nil }
     var text = ""
     if let line { text = PrintableText.of(line, byteCountMax: Self.lineByteCountMax) }
-    let fault = ProtocolViolation(
+    let violation = ProtocolViolation(
       kind: kind, node: node, time: time,
       detail: PrintableText.of(detail, byteCountMax: Self.lineByteCountMax),
       line: text)
-    kept.append(fault)
-    return fault
+    kept.append(violation)
+    return violation
   }
 
   package func count(of kind: ProtocolViolationKind) -> Int { counts[kind, default: 0] }

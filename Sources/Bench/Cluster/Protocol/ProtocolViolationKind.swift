@@ -8,7 +8,7 @@ package final class ProtocolViolationKind: Sendable {
     /// The thread that reads the node's stdout exits, so all later output is ignored.
     case mutesNode
     /// The operation's outcome is indeterminate, and its client is replaced.
-    case leavesOperationOpen
+    case makesOutcomeUnknown
     /// The checker gives up, and the verdict is unknown.
     case leavesVerdictOpen
     /// Maelstrom ignores the violation.
@@ -29,7 +29,7 @@ package final class ProtocolViolationKind: Sendable {
 
   /// Whether Maelstrom can report a valid run despite this violation, which no correct node commits.
   package var isToleratedViolation: Bool {
-    !isAdvisory && (consequence == .isIgnored || consequence == .leavesOperationOpen)
+    !isAdvisory && (consequence == .isIgnored || consequence == .makesOutcomeUnknown)
   }
 
   /// Creates a kind of violation.
@@ -47,11 +47,9 @@ package final class ProtocolViolationKind: Sendable {
   }
 }
 
-extension ProtocolViolationKind: CustomStringConvertible {
+extension ProtocolViolationKind: Hashable, CustomStringConvertible {
   package var description: String { name }
-}
 
-extension ProtocolViolationKind: Hashable {
   package static func == (left: ProtocolViolationKind, right: ProtocolViolationKind) -> Bool {
     left === right
   }
@@ -62,111 +60,97 @@ extension ProtocolViolationKind: Hashable {
 extension ProtocolViolationKind.Consequence {
   fileprivate var verdictOfMaelstrom: String {
     switch self {
-    case .mutesNode:
-      "Maelstrom stops reading such a node's stdout: it is mute for the rest of the test."
-    case .leavesOperationOpen:
-      "Maelstrom takes the operation for one that may have happened, and replaces the client."
-    case .leavesVerdictOpen: "Maelstrom's checker gives up: its verdict is unknown."
-    case .isIgnored: "Maelstrom passes over it."
-    case .failsTest: "Maelstrom's test fails, whatever was answered before."
+    case .mutesNode: "Maelstrom stops reading the node's stdout for the rest of the test."
+    case .makesOutcomeUnknown: "Maelstrom records an unknown outcome, and replaces the client."
+    case .leavesVerdictOpen: "Maelstrom's checker fails, and its verdict is unknown."
+    case .isIgnored: "Maelstrom ignores this."
+    case .failsTest: "Maelstrom's test fails, even if all replies were correct."
     }
   }
 }
 
 extension ProtocolViolationKind {
   package static let notJSON = ProtocolViolationKind(
-    "not-json", .mutesNode,
-    "Each line on stdout is a message in JSON; what is meant for people belongs on stderr.")
+    "not-json", .mutesNode, "A line on stdout is not JSON; log output belongs on stderr.")
   package static let blankLine = ProtocolViolationKind(
     "blank-line", .mutesNode,
-    "A line on stdout is blank: a newline too many, or threads that write at the same time.")
+    "A line on stdout is blank; look for an extra newline, or for threads that write concurrently.")
   package static let notAMessage = ProtocolViolationKind(
     "not-a-message", .mutesNode,
-    "A message has the keys src, dest and body, an integer id if it likes, and no others.")
+    "A message must have the keys src, dest and body, may have an integer id, and no other keys.")
   package static let unknownSource = ProtocolViolationKind(
-    "unknown-source", .mutesNode, "A message comes from a node that does not exist.")
+    "unknown-source", .mutesNode, "The src of a message does not exist.")
   package static let foreignSource = ProtocolViolationKind(
-    "foreign-source", .isIgnored, "A message has another name in src than its sender's.")
+    "foreign-source", .isIgnored, "The src of a message is not the node that sent it.")
   package static let unknownDestination = ProtocolViolationKind(
-    "unknown-destination", .mutesNode, "A message goes to a node that never existed.")
+    "unknown-destination", .mutesNode, "The dest of a message does not exist.")
   package static let clientGone = ProtocolViolationKind(
     "client-gone", .mutesNode,
-    "A reply goes to a client that is gone: it gave up after 5 s, or crashed after its answer.")
+    "A reply is addressed to a client that no longer exists, because it timed out or crashed.")
   package static let secondInitOK: ProtocolViolationKind = ProtocolViolationKind(
     "second-init-ok", .mutesNode,
-    "The node's init was answered twice. A library such as Maelstrom's for Go answers init itself, so an "
+    "The node answered init twice. A library such as Maelstrom's for Go answers init itself, so an "
       + "init handler must not reply.",
     verdictOfMaelstrom:
-      "Maelstrom closes the client that sent init after the first answer. If the second one "
+      "Maelstrom closes the client that sent init after the first reply. If the second one "
       + "arrives later than that, Maelstrom stops reading the node's stdout.")
   package static let earlyMessage: ProtocolViolationKind = ProtocolViolationKind(
     "early-message", .isIgnored,
-    "The node wrote to a peer right after init, when the peer may not have been started yet. Wait "
-      + "for the first message that is not init, or for a second.",
+    "The node sent a message to a peer right after init, when the peer may not have started yet. "
+      + "Wait for the first message other than init, or for a second.",
     verdictOfMaelstrom:
-      "Maelstrom starts nodes in parallel. In a run in which the peer is not there yet, it stops "
+      "Maelstrom starts nodes in parallel. If the peer has not started yet, Maelstrom stops "
       + "reading the sender's stdout.")
   package static let trailingBytes = ProtocolViolationKind(
-    "trailing-bytes", .isIgnored, "Something follows the message on its line.")
+    "trailing-bytes", .isIgnored, "A line has extra bytes after its message.")
   package static let notUTF8 = ProtocolViolationKind(
-    "not-utf8", .isIgnored, "A line on stdout has bytes that are not UTF-8.",
-    verdictOfMaelstrom: "Maelstrom reads U+FFFD in their place and goes on.")
+    "not-utf8", .isIgnored, "A line on stdout is not valid UTF-8.",
+    verdictOfMaelstrom: "Maelstrom replaces the invalid bytes with U+FFFD.")
   package static let controlCharacter = ProtocolViolationKind(
-    "control-character", .isIgnored,
-    "A string on stdout has a control character, such as a tab, that is not escaped.",
-    verdictOfMaelstrom: "Maelstrom takes it; other readers of JSON do not (RFC 8259 § 7).")
+    "control-character", .isIgnored, "A string has an unescaped control character, such as a tab.",
+    verdictOfMaelstrom: "Maelstrom accepts it, but strict JSON parsers do not (RFC 8259 § 7).")
   package static let malformedReply = ProtocolViolationKind(
-    "malformed-reply", .leavesOperationOpen,
-    "The body of a reply is not of the form that its request calls for.")
+    "malformed-reply", .makesOutcomeUnknown, "A reply does not match the schema for its request.")
   package static let unexpectedReply = ProtocolViolationKind(
-    "unexpected-reply", .isIgnored,
-    "A reply answers no request that its client has under way.")
+    "unexpected-reply", .isIgnored, "A reply does not match an outstanding request of its client.")
   package static let lateReply: ProtocolViolationKind = ProtocolViolationKind(
     "late-reply", .isIgnored, "A reply arrived after its request had timed out.", isAdvisory: true)
   package static let flood: ProtocolViolationKind = ProtocolViolationKind(
     "flood", .isIgnored,
-    "The node sends a flood of messages and answers few requests or none, as a retry loop without "
-      + "a pause does.",
-    verdictOfMaelstrom: "Maelstrom keeps every message, and may run out of memory.",
+    "The node floods the network and answers few requests; look for a retry loop without a delay.",
+    verdictOfMaelstrom: "Maelstrom stores every message, and may run out of memory.",
     isAdvisory: true)
   package static let notPaused: ProtocolViolationKind = ProtocolViolationKind(
     "not-paused", .isIgnored,
     "The node kept writing while it was paused, so its work is done by a process that the bench "
-      + "cannot reach, such as one in a container. Pauses, kills and figures of memory and "
+      + "cannot reach, such as one in a container. Pauses, kills and measurements of memory and "
       + "processor time miss that process.",
     verdictOfMaelstrom: "Maelstrom's verdict does not depend on it.", isAdvisory: true)
   package static let endlessLine = ProtocolViolationKind(
     "endless-line", .mutesNode,
-    "A line on stdout has no end: the bench reads no more than "
-      + "\(InputBuffer.lineByteCountMax >> 20) MiB of one.",
-    verdictOfMaelstrom: "Maelstrom reads on until its memory is full.")
+    "A line on stdout exceeds the bench's limit of \(InputBuffer.lineByteCountMax >> 20) MiB.",
+    verdictOfMaelstrom: "Maelstrom reads until it runs out of memory.")
   package static let noNewline = ProtocolViolationKind(
-    "no-newline", .isIgnored,
-    "What the node wrote on stdout last has no newline behind it, and is no line.",
-    verdictOfMaelstrom: "Maelstrom reads lines: it waits for the newline, too.")
+    "no-newline", .isIgnored, "The node's latest output does not end with a newline.",
+    verdictOfMaelstrom: "Maelstrom also waits for the newline.")
   package static let restless = ProtocolViolationKind(
-    "talks-when-idle", .isIgnored,
-    "The nodes go on talking to each other long after anything new has come.",
-    verdictOfMaelstrom: "Maelstrom counts what they say then, too, in msgs-per-op.",
-    isAdvisory: true)
+    "talks-when-idle", .isIgnored, "The nodes still exchange messages long after the last update.",
+    verdictOfMaelstrom: "Maelstrom counts these messages in msgs-per-op.", isAdvisory: true)
   package static let silent = ProtocolViolationKind(
     "silent", .isIgnored,
-    "The node has answered none of its clients for 5 s: it does not read on, or does not flush its "
+    "The node has answered no client for 5 s: it has stopped reading, or does not flush its "
       + "stdout after each line.",
-    verdictOfMaelstrom: "Maelstrom's clients wait 5 s for each reply: each operation times out.",
-    isAdvisory: true)
+    verdictOfMaelstrom: "In Maelstrom, each operation times out after 5 s.", isAdvisory: true)
   package static let outputClosed = ProtocolViolationKind(
-    "stdout-closed", .mutesNode, "The node closed its stdout and went on.")
+    "stdout-closed", .mutesNode, "The node closed its stdout but did not exit.")
   package static let inputClosed = ProtocolViolationKind(
-    "stdin-closed", .mutesNode,
-    "The node closed its stdin and went on: no request reaches it any more.",
-    verdictOfMaelstrom:
-      "Maelstrom can send it nothing any more, and each operation times out.")
+    "stdin-closed", .mutesNode, "The node closed its stdin but did not exit.",
+    verdictOfMaelstrom: "Maelstrom cannot deliver requests to it, so each operation times out.")
   package static let exited = ProtocolViolationKind(
-    "exited", .failsTest, "The node ended before the test did.")
+    "exited", .failsTest, "The node exited before the end of the test.")
   package static let notInitialized = ProtocolViolationKind(
     "not-initialized", .failsTest,
-    "The node was started again, and did not answer init with init_ok within 10 s.")
+    "The restarted node did not answer init with init_ok within 10 s.")
 
   /// The kinds that are common to all workloads.
   package static let all = [

@@ -37,7 +37,7 @@ package struct InputBuffer: ~Copyable {
     unsafe free(base)
   }
 
-  package enum Filling: Equatable {
+  package enum ReadResult: Equatable {
     case bytes
     /// No data is available yet.
     case nothing
@@ -45,7 +45,7 @@ package struct InputBuffer: ~Copyable {
   }
 
   /// Reads once from a non-blocking descriptor.
-  package mutating func fill(from descriptor: Int32) throws(SystemError) -> Filling {
+  package mutating func fill(from descriptor: Int32) throws(SystemError) -> ReadResult {
     makeRoom()
     while true {
       // SAFETY: 0 ≤ end ≤ capacity, so the read stays within the allocation.
@@ -86,7 +86,7 @@ package struct InputBuffer: ~Copyable {
   /// Returns the bytes between two positions in the buffer.
   @_lifetime(borrow self)
   private func bytes(_ start: Int, _ end: Int) -> RawSpan {
-    precondition(start >= 0 && start <= end && end <= self.end, "outside of what was read")
+    precondition(start >= 0 && start <= end && end <= self.end, "the range exceeds the bytes read")
     // SAFETY: by the precondition the range ends at or before `self.end`, which is at most `capacity`, so it
     // has been read. The span borrows the buffer, so the storage is neither moved nor modified.
     let span = unsafe RawSpan(_unsafeStart: base + start, byteCount: end - start)

@@ -29,7 +29,7 @@ package struct Sleeper: ~Copyable {
   private let timer: Int32
   private var descriptors: [pollfd] = []
   /// Whether `descriptors` belongs to a sleep that has ended.
-  private var isOver = false
+  private var hasSlept = false
 
   package init() {
     timer = TimerDescriptor.make()
@@ -41,7 +41,7 @@ package struct Sleeper: ~Copyable {
 
   /// Registers a descriptor that ends the next sleep when it becomes readable or writable.
   package mutating func listen(to descriptor: Int32, for events: Int32) {
-    forgetLastSleep()
+    clearPreviousSleep()
     descriptors.append(pollfd(fd: descriptor, events: Int16(events), revents: 0))
   }
 
@@ -49,9 +49,9 @@ package struct Sleeper: ~Copyable {
   ///
   /// Descriptors must be registered with `listen` again before each sleep.
   package mutating func sleep(_ nanoseconds: UInt64, _ precision: Precision) {
-    forgetLastSleep()
-    isOver = true
-    // Only the ready ones are kept, so that `isReady` stays cheap with a thousand nodes.
+    clearPreviousSleep()
+    hasSlept = true
+    // Only the ready ones remain, so that `isReady` stays cheap with a thousand nodes.
     defer { descriptors.removeAll { $0.revents == 0 } }
     if case .early(let margin) = precision, timer >= 0 {
       guard nanoseconds > margin else { return }
@@ -70,9 +70,9 @@ package struct Sleeper: ~Copyable {
     descriptors.contains { $0.fd == descriptor }
   }
 
-  private mutating func forgetLastSleep() {
-    if isOver { descriptors.removeAll(keepingCapacity: true) }
-    isOver = false
+  private mutating func clearPreviousSleep() {
+    if hasSlept { descriptors.removeAll(keepingCapacity: true) }
+    hasSlept = false
   }
 
   private mutating func wait(milliseconds: Int32) {

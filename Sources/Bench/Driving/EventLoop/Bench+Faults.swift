@@ -9,11 +9,6 @@ import Platform
 // phase, the run ends there, as Maelstrom's test does.
 
 extension Bench {
-  /// How long SIGSTOP may take to stop a node.
-  private static let pauseDelayNanoseconds: UInt64 = 50_000_000
-  /// The number of reads after that delay at which a node is reported; a write in progress may finish late.
-  private static let pausedReadCountMax: Int = 3
-
   /// Starts the fault schedule when the load starts.
   mutating func beginFaults() {
     // Use a separate random sequence, because the network also draws from the seed.
@@ -27,7 +22,7 @@ extension Bench {
   }
 
   /// Ends all kills and pauses, and waits until the restarted nodes have answered `init`.
-  mutating func endFaultsOfNodes() {
+  mutating func endProcessFaults() {
     setTime()
     endFaults(FaultKind.ofNodes)
     while (0..<nodes.count).contains(where: { nodes[$0].initDeadline != nil }), !isOver { turn() }
@@ -50,12 +45,13 @@ extension Bench {
     }
   }
 
+  /// Applies a fault event, and records when its fault began or ended.
   mutating func apply(_ event: FaultEvent) {
     if event.ending != nil {
       injectedFaults.append(InjectedFault(event, start: load.now.nanoseconds))
     } else {
-      let place = injectedFaults.lastIndex { $0.event.kind == event.kind && $0.end == nil }
-      if let place { injectedFaults[place].end = load.now.nanoseconds }
+      let index = injectedFaults.lastIndex { $0.event.kind == event.kind && $0.end == nil }
+      if let index { injectedFaults[index].end = load.now.nanoseconds }
     }
     switch event {
     case .partition(let grudge):
@@ -63,40 +59,26 @@ extension Bench {
     case .heal: load.router.network.heal(.partition, at: load.now)
     case .oneWay(let cut): load.router.network.cut(cut.links, for: .oneWay, at: load.now)
     case .healOneWay: load.router.network.heal(.oneWay, at: load.now)
-    case .cutServices(let struck): load.router.network.cutServices(from: struck, at: load.now)
+    case .cutServices(let targets): load.router.network.cutServices(from: targets, at: load.now)
     case .healServices: load.router.network.heal(.services, at: load.now)
-    case .pause(let struck):
+    case .pause(let targets):
       let table: ProcessTable = trackProcesses()
-      for node in struck {
+      for node in targets {
         nodes[node].process.pause(in: table)
-        nodes[node].pausedAt = patience.now
+        nodes[node].pausedAt = timeoutClock.now
       }
-    case .resume(let struck):
+    case .resume(let targets):
       let table: ProcessTable = trackProcesses()
-      for node in struck {
+      for node in targets {
         nodes[node].process.resume(in: table)
         nodes[node].pausedAt = nil
       }
-    case .kill(let struck):
+    case .kill(let targets):
       let table: ProcessTable = trackProcesses()
-      for node in struck { kill(node, in: table) }
-    case .restart(let struck): for node in struck { restart(node) }
+      for node in targets { kill(node, in: table) }
+    case .restart(let targets): for node in targets { restart(node) }
     }
   }
-
-  // MARK: Pauses
-
-  /// Reports, once, a node that keeps writing although it is paused; called after each read.
-  mutating func checkPause(of node: Int) {
-    // What it wrote before the signal took effect has been read once its pipe is found empty afterwards.
-    guard let pausedAt: Instant = nodes[node].pausedAt,
-      nodes[node].drain.time.since(pausedAt) > Self.pauseDelayNanoseconds
-    else { return }
-    nodes[node].readCountWhilePaused += 1
-    if nodes[node].readCountWhilePaused == Self.pausedReadCountMax { note(.notPaused, of: node) }
-  }
-
-  // MARK: Kills
 
   /// Kills a node without warning; the lines that it has already written are still read.
   private mutating func kill(_ node: Int, in table: ProcessTable) {
@@ -106,7 +88,7 @@ extension Bench {
     nodes[node].isRunning = false
     load.router.network.setRunning(false, node: node, at: load.now)
     nodes[node].initDeadline = nil
-    readRest(of: node)
+    readRemainingOutput(of: node)
     load.abandonOperations(of: node)
     load.router.outboxes[node].removeAll()
   }
@@ -118,20 +100,20 @@ extension Bench {
       let process = try NodeProcess(
         program: program, arguments: options.nodeArguments,
         standardError: options.standardError)
-      nodes[node].run(process)
+      nodes[node].replaceProcess(with: process)
       load.router.network.setRunning(true, node: node, at: load.now)
       nodes[node].initDeadline = clock.now() + Load.initTimeoutNanoseconds
       load.router.outboxes[node].removeAll()
       load.requestInitialization(of: node)
     } catch {
       nodes[node].isGone = true
-      note(.notInitialized, of: node, error.description)
+      recordViolation(.notInitialized, of: node, error.description)
     }
   }
 
   /// Resumes the clients of restarted nodes that have answered `init`, and gives up on nodes that
   /// failed to.
-  mutating func lookAfterRestarts() {
+  mutating func checkRestarts() {
     for node in 0..<nodes.count {
       guard let deadline = nodes[node].initDeadline else { continue }
       var detail: String?
@@ -140,12 +122,12 @@ extension Bench {
         nodes[node].initDeadline = nil
         load.resume(node)
       case .failed(let answer): detail = answer
-      case .none, .underWay: if clock.now() > deadline { detail = "it did not answer" }
+      case .none, .underWay: if clock.now() > deadline { detail = "no reply" }
       }
       if let detail {
         nodes[node].initDeadline = nil
         nodes[node].isGone = true
-        note(.notInitialized, of: node, detail)
+        recordViolation(.notInitialized, of: node, detail)
       }
     }
   }

@@ -17,7 +17,7 @@ extension Bench {
     let isAnyOverdue = (0..<load.clients.count).contains { slot in
       load.isOverdue(slot, drainedAt: drainedAt(load.clients[slot].node))
     }
-    if isAnyOverdue, isAnyNodeWorking { load.nodesWorkedAt = patience.now }
+    if isAnyOverdue, isAnyNodeWorking { load.nodesWorkedAt = timeoutClock.now }
   }
 
   /// Whether a node runs, or waits for a processor or a disk.

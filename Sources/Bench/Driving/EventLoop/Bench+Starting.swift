@@ -3,7 +3,7 @@ import Cluster
 import Libc
 import Platform
 
-// Starting the nodes' processes, waiting for their answers to `init`, and explaining why either failed.
+// Starting the nodes' processes, and waiting for their replies to `init`.
 
 extension Bench {
   /// The pipes of a node's three standard streams.
@@ -33,7 +33,7 @@ extension Bench {
   static func startNodes(
     _ names: NodeNames, _ options: Options, program: String
   ) throws(BenchFailure) -> PerNode<NodeUnderTest> {
-    let passOn: (@Sendable (String) -> Void)? =
+    let forward: (@Sendable (String) -> Void)? =
       if options.standardError == .passedOn { { ErrorStream.pass($0) } } else { nil }
     if case .file(let path) = options.standardError {
       // The nodes append to the file, so the previous run's content is removed here.
@@ -49,7 +49,7 @@ extension Bench {
       }
       do throws(BenchFailure) {
         let process: NodeProcess = try startProcess(options, program: program)
-        nodes.append(NodeUnderTest(name: name, process, NodeLog(of: name, passingOn: passOn)))
+        nodes.append(NodeUnderTest(name: name, process, NodeLog(of: name, forwardingTo: forward)))
       } catch {
         let table: ProcessTable = ProcessTable()
         for node in 0..<nodes.count { nodes[node].process.end(in: table) }
@@ -81,33 +81,33 @@ extension Bench {
   /// Sends `init`, and the workload's setup request if it has one, and waits for the answers.
   mutating func initialize() throws(BenchFailure) {
     for node in 0..<nodes.count { load.requestInitialization(of: node) }
-    try waitForAnswers(to: "init", nanoseconds: Load.initTimeoutNanoseconds)
+    try waitForReplies(to: "init", nanoseconds: Load.initTimeoutNanoseconds)
     if nodes.count > 1, options.trial == nil {
       let deadline: Instant = clock.now() + Self.observationNanoseconds
       while clock.now() < deadline, !isOver { turn(until: deadline) }
     }
     if !isOver, load.requestSetup(), let request: SetupRequest = load.workload.setup(load.nodes) {
-      try waitForAnswers(
+      try waitForReplies(
         to: "\(request.type)", nanoseconds: load.workload.facts.replyTimeoutNanoseconds)
     }
     areNodesInitialized = true
-    for fault in faultsOfInitialization { progress.report(fault) }
+    for violation in deferredViolations { progress.report(violation) }
   }
 
   /// Waits until every node has answered a request that the run depends on.
   ///
   /// A node that fails after its answer does not prevent the run. The verdict reports it.
-  private mutating func waitForAnswers(
+  private mutating func waitForReplies(
     to request: String, nanoseconds: UInt64
   ) throws(BenchFailure) {
     let deadline: Instant = clock.now() + nanoseconds
-    let lost: [Int] = (0..<nodes.count).filter { !isHeard($0) }
+    let lost: [Int] = (0..<nodes.count).filter { !isReadable($0) }
     while true {
       let waiting: [Int] = (0..<nodes.count).filter { node in
         load.initializations[node].standing != .done && !lost.contains(node)
           && !hasAnsweredInitTwice(node)
       }
-      let failed: Int? = load.nodeOfFailedInitialization ?? waiting.first { !isHeard($0) }
+      let failed: Int? = load.nodeOfFailedInitialization ?? waiting.first { !isReadable($0) }
       if failed == nil, waiting.isEmpty || isOver && Interrupt.count == 0 { return }
       if failed != nil || clock.now() >= deadline || Interrupt.count > 0 {
         throw failure(
@@ -118,60 +118,46 @@ extension Bench {
   }
 
   private func hasAnsweredInitTwice(_ node: Int) -> Bool {
-    load.mutedNodes[node] && latestFault(of: node)?.kind == .secondInitOK
+    load.mutedNodes[node] && latestViolation(of: node)?.kind == .secondInitOK
   }
 
   /// The node's latest protocol violation that may have prevented its answer from being read.
-  private func latestFault(of node: Int) -> ProtocolViolation? {
-    faultsOfInitialization.last { fault in
-      fault.node == nodes[node].name && fault.kind != .earlyMessage && !fault.kind.isAdvisory
+  private func latestViolation(of node: Int) -> ProtocolViolation? {
+    deferredViolations.last {
+      $0.node == nodes[node].name && $0.kind != .earlyMessage && !$0.kind.isAdvisory
     }
   }
 
-  /// Stops the nodes, and explains why one has not answered a request, quoting what it wrote instead.
+  /// Stops the nodes, and explains why one has not answered a request.
   private mutating func failure(
     of node: Int, toAnswer request: String, withinSeconds seconds: UInt64
   ) -> BenchFailure {
-    let ended: String = nodes[node].process.endingIfAny().map { " (\($0.text))" } ?? ""
-    var answer: String?
-    if case .failed(let line) = load.initializations[node].standing { answer = line }
-    if let fault: ProtocolViolation = latestFault(of: node), !nodes[node].isGone {
-      answer = [fault.detail, fault.kind.rule, fault.line].filter { !$0.isEmpty }
-        .joined(separator: "\n")
-    }
-    let manner: String =
-      if let answer {
-        "answered \(request) with what is no \(request)_ok for "
-          + "c\(load.initializations[node].client): "
-          + answer
-      } else if Interrupt.count > 0 {
-        "had not answered \(request) when the bench was interrupted"
-      } else if nodes[node].isGone, ended.isEmpty {
-        "closed its stdout before it answered \(request)"
-      } else if nodes[node].isGone || !ended.isEmpty {
-        "ended before it answered \(request)\(ended)"
-          + (ProgramError.textOfEnding(program).map { "; \($0)" } ?? "")
-      } else if isStarved(node) {
-        "did not answer \(request) within \(seconds) s, because the machine could not keep up: "
-          + "\(load.initializations.count { $0.standing == .done }) of "
-          + "\(Quantity.counted(nodes.count, "node")) answered, on "
-          + Quantity.counted(System.availableProcessorCount, "processor")
-      } else if nodes[node].input.position == 0 {
-        "did not answer \(request) within \(seconds) s, and wrote nothing on stdout; most "
-          + "languages hold back what is printed to a pipe until it is much: flush stdout after "
-          + "each line"
-      } else {
-        "did not answer \(request) within \(seconds) s"
-      }
+    let reason: StartupError = startupError(of: node)
     endNodes()
-    // Reading stops at the line that ended the run, so the remaining input is not an unterminated line.
-    var words: String = answer == nil ? unfinishedLineInWords(node) : ""
-    if let flood: ProtocolViolation = faultsOfInitialization.first(where: { $0.kind == .flood }) {
-      words += "; there was a flood of messages: \(flood.detail)"
+    return BenchFailure(
+      reason.text(
+        node: nodes[node].name, request: request, seconds: seconds,
+        unterminatedLine: nodes[node].input.unfinishedLine.bytes.copy,
+        flood: deferredViolations.first { $0.kind == .flood },
+        stderrTail: nodes[node].log.stderrTail))
+  }
+
+  private mutating func startupError(of node: Int) -> StartupError {
+    let ending: NodeProcess.Ending? = nodes[node].process.endingIfAny()
+    let client: Int = load.initializations[node].client
+    if let violation: ProtocolViolation = latestViolation(of: node), !nodes[node].isGone {
+      let lines: [String] = [violation.detail, violation.kind.rule, violation.line]
+      return .wrongReply(client: client, lines.filter { !$0.isEmpty }.joined(separator: "\n"))
     }
-    let lines: [String] = nodes[node].log.stderrTail
-    if !lines.isEmpty { words += "; it said:\n" + lines.joined(separator: "\n") }
-    return BenchFailure("\(nodes[node].name) \(manner)\(words)")
+    if case .failed(let reply) = load.initializations[node].standing {
+      return .wrongReply(client: client, reply)
+    }
+    if Interrupt.count > 0 { return .interrupted }
+    if let ending { return .exited(ending, program: program) }
+    if nodes[node].isGone { return .closedOutput }
+    guard isStarved(node) else { return .timedOut(hasWritten: nodes[node].input.position > 0) }
+    return .starved(
+      answeredCount: load.initializations.count { $0.standing == .done }, nodeCount: nodes.count)
   }
 
   /// Whether a node is runnable but starved of processor time.
@@ -182,13 +168,5 @@ extension Bench {
     let halfTimeoutSeconds: Double = Double(Load.initTimeoutNanoseconds) / 2e9
     return workingCount > 2 * System.availableProcessorCount
       || nodes[node].process.runQueueSeconds(in: table) > halfTimeoutSeconds
-  }
-
-  /// Describes what a node has written without a newline after it; empty if there is nothing.
-  private func unfinishedLineInWords(_ node: Int) -> String {
-    let unfinished: RawSpan = nodes[node].input.unfinishedLine.bytes
-    guard !unfinished.isEmpty else { return "" }
-    return "; it wrote \(unfinished.byteCount) bytes on stdout and no newline, and is not heard "
-      + "without one:\n\(PrintableText.of(unfinished, byteCountMax: 2000))"
   }
 }

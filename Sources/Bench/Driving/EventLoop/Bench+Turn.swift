@@ -13,9 +13,7 @@ extension Bench {
   /// alternate.
   private var flushByteCount: Int { min(40 * options.clientCount, 16 << 10) }
   /// How long a node that closed its stdin or stdout is given to exit.
-  private static let endingNanoseconds: UInt64 = 1_000_000_000
-  /// How long a line may stay unfinished before its missing newline is reported.
-  private static let silenceNanoseconds: UInt64 = 1_000_000_000
+  private static let exitNanoseconds: UInt64 = 1_000_000_000
 
   /// Runs one turn of the event loop.
   ///
@@ -28,41 +26,44 @@ extension Bench {
       load.beginDue()
     }
     load.router.deliverDue(at: load.now)
-    flushAll()
+    for node in 0..<nodes.count { flush(node) }
     // Check this before reading, because a node may have written just before it went to sleep.
     let mayRelease = isHeldMessageDue
     let replyCount: Int = load.awaitedReplyCount
     var hasRead = false
-    for node in 0..<nodes.count where isHeard(node) {
+    for node in 0..<nodes.count where isReadable(node) {
       if nodes[node].mayHaveOutput || mayRelease, fillInput(of: node) {
         hasRead = true
-        takeLines(of: node)
-        checkPause(of: node)
+        handleLines(of: node)
+        detectWritesWhilePaused(of: node)
       } else if !nodes[node].isGone {
-        nodes[node].drain.noteEmptyPipe(position: nodes[node].input.position, at: patience.now)
+        nodes[node].watermark.recordEmptyPipe(
+          position: nodes[node].input.position, at: timeoutClock.now)
       }
       nodes[node].mayHaveOutput = true
     }
     if mayRelease { load.releaseHeld() }
     if hasRead || mayRelease {
-      patience.endTurn(
+      timeoutClock.endTurn(
         busy: clock.now().since(start), hadReplies: load.awaitedReplyCount > replyCount)
     } else if goneCount < nodes.count {
-      waitForSomething(turnBeganAt: start, until: deadline)
+      waitForEvent(turnBeganAt: start, until: deadline)
     }
     if clock.now() >= nextTick { tick() }
   }
 
   /// Handles the lines that have been read from a node.
-  private mutating func takeLines(of node: Int) {
+  private mutating func handleLines(of node: Int) {
     setTime()
     let flushByteCount = flushByteCount
-    while !load.mutedNodes[node], let taken = load.receiveLine(from: &nodes[node].input, of: node) {
-      if let fault = taken.violation { tell(fault) }
+    while !load.mutedNodes[node],
+      let received = load.receiveLine(from: &nodes[node].input, of: node)
+    {
+      if let violation = received.violation { report(violation) }
       if load.router.outboxes[node].pendingCount >= flushByteCount { flush(node) }
     }
-    nodes[node].drain.noteRead(position: nodes[node].input.position, at: patience.now)
-    if nodes[node].input.isLineTooLong { note(.endlessLine, of: node) }
+    nodes[node].watermark.recordRead(position: nodes[node].input.position, at: timeoutClock.now)
+    if nodes[node].input.isLineTooLong { recordViolation(.endlessLine, of: node) }
     flush(node)
   }
 
@@ -70,7 +71,7 @@ extension Bench {
   @discardableResult
   mutating func setTime() -> Instant {
     let now = clock.now()
-    load.advance(to: now, timeoutTime: patience.now)
+    load.advance(to: now, timeoutTime: timeoutClock.now)
     return now
   }
 
@@ -83,32 +84,28 @@ extension Bench {
         return true
       case .nothing:
         // The node's child processes were killed with it, so no more output can arrive.
-        if nodes[node].process.hasEnded { outputHasEnded(of: node, "it ended") }
-      case .endOfStream: outputHasEnded(of: node, "its stdout ended")
+        if nodes[node].process.hasEnded { handleEndOfOutput(of: node, "it exited") }
+      case .endOfStream: handleEndOfOutput(of: node, "end of file")
       }
     } catch {
-      outputHasEnded(of: node, error.description)
+      handleEndOfOutput(of: node, error.description)
     }
     return false
   }
 
   /// Handles the lines that a node wrote before it ended.
-  mutating func readRest(of node: Int) {
+  mutating func readRemainingOutput(of node: Int) {
     // A process that survived the kill may write forever. The remaining output cannot exceed a pipe's
     // capacity.
     let end: Int64 = nodes[node].input.position + Int64(Descriptor.pipeByteCountMax)
     while nodes[node].input.position < end,
       case .bytes? = try? nodes[node].input.fill(from: nodes[node].process.output)
     {
-      takeLines(of: node)
+      handleLines(of: node)
     }
   }
 
-  private mutating func flushAll() {
-    for node in 0..<nodes.count { flush(node) }
-  }
-
-  /// Writes as much of a node's outbox as its pipe takes.
+  /// Writes as much of a node's outbox as its pipe accepts.
   private mutating func flush(_ node: Int) {
     guard load.router.outboxes[node].pendingCount > 0 else { return }
     guard nodes[node].isRunning else { return load.router.outboxes[node].removeAll() }
@@ -125,7 +122,7 @@ extension Bench {
   // MARK: Sleep
 
   /// Sleeps until a node's pipe is ready, or an operation, a message or the next tick is due.
-  private mutating func waitForSomething(turnBeganAt start: Instant, until deadline: Instant) {
+  private mutating func waitForEvent(turnBeganAt start: Instant, until deadline: Instant) {
     let now = clock.now()
     var until = min(nextTick, deadline)
     var precision = Sleeper.Precision.millisecond
@@ -140,29 +137,29 @@ extension Bench {
       until = due
       precision = .periodic(due.since(now))
     }
-    let asked = until.since(now)
-    if asked > 0 { sleep(asked, precision) }
+    let requested = until.since(now)
+    if requested > 0 { sleep(requested, precision) }
     let slept = clock.now().since(now)
-    patience.endTurn(busy: now.since(start), slept: slept, asked: asked)
+    timeoutClock.endTurn(busy: now.since(start), slept: slept, requested: requested)
   }
 
   private mutating func sleep(_ nanoseconds: UInt64, _ precision: Sleeper.Precision) {
     for node in 0..<nodes.count {
-      if isHeard(node) { sleeper.listen(to: nodes[node].process.output, for: POLLIN) }
+      if isReadable(node) { sleeper.listen(to: nodes[node].process.output, for: POLLIN) }
       if load.router.outboxes[node].pendingCount > 0 {
         sleeper.listen(to: nodes[node].process.input, for: POLLOUT)
       }
-      if nodes[node].logPieceCount > 0, let errors = nodes[node].process.errors {
+      if nodes[node].logReadBudget > 0, let errors = nodes[node].process.errors {
         sleeper.listen(to: errors, for: POLLIN)
       }
     }
     sleeper.sleep(nanoseconds, precision)
     for node in 0..<nodes.count {
       nodes[node].mayHaveOutput = sleeper.isReady(nodes[node].process.output)
-      if nodes[node].logPieceCount > 0, let errors = nodes[node].process.errors,
+      if nodes[node].logReadBudget > 0, let errors = nodes[node].process.errors,
         sleeper.isReady(errors)
       {
-        nodes[node].readLogPiece()
+        nodes[node].readLogChunk()
       }
     }
   }
@@ -177,90 +174,64 @@ extension Bench {
       let timeoutCount = load.figures.timeoutCount
       load.timeOutOverdueRequests(of: node, drainedAt: drainedAt(node))
       if load.figures.timeoutCount > timeoutCount {
-        noteMissingNewline(of: node, now)
-        noteSilence(of: node)
+        diagnoseTimeout(of: node, at: now)
         latestTimeoutAt = now
       }
     }
     if now.since(trafficIntervalStart) >= Self.trafficIntervalNanoseconds { detectFloods(at: now) }
-    if let limit: PhaseLimit = phaseLimit, patience.elapsed.since(limit.start) > limit.nanoseconds {
+    if let limit: PhaseLimit = phaseLimit,
+      timeoutClock.elapsed.since(limit.start) > limit.nanoseconds
+    {
       expiredPhase = limit
     }
     if load.phase == .final { load.resumeFinal() }
     if load.phase != .initial, load.advanceTimeline() {
-      progress.show(load.snapshot)
-      notePeakMemory()
+      progress.show(
+        load.timeline, outstandingCount: load.clients.outstandingCount,
+        errorCount: load.figures.errorCount)
+      samplePeakMemory()
     }
-    lookAfterNodes()
-    lookAfterRestarts()
+    checkProcesses()
+    checkRestarts()
+    if failFastChecker?.poll(load) == true { isStoppedEarly = true }
   }
 
   /// The time up to which all of a node's output has been handled, by the clock of `TimeoutClock`.
   func drainedAt(_ node: Int) -> Instant {
     // If a node floods its own pipe, the delay of its replies counts against it.
-    isHeard(node) && !load.traffic[node].isFlooding ? nodes[node].drain.time : patience.now
+    isReadable(node) && !load.traffic[node].isFlooding
+      ? nodes[node].watermark.time : timeoutClock.now
   }
 
   /// Reads the nodes' stderr, and checks whether each node has exited or closed its stdin.
-  mutating func lookAfterNodes() {
+  mutating func checkProcesses() {
     for node in 0..<nodes.count {
-      nodes[node].beginLogPieces()
+      nodes[node].resetLogBudget()
       guard nodes[node].isRunning else { continue }
       _ = nodes[node].process.endingIfAny()
       let now = clock.now()
-      if let closedAt = nodes[node].inputClosedAt, !nodes[node].process.hasEnded, isHeard(node),
-        now.since(closedAt) > Self.endingNanoseconds
+      if let closedAt = nodes[node].inputClosedAt, !nodes[node].process.hasEnded, isReadable(node),
+        now.since(closedAt) > Self.exitNanoseconds
       {
-        note(.inputClosed, of: node)
+        recordViolation(.inputClosed, of: node)
       }
     }
   }
 
-  mutating func notePeakMemory() {
-    for node in 0..<nodes.count { nodes[node].process.notePeakMemory() }
+  mutating func samplePeakMemory() {
+    for node in 0..<nodes.count { nodes[node].process.samplePeakMemory() }
   }
 
   /// The number of nodes that will produce no more output.
   var goneCount: Int { (0..<nodes.count).count { nodes[$0].isGone } }
 
-  /// Reports an unterminated line, because a node that omits newlines appears not to answer at all.
-  private mutating func noteMissingNewline(of node: Int, _ now: Instant) {
-    guard isHeard(node), !nodes[node].input.unfinishedLine.bytes.isEmpty,
-      load.violations.count(of: .noNewline) == 0,
-      now.since(nodes[node].latestReadAt) > Self.silenceNanoseconds
-    else { return }
-    note(.noNewline, of: node)
-  }
-
-  /// Reports, once, a node that has written nothing since the load began.
-  private mutating func noteSilence(of node: Int) {
-    guard isHeard(node), nodes[node].input.unfinishedLine.bytes.isEmpty,
-      nodes[node].latestReadAt < load.mainPhase.lowerBound, !nodes[node].isToldSilent
-    else { return }
-    nodes[node].isToldSilent = true
-    note(.silent, of: node)
-  }
-
-  mutating func note(_ kind: ProtocolViolationKind, of node: Int, _ detail: String = "") {
-    setTime()
-    if let fault = load.record(kind, of: node, detail, behind: &nodes[node].input) { tell(fault) }
-  }
-
-  /// Reports a protocol violation at once, or defers it during `init` until it is known whether the run
-  /// starts.
-  mutating func tell(_ fault: ProtocolViolation) {
-    guard areNodesInitialized else { return faultsOfInitialization.append(fault) }
-    // A correct node may answer late once it has been partitioned or paused.
-    if fault.kind != .lateReply || injectedFaults.isEmpty { progress.report(fault) }
-  }
-
   /// Handles the end of a node's stdout, which usually means that the node has exited.
-  private mutating func outputHasEnded(of node: Int, _ reason: String) {
+  private mutating func handleEndOfOutput(of node: Int, _ reason: String) {
     nodes[node].isGone = true
     // A pipe closes shortly before its process can be waited for, and a node may write a lot to stderr before
     // it exits. Once one node has closed its stdout and kept running, the others are not waited for.
     let isFirst: Bool = load.violations.count(of: .outputClosed) == 0
-    let deadline = clock.now() + (isFirst ? Self.endingNanoseconds : 0)
+    let deadline = clock.now() + (isFirst ? Self.exitNanoseconds : 0)
     var ending = nodes[node].process.endingIfAny()
     while ending == nil, clock.now() < deadline {
       usleep(2000)
@@ -268,19 +239,9 @@ extension Bench {
       ending = nodes[node].process.endingIfAny()
     }
     if let ending {
-      note(.exited, of: node, ending.text)
+      recordViolation(.exited, of: node, ending.text)
     } else {
-      note(.outputClosed, of: node, reason)
-    }
-  }
-}
-
-extension NodeProcess.Ending {
-  /// The exit status or the signal, as text.
-  var text: String {
-    switch cause {
-    case .exit(let status): "exit status \(status)"
-    case .signal(let number): "signal \(number)"
+      recordViolation(.outputClosed, of: node, reason)
     }
   }
 }

@@ -9,7 +9,7 @@ import Synchronization
 /// action, and `Watchdog` kills the nodes. Ctrl-\ does so the first time.
 package enum Interrupt {
   /// The number of interrupts that terminates the bench at once.
-  private static let lastCount = 3
+  private static let fatalCount = 3
 
   private static let requestCount = Atomic(0)
 
@@ -40,7 +40,7 @@ package enum Interrupt {
   /// The signal handler, which uses only atomics, signal(2) and raise(3); see signal-safety(7).
   private static let handle: @convention(c) (Int32) -> Void = { number in
     let count = Interrupt.requestCount.wrappingAdd(1, ordering: .relaxed).newValue
-    guard number == SIGQUIT || count >= Interrupt.lastCount else { return }
+    guard number == SIGQUIT || count >= Interrupt.fatalCount else { return }
     signal(number, SIG_DFL)
     raise(number)
   }

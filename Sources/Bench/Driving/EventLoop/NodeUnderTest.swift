@@ -6,20 +6,20 @@ struct NodeUnderTest: ~Copyable {
   /// The maximum number of reads from a node's stderr between two ticks, which allows 50 MB per second.
   ///
   /// A node that writes more blocks, as it would on a disk.
-  private static let logPieceCountMax = 16
+  private static let logReadCountMax = 16
 
   let name: String
   var process: NodeProcess
   var input = InputBuffer()
   /// Tracks the time up to which all of its output has been handled.
-  var drain = ReadWatermark()
+  var watermark = ReadWatermark()
   private(set) var log: NodeLog
   /// The number of reads from its stderr that remain before the next tick.
-  private(set) var logPieceCount = 0
+  private(set) var logReadBudget = 0
   /// When something was last read from its stdout.
   var latestReadAt: Instant = 0
   /// Whether its silence has been reported.
-  var isToldSilent = false
+  var isSilenceReported = false
   /// When it was paused; `nil` unless it is paused.
   var pausedAt: Instant?
   /// How many reads have returned output although it had been paused for a while.
@@ -47,22 +47,22 @@ struct NodeUnderTest: ~Copyable {
   }
 
   /// Resets the budget of stderr reads for this tick, and reads once.
-  mutating func beginLogPieces() {
-    logPieceCount = Self.logPieceCountMax
-    readLogPiece()
+  mutating func resetLogBudget() {
+    logReadBudget = Self.logReadCountMax
+    readLogChunk()
   }
 
   /// Reads the node's stderr until it is empty or one tick's budget is used up.
   mutating func readLog() {
-    logPieceCount = Self.logPieceCountMax
-    while logPieceCount > 0, readLogPiece() {}
+    logReadBudget = Self.logReadCountMax
+    while logReadBudget > 0, readLogChunk() {}
   }
 
   /// Reads once from the node's stderr; returns whether any bytes were read.
   @discardableResult
-  mutating func readLogPiece() -> Bool {
+  mutating func readLogChunk() -> Bool {
     guard let errors = process.errors else { return false }
-    logPieceCount -= 1
+    logReadBudget -= 1
     guard let count = try? log.read(from: errors) else { return false }
     if count == 0 { process.closeErrors() }
     return count > 0
@@ -76,12 +76,12 @@ struct NodeUnderTest: ~Copyable {
   }
 
   /// Replaces the terminated process with a new one.
-  mutating func run(_ process: consuming NodeProcess) {
+  mutating func replaceProcess(with process: consuming NodeProcess) {
     readLog()
     earlierUsage = earlierUsage.adding(self.process.end().usage)
     self.process = process
     input = InputBuffer()
-    drain = ReadWatermark()
+    watermark = ReadWatermark()
     inputClosedAt = nil
     pausedAt = nil
     isRunning = true

@@ -23,6 +23,8 @@ package struct RunResult: Sendable {
   package let isInterrupted: Bool
   /// Whether the run ended before the final phase was complete.
   package var isCutShort = false
+  /// Whether the run was cut short because a violation was certain.
+  package var isStoppedEarly: Bool = false
   /// The phase that reached its wall-clock limit and so ended the run, if any.
   package var expiredPhase: PhaseLimit?
   /// How the bench crashed, if it did; the record ends at the crash.
@@ -56,4 +58,14 @@ package struct FinalPhaseFigures: Equatable, Sendable {
   package var readerCount = 0
   /// The number of those clients that read everything.
   package var finishedReaderCount = 0
+}
+
+/// The record of a run that the checker needs.
+package struct RunRecord {
+  /// The workload, which holds the history.
+  package let workload: AnyWorkload
+  package let requests: Spool
+  package let replies: Spool
+  /// The delivery log of messages between nodes.
+  package let messages: DeliveryLog
 }

@@ -26,16 +26,16 @@ struct TimeoutClock: Sendable {
   /// - Parameters:
   ///   - busy: the nanoseconds that the bench worked.
   ///   - slept: the nanoseconds that it slept.
-  ///   - asked: the requested duration of the sleep, in nanoseconds.
+  ///   - requested: the requested duration of the sleep, in nanoseconds.
   ///   - hadReplies: whether it handled a reply that a client was waiting for.
   mutating func endTurn(
-    busy: UInt64, slept: UInt64 = 0, asked: UInt64 = 0, hadReplies: Bool = false
+    busy: UInt64, slept: UInt64 = 0, requested: UInt64 = 0, hadReplies: Bool = false
   ) {
-    let oversleep = slept > asked ? slept - asked : 0
-    elapsed = elapsed + min(busy + slept, asked + Self.stopNanoseconds)
-    let isLeftOut: Bool = busy > (hadReplies ? Self.shortNanoseconds : Self.stopNanoseconds)
-    now = now + (isLeftOut ? 0 : busy)
-    now = now + (oversleep > Self.shortNanoseconds ? asked : slept)
+    let oversleep = slept > requested ? slept - requested : 0
+    elapsed = elapsed + min(busy + slept, requested + Self.stopNanoseconds)
+    let isExcluded: Bool = busy > (hadReplies ? Self.shortNanoseconds : Self.stopNanoseconds)
+    now = now + (isExcluded ? 0 : busy)
+    now = now + (oversleep > Self.shortNanoseconds ? requested : slept)
   }
 }
 
@@ -43,23 +43,20 @@ struct TimeoutClock: Sendable {
 ///
 /// It advances when a read finds the pipe empty, or when more has been read than a pipe can hold.
 struct ReadWatermark: Sendable {
-  /// The largest capacity of a pipe, unless root has raised the limit; see pipe(7).
-  private static let pipeByteCountMax: Int64 = 1 << 20
-
   /// All output written before this time has been handled, by the clock of `TimeoutClock`.
   private(set) var time: Instant = 0
-  /// A time and the stream's position then; `time` advances to it once a whole pipe more has been read.
+  /// A time and the stream's position then; `time` advances to it once another full pipe has been read.
   private var mark: (time: Instant, position: Int64) = (0, 0)
 
   /// Records that the pipe was found empty.
-  mutating func noteEmptyPipe(position: Int64, at now: Instant) {
+  mutating func recordEmptyPipe(position: Int64, at now: Instant) {
     time = now
     mark = (now, position)
   }
 
   /// Records that the stream has been read up to `position`, and that all complete lines have been handled.
-  mutating func noteRead(position: Int64, at now: Instant) {
-    guard position - mark.position > Self.pipeByteCountMax else { return }
+  mutating func recordRead(position: Int64, at now: Instant) {
+    guard position - mark.position > Descriptor.pipeByteCountMax else { return }
     time = max(time, mark.time)
     mark = (now, position)
   }

@@ -1,3 +1,5 @@
+import Explaining
+
 /// Counts latencies so that any percentile can be read to three significant digits.
 ///
 /// The layout is that of HdrHistogram. Values below 2,048 have a counter each. Above, each power
@@ -62,19 +64,24 @@ package struct LatencyRecorder: Sendable {
   package func values(at quantiles: [Double]) -> [UInt64] {
     guard count > 0 else { return quantiles.map { _ in 0 } }
     var results: [UInt64] = []
-    var passed = 0
+    var rankBefore = 0
     var index = 0
     for quantile in quantiles {
       // Allow for rounding error, so that a product such as 0.9 × 10 gives rank 9 and not 10.
       let exact = quantile * Double(count)
       let rank = min(max(Int((exact - exact.ulp * 4).rounded(.up)), 1), count)
-      while passed + Int(counters[index]) < rank {
-        passed += Int(counters[index])
+      while rankBefore + Int(counters[index]) < rank {
+        rankBefore += Int(counters[index])
         index += 1
       }
       results.append(min(Self.highestValue(at: index), maximum))
     }
     return results
+  }
+
+  /// Formats the latencies at several quantiles in ascending order.
+  package func texts(at quantiles: [Double]) -> [String] {
+    values(at: quantiles).map { count == 0 ? "–" : Quantity.duration($0) }
   }
 
   private static func index(of value: UInt64) -> Int {

@@ -55,7 +55,7 @@ package struct Load: ~Copyable {
   private(set) var isMuted: Bool = false
 
   private(set) var now: Instant = 0
-  private var latestStamp: Int64 = -1
+  private(set) var latestStamp: Int64 = -1
   /// The current time by the timeout clock, `TimeoutClock`.
   private var timeoutTime: Instant = 0
   /// When a trial last saw a node working, by the timeout clock.
@@ -133,15 +133,6 @@ package struct Load: ~Copyable {
   /// Closes the timeline's elapsed intervals; returns whether there was one.
   mutating func advanceTimeline() -> Bool {
     !phase.isFinal && timeline.advance(to: now)
-  }
-
-  /// The progress line's figures for the second that just ended.
-  var snapshot: Progress.Snapshot {
-    let interval = timeline.intervals.last ?? Timeline.Interval()
-    return Progress.Snapshot(
-      elapsedSeconds: timeline.intervals.count,
-      rate: Double(interval.operationCount) / interval.seconds, p50: interval.p50,
-      p99: interval.p99, outstandingCount: clients.outstandingCount, errorCount: figures.errorCount)
   }
 
   // MARK: Time

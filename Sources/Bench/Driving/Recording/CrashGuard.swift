@@ -15,9 +15,9 @@ import Platform
 // After a crash for lack of memory, there is no memory to check the history with; see `OutOfMemory`.
 //
 // This is safe because the crashed thread never runs again, and the write and read of the pipe order its
-// actions before those of the main thread. An update may be half done. But a trap precedes the change that it
-// forbids, so the state is usually consistent; if it is not, case 2 applies. The crash is never hidden: the
-// verdict on such a run is never one on the node alone.
+// actions before those of the main thread. An update may be half done. But a trap occurs before the invalid
+// change, so the state is usually consistent; if it is not, case 2 applies. The crash is never hidden: the
+// summary of such a run says that the bench failed.
 //
 // A supervising process would also survive SIGKILL, but the whole history would have to be shared with it
 // continuously.
@@ -111,7 +111,7 @@ enum CrashGuard {
         CrashGuard.end(number)
         while true { pause() }
       }
-      RetainedFiles.keep()
+      RetainedFiles.linkAll()
       _ = signal(number, SIG_DFL)
       raise(number)
     }

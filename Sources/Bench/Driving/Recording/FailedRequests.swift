@@ -42,10 +42,10 @@ package struct FailedRequests: Sendable {
     code: Int64?, text: JSONSlice?, in line: RawSpan, _ request: @autoclosure () -> Request
   ) {
     let text = line.extracting(text ?? JSONSlice(start: 0, end: 0))
-    for place in errors.indices where errors[place].code == code {
-      let known = errors[place].text
+    for index in errors.indices where errors[index].code == code {
+      let known = errors[index].text
       guard known.bytes.isEqual(to: text) else { continue }
-      errors[place].count += 1
+      errors[index].count += 1
       return
     }
     if errors.count < Self.kindCountMax {

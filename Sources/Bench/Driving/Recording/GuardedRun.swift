@@ -7,7 +7,7 @@ package final class GuardedRun {
   private var failure: BenchFailure?
 
   package init(_ bench: consuming Bench) {
-    bench.keepLinesAfterCrash()
+    bench.preserveSpoolsOnCrash()
     self.bench = bench
   }
 
@@ -20,7 +20,7 @@ package final class GuardedRun {
         do throws(BenchFailure) { try bench.run() } catch { failure = error }
       }
     } catch {
-      throw BenchFailure("the load cannot be run: \(error)")
+      throw BenchFailure("cannot start the load: \(error)")
     }
     if let failure { throw failure }
     if let signal { bench.rescue(from: signal) }

@@ -6,8 +6,8 @@ import Synchronization
 // A process runs out of memory in one of two ways.
 //
 // 1. An allocation fails, as under `ulimit -v`. Swift's runtime then prints a message on the C library's
-//    `stderr` and aborts, with ENOMEM in `errno`. The signal handler recognises that. To keep the runtime's
-//    message from the user in this case only, `stderr` writes to a buffer, which is printed after any
+//    `stderr` and aborts, with ENOMEM in `errno`. The signal handler recognises that. To suppress the runtime's
+//    message in this case only, `stderr` writes to a buffer, which is printed after any
 //    other crash. The bench's own messages go through `ErrorStream` and are not affected.
 // 2. Allocations succeed, and the kernel kills the process once the machine or the cgroup is full. A thread
 //    watches the resident memory and ends the process shortly before that.
@@ -15,7 +15,7 @@ import Synchronization
 /// Ends the bench with status 2 and one sentence when it runs out of memory, leaving no files.
 package enum OutOfMemory {
   private static let message: StaticString =
-    "stress: out of memory: the whole history is kept in memory, so use a shorter run or allow more\n"
+    "stress: out of memory: the history is held in memory; use a shorter run or raise the limit\n"
   private static let exitStatus: Int32 = 2
   private static let signals: InlineArray<4, Int32> = [SIGABRT, SIGILL, SIGTRAP, SIGSEGV]
   /// The share of the usable memory that the bench may fill.
@@ -35,7 +35,7 @@ package enum OutOfMemory {
   private static let unfinishedPath: Atomic<UInt> = Atomic(0)
   private static let isExiting: Atomic<Bool> = Atomic(false)
 
-  /// Starts to watch.
+  /// Installs the signal handler, and starts the thread that watches the resident memory.
   ///
   /// Call it once, before other threads exist.
   package static func listen() {

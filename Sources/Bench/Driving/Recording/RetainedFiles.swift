@@ -31,20 +31,20 @@ enum RetainedFiles {
   }
 
   /// Links the files to their names and prints those on standard error, using only async-signal-safe calls.
-  static func keep() {
-    say("stress: the bench crashed, and could not judge what it had recorded.\n")
+  static func linkAll() {
+    printMessage("stress: the bench crashed and could not check the history.\n")
     for index in 0..<count.load(ordering: .acquiring) {
       // SAFETY: index < count, so the element is initialised.
       guard let source = unsafe files[index].source, let name = unsafe files[index].name,
         unsafe linkat(AT_FDCWD, source, AT_FDCWD, name, AT_SYMLINK_FOLLOW) == 0
       else { continue }
-      say("stress: what went over one of the node's pipes is kept in ")
+      printMessage("stress: recorded messages were saved in ")
       unsafe _ = write(2, name, strlen(name))
-      say("\n")
+      printMessage("\n")
     }
   }
 
-  private static func say(_ text: StaticString) {
+  private static func printMessage(_ text: StaticString) {
     // SAFETY: a literal is never freed, and has `utf8CodeUnitCount` bytes.
     unsafe _ = write(2, text.utf8Start, text.utf8CodeUnitCount)
   }

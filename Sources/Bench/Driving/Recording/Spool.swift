@@ -1,7 +1,6 @@
-import Explaining
 import Checking
 import Dispatch
-import Foundation
+import Platform
 
 /// The lines of one direction of the nodes' pipes, stored on disk until the run has been explained.
 ///
@@ -26,19 +25,19 @@ package final class Spool: RecordedLines {
   private var spare = UnsafeMutableRawBufferPointer.allocate(
     byteCount: blockByteCount, alignment: 64)
   /// Bytes at the front of `block` that wait to be written.
-  private var waitingByteCount = 0
+  private var pendingByteCount = 0
 
   /// The length of the stream so far, retained or not, which is the position of the next byte.
   private(set) var byteCount = 0
 
-  /// Opens an empty spool in `directory` that keeps the first and the last bytes of its stream.
+  /// Opens an empty spool in `directory` that retains the first and the last bytes of its stream.
   ///
   /// - Precondition: `headByteCount` is not negative, and `tailByteCount` is positive.
-  /// - Throws: `POSIXError` when the file cannot be made.
+  /// - Throws: `BenchFailure` if the file cannot be created.
   init(
-    directory: String = FileManager.default.temporaryDirectory.path,
+    directory: String = Environment["TMPDIR"].flatMap { $0.isEmpty ? nil : $0 } ?? "/tmp",
     headByteCount: Int = 256 << 20, tailByteCount: Int = 768 << 20
-  ) throws {
+  ) throws(BenchFailure) {
     file = try SpoolFile(
       directory: directory, headByteCount: headByteCount, tailByteCount: tailByteCount)
   }
@@ -57,16 +56,16 @@ package final class Spool: RecordedLines {
     byteCount += bytes.byteCount
     var rest = bytes
     while !rest.isEmpty {
-      let count = min(rest.byteCount, Self.blockByteCount - waitingByteCount)
-      // SAFETY: waitingByteCount + count ≤ blockByteCount, and `rest` has at least `count` bytes. The writer
+      let count = min(rest.byteCount, Self.blockByteCount - pendingByteCount)
+      // SAFETY: pendingByteCount + count ≤ blockByteCount, and `rest` has at least `count` bytes. The writer
       // has the other block.
       unsafe rest.extracting(first: count).withUnsafeBytes { source in
-        unsafe UnsafeMutableRawBufferPointer(rebasing: block[waitingByteCount...])
+        unsafe UnsafeMutableRawBufferPointer(rebasing: block[pendingByteCount...])
           .copyMemory(from: source)
       }
-      waitingByteCount += count
+      pendingByteCount += count
       rest = rest.extracting(droppingFirst: count)
-      if waitingByteCount == Self.blockByteCount { handOver() }
+      if pendingByteCount == Self.blockByteCount { swapBlocks() }
     }
     return position
   }
@@ -77,35 +76,35 @@ package final class Spool: RecordedLines {
     let position = append(line)
     // SAFETY: there is room for a byte: a block that was full has been handed over. The writer has the
     // other block.
-    unsafe block[waitingByteCount] = UInt8(ascii: "\n")
-    waitingByteCount += 1
+    unsafe block[pendingByteCount] = UInt8(ascii: "\n")
+    pendingByteCount += 1
     byteCount += 1
-    if waitingByteCount == Self.blockByteCount { handOver() }
+    if pendingByteCount == Self.blockByteCount { swapBlocks() }
     return position
   }
 
   /// Waits for the spare block, swaps the two, and hands the filled one to the writer.
-  private func handOver() {
+  private func swapBlocks() {
     isSpareFree.wait()
     // SAFETY: only the writer uses the file and the filled block until it signals; the swap hands the block
     // over.
     nonisolated(unsafe) let file = file
-    let filled = unsafe block[..<waitingByteCount]
+    let filled = unsafe block[..<pendingByteCount]
     nonisolated(unsafe) let full = unsafe UnsafeRawBufferPointer(rebasing: filled)
     unsafe swap(&block, &spare)
-    waitingByteCount = 0
+    pendingByteCount = 0
     writer.async { [isSpareFree] in
       unsafe file.write(full.bytes)
       isSpareFree.signal()
     }
   }
 
-  /// Preserves the file if the bench crashes, under a name that contains `words`.
-  func keepAfterCrash(as words: String) { file.keepAfterCrash(as: words) }
+  /// Preserves the file if the bench crashes, under a name that contains `label`.
+  func preserveOnCrash(as label: String) { file.preserveOnCrash(as: label) }
 
   /// Flushes the buffered bytes, and waits until they are written.
-  func settle() {
-    if waitingByteCount > 0 { handOver() }
+  func flush() {
+    if pendingByteCount > 0 { swapBlocks() }
     writer.sync {}
   }
 
@@ -115,19 +114,19 @@ package final class Spool: RecordedLines {
   ///
   /// The last line of a stream is returned even if it has no newline.
   package func line(at position: Int64) -> [UInt8]? {
-    settle()
+    flush()
     var line: [UInt8] = []
     var next = Int(position)
     while true {
-      guard let piece = file.piece(at: next) else {
-        let isTheEnd = next == byteCount && next > position
-        return isTheEnd ? line : nil
+      guard let chunk = file.chunk(at: next) else {
+        let isEndOfStream = next == byteCount && next > position
+        return isEndOfStream ? line : nil
       }
-      if let newline = piece.firstIndex(of: UInt8(ascii: "\n")) {
-        return line + piece[..<newline]
+      if let newline = chunk.firstIndex(of: UInt8(ascii: "\n")) {
+        return line + chunk[..<newline]
       }
-      line += piece
-      next += piece.count
+      line += chunk
+      next += chunk.count
     }
   }
 }

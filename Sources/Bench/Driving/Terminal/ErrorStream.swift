@@ -12,11 +12,11 @@ import Synchronization
 /// are dropped, and their number is reported.
 package enum ErrorStream {
   /// The maximum number of queued bytes of node output.
-  private static let passedByteCountMax = 1 << 20
+  private static let queuedByteCountMax = 1 << 20
 
   private static let writer = DispatchQueue(label: "standard error")
-  private static let passedByteCount = Atomic(0)
-  private static let omittedLineCount = Atomic(0)
+  private static let queuedByteCount = Atomic(0)
+  private static let droppedLineCount = Atomic(0)
 
   /// Writes the bench's own text, with all control characters but line feeds escaped.
   package static func write(_ text: String) {
@@ -35,28 +35,28 @@ package enum ErrorStream {
   package static func report(_ text: String) {
     let columnCount = TerminalColumns.ofTerminal(STDERR_FILENO)
     let lines = "stress: \(text)".split(separator: "\n", omittingEmptySubsequences: false)
-    let told = lines.enumerated().map { place, line in
-      guard let columnCount, place == 0 || line.hasSuffix(".") else { return String(line) }
+    let wrapped = lines.enumerated().map { index, line in
+      guard let columnCount, index == 0 || line.hasSuffix(".") else { return String(line) }
       return TerminalColumns.wrapped(
         String(line), head: "", indent: 0,
         columnCount: TerminalColumns.sentence(within: columnCount))
     }
-    write(told.joined(separator: "\n") + "\n")
+    write(wrapped.joined(separator: "\n") + "\n")
   }
 
   /// Forwards a node's line, including its newline, unless the queue is full.
   static func pass(_ line: String) {
     let byteCount = line.utf8.count
-    guard passedByteCount.load(ordering: .relaxed) + byteCount <= passedByteCountMax else {
-      omittedLineCount.wrappingAdd(1, ordering: .relaxed)
+    guard queuedByteCount.load(ordering: .relaxed) + byteCount <= queuedByteCountMax else {
+      droppedLineCount.wrappingAdd(1, ordering: .relaxed)
       return
     }
-    passedByteCount.wrappingAdd(byteCount, ordering: .relaxed)
+    queuedByteCount.wrappingAdd(byteCount, ordering: .relaxed)
     writer.async {
       put(line)
-      passedByteCount.wrappingSubtract(byteCount, ordering: .relaxed)
-      let omitted = omittedLineCount.exchange(0, ordering: .relaxed)
-      if omitted > 0 { put("stress: \(omitted) lines of the node's stderr were left out\n") }
+      queuedByteCount.wrappingSubtract(byteCount, ordering: .relaxed)
+      let dropped = droppedLineCount.exchange(0, ordering: .relaxed)
+      if dropped > 0 { put("stress: \(dropped) lines of the node's stderr were dropped\n") }
     }
   }
 

@@ -5,25 +5,25 @@ import Testing
 @testable import Platform
 
 @Suite struct NodeLogTests {
-  private func log(_ pieces: [String]) -> NodeLog {
+  private func log(_ chunks: [String]) -> NodeLog {
     var log = NodeLog(of: "n0")
-    for piece in pieces { log.append(Array(piece.utf8)[...]) }
+    for chunk in chunks { log.append(Array(chunk.utf8)[...]) }
     log.finish()
     return log
   }
 
-  @Test func aLineWithoutEndIsCutWithAWordOnHowMuch() {
+  @Test func aLongLineIsTruncatedWithItsLength() {
     let lines = log([String(repeating: "x", count: 10_000), "\nnext\n"]).stderrTail
     #expect(lines == [String(repeating: "x", count: 4096) + "… (5904 bytes more)", "next"])
   }
 
-  @Test func whatATerminalWouldObeyIsEscaped() {
+  @Test func controlCharactersAreEscaped() {
     #expect(
       log(["\u{1B}[2J\tgone\r\n\u{202E}x"]).stderrTail == [#"\u001b[2J    gone\r"#, #"\u202ex"#])
   }
 
-  /// Only the end of a piece is looked at, and that must not be seen: against all lines, split.
-  @Test func theLastLinesAreTheSameHoweverMuchComesAtOnce() {
+  /// Compares the tail with a naive split of the whole stream.
+  @Test func theTailDoesNotDependOnChunkSizes() {
     #expect(log([""]).stderrTail == [])
     var random = SplitMix64(seed: TestSeed.value)
     for _ in 0..<100 {
@@ -32,14 +32,14 @@ import Testing
       }
       var text = lines.joined(separator: "\n") + (random.next() % 2 == 0 ? "\n" : "")
       let expected = text.split(separator: "\n", omittingEmptySubsequences: false)
-      var pieces: [String] = []
+      var chunks: [String] = []
       while !text.isEmpty {
         let count = Int(random.next() % 200) + 1
-        pieces.append(String(text.prefix(count)))
+        chunks.append(String(text.prefix(count)))
         text = String(text.dropFirst(count))
       }
       let all = expected.last == "" ? expected.dropLast() : expected[...]
-      #expect(log(pieces).stderrTail == all.suffix(32).map(String.init), "SEED=\(TestSeed.value)")
+      #expect(log(chunks).stderrTail == all.suffix(32).map(String.init), "SEED=\(TestSeed.value)")
     }
   }
 }

@@ -14,7 +14,7 @@ import Testing
       program: "/bin/sh", arguments: ["-c", script], standardError: standardError)
   }
 
-  /// Waits for some bytes, or the end.
+  /// Waits for some bytes, or for the end of the stream.
   private func read(_ descriptor: Int32) -> String {
     var bytes = [UInt8](repeating: 0, count: 4096)
     var count = 0
@@ -25,15 +25,15 @@ import Testing
     return hasRead ? String(decoding: bytes[..<count], as: UTF8.self) : "nothing came"
   }
 
-  @Test func aNodeThatIsPausedSaysNothingUntilItGoesOn() throws {
+  @Test func aPausedNodeWritesNothingUntilItIsResumed() throws {
     var node = try shell("while read -r line; do echo \"$line\"; done")
-    func say(_ text: String) {
+    func send(_ text: String) {
       _ = Array(text.utf8).withUnsafeBytes { write(node.input, $0.baseAddress, $0.count) }
     }
-    say("one\n")
+    send("one\n")
     #expect(read(node.output) == "one\n")
     node.pause()
-    say("two\n")
+    send("two\n")
     var ready = pollfd(fd: node.output, events: Int16(POLLIN), revents: 0)
     #expect(poll(&ready, 1, 300) == 0)
     node.resume()
@@ -42,7 +42,7 @@ import Testing
     #expect(node.end().cause == .signal(SIGKILL))
   }
 
-  @Test func whatGoesInAndComesOutGoesThroughPipes() throws {
+  @Test func theStandardStreamsArePipes() throws {
     var node = try shell("read line; echo \"got $line\"; echo oops >&2; sleep 100")
     _ = Array("hello\n".utf8).withUnsafeBytes { write(node.input, $0.baseAddress, $0.count) }
     #expect(read(node.output) == "got hello\n")
@@ -95,11 +95,11 @@ import Testing
     #expect(eventually { !isStopped() })
     let peak = node.end().usage.peakMemoryByteCount
     #expect(peak ?? 0 > 20_000_000)
-    // A process that has exited stays, without memory, until somebody waits for it.
+    // A zombie has no memory figure.
     #expect(eventually { ProcessStatus.peakMemoryByteCount(of: child) == nil })
   }
 
-  @Test func aProcessThatHasLostItsParentStillEndsWithTheNode() throws {
+  @Test func anOrphanedProcessIsKilledWithTheNode() throws {
     var node = try shell("setsid sh -c 'echo $$; exec sleep 100' & read line")
     let child = try #require(pid_t(read(node.output).dropLast()))
     node.trackProcesses(in: ProcessTable())
@@ -108,10 +108,10 @@ import Testing
     #expect(eventually { ProcessStatus.peakMemoryByteCount(of: child) == nil })
   }
 
-  @Test func aNodeIsAtWorkWhileOneOfItsProcessesIs() throws {
+  @Test func aNodeIsWorkingIfOneOfItsProcessesIs() throws {
     let idle = try shell("sleep 100 & echo; wait")
     _ = read(idle.output)
-    // The last to get there is its child.
+    // Its child may take a moment to fall asleep.
     #expect(eventually { !idle.isWorking(in: ProcessTable()) })
     let busy = try shell("(while :; do :; done) & echo; wait")
     _ = read(busy.output)
@@ -119,17 +119,17 @@ import Testing
     #expect(isWorking)
   }
 
-  @Test func whatTheNodeHasStartedEndsWhenTheNodeEndsByItself() throws {
+  @Test func childProcessesAreKilledWhenTheNodeExits() throws {
     var node = try shell("sleep 100 & exit 3")
     #expect(eventually { node.endingIfAny() != nil })
     let ending = node.endingIfAny()
     let hasEnded = node.hasEnded
     #expect(ending?.cause == .exit(status: 3) && hasEnded)
-    // Nobody holds the pipe any more.
+    // No process holds the write end of the pipe any more.
     #expect(read(node.output) == "")
   }
 
-  @Test func theMemoryOfTheBenchIsNotTheNodes() throws {
+  @Test func thePeakMemoryExcludesTheBench() throws {
     // More than a shell needs, all of it touched.
     let block = [UInt8](repeating: 1, count: 100_000_000)
     // The shell waits by itself: during an exec its peak memory would be next to nothing.
@@ -141,14 +141,14 @@ import Testing
     #expect(peak > 100_000 && peak < 50_000_000)
   }
 
-  @Test func theTimeOfTheNodeIsThatOfAllItsProcesses() throws {
+  @Test func theProcessorTimeIncludesChildProcesses() throws {
     var node = try shell("(while :; do :; done) & wait")
     #expect(eventually { node.processorSeconds(in: ProcessTable()) ?? 0 >= 0.1 })
     let usage = node.end().usage
     #expect(usage.userSeconds + usage.systemSeconds > 0.05)
   }
 
-  /// As Java does it, and so Maelstrom.
+  /// Java, and therefore Maelstrom, does the same.
   @Test func theShellRunsAScriptThatNamesNoInterpreter() throws {
     let path = NSTemporaryDirectory() + "stress-\(UUID().uuidString)"
     defer { unlink(path) }
@@ -166,7 +166,7 @@ import Testing
     }
   }
 
-  @Test func aProgramThatIsNotThereIsNamed() {
+  @Test func aMissingProgramIsNamedInTheError() {
     #expect(throws: SystemError(call: "posix_spawn /no/such/node", number: ENOENT)) {
       _ = try NodeProcess(
         program: "/no/such/node", arguments: [], standardError: .keptForFailures)

@@ -3,7 +3,7 @@ import Testing
 @testable import Cluster
 
 @Suite struct ProtocolViolationKindTests {
-  @Test func everyKindIsToldInWholeSentencesUnderANameOfItsOwn() {
+  @Test func everyKindHasAUniqueNameAndCompleteSentences() {
     for kind in ProtocolViolationKind.all {
       for sentence in [kind.rule, kind.verdictOfMaelstrom] {
         #expect(sentence.hasSuffix(".") && sentence.first?.isUppercase == true, "\(kind.name)")
@@ -12,10 +12,10 @@ import Testing
     #expect(Set(ProtocolViolationKind.all.map(\.name)).count == ProtocolViolationKind.all.count)
   }
 
-  @Test func aKindIsItselfAndNoOther() {
-    let twin = ProtocolViolationKind("not-json", .mutesNode, ProtocolViolationKind.notJSON.rule)
-    #expect(ProtocolViolationKind.notJSON == .notJSON && twin == twin)
-    #expect(twin != .notJSON && ProtocolViolationKind.notJSON != .blankLine)
-    #expect(Set([twin, .notJSON, .notJSON]).count == 2)
+  @Test func kindsAreComparedByIdentity() {
+    let copy = ProtocolViolationKind("not-json", .mutesNode, ProtocolViolationKind.notJSON.rule)
+    #expect(ProtocolViolationKind.notJSON == .notJSON && copy == copy)
+    #expect(copy != .notJSON && ProtocolViolationKind.notJSON != .blankLine)
+    #expect(Set([copy, .notJSON, .notJSON]).count == 2)
   }
 }

@@ -6,8 +6,8 @@ import Testing
 @testable import Platform
 
 @Suite struct InputBufferTests {
-  /// Writes pieces to a pipe and collects the lines after each.
-  private func lines(_ pieces: [String], capacity: Int) throws -> (
+  /// Writes chunks to a pipe and collects the lines after each.
+  private func lines(_ chunks: [String], capacity: Int) throws -> (
     lines: [String], positions: [Int64], rest: String
   ) {
     let pipe = try PipeEnds()
@@ -16,8 +16,8 @@ import Testing
     var buffer = InputBuffer(capacity: capacity)
     var lines: [String] = []
     var positions: [Int64] = []
-    for piece in pieces {
-      _ = Array(piece.utf8).withUnsafeBytes { write(pipe.writeEnd, $0.baseAddress, $0.count) }
+    for chunk in chunks {
+      _ = Array(chunk.utf8).withUnsafeBytes { write(pipe.writeEnd, $0.baseAddress, $0.count) }
       while case .bytes = try buffer.fill(from: pipe.readEnd) {
         while let line = buffer.nextLine() {
           lines.append(String(decoding: line.bytes.copy, as: UTF8.self))
@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test(arguments: [2, 3, 4, 5, 8, 13, 64])
-  func linesAreTheSameHoweverSmallTheBlockIs(capacity: Int) throws {
+  func linesDoNotDependOnTheCapacity(capacity: Int) throws {
     let text = "a\n\nbcd\nefghijklmnopqrstuvwxyz\n{}\nlast"
     let result = try lines([text], capacity: capacity)
     #expect(result.lines == ["a", "", "bcd", "efghijklmnopqrstuvwxyz", "{}"])
@@ -41,17 +41,17 @@ import Testing
     #expect(result.rest == "last")
   }
 
-  @Test func aLineInPiecesIsOneLine() throws {
+  @Test func aLineMaySpanSeveralReads() throws {
     let text = "hello world\nand more\n"
-    for cut in 0...text.count {
-      let pieces = [String(text.prefix(cut)), String(text.dropFirst(cut))]
-      let result = try lines(pieces.filter { !$0.isEmpty }, capacity: 16)
+    for split in 0...text.count {
+      let chunks = [String(text.prefix(split)), String(text.dropFirst(split))]
+      let result = try lines(chunks.filter { !$0.isEmpty }, capacity: 16)
       #expect(result.lines == ["hello world", "and more"])
       #expect(result.positions == [0, 12])
     }
   }
 
-  @Test func anEmptyPipeHasNothing() throws {
+  @Test func anEmptyPipeIsNotAnError() throws {
     let pipe = try PipeEnds()
     defer { pipe.close() }
     _ = fcntl(pipe.readEnd, F_SETFL, O_NONBLOCK)

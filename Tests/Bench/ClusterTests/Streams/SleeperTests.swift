@@ -6,7 +6,7 @@ import Testing
 
 /// No test asks how late a sleep ends: that depends on the machine.
 @Suite struct SleeperTests {
-  @Test func anExactSleepEndsAMomentBefore() {
+  @Test func aPreciseSleepEndsNoEarlierThanItsMargin() {
     var sleeper = Sleeper()
     for nanoseconds in [300_000, 1_000_000, 2_500_000] as [UInt64] {
       let clock = MonotonicClock()
@@ -16,14 +16,14 @@ import Testing
     }
   }
 
-  @Test func whatIsNearerThanTheMarginIsNotSleptFor() {
+  @Test func aSleepWithinTheMarginReturnsAtOnce() {
     var sleeper = Sleeper()
     let clock = MonotonicClock()
     sleeper.sleep(100_000_000_000, .early(100_000_000_000))
     #expect(clock.now().nanoseconds < 50_000_000_000)
   }
 
-  @Test func noMoreThanAQuarterOfTheTimeIsSpentAwake() {
+  @Test func theMarginIsAtMostAQuarterOfThePeriod() {
     #expect(Sleeper.Precision.periodic(1_000_000_000) == .early(20_000))
     #expect(Sleeper.Precision.periodic(80_000) == .early(20_000))
     #expect(Sleeper.Precision.periodic(10_000) == .early(2500))
@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test(arguments: [.early(1000), .millisecond] as [Sleeper.Precision])
-  func aDescriptorEndsTheOneSleepThatListensToIt(precision: Sleeper.Precision) throws {
+  func aReadyDescriptorEndsOnlyTheSleepItIsRegisteredFor(precision: Sleeper.Precision) throws {
     let pipe = try PipeEnds()
     defer { pipe.close() }
     var sleeper = Sleeper()

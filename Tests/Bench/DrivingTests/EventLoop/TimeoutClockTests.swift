@@ -7,68 +7,68 @@ import Testing
   private static let millisecond: UInt64 = 1_000_000
   private static let second: UInt64 = 1_000_000_000
 
-  @Test func timeInWhichTheBenchWaitsIsTheNodes() {
-    var patience = TimeoutClock()
+  @Test func idleTimeCounts() {
+    var clock = TimeoutClock()
     for _ in 0..<10 {
-      patience.endTurn(busy: 1000, slept: 20 * Self.millisecond, asked: 20 * Self.millisecond)
+      clock.endTurn(busy: 1000, slept: 20 * Self.millisecond, requested: 20 * Self.millisecond)
     }
-    #expect(patience.now.nanoseconds == 10 * (20 * Self.millisecond + 1000))
+    #expect(clock.now.nanoseconds == 10 * (20 * Self.millisecond + 1000))
   }
 
-  @Test func timeInWhichTheBenchIsBusyIsNot() {
-    var patience = TimeoutClock()
-    patience.endTurn(busy: 7 * Self.second, hadReplies: true)
-    #expect(patience.now == 0)
-    // Short turns are left in, or a node under load would have all the time in the world.
-    for _ in 0..<1000 { patience.endTurn(busy: Self.millisecond, hadReplies: true) }
-    #expect(patience.now.nanoseconds == Self.second)
+  @Test func longTurnsWithRepliesDoNotCount() {
+    var clock = TimeoutClock()
+    clock.endTurn(busy: 7 * Self.second, hadReplies: true)
+    #expect(clock.now == 0)
+    // Short turns count, or no request would time out under load.
+    for _ in 0..<1000 { clock.endTurn(busy: Self.millisecond, hadReplies: true) }
+    #expect(clock.now.nanoseconds == Self.second)
   }
 
-  @Test func timeInWhichTheBenchServesAFloodIsTheNodes() {
-    var patience = TimeoutClock()
-    for _ in 0..<100 { patience.endTurn(busy: 50 * Self.millisecond) }
-    #expect(patience.now.nanoseconds == 5 * Self.second && patience.elapsed == patience.now)
+  @Test func timeSpentOnAFloodCounts() {
+    var clock = TimeoutClock()
+    for _ in 0..<100 { clock.endTurn(busy: 50 * Self.millisecond) }
+    #expect(clock.now.nanoseconds == 5 * Self.second && clock.elapsed == clock.now)
   }
 
   @Test func theWallClockCountsEveryTurnButNotAStop() {
-    var patience = TimeoutClock()
-    patience.endTurn(busy: Self.second, hadReplies: true)
-    #expect(patience.elapsed.nanoseconds == Self.second)
-    patience.endTurn(busy: 0, slept: 600 * Self.second, asked: Self.millisecond)
-    patience.endTurn(busy: 600 * Self.second)
+    var clock = TimeoutClock()
+    clock.endTurn(busy: Self.second, hadReplies: true)
+    #expect(clock.elapsed.nanoseconds == Self.second)
+    clock.endTurn(busy: 0, slept: 600 * Self.second, requested: Self.millisecond)
+    clock.endTurn(busy: 600 * Self.second)
     #expect(
-      patience.elapsed.nanoseconds < 6 * Self.second && patience.now.nanoseconds < Self.second)
+      clock.elapsed.nanoseconds < 6 * Self.second && clock.now.nanoseconds < Self.second)
   }
 
-  @Test func timeInWhichTheBenchWasStoppedIsNot() {
-    var patience = TimeoutClock()
-    patience.endTurn(busy: 0, slept: 60 * Self.second, asked: 20 * Self.millisecond)
-    #expect(patience.now.nanoseconds == 20 * Self.millisecond)
-    // A sleep that something ended early counts as it was.
-    patience.endTurn(busy: 0, slept: 5, asked: 20 * Self.millisecond)
-    #expect(patience.now.nanoseconds == 20 * Self.millisecond + 5)
+  @Test func oversleepDoesNotCount() {
+    var clock = TimeoutClock()
+    clock.endTurn(busy: 0, slept: 60 * Self.second, requested: 20 * Self.millisecond)
+    #expect(clock.now.nanoseconds == 20 * Self.millisecond)
+    // An interrupted sleep counts with its actual length.
+    clock.endTurn(busy: 0, slept: 5, requested: 20 * Self.millisecond)
+    #expect(clock.now.nanoseconds == 20 * Self.millisecond + 5)
   }
 
-  @Test func anEmptyPipeSaysThatAllWasDealtWith() {
-    var drain = ReadWatermark()
-    drain.noteRead(position: 100, at: 5)
-    #expect(drain.time == 0)
-    drain.noteEmptyPipe(position: 100, at: Instant(nanoseconds: Self.second))
-    #expect(drain.time.nanoseconds == Self.second)
+  @Test func anEmptyPipeAdvancesTheWatermark() {
+    var watermark = ReadWatermark()
+    watermark.recordRead(position: 100, at: 5)
+    #expect(watermark.time == 0)
+    watermark.recordEmptyPipe(position: 100, at: Instant(nanoseconds: Self.second))
+    #expect(watermark.time.nanoseconds == Self.second)
   }
 
-  /// A node that writes without end never leaves the pipe empty, and others must not wait for ever.
-  @Test func moreThanAPipeHoldsSaysSoToo() {
-    var patience = TimeoutClock()
-    var drain = ReadWatermark()
-    drain.noteEmptyPipe(position: 0, at: 0)
+  /// A node that writes continuously never leaves its pipe empty, but its requests must still time out.
+  @Test func readingMoreThanAPipeHoldsAdvancesTheWatermark() {
+    var clock = TimeoutClock()
+    var watermark = ReadWatermark()
+    watermark.recordEmptyPipe(position: 0, at: 0)
     for step in 1...100 {
-      patience.endTurn(busy: Self.millisecond)
-      drain.noteRead(position: Int64(step) << 16, at: patience.now)
-      #expect(drain.time <= patience.now)
+      clock.endTurn(busy: Self.millisecond)
+      watermark.recordRead(position: Int64(step) << 16, at: clock.now)
+      #expect(watermark.time <= clock.now)
     }
-    // Behind by what two pipes hold, at 64 KiB a millisecond.
-    #expect(patience.now.since(drain.time) <= 34 * Self.millisecond)
-    #expect(drain.time.nanoseconds >= 66 * Self.millisecond)
+    // The watermark lags by at most two full pipes, at 64 KiB per millisecond.
+    #expect(clock.now.since(watermark.time) <= 34 * Self.millisecond)
+    #expect(watermark.time.nanoseconds >= 66 * Self.millisecond)
   }
 }

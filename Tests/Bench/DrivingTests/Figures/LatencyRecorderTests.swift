@@ -6,7 +6,7 @@ import Testing
 @testable import Driving
 
 @Suite struct LatencyRecorderTests {
-  @Test func nothingRecordedIsZero() {
+  @Test func anEmptyRecorderReportsZero() {
     let recorder = LatencyRecorder()
     #expect(recorder.values(at: [0.5, 1]) == [0, 0])
     #expect(recorder.mean == 0)
@@ -18,7 +18,7 @@ import Testing
       for value in [(1 << bit) - 1, 1 << bit, (1 << bit) + 1] where value > 0 {
         var recorder = LatencyRecorder()
         recorder.record(UInt64(value))
-        // With another, higher one after it, the maximum cannot cover for an error.
+        // A higher value prevents the clamp to the maximum from hiding an error.
         recorder.record(1 << 41)
         let read = recorder.value(at: 0.5)
         #expect(read >= UInt64(value) && Double(read) <= Double(value) * (1 + 1.0 / 1024))
@@ -26,7 +26,7 @@ import Testing
     }
   }
 
-  @Test func percentilesAreThoseOfTheSortedValuesToThreeDigits() {
+  @Test func percentilesMatchTheSortedValuesToThreeDigits() {
     var random = SplitMix64(seed: TestSeed.value)
     for shift in [10, 20, 30, 35] {
       var recorder = LatencyRecorder()
@@ -50,7 +50,7 @@ import Testing
     }
   }
 
-  @Test func severalQuantilesAtOnceAreWhatEachIsAlone() {
+  @Test func batchedQuantilesEqualSingleOnes() {
     var recorder = LatencyRecorder()
     for value in 1...1000 { recorder.record(UInt64(value)) }
     let quantiles = [0.25, 0.5, 0.9, 0.99, 0.999, 1]
@@ -59,7 +59,7 @@ import Testing
     #expect(recorder.mean == 500.5)
   }
 
-  @Test func whatTakesLongerThanEighteenMinutesIsCountedAtTheEnd() {
+  @Test func latenciesAboveTheRangeShareTheLastCounter() {
     var recorder = LatencyRecorder()
     recorder.record(.max)
     #expect(recorder.count == 1)
@@ -67,7 +67,7 @@ import Testing
     #expect(recorder.value(at: 0.5) >= (1 << 40) - 1)
   }
 
-  @Test func addingIsRecordingBoth() {
+  @Test func mergingEqualsRecordingBothSeries() {
     var first = LatencyRecorder()
     var second = LatencyRecorder()
     var both = LatencyRecorder()

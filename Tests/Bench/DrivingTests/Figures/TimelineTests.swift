@@ -22,14 +22,14 @@ import Testing
     #expect(timeline.intervals.map(\.seconds) == [1, 0.5])
   }
 
-  @Test func aSecondInWhichNothingEndedIsThereAllTheSame() {
+  @Test func aSecondWithoutCompletionsHasAnInterval() {
     var timeline = Timeline(kindCount: 3, start: 0)
     timeline.record(0, outcome: .ok, nanoseconds: 1)
     _ = timeline.advance(to: Instant(nanoseconds: 3 * Self.second))
     #expect(timeline.intervals.map(\.operationCount) == [1, 0, 0])
   }
 
-  @Test func aTailTooShortForARateIsLeftOut() {
+  @Test func aTailTooShortForARateIsDropped() {
     var timeline = Timeline(kindCount: 3, start: 0)
     timeline.finish(at: Instant(nanoseconds: Self.second + Self.second / 20))
     #expect(timeline.intervals.count == 1)

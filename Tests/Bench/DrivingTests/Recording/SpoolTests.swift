@@ -7,7 +7,7 @@ import Testing
 @testable import Platform
 @testable import Driving
 
-/// What goes into a spool comes out again, byte for byte, wherever blocks and lines begin and end.
+/// A spool returns the bytes that were appended, wherever blocks and lines begin and end.
 struct SpoolTests {
   private func append(_ bytes: [UInt8], to spool: Spool) -> Int {
     spool.append(bytes.bytes)
@@ -40,13 +40,13 @@ struct SpoolTests {
     }
   }
 
-  @Test func aLastLineWithoutANewlineComesBackAsFarAsItGoes() throws {
+  @Test func anUnterminatedLastLineIsReturned() throws {
     let spool = try Spool()
     let position = append(Array("whole\ntorn".utf8), to: spool)
     #expect(spool.line(at: Int64(position) + 6) == Array("torn".utf8))
   }
 
-  @Test func positionsThatHoldNothingGiveNoLine() throws {
+  @Test func aPositionOutsideTheStreamHasNoLine() throws {
     let spool = try Spool()
     #expect(spool.line(at: 0) == nil)
     _ = append(Array("a\n".utf8), to: spool)
@@ -55,20 +55,20 @@ struct SpoolTests {
   }
 
   /// Every length of head and tail around the lines "0\n" … "9\n": of 20 bytes in all.
-  @Test func theFirstAndTheLastBytesAreKeptAndNothingElse() throws {
+  @Test func onlyTheHeadAndTheTailAreRetained() throws {
     for headByteCount in 0...21 {
       for tailByteCount in 1...21 {
         let spool = try Spool(headByteCount: headByteCount, tailByteCount: tailByteCount)
         for digit in 0...9 {
           #expect(append(Array("\(digit)\n".utf8), to: spool) == 2 * digit)
-          // Reading writes out what was collected, and so moves the ring line by line.
+          // Reading flushes the spool, so the ring advances line by line.
           _ = spool.line(at: 0)
         }
         for digit in 0...9 {
           let bytes = 2 * digit..<2 * digit + 2
-          let isKept = bytes.allSatisfy { $0 < headByteCount || $0 >= 20 - tailByteCount }
+          let isRetained = bytes.allSatisfy { $0 < headByteCount || $0 >= 20 - tailByteCount }
           #expect(
-            spool.line(at: Int64(bytes.lowerBound)) == (isKept ? Array("\(digit)".utf8) : nil),
+            spool.line(at: Int64(bytes.lowerBound)) == (isRetained ? Array("\(digit)".utf8) : nil),
             "digit \(digit), head \(headByteCount), tail \(tailByteCount)")
         }
         #expect(spool.byteCount == 20)
@@ -76,7 +76,7 @@ struct SpoolTests {
     }
   }
 
-  @Test func aBlockLargerThanTheRingLeavesItsEnd() throws {
+  @Test func theEndOfABlockLargerThanTheRingIsRetained() throws {
     let spool = try Spool(headByteCount: 2, tailByteCount: 5)
     let count = 3 << 20
     var stream = [UInt8](repeating: UInt8(ascii: "x"), count: count)
@@ -88,11 +88,12 @@ struct SpoolTests {
     #expect(spool.line(at: Int64(count) - 3) == Array("end".utf8))
   }
 
-  @Test func aDirectoryThatIsNotThereIsAnError() {
-    #expect(throws: POSIXError.self) { _ = try Spool(directory: "/nowhere/at/all") }
+  @Test func aMissingDirectoryIsAnError() {
+    let text = "cannot create a temporary file in /nowhere (TMPDIR): No such file or directory"
+    #expect(throws: BenchFailure(text)) { _ = try Spool(directory: "/nowhere") }
   }
 
-  @Test func aSpoolThatKeepsNothingTraps() async {
+  @Test func invalidSizesTrap() async {
     await #expect(processExitsWith: .failure) { _ = try Spool(tailByteCount: 0) }
     await #expect(processExitsWith: .failure) { _ = try Spool(headByteCount: -1) }
   }

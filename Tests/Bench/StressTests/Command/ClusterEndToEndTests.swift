@@ -7,7 +7,7 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Whole runs with several nodes, at small counts.
+/// Short but complete runs with several nodes.
 @Suite(.waiting) struct ClusterEndToEndTests {
   private func run(
     _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 60,
@@ -34,12 +34,12 @@ import Testing
 
   // MARK: Faults
 
-  /// What Maelstrom has, and what it has not: our nodes stand all of it but the loss of their memory.
+  /// Without a journal, our nodes tolerate every kind of fault except kills.
   @Test(
     arguments: [
       [.partition], [.pause], [.oneWay], [.services], [.partition, .pause, .oneWay],
     ] as [Set<FaultKind>])
-  func ourNodesStandFaults(kinds: Set<FaultKind>) throws {
+  func ourNodesTolerateFaults(kinds: Set<FaultKind>) throws {
     let outcome = try run(Self.ours) {
       $0.nodeCount = 3
       $0.network.latency = 2
@@ -59,13 +59,13 @@ import Testing
     if kinds.contains(.partition) { #expect(servers.lostToPartitions > 0) }
   }
 
-  /// A node that is ended comes back under its name with nothing in its memory, and the run goes on.
-  @Test func aNodeThatIsEndedIsStartedAgain() throws {
+  /// A killed node restarts under the same name without its state, and the run continues.
+  @Test func aKilledNodeIsRestarted() throws {
     let outcome = try run(Self.ours, finalSeconds: 1) {
       $0.inject([.kill], every: 0.3, operationCount: 1000)
       $0.recoverySeconds = 0
     }
-    // What it had acknowledged is gone.
+    // It has lost acknowledged records.
     outcome.expect(.invalid)
     let kills = outcome.result.injectedFaults
     #expect(kills.count >= 2 && kills.allSatisfy { $0.event == .kill([0]) && $0.end != nil })
@@ -74,9 +74,9 @@ import Testing
     #expect(outcome.result.figures.timeoutCount == 0)
   }
 
-  /// Nodes that keep their logs on disk go on where they were, alone and together.
+  /// Nodes that persist their logs recover them, alone and in a cluster.
   @Test(arguments: [1, 3])
-  func nodesWithAJournalStandKills(count: Int) throws {
+  func nodesWithAJournalTolerateKills(count: Int) throws {
     let directory = try TemporaryFolder()
     let outcome = try run(Self.ours, ["--data-dir", directory.path, "--sync", "never"]) {
       $0.nodeCount = count
@@ -88,9 +88,8 @@ import Testing
     #expect(outcome.result.figures.counts.ok > 0)
   }
 
-  /// Requests that wait in the network when a node is ended are of clients that have given up: its next
-  /// life, which would answer them, does not get them.
-  @Test func whatIsOnItsWayToANodeThatIsEndedIsForgotten() throws {
+  /// The clients of a killed node abandon their requests, so its next incarnation must not receive them.
+  @Test func requestsInFlightToAKilledNodeAreDropped() throws {
     let outcome = try run(Self.ours, finalSeconds: 1) {
       $0.nodeCount = 2
       $0.network.latency = 100
@@ -114,7 +113,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("n1", "echo no >&2; exit 3", "ended before it answered init (exit status 3); it said:\nno"),
+    ("n1", "echo no >&2; exit 3", "ended before it answered init (exit status 3); its stderr:\nno"),
     ("n2", "exec 1>&-; sleep 60", "closed its stdout before it answered init"),
   ])
   func aNodeThatDoesNotStartIsNamed(node: String, commands: String, reason: String) {
@@ -123,8 +122,8 @@ import Testing
     }
   }
 
-  @Test func aRunEndsWithANodeOrGoesOnWithoutIt() throws {
-    // n1 ends after its first request.
+  @Test func anExitedNodeEndsTheRunUnlessItKeepsGoing() throws {
+    // n1 exits after its first request.
     let answer =
       #"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#
     let arguments = script(for: "n1", "echo '\(answer)'; read -r line; echo enough >&2; exit 0")
@@ -135,11 +134,11 @@ import Testing
         $0.operationCount = 600
         $0.recoverySeconds = 0
       }
-      outcome.expect(.invalid, faults: [.exited: 1])
+      outcome.expect(.invalid, violations: [.exited: 1])
       #expect(outcome.result.faults.kept.first?.node == "n1")
       #expect(outcome.result.nodes.map(\.stderrTail) == [[], ["enough"], []])
       if keepsGoing {
-        // The clients of the others go on; n1's wait for five seconds each.
+        // The clients of the other nodes continue, and those of n1 time out.
         #expect(outcome.result.figures.counts.ok > 500)
         #expect(outcome.result.figures.timeoutCount >= 4)
       } else {

@@ -7,17 +7,16 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Nodes of another language, which agree by a service of the bench, right and wrong: each mistake gets the
-/// verdict and the anomaly that Maelstrom gives it.
+/// Python nodes that coordinate through lin-kv: each bug must get Maelstrom's verdict and anomaly.
 ///
-/// The node is Tests/Fixtures/cluster_node.py, and its head says what each mistake is.
-@Suite(.waiting, .enabled(if: python3 != nil, "python3 is not among the programs of PATH"))
+/// The header of Tests/Fixtures/cluster_node.py describes the bugs.
+@Suite(.waiting, .enabled(if: python3 != nil, "python3 is not in PATH"))
 struct ClusterFixtureTests {
   private func run(
-    _ mistake: String?, finalSeconds: UInt64 = 60, _ change: (inout Options) -> Void = { _ in }
+    _ bug: String?, finalSeconds: UInt64 = 60, _ change: (inout Options) -> Void = { _ in }
   ) throws -> KafkaRun {
     let node = StressProcess.fixture("cluster_node.py")
-    return try KafkaRun(node, mistake.map { [$0] } ?? [], finalSeconds: finalSeconds) {
+    return try KafkaRun(node, bug.map { [$0] } ?? [], finalSeconds: finalSeconds) {
       $0.nodeCount = 2
       $0.operationCount = 600
       $0.clientCount = 10
@@ -36,8 +35,7 @@ struct ClusterFixtureTests {
     #expect(outcome.result.network.servers.delivered > 500)
   }
 
-  /// It takes two to give out the same offset.
-  @Test func aMistakeBetweenNodesIsNoneOfOneNode() throws {
+  @Test func aCoordinationBugDoesNotAffectASingleNode() throws {
     try run("same-offset") { $0.nodeCount = 1 }.expect(.valid)
   }
 
@@ -50,17 +48,18 @@ struct ClusterFixtureTests {
       ("store-twice", [.duplicate]),
       ("commit-error", [.pollSkip]),
     ] as [(String, Set<KafkaAnomaly>)])
-  func aMistakeGetsItsAnomaly(mistake: String, anomalies: Set<KafkaAnomaly>) throws {
-    var outcome = try run(mistake, finalSeconds: 1)
-    // Whether a short run shows it depends on how the nodes take turns.
+  func eachBugCausesItsAnomaly(bug: String, anomalies: Set<KafkaAnomaly>) throws {
+    var outcome = try run(bug, finalSeconds: 1)
+    // A race depends on how the system schedules the nodes, so longer runs follow if it does not show. The
+    // test can still fail: a checker that misses the anomaly misses it at every length.
     for count in [1200, 2400, 4800] where !outcome.anomalies.isSuperset(of: anomalies) {
-      outcome = try run(mistake, finalSeconds: 3) { $0.operationCount = count }
+      outcome = try run(bug, finalSeconds: 3) { $0.operationCount = count }
     }
     #expect(outcome.judgement.verdict == .invalid)
     #expect(outcome.anomalies.isSuperset(of: anomalies), "\(outcome.anomalies)")
   }
 
-  @Test func whatIsForgottenInAPartitionIsALostWrite() throws {
+  @Test func aRecordDroppedInAPartitionIsALostWrite() throws {
     let outcome = try run("lost-in-partition", finalSeconds: 3) {
       $0.inject([.partition], every: 0.5, operationCount: 1200)
     }
@@ -70,7 +69,7 @@ struct ClusterFixtureTests {
   }
 }
 
-/// Outside of the suite: the suite's condition cannot be one of its own members.
+/// This is global because a suite's condition cannot refer to the suite's own members.
 private let python3 = (ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin")
   .split(separator: ":").map { "\($0)/python3" }
   .first { FileManager.default.isExecutableFile(atPath: $0) }

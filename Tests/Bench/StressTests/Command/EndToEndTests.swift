@@ -8,8 +8,7 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Whole runs at small counts: a node with a fault must get the verdict that Maelstrom's documents
-/// and its checker give it, and a correct one must not.
+/// Short but complete runs, in which each faulty or correct node must get Maelstrom's verdict.
 @Suite(.waiting) struct EndToEndTests {
   private func run(
     faulty fault: String, finalSeconds: UInt64 = 60, _ change: (inout Options) -> Void = { _ in }
@@ -17,7 +16,7 @@ import Testing
     try KafkaRun(StressProcess.product("FaultyNode"), [fault], finalSeconds: finalSeconds, change)
   }
 
-  // MARK: Nothing wrong
+  // MARK: Correct nodes
 
   @Test(arguments: ["correct", "holes", "refuse", "crash-code-but-store", "close-stderr"])
   func aCorrectNodeIsValid(fault: String) throws {
@@ -66,30 +65,30 @@ import Testing
     ("forget-commits", "but the reply lacks it"), ("lower-commits", "but the reply has"),
   ])
   func aWrongCommitIsShownWithItsRequest(fault: String, phrase: String) throws {
-    let detail = try #require(try run(faulty: fault, finalSeconds: 1).faults.kept.first).detail
+    let detail = try #require(try run(faulty: fault, finalSeconds: 1).violations.kept.first).detail
     #expect(detail.contains(" was committed at offset ") && detail.contains(phrase), "\(detail)")
     #expect(detail.contains("; the commit was "))
   }
 
-  @Test func whatIsNeverShownIsUnseen() throws {
+  @Test func aValueThatNoPollReturnsIsUnseen() throws {
     let outcome = try run(faulty: "hide-newest", finalSeconds: 1)
     #expect(outcome.judgement.verdict == .invalid)
     #expect(outcome.anomalies == [.unseen])
-    // The final phase looks for it in vain until its end.
+    // The final phase polls for it until its time limit.
     #expect(outcome.result.final.seconds >= 0.9)
     #expect(outcome.result.final.finishedReaderCount == 0)
   }
 
   @Test(
     arguments: [("invent", nil), ("invent-key", .foreignKey)] as [(String, ProtocolViolationKind?)])
-  func whatNobodySentLeavesTheVerdictUnknown(fault: String, kind: ProtocolViolationKind?) throws {
+  func anInventedValueMakesTheVerdictUnknown(fault: String, kind: ProtocolViolationKind?) throws {
     let outcome = try run(faulty: fault, finalSeconds: 1)
     #expect(outcome.judgement.verdict == .unknown)
     #expect(outcome.judgement.exitStatus == 2)
-    #expect(Set(outcome.faults.counts.keys) == Set([kind].compactMap(\.self)))
+    #expect(Set(outcome.violations.counts.keys) == Set([kind].compactMap(\.self)))
   }
 
-  // MARK: Faults of the protocol
+  // MARK: Protocol violations
 
   @Test(
     arguments: [
@@ -99,19 +98,19 @@ import Testing
     ] as [(String, ProtocolViolationKind, String)])
   func oneBadLineMutesTheNode(fault: String, kind: ProtocolViolationKind, text: String) throws {
     let outcome = try run(faulty: fault)
-    outcome.expect(.invalid, faults: [kind: 1])
+    outcome.expect(.invalid, violations: [kind: 1])
     #expect(outcome.anomalies.contains(.unseen))
-    #expect(outcome.faults.kept.allSatisfy { text.isEmpty || $0.line.contains(text) })
+    #expect(outcome.violations.kept.allSatisfy { text.isEmpty || $0.line.contains(text) })
   }
 
   @Test(arguments: ["extra-key", "null-msgs", "fractional-offset"])
-  func aMalformedReplyLeavesItsOperationOpen(fault: String) throws {
+  func aMalformedReplyMakesTheOutcomeUnknown(fault: String) throws {
     let outcome = try run(faulty: fault)
     #expect(outcome.judgement.verdict == .valid)
     #expect(outcome.anomalies == [])
-    #expect(Set(outcome.faults.counts.keys) == [.malformedReply])
-    let open = outcome.result.figures.tallies.reduce(0) { $0 + $1.counts.info }
-    #expect(outcome.faults.count(of: .malformedReply) >= open && open > 5)
+    #expect(Set(outcome.violations.counts.keys) == [.malformedReply])
+    let unknownCount = outcome.result.figures.tallies.reduce(0) { $0 + $1.counts.info }
+    #expect(outcome.violations.count(of: .malformedReply) >= unknownCount && unknownCount > 5)
   }
 
   @Test func aSecondReplyIsIgnored() throws {
@@ -119,27 +118,27 @@ import Testing
     let outcome = try run(faulty: "answer-twice") { $0.kafka.crashRatio = 0 }
     #expect(outcome.judgement.verdict == .valid)
     #expect(outcome.anomalies == [])
-    #expect(Set(outcome.faults.counts.keys) == [.unexpectedReply])
-    #expect(outcome.faults.count(of: .unexpectedReply) > KafkaRun.operationCount)
+    #expect(Set(outcome.violations.counts.keys) == [.unexpectedReply])
+    #expect(outcome.violations.count(of: .unexpectedReply) > KafkaRun.operationCount)
   }
 
   @Test(
     arguments: [
-      ("abort", .exited, "signal 6"), ("close-stdout", .outputClosed, "its stdout ended"),
+      ("abort", .exited, "signal 6"), ("close-stdout", .outputClosed, "end of file"),
       ("close-stdin", .inputClosed, ""), ("die", .exited, "exit status 3"),
     ] as [(String, ProtocolViolationKind, String)])
-  func aNodeThatStopsToListenOrToSpeakIsInvalid(
+  func aNodeThatExitsOrClosesAStreamIsInvalid(
     fault: String, kind: ProtocolViolationKind, detail: String
   ) throws {
     let outcome = try run(faulty: fault)
-    outcome.expect(.invalid, faults: [kind: 1])
-    #expect(outcome.faults.kept.first?.detail == detail)
+    outcome.expect(.invalid, violations: [kind: 1])
+    #expect(outcome.violations.kept.first?.detail == detail)
     if kind == .exited { #expect(outcome.anomalies.contains(.unseen)) }
-    // It is told within a second or two, and not waited for.
+    // The violation is detected before any request times out.
     #expect(outcome.result.figures.timeoutCount == 0)
   }
 
-  /// A shell script in the node's place.
+  /// Runs a shell script as the node.
   private func run(script: String) throws -> KafkaRun { try KafkaRun("/bin/sh", ["-c", script]) }
 
   private static let correct = "'\(StressProcess.product("FaultyNode"))' correct"
@@ -150,14 +149,14 @@ import Testing
     #expect(outcome.judgement.verdict == .valid)
   }
 
-  @Test func aLogThatNeverEndsDoesNotHoldUpTheReplies() throws {
+  @Test func endlessLoggingDoesNotDelayReplies() throws {
     let outcome = try run(
       script: "yes 'a line of some length for the log' >&2 & exec \(Self.correct)")
     #expect(outcome.judgement.verdict == .valid)
     #expect(outcome.result.figures.timeoutCount == 0)
   }
 
-  @Test func theProgramBehindAWrapperIsMeasuredAndEndedWithIt() throws {
+  @Test func theProgramBehindAWrapperIsMeasuredAndKilledWithIt() throws {
     let path = FileManager.default.temporaryDirectory.path + "/stress-\(UUID().uuidString).pid"
     defer { unlink(path) }
     // Without the redirection, a background job reads /dev/null.
@@ -168,7 +167,7 @@ import Testing
     let child = try String(contentsOfFile: path, encoding: .utf8)
       .trimmingCharacters(in: .whitespacesAndNewlines)
     let process = try #require(pid_t(child))
-    // A process that was killed may still wait for its parent to notice.
+    // A process that was killed may remain as a zombie.
     #expect(eventually { kill(process, 0) != 0 || isZombie(process) })
   }
 
@@ -177,25 +176,25 @@ import Testing
     return stat?.contains(") Z ") ?? true
   }
 
-  @Test func aLineWithoutEndEndsTheRun() throws {
+  @Test func anEndlessLineEndsTheRun() throws {
     let answer = #"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#
     let outcome = try run(script: "echo '\(answer)'; tr '\\0' x </dev/zero")
-    outcome.expect(.invalid, faults: [.endlessLine: 1])
-    #expect(outcome.faults.kept.first?.line.hasPrefix("xxxx") == true)
+    outcome.expect(.invalid, violations: [.endlessLine: 1])
+    #expect(outcome.violations.kept.first?.line.hasPrefix("xxxx") == true)
   }
 
-  /// The node answers once a client has given up, and asks again under another name.
-  @Test func aReplyToAClientThatHasGivenUpMutesTheNode() throws {
+  /// The node replies only after the client has timed out and been replaced.
+  @Test func aReplyToAReplacedClientMutesTheNode() throws {
     let outcome = try run(faulty: "late", finalSeconds: 1) {
       $0.kafka.crashRatio = 0
       $0.recoverySeconds = 0
     }
-    outcome.expect(.invalid, faults: [.clientGone: 1])
+    outcome.expect(.invalid, violations: [.clientGone: 1])
     #expect(outcome.anomalies == [.unseen])
     #expect(outcome.result.figures.timeoutCount == 1)
   }
 
-  @Test func aReplyThatNeverComesIsATimeout() throws {
+  @Test func aMissingReplyIsATimeout() throws {
     let outcome = try run(faulty: "silent") { $0.recoverySeconds = 0 }
     #expect(outcome.judgement.verdict == .valid)
     #expect(outcome.anomalies == [])
@@ -204,7 +203,7 @@ import Testing
     #expect(outcome.result.figures.latencies.maximum > 5_000_000_000)
   }
 
-  @Test func aProgramThatIsNotThereIsAFailureOfTheBench() {
+  @Test func aMissingProgramIsABenchFailure() {
     #expect(throws: BenchFailure.self) { try KafkaRun("/nowhere") }
   }
 }

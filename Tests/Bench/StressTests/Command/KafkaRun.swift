@@ -6,23 +6,23 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// A whole run of the kafka workload on real processes.
+/// A complete run of the kafka workload on real processes.
 struct KafkaRun {
   let judgement: RunJudgement
 
   var result: RunResult { judgement.result }
-  var faults: ProtocolViolations { result.faults }
+  var violations: ProtocolViolations { result.faults }
 
   var anomalies: Set<KafkaAnomaly> {
     Set(judgement.check.anomalies.compactMap { $0.kind as? KafkaAnomaly })
   }
 
-  /// How many operations a run has unless it says otherwise.
+  /// The default number of operations.
   static let operationCount = 1_000
 
   /// Drives a node with ten clients and a fixed seed; `change` adjusts the options.
   ///
-  /// - Parameter finalSeconds: the longest that clients look for records they have not seen.
+  /// - Parameter finalSeconds: the time limit of the final phase.
   init(
     _ program: String, _ arguments: [String] = [], finalSeconds: UInt64 = 60,
     _ change: (inout Options) -> Void = { _ in }
@@ -42,23 +42,23 @@ struct KafkaRun {
     judgement = RunJudgement(of: bench.result, bench.record)
   }
 
-  /// Checks the verdict and the protocol faults; a valid run must have no anomalies either.
+  /// Checks the verdict and the protocol violations; a valid run must have no anomalies either.
   func expect(
-    _ verdict: Verdict, faults counts: [ProtocolViolationKind: Int] = [:],
-    at place: SourceLocation = #_sourceLocation
+    _ verdict: Verdict, violations counts: [ProtocolViolationKind: Int] = [:],
+    at location: SourceLocation = #_sourceLocation
   ) {
-    #expect(judgement.verdict == verdict, "\(judgement.reasons)", sourceLocation: place)
-    #expect(judgement.benchFailure == nil, sourceLocation: place)
-    #expect(faults.counts == counts, sourceLocation: place)
+    #expect(judgement.verdict == verdict, "\(judgement.reasons)", sourceLocation: location)
+    #expect(judgement.benchFailure == nil, sourceLocation: location)
+    #expect(violations.counts == counts, sourceLocation: location)
     guard verdict == .valid else { return }
     // Several nodes need not hand out offsets in real-time order.
     let hints: Set<KafkaAnomaly> = result.options.nodeCount > 1 ? [.realtimeWriteCycle] : []
-    #expect(anomalies.isSubset(of: hints), sourceLocation: place)
+    #expect(anomalies.isSubset(of: hints), sourceLocation: location)
   }
 }
 
 extension Options {
-  /// Lets faults strike during so many operations.
+  /// Injects faults during a load of `operationCount` operations.
   ///
   /// The rate gives the faults time on a fast machine, and the count gives the nodes time on a slow one.
   mutating func inject(_ kinds: Set<FaultKind>, every seconds: Double, operationCount: Int) {

@@ -5,7 +5,7 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Runs of the command against nodes and environments that could hang it, crash it or leave something behind.
+/// Runs of the command against nodes and environments that could hang it, crash it or leave processes or files behind.
 @Suite(.waiting) struct RunEndingTests {
   private let folder: TemporaryFolder
 

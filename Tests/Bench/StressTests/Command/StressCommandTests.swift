@@ -6,10 +6,10 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// The command itself, as a user runs it: exit statuses and files.
+/// The command as a user runs it: its exit statuses, output and files.
 @Suite(.waiting) struct StressCommandTests {
   private let folder: TemporaryFolder
-  /// The file in which a node's script keeps its input.
+  /// The file in which a node's script saves its input.
   private var path: String { folder.path + "/input" }
 
   init() throws { folder = try TemporaryFolder() }
@@ -27,7 +27,7 @@ import Testing
     try #require(try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])
   }
 
-  @Test(arguments: ["", "all", "test", "compare", "explain"])
+  @Test(arguments: ["", "all", "test", "5a", "compare", "explain"])
   func theHelpOfEachCommandBeginsWithExamplesAndFits80Columns(command: String) throws {
     let result = try stress(command, "--help")
     #expect(
@@ -62,13 +62,13 @@ import Testing
     ("all --json x", 64, "--json applies to a single run, not to `stress all`"),
     ("all -w=echo", 64, "-w applies to a single run, not to `stress all`"),
   ])
-  func aCommandThatCannotWorkIsRefusedBeforeTheRun(line: String, status: Int, text: String) throws {
+  func anInvalidCommandIsRejectedBeforeTheRun(line: String, status: Int, text: String) throws {
     let result = try stress(line)
     #expect(Int(result.status) == status && result.output == "")
     #expect(result.errors == "stress: \(text)\n")
   }
 
-  @Test func withoutBinOurOwnNodeIsRunAndTheFilesAreWritten() throws {
+  @Test func theBuiltInNodeIsTheDefaultAndTheFilesAreWritten() throws {
     let result = try stress("--count 500 --seed 5 --report r.html --history h.json --json r.json")
     #expect(result.status == 0 && result.output.hasSuffix("\nvalid\n"))
     #expect(result.output.hasPrefix("maelstrom-kafka   100 clients, closed loop"))
@@ -78,18 +78,18 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func aClusterIsDrivenInTheWaysOfEachSystem(isAsOnMacOS: Bool) throws {
+  func aClusterRunsOnTheLinuxAndMacOSCodePaths(isAsOnMacOS: Bool) throws {
     let result = try StressProcess.run(
       [
         "--node-count", "3", "--rate", "500", "--count", "500", "--latency", "5", "--nemesis",
         "partition,pause", "--nemesis-interval", "0.2", "--recovery", "1",
       ], isAsOnMacOS: isAsOnMacOS)
     #expect(result.status == 0 && result.output.hasSuffix("\nvalid\n"), "\(result.output)")
-    // macOS does not say how much processor time another process has had.
+    // macOS does not report another process's processor time.
     #expect(result.output.contains("unknown time an operation") == isAsOnMacOS)
   }
 
-  @Test func oneFileThatFailsLosesNoOther() throws {
+  @Test func anUnwritableFileDoesNotPreventTheOthers() throws {
     mkdir(folder.path + "/a b", 0o755)
     let result = try stress(
       "--count 300 --history /dev/full --json r.json --report", "./a b/r.html")
@@ -101,20 +101,20 @@ import Testing
     #expect(root["files_not_written"] as? [String] == [failure])
   }
 
-  @Test func aRunThatFailsLeavesTheOldResults() throws {
+  @Test func aFailedStartPreservesOldResults() throws {
     try OutputFile.write("old", to: folder.path + "/r.json")
     #expect(try stress("--bin /bin/false --json r.json").status == 2)
     #expect(try file("r.json") == "old")
   }
 
-  @Test func aFileMayBeStandardOutputAndStandsBehindTheSummary() throws {
+  @Test func aFileOnStandardOutputFollowsTheSummary() throws {
     let result = try stress("--count 100 --json /dev/stdout")
     let start = try #require(result.output.range(of: "\nvalid\n")?.upperBound)
     #expect(try json(result.output[start...])["verdict"] as? String == "valid")
     #expect(result.status == 0)
   }
 
-  @Test func aConditionOnWhatNeverHappenedFails() throws {
+  @Test func aConditionWithoutAMeasurementFails() throws {
     let run = try stress(
       "--count 200 --poll-ratio 1 --assign-ratio 0 --assert send.p99<1us --assert assign.max<1ns")
     #expect(run.status == 1)
@@ -122,8 +122,7 @@ import Testing
     #expect(run.output.contains("assign.max<1ns: FAILS, there is no assign to hold it against\n"))
   }
 
-  /// What a node says is shown wherever it is shown so that no terminal obeys it and no page runs it.
-  @Test func nothingFromANodeReachesATerminalOrAPageAsItIs() throws {
+  @Test func nodeOutputIsEscapedInTheTerminalAndInAllFiles() throws {
     let text = #"\033[31m\302\233\342\200\256<script>\"\377\000\r\007"#
     let script = #"""
       read line
@@ -139,25 +138,25 @@ import Testing
     let files = try ["r.json", "r.html", "h.json"].map(file)
     #expect(files[1].contains("&lt;script&gt;") && !files[1].contains("<script>"))
     for shown in files + [result.output, result.errors] {
-      let obeyed = shown.unicodeScalars.filter { PrintableText.isEscaped($0) && $0 != "\n" }
-      #expect(obeyed.isEmpty, "\(obeyed.map(\.value))")
+      let unescaped = shown.unicodeScalars.filter { PrintableText.isEscaped($0) && $0 != "\n" }
+      #expect(unescaped.isEmpty, "\(unescaped.map(\.value))")
     }
   }
 
-  @Test func quietSaysNothingOfAValidRunAndAllOfAnother() throws {
+  @Test func quietPrintsOnlyFailedRuns() throws {
     #expect(try stress("--count 200 --quiet").output == "")
     let failed = try stress("--count 200 --quiet --assert p50>99s")
     #expect(failed.status == 1 && failed.output.contains("p50>99s: FAILS"))
   }
 
-  /// Has the bench drive a node with this fault, and keeps what the node is sent in a file.
+  /// The arguments that run FaultyNode with this fault, and save its input in a file.
   private func words(driving fault: String) -> [String] {
     let script = "tee '\(path)' | '\(StressProcess.product("FaultyNode"))' \(fault)"
     return ["--bin", "/bin/sh", "--time-limit", "600", "--", "-c", script]
   }
 
   @Test(arguments: [SIGINT, SIGTERM, SIGHUP])
-  func aSignalEndsTheLoadAndHasItJudged(number: Int32) throws {
+  func aSignalEndsTheLoadAndTheRunIsChecked(number: Int32) throws {
     let result = try StressProcess.run(
       ["--rate", "500"] + words(driving: "correct"),
       signals: [(number, .written(path, byteCount: 50_000))])
@@ -165,8 +164,8 @@ import Testing
     #expect(result.output.contains("interrupted\n") && result.output.hasSuffix("\nvalid\n"))
   }
 
-  /// The node hides its newest records, so that the final phase goes on until its end.
-  @Test func aSecondSignalHasWhatThereIsJudgedAtOnce() throws {
+  /// The node hides its newest records, so the final phase lasts until its time limit.
+  @Test func aSecondSignalSkipsTheFinalPhase() throws {
     let result = try StressProcess.run(
       words(driving: "hide-newest"),
       signals: [(SIGINT, .written(path, byteCount: 50_000)), (SIGINT, .seconds(1.5))])
@@ -176,7 +175,7 @@ import Testing
     #expect(!result.output.contains("unseen"))
   }
 
-  @Test func aSignalBeforeTheNodeHasAnsweredEndsBoth() throws {
+  @Test func aSignalDuringInitEndsTheRun() throws {
     let result = try StressProcess.run(
       ["--bin", "/bin/sh", "--", "-c", "echo >'\(path)'; exec sleep 100"],
       signals: [(SIGTERM, .written(path, byteCount: 1))])
@@ -186,14 +185,14 @@ import Testing
         == "stress: n0 had not answered init when the bench was interrupted\n")
   }
 
-  /// What the bench recorded is judged, whatever ends its load; and the node is gone.
+  /// After a crash of the load, the history is checked and the node is killed.
   @Test(arguments: [SIGSEGV, SIGILL, SIGABRT, SIGTRAP, SIGBUS, SIGFPE])
-  func aCrashLosesNothingThatWasRecorded(number: Int32) throws {
+  func aCrashPreservesTheHistory(number: Int32) throws {
     let result = try StressProcess.run(
       ["--rate", "2000"] + words(driving: "correct"),
       signals: [(number, .written(path, byteCount: 100_000))])
     #expect(result.status == 2)
-    #expect(result.output.contains("The bench itself failed: it was ended by signal \(number)"))
+    #expect(result.output.contains("The bench itself failed: it received signal \(number)"))
     #expect(result.output.contains("no difference"))
     let all = try #require(result.output.firstMatch(of: #/\nall +([0-9,]+) /#))
     #expect(try #require(Int(all.output.1.filter { $0 != "," })) > 500)
@@ -202,7 +201,7 @@ import Testing
   }
 
   @Test func controlBackslashEndsTheBenchAndTheNode() throws {
-    // It answers nothing at all, so that each phase lasts.
+    // The node answers only init, so the run does not end by itself.
     let script = """
       read line; echo '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}'
       read line; echo >'\(path)'
@@ -215,7 +214,7 @@ import Testing
     #expect(try eventually { try processes(with: path).isEmpty })
   }
 
-  /// The processes on whose command line a word stands.
+  /// The processes whose command line contains a word.
   private func processes(with word: String) throws -> [String] {
     try FileManager.default.contentsOfDirectory(atPath: "/proc").filter { name in
       guard Int(name) != nil,
@@ -242,7 +241,7 @@ import Testing
     #expect(try requests(seed: "12") != first)
   }
 
-  @Test func whatANodeSaysInsteadOfInitIsShownAndNotObeyed() throws {
+  @Test func aWrongReplyToInitIsShownEscaped() throws {
     let result = try stress("--bin /bin/sh -- -c", #"printf '\033[2Jstarting\r\n'; sleep 100"#)
     #expect(result.status == 2)
     #expect(result.errors.contains(#"\u001b[2Jstarting\r"#))

@@ -14,7 +14,7 @@ enum StressProcess {
     }
   }
 
-  /// What is built stands beside the program that runs the tests.
+  /// The folder of the test executable, which also holds the built programs.
   private static let products = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
     .deletingLastPathComponent()
 
@@ -28,9 +28,9 @@ enum StressProcess {
 
   /// When a signal is sent.
   enum Moment {
-    /// When a file has so many bytes, however long that takes.
+    /// Once a file has reached this size.
     case written(String, byteCount: Int)
-    /// So long after the one before.
+    /// This long after the previous signal.
     case seconds(Double)
 
     fileprivate func wait(for process: Process) {
@@ -48,19 +48,19 @@ enum StressProcess {
   /// Starts a program that does not ignore these signals, even if the tests do, as after `nohup`.
   private static func start(_ process: Process, listeningTo signals: [Int32]) throws {
     var actions = signals.map { _ in sigaction() }
-    for (place, signal) in signals.enumerated() {
-      var usual = sigaction()
-      sigaction(signal, &usual, &actions[place])
+    for (index, signal) in signals.enumerated() {
+      var standard = sigaction()
+      sigaction(signal, &standard, &actions[index])
     }
     defer {
-      for (place, signal) in signals.enumerated() { sigaction(signal, &actions[place], nil) }
+      for (index, signal) in signals.enumerated() { sigaction(signal, &actions[index], nil) }
     }
     try process.run()
   }
 
-  /// Runs the program; sends it signals.
+  /// Runs the program, and sends it the signals.
   ///
-  /// A run that ends with a count of operations has a minute for them, also on a busy machine.
+  /// A run with `--count` gets a time limit of a minute, so that it completes on a busy machine.
   ///
   /// - Parameter isAsOnMacOS: whether it and its nodes run under `MacOSImitation`.
   static func run(
@@ -88,10 +88,10 @@ enum StressProcess {
       kill(process.processIdentifier, signal.number)
     }
     let text = try output.fileHandleForReading.readToEnd() ?? Data()
-    let complaints = try errors.fileHandleForReading.readToEnd() ?? Data()
+    let errorText = try errors.fileHandleForReading.readToEnd() ?? Data()
     process.waitUntilExit()
     return Result(
       status: process.terminationStatus, output: String(decoding: text, as: UTF8.self),
-      errors: String(decoding: complaints, as: UTF8.self))
+      errors: String(decoding: errorText, as: UTF8.self))
   }
 }

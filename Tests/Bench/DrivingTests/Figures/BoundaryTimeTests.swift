@@ -4,13 +4,12 @@ import Testing
 @testable import Platform
 @testable import Driving
 
-/// Figures at the edges of time: whatever happens when, the timeline, the figures and the recorder
-/// give numbers that can be printed, and nothing that ended is counted twice or lost.
+/// The timeline, the figures and the recorder stay finite and consistent at boundary times.
 ///
-/// Random programs of a few events each: operations end, the clock is looked at, the load ends. The
-/// times lie just before, at and just after each edge of a second, stand still, jump far ahead, or
-/// go back. `SEED` repeats a run.
-@Suite struct EdgesOfTimeTests {
+/// Each random program completes operations, advances the timeline and ends the load. Its times lie just
+/// before, at and just after the boundaries of seconds, and may repeat, jump ahead or go back. `SEED`
+/// repeats a run.
+@Suite struct BoundaryTimeTests {
   private static let second: UInt64 = 1_000_000_000
   private static let programCount = Effort.rounds(20)
 
@@ -21,7 +20,7 @@ import Testing
     return Instant(nanoseconds: edge &+ distance &- min(2, edge))
   }
 
-  @Test func whateverHappensWhenTheFiguresCanBePrinted() {
+  @Test func theFiguresAreConsistentForAnyEventTimes() {
     var random = SplitMix64(seed: TestSeed.value)
     for program in 0..<Self.programCount {
       let start = random.next() % 3 * Self.second / 2
@@ -59,7 +58,7 @@ import Testing
       #expect(timeline.intervals.dropLast().allSatisfy { $0.seconds == 1 }, context)
       let counted = timeline.intervals.reduce(0) { $0 + $1.operationCount }
       #expect(counted <= ended, context)
-      // Only a tail of less than a tenth of a second is left out.
+      // Only a tail of less than a tenth of a second is dropped.
       let end = Instant(nanoseconds: start) + UInt64(timeline.intervals.count) * Self.second
       if figures.endedAt.since(end) == 0, end > figures.endedAt {
         #expect(counted == ended || timeline.intervals.last?.seconds == 1, context)
@@ -67,10 +66,9 @@ import Testing
     }
   }
 
-  /// What was asked of a load with its clock anywhere must not end it: due times at every rate, the
-  /// longest time limit, a clock that stands still or goes back.
+  /// No rate or time limit may trap, even with a clock that stands still or goes back.
   @Test(arguments: [1e-300, 0.001, 1, 1000, 1e7, 1e300])
-  func aLoadGoesOnAtAnyRateWithAnyClock(rate: Double) throws {
+  func aLoadSurvivesAnyRateAndAnyClock(rate: Double) throws {
     let last = Instant.distantFuture
     for times in [
       [0, 0, 0], [5, 3, 0], [0, Instant(nanoseconds: .max / 2), last], [last, 0, 7],
@@ -79,7 +77,7 @@ import Testing
         $0.ratePerSecond = rate
         $0.timeLimitSeconds = 1e300
         $0.clientCount = 3
-        // Without a count, a million operations are drawn, which is the most that may wait.
+        // Without a count, a million operations are generated, which is the limit of the queue.
         if rate < 1e300 || times[2] != last && !Effort.isExhaustive { $0.operationCount = 1_000 }
       }
       for time in times.dropFirst() {

@@ -1,0 +1,61 @@
+import Cluster
+import Platform
+
+/// Why a node did not answer `init` or the workload's setup request.
+package enum StartupError {
+  /// The node wrote something else, which the text explains and quotes.
+  case wrongReply(client: Int, String)
+  case interrupted
+  case closedOutput
+  case exited(NodeProcess.Ending, program: String)
+  /// The node was runnable, but did not get enough processor time.
+  case starved(answeredCount: Int, nodeCount: Int)
+  case timedOut(hasWritten: Bool)
+
+  /// Explains the error, and quotes what the node wrote instead of a reply.
+  package func text(
+    node: String, request: String, seconds: UInt64, unterminatedLine: [UInt8],
+    flood: ProtocolViolation?, stderrTail: [String]
+  ) -> String {
+    let timeout: String = "\(node) did not answer \(request) within \(seconds) s"
+    var text: String =
+      switch self {
+      case .wrongReply(let client, let reply):
+        "\(node) did not answer \(request) with a valid \(request)_ok to c\(client): \(reply)"
+      case .interrupted: "\(node) had not answered \(request) when the bench was interrupted"
+      case .closedOutput: "\(node) closed its stdout before it answered \(request)"
+      case .exited(let ending, let program):
+        "\(node) ended before it answered \(request) (\(ending.text))"
+          + (ProgramError.hint(afterExitOf: program).map { "; \($0)" } ?? "")
+      case .starved(let answeredCount, let nodeCount):
+        "\(timeout), because the machine could not keep up: \(answeredCount) of "
+          + "\(Quantity.counted(nodeCount, "node")) answered, on "
+          + Quantity.counted(System.availableProcessorCount, "processor")
+      case .timedOut(hasWritten: true): timeout
+      case .timedOut(hasWritten: false):
+        "\(timeout), and wrote nothing on stdout; most languages buffer output to a pipe, so flush "
+          + "stdout after each line"
+      }
+    // Reading stops at a wrong reply, so the input after it is not an unterminated line.
+    let isUnterminated: Bool =
+      if case .wrongReply = self { false } else { !unterminatedLine.isEmpty }
+    if isUnterminated {
+      text +=
+        "; it wrote \(unterminatedLine.count) bytes on stdout but no newline, which must end each "
+        + "message:\n\(PrintableText.of(unterminatedLine, byteCountMax: 2000))"
+    }
+    if let flood { text += "; there was a flood of messages: \(flood.detail)" }
+    if !stderrTail.isEmpty { text += "; its stderr:\n" + stderrTail.joined(separator: "\n") }
+    return text
+  }
+}
+
+extension NodeProcess.Ending {
+  /// The exit status or the signal, as text.
+  package var text: String {
+    switch cause {
+    case .exit(let status): "exit status \(status)"
+    case .signal(let number): "signal \(number)"
+    }
+  }
+}
