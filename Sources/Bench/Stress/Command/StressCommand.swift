@@ -75,13 +75,13 @@ enum StressCommand {
     for _ in 0..<test.runCount where judgements.allSatisfy(\.isSuccess) && Interrupt.count == 0 {
       judgements =
         judgements.filter { $0.remark != nil }.prefix(1)
-        + [try run(options, writesFilesOnSuccess: writesFilesOnSuccess)]
+        + [try run(options, failsFast: !test.runsToEnd, writesFilesOnSuccess: writesFilesOnSuccess)]
     }
     return judgements
   }
 
   private static func run(
-    _ options: Options, writesFilesOnSuccess: Bool = true
+    _ options: Options, failsFast: Bool = false, writesFilesOnSuccess: Bool = true
   ) throws -> RunJudgement {
     let options = try options.readingReplay()
     let program = try options.programPath()
@@ -91,7 +91,7 @@ enum StressCommand {
     try startWatchdog()
     let workload = options.makeWorkload(seed: seed)
     let run = GuardedRun(
-      try Bench(options, workload, program: program, seed: seed))
+      try Bench(options, workload, program: program, seed: seed, failsFast: failsFast))
     try run.run()
     return conclude(run.bench.result, run.bench.record, writesFilesOnSuccess: writesFilesOnSuccess)
   }

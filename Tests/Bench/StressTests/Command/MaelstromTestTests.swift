@@ -1,5 +1,6 @@
 import CommandOptions
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Driving
@@ -100,6 +101,14 @@ import Testing
       ])
   }
 
+  @Test func theSuggestedHuntUsesTheSameNode() throws {
+    let challenge = try #require(GossipChallenge.named("3e"))
+    let commands = try ["", "--bin ./n", "--bin ./n --seed 1 -- -v"].map {
+      challenge.huntCommand(try test(challenge, $0).options)
+    }
+    #expect(commands == ["", " --bin ./n", " --bin ./n -- -v"].map { "stress hunt 3e" + $0 })
+  }
+
   @Test func challenges3dAnd3eHaveASecondRunUnderPartitions() throws {
     for challenge in GossipChallenge.all {
       let first = try test(challenge)
@@ -113,7 +122,8 @@ import Testing
   @Test func everyChallengeCanBeRun() throws {
     for challenge in GossipChallenge.all {
       let test = try #require(try MaelstromTest.parse(challenge.command(adding: ["--rate", "7"])))
-      #expect(test.options.ratePerSecond == 7)
+      #expect(
+        test.options.ratePerSecond == 7 && HelpLayout.problems(in: challenge.table.help) == [])
       #expect(test.options.assertions.map(\.text) == challenge.conditions)
     }
     let own = try #require(GossipChallenge.named("3e"))
