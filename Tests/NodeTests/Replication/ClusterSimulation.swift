@@ -141,11 +141,11 @@ final class ClusterSimulation {
     }
     heal()
     let end = network.time
-    if pass(silenceLimit, until: { self.isConverged || self.hasConflict }) {
+    if settle(until: { self.isConverged || self.hasConflict }) {
       convergenceTime = network.time - end
     }
-    guard pass(silenceLimit, until: { self.network.isQuiescent }) else {
-      return checker.fail("the cluster is not silent \(silenceLimit) after the last fault")
+    guard settle(until: { self.network.isQuiescent }) else {
+      return checker.fail("the cluster is not silent \(network.time - end) after the last fault")
     }
     if hasConflict { try checkConflict() } else { try checkFinalState() }
     for (node, state) in states.enumerated() {
@@ -167,6 +167,20 @@ final class ClusterSimulation {
       watch(self)
       return isDone()
     }
+  }
+
+  /// Advances time until a condition holds, for at most `silenceLimit`.
+  ///
+  /// It gives up after two minutes without a new acknowledgement, because simulating a livelock for the entire
+  /// limit takes minutes of real time.
+  private func settle(until isDone: () -> Bool) -> Bool {
+    let end = network.time + silenceLimit
+    var progress: [Int64] = []
+    while network.time < end, states.map(\.acknowledgedFloorSum) != progress {
+      progress = states.map(\.acknowledgedFloorSum)
+      if pass(min(.seconds(120), end - network.time), until: isDone) { return true }
+    }
+    return false
   }
 
   /// The time within which the cluster must become quiescent.

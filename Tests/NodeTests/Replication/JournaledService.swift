@@ -41,6 +41,8 @@ final class NodeState {
   fileprivate(set) var errors: [String] = []
   /// The size of the longest message to another node.
   fileprivate(set) var longestMessage = 0
+  /// The sum of the floors that peers have acknowledged, which changes while replication makes progress.
+  fileprivate(set) var acknowledgedFloorSum: Int64 = 0
   /// How often the journal has been wiped.
   private(set) var wipeCount = 0
 
@@ -145,6 +147,14 @@ private struct JournaledService: Service, ~Copyable {
       state.longestMessage = max(state.longestMessage, end - start)
       start = end + 1
     }
+    let logCount = service.node.replica?.logs.logCount ?? 0
+    var sum: Int64 = 0
+    for peer in service.node.replica?.peers ?? [] {
+      for log in 0..<logCount {
+        sum += peer.progress[LogIndex(number: log)].acknowledgedFloor.rawValue
+      }
+    }
+    state?.acknowledgedFloorSum = sum
     persist(outbox, errorsFrom: 0)
   }
 
