@@ -89,6 +89,9 @@ import Testing
       (try? String(contentsOfFile: "/proc/\(child)/stat", encoding: .utf8))?.contains(") T ")
         == true
     }
+    // Wait until `cat` runs: a shell whose child is stopped between vfork and exec never reaches state T.
+    _ = write(node.input, "\n", 1)
+    #expect(read(node.output) == "\n")
     node.pause()
     #expect(eventually(isStopped))
     node.resume()
