@@ -9,7 +9,7 @@ package final class ProtocolViolationKind: Sendable {
     case mutesNode
     /// The operation's outcome is indeterminate, and its client is replaced.
     case makesOutcomeUnknown
-    /// The checker gives up, and the verdict is unknown.
+    /// The checker fails, and the verdict is unknown.
     case leavesVerdictOpen
     /// Maelstrom ignores the violation.
     case isIgnored

@@ -8,7 +8,7 @@ import Synchronization
 // write that has not been acknowledged yet. So a check uses a snapshot to which the open operations are added
 // with an unknown outcome. That is the history of a run in which they timed out, and in such a run a correct
 // node breaks no rule. Later replies only narrow down what the open operations did. They can supply a missing
-// value, but they cannot undo any other violation.
+// value, so that is never a reason to stop; every other anomaly shows a wrong reply that has been sent already.
 //
 // The event loop only takes the snapshot, which shares its storage with the history. Another thread checks it,
 // so a slow check delays no request and no reply.
