@@ -34,26 +34,3 @@ package struct Circumstances: OptionSet, Sendable {
     .severalNodes, .overlap, .refusals, .lostMessages, .nodeMessages,
   ]
 }
-
-/// What the judgement of any workload needs to know about a whole history.
-package struct HistorySummary {
-  /// The outcomes of each kind of operation, indexed by the kind's raw value.
-  package let counts: [OperationCounts]
-  /// With several nodes, this assumes that they sent messages and that some were lost.
-  package private(set) var circumstances: Circumstances = []
-
-  /// - Complexity: O(operations).
-  init<Detail>(_ operations: Operations<Detail>) {
-    counts = operations.countsByKind()
-    var latestEnd: Int64 = .min
-    let firstNode: UInt16? = operations.first?.node
-    for operation in operations {
-      if operation.node != firstNode {
-        circumstances.formUnion([.severalNodes, .nodeMessages, .lostMessages])
-      }
-      if operation.invoked < latestEnd { circumstances.insert(.overlap) }
-      latestEnd = max(latestEnd, operation.completed)
-      if operation.outcome == .fail { circumstances.insert(.refusals) }
-    }
-  }
-}

@@ -52,15 +52,6 @@ package struct Operations<Detail: OperationDetail>: RandomAccessCollection {
       $0.outcome == .ok && $0.node == last.node && $0.kind == last.kind
     }
   }
-
-  /// The outcome counts of each kind of operation, indexed by the kind's raw value.
-  ///
-  /// - Complexity: O(count).
-  package func countsByKind() -> [OperationCounts] {
-    var counts = [OperationCounts](repeating: OperationCounts(), count: Detail.Kind.allCases.count)
-    for operation in operations { counts[Int(operation.kind.rawValue)].add(operation.outcome) }
-    return counts
-  }
 }
 
 /// The number of operations of one kind with each outcome.

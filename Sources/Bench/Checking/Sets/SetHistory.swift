@@ -19,7 +19,7 @@ package struct SetHistory {
     let invented: UInt32?
   }
 
-  package let words: SetWords
+  package let names: SetWords
   package private(set) var operations = Operations<SetDetail>()
   package private(set) var changes = Chunks<SetChange>()
   private(set) var irregular = Chunks<IrregularRead>()
@@ -39,8 +39,8 @@ package struct SetHistory {
   private var repeated: UInt32?
   private var invented: UInt32?
 
-  package init(_ words: SetWords) {
-    self.words = words
+  package init(_ names: SetWords) {
+    self.names = names
   }
 
   package var count: Int { operations.count }

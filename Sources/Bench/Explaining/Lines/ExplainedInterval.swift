@@ -7,12 +7,4 @@ package struct ExplainedInterval: Equatable, Sendable {
   /// Nanoseconds from the start of the run.
   package var start: Int64
   package var end: Int64
-
-  package init(text: String, client: UInt32, node: UInt16, start: Int64, end: Int64) {
-    self.text = text
-    self.client = client
-    self.node = node
-    self.start = start
-    self.end = end
-  }
 }

@@ -85,6 +85,7 @@ struct SimpleWorkloadCauseTests {
           "killed"),
         CauseCase(wrong, sums(4, 3), [.silence], "sent no messages"),
         CauseCase(wrong, sums(4, 3), [], "its own clients"),
+        CauseCase(wrong, sums(4, 3), [.sequentialStore], "seq-kv"),
         CauseCase(wrong, sums(7, 7, CounterRun().add(0, -2)), [], "negative deltas"),
         // A lost negative add makes the sum too high.
         CauseCase(
@@ -118,6 +119,7 @@ struct SimpleWorkloadCauseTests {
     CauseCase.check(
       [
         CauseCase("lost", remote, [], forwarded, wait),
+        CauseCase("lost", remote, [.nodeMessages], forwarded, "acknowledgement also clears", wait),
         CauseCase(
           "lost", slow.judge(), [.lostMessages, .sequentialStore], forwarded, "not sent again",
           "seq-kv"),

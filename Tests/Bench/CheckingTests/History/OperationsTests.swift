@@ -59,7 +59,7 @@ struct OperationsTests {
     }
     operations.append(ended(.info), .forget, Detail(value: 0, more: 0))
     #expect(
-      operations.countsByKind() == [
+      HistorySummary(operations).counts == [
         OperationCounts(), OperationCounts(ok: 2, fail: 1, info: 1), OperationCounts(info: 1),
       ])
   }

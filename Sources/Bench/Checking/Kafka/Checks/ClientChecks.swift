@@ -147,16 +147,13 @@ struct ClientChecks {
       }
       if run.key != previousKey { countStart(last, table.observedIDs[slots.lowerBound]) }
       if let last, let id: ValueID = last.id {
-        if run.key == previousKey {
-          checkInside(step(from: id, to: slots.lowerBound), &findings)
-        } else {
-          checkBetween(step(from: id, to: slots.lowerBound), after: last.operation, &findings)
-        }
+        let earlierPoll: Int? = run.key == previousKey ? nil : last.operation
+        check(step(from: id, to: slots.lowerBound), after: earlierPoll, &findings)
       }
       let end: Int = slots.upperBound - 1
       if wrongStepCounts[slots.lowerBound] != wrongStepCounts[end] {
         for slot in slots.dropFirst() {
-          checkInside(step(from: table.observedIDs[slot - 1], to: slot), &findings)
+          check(step(from: table.observedIDs[slot - 1], to: slot), after: nil, &findings)
         }
       }
       read.move(run.key, to: table.observedIDs[end], by: number)
@@ -184,37 +181,26 @@ struct ClientChecks {
     lateStartCount > 1 && exactStartCount == 0 && otherStartCount * 10 < lateStartCount
   }
 
-  /// Checks the step from a value to the next of the same reply.
-  private mutating func checkInside(_ step: Step, _ findings: inout KafkaFindings) {
+  /// Checks a step that begins at the end of the poll `last`, or else in the reply in which it ends.
+  private mutating func check(_ step: Step, after last: Int?, _ findings: inout KafkaFindings) {
     let distance: Int = distance(from: step.from, to: step.to)
     guard distance != 1 else { return }
+    let (key, poll): (KeyNumber, Int) = (step.target.key, step.target.poll)
     var origin: KafkaAnomaly? = origins.origin(from: step.from, to: step.to, index: index)
-    if distance < 1 {
-      return findings.add(.intNonmonotonicPoll, following: origin, finding(step, after: nil))
+    let kind: KafkaAnomaly
+    if let last {
+      kind = distance < 1 ? .nonmonotonicPoll : .pollSkip
+      if origin == nil { origin = disorder(of: key, in: last) ?? disorder(of: key, in: poll) }
+      // A client never moves back, so it seems to skip after a reply that did.
+      if origin == nil, stepsBack[key] == last { origin = .nonmonotonicPoll }
+      if distance < 1 { stepsBack[key] = poll }
+    } else {
+      kind = distance < 1 ? .intNonmonotonicPoll : .intPollSkip
+      if origin == nil, distance > 1 { origin = disorder(of: key, in: poll) }
     }
-    if origin == nil { origin = disorder(of: step.target.key, in: step.target.poll) }
-    findings.add(.intPollSkip, following: origin, finding(step, after: nil))
+    findings.add(kind, following: origin, finding(step, after: last))
   }
 
-  /// Checks the step from the last value of the poll `last` to the first value of a later one.
-  private mutating func checkBetween(_ step: Step, after last: Int, _ findings: inout KafkaFindings)
-  {
-    let distance: Int = distance(from: step.from, to: step.to)
-    guard distance != 1 else { return }
-    let key: KeyNumber = step.target.key
-    var origin: KafkaAnomaly? = origins.origin(from: step.from, to: step.to, index: index)
-    if origin == nil { origin = disorder(of: key, in: last) }
-    if origin == nil { origin = disorder(of: key, in: step.target.poll) }
-    if distance < 1 {
-      stepsBack[key] = step.target.poll
-      return findings.add(.nonmonotonicPoll, following: origin, finding(step, after: last))
-    }
-    // A client never moves back, so it seems to skip after a reply that did.
-    if origin == nil, stepsBack[key] == last { origin = .nonmonotonicPoll }
-    findings.add(.pollSkip, following: origin, finding(step, after: last))
-  }
-
-  /// The finding for a wrong step, which begins in the poll `last` or else in the reply in which it ends.
   private func finding(_ step: Step, after last: Int?) -> KafkaFinding {
     let target: RecordLocation = step.target
     let source: RecordLocation =

@@ -145,6 +145,11 @@ package struct KafkaHistory {
     return records
   }
 
+  /// The key with this name among those that a poll lists.
+  package func key(named name: String, in poll: KafkaOperation) -> KeyNumber? {
+    runs[poll.polled.range].first { keyNames[Int($0.key)] == name }?.key
+  }
+
   /// The last record that a poll lists for a key; `nil` if it lists none.
   func lastRecord(of key: KeyNumber, in poll: Int) -> RecordLocation? {
     records(of: key, in: operations[poll]).indices.last.map {

@@ -60,15 +60,15 @@ struct StepChecks {
     return nil
   }
 
-  /// Checks that the writer of a value had begun, and was not refused.
+  /// Checks that the writer of a value was not refused, and had begun.
   func checkWriter(
     _ writer: Int, of value: TransactionValue, in read: Read, _ findings: inout TransactionFindings
   ) {
-    if read.operation.completed < history.operations[writer].invoked {
-      findings.add(.readBeforeWrite, in: read, .laterWrite(read: read.index, value, writer: writer))
-    }
     if history.operations[writer].outcome == .fail {
       findings.add(.abortedRead, in: read, .refusedWrite(read: read.index, value, writer: writer))
+    }
+    if read.operation.completed < history.operations[writer].invoked {
+      findings.add(.readBeforeWrite, in: read, .laterWrite(read: read.index, value, writer: writer))
     }
   }
 

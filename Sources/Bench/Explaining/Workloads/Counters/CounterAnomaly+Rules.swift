@@ -59,6 +59,9 @@ extension CounterAnomaly: AnomalyKind {
     Cause("the node ignores negative deltas", when: [.positiveOnly], isConclusive: true),
     .silence(when: [.ownUpdatesOnly]),
     Cause(
+      "\(staleStore.text); or the node counts only the adds of its own clients",
+      when: [.ownUpdatesOnly], needs: .sequentialStore, isConclusive: true),
+    Cause(
       "the node counts only the adds of its own clients", when: [.ownUpdatesOnly],
       isConclusive: true),
     Cause(

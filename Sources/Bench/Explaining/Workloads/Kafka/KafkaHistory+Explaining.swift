@@ -26,9 +26,7 @@ extension KafkaHistory: ExplainedHistory {
     default: break
     }
     guard case .member(let keyName) = location.steps.dropFirst().first,
-      let key: KeyNumber = runs[operation.polled.range].map(\.key).first(where: {
-        keyNames[Int($0)] == keyName
-      })
+      let key: KeyNumber = key(named: keyName, in: operation)
     else { return "poll_ok" }
     if location.direction == .request { return "poll of \(name(ofKey: key))" }
     guard case .element(let index) = location.steps.last else {

@@ -78,6 +78,9 @@ extension SetAnomaly: AnomalyKind {
       "the message that carried the value was lost and not sent again", when: [.notReceived],
       needs: .lostMessages),
     Cause(
+      "an acknowledgement also clears values that were queued after its batch was sent",
+      when: [.notReceived], needs: .nodeMessages),
+    Cause(
       "the read comes from seq-kv, which may return an old value until the node writes to it",
       when: [.notReceived], needs: .sequentialStore),
     .shortRecovery(when: [.notReceived]),

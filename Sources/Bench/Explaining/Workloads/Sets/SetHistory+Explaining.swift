@@ -117,7 +117,7 @@ extension SetHistory: ExplainedHistory {
 
   // MARK: Lines
 
-  private var list: JSONStep { .member("\(words.listMember)") }
+  private var list: JSONStep { .member("\(names.listMember)") }
 
   /// The entries of a read's list, as JSON; empty if its line was not recorded.
   private func entries(of read: Int, in replies: (any RecordedLines)?) -> [[UInt8]] {
@@ -130,7 +130,7 @@ extension SetHistory: ExplainedHistory {
 
   /// The request that added an element, and the reply that made it known: to that add, or to a read.
   private func adding(_ element: SetElement, _ known: Int) -> [Evidence] {
-    let value: LineLocation = .request(.member("\(words.elementMember)"))
+    let value: LineLocation = .request(.member("\(names.elementMember)"))
     let reply: Evidence =
       operations[known].kind == .add
       ? Evidence(known, .reply(), "\(element) is acknowledged by \(node(known))")
@@ -146,7 +146,7 @@ extension SetHistory: ExplainedHistory {
     Evidence(read, .reply(), "\(node(read)) lacks \(element)")
   }
 
-  package func name(of kind: SetOperationKind) -> String { words.name(of: kind) }
+  package func name(of kind: SetOperationKind) -> String { names.name(of: kind) }
 
   package func reconstructLine(_ location: LineLocation, of number: Int) -> String {
     let operation: Operation<SetDetail> = operations[number]

@@ -1,3 +1,5 @@
+import Checking
+
 /// The consistency models that were requested together.
 ///
 /// Each checked model forbids everything that the weaker ones forbid, so only the strongest matters.
@@ -18,8 +20,8 @@ package struct ConsistencyModels: Equatable, Sendable {
   ///
   /// Maelstrom requires a space on either side of a comma.
   package init?(_ text: String) {
-    let names = text.split(separator: ",", omittingEmptySubsequences: false).map { word in
-      word.split(separator: " ").joined(separator: " ")
+    let names = text.split(separator: ",", omittingEmptySubsequences: false).map {
+      $0.split(separator: " ").joined(separator: " ")
     }
     let models = names.compactMap { ConsistencyModel(rawValue: $0) ?? Self.model(impliedBy: $0) }
     guard models.count == names.count, let strongest = models.max() else { return nil }
