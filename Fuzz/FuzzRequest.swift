@@ -199,8 +199,8 @@ private struct NaiveRequest {
 
   /// Who a line names before its error: what ends at the last comma between two members of the message
   /// is, with a brace, a valid object.
-  static func source(of line: [UInt8], before fault: Int) -> [UInt8]? {
-    for comma in (0..<fault).reversed() where line[comma] == 0x2C {
+  static func source(of line: [UInt8], before errorPosition: Int) -> [UInt8]? {
+    for comma in (0..<errorPosition).reversed() where line[comma] == 0x2C {
       let message = Array(line[..<comma]) + [0x7D]
       if let tree = try? NaiveJSON.read(message) {
         return tree["src"].map { Array(line[$0.range].dropFirst().dropLast()) }

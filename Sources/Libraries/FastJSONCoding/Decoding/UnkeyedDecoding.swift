@@ -45,18 +45,10 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
     return value
   }
 
-  mutating func decode(_ type: Bool.Type) throws -> Bool {
-    try read(type) { (session, index) throws(Mismatch) in try session.boolean(at: index) }
-  }
-  mutating func decode(_ type: String.Type) throws -> String {
-    try read(type) { (session, index) throws(Mismatch) in try session.string(at: index) }
-  }
-  mutating func decode(_ type: Double.Type) throws -> Double {
-    try read(type) { (session, index) throws(Mismatch) in try session.double(at: index) }
-  }
-  mutating func decode(_ type: Float.Type) throws -> Float {
-    try read(type) { (session, index) throws(Mismatch) in try session.float(at: index) }
-  }
+  mutating func decode(_ type: Bool.Type) throws -> Bool { try read(type, session.boolean) }
+  mutating func decode(_ type: String.Type) throws -> String { try read(type, session.string) }
+  mutating func decode(_ type: Double.Type) throws -> Double { try read(type, session.double) }
+  mutating func decode(_ type: Float.Type) throws -> Float { try read(type, session.float) }
   mutating func decode(_ type: Int.Type) throws -> Int { try integer(type) }
   mutating func decode(_ type: Int8.Type) throws -> Int8 { try integer(type) }
   mutating func decode(_ type: Int16.Type) throws -> Int16 { try integer(type) }
@@ -113,17 +105,17 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
 
   @inline(__always)
   private mutating func integer<T: FixedWidthInteger>(_ type: T.Type) throws -> T {
-    try read(type) { (session, index) throws(Mismatch) in try session.integer(type, at: index) }
+    try read(type) { [session] (index) throws(Mismatch) in try session.integer(type, at: index) }
   }
 
   /// Reads the next element, and converts a `Mismatch` into a `DecodingError`.
   @inline(__always)
   private mutating func read<T>(
-    _ type: T.Type, _ body: (DecodingSession, UInt32) throws(Mismatch) -> T
+    _ type: T.Type, _ body: (UInt32) throws(Mismatch) -> T
   ) throws -> T {
     let index = try element(type)
     do throws(Mismatch) {
-      let value = try body(session, index)
+      let value = try body(index)
       advance()
       return value
     } catch {

@@ -64,18 +64,10 @@ extension ValueDecoder: SingleValueDecodingContainer {
     try session.decode(type, by: self)
   }
 
-  package func decode(_ type: Bool.Type) throws -> Bool {
-    try read(type) { () throws(Mismatch) in try session.boolean(at: index) }
-  }
-  package func decode(_ type: String.Type) throws -> String {
-    try read(type) { () throws(Mismatch) in try session.string(at: index) }
-  }
-  package func decode(_ type: Double.Type) throws -> Double {
-    try read(type) { () throws(Mismatch) in try session.double(at: index) }
-  }
-  package func decode(_ type: Float.Type) throws -> Float {
-    try read(type) { () throws(Mismatch) in try session.float(at: index) }
-  }
+  package func decode(_ type: Bool.Type) throws -> Bool { try read(type, session.boolean) }
+  package func decode(_ type: String.Type) throws -> String { try read(type, session.string) }
+  package func decode(_ type: Double.Type) throws -> Double { try read(type, session.double) }
+  package func decode(_ type: Float.Type) throws -> Float { try read(type, session.float) }
   package func decode(_ type: Int.Type) throws -> Int { try integer(type) }
   package func decode(_ type: Int8.Type) throws -> Int8 { try integer(type) }
   package func decode(_ type: Int16.Type) throws -> Int16 { try integer(type) }
@@ -91,14 +83,14 @@ extension ValueDecoder: SingleValueDecodingContainer {
 
   @inline(__always)
   private func integer<T: FixedWidthInteger>(_ type: T.Type) throws -> T {
-    try read(type) { () throws(Mismatch) in try session.integer(type, at: index) }
+    try read(type) { (index) throws(Mismatch) in try session.integer(type, at: index) }
   }
 
   /// Calls `body`, and converts a `Mismatch` into a `DecodingError` for this value.
   @inline(__always)
-  private func read<T>(_ type: T.Type, _ body: () throws(Mismatch) -> T) throws -> T {
+  private func read<T>(_ type: T.Type, _ body: (UInt32) throws(Mismatch) -> T) throws -> T {
     do throws(Mismatch) {
-      return try body()
+      return try body(index)
     } catch {
       throw session.error(error, at: index, expecting: type, path: codingPath)
     }

@@ -32,21 +32,27 @@ extension TextBytes {
 
   /// Converts a slice that holds a valid number to an integer.
   ///
-  /// The fast path reads an optional minus sign and up to eight digits as one word.
+  /// The fast path reads an optional minus sign and up to sixteen digits, eight at a time.
   @inline(__always)
   func integer<T: FixedWidthInteger>(_ type: T.Type, in slice: JSONSlice) throws(JSONError) -> T {
     let isNegative: Bool = span.byte(at: slice.start) == UInt8(ascii: "-")
     let count: Int = slice.count &- (isNegative ? 1 : 0)
-    if count <= 8 {
-      let word: UInt64 = span.word(at: slice.end &- count, count: count)
-      let magnitude: Int64 = Int64(truncatingIfNeeded: Word.decimal(word, count: count))
-      if Word.firstSetLane(Word.notDigit(word)) == count,
-        let value: T = T(exactly: isNegative ? 0 &- magnitude : magnitude)
-      {
-        return value
-      }
+    if count <= 16, let low: Int64 = digits(before: slice.end, count: Swift.min(count, 8)),
+      let high: Int64 = count > 8 ? digits(before: slice.end &- 8, count: count &- 8) : 0,
+      case let magnitude = high &* 100_000_000 &+ low,
+      let value: T = T(exactly: isNegative ? 0 &- magnitude : magnitude)
+    {
+      return value
     }
     return try longInteger(type, in: slice)
+  }
+
+  /// Returns the value of the one to eight bytes before `end`; nil unless all are digits.
+  @inline(__always)
+  private func digits(before end: Int, count: Int) -> Int64? {
+    let word: UInt64 = span.word(at: end &- count, count: count)
+    guard Word.firstSetLane(Word.notDigit(word)) == count else { return nil }
+    return Int64(truncatingIfNeeded: Word.decimal(word, count: count))
   }
 
   @inline(never)
