@@ -100,12 +100,13 @@ package struct ClusterNetwork: ~Copyable {
   ///
   /// Messages to clients arrive immediately and bypass the network. Messages from clients pass through it if
   /// they may have to wait (`delaysClients`). The message is counted under `kind`, and `tag` is an opaque
-  /// value that is returned with its delivery.
+  /// value that is returned with its delivery. A message of a node or a service enters the network after
+  /// `heldBack` nanoseconds, and does not delay others meanwhile.
   ///
   /// - Precondition: both endpoints exist, and `destination` is a node or a service.
   package mutating func send(
     _ line: RawSpan, from source: Endpoint, to destination: Endpoint, at time: Instant,
-    kind: MessageKind = .other, tag: UInt64 = 0
+    kind: MessageKind = .other, tag: UInt64 = 0, heldBack: UInt64 = 0
   ) {
     let receiver = receiverNumber(destination)
     now = max(now, time)
@@ -125,6 +126,7 @@ package struct ClusterNetwork: ~Copyable {
     let delay = latency.next()
     var fate = LinkFaults.Fate()
     if case .node = source, case .node = destination { fate = linkFaults.next() }
+    fate.holdBack += heldBack
     if fate.isLost {
       counts.count(.lostByChance, link: link, kind: kind)
       log.append(.lostByChance, link: link, tag: tag, sentAt: now, endedAt: now)

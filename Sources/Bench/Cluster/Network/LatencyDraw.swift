@@ -41,5 +41,5 @@ struct LatencyDraw {
 
 extension SplitMix64 {
   /// Returns a uniformly distributed number in 0..<1.
-  mutating func unit() -> Double { Double(next() >> 11) * 0x1p-53 }
+  package mutating func unit() -> Double { Double(next() >> 11) * 0x1p-53 }
 }

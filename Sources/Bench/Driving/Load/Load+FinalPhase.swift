@@ -30,12 +30,11 @@ extension Load {
 
   /// Whether every client that takes part is done.
   ///
-  /// In a shrinking trial with a short timeout, the phase also ends once no request is outstanding, unless
+  /// In a trial, the phase also ends once no request is outstanding, unless
   /// `waitsForMissing` is set.
   var isFinalPhaseOver: Bool {
     if finishedReaderCount == finalReaderCount { return true }
-    guard let trial = options.trial, trial.replyTimeoutNanoseconds != nil else { return false }
-    return !trial.waitsForMissing && clients.outstandingCount == 0
+    return options.trial?.waitsForMissing == false && clients.outstandingCount == 0
   }
 
   /// Starts the next final operation of an idle client, unless it is paused.

@@ -109,6 +109,8 @@ package struct Load: ~Copyable {
     phase = .main
     self.now = now
     mainPhase = now..<now + .nanoseconds(inSeconds: options.timeLimitSeconds)
+    router.holding.randomDelayPeriod = mainPhase
+    options.trial?.control?.beginLoad()
     schedule = options.makeSchedule(of: workload, during: mainPhase, seeds: scheduleSeeds)
     figures = LoadFigures(of: workload.facts.kindNames, startedAt: now)
     timeline = Timeline(kindCount: workload.facts.kindNames.count, start: now)
@@ -125,8 +127,9 @@ package struct Load: ~Copyable {
     }
   }
 
-  /// Completes the timeline after the last operation of the load has ended.
+  /// Completes the timeline and ends the delays, after the last operation of the load has ended.
   mutating func endMainPhase() {
+    router.holding.isRecovering = true
     timeline.finish(at: figures.endedAt)
   }
 
@@ -145,6 +148,7 @@ package struct Load: ~Copyable {
   mutating func advance(to now: Instant, timeoutTime: Instant) {
     self.now = now
     self.timeoutTime = timeoutTime
+    router.holding.now = now
   }
 
   /// Returns a strictly increasing timestamp for the history.
@@ -163,8 +167,8 @@ package struct Load: ~Copyable {
       && !isOver
   }
 
-  /// Whether the run ends early because a node was muted.
-  var isOver: Bool { isMuted && !options.keepsGoing }
+  /// Whether the run ends early because a node was muted or the trial was cancelled.
+  var isOver: Bool { isMuted && !options.keepsGoing || options.trial?.control?.isCancelled == true }
 
   /// Records that Maelstrom would stop reading a node's output.
   mutating func mute(_ node: Int) {
@@ -364,7 +368,7 @@ package struct Load: ~Copyable {
 
   /// How long nothing but held messages has been pending; 0 if there are none.
   var quietNanoseconds: UInt64 {
-    guard router.holding.isUnderWay, router.network.inFlightCount == 0 else { return 0 }
+    guard router.holding.isAwaitingIdleness, router.network.inFlightCount == 0 else { return 0 }
     let stamped: Instant = Instant(nanoseconds: UInt64(clamping: latestStamp))
     return now.since(max(router.holding.latestAt, stamped))
   }

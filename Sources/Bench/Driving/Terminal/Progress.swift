@@ -48,10 +48,6 @@ package struct Progress: Sendable {
     isLineOpen = false
   }
 
-  package static func text(_ violation: ProtocolViolation, columnCount: Int? = nil) -> String {
-    violation.text(columnCount: columnCount)
-  }
-
   private mutating func write(_ text: String) {
     guard !isQuiet else { return }
     if isTerminal { ErrorStream.replaceLine(with: text) } else { ErrorStream.write(text + "\n") }

@@ -38,6 +38,7 @@ enum StressCommand {
     if words.first == ExplainCommand.name { return try ExplainCommand.run(rest) }
     try ProgramHint.check(words)
     switch words.first {
+    case HuntCommand.name: return try HuntCommand.run(rest)
     case "all": return try AllWorkloads(rest)?.run() ?? Status.valid
     case "test":
       guard let test: MaelstromTest = try MaelstromTest.parse(rest) else { return Status.valid }

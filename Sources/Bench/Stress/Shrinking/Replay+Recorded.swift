@@ -6,8 +6,11 @@ import Platform
 
 extension Replay {
   /// Creates a replay from the operations before a run's final phase, and the faults injected meanwhile.
+  ///
+  /// - Parameter keepsPauses: whether the pauses between operations are copied even if there were no faults.
   init(
-    of record: RunRecord, _ figures: LoadFigures, nodeCount: Int, _ faults: [InjectedFault] = []
+    of record: RunRecord, _ figures: LoadFigures, nodeCount: Int, _ faults: [InjectedFault] = [],
+    keepsPauses: Bool = false
   ) {
     self.init()
     let recorded = record.operations(until: figures.endedAt)
@@ -22,12 +25,12 @@ extension Replay {
           client: slots.slot(of: Int(operation.client), node: Int(operation.node)), body: body,
           overlap: overlap))
     }
-    take(faults, recorded)
+    if keepsPauses || !faults.isEmpty { copyTiming(faults, recorded) }
   }
 
   /// Copies the faults of a run, and the pauses between its operations.
-  mutating func take(_ faults: [InjectedFault], _ recorded: [RecordedOperation]) {
-    guard !faults.isEmpty, recorded.count == operations.count else { return }
+  mutating func copyTiming(_ faults: [InjectedFault], _ recorded: [RecordedOperation]) {
+    guard recorded.count == operations.count else { return }
     func place(of time: UInt64?) -> Int {
       guard let time else { return recorded.count }
       return recorded.firstIndex { $0.invoked >= Int64(clamping: time) } ?? recorded.count
@@ -61,7 +64,7 @@ extension RunRecord {
 
 extension FaultEvent {
   /// The event's targets, in the notation of a replay.
-  fileprivate var targets: [String] {
+  var targets: [String] {
     func text(_ links: Links) -> [String] {
       (0..<links.endpointCount).flatMap { source in
         (0..<links.endpointCount).filter { links.contains(from: source, to: $0) }

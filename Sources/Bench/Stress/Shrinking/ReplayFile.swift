@@ -76,8 +76,9 @@ extension Options {
     for text in try Self.words("held", in: line) {
       guard let message: HeldMessage = HeldMessage(text, between: nodes) else {
         throw ReplayError(
-          "held has \"\(PrintableText.of(text, byteCountMax: 60))\", and must name a node, a node or "
-            + "service, and a number from 1, such as \"n0 lin-kv 3\"")
+          "held has \"\(PrintableText.of(text, byteCountMax: 60))\", and must name a sender, a "
+            + "receiver, a number from 1 and optionally a delay of up to 5000ms, such as "
+            + "\"lin-kv n0 3 130ms\"")
       }
       held.append(message)
     }
@@ -127,7 +128,7 @@ extension Options {
     // Trailing faults take one more turn.
     options.operationCount = run.operations.count + (run.hasTrailingFaults ? 1 : 0)
     options.ratePerSecond = 0
-    options.timeLimitSeconds = trial == nil ? 86_400 : 10
+    options.timeLimitSeconds = trial == nil ? 86_400 : 30
     options.kafka.crashSeconds = 0
     options.kafka.crashRatio = nil
     let count = run.clientCount(nodeCount: nodeCount)

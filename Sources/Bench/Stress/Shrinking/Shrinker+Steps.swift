@@ -17,33 +17,85 @@ extension Shrinker {
   private static let triedMessageCountMax = 40
   /// How much the failure rate must rise to justify a longer pause or another held message.
   private static let gainMin = 0.2
+  /// Delayed messages are removed in this many groups.
+  private static let delayGroupCount: Int = 4
+  /// A shorter delay than this is lost in the noise of a busy machine.
+  private static let delayMillisecondsMin: Int = 20
 
   /// Accepts each candidate in turn that still fails.
   ///
   /// The candidates are regenerated after each success, and those already rejected are skipped.
   ///
-  /// - Parameter least: the required failure rate.
-  private mutating func takeAll(
-    least: Double? = nil, _ candidates: (Shrinker) -> some Collection<Options>
+  /// - Parameter rateMin: the required failure rate.
+  mutating func acceptEach(
+    rateMin: Double? = nil, _ candidates: (Shrinker) -> some Collection<Options>
   ) {
     var passedCount = 0
     while !isOver {
       let next = Array(candidates(self).dropFirst(passedCount).prefix(width))
       if next.isEmpty { return }
-      passedCount += take(next, least: least) ?? next.count
+      passedCount += acceptFirst(of: next, rateMin: rateMin) ?? next.count
     }
   }
 
   /// Tries fewer and shorter faults and shorter pauses, unless the run then fails less often.
   mutating func weakenFaults() {
-    takeAll(least: hasFaltered ? 0.9 * share : nil) { shrinker in
+    acceptEach(rateMin: hasFailedVerification ? 0.9 * failureRate : nil) { shrinker in
       shrinker.run.milder.map { shrinker.options($0) }
     }
   }
 
+  /// The messages that the smallest run delays for a fixed time.
+  private var delayedMessages: [HeldMessage] {
+    guard case .these(let messages)? = smallest?.options.held else { return [] }
+    return messages.filter { $0.delayMilliseconds != nil }
+  }
+
+  /// The options of the smallest run so far, with other delayed messages.
+  private func options(delaying messages: some Sequence<HeldMessage>) -> Options {
+    var options: Options = options(run)
+    guard case .these(let held)? = options.held else { return options }
+    options.held = .these(held.filter { $0.delayMilliseconds == nil } + messages)
+    return options
+  }
+
+  /// Tries no delays, only some of them, and all but some.
+  mutating func removeDelays() {
+    var messages: [HeldMessage] = delayedMessages
+    while !messages.isEmpty {
+      let size: Int = (messages.count + Self.delayGroupCount - 1) / Self.delayGroupCount
+      let groups: [Range<Int>] = stride(from: 0, to: messages.count, by: size).map {
+        $0..<min($0 + size, messages.count)
+      }
+      var subsets: [[HeldMessage]] = [[]]
+      if groups.count > 1 { subsets += groups.map { Array(messages[$0]) } }
+      if groups.count > 2 {
+        subsets += groups.map { Array(messages[..<$0.lowerBound] + messages[$0.upperBound...]) }
+      }
+      guard acceptFirst(of: subsets.map { options(delaying: $0) }) != nil, delayedMessages.count < messages.count else { return }
+      messages = delayedMessages
+    }
+  }
+
+  /// Shortens the delays, unless the run then fails less often.
+  mutating func shortenDelays() {
+    let messages: [HeldMessage] = delayedMessages
+    let longest: Int = messages.compactMap(\.delayMilliseconds).max() ?? 0
+    let candidates: [Options] = [16, 8, 4, 2].filter { longest / $0 >= Self.delayMillisecondsMin }
+      .map { divisor in
+        options(
+          delaying: messages.map { message in
+            var message: HeldMessage = message
+            message.delayMilliseconds = message.delayMilliseconds.map { max($0 / divisor, 1) }
+            return message
+          })
+      }
+    _ = acceptFirst(of: candidates, rateMin: 0.9 * failureRate)
+  }
+
   /// Removes all operations that share a type, client, node or key.
-  mutating func leaveOutKinds() {
-    takeAll { shrinker in
+  mutating func removeKinds() {
+    acceptEach { shrinker in
       let nodeCount = shrinker.smallest?.options.nodeCount ?? 1
       let traits = shrinker.run.operations.map { $0.traits(nodeCount: nodeCount) }
       let choices = Set(traits.joined()).filter { trait in !traits.allSatisfy { $0.contains(trait) }
@@ -59,15 +111,15 @@ extension Shrinker {
   mutating func shorten() {
     var size = run.operations.count / 2
     while size > 0, !isOver {
-      leaveOut(size)
+      removeGroups(ofSize: size)
       size = min(size, run.operations.count) / 2
     }
   }
 
   /// Removes consecutive operations, or consecutive operations of one type.
-  mutating func leaveOutAnyGroup() {
+  mutating func removeAnyGroup() {
     let operations = run.operations
-    guard (3...Self.shortRunCountMax).contains(operations.count), share > 0.9 else { return }
+    guard (3...Self.shortRunCountMax).contains(operations.count), failureRate > 0.9 else { return }
     let types = Set(operations.map(\.body.type)).sorted()
     let rows =
       [Array(operations.indices)]
@@ -84,15 +136,15 @@ extension Shrinker {
       let candidates = groups.prefix(width).map { group in
         options { number, _ in !group.contains(number) }
       }
-      if take(candidates) != nil { return }
+      if acceptFirst(of: candidates) != nil { return }
       groups = groups.dropFirst(width)
     }
   }
 
   /// Removes random halves, quarters and so on, until one candidate still fails.
-  mutating func leaveOutByChance() {
+  mutating func removeRandomSubset() {
     let count = run.operations.count
-    guard count > Self.shortRunCountMax, share > 0.9 else { return }
+    guard count > Self.shortRunCountMax, failureRate > 0.9 else { return }
     var size = count / 2
     while size > 1, !isOver {
       for _ in 0..<(Self.choiceCount + width - 1) / width {
@@ -100,14 +152,14 @@ extension Shrinker {
           let left = Set((0..<count).shuffled(using: &random).prefix(size))
           return options { number, _ in !left.contains(number) }
         }
-        if take(candidates) != nil { return }
+        if acceptFirst(of: candidates) != nil { return }
       }
       size /= 2
     }
   }
 
   /// Removes groups of `size` operations, starting from the end.
-  mutating func leaveOut(_ size: Int) {
+  mutating func removeGroups(ofSize size: Int) {
     var end = run.operations.count
     var neededCount = 0
     while end > 0, neededCount < Self.neededCountMax, !isOver {
@@ -115,22 +167,22 @@ extension Shrinker {
       let candidates = ends.map { end in
         options { number, _ in !(end - size..<end).contains(number) }
       }
-      let place = take(candidates)
-      neededCount = place == nil ? neededCount + ends.count : 0
-      end = ends[place ?? ends.count - 1] - size
+      let index = acceptFirst(of: candidates)
+      neededCount = index == nil ? neededCount + ends.count : 0
+      end = ends[index ?? ends.count - 1] - size
     }
   }
 
   /// Removes single steps from transactions.
   mutating func shortenTransactions() {
-    var place = run.operations.count - 1
-    while place >= 0, run.operations.count <= Self.shortRunCountMax, !isOver {
-      let lighter = options(run).simplerForms(of: run.operations[place].body).map { body in
+    var index = run.operations.count - 1
+    while index >= 0, run.operations.count <= Self.shortRunCountMax, !isOver {
+      let lighter = options(run).simplerForms(of: run.operations[index].body).map { body in
         var run = run
-        run.operations[place].body = body
+        run.operations[index].body = body
         return options(run)
       }
-      if lighter.isEmpty || take(lighter) == nil { place -= 1 }
+      if lighter.isEmpty || acceptFirst(of: lighter) == nil { index -= 1 }
     }
   }
 
@@ -144,33 +196,33 @@ extension Shrinker {
       return options
     }
     if failures.count == failures.of {
-      for message in messages where !isOver {
+      for message in messages where message.delayMilliseconds == nil && !isOver {
         guard case .these(let rest)? = smallest?.options.held else { return }
-        _ = take([options(holding: rest.filter { $0 != message })])
+        _ = acceptFirst(of: [options(holding: rest.filter { $0 != message })])
       }
       return
     }
     lengthenPauses()
-    for message in (smallest?.holding.all ?? []).prefix(Self.triedMessageCountMax) where !isOver {
+    for message in (smallest?.holding.messagesOfNodes ?? []).prefix(Self.triedMessageCountMax) where !isOver {
       guard case .these(let messages)? = smallest?.options.held, !messages.contains(message)
       else { continue }
-      if takeIfSurer(options(holding: messages + [message])), share == 1 { return }
+      if acceptIfMoreReliable(options(holding: messages + [message])), failureRate == 1 { return }
     }
   }
 
   /// Lengthens pauses if the run then fails more often.
   private mutating func lengthenPauses() {
-    for factor in [2, 4] where share < 1 && !isOver {
+    for factor in [2, 4] where failureRate < 1 && !isOver {
       var run = run
-      for place in run.operations.indices { run.operations[place].pause *= factor }
-      if run != self.run { _ = takeIfSurer(options(run)) }
+      for index in run.operations.indices { run.operations[index].pause *= factor }
+      if run != self.run { _ = acceptIfMoreReliable(options(run)) }
     }
   }
 
   /// Accepts a run if it fails clearly more often than the smallest so far.
-  private mutating func takeIfSurer(_ candidate: Options) -> Bool {
+  private mutating func acceptIfMoreReliable(_ candidate: Options) -> Bool {
     let trials = failingTrials(of: candidate, count: sampleCount)
-    guard Double(trials.count) / Double(sampleCount) > share + Self.gainMin else { return false }
+    guard Double(trials.count) / Double(sampleCount) > failureRate + Self.gainMin else { return false }
     failures = (trials.count, sampleCount)
     accept(trials[0])
     return true
@@ -186,7 +238,7 @@ extension Shrinker {
   }
 
   private mutating func useOneKey() {
-    if let run = options(run).replayWithOneKey { _ = take([options(run)]) }
+    if let run = options(run).replayWithOneKey { _ = acceptFirst(of: [options(run)]) }
   }
 
   private mutating func useFewerClients() {
@@ -194,19 +246,20 @@ extension Shrinker {
     var variants: [Options] = []
     func add(nodeCount: Int, _ change: (inout Replay.Operation) -> Void) {
       var run = run
-      for place in run.operations.indices { change(&run.operations[place]) }
+      for index in run.operations.indices { change(&run.operations[index]) }
       run.faults = run.faults.compactMap { $0.between(NodeNames(count: nodeCount)) }
       var options = options(run)
       options.nodeCount = nodeCount
       options = options.playing(run)
       if run != self.run || nodeCount != smallest?.options.nodeCount { variants.append(options) }
     }
-    if nodeCount > 1 {
+    // A node may rely on the number of nodes in its challenge.
+    if nodeCount > 1, !isOfHunt {
       add(nodeCount: 1) { ($0.client, $0.overlap) = (0, 0) }
       add(nodeCount: 2) { ($0.client, $0.overlap) = ($0.client % nodeCount % 2, 0) }
     }
     add(nodeCount: nodeCount) { ($0.client, $0.overlap) = ($0.client % nodeCount, 0) }
     add(nodeCount: nodeCount) { $0.overlap = 0 }
-    if !variants.isEmpty { _ = take(variants) }
+    if !variants.isEmpty { _ = acceptFirst(of: variants) }
   }
 }

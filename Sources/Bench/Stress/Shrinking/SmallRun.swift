@@ -8,25 +8,27 @@ import Platform
 /// The smallest failing run that was found.
 struct SmallRun {
   let trial: Trial
-  let complaint: String
+  let violationName: String
   /// The operation counts of the successively smaller runs, starting with the original.
   let counts: [Int]
   /// The number of failures, and the number of trials.
   let failures: (count: Int, of: Int)
+  /// The delays, faults and concurrency in a sentence, if a hunt found the run.
+  var schedule: String?
 
   /// The minimum number of lines to omit; a shorter excess is shown in full.
-  private static let leftOutCountMin = 4
+  private static let omittedCountMin = 4
   private static let shownCountMax = 12
   private static let arrow = "  ⇒  "
 
   /// Formats `1,248 operations → 96 → 11 → 4`; each count but the last is at most half of the one before.
   static func path(_ counts: [Int]) -> String {
     var shown: [Int] = []
-    for (place, count) in counts.enumerated() {
-      if place == counts.count - 1 || count <= (shown.last ?? .max) / 2 { shown.append(count) }
+    for (index, count) in counts.enumerated() {
+      if index == counts.count - 1 || count <= (shown.last ?? .max) / 2 { shown.append(count) }
     }
-    return shown.enumerated().map { place, count in
-      place == 0 ? Quantity.counted(count, "operation") : Quantity.grouped(count)
+    return shown.enumerated().map { index, count in
+      index == 0 ? Quantity.counted(count, "operation") : Quantity.grouped(count)
     }.joined(separator: " → ")
   }
 
@@ -36,15 +38,24 @@ struct SmallRun {
 
   /// The anomaly, with its first finding only.
   private var anomaly: Anomaly? {
-    guard var anomaly = trial.judgement.check.anomaly(explaining: complaint) else { return nil }
+    guard var anomaly = trial.judgement.check.anomaly(explaining: violationName) else { return nil }
     anomaly.explanations = Array(anomaly.explanations.prefix(1))
+    // A hunt may name the cause of Maelstrom's verdict, which Maelstrom does not check itself.
+    if schedule != nil, trial.judgement.outcome.verdictOfMaelstrom == .invalid {
+      anomaly.consequence = .invalid
+    }
     return anomaly
   }
 
-  /// The first protocol violation, which is either the complaint or a likely cause of it.
-  private var fault: ProtocolViolation? {
-    let faults = trial.result.faults.kept
-    return faults.first { $0.kind.name == complaint } ?? faults.first
+  /// The first protocol violation, which is either the violation or a likely cause of it.
+  private var protocolViolation: ProtocolViolation? {
+    let violations = trial.result.faults.kept
+    return violations.first { $0.kind.name == violationName } ?? violations.first
+  }
+
+  private var title: String {
+    if schedule == nil { return "The smallest run that fails like this" }
+    return counts.count > 1 ? "The smallest run" : "The trial"
   }
 
   private var heading: String {
@@ -60,25 +71,32 @@ struct SmallRun {
         : line.split(separator: Self.arrow).enumerated()
           .map { $0 == 0 ? "  \($1)" : "    \(Self.arrow.dropFirst())\($1)" }
     }.map { TerminalColumns.cut($0, to: columnCount) }
-    let fault = fault.map { fault in
-      Progress.text(fault, columnCount: columnCount).split(separator: "\n")
+    let violation = protocolViolation.map { violation in
+      violation.text(columnCount: columnCount).split(separator: "\n")
         .map { TerminalColumns.cut(String($0), to: columnCount) + "\n" }.joined()
     }
-    return "The smallest run that fails like this: \(heading)\n\n"
+    let title: String = TerminalColumns.wrapped(
+      "\(title): \(heading)", head: "", indent: 0, columnCount: columnCount)
+    let schedule: String? = schedule.map {
+      TerminalColumns.wrapped($0, head: "Schedule: ", indent: 10, columnCount: columnCount) + "\n\n"
+    }
+    return (schedule ?? "") + title + "\n\n"
       + lines.joined(separator: "\n") + "\n\n"
-      + [fault, anomaly?.text(columnCount: columnCount)].compactMap(\.self).joined(separator: "\n")
+      + [violation, anomaly?.text(columnCount: columnCount)].compactMap(\.self).joined(
+        separator: "\n")
       + commands.map { "\n" + $0 }.joined() + "\n"
       + (failures.count < failures.of
-        ? "\nIt does not fail each time: play it more than once.\n" : "")
+        ? "\nIt does not fail every time, so replay it several times.\n" : "")
   }
 
   /// The summary as a section of the HTML report.
   var html: String {
     """
-    <section><h2>The smallest run that fails like this</h2>
+    <section><h2>\(title)</h2>
+    \(schedule.map { "<p>Schedule: \(HTML.escape($0))</p>" } ?? "")
     <p>\(HTML.escape(heading))</p>
     <pre>\(HTML.escape(operations.joined(separator: "\n")))</pre>
-    \(fault.map { "<pre>\(HTML.escape(Progress.text($0)))</pre>" } ?? "")
+    \(protocolViolation.map { "<pre>\(HTML.escape($0.text()))</pre>" } ?? "")
     \(anomaly?.html(faults: []) ?? "")
     <pre>\(HTML.escape(commands.joined(separator: "\n")))</pre></section>
     """
@@ -87,12 +105,16 @@ struct SmallRun {
   // MARK: Files
 
   /// The commands that reproduce the failure from the files.
-  private var commands: [String] {
+  var commands: [String] {
     let options = trial.options
     let arguments = options.programArguments.isEmpty ? [] : ["--"] + options.programArguments
+    // The seed decides which old states these services serve.
+    let isRandom: Bool =
+      trial.uses(.lastWriteWins) || options.staleness == .maelstrom && trial.uses(.sequential)
+    let seed: [String] = isRandom ? ["--seed", String(trial.result.seed)] : []
     let replay =
       ["stress", "--replay", Self.replayName, "--bin", trial.result.program]
-      + (options.isStrict ? ["--strict"] : []) + arguments
+      + (options.isStrict ? ["--strict"] : []) + seed + arguments
     let alone = [trial.result.program] + options.nodeArguments
     func text(_ words: [String]) -> String { words.map(ShellWord.quoted).joined(separator: " ") }
     return [text(replay)] + (isOfOneNode ? ["\(text(alone)) < \(Self.requestsName)"] : [])
@@ -118,9 +140,9 @@ struct SmallRun {
   private var operations: [String] {
     let record = trial.record
     let run = trial.options.replay ?? Replay()
-    let asked = record.operations(until: trial.result.figures.endedAt)
-    var lines = asked.enumerated().flatMap { number, operation in
-      let isAlone = asked[..<number].allSatisfy { $0.completed <= operation.invoked }
+    let recorded = record.operations(until: trial.result.figures.endedAt)
+    var lines = recorded.enumerated().flatMap { number, operation in
+      let isAlone = recorded[..<number].allSatisfy { $0.completed <= operation.invoked }
       return run.events(before: number) + [
         (isAlone ? "" : "meanwhile  ")
           + text(Int(operation.client), Int(operation.node), operation.lines ?? Exchange())
@@ -129,18 +151,18 @@ struct SmallRun {
     lines += run.events(before: run.operations.count)
     // A node may stop answering during the final phase.
     if let last = trial.result.failures.unanswered,
-      !asked.contains(where: { $0.lines?.request == last.lines.request })
+      !recorded.contains(where: { $0.lines?.request == last.lines.request })
     {
       lines.append(text(last.client, last.node, last.lines))
     }
     var held: [String] = []
     if case .these(let messages)? = trial.options.held {
-      held = messages.map {
-        "message \($0.number + 1) of \($0.way.source.name) to \($0.way.destination.name) arrives when "
-          + "nothing else happens"
+      held = messages.filter { $0.delayMilliseconds == nil }.map {
+        "message \($0.index + 1) from \($0.link.source.name) to \($0.link.destination.name) is "
+          + "held until the cluster is idle"
       }
     }
-    guard lines.count >= Self.shownCountMax + Self.leftOutCountMin else { return lines + held }
+    guard lines.count >= Self.shownCountMax + Self.omittedCountMin else { return lines + held }
     let half = Self.shownCountMax / 2
     return lines.prefix(half) + ["… \(lines.count - 2 * half) more …"] + lines.suffix(half)
       + held

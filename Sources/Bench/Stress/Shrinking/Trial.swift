@@ -2,74 +2,98 @@ import Explaining
 import Checking
 import Cluster
 import Driving
-import Foundation
+import NodeServices
 import Platform
 
-/// A run that the shrinker has played, with its outcome.
+/// A run that the shrinker or a hunt has played, with its outcome.
 final class Trial {
   var options: Options
   let record: RunRecord
   let holding: Holding
   let judgement: RunJudgement
+  /// Whether the run was interrupted or cancelled, so that its outcome means nothing.
+  let isAborted: Bool
 
   var result: RunResult { judgement.result }
 
-  private init(_ result: RunResult, _ record: RunRecord, _ holding: Holding) {
-    options = result.options
-    self.record = record
-    self.holding = holding
-    judgement = RunJudgement(of: result, record)
-  }
-
-  /// Plays a run; `nil` if a node did not start.
-  static func play(_ options: Options, program: String) -> Trial? {
-    let seed = options.seed ?? 0
-    guard
-      var bench = try? Bench(
-        options, options.makeWorkload(seed: seed), program: program, seed: seed)
-    else { return nil }
+  /// Plays a run.
+  ///
+  /// - Throws: `BenchFailure` if a node does not start.
+  init(_ options: Options, program: String) throws(BenchFailure) {
+    let seed: UInt64 = options.seed ?? 0
+    var bench: Bench = try Bench(
+      options, options.makeWorkload(seed: seed), program: program, seed: seed)
     // A single node has no replication to wait for.
     if options.nodeCount == 1, let timeout = options.trial?.replyTimeoutNanoseconds {
       bench.finalPhaseNanoseconds = min(bench.finalPhaseNanoseconds, 2 * timeout)
     }
-    guard (try? bench.run()) != nil else { return nil }
-    return Trial(bench.result, bench.record, bench.load.router.holding)
+    try bench.run()
+    let result: RunResult = bench.result
+    self.options = options
+    record = bench.record
+    holding = bench.load.router.holding
+    isAborted = result.isInterrupted || options.trial?.control?.isCancelled == true
+    judgement = RunJudgement(of: result, record)
+  }
+
+  /// Creates a copy of a trial with other options.
+  init(_ trial: Trial, options: Options) {
+    self.options = options
+    (record, holding, judgement) = (trial.record, trial.holding, trial.judgement)
+    isAborted = trial.isAborted
+  }
+
+  /// Plays a run; `nil` if a node did not start.
+  static func play(_ options: Options, program: String) -> Trial? {
+    try? Trial(options, program: program)
   }
 
   /// Plays several runs at once.
   static func playAll(_ runs: [Options], program: String) -> [Trial?] {
-    let trials = runs.map { _ in Place() }
-    var threads: [SystemThread] = []
-    for (number, options) in runs.enumerated() {
-      let work = { trials[number].trial = play(options, program: program) }
-      // If no thread can be started, this one does the work.
-      if let thread = try? SystemThread.start(work) { threads.append(thread) } else { work() }
-    }
-    for thread in threads { thread.join() }
-    return trials.map(\.trial)
+    runs.map { options in BackgroundTask { play(options, program: program) } }
+      .map { $0.wait() }
   }
 
-  /// A thread's result, which is read after the thread has ended.
-  private final class Place {
-    var trial: Trial?
+  /// The trial's options, with a list of the messages that it held in place of a random choice.
+  var repeatingOptions: Options {
+    var options: Options = options
+    options.held = .these(holding.held.map(\.message))
+    return options
+  }
+
+  /// The options of a replay with the trial's requests, pauses, faults and held messages.
+  var replayOptions: Options {
+    var options: Options = repeatingOptions
+    options.faults.kinds = []
+    return options.playing(
+      Replay(
+        of: record, result.figures, nodeCount: options.nodeCount, result.injectedFaults,
+        keepsPauses: true))
+  }
+
+  /// Whether any node sent a message to a service.
+  func uses(_ service: Services.Name) -> Bool {
+    (0..<options.nodeCount).contains { node in
+      result.network.link(from: .node(node), to: .service(service))?.sent ?? 0 > 0
+    }
   }
 }
 
 extension RunJudgement {
   /// The names of the violations and anomalies that keep the run from being valid, fatal ones first.
   var complaints: [String] {
-    func faults(_ consequences: [ProtocolViolationKind.Consequence]) -> [String] {
+    func protocolViolations(_ consequences: [ProtocolViolationKind.Consequence]) -> [String] {
       result.faults.kinds.filter { consequences.contains($0.consequence) }.map(\.name)
     }
-    func anomalies(_ isMeant: (AnomalyConsequence) -> Bool) -> [String] {
+    func anomalies(_ isIncluded: (AnomalyConsequence) -> Bool) -> [String] {
       // A run in which nothing was added has no stable element either.
       check.anomalies
-        .filter { isMeant($0.consequence) && $0.kind as? SetAnomaly != .nothingStable }
+        .filter { isIncluded($0.consequence) && $0.kind as? SetAnomaly != .nothingStable }
         .map { $0.kind.rawValue }
     }
-    return faults([.mutesNode, .failsTest]) + anomalies { $0 == .invalid }
+    return protocolViolations([.mutesNode, .failsTest]) + anomalies { $0 == .invalid }
       + (result.options.isStrict
         ? anomalies { $0 == .beyond } + toleratedProtocolViolations.map(\.name) : [])
-      + anomalies { if case .unknown = $0 { true } else { false } } + faults([.leavesVerdictOpen])
+      + anomalies { if case .unknown = $0 { true } else { false } } + protocolViolations([.leavesVerdictOpen])
   }
 }

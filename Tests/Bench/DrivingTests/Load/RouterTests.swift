@@ -57,6 +57,38 @@ import Testing
         == #"{"id":0,"src":"n0","dest":"n1","body":{}}"# + "\n")
   }
 
+  @Test func aDelayedReplyOfAServiceIsOvertakenAndArrivesAfterItsDelay() throws {
+    let held = try #require(HeldMessage("lin-tso n0 1 130ms", between: NodeNames(count: 1)))
+    var load = try Load { $0.held = .these([held]) }
+    var counts: [Int] = []
+    for id in 1...2 {
+      _ = load.receive(#"{"src":"n0","dest":"lin-tso","body":{"type":"ts","msg_id":\#(id)}}"#)
+    }
+    for time: Instant in [0, 129_999_999, 130_000_000] {
+      load.advance(to: time, timeoutTime: time)
+      load.router.deliverDue(at: time)
+      counts.append(load.router.outboxes[0].text.count { $0 == "\n" })
+    }
+    #expect(counts == [1, 1, 2] && held.text == "lin-tso n0 1 130ms")
+  }
+
+  @Test func noMessageIsDelayedDuringRecovery() throws {
+    var delays = RandomDelays(seed: 1)
+    delays.latencyMilliseconds = 50
+    var load = try Load(nodeCount: 2) { $0.held = .delayed(delays) }
+    let line = #"{"src":"n0","dest":"n1","body":{}}"#
+    _ = load.receive(line)
+    let countBefore = load.router.outboxes[1].count
+    load.endMainPhase()
+    _ = load.receive(line)
+    #expect(countBefore == 0 && load.router.outboxes[1].count > 0)
+  }
+
+  @Test(arguments: ["n0 n1 1 0ms", "n0 n1 1 5001ms", "n0 n1 1 130", "lin-kv seq-kv 1", "c1 n0 1"])
+  func anInvalidHeldMessageIsRefused(text: String) {
+    #expect(HeldMessage(text, between: NodeNames(count: 2)) == nil)
+  }
+
   @Test func aNodeMaySendToItself() throws {
     let line = #"{"src":"n0","dest":"n0","body":{}}"#
     #expect(try delivered(line, to: 0) == #"{"id":0,"src":"n0","dest":"n0","body":{}}"# + "\n")

@@ -27,7 +27,7 @@ import Testing
     try #require(try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])
   }
 
-  @Test(arguments: ["", "all", "test", "5a", "compare", "explain"])
+  @Test(arguments: ["", "all", "test", "5a", "compare", "explain", "hunt"])
   func theHelpOfEachCommandBeginsWithExamplesAndFits80Columns(command: String) throws {
     let result = try stress(command, "--help")
     #expect(

@@ -6,6 +6,7 @@ import Testing
 @testable import Checking
 @testable import Cluster
 @testable import Driving
+@testable import Platform
 @testable import Stress
 
 /// The smallest runs that show known faults are found.
@@ -17,12 +18,12 @@ import Testing
     let minimum: Int
     var nodeCount = 1
     var isStrict = false
-    /// Whether clients wait in vain from the fault on.
+    /// Whether the node stops answering.
     var isSilent = false
     /// Whether it is one of Tests/Fixtures/cluster_node.py.
-    var isOfFixture = false
-    /// Whether it shows only under a cut.
-    var isOfCuts = false
+    var usesClusterFixture = false
+    /// Whether it shows only under a partition.
+    var needsPartition = false
 
     var testDescription: String { "\(workload.rawValue) \(fault)" }
   }
@@ -41,37 +42,38 @@ import Testing
     options.recoverySeconds = 0.3
     options.programArguments = [fault.fault, fault.workload.rawValue]
     options.isQuiet = true
-    // However busy the machine is.
+    // The limit must not be reached, even on a busy machine.
     options.shrinkSeconds = 600
     var program = StressProcess.product("FaultyNode")
-    if fault.isOfFixture {
+    if fault.usesClusterFixture {
       program = StressProcess.fixture("cluster_node.py")
       options.programArguments = [fault.fault]
       options.operationCount = 1200
     }
     options.program = program
     options.trial = TrialSettings()
-    if fault.isOfCuts {
+    if fault.needsPartition {
       options.operationCount = 300
       options.ratePerSecond = 100
       options.faults = FaultOptions(kinds: [.partition], interval: 1, onlyEffective: true)
     }
     if fault.isSilent {
       options.operationCount = 310
-      options.trial = TrialSettings(replyTimeoutNanoseconds: 500_000_000)
+      options.trial = TrialSettings(replyTimeoutNanoseconds: 500_000_000, waitsForMissing: false)
     }
     change(&options)
-    // A fault that shows only now and then does so with one of the next seeds.
+    // The nodes are real processes, so a race may not show, or not reliably, with one seed. The test still fails
+    // if no seed gives a short run, or if a run that does not depend on timing is not minimal.
     for seed in 7..<27 as Range<UInt64> {
       options.seed = seed
       let trial = try #require(Trial.play(options, program: program))
       guard let small = Shrinker.run(trial.judgement, trial.record) else { continue }
       let run = small.trial.options
       let isShort = (1...fault.minimum + 2).contains(run.replay?.operations.count ?? 0)
-      // Ten clusters at once may be too slow for a cut to strike in time.
-      let alwaysFails = fault.isOfCuts || small.failures.count == small.failures.of
+      // Ten clusters at once may be too slow for a partition to take effect in time.
+      let alwaysFails = fault.needsPartition || small.failures.count == small.failures.of
       if isShort, alwaysFails, run.network.isInstant { return small }
-      // On a busy machine a held message may go on before it is overtaken: that search is repeated.
+      // On a busy machine a held message may be released before it is overtaken, so that search is repeated.
       let dependsOnTime = !run.network.isInstant || run.held ?? .these([]) != .these([])
       try #require(dependsOnTime, "\(small.text(columnCount: 79))")
     }
@@ -85,7 +87,7 @@ import Testing
     Case(workload: .uniqueIDs, fault: "repeat-id", minimum: 25),
   ]
 
-  /// What takes most of a minute on a machine that does nothing else.
+  /// These cases take most of a minute on an idle machine.
   private static let longCases = [
     // Once in fifty; a lost record shows by one behind it.
     Case(workload: .kafka, fault: "drop", minimum: 51),
@@ -123,25 +125,31 @@ import Testing
     Case(workload: .txnListAppend, fault: "stale-read", minimum: 10),
     Case(workload: .linKV, fault: "stale-read", minimum: 47),
     Case(workload: .linKV, fault: "cas-from-anything", minimum: 47),
-    Case(workload: .kafka, fault: "race", minimum: 2, nodeCount: 2, isOfFixture: true),
-    Case(workload: .kafka, fault: "same-offset", minimum: 2, nodeCount: 2, isOfFixture: true),
-    Case(workload: .kafka, fault: "no-replication", minimum: 2, nodeCount: 2, isOfFixture: true),
+    Case(workload: .kafka, fault: "race", minimum: 2, nodeCount: 2, usesClusterFixture: true),
+    Case(
+      workload: .kafka, fault: "same-offset", minimum: 2, nodeCount: 2, usesClusterFixture: true),
+    Case(
+      workload: .kafka, fault: "no-replication", minimum: 2, nodeCount: 2, usesClusterFixture: true),
     // Every twentieth send.
-    Case(workload: .kafka, fault: "store-twice", minimum: 20, nodeCount: 2, isOfFixture: true),
-    Case(workload: .kafka, fault: "lower-later", minimum: 22, nodeCount: 2, isOfFixture: true),
+    Case(
+      workload: .kafka, fault: "store-twice", minimum: 20, nodeCount: 2, usesClusterFixture: true),
+    Case(
+      workload: .kafka, fault: "lower-later", minimum: 22, nodeCount: 2, usesClusterFixture: true),
     // Every third commit.
-    Case(workload: .kafka, fault: "commit-error", minimum: 9, nodeCount: 2, isOfFixture: true),
+    Case(
+      workload: .kafka, fault: "commit-error", minimum: 9, nodeCount: 2, usesClusterFixture: true),
     // One record is lost, and others show that it is missing.
     Case(
-      workload: .kafka, fault: "lost-in-partition", minimum: 3, nodeCount: 3, isOfFixture: true,
-      isOfCuts: true),
+      workload: .kafka, fault: "lost-in-partition", minimum: 3, nodeCount: 3,
+      usesClusterFixture: true,
+      needsPartition: true),
   ]
 
   @Test(arguments: quickCases + (Effort.isExhaustive ? longCases : []))
   func theSmallestRunIsFound(fault: Case) throws {
     let small = try search(fault)
     let text = small.text(columnCount: 79)
-    #expect(text.contains(small.complaint) && text.split(separator: "\n").count < 50, "\(text)")
+    #expect(text.contains(small.violationName) && text.split(separator: "\n").count < 50, "\(text)")
   }
 
   @Test func aSearchWhoseTimeHasPassedTriesNothing() throws {
@@ -156,16 +164,18 @@ import Testing
     #expect(Shrinker.run(trial.judgement, trial.record, start: 0)?.counts == nil)
   }
 
-  /// One message in two hundred is overtaken, and only if it is a value's first is that value lost.
+  /// A value is lost only if its first message is overtaken.
+  ///
+  /// The original run holds messages until the cluster is idle, because no fixed delay suffices on a busy machine.
   @Test func aRareRaceIsFoundByMessagesThatAreHeldBack() throws {
     let fault = Case(
       workload: .broadcast, fault: "early-relay", minimum: 1, nodeCount: 3, isStrict: true)
-    let small = try search(fault) { $0.network.reordering = 0.005 }
-    #expect(small.text(columnCount: 79).contains("arrives when nothing else happens"))
+    let small = try search(fault) { $0.held = .random(Chance(0.05), seed: 1) }
+    #expect(small.text(columnCount: 79).contains("is held until the cluster is idle"))
   }
 
-  /// These nodes tell each other each value once.
-  @Test func whatFailsOnlyUnderACutKeepsOne() throws {
+  /// These nodes send each value once.
+  @Test func aFailureThatNeedsAPartitionKeepsOneLink() throws {
     let fault = Case(workload: .broadcast, fault: "correct", minimum: 1, nodeCount: 3)
     let small = try search(fault) {
       $0.faults = FaultOptions(kinds: [.partition], interval: 0.1, onlyEffective: true)
@@ -177,7 +187,7 @@ import Testing
   }
 
   /// The counter is right as long as no message overtakes another; held back, one always is overtaken.
-  @Test func whatFailsNowAndThenIsMadeToFailEachTime() throws {
+  @Test func anIntermittentFailureIsMadeReliable() throws {
     let fault = Case(workload: .gCounter, fault: "correct", minimum: 2, nodeCount: 2)
     let small = try search(fault) {
       $0.network.latency = 5
@@ -185,6 +195,6 @@ import Testing
       $0.network.delivery = .ideal
     }
     #expect(small.trial.options.replay?.operations.count != 1)
-    #expect(small.text(columnCount: 79).contains("arrives when nothing else happens"))
+    #expect(small.text(columnCount: 79).contains("is held until the cluster is idle"))
   }
 }

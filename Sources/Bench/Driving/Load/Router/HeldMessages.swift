@@ -1,54 +1,102 @@
 import Cluster
+import Libc
 import NodeServices
 import Platform
 
-// A bug may depend on which of two messages arrives first, so the network can hold messages back. A held
-// message is released only when the cluster is otherwise idle. It thus arrives after all other activity, in
-// every run.
+// A bug may depend on which of two messages arrives first, or on a timeout that fires too early, so the router
+// can hold messages back. A message with a delay arrives after that time. One without a delay is released only
+// when the cluster is otherwise idle, so it arrives after all other activity, in every run.
 
-/// Identifies a message to a node or a service by its index among the messages on the same link.
+/// A message that is held back, identified by its index among the messages on its link.
 package struct HeldMessage: Hashable, Sendable {
-  package let way: Way
-  /// The zero-based index on the link.
-  package var number: Int
-
-  package struct Way: Hashable, Sendable {
+  package struct Link: Hashable, Sendable {
     package let source: Endpoint
     package let destination: Endpoint
   }
 
-  /// The notation in a replay file: `n0 lin-kv 3` is the third message from n0 to lin-kv.
-  package var text: String { "\(way.source.name) \(way.destination.name) \(number + 1)" }
+  /// The longest delay that a replay file may specify.
+  private static let delayMillisecondsMax: Int = 5000
 
-  package init(way: Way, number: Int) {
-    self.way = way
-    self.number = number
+  package let link: Link
+  /// The zero-based index on the link.
+  package let index: Int
+  /// How long it is held; `nil` until the cluster is idle.
+  package var delayMilliseconds: Int?
+
+  /// The notation in a replay file.
+  ///
+  /// `n0 lin-kv 3` is the third message from n0 to lin-kv, and `lin-kv n0 3 130ms` delays the third reply.
+  package var text: String {
+    "\(link.source.name) \(link.destination.name) \(index + 1)"
+      + (delayMilliseconds.map { " \($0)ms" } ?? "")
   }
+}
 
-  /// Parses the notation of a replay file; `nil` if it names no message between these nodes.
+extension HeldMessage {
+  /// Parses the notation of a replay file; `nil` if it names no message of these nodes.
   package init?(_ text: String, between nodes: NodeNames) {
-    let words = text.split(separator: " ").map(String.init)
-    guard words.count == 3, let source = nodes.node(named: Array(words[0].utf8).bytes),
-      let number = parsedInteger(Array(words[2].utf8)), number > 0
-    else { return nil }
-    let node = nodes.node(named: Array(words[1].utf8).bytes).map(Endpoint.node)
-    guard let destination = node ?? Services.Name(rawValue: words[1]).map(Endpoint.service) else {
-      return nil
+    func endpoint(_ name: String) -> Endpoint? {
+      nodes.node(named: Array(name.utf8).bytes).map(Endpoint.node)
+        ?? Services.Name(rawValue: name).map(Endpoint.service)
     }
-    self.init(way: Way(source: .node(source), destination: destination), number: number - 1)
+    let words: [String] = text.split(separator: " ").map(String.init)
+    guard (3...4).contains(words.count), let source: Endpoint = endpoint(words[0]),
+      let destination: Endpoint = endpoint(words[1]),
+      let number: Int = parsedInteger(Array(words[2].utf8)), number > 0
+    else { return nil }
+    if case (.service, .service) = (source, destination) { return nil }
+    self.init(link: Link(source: source, destination: destination), index: number - 1)
+    guard words.count == 4 else { return }
+    guard words[3].hasSuffix("ms"), let delay: Int = parsedInteger(Array(words[3].utf8.dropLast(2))),
+      (1...Self.delayMillisecondsMax).contains(delay)
+    else { return nil }
+    delayMilliseconds = delay
   }
 }
 
 /// Which messages are held back.
 package enum HeldMessages: Equatable, Sendable {
-  /// A random fraction of the messages.
-  case some(Chance, seed: UInt64)
+  /// A random fraction of the nodes' messages, each until the cluster is idle.
+  case random(Chance, seed: UInt64)
+  /// Random messages of nodes and services, each for a time, until the time limit of the load.
+  case delayed(RandomDelays)
   case these([HeldMessage])
+}
+
+/// The distribution of the delays of messages.
+package struct RandomDelays: Equatable, Sendable {
+  /// The shape of the Pareto distribution of latencies; below 2, its variance is infinite.
+  private static let tailIndex: Double = 1.5
+  /// The longest latency, as a multiple of the shortest.
+  private static let latencyFactorMax: Double = 30
+  private static let reorderMillisecondsMax: Int = 30
+
+  package var seed: UInt64
+  /// The minimum latency of every message, which has a heavy tail; 0 for none.
+  package var latencyMilliseconds: Double = 0
+  /// The fraction of messages that are delayed briefly, so that later ones overtake them.
+  package var reorderShare: Double = 0
+  /// The fraction of messages that are held for `holdMilliseconds`, up to `holdCountMax` of them.
+  package var holdShare: Double = 0
+  package var holdMilliseconds: Int = 0
+  package var holdCountMax: Int = 0
+
+  package init(seed: UInt64) { self.seed = seed }
+
+  /// Draws the delay of the next message, in milliseconds; 0 for none.
+  fileprivate func draw(delayedCount: Int, _ random: inout SplitMix64) -> Int {
+    if delayedCount < holdCountMax, random.chance(Chance(holdShare)) { return holdMilliseconds }
+    if random.chance(Chance(reorderShare)) {
+      return .random(in: 1...Self.reorderMillisecondsMax, using: &random)
+    }
+    let factor: Double = pow(1 - random.unit(), -1 / Self.tailIndex)
+    return Int(latencyMilliseconds * min(factor, Self.latencyFactorMax))
+  }
 }
 
 /// The state of the held messages in a run.
 package struct Holding {
-  /// A held message, with everything that the network needs to send it.
+  /// A message that waits for the cluster to be idle, with everything that the network needs to send it.
   struct Waiting {
     let message: HeldMessage
     let line: [UInt8]
@@ -65,69 +113,103 @@ package struct Holding {
   static let busyNanoseconds: UInt64 = 500_000_000
 
   private let selection: HeldMessages?
-  private var random = SplitMix64(seed: 0)
+  /// The listed messages, by link and index.
+  private var listed: [HeldMessage.Link: [Int: HeldMessage]] = [:]
+  private var random: SplitMix64 = SplitMix64(seed: 0)
   private var waiting: [Waiting] = []
+  /// The current time, which the load sets.
+  var now: Instant = 0
+  /// The load's progress when a node last sent a message; a service's reply shares that of its request.
+  var progress: Progress = (.initial, 0)
+  /// When a message was last sent or released.
   private(set) var latestAt: Instant = 0
-  private var counts: [HeldMessage.Way: Int] = [:]
+  /// When the last delayed message arrives.
+  private var delayedUntil: Instant = 0
+  /// The time during which messages get random delays.
+  var randomDelayPeriod: Range<Instant> = 0..<0
+  /// Whether the recovery period has begun, in which no message is delayed.
+  var isRecovering: Bool = false
+  private var counts: [HeldMessage.Link: Int] = [:]
   /// All messages so far, each with the number of operations that had begun when it was sent.
-  private var sent: [(way: HeldMessage.Way, begunCount: Int)] = []
-  /// The indices in `sent` of the messages that were held back.
-  private var held: [Int] = []
+  private var sent: [(link: HeldMessage.Link, begunCount: Int)] = []
+  /// The messages that were held back, each with its index in `sent`.
+  package private(set) var held: [(message: HeldMessage, kind: MessageKind, sentIndex: Int)] = []
 
   init(_ messages: HeldMessages?) {
     selection = messages
-    if case .some(_, let seed)? = messages { random = SplitMix64(seed: seed) }
+    switch messages {
+    case .random(_, let seed): random = SplitMix64(seed: seed)
+    case .delayed(let delays): random = SplitMix64(seed: delays.seed)
+    case .these(let messages):
+      for message in messages { listed[message.link, default: [:]][message.index] = message }
+    case nil: break
+    }
   }
 
-  /// Whether any message is being held.
-  var isUnderWay: Bool { !waiting.isEmpty }
+  /// Whether a message waits for the cluster to be idle.
+  var isAwaitingIdleness: Bool { !waiting.isEmpty }
 
-  /// All messages that were sent.
-  package var all: [HeldMessage] {
-    counts.flatMap { way, count in (0..<count).map { HeldMessage(way: way, number: $0) } }
+  /// Whether any message is being held.
+  var isUnderWay: Bool { isAwaitingIdleness || now < delayedUntil }
+
+  /// All messages that nodes have sent.
+  package var messagesOfNodes: [HeldMessage] {
+    counts.filter { if case .node = $0.key.source { true } else { false } }
+      .flatMap { link, count in (0..<count).map { HeldMessage(link: link, index: $0) } }
       .sorted { $0.text < $1.text }
   }
 
   /// The messages that were held back, as they are numbered in a run that has only some of the operations.
   package func messages(keeping isKept: (Int) -> Bool) -> [HeldMessage] {
-    var counts: [HeldMessage.Way: Int] = [:]
-    var kept: [HeldMessage] = []
-    let held = Set(held)
-    for (place, message) in sent.enumerated()
-    where message.begunCount == 0 || isKept(message.begunCount - 1) {
-      let number = counts[message.way, default: 0]
-      counts[message.way] = number + 1
-      if held.contains(place) { kept.append(HeldMessage(way: message.way, number: number)) }
+    var counts: [HeldMessage.Link: Int] = [:]
+    let indices: [Int?] = sent.map { link, begunCount in
+      guard begunCount == 0 || isKept(begunCount - 1) else { return nil }
+      counts[link, default: 0] += 1
+      return counts[link, default: 0] - 1
     }
-    return kept
+    return held.compactMap { message, _, sentIndex in
+      indices[sentIndex].map {
+        HeldMessage(link: message.link, index: $0, delayMilliseconds: message.delayMilliseconds)
+      }
+    }
   }
 
-  /// Numbers a node's message, and returns it if it is to be held back.
-  mutating func select(
-    from source: Endpoint, to destination: Endpoint, at now: Instant, _ progress: Progress
-  ) -> HeldMessage? {
+  /// Numbers a message, and returns it if it is to be held back.
+  mutating func select(_ kind: MessageKind, from source: Endpoint, to destination: Endpoint) -> HeldMessage? {
     guard let selection, !progress.phase.isFinal else { return nil }
-    let way: HeldMessage.Way = HeldMessage.Way(source: source, destination: destination)
-    let message: HeldMessage = HeldMessage(way: way, number: counts[way, default: 0])
-    counts[way] = message.number + 1
-    sent.append((way, progress.begunCount))
+    let link: HeldMessage.Link = HeldMessage.Link(source: source, destination: destination)
+    var message: HeldMessage = HeldMessage(link: link, index: counts[link, default: 0])
+    counts[link] = message.index + 1
+    sent.append((link, progress.begunCount))
     latestAt = now
-    let isHeld: Bool =
-      switch selection {
-      case .some(let chance, _): progress.phase == .main && random.chance(chance)
-      case .these(let messages): messages.contains(message)
-      }
-    guard isHeld else { return nil }
-    held.append(sent.count - 1)
+    switch selection {
+    case .random(let chance, _):
+      guard case .node = source, progress.phase == .main, random.chance(chance) else { return nil }
+    case .delayed(let delays):
+      guard randomDelayPeriod.contains(now) else { return nil }
+      message.delayMilliseconds = delays.draw(delayedCount: held.count, &random)
+    case .these:
+      guard let match: HeldMessage = listed[link]?[message.index] else { return nil }
+      message = match
+    }
+    if message.delayMilliseconds != nil {
+      guard message.delayNanoseconds > 0, !isRecovering else { return nil }
+      delayedUntil = max(delayedUntil, now + message.delayNanoseconds)
+    }
+    held.append((message, kind, sent.count - 1))
     return message
   }
 
-  /// Holds a message that `select` has returned.
+  /// Holds a message without a delay that `select` has returned.
   mutating func append(_ message: Waiting) { waiting.append(message) }
 
-  /// Removes the message that has been held longest.
-  mutating func removeFirst(at now: Instant) -> Waiting {
+  /// Removes the message that has waited longest.
+  mutating func removeFirst() -> Waiting {
     latestAt = now
     return waiting.removeFirst()
   }
+}
+
+extension HeldMessage {
+  var delayNanoseconds: UInt64 { UInt64(delayMilliseconds ?? 0) * 1_000_000 }
 }

@@ -127,7 +127,8 @@ package struct Router: ~Copyable {
     var kind: MessageKind = .other
     if let type = parsed.type { kind = messageKinds.kind(ofType: message.extracting(type)) }
     let tag: UInt64 = UInt64(position)
-    let held: HeldMessage? = holding.select(from: source, to: destination, at: now, progress)
+    holding.progress = progress
+    let held: HeldMessage? = holding.select(kind, from: source, to: destination)
     if case .node(let receiver) = destination, isInstant, held == nil {
       guard network.pass(from: source, to: destination, at: now, kind: kind, tag: tag) else {
         return
@@ -138,18 +139,28 @@ package struct Router: ~Copyable {
     }
     scratch.removeAll()
     writer.append(message, hasUsualEnvelope: parsed.hasUsualEnvelope, to: &scratch)
-    if let held {
+    sendScratch(from: source, to: destination, at: now, kind: kind, tag: tag, heldAs: held)
+  }
+
+  /// Sends the line in `scratch` through the network, or holds it until the cluster is idle.
+  private mutating func sendScratch(
+    from source: Endpoint, to destination: Endpoint, at now: Instant, kind: MessageKind,
+    tag: UInt64, heldAs held: HeldMessage?
+  ) {
+    if let held, held.delayMilliseconds == nil {
       holding.append(Holding.Waiting(message: held, line: scratch.bytes.copy, kind: kind, tag: tag))
     } else {
-      network.send(&scratch, from: source, to: destination, at: now, kind: kind, tag: tag)
+      network.send(
+        &scratch, from: source, to: destination, at: now, kind: kind, tag: tag,
+        heldBack: held?.delayNanoseconds ?? 0)
     }
   }
 
   /// Sends the message that has been held longest.
   mutating func releaseHeldMessage(at now: Instant) {
-    let first: Holding.Waiting = holding.removeFirst(at: now)
+    let first: Holding.Waiting = holding.removeFirst()
     network.send(
-      first.line.bytes, from: first.message.way.source, to: first.message.way.destination, at: now,
+      first.line.bytes, from: first.message.link.source, to: first.message.link.destination, at: now,
       kind: first.kind, tag: first.tag)
   }
 
@@ -185,9 +196,10 @@ package struct Router: ~Copyable {
     // Strip the quotes.
     let type = (ObjectMember.value("type", of: body.bytes) ?? []).dropFirst().dropLast()
     let kind = messageKinds.kind(ofType: Array(type).bytes)
-    network.send(
-      &scratch, from: .service(service), to: .node(node), at: now, kind: kind,
-      tag: UInt64(position))
+    let held: HeldMessage? = holding.select(kind, from: .service(service), to: .node(node))
+    sendScratch(
+      from: .service(service), to: .node(node), at: now, kind: kind, tag: UInt64(position),
+      heldAs: held)
   }
 }
 
@@ -202,9 +214,9 @@ extension ClusterNetwork {
   /// Sends the line in a buffer, which must not end with a newline.
   fileprivate mutating func send(
     _ buffer: inout ByteBuffer, from source: Endpoint, to destination: Endpoint, at now: Instant,
-    kind: MessageKind = .other, tag: UInt64 = 0
+    kind: MessageKind = .other, tag: UInt64 = 0, heldBack: UInt64 = 0
   ) {
-    send(buffer.bytes, from: source, to: destination, at: now, kind: kind, tag: tag)
+    send(buffer.bytes, from: source, to: destination, at: now, kind: kind, tag: tag, heldBack: heldBack)
   }
 
   /// Appends the messages that have arrived by now to their nodes' outboxes.

@@ -1,0 +1,85 @@
+import Cluster
+import Driving
+import Explaining
+import NodeServices
+import Platform
+
+// Describes what happened in a trial, as opposed to what was drawn for it.
+
+extension Trial {
+  /// Up to this many delayed messages or faults are described one by one.
+  private static let listedCountMax: Int = 2
+
+  /// The kinds of schedule that took effect, for the summary of a hunt.
+  var scheduleKinds: [String] {
+    var kinds: [(name: String, applies: Bool)] = [
+      ("requests back to back", options.ratePerSecond == nil),
+      ("bursts of requests", options.ratePerSecond != nil && options.pacing == .bursts),
+      ("one or two hot keys", options.workload.sections.contains(.keys) && options.keys.count <= 2),
+      ("stalest seq-kv", isSequentialStoreStalest),
+    ]
+    if case .delayed(let delays)? = options.held, !holding.held.isEmpty {
+      kinds += [
+        ("heavy-tailed latency", delays.latencyMilliseconds > 0),
+        ("held messages", delays.holdShare > 0), ("reordering", delays.reorderShare > 0),
+      ]
+    }
+    return kinds.filter(\.applies).map(\.name)
+      + result.injectedFaults.map { "nemesis: " + $0.event.kind.rawValue }.distinct
+  }
+
+  /// The schedule of a replayed trial in a sentence: `lin-kv answered one cas after 130 ms.`
+  var scheduleSentence: String {
+    var clauses: [String] = delayClauses + faultClauses
+    if isSequentialStoreStalest { clauses.append("seq-kv served the oldest state that it may") }
+    let operations: [Replay.Operation] = options.replay?.operations ?? []
+    if operations.contains(where: { $0.overlap > 0 }) {
+      clauses.append("requests of \(Set(operations.map(\.client)).count) clients overlapped")
+    }
+    if clauses.isEmpty { clauses = ["one request at a time, with no delays or faults"] }
+    return clauses.joined(separator: "; ") + "."
+  }
+
+  private var isSequentialStoreStalest: Bool { options.staleness == .worst && uses(.sequential) }
+
+  private var delayClauses: [String] {
+    let delayed: [(message: HeldMessage, kind: MessageKind)] = holding.held.filter { $0.message.delayMilliseconds != nil }.map { ($0.message, $0.kind) }
+    guard delayed.count <= Self.listedCountMax else {
+      let longest: Int = delayed.compactMap(\.message.delayMilliseconds).max() ?? 0
+      return ["\(delayed.count) messages were delayed by up to \(Quantity.grouped(longest)) ms"]
+    }
+    return delayed.map { message, kind in
+      let (source, destination): (String, String) = (
+        message.link.source.name, message.link.destination.name
+      )
+      let type: String =
+        kind == .other ? "message" : PrintableText.of(result.messageKinds[kind.number], byteCountMax: 40)
+      let delay: String = "after \(Quantity.grouped(message.delayMilliseconds ?? 0)) ms"
+      if type.hasSuffix("_ok") { return "\(source) answered one \(type.dropLast(3)) of \(destination) \(delay)" }
+      return "one \(type) from \(source) reached \(destination) \(delay)"
+    }
+  }
+
+  private var faultClauses: [String] {
+    let faults: [InjectedFault] = result.injectedFaults
+    guard faults.count <= Self.listedCountMax else {
+      let kinds: String = faults.map(\.event.kind.rawValue).distinct.joined(separator: ", ")
+      return ["\(faults.count) faults began and ended (\(kinds))"]
+    }
+    return faults.map { fault in
+      let end: UInt64 = max(fault.end ?? result.figures.endedAt.nanoseconds, fault.start)
+      let targets: [String] = fault.event.targets
+      let subject: String =
+        switch fault.event.kind {
+        case .partition, .oneWay:
+          targets.count == 1
+            ? "a partition dropped messages from " + targets[0].replacing(" ", with: " to ")
+            : "a partition dropped messages on \(targets.count) links"
+        case .kill: "a kill stopped " + targets.joined(separator: ", ")
+        case .pause: "a pause stopped " + targets.joined(separator: ", ")
+        case .services: "the services were unreachable from " + targets.joined(separator: ", ")
+        }
+      return "\(subject) for \(Quantity.duration(end - fault.start))"
+    }
+  }
+}
