@@ -27,7 +27,7 @@ package struct SequentialStore: Sendable {
   }
 
   /// The number of states that Maelstrom retains.
-  private static let keptStateCount = 32
+  private static let retainedStateCount = 32
 
   private struct Version {
     let state: Int
@@ -61,7 +61,7 @@ package struct SequentialStore: Sendable {
     if let value = present {
       Self.append(
         Version(state: newestState, value: value), to: &versions[request.key, default: []],
-        oldestVisibleState: staleness == .worst ? 0 : newestState - Self.keptStateCount + 1)
+        oldestVisibleState: staleness == .worst ? 0 : newestState - Self.retainedStateCount + 1)
     }
     return newest
   }
@@ -73,10 +73,10 @@ package struct SequentialStore: Sendable {
     _ version: Version, to versions: inout [Version], oldestVisibleState: Int
   ) {
     versions.append(version)
-    guard versions.count > keptStateCount * 2,
-      versions[keptStateCount].state <= oldestVisibleState
+    guard versions.count > retainedStateCount * 2,
+      versions[retainedStateCount].state <= oldestVisibleState
     else { return }
-    versions.removeFirst(keptStateCount)
+    versions.removeFirst(retainedStateCount)
   }
 
   private mutating func drawState(for client: String) -> Int {
@@ -85,8 +85,8 @@ package struct SequentialStore: Sendable {
     case .fresh: return newestState
     case .worst: return oldest
     case .maelstrom:
-      let kept = max(oldest, newestState - Self.keptStateCount + 1)
-      return kept + Int(random.next() % UInt64(newestState - kept + 1))
+      let first = max(oldest, newestState - Self.retainedStateCount + 1)
+      return first + Int(random.next() % UInt64(newestState - first + 1))
     }
   }
 

@@ -12,12 +12,12 @@ import Testing
     (#""a\/b""#, #""a/b""#), (#""\u0041""#, #""A""#), (#""\"\\""#, #""\"\\""#),
     (#"{"b":[1, {"d":null,"c":true}],"a":-1}"#, #"{"a":-1,"b":[1,{"c":true,"d":null}]}"#),
     (#"{"a":1,"a":2}"#, #"{"a":2}"#), ("[]", "[]"), ("{}", "{}"), ("[[],[ ]]", "[[],[]]"),
-    // It is JSON again, also where a character cannot stand for itself, or a number is too large.
+    // The form is valid JSON, even if a character needs an escape or a number overflows.
     (#""\n\u001F\u007f""#, "\"\\n\\u001f\u{7F}\""),
     (#""a\uD800\ud7ffb""#, #""a\ud800\#u{D7FF}b""#),
     ("-1e999", "-1e999"), ("12e998", "1e999"),
   ])
-  func theSpellingIsShort(text: String, expected: String) {
+  func theCanonicalFormIsMinimal(text: String, expected: String) {
     #expect(spelling(text) == Array(expected.utf8))
     #expect(spelling(expected) == Array(expected.utf8))
   }
@@ -27,7 +27,7 @@ import Testing
     ("1.0", "10e-1"), ("0.0", "-0.0"), ("-0", "0"), (#"{"a":1,"\u0061":2}"#, #"{"a":2}"#),
     (#""\ud83d\ude00""#, "\"😀\""), ("1e999", "1e998"),
   ])
-  func oneMeaningHasOneSpelling(left: String, right: String) {
+  func equalValuesHaveOneCanonicalForm(left: String, right: String) {
     #expect(spelling(left) != nil && spelling(left) == spelling(right))
   }
 
@@ -38,12 +38,12 @@ import Testing
     (#"{"a":1}"#, #"{"a":1,"b":1}"#), (#"["a\",\"b"]"#, #"["a","b"]"#),
     (#""\ud800""#, #""\ud801""#), ("9007199254740993", "9007199254740992"), (#""1:a""#, #""a""#),
   ])
-  func twoMeaningsHaveTwo(left: String, right: String) {
+  func differentValuesHaveDifferentForms(left: String, right: String) {
     #expect(spelling(left) != nil && spelling(right) != nil && spelling(left) != spelling(right))
   }
 
   @Test(arguments: ["", "[", "1 2", "{\"a\"}", "{\"a\":", "nul", "01", "\"\u{1}\""])
-  func whatIsNoJSONHasNone(text: String) { #expect(spelling(text) == nil) }
+  func invalidJSONHasNoCanonicalForm(text: String) { #expect(spelling(text) == nil) }
 
   @Test func deepNestingDoesNotEndTheProcess() {
     let depth = 100_000
@@ -56,7 +56,7 @@ import Testing
     (#""é x""#, true), ("-0", false), ("1.0", false), ("1e5", false), (#""\n""#, false),
     ("[1]", false), ("{}", false), ("null", false), ("", false),
   ])
-  func whatIsCalledCanonicalStaysAsItIs(text: String, isCanonical: Bool) {
+  func aTriviallyCanonicalValueIsUnchanged(text: String, isCanonical: Bool) {
     let isCalledSo = CanonicalJSON.isCanonical(Array(text.utf8).bytes)
     #expect(isCalledSo == isCanonical)
     #expect(!isCanonical || spelling(text) == Array(text.utf8))

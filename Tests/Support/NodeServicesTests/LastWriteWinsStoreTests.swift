@@ -19,7 +19,7 @@ import Testing
       for _ in 0..<100 { _ = store.answer(.read(key)) }
       #expect(store.answer(.read(key)) == .readOK(written))
     }
-    // A read goes to the other replica, untold, in 3 of 8 cases.
+    // A read goes to the stale replica in 3 of 8 cases.
     #expect(missedCount > 20 && missedCount < 140)
   }
 

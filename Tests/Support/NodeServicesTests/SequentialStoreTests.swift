@@ -4,8 +4,8 @@ import Testing
 
 @testable import NodeServices
 
-/// What `seq-kv` says is sequentially consistent, however stale it is: there is one order of all
-/// operations, in which those of each client stand in its own order, and which a plain map would have
+/// The replies of `seq-kv` are sequentially consistent, however stale they are: there is one order of all
+/// operations, that respects each client's order, and which a plain map would have
 /// answered in the same way.
 ///
 /// Method: random short runs of a few clients, and a search through all such orders.
@@ -15,9 +15,9 @@ import Testing
     let reply: KeyValueReply
   }
 
-  /// Whether some order explains what each client was told.
+  /// Whether some order explains the replies to every client.
   ///
-  /// What was tried in vain is remembered: the same operations done, and the same map.
+  /// Dead ends are memoised by the operations done and the map.
   private static func isSequential(_ clients: [[Operation]]) -> Bool {
     struct Point: Hashable {
       var done: [Int]
@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test(arguments: SequentialStore.Staleness.allCases)
-  func someOrderExplainsWhatEveryClientIsTold(_ staleness: SequentialStore.Staleness) {
+  func someOrderExplainsEveryClientsReplies(_ staleness: SequentialStore.Staleness) {
     var random = SeededGenerator()
     for _ in 0..<400 {
       var store = SequentialStore(staleness, seed: random.next())
@@ -114,10 +114,10 @@ import Testing
     }
   }
 
-  /// The way to a read that is sure to be new: a write that changes every state there was, and is thus
-  /// done on the newest.
+  /// A read is sure to be fresh after a write that changes every past state, and is therefore
+  /// applied to the newest.
   @Test(arguments: SequentialStore.Staleness.allCases)
-  func aReadAfterAWriteOfItsOwnIsNew(_ staleness: SequentialStore.Staleness) {
+  func aReadAfterTheClientsOwnWriteIsFresh(_ staleness: SequentialStore.Staleness) {
     var random = SeededGenerator()
     var store = SequentialStore(staleness, seed: random.next())
     let key = value(0)

@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test(arguments: ["", "01", "[1", "{\"a\"}", "nul", "1 2"])
-  func whatIsNoJSONIsNoValue(_ text: String) {
+  func invalidJSONIsNotAValue(_ text: String) {
     #expect(ServiceValue(Array(text.utf8)) == nil)
   }
 }

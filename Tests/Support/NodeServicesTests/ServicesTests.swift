@@ -2,7 +2,7 @@ import Testing
 
 @testable import NodeServices
 
-/// What goes over the wire: exact bodies for exact bodies, with error codes and texts as Maelstrom
+/// The exact bodies of requests and replies, with error codes and texts as Maelstrom
 /// writes them (`doc/services.md`, `doc/protocol.md` § Errors).
 @Suite struct ServicesTests {
   /// Starts the services, sends each request (→), and expects the reply (←) that follows it.
@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test(arguments: [Services.Name.linearizable, .sequential])
-  func keysAndValuesOfAnyKindAreKept(_ name: Services.Name) {
+  func keysAndValuesOfAnyTypeAreStored(_ name: Services.Name) {
     converse(
       with: name,
       #"""
@@ -39,7 +39,7 @@ import Testing
   }
 
   @Test(arguments: [Services.Name.linearizable, .sequential])
-  func compareAndSetCreatesWhereItIsAskedTo(_ name: Services.Name) {
+  func compareAndSetCreatesAKeyOnRequest(_ name: Services.Name) {
     // The read spells the same key differently.
     converse(
       with: name,
@@ -75,18 +75,18 @@ import Testing
       """#)
   }
 
-  /// Maelstrom logs an exception and says nothing; the node that asked waits until it gives up.
+  /// Maelstrom logs an exception and does not reply, so the sender times out.
   @Test(arguments: Services.Name.allCases)
-  func whatIsNoRequestGetsNoReply(_ name: Services.Name) {
+  func anInvalidRequestGetsNoReply(_ name: Services.Name) {
     var services = Services()
     for body in [#"{"type":"delete","key":1,"msg_id":1}"#, #"{"msg_id":1}"#, "[]", "{"] {
       #expect(services.answer(Array(body.utf8), to: name, from: "n1") == nil)
     }
   }
 
-  /// JavaScript leaves out of an object what is undefined, so that nodes send requests like these.
+  /// JavaScript omits undefined members, so nodes send requests like these.
   @Test(arguments: [Services.Name.linearizable, .sequential])
-  func whatARequestLacksIsNull(_ name: Services.Name) {
+  func aMissingMemberIsNull(_ name: Services.Name) {
     converse(
       with: name,
       #"""
@@ -109,8 +109,8 @@ import Testing
       """#)
   }
 
-  /// The text of one error is put together otherwise there.
-  @Test func lastWriteWinsWritesWhatWasExpectedWithoutQuotes() {
+  /// `lww-kv` formats one error differently.
+  @Test func lastWriteWinsPrintsTheExpectedValueWithoutQuotes() {
     for (expected, told) in [(#""b""#, "b"), ("null", ""), (#"["b"]"#, #"["b"]"#), ("2.0", "2.0")] {
       var services = Services()
       let write = Array(#"{"type":"write","key":1,"value":"a","msg_id":1}"#.utf8)

@@ -10,7 +10,7 @@ package struct FaultOptions: Equatable, Sendable {
 
   /// - Precondition: `interval` is positive and finite.
   package init(kinds: Set<FaultKind> = [], interval: Double = 10, onlyEffective: Bool = false) {
-    precondition(interval > 0 && interval.isFinite, "faults without time between them")
+    precondition(interval > 0 && interval.isFinite, "the interval must be positive and finite")
     self.kinds = kinds
     self.interval = interval
     self.onlyEffective = onlyEffective

@@ -9,7 +9,7 @@ package struct FaultSchedule: Sendable {
 
   /// Creates a schedule in which the first fault of each kind begins at `start`, the start of the load.
   package init(_ options: FaultOptions, nodeCount: Int, start: Instant, seed: UInt64) {
-    precondition(nodeCount > 0, "faults of no nodes")
+    precondition(nodeCount > 0, "faults need a node")
     var seeds = SplitMix64(seed: seed)
     flipFlops = []
     for kind in FaultKind.allCases {
@@ -25,10 +25,10 @@ package struct FaultSchedule: Sendable {
   /// Returns the earliest event that is due by `time`, or `nil` if none is due yet.
   package mutating func next(until time: Instant) -> FaultEvent? {
     guard
-      let place = flipFlops.indices.min(by: { flipFlops[$0].nextTime < flipFlops[$1].nextTime }),
-      flipFlops[place].nextTime <= time
+      let index = flipFlops.indices.min(by: { flipFlops[$0].nextTime < flipFlops[$1].nextTime }),
+      flipFlops[index].nextTime <= time
     else { return nil }
-    return flipFlops[place].next()
+    return flipFlops[index].next()
   }
 
   /// Stops scheduling events of these kinds; the caller ends the faults that are still active.

@@ -1,6 +1,6 @@
 import Platform
 
-// The network has no clock: each call passes the time. `settle` catches up, in order, on the events
+// The network has no clock: each call passes the time. `advance` catches up, in order, on the events
 // since the last call, such as a thread that wakes up and takes its next message. So the result does
 // not depend on how often the network is called.
 //
@@ -50,7 +50,7 @@ package struct ClusterNetwork: ~Copyable {
   /// The outcomes of messages between nodes, and between nodes and services.
   package private(set) var log = DeliveryLog()
 
-  var cuts: Cuts
+  var blockedLinks: BlockedLinks
   private var latency: LatencyDraw
   private var linkFaults: LinkFaults
   private var lines = MessageStore()
@@ -75,7 +75,7 @@ package struct ClusterNetwork: ~Copyable {
     self.options = options
     endpoints = EndpointNumbers(nodeCount: options.nodeCount)
     counts = NetworkCounts(nodeCount: options.nodeCount)
-    cuts = Cuts(endpointCount: endpoints.count)
+    blockedLinks = BlockedLinks(endpointCount: endpoints.count)
     isDown = Array(repeating: false, count: endpoints.count)
     var seeds = SplitMix64(seed: seed)
     latency = LatencyDraw(options, seed: seeds.next())
@@ -110,13 +110,13 @@ package struct ClusterNetwork: ~Copyable {
   ) {
     let receiver = receiverNumber(destination)
     now = max(now, time)
-    settle(receiver)
+    advance(receiver)
     let number = nextNumber
     nextNumber += 1
     guard let sender = endpoints.number(of: source) else {
       counts.clients.count(.sent)
       let packet = Packet(
-        place: lines.insert(line), source: source, destination: destination, link: nil, kind: kind,
+        slot: lines.insert(line), source: source, destination: destination, link: nil, kind: kind,
         tag: tag, number: number, sentAt: now, dueAt: now)
       accept(add(packet), at: receiver)
       return
@@ -132,14 +132,14 @@ package struct ClusterNetwork: ~Copyable {
       log.append(.lostByChance, link: link, tag: tag, sentAt: now, endedAt: now)
     } else {
       let packet = Packet(
-        place: lines.insert(line), source: source, destination: destination, link: link, kind: kind,
+        slot: lines.insert(line), source: source, destination: destination, link: link, kind: kind,
         tag: tag, number: number, sentAt: now, dueAt: now + fate.holdBack + delay)
       accept(add(packet), at: receiver, heldBack: fate.holdBack)
     }
     guard let holdBack = fate.copyHoldBack else { return }
     counts.count(.duplicated, link: link, kind: kind)
     let packet = Packet(
-      place: lines.insert(line), source: source, destination: destination, link: link, kind: kind,
+      slot: lines.insert(line), source: source, destination: destination, link: link, kind: kind,
       tag: tag, number: number, sentAt: now, dueAt: now + holdBack + latency.next())
     accept(add(packet), at: receiver, heldBack: holdBack)
   }
@@ -153,7 +153,7 @@ package struct ClusterNetwork: ~Copyable {
     from source: Endpoint, to destination: Endpoint, at time: Instant, kind: MessageKind,
     tag: UInt64
   ) -> Bool {
-    precondition(options.isInstant, "messages wait in this network")
+    precondition(options.isInstant, "this network delays messages")
     let receiver = receiverNumber(destination)
     now = max(now, time)
     nextNumber += 1
@@ -164,7 +164,7 @@ package struct ClusterNetwork: ~Copyable {
     }
     let link = sender * endpoints.count + receiver
     let fate: DeliveryLog.Fate =
-      cuts.isCut(link) ? .lostToCut : isDown[receiver] ? .lostToKill : .arrived
+      blockedLinks.isBlocked(link) ? .lostToCut : isDown[receiver] ? .lostToKill : .arrived
     counts.count(.sent, link: link, kind: kind)
     counts.count(fate.event, link: link, kind: kind)
     log.append(fate, link: link, tag: tag, sentAt: now, endedAt: now)
@@ -173,15 +173,15 @@ package struct ClusterNetwork: ~Copyable {
 
   private func receiverNumber(_ destination: Endpoint) -> Int {
     guard let number = endpoints.number(of: destination) else {
-      preconditionFailure("what goes to a client does not pass through the network")
+      preconditionFailure("a message to a client does not pass through the network")
     }
     return number
   }
 
   private mutating func add(_ packet: Packet) -> Int32 {
-    if let place = freePackets.popLast() {
-      packets[Int(place)] = packet
-      return place
+    if let index = freePackets.popLast() {
+      packets[Int(index)] = packet
+      return index
     }
     packets.append(packet)
     return Int32(packets.count - 1)
@@ -199,20 +199,20 @@ package struct ClusterNetwork: ~Copyable {
       receivers[receiver].waiting.insert(
         DuePacket(dueAt: dueAt, order: order, packet: packet))
       if options.delivery == .maelstrom, receivers[receiver].sleep == nil {
-        takeNext(receiver, at: now)
+        dequeueNext(receiver, at: now)
       }
     }
-    settle(receiver)
+    advance(receiver)
   }
 
   /// Marks a node as down or as running; messages that arrive while it is down are lost.
   ///
   /// Messages that arrived earlier but have not been fetched are lost too.
   package mutating func setRunning(_ isRunning: Bool, node: Int, at time: Instant) {
-    settleAll(at: time)
+    advanceAll(at: time)
     if isRunning, isDown[node] {
       while let packet = fetch(node) {
-        noteKill(packets[Int(packet)])
+        recordLossToKill(packets[Int(packet)])
         free(packet)
       }
     }
@@ -222,22 +222,22 @@ package struct ClusterNetwork: ~Copyable {
   // MARK: Time
 
   /// Runs a receiver's events up to now.
-  private mutating func settle(_ receiver: Int) {
+  private mutating func advance(_ receiver: Int) {
     switch options.delivery {
-    case .maelstrom: settleThread(receiver)
-    case .ideal: settleIdeal(receiver)
+    case .maelstrom: advanceThread(receiver)
+    case .ideal: advanceIdeal(receiver)
     }
     nextTimes[receiver] = nextTime(receiver)
   }
 
-  private mutating func settleThread(_ receiver: Int) {
+  private mutating func advanceThread(_ receiver: Int) {
     while true {
       let joining = receivers[receiver].heldBack.first
       if let sleep = receivers[receiver].sleep, sleep.until <= joining?.dueAt ?? .distantFuture {
         guard sleep.until <= now else { return }
         receivers[receiver].sleep = nil
         arrive(sleep.packet, receiver, at: sleep.until)
-        takeNext(receiver, at: sleep.until)
+        dequeueNext(receiver, at: sleep.until)
       } else if let joining {
         guard joining.dueAt <= now else { return }
         _ = receivers[receiver].heldBack.popFirst()
@@ -245,7 +245,7 @@ package struct ClusterNetwork: ~Copyable {
           DuePacket(
             dueAt: packets[Int(joining.packet)].dueAt, order: joining.order,
             packet: joining.packet))
-        if receivers[receiver].sleep == nil { takeNext(receiver, at: joining.dueAt) }
+        if receivers[receiver].sleep == nil { dequeueNext(receiver, at: joining.dueAt) }
       } else {
         return
       }
@@ -253,34 +253,34 @@ package struct ClusterNetwork: ~Copyable {
   }
 
   /// Dequeues the next message for a receiver's thread, dropping messages whose link is blocked.
-  private mutating func takeNext(_ receiver: Int, at time: Instant) {
+  private mutating func dequeueNext(_ receiver: Int, at time: Instant) {
     while let element = receivers[receiver].waiting.popFirst() {
-      guard !loseToCut(element.packet, at: time) else { continue }
+      guard !dropIfBlocked(element.packet, at: time) else { continue }
       let wholeMilliseconds = element.dueAt.since(time) / 1_000_000
       receivers[receiver].sleep = (element.packet, time + wholeMilliseconds * 1_000_000)
       return
     }
   }
 
-  private mutating func settleIdeal(_ receiver: Int) {
+  private mutating func advanceIdeal(_ receiver: Int) {
     while let element = receivers[receiver].waiting.first, element.dueAt <= now {
       _ = receivers[receiver].waiting.popFirst()
-      guard !loseToCut(element.packet, at: element.dueAt) else { continue }
+      guard !dropIfBlocked(element.packet, at: element.dueAt) else { continue }
       arrive(element.packet, receiver, at: element.dueAt)
     }
   }
 
   /// Drops a message if its link is blocked, and returns whether it did.
-  private mutating func loseToCut(_ packet: Int32, at time: Instant) -> Bool {
-    guard let link = packets[Int(packet)].link, cuts.isCut(link) else { return false }
+  private mutating func dropIfBlocked(_ packet: Int32, at time: Instant) -> Bool {
+    guard let link = packets[Int(packet)].link, blockedLinks.isBlocked(link) else { return false }
     counts.count(.lostToCut, link: link, kind: packets[Int(packet)].kind)
-    noteEnd(.lostToCut, packets[Int(packet)], at: time)
+    recordOutcome(.lostToCut, packets[Int(packet)], at: time)
     free(packet)
     return true
   }
 
   private mutating func free(_ packet: Int32) {
-    lines.remove(packets[Int(packet)].place)
+    lines.remove(packets[Int(packet)].slot)
     freePackets.append(packet)
   }
 
@@ -315,19 +315,19 @@ package struct ClusterNetwork: ~Copyable {
     while let next = nextDeadline, next <= now {
       let receiver = nextTimes.earliest
       guard let fetched = fetch(receiver) else {
-        settle(receiver)
+        advance(receiver)
         continue
       }
       let packet = packets[Int(fetched)]
       guard !isDown[receiver] else {
-        noteKill(packet)
+        recordLossToKill(packet)
         free(fetched)
         continue
       }
-      noteDelivery(packet)
+      recordDelivery(packet)
       // The freed slot cannot be overwritten while the delivery borrows the network.
       free(fetched)
-      return Delivery(line: lines.line(at: packet.place), packet)
+      return Delivery(line: lines.line(at: packet.slot), packet)
     }
     return nil
   }
@@ -341,10 +341,10 @@ package struct ClusterNetwork: ~Copyable {
     return first
   }
 
-  private mutating func noteDelivery(_ packet: Packet) {
+  private mutating func recordDelivery(_ packet: Packet) {
     guard let link = packet.link else { return counts.clients.count(.delivered) }
     counts.count(.delivered, link: link, kind: packet.kind)
-    noteEnd(.arrived, packet, at: packet.arrivedAt)
+    recordOutcome(.arrived, packet, at: packet.arrivedAt)
     if packet.number + 1 < newestArrivals[link] {
       counts.count(.reordered, link: link, kind: packet.kind)
     } else {
@@ -352,20 +352,21 @@ package struct ClusterNetwork: ~Copyable {
     }
   }
 
-  private mutating func noteKill(_ packet: Packet) {
+  private mutating func recordLossToKill(_ packet: Packet) {
     guard let link = packet.link else { return counts.clients.count(.lostToKill) }
     counts.count(.lostToKill, link: link, kind: packet.kind)
-    noteEnd(.lostToKill, packet, at: packet.arrivedAt)
+    recordOutcome(.lostToKill, packet, at: packet.arrivedAt)
   }
 
-  private mutating func noteEnd(_ fate: DeliveryLog.Fate, _ packet: Packet, at time: Instant) {
+  private mutating func recordOutcome(_ fate: DeliveryLog.Fate, _ packet: Packet, at time: Instant)
+  {
     guard let link = packet.link else { return }
     log.append(fate, link: link, tag: packet.tag, sentAt: packet.sentAt, endedAt: time)
   }
 
   /// Runs the events of all receivers up to a time; called before a link or a node changes.
-  mutating func settleAll(at time: Instant) {
+  mutating func advanceAll(at time: Instant) {
     now = max(now, time)
-    for receiver in receivers.indices { settle(receiver) }
+    for receiver in receivers.indices { advance(receiver) }
   }
 }

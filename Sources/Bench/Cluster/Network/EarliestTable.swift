@@ -31,12 +31,12 @@ struct EarliestTable {
 
   var earliestTime: Instant { times[earliest] }
 
-  subscript(place: Int) -> Instant {
-    get { times[place] }
+  subscript(index: Int) -> Instant {
+    get { times[index] }
     set {
-      guard times[place] != newValue else { return }
-      times[place] = newValue
-      var inner = (place + leafCount) / 2
+      guard times[index] != newValue else { return }
+      times[index] = newValue
+      var inner = (index + leafCount) / 2
       while inner > 0 {
         let left = winner(at: 2 * inner)
         let right = winner(at: 2 * inner + 1)

@@ -26,7 +26,7 @@ package struct EndpointNumbers: Equatable, Sendable {
   package func number(of endpoint: Endpoint) -> Int? {
     switch endpoint {
     case .node(let node):
-      precondition(node >= 0 && node < nodeCount, "there is no such node")
+      precondition(node >= 0 && node < nodeCount, "the node does not exist")
       return node
     case .service(let name): return number(of: name)
     case .client: return nil

@@ -20,7 +20,7 @@ struct LinkFaults {
   private let duplication: Chance
   private let reordering: Chance
   private let holdBackMax: Double
-  private let happenNever: Bool
+  private let isDisabled: Bool
   private var lossRandom: SplitMix64
   private var duplicationRandom: SplitMix64
   private var reorderingRandom: SplitMix64
@@ -30,7 +30,7 @@ struct LinkFaults {
     duplication = Chance(options.duplication)
     reordering = Chance(options.reordering)
     holdBackMax = 2 * max(options.latency, Self.holdBackMilliseconds) / 1_000
-    happenNever = options.loss == 0 && options.duplication == 0 && options.reordering == 0
+    isDisabled = options.loss == 0 && options.duplication == 0 && options.reordering == 0
     lossRandom = SplitMix64(seed: seeds.next())
     duplicationRandom = SplitMix64(seed: seeds.next())
     reorderingRandom = SplitMix64(seed: seeds.next())
@@ -38,7 +38,7 @@ struct LinkFaults {
 
   mutating func next() -> Fate {
     var fate = Fate()
-    guard !happenNever else { return fate }
+    guard !isDisabled else { return fate }
     fate.isLost = lossRandom.chance(loss)
     let isHeldBack = reorderingRandom.chance(reordering)
     let holdBack = UInt64.nanoseconds(inSeconds: holdBackMax * reorderingRandom.unit())

@@ -12,11 +12,11 @@ package struct Links: Equatable, Sendable {
   package var isEmpty: Bool { !contained.contains(true) }
 
   package func contains(from source: Int, to destination: Int) -> Bool {
-    contained[place(source, destination)]
+    contained[index(source, destination)]
   }
 
   package mutating func insert(from source: Int, to destination: Int) {
-    contained[place(source, destination)] = true
+    contained[index(source, destination)] = true
   }
 
   /// Adds the links between two endpoints, in both directions.
@@ -25,9 +25,9 @@ package struct Links: Equatable, Sendable {
     insert(from: other, to: one)
   }
 
-  private func place(_ source: Int, _ destination: Int) -> Int {
-    precondition(source >= 0 && source < endpointCount, "there is no such sender")
-    precondition(destination >= 0 && destination < endpointCount, "there is no such receiver")
+  private func index(_ source: Int, _ destination: Int) -> Int {
+    precondition(source >= 0 && source < endpointCount, "the sender does not exist")
+    precondition(destination >= 0 && destination < endpointCount, "the receiver does not exist")
     return source * endpointCount + destination
   }
 }

@@ -9,19 +9,19 @@ import Libc
 @safe
 struct MessageStore: ~Copyable {
   /// The location of a line in the buffer.
-  struct Place: Equatable {
+  struct Slot: Equatable {
     fileprivate let position: Int
     let byteCount: Int
   }
 
-  private static var leastRoomByteCount: Int { 64 }
+  private static var slotByteCountMin: Int { 64 }
 
   private var base: UnsafeMutableRawPointer
   private(set) var capacity: Int
   /// The end of the last slot.
   private var end = 0
   /// The positions of the free slots, indexed by the base-2 logarithm of the slot size.
-  private var freeRooms: [[Int]]
+  private var freeSlots: [[Int]]
   private(set) var count = 0
 
   init(capacity: Int = 1 << 16) {
@@ -30,7 +30,7 @@ struct MessageStore: ~Copyable {
     guard let block = unsafe malloc(capacity) else { fatalError("out of memory") }
     unsafe base = block
     self.capacity = capacity
-    freeRooms = Array(repeating: [], count: Int.bitWidth)
+    freeSlots = Array(repeating: [], count: Int.bitWidth)
   }
 
   deinit {
@@ -38,9 +38,9 @@ struct MessageStore: ~Copyable {
     unsafe free(base)
   }
 
-  mutating func insert(_ line: RawSpan) -> Place {
+  mutating func insert(_ line: RawSpan) -> Slot {
     let byteCount = line.byteCount
-    let position = takeRoom(sizeClass(byteCount))
+    let position = allocate(sizeClass(byteCount))
     // SAFETY: the slot lies within the buffer, is at least as long as the line, and holds no other line. The
     // source cannot overlap it, because a span into this store would borrow the store.
     unsafe line.withUnsafeBytes { line in
@@ -48,37 +48,37 @@ struct MessageStore: ~Copyable {
       unsafe memcpy(base + position, start, byteCount)
     }
     count += 1
-    return Place(position: position, byteCount: byteCount)
+    return Slot(position: position, byteCount: byteCount)
   }
 
   /// Frees a line's slot.
   ///
   /// Its bytes remain valid until the next insertion.
-  mutating func remove(_ place: Place) {
-    freeRooms[sizeClass(place.byteCount)].append(place.position)
+  mutating func remove(_ slot: Slot) {
+    freeSlots[sizeClass(slot.byteCount)].append(slot.position)
     count -= 1
   }
 
   /// Returns the line at a location that `insert` returned.
   @_lifetime(borrow self)
-  func line(at place: Place) -> RawSpan {
-    precondition(place.position >= 0 && place.byteCount <= end - place.position)
+  func line(at slot: Slot) -> RawSpan {
+    precondition(slot.position >= 0 && slot.byteCount <= end - slot.position)
     // SAFETY: by the precondition the range lies within the slots before `end`, and `insert` has initialized
     // all of it. The span borrows the store, so the buffer is neither moved nor modified.
-    let span = unsafe RawSpan(_unsafeStart: base + place.position, byteCount: place.byteCount)
+    let span = unsafe RawSpan(_unsafeStart: base + slot.position, byteCount: slot.byteCount)
     return unsafe _overrideLifetime(span, borrowing: self)
   }
 
   private func sizeClass(_ byteCount: Int) -> Int {
-    let room = max(byteCount, Self.leastRoomByteCount)
-    return Int.bitWidth - (room - 1).leadingZeroBitCount
+    let size = max(byteCount, Self.slotByteCountMin)
+    return Int.bitWidth - (size - 1).leadingZeroBitCount
   }
 
-  private mutating func takeRoom(_ sizeClass: Int) -> Int {
-    if let position = freeRooms[sizeClass].popLast() { return position }
+  private mutating func allocate(_ sizeClass: Int) -> Int {
+    if let position = freeSlots[sizeClass].popLast() { return position }
     let position = end
     let (newEnd, overflows) = position.addingReportingOverflow(1 << sizeClass)
-    precondition(!overflows, "more bytes are under way than can be counted")
+    precondition(!overflows, "the messages in flight exceed the address space")
     if newEnd > capacity {
       let newCapacity = max(newEnd, capacity * 2)
       // SAFETY: `base` came from malloc or realloc, and the old pointer is not used again.

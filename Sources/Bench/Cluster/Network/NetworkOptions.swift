@@ -42,10 +42,10 @@ package struct NetworkOptions: Equatable, Sendable {
     delivery: Delivery = .maelstrom, loss: Double = 0, duplication: Double = 0,
     reordering: Double = 0
   ) {
-    precondition(nodeCount > 0, "a network without nodes")
-    precondition(latency >= 0 && latency.isFinite, "a latency below zero")
+    precondition(nodeCount > 0, "a network needs a node")
+    precondition(latency >= 0 && latency.isFinite, "the latency must be finite and not negative")
     for share in [loss, duplication, reordering] {
-      precondition((0...1).contains(share), "a share outside of 0...1")
+      precondition((0...1).contains(share), "a fraction must be in 0...1")
     }
     self.nodeCount = nodeCount
     self.latency = latency

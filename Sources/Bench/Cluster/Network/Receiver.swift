@@ -31,7 +31,7 @@ struct DuePacket: Comparable {
 
 /// A message in flight, without its bytes.
 struct Packet {
-  let place: MessageStore.Place
+  let slot: MessageStore.Slot
   let source: Endpoint
   let destination: Endpoint
   /// The index of the link; `nil` for a client's message, which is not counted by link.

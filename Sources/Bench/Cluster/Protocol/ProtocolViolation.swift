@@ -15,7 +15,7 @@ package struct ProtocolViolation: Equatable, Sendable {
 
 /// The protocol violations of a run: a count of all, and the first few of each kind in full.
 package struct ProtocolViolations: Equatable, Sendable {
-  private static let exampleCountMax = 5
+  package static let exampleCountMax = 5
   /// The length at which a stored line is truncated, in bytes.
   private static let lineByteCountMax = 2000
 

@@ -142,6 +142,11 @@ extension Load {
       kind, of: nodes.name(of: node), time: now.nanoseconds, detail: detail, line: line.bytes)
   }
 
+  /// Whether the next violation of a kind is retained; the others are only counted.
+  private func needsDetail(_ kind: ProtocolViolationKind) -> Bool {
+    violations.count(of: kind) < ProtocolViolations.exampleCountMax
+  }
+
   private mutating func deliver(
     _ line: InputBuffer.Line, of node: Int, to slot: Int
   ) -> ProtocolViolation? {
@@ -169,7 +174,9 @@ extension Load {
     if !reply.hasForm(of: request.reply) {
       endOperation(slot, outcome: .info)
       becomeIdle(slot)
-      let reason = RefusedReply(line.bytes).reason(reply, expecting: request.reply)
+      let reason: String =
+        needsDetail(.malformedReply)
+        ? RefusedReply(line.bytes).reason(reply, expecting: request.reply) : ""
       return add(.malformedReply, reason, line, of: node)
     }
     let time = stamp()
@@ -191,7 +198,8 @@ extension Load {
   ) -> ProtocolViolation? {
     var violation: ProtocolViolation?
     for kind in replyViolations {
-      violation = add(kind, workload.detail(kind, router.requestSpool), line, of: node) ?? violation
+      let detail: String = needsDetail(kind) ? workload.detail(kind, router.requestSpool) : ""
+      violation = add(kind, detail, line, of: node) ?? violation
     }
     replyViolations.removeAll(keepingCapacity: true)
     return violation
@@ -207,7 +215,8 @@ extension Load {
     {
       return add(.lateReply, "", line, of: node)
     }
-    return add(.unexpectedReply, unexpectedDetail(slot, line), line, of: node)
+    let detail: String = needsDetail(.unexpectedReply) ? unexpectedDetail(slot, line) : ""
+    return add(.unexpectedReply, detail, line, of: node)
   }
 
   private func unexpectedDetail(_ slot: Int, _ line: InputBuffer.Line) -> String {

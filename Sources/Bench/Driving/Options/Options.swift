@@ -58,17 +58,17 @@ package struct Options: Equatable, Sendable {
   /// The path of the replay file, and its parsed contents.
   package var replayPath: String?
   package var replay: Replay?
-  /// The messages between nodes that are held back until the cluster is otherwise idle.
+  /// The messages of nodes and services that are held back.
   package var held: HeldMessages?
   /// Whether to search for a smaller run with the same failure, and for how many seconds.
   package var shrinks = false
   package var shrinkSeconds = 30.0
-  /// The settings of a shrinking trial; `nil` in an ordinary run.
+  /// The settings of a trial of the shrinker or of a hunt; `nil` in an ordinary run.
   package var trial: TrialSettings?
 
   /// Whether anomalies that Maelstrom ignores make a run invalid.
   package var isStrict = false
-  /// Which share of operations has to succeed.
+  /// The share of operations that must succeed.
   package var availability: Availability?
   /// Conditions beyond the verdict.
   package var assertions: [Assertion] = []
@@ -90,19 +90,19 @@ package struct Options: Equatable, Sendable {
 
 /// A share of operations that has to succeed, as Maelstrom's `--availability` asks for it.
 package enum Availability: Equatable, Sendable {
-  /// All of them.
+  /// Every operation.
   case total
   case share(Double)
 
   package func holds(_ share: Double) -> Bool {
     switch self {
     case .total: share == 1
-    case .share(let least): share >= least
+    case .share(let minimum): share >= minimum
     }
   }
 }
 
-/// How many clients there are.
+/// The number of clients.
 package enum Concurrency: Equatable, Sendable {
   case clients(Int)
   /// A multiple of the number of nodes, such as `4n`.

@@ -19,17 +19,17 @@ package struct ReplayFault: Equatable, Sendable {
 
   /// The event to inject; `nil` if there are no targets or one is invalid.
   package func event(between nodes: NodeNames) -> FaultEvent? {
-    let struck = targets.compactMap { target in
+    let parsed = targets.compactMap { target in
       let names = target.split(separator: " ").compactMap {
         nodes.node(named: Array($0.utf8).bytes)
       }
       let count: Int = kind.isOfLinks ? 2 : 1
       return Set(names).count == count && target.split(separator: " ").count == count ? names : nil
     }
-    guard !struck.isEmpty, struck.count == targets.count else { return nil }
+    guard !parsed.isEmpty, parsed.count == targets.count else { return nil }
     var links = Links(endpointCount: nodes.count)
-    if kind.isOfLinks { for link in struck { links.insert(from: link[0], to: link[1]) } }
-    let numbers = struck.map { $0[0] }
+    if kind.isOfLinks { for link in parsed { links.insert(from: link[0], to: link[1]) } }
+    let numbers = parsed.map { $0[0] }
     return switch kind {
     case .partition: .partition(Grudge(.one, cutting: links))
     case .oneWay: .oneWay(OneWayCut(.link, cutting: links))

@@ -39,12 +39,12 @@ import Testing
   func aKindBeginsAtOnceAndThenEndsAndBeginsInTurn(kind: FaultKind) {
     let events = events(schedule([kind], interval: 0.5), seconds: 1000)
     #expect(events.first?.time == 1000)
-    for (place, due) in events.enumerated() {
+    for (index, due) in events.enumerated() {
       #expect(due.event.kind == kind)
-      // Beginnings have an ending, endings have none.
-      #expect((due.event.ending != nil) == (place % 2 == 0))
-      if place % 2 == 1 { #expect(due.event == events[place - 1].event.ending) }
-      if place > 0 { #expect(due.time.seconds(since: events[place - 1].time) <= 1) }
+      // Only an event that begins a fault has an ending.
+      #expect((due.event.ending != nil) == (index % 2 == 0))
+      if index % 2 == 1 { #expect(due.event == events[index - 1].event.ending) }
+      if index > 0 { #expect(due.time.seconds(since: events[index - 1].time) <= 1) }
     }
     // A thousand seconds, half a second each on average.
     #expect((1800...2200).contains(events.count), "\(TestSeed.value)")
@@ -64,7 +64,7 @@ import Testing
     }
   }
 
-  @Test func aSeedRepeatsItAndAnotherKindDoesNotMoveIt() {
+  @Test func aSeedDeterminesEachKindIndependently() {
     let alone = events(schedule([.partition]), seconds: 500)
     #expect(alone == events(schedule([.partition]), seconds: 500))
     #expect(
@@ -80,8 +80,8 @@ import Testing
     #expect(schedule.nextTime == nil)
   }
 
-  /// Of two nodes' partitions half cut nothing (`minority-third`, `majorities-ring`).
-  @Test func thoseWithoutEffectAreLeftOutWhereThatIsWanted() {
+  /// With two nodes, half of the partitions block no link (`minority-third`, `majorities-ring`).
+  @Test func ineffectiveFaultsAreSkippedOnRequest() {
     let usual = events(schedule([.partition], nodeCount: 2), seconds: 20_000)
       .filter { $0.event.ending != nil }
     let idleShare =
@@ -91,7 +91,7 @@ import Testing
       let events = events(
         schedule(Self.all, onlyEffective: true, nodeCount: nodeCount), seconds: 2000)
       #expect(events.allSatisfy { !$0.event.isWithoutEffect })
-      // A single node cannot be cut off.
+      // A single node cannot be partitioned.
       #expect(events.contains { $0.event.kind == .partition } == (nodeCount > 1))
       #expect(events.contains { $0.event.kind == .kill })
     }

@@ -4,10 +4,10 @@ import Testing
 @testable import Cluster
 @testable import Platform
 
-/// `majorities-ring`: everybody hears a majority, and no two hear the same one.
+/// `majorities-ring`: every node receives from a majority, and no two from the same one.
 @Suite struct GrudgeMajoritiesTests {
-  /// Whom each node hears, itself included, in some grudges.
-  private func hearings(nodeCount: Int) -> [[Set<Int>]] {
+  /// The nodes that each node receives from, itself included, in several grudges.
+  private func sourceSets(nodeCount: Int) -> [[Set<Int>]] {
     var random = SplitMix64(seed: TestSeed.value)
     return (0..<Effort.rounds(40)).map { _ in
       let links = Grudge(.majoritiesRing, nodeCount: nodeCount, random: &random).links
@@ -18,17 +18,17 @@ import Testing
   }
 
   @Test(arguments: 1...5)
-  func upToFiveNodesEachHearsExactlyALeastMajorityOfItsOwn(nodeCount: Int) {
-    for heard in hearings(nodeCount: nodeCount) {
+  func upToFiveNodesEachReceivesFromADistinctMinimalMajority(nodeCount: Int) {
+    for heard in sourceSets(nodeCount: nodeCount) {
       #expect(heard.allSatisfy { $0.count == nodeCount / 2 + 1 })
       #expect(heard.indices.allSatisfy { heard[$0].contains($0) })
       if nodeCount > 2 { #expect(Set(heard).count == nodeCount) }
     }
   }
 
-  /// Messages of three nodes go round in one direction, so that a pair never hears each other.
-  @Test func ofThreeNodesEachHearsOneAndIsHeardByTheOther() {
-    for heard in hearings(nodeCount: 3) {
+  /// Messages travel around the ring in one direction, so no pair is connected both ways.
+  @Test func threeNodesFormAOneWayRing() {
+    for heard in sourceSets(nodeCount: 3) {
       for node in 0..<3 {
         for other in 0..<3 where other != node {
           #expect(heard[node].contains(other) != heard[other].contains(node))
@@ -38,13 +38,13 @@ import Testing
   }
 
   @Test(arguments: [5, 6, 7, 8, 25])
-  func ofFiveOrMoreNodesEachHearsAMajorityThatHearsIt(nodeCount: Int) {
-    for heard in hearings(nodeCount: nodeCount) {
+  func fiveOrMoreNodesEachHaveASymmetricMajority(nodeCount: Int) {
+    for heard in sourceSets(nodeCount: nodeCount) {
       #expect(heard.allSatisfy { $0.count >= nodeCount / 2 + 1 })
       for node in 0..<nodeCount {
         for other in heard[node] { #expect(heard[other].contains(node)) }
       }
-      // Nobody hears more than one or two more than it must.
+      // No node exceeds the majority by more than one or two.
       #expect(heard.allSatisfy { $0.count <= nodeCount / 2 + 3 })
     }
   }

@@ -11,10 +11,10 @@ import Testing
     return (0..<200).map { _ in Grudge(shape, nodeCount: nodeCount, random: &random) }
   }
 
-  /// How many nodes stand apart from the others, both ways; `nil` if that is not how it is.
-  private func apart(_ links: Links) -> Int? {
+  /// The number of nodes that are isolated from the others in both directions; `nil` for any other shape.
+  private func isolatedCount(_ links: Links) -> Int? {
     let nodes = 0..<links.endpointCount
-    // Those that n0 hears stand with it.
+    // The nodes that n0 receives from are on its side.
     let mine = Set(nodes.filter { $0 == 0 || !links.contains(from: $0, to: 0) })
     for source in nodes {
       for destination in nodes {
@@ -26,18 +26,18 @@ import Testing
   }
 
   @Test(arguments: 1...9)
-  func someNodesStandApartFromTheOthers(nodeCount: Int) {
+  func eachShapeIsolatesItsNumberOfNodes(nodeCount: Int) {
     for (shape, count) in [
       (Grudge.Shape.one, nodeCount == 1 ? 0 : 1), (.majority, nodeCount / 2),
       (.minorityThird, (nodeCount - 1) / 3),
     ] {
       let grudges = grudges(shape, nodeCount: nodeCount)
-      #expect(grudges.allSatisfy { apart($0.links) == count }, "\(shape) \(TestSeed.value)")
+      #expect(grudges.allSatisfy { isolatedCount($0.links) == count }, "\(shape) \(TestSeed.value)")
       #expect(grudges.allSatisfy { !$0.links.isEmpty == (count > 0) })
     }
   }
 
-  @Test func everyNodeIsStruckByTurns() {
+  @Test func everyNodeIsEventuallyIsolated() {
     for shape in [Grudge.Shape.one, .majority, .minorityThird] {
       let grudges = grudges(shape, nodeCount: 7)
       #expect(Set(grudges.map { "\($0.links)" }).count >= 7, "\(shape)")

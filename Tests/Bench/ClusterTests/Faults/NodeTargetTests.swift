@@ -10,7 +10,7 @@ import Testing
     (1, [1, 1, 0, 0, 1, 1]), (2, [1, 1, 0, 1, 2, 2]), (3, [1, 1, 0, 1, 2, 3]),
     (4, [1, 1, 1, 2, 3, 4]), (5, [1, 1, 1, 2, 3, 5]), (7, [1, 1, 2, 3, 4, 7]),
   ])
-  func soManyAreStruck(nodeCount: Int, counts: [Int]) {
+  func eachTargetSelectsItsNumberOfNodes(nodeCount: Int, counts: [Int]) {
     var random = SplitMix64(seed: TestSeed.value)
     for (target, count) in zip(NodeTarget.allCases, counts) {
       var seen: Set<[Int]> = []
@@ -24,7 +24,7 @@ import Testing
         }
         seen.insert(nodes)
       }
-      // Everybody's turn comes.
+      // Every node is selected eventually.
       if count > 0 { #expect(Set(seen.joined()) == Set(0..<nodeCount), "\(TestSeed.value)") }
       if target == .any { #expect(Set(seen.map(\.count)) == Set(1...nodeCount)) }
     }

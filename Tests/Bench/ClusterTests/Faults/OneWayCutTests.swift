@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct OneWayCutTests {
   @Test(arguments: [2, 3, 5, 8])
-  func noLinkIsCutInBothDirections(nodeCount: Int) {
+  func noLinkIsBlockedInBothDirections(nodeCount: Int) {
     var random = SplitMix64(seed: TestSeed.value)
     for shape in OneWayCut.Shape.allCases {
       for _ in 0..<100 {
@@ -34,7 +34,7 @@ import Testing
     }
   }
 
-  @Test func oneNodeHasNobodyNotToHear() {
+  @Test func aSingleNodeHasNoLinksToBlock() {
     var random = SplitMix64(seed: 1)
     for shape in OneWayCut.Shape.allCases {
       #expect(OneWayCut(shape, nodeCount: 1, random: &random).links.isEmpty)

@@ -2,7 +2,7 @@ import Platform
 
 @testable import Cluster
 
-/// A message that has arrived, as a test looks at it.
+/// A delivered message, for comparison in tests.
 struct Arrival: Equatable, CustomStringConvertible {
   let text: String
   let source: Endpoint
@@ -20,7 +20,7 @@ extension ClusterNetwork {
     send(Array(text.utf8).bytes, from: source, to: destination, at: time, kind: kind)
   }
 
-  /// All that has arrived by a time and was not fetched yet.
+  /// Fetches all messages that have arrived by a time.
   mutating func arrivals(until time: Instant) -> [Arrival] {
     var arrivals: [Arrival] = []
     while let delivery = nextDelivery(until: time) {
@@ -33,5 +33,5 @@ extension ClusterNetwork {
   }
 }
 
-/// So many milliseconds after the beginning.
+/// The instant this many milliseconds after the start.
 func milliseconds(_ count: Double) -> Instant { Instant(nanoseconds: UInt64(count * 1e6)) }

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Cluster
 
-/// What became of messages: the first and the latest of them, whatever there was in between.
+/// The log of the outcomes of the first and the latest messages.
 @Suite struct DeliveryLogTests {
   private func log(_ count: Int) -> DeliveryLog {
     var log = DeliveryLog(headCountMax: 4, tailCountMax: 3)
@@ -14,7 +14,7 @@ import Testing
     return log
   }
 
-  @Test func theFirstAndTheLatestAreKept() {
+  @Test func theFirstAndTheLatestEntriesAreRetained() {
     for (count, expected) in [
       (0, []), (3, [0, 1, 2]), (4, [0, 1, 2, 3]), (6, [0, 1, 2, 3, 4, 5]),
       (7, [0, 1, 2, 3, 4, 5, 6]), (9, [0, 1, 2, 3, 6, 7, 8]), (10, [0, 1, 2, 3, 7, 8, 9]),
@@ -23,11 +23,11 @@ import Testing
     }
   }
 
-  @Test func anEntryTakesTheSpaceThatIsPromised() {
+  @Test func aFullLogStaysWithinItsDocumentedSize() {
     #expect(MemoryLayout<DeliveryLog.Entry>.stride == 32)
   }
 
-  @Test func itIsSaidHowAMessageEnded() {
+  @Test func theOutcomeOfEachMessageIsRecorded() {
     var network = ClusterNetwork(NetworkOptions(nodeCount: 2, latency: 5), seed: 1)
     var links = Links(endpointCount: 2)
     links.insert(from: 0, to: 1)

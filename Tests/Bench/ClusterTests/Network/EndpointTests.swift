@@ -14,7 +14,7 @@ import Testing
   }
 
   @Test(arguments: [-1, 2])
-  func aNodeThatIsNotThereHasNone(node: Int) async {
+  func numberingAnUnknownNodeTraps(node: Int) async {
     await #expect(processExitsWith: .failure) { [node] in
       _ = EndpointNumbers(nodeCount: 2).number(of: .node(node))
     }

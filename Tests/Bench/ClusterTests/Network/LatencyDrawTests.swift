@@ -38,7 +38,7 @@ import Testing
   }
 
   /// `(exponential-distribution (/ mean))`, made a `long` by `latency-for`.
-  @Test func exponentialIsCutToWholeMilliseconds() {
+  @Test func exponentialIsTruncatedToMilliseconds() {
     var random = SeededGenerator()
     let draws = draws(.exponential, .maelstrom, seed: random.next())
     #expect(draws.allSatisfy { $0 == $0.rounded(.down) })
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: NetworkOptions.Distribution.allCases)
-  func noLatencyIsNone(distribution: NetworkOptions.Distribution) {
+  func aZeroMeanGivesZeroLatency(distribution: NetworkOptions.Distribution) {
     #expect(Set(draws(distribution, .maelstrom, mean: 0, count: 100, seed: 1)) == [0])
   }
 

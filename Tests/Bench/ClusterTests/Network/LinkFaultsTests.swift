@@ -17,15 +17,15 @@ import Testing
     return (0..<20_000).map { _ in linkFaults.next() }
   }
 
-  @Test func nothingHappensUnlessAskedFor() {
+  @Test func noFaultIsInjectedByDefault() {
     #expect(fates().allSatisfy { $0 == LinkFaults.Fate() })
   }
 
-  @Test func eachHappensToItsShare() {
+  @Test func eachFaultAffectsItsFractionOfMessages() {
     var random = SeededGenerator()
     let fates = fates(loss: 0.1, duplication: 0.2, reordering: 0.3, seed: random.next())
-    func share(_ isSo: (LinkFaults.Fate) -> Bool) -> Double {
-      Double(fates.filter(isSo).count) / Double(fates.count)
+    func share(_ isIncluded: (LinkFaults.Fate) -> Bool) -> Double {
+      Double(fates.filter(isIncluded).count) / Double(fates.count)
     }
     #expect(abs(share { $0.isLost } - 0.1) < 0.02)
     #expect(abs(share { $0.copyHoldBack != nil } - 0.2) < 0.02)
@@ -34,13 +34,13 @@ import Testing
     #expect(abs(share { $0.isLost && $0.copyHoldBack != nil } - 0.02) < 0.01)
   }
 
-  @Test func allOrNothing() {
+  @Test func probabilitiesOfZeroAndOneAreExact() {
     #expect(fates(loss: 1).allSatisfy { $0.isLost })
     #expect(fates(duplication: 1).allSatisfy { $0.copyHoldBack != nil })
   }
 
-  /// Each is drawn from a sequence of its own.
-  @Test func oneDoesNotMoveAnother() {
+  /// Each fault has its own random sequence.
+  @Test func enablingOneFaultDoesNotShiftTheOthers() {
     let alone = fates(loss: 0.1).map(\.isLost)
     #expect(fates(loss: 0.1, duplication: 0.5, reordering: 0.5).map(\.isLost) == alone)
     let copies = fates(duplication: 0.1).map(\.copyHoldBack)

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct LinksTests {
   @Test(arguments: [(3, 0), (0, 3), (-1, 0), (0, -1)])
-  func aLinkOfAStrangerIsRefused(source: Int, destination: Int) async {
+  func aLinkOfAnUnknownEndpointTraps(source: Int, destination: Int) async {
     await #expect(processExitsWith: .failure) { [source, destination] in
       _ = Links(endpointCount: 3).contains(from: source, to: destination)
     }

@@ -18,7 +18,7 @@ import Testing
     #expect(first.map { kinds.names[$0.number] } == types)
   }
 
-  @Test func onlySoManyAreToldApart() {
+  @Test func theNumberOfKindsIsLimited() {
     var kinds = MessageKinds()
     for number in 1..<MessageKinds.countMax { #expect(kind("t\(number)", &kinds).number == number) }
     #expect(kind("one more", &kinds) == .other)

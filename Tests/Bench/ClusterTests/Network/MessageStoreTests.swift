@@ -4,7 +4,7 @@ import Testing
 
 @testable import Cluster
 
-/// Method: lines go in and out in random order beside an array of copies.
+/// Compares the store with an array of copies, while lines are inserted and removed at random.
 @Suite struct MessageStoreTests {
   private func line(_ number: Int, byteCount: Int) -> [UInt8] {
     (0..<byteCount).map { UInt8(truncatingIfNeeded: number &* 31 &+ $0) }
@@ -13,26 +13,26 @@ import Testing
   @Test func linesComeBackByteForByte() {
     var random = SeededGenerator()
     var store = MessageStore(capacity: 1)
-    var kept: [(place: MessageStore.Place, line: [UInt8])] = []
+    var kept: [(slot: MessageStore.Slot, line: [UInt8])] = []
     for number in 0..<5_000 {
       if !kept.isEmpty, random.oneIn(2) {
-        let (place, line) = kept.remove(at: Int.random(in: kept.indices, using: &random))
-        let copy = store.line(at: place).copy
+        let (slot, line) = kept.remove(at: Int.random(in: kept.indices, using: &random))
+        let copy = store.line(at: slot).copy
         #expect(copy == line)
-        store.remove(place)
+        store.remove(slot)
       } else {
         let line = line(number, byteCount: Int.random(in: 0...300, using: &random))
         kept.append((store.insert(line.bytes), line))
       }
       #expect(store.count == kept.count)
     }
-    for (place, line) in kept {
-      let copy = store.line(at: place).copy
+    for (slot, line) in kept {
+      let copy = store.line(at: slot).copy
       #expect(copy == line)
     }
   }
 
-  @Test func linesOfEveryLengthAroundARoomAreKept() {
+  @Test func linesOfEveryLengthAroundASlotSizeAreStored() {
     for byteCount in [0, 1, 63, 64, 65, 127, 128, 129, 4_096, 100_000] {
       var store = MessageStore(capacity: 64)
       let first = store.insert(line(1, byteCount: byteCount).bytes)
@@ -42,11 +42,11 @@ import Testing
     }
   }
 
-  @Test func aRoomThatWasGivenBackIsUsedAgain() {
+  @Test func aFreedSlotIsReused() {
     var store = MessageStore(capacity: 64)
     for number in 0..<1_000 {
-      let place = store.insert(line(number, byteCount: 1 + number % 64).bytes)
-      store.remove(place)
+      let slot = store.insert(line(number, byteCount: 1 + number % 64).bytes)
+      store.remove(slot)
     }
     #expect(store.capacity == 64)
   }

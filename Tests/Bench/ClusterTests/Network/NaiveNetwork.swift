@@ -2,23 +2,23 @@ import Platform
 
 @testable import Cluster
 
-/// A network that does word for word what `maelstrom.net` does, when all is over: it knows everything that
-/// was sent and everything that was done, and goes through it receiver by receiver.
+/// A literal model of `maelstrom.net`, which is evaluated after the run: it has all messages and all
+/// changes, and processes them for one receiver at a time.
 ///
 /// `recv!`: "pops the message with the earliest deadline; if its source is in the receiver's partitions it
-/// is dropped; else sleeps until the deadline, in whole milliseconds, and delivers". What is drawn by chance
-/// comes from the same sequences as in `ClusterNetwork`.
+/// is dropped; else sleeps until the deadline, in whole milliseconds, and delivers". Random values
+/// come from the same sequences as in `ClusterNetwork`.
 struct NaiveNetwork {
   struct Message {
     let text: String
     let source: Endpoint
     let destination: Endpoint
-    /// When it gets into the queue, and when it is due.
+    /// When it enters the queue, and when it is due.
     let joinsAt: UInt64
     let dueAt: UInt64
   }
 
-  /// Something that changes: from a time on a link is cut or not, or a node is down or not.
+  /// A link that is blocked or healed, or a node that is killed or restarted.
   struct Change {
     let time: UInt64
     let source: Endpoint?
@@ -59,11 +59,13 @@ struct NaiveNetwork {
     if let holdBack = fate.copyHoldBack { add(holdBack, latency.next()) }
   }
 
-  /// Everything that arrives at a receiver, with the time at which it does, and how much is lost.
-  func outcome(at destination: Endpoint) -> (arrivals: [Arrival], cutCount: Int, killCount: Int) {
+  /// The messages that arrive at a receiver, with their times, and the numbers of lost ones.
+  func outcome(at destination: Endpoint) -> (
+    arrivals: [Arrival], partitionCount: Int, killCount: Int
+  ) {
     var waiting = messages.filter { $0.destination == destination }
     var arrivals: [Arrival] = []
-    var (cutCount, killCount) = (0, 0)
+    var (partitionCount, killCount) = (0, 0)
     func finish(_ message: Message, at time: UInt64) {
       if isOn(nil, destination, at: time) { return killCount += 1 }
       arrivals.append(
@@ -74,12 +76,12 @@ struct NaiveNetwork {
     guard options.delivery == .maelstrom else {
       for message in waiting {
         if isOn(message.source, destination, at: message.dueAt) {
-          cutCount += 1
+          partitionCount += 1
         } else {
           finish(message, at: message.dueAt)
         }
       }
-      return (arrivals, cutCount, killCount)
+      return (arrivals, partitionCount, killCount)
     }
     var now: UInt64 = 0
     while !waiting.isEmpty {
@@ -90,16 +92,16 @@ struct NaiveNetwork {
       }
       let message = waiting.remove(at: first)
       if isOn(message.source, destination, at: now) {
-        cutCount += 1
+        partitionCount += 1
         continue
       }
       if message.dueAt > now { now += (message.dueAt - now) / 1_000_000 * 1_000_000 }
       finish(message, at: now)
     }
-    return (arrivals, cutCount, killCount)
+    return (arrivals, partitionCount, killCount)
   }
 
-  /// Whether a link is cut; without a source, whether a node is down.
+  /// Whether a link is blocked; without a source, whether a node is down.
   private func isOn(_ source: Endpoint?, _ destination: Endpoint, at time: UInt64) -> Bool {
     changes.last { $0.time <= time && $0.source == source && $0.destination == destination }?.isOn
       ?? false

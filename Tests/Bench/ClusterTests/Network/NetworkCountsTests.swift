@@ -4,7 +4,7 @@ import Testing
 
 /// Counted as `maelstrom.net.checker` counts its journal.
 @Suite struct NetworkCountsTests {
-  /// journal.clj: sends are written down before anything is dropped, so what is lost counts in
+  /// journal.clj: sends are recorded before anything is dropped, so lost messages count in
   /// `send-count` and `msg-count` and not in `recv-count`; a service is a server.
   @Test func lostMessagesAreSentAndNotReceived() {
     var network = ClusterNetwork(NetworkOptions(nodeCount: 2), seed: 1)
@@ -32,7 +32,7 @@ import Testing
     #expect(NetworkCounts.perOperation(counts, operationCount: 0) == nil)
   }
 
-  @Test func kindsAreCountedApart() {
+  @Test func kindsAreCountedSeparately() {
     var kinds = MessageKinds()
     let kind = kinds.kind(ofType: Array("gossip".utf8).bytes)
     var network = ClusterNetwork(NetworkOptions(nodeCount: 2, latency: 1), seed: 1)

@@ -5,8 +5,8 @@ import Testing
 
 @testable import Cluster
 
-/// The network beside a naive one, on traffic of clients, nodes and services, with cuts, kills, losses,
-/// copies and messages held back, all at once.
+/// Compares the network with a naive one, on traffic of clients, nodes and services, with partitions, kills,
+/// losses, duplicates and reordering.
 @Suite struct NetworkNaiveTwinTests {
   private func drawOptions(_ random: inout SeededGenerator) -> NetworkOptions {
     NetworkOptions(
@@ -28,8 +28,8 @@ import Testing
       var arrivals: [Arrival] = []
       var time: UInt64 = 0
       for number in 0..<150 {
-        // Each at a nanosecond of its own within a microsecond, as latencies are whole milliseconds: what
-        // comes first of two things at once is not laid down.
+        // Each event gets its own nanosecond, because latencies are whole milliseconds and the order of
+        // simultaneous events is unspecified.
         time += UInt64.random(in: 1...3_000, using: &random) * 1000
         let now = time + UInt64(number)
         arrivals += network.arrivals(until: Instant(nanoseconds: now))
@@ -38,10 +38,10 @@ import Testing
         } else {
           send("\(number)", &network, &twin, at: now, &random)
         }
-        checkThatNothingIsMissing(network, twin)
+        checkThatEveryMessageIsAccountedFor(network, twin)
       }
       arrivals += network.arrivals(until: .distantFuture)
-      checkThatNothingIsMissing(network, twin)
+      checkThatEveryMessageIsAccountedFor(network, twin)
       compare(arrivals, network, twin)
     }
   }
@@ -61,7 +61,7 @@ import Testing
     twin.send(text, from: source, to: destination, at: time)
   }
 
-  /// Cuts or heals everything that a partition cuts, or ends or starts a node.
+  /// Begins or heals a partition, or kills or restarts a node.
   private func change(
     _ network: inout ClusterNetwork, _ twin: inout NaiveNetwork, at time: UInt64,
     _ random: inout SeededGenerator
@@ -77,7 +77,7 @@ import Testing
       return
     }
     let grudge = Grudge(random.pick(Grudge.Shape.allCases), nodeCount: nodeCount, random: &random)
-    // As Maelstrom's, a partition takes the place of the one before.
+    // As in Maelstrom, a partition replaces the previous one.
     network.heal(.partition, at: now)
     if isOn { network.cut(grudge.links, at: now) }
     for source in 0..<nodeCount {
@@ -90,9 +90,10 @@ import Testing
     }
   }
 
-  /// Each message that was sent has arrived, is lost for one reason, or is under way.
-  private func checkThatNothingIsMissing(_ network: borrowing ClusterNetwork, _ twin: NaiveNetwork)
-  {
+  /// Each message that was sent has arrived, is lost for one reason, or is in flight.
+  private func checkThatEveryMessageIsAccountedFor(
+    _ network: borrowing ClusterNetwork, _ twin: NaiveNetwork
+  ) {
     let counts = network.counts
     func endedCount(_ counts: MessageCounts) -> Int {
       counts.delivered + counts.lostToPartitions + counts.lostByChance + counts.lostToKills
@@ -109,17 +110,17 @@ import Testing
   private func compare(
     _ arrivals: [Arrival], _ network: borrowing ClusterNetwork, _ twin: NaiveNetwork
   ) {
-    var (expected, cutCount, killCount) = ([Arrival](), 0, 0)
+    var (expected, partitionCount, killCount) = ([Arrival](), 0, 0)
     for number in 0..<network.endpoints.count {
       let outcome = twin.outcome(at: network.endpoints.endpoint(number))
       expected += outcome.arrivals
-      cutCount += outcome.cutCount
+      partitionCount += outcome.partitionCount
       killCount += outcome.killCount
     }
-    // Of what arrives in the same moment at different receivers, either may be fetched first.
+    // Simultaneous arrivals at different receivers may be fetched in any order.
     #expect(arrivals.map(\.description).sorted() == expected.map(\.description).sorted())
     let all = network.counts.all
-    #expect(all.lostToPartitions == cutCount)
+    #expect(all.lostToPartitions == partitionCount)
     #expect(all.lostToKills == killCount)
     #expect(all.lostByChance == twin.lostByChanceCount)
   }

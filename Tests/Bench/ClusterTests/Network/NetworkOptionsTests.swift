@@ -8,14 +8,14 @@ import Testing
     (0.0, NetworkOptions.Delivery.maelstrom, false), (1, .maelstrom, true), (0, .ideal, false),
     (1, .ideal, false),
   ])
-  func clientsWaitOnlyBehindMessagesThatAreSleptOn(
-    latency: Double, delivery: NetworkOptions.Delivery, isSo: Bool
+  func clientsWaitOnlyUnderHeadOfLineBlocking(
+    latency: Double, delivery: NetworkOptions.Delivery, isIncluded: Bool
   ) {
     let options = NetworkOptions(nodeCount: 1, latency: latency, delivery: delivery)
-    #expect(options.delaysClients == isSo)
+    #expect(options.delaysClients == isIncluded)
   }
 
-  @Test func anythingThatDelaysOrHarmsIsNotInstant() {
+  @Test func aNetworkWithLatencyOrFaultsIsNotInstant() {
     #expect(NetworkOptions(nodeCount: 1).isInstant)
     #expect(!NetworkOptions(nodeCount: 1, latency: 1).isInstant)
     #expect(!NetworkOptions(nodeCount: 1, loss: 0.1).isInstant)

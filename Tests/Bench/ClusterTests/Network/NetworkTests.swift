@@ -116,7 +116,7 @@ import Testing
     #expect(arrivals.map(\.arrivedAt) == [milliseconds(100), milliseconds(110)])
   }
 
-  /// What happened in between does not depend on how often the network was asked.
+  /// The deliveries do not depend on how often the network is called.
   @Test(arguments: deliveries)
   func itDoesNotMatterWhenArrivalsAreFetched(delivery: NetworkOptions.Delivery) {
     var random = SeededGenerator()
@@ -140,7 +140,7 @@ import Testing
       eager.send("\(number)", from: source, to: destination, at: now)
     }
     eagerArrivals += eager.arrivals(until: .distantFuture)
-    // Of what arrives in the same moment at different receivers, either may be fetched first.
+    // Simultaneous arrivals at different receivers may be fetched in any order.
     func sorted(_ arrivals: [Arrival]) -> [String] { arrivals.map(\.description).sorted() }
     #expect(sorted(lazy.arrivals(until: .distantFuture)) == sorted(eagerArrivals))
     #expect(lazy.counts == eager.counts)
@@ -156,7 +156,7 @@ import Testing
     #expect(times == times.sorted())
   }
 
-  @Test func theTagComesBack() {
+  @Test func aDeliveryHasTheTagOfItsMessage() {
     var network = network(.ideal)
     network.send(Array("a".utf8).bytes, from: .node(0), to: .node(1), at: 3, tag: 77)
     let delivery = network.nextDelivery(until: .distantFuture)
@@ -164,7 +164,7 @@ import Testing
     #expect(tag == 77)
   }
 
-  @Test func whatIsSentToAClientDoesNotPass() async {
+  @Test func sendingToAClientTraps() async {
     await #expect(processExitsWith: .failure) {
       var network = ClusterNetwork(NetworkOptions(nodeCount: 1), seed: 0)
       network.send("a", from: .node(0), to: .client(1), at: 0)

@@ -4,7 +4,7 @@ import Testing
 @testable import Platform
 @testable import Driving
 
-/// A load at a rate, without pipes: which client does what is a matter of the seed, not of the node.
+/// A load at a rate, without pipes: each client's operations depend on the seed, not on the node.
 @Suite struct EvenScheduleTests {
   private struct Sent: Equatable {
     let key: Int
@@ -12,9 +12,9 @@ import Testing
     let due: Instant
   }
 
-  /// What was sent, by client, in a load of 1,000 operations a second.
+  /// The requests of each client, in a load of 1,000 operations a second.
   ///
-  /// The clock goes on in steps; after each, some of the clients that wait get an answer, chosen at
+  /// The clock advances in steps; after each, some of the waiting clients get a reply, chosen at
   /// random.
   private func sends(answers: UInt64, seed: UInt64 = 5) throws -> [Int: [Sent]] {
     var load = try Load(seed: seed) {
@@ -59,7 +59,7 @@ import Testing
     }
   }
 
-  @Test func aSeedSaysWhichClientSendsWhatWhenHoweverTheNodeAnswers() throws {
+  @Test func aSeedDeterminesEachClientsRequestsWhateverTheReplies() throws {
     let first = try sends(answers: 1)
     #expect(first.count == 7)
     for answers in 2...5 as ClosedRange<UInt64> { #expect(try sends(answers: answers) == first) }
@@ -75,7 +75,7 @@ import Testing
     }
   }
 
-  @Test func aQueueGivesWhatWasPutIntoIt() {
+  @Test func aBacklogIsFirstInFirstOut() {
     var queue = Backlog<Int>()
     var taken: [Int] = []
     for number in 0..<5000 {

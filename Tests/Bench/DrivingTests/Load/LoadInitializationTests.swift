@@ -24,8 +24,8 @@ import Testing
 
   @Test func aSecondInitOKIsNamed() throws {
     var load = try load()
-    let fault = load.receive(initOK(1))
-    #expect(fault?.kind == .secondInitOK && fault?.node == "n1")
+    let violation = load.receive(initOK(1))
+    #expect(violation?.kind == .secondInitOK && violation?.node == "n1")
   }
 
   /// Each row has the milliseconds after `init_ok`, the messages, and the nodes that are reported.
@@ -46,7 +46,7 @@ import Testing
     #expect(faults.kept.map(\.node) == reported && faults.kinds.allSatisfy { $0 == .earlyMessage })
   }
 
-  @Test func theEarliestRequestWithoutAReplyIsKept() throws {
+  @Test func theEarliestUnansweredRequestIsRetained() throws {
     var load = try Load(nodeCount: 2)
     load.becomeIdle(1)
     load.becomeIdle(0)

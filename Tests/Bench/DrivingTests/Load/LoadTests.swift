@@ -6,7 +6,7 @@ import Testing
 @testable import Platform
 @testable import Driving
 
-/// The load without pipes: a test hands it lines and looks at what it asks and remembers.
+/// The load without pipes: a test passes it lines, and checks its requests and its history.
 @Suite struct LoadTests {
   /// A load that has begun its first operations, which are sends unless `change` says otherwise.
   private func load(_ change: (inout Options) -> Void = { _ in }) throws -> Load {
@@ -19,7 +19,7 @@ import Testing
     return load
   }
 
-  @Test func aSendIsRememberedWithItsOffsetAndTimes() throws {
+  @Test func aSendIsRecordedWithItsOffsetAndTimes() throws {
     var load = try load()
     let request = load.requests.text
     #expect(request.contains(#""type":"send","msg_id":1"#))
@@ -30,31 +30,31 @@ import Testing
     #expect(send.invoked < send.completed && send.completed >= 70_000)
     #expect(load.kafka.workload.generator.highestOffset(ofKey: Int(send.key)) == 5)
     #expect(load.figures["send"]?.latencies.maximum == 70_000)
-    // The client goes on at once.
+    // The client continues at once.
     #expect(load.requests.text.contains(#""msg_id":2"#))
   }
 
-  /// Java's reader puts U+FFFD for such bytes, so Maelstrom goes on with the reply.
-  @Test func bytesThatAreNotUTF8AreNotedAndTheReplyCounts() throws {
+  /// Java's reader puts U+FFFD for such bytes, so Maelstrom accepts the reply.
+  @Test func invalidUTF8IsReportedAndTheReplyCounts() throws {
     var load = try load()
     load.advance(to: 1000)
     var line = Array(
       #"{"src":"n0","dest":"c1","body":{"in_reply_to":1,"type":"error","code":11,"#.utf8)
     line += Array(#""text":"occup"#.utf8) + [0xE9] + Array(#""}}"#.utf8)
-    let fault = load.receive(InputBuffer.Line(bytes: line.bytes, position: 0), of: 0)
-    #expect(fault?.kind == .notUTF8 && fault?.line.contains(#"occup\xe9""#) == true)
+    let violation = load.receive(InputBuffer.Line(bytes: line.bytes, position: 0), of: 0)
+    #expect(violation?.kind == .notUTF8 && violation?.line.contains(#"occup\xe9""#) == true)
     #expect(load.history.operations[0].outcome == .fail && !load.isMuted)
     #expect(load.figures.replyCount == 1)
   }
 
-  @Test func bytesThatAreNotUTF8DoNotHideWhatElseIsWrong() throws {
+  @Test func invalidUTF8DoesNotHideOtherViolations() throws {
     var load = try load()
     let line = Array("{\"src\":\"n0\", ".utf8) + [0xFF]
-    let fault = load.receive(InputBuffer.Line(bytes: line.bytes, position: 0), of: 0)
-    #expect(fault?.kind == .notJSON && load.isMuted)
+    let violation = load.receive(InputBuffer.Line(bytes: line.bytes, position: 0), of: 0)
+    #expect(violation?.kind == .notJSON && load.isMuted)
   }
 
-  @Test func aPollThatReturnedSomethingCommitsBeforeItIsOver() throws {
+  @Test func aNonEmptyPollCommitsBeforeItCompletes() throws {
     var load = try load { $0.kafka.pollRatio = 1 }
     #expect(load.requests.text.contains(#""offsets":{},"type":"poll""#))
     load.answer(#""type":"poll_ok","msgs":{"3":[[0,1],[1,2]],"4":[]}"#, messageID: 1)
@@ -64,7 +64,7 @@ import Testing
     #expect(load.history.count == 1)
     #expect(load.history.operations[0].kind == .poll)
     #expect(load.history.operations[0].exchangeCount == 2)
-    // The next poll goes on after what was read, also of a key that it had not asked for.
+    // The next poll continues after the records that were read, even in a key that it had not requested.
     #expect(load.requests.text.contains(#""offsets":{"3":2},"type":"poll","msg_id":3"#))
   }
 
@@ -89,28 +89,28 @@ import Testing
   ])
   func anErrorIsDefiniteOrNot(code: Int, outcome: Outcome) throws {
     var load = try load()
-    let fault = load.answer(#""type":"error","code":\#(code),"text":"no""#, messageID: 1)
-    #expect(fault == nil)
+    let violation = load.answer(#""type":"error","code":\#(code),"text":"no""#, messageID: 1)
+    #expect(violation == nil)
     #expect(load.history.operations[0].outcome == outcome)
-    // Where the outcome is unknown the client comes back under a new name.
+    // If the outcome is unknown, the client is replaced.
     #expect(load.clients[0].name == (outcome == .info ? 2 : 1))
   }
 
-  @Test func nobodyWaitsLongerThanFiveSeconds() throws {
+  @Test func aRequestTimesOutAfterFiveSeconds() throws {
     var load = try load()
     load.advance(to: 5_000_000_000)
     load.timeOutOverdueRequests(of: 0, drainedAt: 5_000_000_000)
     #expect(load.history.count == 0)
     load.advance(to: 5_000_000_001)
-    // Perhaps the reply is in the pipe, and the bench has not come to it.
+    // The reply may be in the pipe, still unread.
     load.timeOutOverdueRequests(of: 0, drainedAt: 4_000_000_000)
     #expect(load.history.count == 0)
     load.timeOutOverdueRequests(of: 0, drainedAt: 5_000_000_001)
     #expect(load.history.operations[0].outcome == .info)
     #expect(load.figures.timeoutCount == 1)
     #expect(load.clients[0].name == 2)
-    let fault = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 6_500_000_000)
-    #expect(fault?.kind == .clientGone)
+    let violation = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 6_500_000_000)
+    #expect(violation?.kind == .clientGone)
     #expect(load.isMuted && !load.mayBegin)
   }
 
@@ -121,8 +121,8 @@ import Testing
     load.advance(to: 5_000_000_001)
     load.timeOutOverdueRequests(of: 0, drainedAt: 5_000_000_001)
     #expect(load.clients[0].name == 1 && load.clients.outstandingCount == 0)
-    let fault = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 9_000_000_000)
-    #expect(fault?.kind == .lateReply && !load.isMuted)
+    let violation = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 9_000_000_000)
+    #expect(violation?.kind == .lateReply && !load.isMuted)
     let second = load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 9_000_000_000)
     #expect(second?.kind == .unexpectedReply)
   }
@@ -149,14 +149,16 @@ import Testing
       (#"{"src":"n7","dest":"c1","body":{}}"#, .unknownSource, true),
       (#"{"src":"c9","dest":"c1","body":{}}"#, .unknownSource, true), ("hello", .notJSON, true),
     ] as [(String, ProtocolViolationKind, Bool)])
-  func aLineThatIsNoReplyIsAFault(line: String, kind: ProtocolViolationKind, mutes: Bool) throws {
+  func aLineThatIsNotAReplyIsAViolation(line: String, kind: ProtocolViolationKind, mutes: Bool)
+    throws
+  {
     var load = try load()
-    let fault = load.receive(line)
-    #expect(fault?.kind == kind)
+    let violation = load.receive(line)
+    #expect(violation?.kind == kind)
     #expect(load.isMuted == mutes)
   }
 
-  @Test func anOpenLoopBeginsWhatIsDueAndCountsFromThen() throws {
+  @Test func anOpenLoopMeasuresLatencyFromTheDueTime() throws {
     var load = try load {
       $0.ratePerSecond = 1000
       $0.clientCount = 2
@@ -165,9 +167,9 @@ import Testing
     #expect(load.nextDueTime == 1_000_000)
     load.advance(to: 5_000_000)
     load.beginDue()
-    // Two clients have no hand free for what else is due, which waits for them.
+    // Both clients are busy, so the other due operations are queued.
     #expect(load.clients.outstandingCount == 2 && load.waitingCount == 4)
-    // The first of these needs no timer, for its client is busy; the look goes no further.
+    // The first needs no timer, because its client is busy; the search stops there.
     #expect(load.nextDueTime == 7_000_000)
     load.answer(#""type":"send_ok","offset":0"#, messageID: 1, at: 6_000_000)
     #expect(load.figures["send"]?.latencies.maximum == 6_000_000)
@@ -177,7 +179,7 @@ import Testing
     #expect(load.figures["send"]?.latencies.mean == 5_500_000)
   }
 
-  @Test func whatWasDueAndFoundNoClientIsCounted() throws {
+  @Test func dueOperationsWithoutAFreeClientAreCounted() throws {
     var load = try load {
       $0.ratePerSecond = 1000
       $0.timeLimitSeconds = 0.5
@@ -188,15 +190,15 @@ import Testing
     #expect(load.figures.neverBegunCount == 499)
   }
 
-  @Test func whatTheNodeDidIsAFaultWithItsUnfinishedLine() throws {
+  @Test func aViolationQuotesTheNodesUnfinishedLine() throws {
     for (kind, mutes) in [
       (ProtocolViolationKind.endlessLine, true), (.noNewline, false), (.outputClosed, true),
       (.inputClosed, true), (.exited, false),
     ] {
       var load = try load()
-      let fault = load.record(kind, of: 0, "it", unfinished: Array("{\"src\"".utf8).bytes)
-      #expect(fault?.kind == kind && fault?.line == "{\"src\"" && fault?.detail == "it")
-      #expect(fault?.node == "n0")
+      let violation = load.record(kind, of: 0, "it", unfinished: Array("{\"src\"".utf8).bytes)
+      #expect(violation?.kind == kind && violation?.line == "{\"src\"" && violation?.detail == "it")
+      #expect(violation?.node == "n0")
       #expect(load.isMuted == mutes)
     }
   }
@@ -214,7 +216,7 @@ import Testing
     #expect(other.mayBegin == false)
   }
 
-  @Test func whatIsUnderWayAtTheEndIsIndefinite() throws {
+  @Test func operationsOutstandingAtTheEndAreIndeterminate() throws {
     var load = try load { $0.clientCount = 3 }
     load.abandonAllOperations()
     #expect(load.clients.outstandingCount == 0 && load.history.count == 3)
@@ -235,7 +237,7 @@ import Testing
     #expect(load.requests.text.contains(#""src":"c2""#))
     #expect(load.requests.text.contains(#""offsets":{"0":0},"type":"poll","msg_id":1"#))
     #expect(load.isFinalPhaseOver == false)
-    // A poll that brings nothing is followed by a pause.
+    // An empty poll is followed by a pause.
     load.answer(#""type":"poll_ok","msgs":{}"#, client: 2, messageID: 1, at: 2000)
     #expect(load.requests.count == 0)
     load.advance(to: 100_000_000)
@@ -246,7 +248,7 @@ import Testing
     #expect(load.requests.text.contains(#""msg_id":2"#))
     load.answer(#""type":"poll_ok","msgs":{"0":[[3,1]]}"#, client: 2, messageID: 2, at: 200_003_000)
     load.answer(#""type":"commit_offsets_ok""#, client: 2, messageID: 3, at: 200_004_000)
-    // The last client to read asks for what it committed.
+    // The last client to read lists the committed offsets.
     #expect(load.requests.text.contains(#""type":"list_committed_offsets","msg_id":4"#))
     load.answer(
       #""type":"list_committed_offsets_ok","offsets":{"0":3}"#, client: 2, messageID: 4,

@@ -7,7 +7,7 @@ import Testing
 @Suite struct RandomScheduleTests {
   private struct Run {
     var starts: [Instant] = []
-    /// How many operations began while another was under way.
+    /// How many operations began while another was outstanding.
     var overlapCount = 0
     var figures: LoadFigures
 

@@ -4,16 +4,17 @@ import Testing
 @testable import Platform
 @testable import Driving
 
-/// What nodes say to each other and to services, without processes.
+/// Messages between nodes and to services, without processes.
 @Suite struct RouterTests {
-  /// What is written to a node because another, n0, says this.
-  private func delivered(_ line: String, to node: Int, fault: ProtocolViolationKind? = nil) throws
+  /// The input that a node receives when n0 writes this line.
+  private func delivered(_ line: String, to node: Int, violation: ProtocolViolationKind? = nil)
+    throws
     -> String
   {
     var load = try Load(nodeCount: 3)
     let found = load.receive(line)
     load.router.deliverDue(at: load.now)
-    #expect(found?.kind == fault && !load.isMuted)
+    #expect(found?.kind == violation && !load.isMuted)
     for other in 0..<3 where other != node { #expect(load.router.outboxes[other].count == 0) }
     return load.router.outboxes[node].text
   }
@@ -29,7 +30,7 @@ import Testing
         #" { "body" : {"msgs":7} , "dest":"n2", "src" :"n\u0030" } "#,
         #"{"id":0, "body" : {"msgs":7} , "dest":"n2", "src" :"n\u0030" } "#
       ),
-      // An id of the sender's own does not reach the receiver, and who sends no body sends an empty one.
+      // The sender's own id does not reach the receiver, and a missing body becomes an empty one.
       (
         #"{"id":-3,"src":"n0","dest":"n2","body":{"id":1}}"#,
         #"{"id":0,"src":"n0","dest":"n2","body":{"id":1}}"#
@@ -41,19 +42,19 @@ import Testing
         #"{"dest":"c9","src":"n0","dest":"n2","body":{}}"#,
         #"{"id":0,"dest":"c9","src":"n0","dest":"n2","body":{}}"#
       ),
-      // Maelstrom takes a name as it stands, also if another node uses it.
+      // Maelstrom forwards `src` unchanged, even if it names another node.
       (
         #"{"src":"n1","dest":"n2","body":{}}"#, #"{"id":0,"src":"n1","dest":"n2","body":{}}"#
       ),
     ])
-  func aMessageIsPassedOnAsItWasSent(line: String, expected: String) throws {
+  func aMessageIsForwardedAsItWasSent(line: String, expected: String) throws {
     #expect(try delivered(line, to: 2) == expected + "\n")
   }
 
-  @Test func whatFollowsTheMessageIsNotPassedOn() throws {
+  @Test func trailingBytesAreNotForwarded() throws {
     let line = #"{"src":"n0","dest":"n1","body":{}} {"more":1}"#
     #expect(
-      try delivered(line, to: 1, fault: .trailingBytes)
+      try delivered(line, to: 1, violation: .trailingBytes)
         == #"{"id":0,"src":"n0","dest":"n1","body":{}}"# + "\n")
   }
 
@@ -105,8 +106,8 @@ import Testing
     #expect(load.router.outboxes[1].text == #"{"id":2,"src":"n0","dest":"n1","body":{}}"# + "\n")
   }
 
-  /// Requests and answers are messages, each with a number of its own.
-  @Test func aServiceAnswersWhoAskedIt() throws {
+  /// Requests and answers are messages, each with its own number.
+  @Test func aServiceRepliesToTheSender() throws {
     var load = try Load(nodeCount: 2)
     let lines = [
       #"{"src":"n1","dest":"lin-kv","body":{"type":"write","key":"k","value":[1],"msg_id":5}}"#,
@@ -130,7 +131,7 @@ import Testing
 
   // MARK: The network
 
-  @Test func latencyIsThatOfMessagesBetweenNodesAlone() throws {
+  @Test func latencyAppliesOnlyToMessagesOfNodes() throws {
     var load = try Load(nodeCount: 2) {
       $0.network.latency = 10
       $0.network.delivery = .ideal
@@ -155,7 +156,7 @@ import Testing
     #expect(counts.link(from: .node(0), to: .node(1))?.delivered == 1)
   }
 
-  /// Maelstrom's thread sleeps until the message is due that it has taken, whatever comes meanwhile.
+  /// Maelstrom's thread sleeps until the message that it has dequeued is due, whatever arrives meanwhile.
   @Test func aRequestWaitsBehindAMessageAsInMaelstrom() throws {
     var load = try Load(nodeCount: 2) { $0.network.latency = 10 }
     #expect(load.receive(#"{"src":"n0","dest":"n1","body":{}}"#) == nil)
@@ -171,7 +172,7 @@ import Testing
     #expect(load.router.counts.clients.sent == 2 && load.router.counts.clients.delivered == 2)
   }
 
-  @Test func theClientsOfANodeThatIsDownRest() throws {
+  @Test func theClientsOfANodeThatIsDownAreSuspended() throws {
     var load = try Load(nodeCount: 2)
     load.beginDue()
     load.suspend(1)
@@ -192,19 +193,19 @@ import Testing
       load.clients.outstandingCount == 2 && load.router.outboxes[1].text.contains(#""src":"c5""#))
   }
 
-  /// One node that says something wrong is not heard any more; the others are.
-  @Test func aFaultMutesItsNodeAlone() throws {
+  /// The node that breaks the protocol is muted; the others are not.
+  @Test func aViolationMutesOnlyItsNode() throws {
     var load = try Load(nodeCount: 3)
-    let fault = load.receive(
+    let violation = load.receive(
       InputBuffer.Line(bytes: Array("oops".utf8).bytes, position: 0), of: 1)
-    #expect(fault?.node == "n1" && load.mutedNodes == [false, true, false])
+    #expect(violation?.node == "n1" && load.mutedNodes == [false, true, false])
     #expect(load.isMuted && load.isOver && !load.mayBegin)
     var going = try Load { $0.keepsGoing = true }
     _ = going.receive("oops")
     #expect(going.isMuted && !going.isOver && going.mayBegin == true)
   }
 
-  @Test func aGuessThatMissesBetweenNodesDoesNotStopTheGuessing() throws {
+  @Test func missesBetweenNodesDoNotDisableTheFastPath() throws {
     var load = try Load(nodeCount: 2)
     for _ in 0..<200 {
       _ = load.receive(#"{"src":"n0","dest":"n1","body":{"type":"poll_ok","msgs":{"k":"?"}}}"#)
@@ -214,7 +215,7 @@ import Testing
 
   // MARK: init
 
-  @Test func everyNodeIsToldItsNameAndAllNames() throws {
+  @Test func everyNodeReceivesItsNameAndAllNames() throws {
     var load = try Load(nodeCount: 2)
     load.phase = .initial
     for node in 0..<2 { load.requestInitialization(of: node) }
@@ -231,8 +232,9 @@ import Testing
       load.receive(#"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#) == nil)
     #expect(load.initializations.map(\.standing) == [.done, .done])
     // Its client is gone then.
-    let fault = load.receive(#"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#)
-    #expect(fault?.kind == .secondInitOK)
+    let violation = load.receive(
+      #"{"src":"n1","dest":"c1","body":{"type":"init_ok","in_reply_to":1}}"#)
+    #expect(violation?.kind == .secondInitOK)
   }
 
   @Test(
@@ -242,7 +244,7 @@ import Testing
       #"{"src":"n1","dest":"c1","body":{"type":"init_ok"}}"#,
       #"{"src":"n1","dest":"c1","body":{"type":"error","code":13,"in_reply_to":1}}"#,
     ])
-  func anythingElseToItsClientIsNoAnswerToInit(line: String) throws {
+  func anyOtherReplyFailsTheInitialization(line: String) throws {
     var load = try Load(nodeCount: 2)
     load.phase = .initial
     for node in 0..<2 { load.requestInitialization(of: node) }

@@ -1,7 +1,7 @@
 /// The reason why a link is blocked; each reason is healed separately.
 ///
 /// Each raw value is a distinct bit.
-package enum CutCause: UInt8, CaseIterable, Sendable {
+package enum BlockCause: UInt8, CaseIterable, Sendable {
   /// A partition of the kind that Maelstrom creates.
   case partition = 1
   /// An asymmetric partition between nodes.
@@ -11,7 +11,7 @@ package enum CutCause: UInt8, CaseIterable, Sendable {
 }
 
 /// The links that are currently blocked, and why.
-struct Cuts {
+struct BlockedLinks {
   /// For each link, a bit for each cause.
   private var causes: [UInt8]
 
@@ -19,12 +19,12 @@ struct Cuts {
     causes = Array(repeating: 0, count: endpointCount * endpointCount)
   }
 
-  func isCut(_ link: Int) -> Bool { causes[link] != 0 }
+  func isBlocked(_ link: Int) -> Bool { causes[link] != 0 }
 
-  mutating func cut(_ link: Int, _ cause: CutCause) { causes[link] |= cause.rawValue }
+  mutating func block(_ link: Int, _ cause: BlockCause) { causes[link] |= cause.rawValue }
 
   /// Clears `cause` on every link; a link stays blocked if it has another cause.
-  mutating func heal(_ cause: CutCause) {
+  mutating func heal(_ cause: BlockCause) {
     for link in causes.indices { causes[link] &= ~cause.rawValue }
   }
 }

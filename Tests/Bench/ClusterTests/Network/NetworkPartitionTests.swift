@@ -4,8 +4,8 @@ import Testing
 
 @testable import Cluster
 
-/// Cut links, as `maelstrom.net` has them: `drop!` by sender and receiver, and `heal!`.
-@Suite struct NetworkCutsTests {
+/// Blocked links, as `maelstrom.net` has them: `drop!` by sender and receiver, and `heal!`.
+@Suite struct NetworkPartitionTests {
   private func network(_ delivery: NetworkOptions.Delivery, latency: Double = 100) -> ClusterNetwork
   {
     ClusterNetwork(NetworkOptions(nodeCount: 3, latency: latency, delivery: delivery), seed: 1)
@@ -19,7 +19,7 @@ import Testing
 
   /// net.clj `drop!`: `(update-in [:partitions dest] conj src)`, one direction of one pair.
   @Test(arguments: NetworkOptions.Delivery.allCases)
-  func onlyTheCutDirectionIsLost(delivery: NetworkOptions.Delivery) {
+  func onlyTheBlockedDirectionLosesMessages(delivery: NetworkOptions.Delivery) {
     var network = network(delivery, latency: 0)
     network.cut(links([(0, 1)]), at: 0)
     for (source, destination) in [(0, 1), (1, 0), (0, 2), (2, 1)] {
@@ -34,10 +34,10 @@ import Testing
     #expect(network.counts.link(from: .node(0), to: .node(1))?.lostToPartitions == 1)
   }
 
-  /// net.clj `recv!` looks at partitions when it takes a message, before the sleep.
+  /// net.clj `recv!` looks at partitions when it dequeues a message, before the sleep.
   ///
-  /// So a message that was taken earlier arrives, and one that was only sent earlier is lost.
-  @Test func aMessageThatStillWaitsWhenThePartitionBeginsIsLost() {
+  /// So a message that was dequeued earlier arrives, and one that was only sent earlier is lost.
+  @Test func aMessageThatIsQueuedWhenThePartitionBeginsIsLost() {
     var network = network(.maelstrom)
     network.send("taken", from: .node(0), to: .node(1), at: 0)
     network.send("waits", from: .node(0), to: .node(1), at: milliseconds(1))
@@ -46,8 +46,8 @@ import Testing
     #expect(network.counts.servers.lostToPartitions == 1)
   }
 
-  /// What is lost is lost at once, and does not make the thread sleep.
-  @Test func aLostMessageKeepsNobodyWaiting() {
+  /// A lost message is dropped at once, and does not make the thread sleep.
+  @Test func aLostMessageDelaysNoOther() {
     var network = network(.maelstrom)
     network.cut(links([(0, 1)]), at: 0)
     network.send("lost", from: .node(0), to: .node(1), at: 1)
@@ -57,8 +57,8 @@ import Testing
     #expect(network.inFlightCount == 0)
   }
 
-  /// A message that waits behind another is judged when its turn comes.
-  @Test func aMessageThatIsTakenAfterTheHealingArrives() {
+  /// A message that waits behind another is checked when it is dequeued.
+  @Test func aMessageThatIsDequeuedAfterHealingArrives() {
     var network = network(.maelstrom)
     network.send("first", from: .node(2), to: .node(1), at: 0)
     network.cut(links([(0, 1)]), at: milliseconds(1))
@@ -67,30 +67,32 @@ import Testing
     #expect(network.arrivals(until: .distantFuture).map(\.text) == ["first", "second"])
   }
 
-  /// What happened before a cut is judged by what was cut then, though the network has not been asked since.
-  @Test func aCutDoesNotReachBack() {
+  /// Earlier events see the links as they were then, although the network has not been called since.
+  @Test func aPartitionDoesNotAffectEarlierDeliveries() {
     var network = network(.maelstrom)
     network.send("first", from: .node(2), to: .node(1), at: 0)
     network.send("second", from: .node(0), to: .node(1), at: 1)
-    // The thread takes the second one at 100 ms.
+    // The thread dequeues the second one at 100 ms.
     network.cut(links([(0, 1)]), at: milliseconds(100.5))
     #expect(network.arrivals(until: .distantFuture).map(\.text) == ["first", "second"])
   }
 
   @Test(arguments: [(99.0, 1), (100, 0), (101, 0)])
-  func underIdealDeliveryTheMomentOfArrivalDecides(cutAt: Double, lostCount: Int) {
+  func underIdealDeliveryTheMomentOfArrivalDecides(partitionedAt: Double, lostCount: Int) {
     var network = network(.ideal)
     network.send("a", from: .node(0), to: .node(1), at: 0)
-    network.cut(links([(0, 1)]), at: milliseconds(cutAt))
+    network.cut(links([(0, 1)]), at: milliseconds(partitionedAt))
     #expect(network.arrivals(until: .distantFuture).count == 1 - lostCount)
     #expect(network.counts.servers.lostToPartitions == lostCount)
   }
 
-  @Test func oneCauseHealsNoOther() {
+  @Test func healingOneCauseLeavesTheOthers() {
     var network = network(.ideal, latency: 0)
     network.cut(links([(0, 1), (1, 0)]), for: .partition, at: 0)
     network.cut(links([(0, 1)]), for: .oneWay, at: 0)
-    for (cause, texts) in [(CutCause.services, []), (.partition, ["10"]), (.oneWay, ["01", "10"])] {
+    for (cause, texts) in [
+      (BlockCause.services, []), (.partition, ["10"]), (.oneWay, ["01", "10"]),
+    ] {
       network.heal(cause, at: 1)
       network.send("01", from: .node(0), to: .node(1), at: 1)
       network.send("10", from: .node(1), to: .node(0), at: 1)
@@ -98,7 +100,7 @@ import Testing
     }
   }
 
-  @Test func servicesAreCutOffBothWays() {
+  @Test func servicesArePartitionedInBothDirections() {
     var network = network(.maelstrom, latency: 0)
     network.cutServices(from: [0, 2], at: 0)
     for node in 0..<3 {
