@@ -161,8 +161,11 @@ struct Hunt {
       return
     }
     guard !trial.isAborted else { return }
-    if trial.judgement.check.anomalies.contains(where: { $0.kind as? KafkaAnomaly == .earlierRecords }) {
-      throw BenchFailure("the node has records from an earlier run, but each trial must start empty")
+    if trial.judgement.check.anomalies.contains(where: {
+      $0.kind as? KafkaAnomaly == .earlierRecords
+    }) {
+      throw BenchFailure(
+        "the node has records from an earlier run, but each trial must start empty")
     }
     result.count(trial)
     adapt(to: trial, ended)
@@ -226,7 +229,9 @@ struct Hunt {
       result.finding = finding
     }
     // The shrinker confirms its result with the full recovery time too, and may have been luckier.
-    if result.finding == nil, let earlyShrinking, earlyShrinking.task.isDone, earlyShrinking.task.wait() != nil {
+    if result.finding == nil, let earlyShrinking, earlyShrinking.task.isDone,
+      earlyShrinking.task.wait() != nil
+    {
       result.finding = earlyShrinking.suspicion
     }
   }
@@ -242,7 +247,8 @@ struct Hunt {
     cancelFollowUps()
     let control: TrialControl = TrialControl()
     if earlyShrinking?.suspicion.trialNumber != finding.trialNumber,
-      let small: SmallRun = Shrinker.run(finding, control, isQuiet: schedule.base.isQuiet) {
+      let small: SmallRun = Shrinker.run(finding, control, isQuiet: schedule.base.isQuiet)
+    {
       return small
     }
     var failures: (count: Int, of: Int) = finding.failures

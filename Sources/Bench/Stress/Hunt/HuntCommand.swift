@@ -42,7 +42,9 @@ enum HuntCommand {
       }
     }
     if let small: SmallRun = result.finding?.small { attempt(small.writeFiles) }
-    if let path: String = options.reportPath { attempt { try OutputFile.write(result.html, to: path) } }
+    if let path: String = options.reportPath {
+      attempt { try OutputFile.write(result.html, to: path) }
+    }
     if let path: String = options.resultPath {
       let document: String = result.json(exitStatus: status)
       attempt { try OutputFile.write(document, to: path) }
@@ -94,7 +96,8 @@ enum HuntCommand {
   private static func table(defaults: Options, hasChallenge: Bool) -> OptionTable<Options> {
     let section: OptionSection = OptionSection("The hunt")
     let shared: Set<String> = [
-      "--bin", "--args", "--workload", "--node-count", "--nemesis", "--topology", "--consistency-models",
+      "--bin", "--args", "--workload", "--node-count", "--nemesis", "--topology",
+      "--consistency-models",
     ]
     let own: [Option<Options>] = [
       .value(
@@ -112,7 +115,8 @@ enum HuntCommand {
       .flag("--quiet", section, "print nothing unless there is a violation", \.isQuiet),
     ]
     return OptionTable(
-      Options.rows.filter { shared.contains($0.name) } + own, defaults: defaults, helpText: helpText,
+      Options.rows.filter { shared.contains($0.name) } + own, defaults: defaults,
+      helpText: helpText,
       takeRest: { $0.programArguments += $1 },
       check: { options, given throws(UsageError) in
         if hasChallenge, given.contains("--workload") {

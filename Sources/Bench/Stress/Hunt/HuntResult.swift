@@ -70,8 +70,10 @@ struct HuntResult {
     if let finding {
       return "Found \(finding.name) after \(time), in trial \(finding.trialNumber) of seed \(seed)."
     }
-    let outcome: String = obstacle.map { "The node could not be tested: \($0)." } ?? "No violation found."
-    return "\(outcome) \(isInterrupted ? "Interrupted after" : "Tried") \(totals) in \(time), with seed \(seed)."
+    let outcome: String =
+      obstacle.map { "The node could not be tested: \($0)." } ?? "No violation found."
+    return
+      "\(outcome) \(isInterrupted ? "Interrupted after" : "Tried") \(totals) in \(time), with seed \(seed)."
   }
 
   private var scheduleRows: [[String]] {
@@ -81,8 +83,14 @@ struct HuntResult {
   /// What qualifies a hunt without a finding.
   private var remarks: [String] {
     let remarks: [(text: String, applies: Bool)] = [
-      ("\(Quantity.counted(timeoutCount, "request")) timed out, which is no violation.", timeoutCount > 0),
-      ("The nodes did not start in \(Quantity.counted(unstartedCount, "trial")).", unstartedCount > 0),
+      (
+        "\(Quantity.counted(timeoutCount, "request")) timed out, which is no violation.",
+        timeoutCount > 0
+      ),
+      (
+        "The nodes did not start in \(Quantity.counted(unstartedCount, "trial")).",
+        unstartedCount > 0
+      ),
       (
         "Values were missing after a short recovery time, and the hunt was interrupted before it could "
           + "tell whether they were lost or only late.", unconfirmedCount > 0
@@ -91,7 +99,9 @@ struct HuntResult {
         "Maelstrom tolerates what some trials showed: \(tolerated.sorted().joined(separator: ", ")). "
           + "With --strict it counts.", !tolerated.isEmpty
       ),
-      ("This does not prove the node correct: another seed tries other schedules.", obstacle == nil),
+      (
+        "This does not prove the node correct: another seed tries other schedules.", obstacle == nil
+      ),
     ]
     return remarks.filter(\.applies).map(\.text)
   }
@@ -102,8 +112,10 @@ struct HuntResult {
       TerminalColumns.wrapped(sentence, head: "", indent: 0, columnCount: columnCount) + "\n"
     }
     if let small: SmallRun = finding?.small {
-      let stderrTails: [String] = small.trial.result.nodes.filter { !$0.stderrTail.isEmpty }.prefix(1)
-        .map { "\n\($0.name)'s last lines on stderr:\n\($0.stderrTail.joined(separator: "\n"))\n" }
+      let stderrTails: [String] = small.trial.result.nodes.filter { !$0.stderrTail.isEmpty }.prefix(
+        1
+      )
+      .map { "\n\($0.name)'s last lines on stderr:\n\($0.stderrTail.joined(separator: "\n"))\n" }
       return wrapped(headline) + stderrTails.joined() + "\n" + small.text(columnCount: columnCount)
     }
     let rows: [String] = scheduleRows.map { "\($0[1].leftPadded(to: 7))  \($0[0])\n" }

@@ -116,7 +116,9 @@ extension Shrinker {
     }
     if case .delayed(var delays)? = drawn.held {
       delays.seed = random.next()
-      if delays.holdShare > 0 { delays.holdShare = max(delays.holdShare, min(1.5 / Double(count), 0.4)) }
+      if delays.holdShare > 0 {
+        delays.holdShare = max(delays.holdShare, min(1.5 / Double(count), 0.4))
+      }
       options.held = .delayed(delays)
     }
     return options
@@ -159,7 +161,8 @@ extension Shrinker {
 extension SmallRun {
   /// Creates the report of a trial that shows a hunt's violation.
   init(_ trial: Trial, _ violation: HuntViolation, counts: [Int], failures: (count: Int, of: Int)) {
-    let shown: HuntViolation = HuntViolation.all(in: trial).first(where: violation.matches) ?? violation
+    let shown: HuntViolation =
+      HuntViolation.all(in: trial).first(where: violation.matches) ?? violation
     // The command that replays it must fail whatever the order of the final reads.
     if trial.judgement.check.anomalies.contains(where: HuntViolation.predictsFailure) {
       trial.options.isStrict = true

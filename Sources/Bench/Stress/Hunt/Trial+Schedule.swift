@@ -28,7 +28,7 @@ extension Trial {
       + result.injectedFaults.map { "nemesis: " + $0.event.kind.rawValue }.distinct
   }
 
-  /// The schedule of a replayed trial in a sentence: `lin-kv answered one cas after 130 ms.`
+  /// The schedule of a replayed trial in a sentence, such as `lin-kv answered one cas after 130 ms`.
   var scheduleSentence: String {
     var clauses: [String] = delayClauses + faultClauses
     if isSequentialStoreStalest { clauses.append("seq-kv served the oldest state that it may") }
@@ -43,7 +43,9 @@ extension Trial {
   private var isSequentialStoreStalest: Bool { options.staleness == .worst && uses(.sequential) }
 
   private var delayClauses: [String] {
-    let delayed: [(message: HeldMessage, kind: MessageKind)] = holding.held.filter { $0.message.delayMilliseconds != nil }.map { ($0.message, $0.kind) }
+    let delayed: [(message: HeldMessage, kind: MessageKind)] = holding.held.filter {
+      $0.message.delayMilliseconds != nil
+    }.map { ($0.message, $0.kind) }
     guard delayed.count <= Self.listedCountMax else {
       let longest: Int = delayed.compactMap(\.message.delayMilliseconds).max() ?? 0
       return ["\(delayed.count) messages were delayed by up to \(Quantity.grouped(longest)) ms"]
@@ -53,9 +55,12 @@ extension Trial {
         message.link.source.name, message.link.destination.name
       )
       let type: String =
-        kind == .other ? "message" : PrintableText.of(result.messageKinds[kind.number], byteCountMax: 40)
+        kind == .other
+        ? "message" : PrintableText.of(result.messageKinds[kind.number], byteCountMax: 40)
       let delay: String = "after \(Quantity.grouped(message.delayMilliseconds ?? 0)) ms"
-      if type.hasSuffix("_ok") { return "\(source) answered one \(type.dropLast(3)) of \(destination) \(delay)" }
+      if type.hasSuffix("_ok") {
+        return "\(source) answered one \(type.dropLast(3)) of \(destination) \(delay)"
+      }
       return "one \(type) from \(source) reached \(destination) \(delay)"
     }
   }

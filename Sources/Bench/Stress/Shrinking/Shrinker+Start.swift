@@ -23,7 +23,8 @@ extension Shrinker {
     options.recoverySeconds = options.nodeCount > 1 ? recoverySeconds : 0
     options.held = hasMessages ? .these([]) : nil
     options.faults.kinds = []
-    options.trial = TrialSettings(replyTimeoutNanoseconds: original.trialTimeout / 5, waitsForMissing: false)
+    options.trial = TrialSettings(
+      replyTimeoutNanoseconds: original.trialTimeout / 5, waitsForMissing: false)
     return options
   }
 
@@ -73,7 +74,9 @@ extension Shrinker {
       let run = Replay(
         of: record, original.figures, nodeCount: original.options.nodeCount,
         original.injectedFaults)
-      if !isOver, acceptFirst(of: [trialOptions.playing(run)], rateMin: rateMin) != nil { return true }
+      if !isOver, acceptFirst(of: [trialOptions.playing(run)], rateMin: rateMin) != nil {
+        return true
+      }
     }
     return false
   }
@@ -126,10 +129,13 @@ extension Shrinker {
     var probeOptions: Options = isOfHunt ? calmOptions(playing: probe) : options(probe)
     while !isOver {
       probeOptions.recoverySeconds = recoverySeconds
-      guard let failed = failingTrials(of: probeOptions, count: isOfHunt ? 2 : width).first else { break }
+      guard let failed = failingTrials(of: probeOptions, count: isOfHunt ? 2 : width).first else {
+        break
+      }
       if recoverySeconds > 2 {
         accept(failed)
-        _ = acceptFirst(of: run.operations.indices.map { index in options { number, _ in number == index } })
+        _ = acceptFirst(
+          of: run.operations.indices.map { index in options { number, _ in number == index } })
         return false
       }
       recoverySeconds *= 4

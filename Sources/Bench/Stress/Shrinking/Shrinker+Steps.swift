@@ -72,7 +72,9 @@ extension Shrinker {
       if groups.count > 2 {
         subsets += groups.map { Array(messages[..<$0.lowerBound] + messages[$0.upperBound...]) }
       }
-      guard acceptFirst(of: subsets.map { options(delaying: $0) }) != nil, delayedMessages.count < messages.count else { return }
+      guard acceptFirst(of: subsets.map { options(delaying: $0) }) != nil,
+        delayedMessages.count < messages.count
+      else { return }
       messages = delayedMessages
     }
   }
@@ -203,7 +205,8 @@ extension Shrinker {
       return
     }
     lengthenPauses()
-    for message in (smallest?.holding.messagesOfNodes ?? []).prefix(Self.triedMessageCountMax) where !isOver {
+    for message in (smallest?.holding.messagesOfNodes ?? []).prefix(Self.triedMessageCountMax)
+    where !isOver {
       guard case .these(let messages)? = smallest?.options.held, !messages.contains(message)
       else { continue }
       if acceptIfMoreReliable(options(holding: messages + [message])), failureRate == 1 { return }
@@ -222,7 +225,9 @@ extension Shrinker {
   /// Accepts a run if it fails clearly more often than the smallest so far.
   private mutating func acceptIfMoreReliable(_ candidate: Options) -> Bool {
     let trials = failingTrials(of: candidate, count: sampleCount)
-    guard Double(trials.count) / Double(sampleCount) > failureRate + Self.gainMin else { return false }
+    guard Double(trials.count) / Double(sampleCount) > failureRate + Self.gainMin else {
+      return false
+    }
     failures = (trials.count, sampleCount)
     accept(trials[0])
     return true

@@ -47,7 +47,8 @@ extension HeldMessage {
     if case (.service, .service) = (source, destination) { return nil }
     self.init(link: Link(source: source, destination: destination), index: number - 1)
     guard words.count == 4 else { return }
-    guard words[3].hasSuffix("ms"), let delay: Int = parsedInteger(Array(words[3].utf8.dropLast(2))),
+    guard words[3].hasSuffix("ms"),
+      let delay: Int = parsedInteger(Array(words[3].utf8.dropLast(2))),
       (1...Self.delayMillisecondsMax).contains(delay)
     else { return nil }
     delayMilliseconds = delay
@@ -175,7 +176,9 @@ package struct Holding {
   }
 
   /// Numbers a message, and returns it if it is to be held back.
-  mutating func select(_ kind: MessageKind, from source: Endpoint, to destination: Endpoint) -> HeldMessage? {
+  mutating func select(_ kind: MessageKind, from source: Endpoint, to destination: Endpoint)
+    -> HeldMessage?
+  {
     guard let selection, !progress.phase.isFinal else { return nil }
     let link: HeldMessage.Link = HeldMessage.Link(source: source, destination: destination)
     var message: HeldMessage = HeldMessage(link: link, index: counts[link, default: 0])

@@ -160,7 +160,8 @@ package struct Router: ~Copyable {
   mutating func releaseHeldMessage(at now: Instant) {
     let first: Holding.Waiting = holding.removeFirst()
     network.send(
-      first.line.bytes, from: first.message.link.source, to: first.message.link.destination, at: now,
+      first.line.bytes, from: first.message.link.source, to: first.message.link.destination,
+      at: now,
       kind: first.kind, tag: first.tag)
   }
 
@@ -216,7 +217,9 @@ extension ClusterNetwork {
     _ buffer: inout ByteBuffer, from source: Endpoint, to destination: Endpoint, at now: Instant,
     kind: MessageKind = .other, tag: UInt64 = 0, heldBack: UInt64 = 0
   ) {
-    send(buffer.bytes, from: source, to: destination, at: now, kind: kind, tag: tag, heldBack: heldBack)
+    send(
+      buffer.bytes, from: source, to: destination, at: now, kind: kind, tag: tag, heldBack: heldBack
+    )
   }
 
   /// Appends the messages that have arrived by now to their nodes' outboxes.
