@@ -1,7 +1,7 @@
-/// A counter of which each node keeps its own part, and tells it to all others whenever it changes;
-/// without faults of its own it is right as long as no message is lost or overtaken.
+/// A counter in which each node owns one part, and sends it to its peers whenever it changes.
 ///
-/// Of the adds that are not of 0, one in ten suffers the fault.
+/// Without a fault it is correct as long as no message is lost or reordered. The fault affects one in ten
+/// nonzero adds.
 struct Counter {
   let fault: Fault
   private(set) var own = 0
@@ -20,12 +20,12 @@ struct Counter {
     }
   }
 
-  /// Takes the part of another node.
-  mutating func hear(_ part: Int, of node: String) { others[node] = part }
+  /// Stores the part of another node.
+  mutating func receive(_ part: Int, of node: String) { others[node] = part }
 
-  /// What a read shows.
-  func value(isOddOne: Bool) -> Int {
-    if fault == .staleCounter, isOddOne { return 0 }
+  /// The result of a read.
+  func value(isFaultyReplica: Bool) -> Int {
+    if fault == .staleCounter, isFaultyReplica { return 0 }
     return own + others.values.reduce(0, +)
   }
 }

@@ -1,123 +1,122 @@
-/// What the node does wrong; "at times" is once in fifty.
+/// The bug that is injected into the node; "sometimes" means once in fifty.
 enum Fault: String, CaseIterable {
   case correct
   /// Correct, with holes in its offsets.
   case holes
-  /// Sends are at times acknowledged and lost.
+  /// Sends are sometimes acknowledged and lost.
   case drop
-  /// A send at times gets the offset of the one before; both are shown.
+  /// A send sometimes gets the offset of the one before; polls return both.
   case duplicateOffset = "duplicate-offset"
-  /// A send at times takes the place of the one before.
+  /// A send sometimes overwrites the previous one.
   case overwrite
-  /// A send is at times stored twice.
+  /// A send is sometimes stored twice.
   case storeTwice = "store-twice"
-  /// A poll at times leaves out a record from its middle.
+  /// A poll sometimes omits a record from its middle.
   case skipInPoll = "skip-in-poll"
-  /// A poll at times lists its records backwards.
+  /// A poll sometimes lists its records backwards.
   case reversePoll = "reverse-poll"
-  /// A poll at times begins before the offset that was asked for.
+  /// A poll sometimes begins before the requested offset.
   case goBack = "go-back"
-  /// The newest five records of each log are never shown.
+  /// The newest five records of each log are never returned.
   case hideNewest = "hide-newest"
-  /// A poll at times shows a value that was never sent.
+  /// A poll sometimes returns a value that was never sent.
   case invent
-  /// A poll at times shows a key that was never written.
+  /// A poll sometimes returns a key that was never written.
   case inventKey = "invent-key"
   /// No committed offset is ever listed.
   case forgetCommits = "forget-commits"
   /// Committed offsets are listed one too low.
   case lowerCommits = "lower-commits"
-  /// An echo at times carries the value of the one before.
+  /// An echo sometimes carries the value of the one before.
   case echoOther = "echo-other"
 
-  // Of transactions, and some of lin-kv; `refuse-but-store`, `drop`, `store-twice` and `invent` do there
-  // what they do to logs.
+  // MARK: Transactions and lin-kv, to which `refuse-but-store`, `drop`, `store-twice` and `invent` also apply
 
-  /// Of two writes of a transaction to one key, the first is seen a while.
+  /// If a transaction writes a key twice, the first value is visible for a while.
   case showIntermediate = "show-intermediate"
-  /// Transactions at times run in the midst of others.
+  /// Transactions sometimes interleave.
   case interleave
-  /// A transaction does not read what it has written itself.
+  /// A transaction does not read its own writes.
   case missOwnWrites = "miss-own-writes"
-  /// A read at times returns the value before the last.
+  /// A read sometimes returns the value before the last.
   case staleRead = "stale-read"
-  /// Nodes do not tell each other what was written.
+  /// Nodes do not replicate their writes.
   case noReplication = "no-replication"
-  /// A cas at times succeeds whatever the value is.
+  /// A cas sometimes succeeds whatever the value is.
   case casFromAnything = "cas-from-anything"
-  /// A read of a key that was never written returns null, where it should be refused.
+  /// A read of a key that was never written returns null, instead of an error.
   case nullForMissing = "null-for-missing"
 
-  /// One reply comes when its client has given up.
+  /// One reply comes after its client has timed out.
   case late
   /// One reply never comes.
   case silent
   /// Every reply but the first comes twice.
   case answerTwice = "answer-twice"
-  /// A send is at times refused for certain, and stored.
+  /// A send sometimes gets a definite error, but is stored.
   case refuseButStore = "refuse-but-store"
-  /// A send or an echo is at times refused for certain, and not stored.
+  /// A send or an echo sometimes gets a definite error, and is not stored.
   case refuse
-  /// A send is at times answered with a crash, and stored.
+  /// A send is sometimes answered with a crash, but is stored.
   case crashCodeButStore = "crash-code-but-store"
-  /// One line of stdout is no JSON.
+  /// One line of stdout is not JSON.
   case debugText = "debug-text"
   /// One line of stdout is blank.
   case blankLine = "blank-line"
-  /// One reply goes to a client that never was.
+  /// One reply goes to a client that does not exist.
   case unknownDestination = "unknown-destination"
   /// One reply has an extra key beside `body`.
   case extraTopKey = "extra-top-key"
-  /// Replies to sends and echoes have at times an extra key inside `body`.
+  /// Replies to sends and echoes sometimes have an extra key inside `body`.
   case extraKey = "extra-key"
-  /// A poll that finds nothing is at times answered with `"msgs":null`.
+  /// A poll that finds nothing is sometimes answered with `"msgs":null`.
   case nullMessages = "null-msgs"
-  /// The offset of a send is at times a fraction.
+  /// The offset of a send is sometimes a fraction.
   case fractionalOffset = "fractional-offset"
-  /// The node ends in the middle of the run.
+  /// The node exits in the middle of the run.
   case die
-  /// The node ends by a signal in the middle of the run.
+  /// The node is killed by a signal in the middle of the run.
   case abort
-  /// The node closes its stdout in the middle of the run, and lives on.
+  /// The node closes its stdout in the middle of the run, and keeps running.
   case closeOutput = "close-stdout"
-  /// The node closes its stdin in the middle of the run, and lives on.
+  /// The node closes its stdin in the middle of the run, and keeps running.
   case closeInput = "close-stdin"
-  /// Correct, without a stderr from the middle of the run on.
+  /// Correct, but closes its stderr in the middle of the run.
   case closeErrors = "close-stderr"
-  /// From the middle of the run on the node stands still.
+  /// The node stops itself in the middle of the run.
   case stop
-  /// From the middle of the run on no newline ends a reply.
+  /// From the middle of the run on, replies have no newline.
   case noNewline = "no-newline"
 
-  // MARK: Of unique-ids: one in twenty-five
+  // MARK: unique-ids: one in twenty-five
 
-  /// An id is at times given again.
+  /// An id is sometimes returned again.
   case repeatID = "repeat-id"
-  /// An id is at times a number in the place of a string.
+  /// An id is sometimes a number instead of a string.
   case mixedIDs = "mixed-ids"
 
-  // MARK: Of broadcast and g-set: one value in twenty
+  // MARK: broadcast and g-set: one value in twenty
 
-  /// A value is acknowledged and not kept.
+  /// A value is acknowledged but not stored.
   case loseValue = "lose-value"
-  /// n1 does not keep a value.
+  /// n1 does not store a value.
   case neverOnOne = "never-on-one"
-  /// A value is lost on a node that hears of it from another than its first one: never, unless a message
-  /// is overtaken.
+  /// A value is lost on a node that receives a relay of it before the original, which takes a
+  /// reordered message.
   case earlyRelay = "early-relay"
   /// A value vanishes after it has been read.
   case forgetValue = "forget-value"
-  /// A read at times lists a value that was never added.
+  /// A read sometimes lists a value that was never added.
   case inventValue = "invent-value"
-  /// A read at times lists a value twice.
+  /// A read sometimes lists a value twice.
   case listTwice = "list-twice"
 
-  // MARK: Of g-counter and pn-counter: one add in ten
+  // MARK: g-counter and pn-counter: one add in ten
 
   /// An add is acknowledged and does not count.
   case loseAdd = "lose-add"
   /// An add counts twice.
   case addTwice = "add-twice"
-  /// n1 shows 0 for ever.
+  /// n1 always returns 0.
   case staleCounter = "stale-counter"
 }

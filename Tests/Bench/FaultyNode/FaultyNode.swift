@@ -1,6 +1,6 @@
 import Foundation
 
-/// A node of several workloads, with one fault: of kafka with dense offsets, its logs kept as arrays.
+/// A node for all workloads, with one fault; kafka's logs are arrays with dense offsets.
 struct FaultyNode {
   private struct Record {
     let offset: Int
@@ -8,12 +8,12 @@ struct FaultyNode {
   }
 
   let fault: Fault
-  /// What a read is of, which its request does not say.
+  /// The workload, which a read request does not identify.
   let workload: String
   private var nodeID = ""
-  private var otherNodes: [String] = []
-  /// Whether it is the node that is wrong where one alone is: n1.
-  private var isOddOne = false
+  private var peers: [String] = []
+  /// Whether it is n1, the only node that some faults affect.
+  private var isFaultyReplica = false
   private var ids: UniqueIDs
   private var values: GrowingSet
   private var counter: Counter
@@ -25,7 +25,7 @@ struct FaultyNode {
   private var pollCount = 0
   private var echoCount = 0
   private var latestEcho: Any = NSNull()
-  /// A reply that is held back until a client asks that has not asked before: the client that
+  /// A reply that is held back until a new client sends a request. The client that
   /// waited for it has then been replaced, however busy the machine is.
   private var lateReply: String?
   private var clients: Set<String> = []
@@ -44,7 +44,7 @@ struct FaultyNode {
   }
 
   /// Answers one request.
-  mutating func take(_ line: String) {
+  mutating func handle(_ line: String) {
     guard
       let message = try? JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any],
       let body = message["body"] as? [String: Any], let type = body["type"] as? String,
@@ -60,13 +60,13 @@ struct FaultyNode {
     case "init":
       nodeID = body["node_id"] as? String ?? ""
       let nodes = body["node_ids"] as? [String] ?? []
-      otherNodes = nodes.filter { $0 != nodeID }
-      isOddOne = nodeID == nodes.dropFirst().first
+      peers = nodes.filter { $0 != nodeID }
+      isFaultyReplica = nodeID == nodes.dropFirst().first
       transactions.nodeID = nodeID
-      transactions.peers = otherNodes
+      transactions.peers = peers
       reply = ["type": "init_ok"]
     case "txn", "replicate":
-      for message in transactions.take(body, from: source) {
+      for message in transactions.handle(body, from: source) {
         write(["src": nodeID, "dest": message.destination, "body": message.body])
       }
       return
@@ -75,10 +75,10 @@ struct FaultyNode {
     case "topology", "broadcast", "add", "read": reply = serveSetOrCounter(type, body)
     case "value":
       let value = body["value"] as? Int ?? 0
-      if fault == .earlyRelay { tellOthers(["type": "relay", "value": value]) }
-      return values.hear(value, isOddOne: isOddOne)
+      if fault == .earlyRelay { sendToPeers(["type": "relay", "value": value]) }
+      return values.receive(value, isFaultyReplica: isFaultyReplica)
     case "relay": return values.ignore(body["value"] as? Int ?? 0)
-    case "part": return counter.hear(body["part"] as? Int ?? 0, of: source)
+    case "part": return counter.receive(body["part"] as? Int ?? 0, of: source)
     case "echo": reply = echo(body["echo"] ?? NSNull())
     case "send": reply = send(body)
     case "poll": reply = poll(body["offsets"] as? [String: Int] ?? [:])
@@ -100,25 +100,27 @@ struct FaultyNode {
 
   // MARK: Requests
 
-  /// Serves the workloads about a set or a counter; the other nodes are told before the client is.
+  /// Serves the set and counter workloads; the peers get an update before the client gets its reply.
   private mutating func serveSetOrCounter(_ type: String, _ body: [String: Any]) -> [String: Any] {
     if let value = (body["message"] ?? body["element"]) as? Int {
-      if values.add(value, isOddOne: isOddOne) { tellOthers(["type": "value", "value": value]) }
+      if values.add(value, isFaultyReplica: isFaultyReplica) {
+        sendToPeers(["type": "value", "value": value])
+      }
     } else if let delta = body["delta"] as? Int {
       counter.add(delta)
-      tellOthers(["type": "part", "part": counter.own])
+      sendToPeers(["type": "part", "part": counter.own])
     } else if type == "read" {
       switch workload {
       case "broadcast": return ["type": "read_ok", "messages": values.list()]
       case "g-set": return ["type": "read_ok", "value": values.list()]
-      default: return ["type": "read_ok", "value": counter.value(isOddOne: isOddOne)]
+      default: return ["type": "read_ok", "value": counter.value(isFaultyReplica: isFaultyReplica)]
       }
     }
     return ["type": type + "_ok"]
   }
 
-  private func tellOthers(_ body: [String: Any]) {
-    for node in otherNodes { print(json(["src": nodeID, "dest": node, "body": body])) }
+  private func sendToPeers(_ body: [String: Any]) {
+    for node in peers { print(json(["src": nodeID, "dest": node, "body": body])) }
   }
 
   private mutating func echo(_ value: Any) -> [String: Any] {
@@ -178,7 +180,7 @@ struct FaultyNode {
       let log = logs[key] ?? []
       let visible = fault == .hideNewest ? log.dropLast(5) : log[...]
       var records = visible.filter { $0.offset >= offset }
-      // Polls that find nothing are many, so these four look for one that finds enough.
+      // Many polls are empty, so these four faults wait for one with enough records.
       switch fault {
       case .skipInPoll where records.count >= 3 && pollCount % 5 == 0: records.remove(at: 1)
       case .reversePoll where records.count >= 2 && pollCount % 5 == 0: records.reverse()
@@ -201,28 +203,28 @@ struct FaultyNode {
 
   private mutating func write(_ message: [String: Any]) {
     var message = message
-    // What comes before it is right, so that there is something to lose.
-    let isTheOne = lineCount == 300
+    // The earlier replies are correct, so that the node has data to lose.
+    let isTrigger = lineCount == 300
     switch fault {
-    case .die where isTheOne: exit(3)
-    case .abort where isTheOne: abort()
-    case .closeOutput where isTheOne: close(1)
-    case .closeInput where isTheOne:
+    case .die where isTrigger: exit(3)
+    case .abort where isTrigger: abort()
+    case .closeOutput where isTrigger: close(1)
+    case .closeInput where isTrigger:
       close(0)
       print(json(message))
       fflush(nil)
       sleep(100)
-    case .closeErrors where isTheOne: close(2)
-    case .stop where isTheOne: raise(SIGSTOP)
+    case .closeErrors where isTrigger: close(2)
+    case .stop where isTrigger: raise(SIGSTOP)
     case .noNewline where lineCount >= 300:
       print(json(message), terminator: "")
       return
-    case .debugText where isTheOne: print("got request number \(lineCount)")
-    case .blankLine where isTheOne: print("")
-    case .unknownDestination where isTheOne: message["dest"] = "c999999"
-    case .extraTopKey where isTheOne: message["time"] = 1
-    case .silent where isTheOne: return
-    case .late where isTheOne:
+    case .debugText where isTrigger: print("got request number \(lineCount)")
+    case .blankLine where isTrigger: print("")
+    case .unknownDestination where isTrigger: message["dest"] = "c999999"
+    case .extraTopKey where isTrigger: message["time"] = 1
+    case .silent where isTrigger: return
+    case .late where isTrigger:
       lateReply = json(message)
       return
     default: break
@@ -232,7 +234,7 @@ struct FaultyNode {
     if fault == .answerTwice, lineCount > 1 { print(line) }
   }
 
-  /// Writes the usual values itself, since Foundation takes longer for them than for all else that the node does.
+  /// Serialises common values without Foundation, which would dominate the node's running time.
   private func json(_ value: Any) -> String {
     switch value {
     case let number as Int where type(of: value) == Int.self: return String(number)

@@ -2,8 +2,8 @@ import Foundation
 
 /// Registers and lists that transactions read and write, one after the other, with one fault.
 ///
-/// Registers are told to the other nodes when a transaction is over; of two writes the one with the later
-/// clock stays. Lists are right on one node alone.
+/// Registers are replicated when a transaction commits, and the write with the later clock wins. Lists are
+/// correct only on a single node.
 struct TransactionStore {
   typealias Message = (destination: String, body: [String: Any])
 
@@ -13,7 +13,7 @@ struct TransactionStore {
     var value: Any = NSNull()
   }
 
-  /// A transaction that is under way.
+  /// A transaction in progress.
   private struct Transaction {
     let source: String
     let messageID: Any
@@ -26,27 +26,27 @@ struct TransactionStore {
   var nodeID = ""
   var peers: [String] = []
   private var versions: [Int: Version] = [:]
-  /// What each key held before the transaction that wrote it last.
+  /// The value of each key before the transaction that wrote it last.
   private var replaced: [Int: Any] = [:]
   private var clock = 0
   private var count = 0
-  /// What stands still until another transaction is over.
+  /// A transaction that is suspended until another one has finished.
   private var held: Transaction?
   /// Writes that become visible only after the next transaction.
   private var postponed: [(key: Int, value: Any)] = []
 
   init(fault: Fault) { self.fault = fault }
 
-  /// Takes a transaction, or what another node tells.
-  mutating func take(_ body: [String: Any], from source: String) -> [Message] {
+  /// Handles a transaction, or the writes of another node.
+  mutating func handle(_ body: [String: Any], from source: String) -> [Message] {
     guard let steps = body["txn"] as? [[Any]] else {
-      hear(body, from: source)
+      receive(body, from: source)
       return []
     }
     count += 1
     var transaction = Transaction(
       source: source, messageID: body["msg_id"] ?? NSNull(), steps: steps)
-    // No transaction comes after the late ones.
+    // The last transactions of a run are not suspended, because none would resume them.
     if fault == .interleave, held == nil, count % 3 == 0, count < 1500, steps.count > 1 {
       run(&transaction, stepCount: steps.count / 2)
       held = transaction
@@ -60,7 +60,7 @@ struct TransactionStore {
     return messages
   }
 
-  private mutating func hear(_ body: [String: Any], from source: String) {
+  private mutating func receive(_ body: [String: Any], from source: String) {
     guard let clock = body["clock"] as? Int else { return }
     self.clock = max(self.clock, clock)
     for write in body["writes"] as? [[Any]] ?? [] {

@@ -8,7 +8,7 @@ package struct ReplayBody: Equatable, Sendable {
   package let type: String
 
   /// Returns `nil` if `text` is not a JSON object with a string as its type.
-  package init?(_ text: [UInt8], keepsOffsets: Bool = true) {
+  package init?(_ text: [UInt8], includesOffsets: Bool = true) {
     var emitter: JSONEmitter = JSONEmitter(capacity: text.count)
     do {
       let document: JSONDocument = try JSONDocument(text.bytes)
@@ -17,7 +17,7 @@ package struct ReplayBody: Equatable, Sendable {
       emitter.beginObject()
       emitter.member("type", type)
       for (name, slice) in try document.root.map({ ($0, $1.slice) })
-      where slice != typeSlice && name != "msg_id" && (keepsOffsets || name != "offsets") {
+      where slice != typeSlice && name != "msg_id" && (includesOffsets || name != "offsets") {
         emitter.name(name)
         emitter.raw(text.bytes.extracting(slice))
       }
@@ -31,7 +31,7 @@ package struct ReplayBody: Equatable, Sendable {
   /// The body of a recorded request, without the offsets of a poll, which depend on earlier replies.
   package init?(inLine line: [UInt8]) {
     guard let body: [UInt8] = try? JSONDocument(line.bytes).text(of: "body") else { return nil }
-    self.init(body, keepsOffsets: false)
+    self.init(body, includesOffsets: false)
   }
 
   /// Creates a body from the members that an operation has written.

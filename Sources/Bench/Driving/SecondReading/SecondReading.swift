@@ -24,7 +24,7 @@ package struct SecondReading: Sendable {
   private var lineCount = 0
   private var byteCount = 0
   private var comparedByteCount = 0
-  /// How many lines were read twice.
+  /// How many lines were cross-checked.
   package private(set) var comparedCount = 0
   /// The first difference between the two parsers, if any.
   package private(set) var disagreement: String?
@@ -60,7 +60,7 @@ package struct SecondReading: Sendable {
     guard let message = root as? [String: Any], let body = message["body"] as? [String: Any] else {
       // A null body counts as an empty object.
       let isEmpty = (root as? [String: Any])?["body"] is NSNull && reply.present.isEmpty
-      return isEmpty ? nil : "Foundation reads no message"
+      return isEmpty ? nil : "Foundation cannot parse it as a message"
     }
     if party(message["dest"], nodes) != reply.destination { return "dest" }
     if party(message["src"], nodes) != reply.source { return "src" }
@@ -72,10 +72,10 @@ package struct SecondReading: Sendable {
     } else if "\(reply.kind.wireName)" != type {
       return "type"
     }
-    if reply.hasRight(.inReplyTo), body["in_reply_to"] as? Int64 != reply.inReplyTo {
+    if reply.hasValid(.inReplyTo), body["in_reply_to"] as? Int64 != reply.inReplyTo {
       return "in_reply_to"
     }
-    for (member, field) in reply.format.members where reply.hasRight(field) {
+    for (member, field) in reply.format.members where reply.hasValid(field) {
       let name: String = "\(member.name)"
       if bodyDifference(member.role, body[name], text) { return name }
     }
@@ -101,10 +101,10 @@ package struct SecondReading: Sendable {
 
   /// Whether the value in a slice of a document equals the one that Foundation has parsed.
   static func isEqual(_ slice: JSONSlice, of text: [UInt8], to other: Any?) -> Bool {
-    let ours = try? JSONSerialization.jsonObject(
+    let parsed = try? JSONSerialization.jsonObject(
       with: Data(text[slice.start..<slice.end]), options: .fragmentsAllowed)
-    guard let ours, let other else { return false }
-    return isEqual(ours, other)
+    guard let parsed, let other else { return false }
+    return isEqual(parsed, other)
   }
 
   /// Whether two values that Foundation has read are the same.

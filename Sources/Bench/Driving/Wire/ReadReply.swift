@@ -4,7 +4,7 @@ import NodeServices
 
 /// The fields of one line from a node, whether or not they match the request.
 ///
-/// One value is reused for every line. The workload-specific members of a body are in a `ReplyBody`.
+/// One value is reused for every line. The workload-specific member of a body is in a `ReplyBody`.
 struct ReadReply {
   let format: ReplyFormat
   var source = Party.stranger
@@ -52,7 +52,7 @@ struct ReadReply {
   }
 
   /// Whether a field is present and well-formed.
-  func hasRight(_ field: ReplyFields) -> Bool { present.contains(field) && !wrong.contains(field) }
+  func hasValid(_ field: ReplyFields) -> Bool { present.contains(field) && !wrong.contains(field) }
 
   /// Whether Maelstrom's schema accepts the body as a reply of this kind; `RefusedReply.reason` explains why
   /// not.

@@ -24,8 +24,8 @@ extension RefusedReply {
       let names = extra.prefix(4).map { "\"\(PrintableText.of($0, byteCountMax: 40))\"" }
       problems.append(
         extra.count == 1
-          ? "the key \(names[0]) is one too many"
-          : "the keys \(names.joined(separator: ", ")) are too many")
+          ? "the key \(names[0]) is not allowed"
+          : "the keys \(names.joined(separator: ", ")) are not allowed")
     }
     if !problems.isEmpty { return problems.joined(separator: ", and ") }
     let malformed: RPC.Member =
@@ -42,7 +42,7 @@ extension RefusedReply {
       for record in ObjectMember.elements(of: list.bytes) {
         let pair = ObjectMember.elements(of: record.bytes)
         if pair.count != 2 || parsedInteger(pair[0]) == nil {
-          return "; of key \"\(PrintableText.of(key, byteCountMax: 40))\" it has "
+          return "; key \"\(PrintableText.of(key, byteCountMax: 40))\" has "
             + "\(PrintableText.of(record, byteCountMax: 60))"
         }
       }

@@ -103,7 +103,7 @@ struct ReplyReader {
     guard try scanner.peek() == .object else {
       try scanner.skipValue()
       return Defect(
-        kind: .notAMessage, detail: LineHint.text(for: scanner.bytes) ?? "it is no object")
+        kind: .notAMessage, detail: LineHint.text(for: scanner.bytes) ?? "it is not an object")
     }
     var envelope = EnvelopeMembers()
     try scanner.beginObject()
@@ -238,20 +238,20 @@ private struct EnvelopeMembers {
     {
       return nil
     }
-    if source == .malformed { return "src is no string" }
-    if destination == .malformed { return "dest is no string" }
+    if source == .malformed { return "src is not a string" }
+    if destination == .malformed { return "dest is not a string" }
     if body == .malformed {
       return
-        "body is no object (nor is a string with JSON in it: write the whole message as JSON once)"
+        "body is not an object (if it is a string that holds JSON, encode the message only once)"
     }
-    if id == .malformed { return "id is no integer" }
+    if id == .malformed { return "id is not an integer" }
     if let extraKey {
-      return "the key \"\(PrintableText.of(extraKey, byteCountMax: 40))\" is one too many"
+      return "the key \"\(PrintableText.of(extraKey, byteCountMax: 40))\" is not allowed"
         + (LineHint.text(forExtraKey: extraKey).map { ": \($0)" } ?? "")
     }
     if source == .missing, destination == .missing, body == .missing {
       return
-        "it has no members (Go's encoding/json leaves out fields whose names begin with a small letter)"
+        "it has no members (Go's encoding/json omits fields whose names begin with a lowercase letter)"
     }
     return "it lacks \(source == .missing ? "src" : "dest")"
   }

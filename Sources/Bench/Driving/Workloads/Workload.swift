@@ -33,7 +33,7 @@ protocol WorkloadOperation {
 /// A workload of the bench: its operations, the meaning of their replies, and its history.
 ///
 /// An operation is generated, or read from a replay or from a history that Maelstrom wrote. All three
-/// take the same way into the history:
+/// follow the same path into the history:
 ///
 ///     generate ────────┐
 ///     Operation.init ──┴─▶ begin ──▶ write ──▶ receive ──▶ append ──▶ history

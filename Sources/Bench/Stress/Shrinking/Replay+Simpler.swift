@@ -2,37 +2,37 @@ import Explaining
 import Checking
 import Driving
 
-// The simplifications of a replay: fewer operations, milder faults, one key, shorter transactions.
+// The simplifications of a replay: fewer operations, weaker faults, one key, simpler requests.
 
 extension Replay {
   /// Up to this many pauses are removed one by one.
   private static let singlePauseCountMax = 10
 
   /// Returns the replay with only the selected operations, and without the clients that become idle.
-  func keeping(nodeCount: Int, _ isKept: (Int, Operation) -> Bool) -> Replay {
-    var keptBefore = [0]
+  func keeping(nodeCount: Int, _ isIncluded: (Int, Operation) -> Bool) -> Replay {
+    var countBefore = [0]
     for (number, operation) in operations.enumerated() {
-      keptBefore.append(keptBefore[number] + (isKept(number, operation) ? 1 : 0))
+      countBefore.append(countBefore[number] + (isIncluded(number, operation) ? 1 : 0))
     }
     var slots = ClientSlots(nodeCount: nodeCount)
-    var kept = Replay()
-    kept.faults = faults.compactMap {
-      $0.during(keptBefore[$0.operations.lowerBound]..<keptBefore[$0.operations.upperBound])
+    var result = Replay()
+    result.faults = faults.compactMap {
+      $0.during(countBefore[$0.operations.lowerBound]..<countBefore[$0.operations.upperBound])
     }
     // Carry the pauses of removed operations forward, so that the same time passes.
     var pause = 0
     for (number, operation) in operations.enumerated() {
       pause += operation.pause
-      guard keptBefore[number + 1] > keptBefore[number] else { continue }
+      guard countBefore[number + 1] > countBefore[number] else { continue }
       var operation = operation
       operation.pause = pause
       pause = 0
       let last = min(number + 1 + operation.overlap, operations.count)
-      operation.overlap = keptBefore[last] - keptBefore[number + 1]
+      operation.overlap = countBefore[last] - countBefore[number + 1]
       operation.client = slots.slot(of: operation.client, node: operation.client % nodeCount)
-      kept.operations.append(operation)
+      result.operations.append(operation)
     }
-    return kept
+    return result
   }
 
   /// Variants of this run, each with a weaker fault or shorter pauses.
@@ -46,22 +46,22 @@ extension Replay {
     add { $0.faults = [] }
     for divisor in [Int.max, 8, 2] {
       add { run in
-        for place in run.operations.indices { run.operations[place].pause /= divisor }
+        for index in run.operations.indices { run.operations[index].pause /= divisor }
       }
     }
     let waiting = operations.indices.filter { operations[$0].pause > 0 }
     if (2...Self.singlePauseCountMax).contains(waiting.count) {
-      for place in waiting { add { $0.operations[place].pause = 0 } }
+      for index in waiting { add { $0.operations[index].pause = 0 } }
     }
-    for (place, fault) in faults.enumerated() {
+    for (index, fault) in faults.enumerated() {
       add { $0.faults = [fault] }
-      add { $0.faults.remove(at: place) }
+      add { $0.faults.remove(at: index) }
       for target in fault.targets.indices where fault.targets.count > 1 {
-        add { $0.faults[place].targets.remove(at: target) }
+        add { $0.faults[index].targets.remove(at: target) }
       }
       let (first, end) = (fault.operations.lowerBound, fault.operations.upperBound)
       for part in [first..<(first + end) / 2, (first + end) / 2..<end] where !part.isEmpty {
-        add { $0.faults[place].operations = part }
+        add { $0.faults[index].operations = part }
       }
     }
     return runs

@@ -19,12 +19,12 @@ import Testing
     ("1.5e3", "1.5e3"), (#"{"\udfff":1e999}"#, #"{"\ufffd":    0}"#), ("", ""), ("\"\\", "\"\\"),
     (#""\ud8"#, #""\ud8"#), ("]]", "]]"), ("1.", "1."),
   ])
-  func whatFoundationRefusesIsReplacedInItsPlace(text: String, sanitized: String) {
+  func unsupportedValuesAreReplacedInPlace(text: String, sanitized: String) {
     #expect(self.sanitized(text) == sanitized)
   }
 
   @Test(arguments: [1, 511, 512, 513, 514, 1024])
-  func whatIsTooDeepIsReplaced(depth: Int) throws {
+  func deeplyNestedValuesAreReplaced(depth: Int) throws {
     let text =
       String(repeating: #"["]",{"a":"#, count: depth / 2) + "[1,2]"
       + String(repeating: "},[]]", count: depth / 2)

@@ -19,7 +19,7 @@ import Testing
   private let send =
     #"{"src":"n0","dest":"c12","body":{"type":"send_ok","in_reply_to":4,"offset":9}}"#
 
-  @Test func equalReadingsAgree() {
+  @Test func equalParsesAgree() {
     #expect(disagreement(poll) == nil)
     #expect(disagreement(send) == nil)
     let error = #"{"src":"n0","dest":"c1","body":{"type":"error","in_reply_to":1,"code":11}}"#
@@ -27,7 +27,7 @@ import Testing
     #expect(disagreement(#"{"src":"seq-kv","dest":"x","body":null}"#) == nil)
   }
 
-  @Test func everyFieldThatWasReadWrongIsNamed() {
+  @Test func everyMisparsedFieldIsNamed() {
     #expect(disagreement(send) { $0.body.offset = 8 } == "offset")
     #expect(disagreement(send) { $0.inReplyTo = 5 } == "in_reply_to")
     #expect(disagreement(send) { $0.kind = .pollOK } == "type")
@@ -45,8 +45,8 @@ import Testing
       } == "msgs")
   }
 
-  /// What RFC 8259 leaves to each reader is no difference: Foundation refuses it, or names that are
-  /// looked at by their bytes are not what a `Character` is.
+  /// RFC 8259 leaves these to each parser: values that Foundation rejects, and names that differ in their
+  /// bytes but are equal as Swift strings.
   @Test(arguments: [
     #""text":"\ud83d""#, #""text":"\udc00\ud800""#, #""text":"\ud83dx","code":11"#, #""\ud800":1"#,
     #""text":1e999"#, #""text":-1E+400,"code":11"#, #""text":1e-999"#, #""text":\#(nines)"#,
@@ -54,13 +54,13 @@ import Testing
     #""code":1,"c\u006fde":2"#, #""text":"a\u0000b""#, #""text":"\ufeff\uffff\u007f""#,
     "\"\u{FEFF}type\":\"send_ok\",\"text\":\"\u{FEFF}\"",
   ])
-  func whatFoundationMayRefuseIsNoDifference(members: String) {
+  func foundationsLimitsAreNotDifferences(members: String) {
     let line = #"{"src":"n0","dest":"c1","body":{"type":"error","in_reply_to":1,\#(members)}}"#
     #expect(disagreement(line) == nil, "\(members.prefix(80))")
   }
 
   @Test(arguments: ["1e999", #""\ud800""#, nested(600), nines])
-  func aPayloadThatFoundationRefusesIsNoDifference(payload: String) {
+  func aPayloadThatFoundationRejectsIsNotADifference(payload: String) {
     let line =
       #"{"src":"n0","dest":"c1","body":{"type":"poll_ok","in_reply_to":4,"msgs":{"7":[[0,"#
       + payload + #"],[1,5]],"8":[[9,\#(payload)]]}}}"#
@@ -74,18 +74,18 @@ import Testing
     "c-5", "c+5", "c05", "c", "c 5", "c5 ", "C5", "c\u{0665}", "c5.0", "c0x5", "c5\u{301}",
     "c9999999999999999999999", "c999999999999999999", "c1234567890123456789", "n0\u{301}", "",
   ])
-  func bothReadingsKnowAPartyByTheSameNames(name: String) {
+  func bothParsersAgreeOnDestinations(name: String) {
     #expect(
       disagreement(#"{"src":"n0","dest":"\#(name)","body":{"type":"error","in_reply_to":1}}"#)
         == nil)
   }
 
-  /// A text that is no JSON is no message, also if it has what Foundation refuses.
-  @Test func whatIsNoJSONIsStillADifference() {
+  /// Replacing the values that Foundation rejects does not make invalid JSON valid.
+  @Test func invalidJSONIsStillADifference() {
     for text in [
       #"{"src":"\ud800","dest":"c1","body":{"type":"error"}"#, "[1e999", "{\"a\":1e999 2}",
     ] {
-      #expect(WorkloadReply(text.utf8).disagreement == "Foundation reads no message")
+      #expect(WorkloadReply(text.utf8).disagreement == "Foundation cannot parse it as a message")
     }
   }
 
@@ -105,9 +105,9 @@ import Testing
     #expect(due.dropFirst(200) == [4096, 8192, 12_288, 16_384])
   }
 
-  /// However long the lines are, at most 256 KiB and one byte of 512 are read twice.
+  /// However long the lines are, at most 256 KiB and one byte of 512 are cross-checked.
   @Test(arguments: [1000, 100_000, 1_000_000, 10_000_000])
-  func longLinesAreReadTwiceOnlyWithinABudget(byteCount: Int) {
+  func longLinesAreCrossCheckedWithinABudget(byteCount: Int) {
     let line = [UInt8](repeating: UInt8(ascii: " "), count: byteCount)
     var reading = SecondReading()
     let reply = ReadReply(.kafka)
@@ -127,7 +127,7 @@ private func nested(_ depth: Int) -> String {
   String(repeating: #"[{"a":"#, count: depth / 2) + "1" + String(repeating: "}]", count: depth / 2)
 }
 
-/// Messages that a node may send, with everything that readers differ in.
+/// Messages that a node may send, with every construct on which parsers differ.
 private struct RandomMessage {
   private var random: SplitMix64
 
@@ -189,7 +189,7 @@ private struct RandomMessage {
     string(name) + pick([":", " : "]) + value
   }
 
-  /// A string, at times with escapes for characters that need none.
+  /// A string, sometimes with escapes for characters that need none.
   private mutating func string(_ text: String) -> String {
     let escapes = count(3) == 0
     var json = "\""

@@ -6,32 +6,31 @@ import Platform
 @testable import Cluster
 @testable import Driving
 
-/// A run of any workload without nodes: what comes in place of their replies is made up, and whatever it
-/// is, the run gets a verdict with its reasons.
+/// A run of any workload with synthetic replies instead of nodes; it must always get a verdict with reasons.
 ///
-/// Clients get their answers in turn. Tests make these at random, and the fuzz target of whatever it is
-/// given.
+/// Clients get their replies in turn. Tests generate these at random; the fuzz target derives them from its
+/// input.
 struct AnsweredRun {
   enum Answer {
     /// The members of a reply's body after `in_reply_to`.
     case members([UInt8])
-    /// Nothing comes, and the client gives up.
+    /// No reply arrives, and the client times out.
     case silence
-    /// The client's node is ended, and goes on as another.
+    /// The client's node is killed and restarted.
     case crash
     /// The load is over, and the final phase begins.
     case end
   }
 
   let options: Options
-  /// What keeps requests and replies; they may have those of other runs, but not of one at the same time.
+  /// The spools of requests and replies, which runs may share one after another.
   let spools: (requests: Spool, replies: Spool)
   /// The verdict that the run must get; `nil` if any will do.
   var verdict: Verdict?
-  /// What comes in reply to a request; `nil` when the run is over.
+  /// The response to a request; `nil` when the run is over.
   let answer: (_ request: [UInt8]) -> Answer?
 
-  /// - Parameter workload: its own options are the usual ones.
+  /// - Parameter workload: it runs with its default options.
   init(
     _ workload: WorkloadName, recordedIn spools: (Spool, Spool),
     _ answer: @escaping (_ request: [UInt8]) -> Answer?
@@ -48,7 +47,7 @@ struct AnsweredRun {
     self.answer = answer
   }
 
-  /// What is wrong with the bench; `nil` when nothing is.
+  /// Plays the run, and describes the first bug that it finds in the bench, if any.
   func complaint(seed: UInt64 = 1) -> String? {
     var load = Load(
       options, options.makeWorkload(seed: seed), seed: 1, requestSpool: spools.requests,
@@ -66,7 +65,7 @@ struct AnsweredRun {
       load.advance(to: now, timeoutTime: now)
       switch answer {
       case .members(let members):
-        if let complaint = Self.take(members, slot, of: &load) {
+        if let complaint = Self.deliver(members, slot, of: &load) {
           return "\(complaint), in reply to \(request)"
         }
       case .silence:
@@ -87,17 +86,17 @@ struct AnsweredRun {
       if load.phase == .final { load.resumeFinal() }
     }
     load.abandonAllOperations()
-    return load.secondReading.disagreement ?? complaintOfJudgement(load)
+    return load.secondReading.disagreement ?? problemOfJudgement(load)
   }
 
-  /// Has a client take a reply; returns what the bench does wrong with it.
-  private static func take(_ members: [UInt8], _ slot: Int, of load: inout Load) -> String? {
+  /// Delivers a reply to a client, and describes any bug in its handling.
+  private static func deliver(_ members: [UInt8], _ slot: Int, of load: inout Load) -> String? {
     let client = load.clients[slot]
     let parties = #""src":"n\#(client.node)","dest":"c\#(client.name)""#
     let head = #"{\#(parties),"body":{"in_reply_to":\#(client.messageID)"#
     let line =
       Array((head + (members.isEmpty ? "" : ",")).utf8) + members + Array("}}".utf8)
-    // Whether a body looks as was guessed must make no difference.
+    // The fast and the slow path must agree.
     var replies = [ReadReply(load.workload.replyFormat), ReadReply(load.workload.replyFormat)]
     replies[1].fastPathMissCount = 1000
     var defects: [ReplyReader.Defect?] = []
@@ -116,15 +115,15 @@ struct AnsweredRun {
     where defects[0] == nil
       && replies[0].hasForm(of: kind) != replies[1].hasForm(of: kind)
     {
-      return "guessed and read bodies differ as \(kind)"
+      return "the fast and the slow path differ as \(kind)"
     }
     let position = Int64(load.replySpool.appendLine(line.bytes))
     _ = load.receive(InputBuffer.Line(bytes: line.bytes, position: position), of: client.node)
     return nil
   }
 
-  /// Judges the run, tells everything that there is to tell, and returns what is wrong with that.
-  private func complaintOfJudgement(_ load: borrowing Load) -> String? {
+  /// Judges the run, writes its log and explanations, and describes any bug in them.
+  private func problemOfJudgement(_ load: borrowing Load) -> String? {
     for number in 0..<load.workload.operationCount() {
       var emitter = JSONEmitter()
       emitter.beginObject()
@@ -144,7 +143,7 @@ struct AnsweredRun {
         return "\(judgement.verdict), because \(judgement.reasons)"
       }
       if let verdict, verdict != judgement.verdict, !isCutShort {
-        return "\(judgement.verdict) in the place of \(verdict)"
+        return "\(judgement.verdict) instead of \(verdict)"
       }
       guard (0...1).contains(judgement.availability), (0...1).contains(judgement.okFraction) else {
         return "\(judgement.availability) of the operations were ok"

@@ -1,14 +1,13 @@
 import Foundation
 import TestSupport
 
-/// Answers of a node that has gone mad: of the right form as a rule, so that they are taken, with values
-/// that are likely, at the ends of what fits, or nothing of the kind.
+/// Random replies, mostly well-formed so that they are accepted, with plausible, extreme or mistyped values.
 struct RandomAnswer {
   private static let codes = [
     "0", "1", "2", "10", "11", "12", "13", "14", "20", "21", "22", "30", "1000", "-1", "null",
     "\"11\"", "1.5", "99999999999999999999",
   ]
-  private static let oddities = [
+  private static let extremeValues = [
     "-1", "65535", "65536", "65537", "2147483646", "2147483647", "2147483648", "4294967294",
     "4294967295", "4294967296", "9007199254740993", "9223372036854775806", "9223372036854775807",
     "-9223372036854775808", "9223372036854775808", "1e3", "1.0", "-0", "null", "true", "\"1\"",
@@ -16,10 +15,10 @@ struct RandomAnswer {
   ]
 
   var random: SeededGenerator
-  /// Once in so many times a value is none that is likely.
-  let oddityIn: Int
+  /// One value in this many is extreme or mistyped.
+  let extremeValueOdds: Int
 
-  /// What comes in reply to a request.
+  /// The response to a request.
   mutating func next(to request: [UInt8]) -> AnsweredRun.Answer? {
     let message = try? JSONSerialization.jsonObject(with: Data(request)) as? [String: Any]
     let body = message?["body"] as? [String: Any] ?? [:]
@@ -42,10 +41,10 @@ struct RandomAnswer {
     switch type {
     case "generate": ["\"id\":\(value())"]
     case "echo":
-      [#""echo":\#(random.oneIn(oddityIn) ? value() : "\"\(body["echo"] ?? "")\"")"#]
+      [#""echo":\#(random.oneIn(extremeValueOdds) ? value() : "\"\(body["echo"] ?? "")\"")"#]
     case "read" where body["key"] != nil: ["\"value\":\(value())"]
     case "read":
-      // Each workload takes one of them, and refuses the other.
+      // Each workload accepts one of them, and rejects the other.
       random.oneIn(2)
         ? ["\"messages\":\(list())"] : ["\"value\":\(random.oneIn(2) ? list() : value())"]
     case "txn": ["\"txn\":\(steps(of: body["txn"] as? [[Any]] ?? []))"]
@@ -58,8 +57,8 @@ struct RandomAnswer {
   }
 
   private mutating func value() -> String {
-    random.oneIn(oddityIn)
-      ? random.pick(Self.oddities) : "\(Int.random(in: 0...9, using: &random))"
+    random.oneIn(extremeValueOdds)
+      ? random.pick(Self.extremeValues) : "\(Int.random(in: 0...9, using: &random))"
   }
 
   private mutating func list() -> String {
@@ -67,17 +66,17 @@ struct RandomAnswer {
     return "[\(values.joined(separator: ","))]"
   }
 
-  private mutating func steps(of asked: [[Any]]) -> String {
+  private mutating func steps(of requested: [[Any]]) -> String {
     var steps: [String] = []
-    for step in asked {
+    for step in requested {
       var name = step[0] as? String ?? ""
-      if random.oneIn(oddityIn) { name = random.pick(["r", "w", "append", "x"]) }
-      let key = random.oneIn(oddityIn) ? value() : "\(step[1])"
+      if random.oneIn(extremeValueOdds) { name = random.pick(["r", "w", "append", "x"]) }
+      let key = random.oneIn(extremeValueOdds) ? value() : "\(step[1])"
       var written = "\(step[2])"
       if name == "r" { written = random.oneIn(2) ? list() : value() }
-      if random.oneIn(oddityIn) { written = value() }
+      if random.oneIn(extremeValueOdds) { written = value() }
       steps.append("[\"\(name)\",\(key),\(written)]")
-      if random.oneIn(oddityIn) { steps.append(random.pick(steps)) }
+      if random.oneIn(extremeValueOdds) { steps.append(random.pick(steps)) }
     }
     return "[\(steps.joined(separator: ","))]"
   }

@@ -16,7 +16,7 @@ import Testing
     }
   }
 
-  @Test func everyPieceGrowsTheBlock() {
+  @Test func everyKindOfAppendGrowsTheBuffer() {
     var buffer = ByteBuffer(capacity: 1)
     buffer.append("one")
     buffer.append(UInt8(ascii: " "))
@@ -28,7 +28,7 @@ import Testing
   }
 
   /// A reader that is always behind must not cost more memory than it is behind.
-  @Test func whatWasWrittenMakesRoom() throws {
+  @Test func writtenBytesAreReclaimed() throws {
     let pipe = try PipeEnds()
     defer { pipe.close() }
     _ = fcntl(pipe.writeEnd, F_SETFL, O_NONBLOCK)

@@ -7,7 +7,7 @@ import Testing
     NodeNames(count: count).node(named: Array(name.utf8).bytes)
   }
 
-  @Test func everyNodeIsKnownByItsName() {
+  @Test func everyNodeNameIsParsed() {
     let names = NodeNames(count: 1001)
     #expect(names.all.prefix(2) == ["n0", "n1"] && names.all.last == "n1000")
     for (number, name) in names.all.enumerated() { #expect(node(name, of: 1001) == number) }
@@ -16,7 +16,7 @@ import Testing
   @Test(arguments: [
     "", "n", "n3", "n10", "n00", "n01", "n-1", "n/", "n:", "m0", "c0", "n100000", "n0 ",
   ])
-  func whatIsNoNameOfANodeIsNone(name: String) {
+  func otherNamesAreRejected(name: String) {
     #expect(node(name, of: 3) == nil)
   }
 }

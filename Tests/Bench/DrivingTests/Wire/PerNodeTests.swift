@@ -3,7 +3,7 @@ import Testing
 @testable import Driving
 
 @Suite struct PerNodeTests {
-  /// Counts the values that live.
+  /// Counts the values that have not been destroyed.
   private final class Counter {
     var count = 0
   }
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 25])
-  func everyNodeHasItsOwnValueWhichEndsWithThem(count: Int) {
+  func valuesAreSeparateAndDestroyedWithTheArray(count: Int) {
     let counter = Counter()
     do {
       var values = PerNode<Value>(capacity: 25)
@@ -34,7 +34,7 @@ import Testing
     #expect(counter.count == 0)
   }
 
-  @Test func thereIsNoOtherNode() async {
+  @Test func anIndexOutOfBoundsTraps() async {
     await #expect(processExitsWith: .failure) {
       let values = PerNode<Int>(capacity: 1)
       print(values[0])

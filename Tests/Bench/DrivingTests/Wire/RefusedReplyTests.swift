@@ -5,7 +5,7 @@ import Testing
 @testable import Cluster
 @testable import Driving
 
-/// Every refusal says what stands in the reply, and what should.
+/// The reason for a rejected reply names the actual and the expected value.
 struct RefusedReplyTests {
   private func reason(_ body: String, expecting kind: ReplyKind) -> String? {
     let line = Array(#"{"src":"n0","dest":"c1","body":{\#(body)}}"#.utf8)
@@ -33,11 +33,11 @@ struct RefusedReplyTests {
       (#""in_reply_to":1"#, .sendOK, #"type is missing; it must be "send_ok""#),
       (
         #""type":"send_ok","in_reply_to":1,"offset":0,"key":"k""#, .sendOK,
-        #"the key "key" is one too many"#
+        #"the key "key" is not allowed"#
       ),
       (
         #""type":"send_ok","in_reply_to":1,"offset":0,"key":"k","msg":1"#, .sendOK,
-        #"the keys "key", "msg" are too many"#
+        #"the keys "key", "msg" are not allowed"#
       ),
       (#""type":"send_ok","in_reply_to":1"#, .sendOK, "offset is missing"),
       (
@@ -47,20 +47,20 @@ struct RefusedReplyTests {
       (
         #""type":"poll_ok","in_reply_to":1,"msgs":{"k":[[0,1],5]}"#, .pollOK,
         #"msgs is {"k":[[0,1],5]} and must be an object with a list of pairs [offset, "#
-          + #"message] for each key; of key "k" it has 5"#
+          + #"message] for each key; key "k" has 5"#
       ),
     ] as [(String, ReplyKind, String?)])
   func aReplyIsRefusedWithAReason(body: String, kind: ReplyKind, reason: String?) {
     #expect(self.reason(body, expecting: kind) == reason)
   }
 
-  @Test func aReplyToAnEarlierRequestIsCalledThat() {
+  @Test func aReplyToAnEarlierRequestIsIdentified() {
     let line = Array(#"{"src":"n0","dest":"c1","body":{"in_reply_to":2}}"#.utf8)
     #expect(
       RefusedReply(line.bytes).reason(answering: 3)?.contains("answered or has timed out") == true)
   }
 
-  /// What languages print in the place of JSON.
+  /// What programs in various languages print instead of JSON.
   @Test(
     arguments: [
       ("{'src': 'n0', 'dest': 'c1'}", "json.dumps"), (#"{"src"=>"n0", "dest"=>"c1"}"#, "to_json"),
@@ -82,7 +82,7 @@ struct RefusedReplyTests {
       ("got a message", nil), ("Starting n0 (port: 1)", nil), ("n0: ready", nil),
       ("{\"src\" \"n0\"}", nil),
     ] as [(String, String?)])
-  func aLineThatIsNoJSONIsRecognised(line: String, hint: String?) {
+  func aLineThatIsNotJSONGetsAHint(line: String, hint: String?) {
     let text = LineHint.text(for: Array(line.utf8).bytes)
     #expect(hint.map { text?.contains($0) == true } ?? (text == nil), "\(text ?? "nothing")")
   }

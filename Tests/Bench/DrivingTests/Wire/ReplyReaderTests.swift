@@ -3,7 +3,7 @@ import Testing
 @testable import Cluster
 @testable import Driving
 
-/// What Maelstrom takes and what it stumbles over, line by line.
+/// The lines that Maelstrom accepts and rejects.
 @Suite struct ReplyReaderTests {
   private func read(_ line: String) -> WorkloadReply<KafkaReply> { WorkloadReply(line.utf8) }
 
@@ -42,7 +42,7 @@ import Testing
       (#"{"src":"n0","dest":"c1","body":{},"time":1}"#, .notAMessage),
       (#"{"src":"n0","dest":"c1","body":{}} {}"#, .trailingBytes),
     ] as [(String, ProtocolViolationKind)])
-  func whatIsNoMessageIsNamed(line: String, kind: ProtocolViolationKind) {
+  func aLineThatIsNotAMessageIsClassified(line: String, kind: ProtocolViolationKind) {
     #expect(read(line).defect?.kind == kind)
   }
 
@@ -53,7 +53,7 @@ import Testing
       ("lin-tso", .service(.timestamps)), ("n1", .stranger),
       ("c", .stranger), ("c01", .stranger), ("c-1", .stranger), ("", .stranger), ("C1", .stranger),
     ] as [(String, Party)])
-  func aPartyIsKnownByItsName(name: String, party: Party) {
+  func sourcesAndDestinationsAreParsed(name: String, party: Party) {
     let reply = read(#"{"src":"\#(name)","dest":"\#(name)","body":{}}"#)
     #expect(reply.source == party)
     #expect(reply.destination == party)
@@ -77,7 +77,7 @@ import Testing
         .listCommittedOffsetsOK
       ),
     ] as [(String, ReplyKind)])
-  func aReplyOfTheRightFormHasNoDefect(text: String, kind: ReplyKind) {
+  func aWellFormedReplyIsAccepted(text: String, kind: ReplyKind) {
     let reply = body(text)
     #expect(reply.kind == kind)
     #expect(reply.inReplyTo == 1)
@@ -106,7 +106,7 @@ import Testing
         .listCommittedOffsetsOK
       ),
     ] as [(String, ReplyKind)])
-  func aReplyOfAnotherFormIsNotTaken(text: String, kind: ReplyKind) {
+  func aMalformedReplyIsRejected(text: String, kind: ReplyKind) {
     #expect(!body(text).hasForm(of: kind))
   }
 
@@ -114,7 +114,7 @@ import Testing
     "null", "[]", "3", #"{"1":3}"#, #"{"1":{}}"#, #"{"1":[3]}"#, #"{"1":[null]}"#, #"{"1":[[]]}"#,
     #"{"1":[[0]]}"#, #"{"1":[[0,1,2]]}"#, #"{"1":[[0.5,1]]}"#, #"{"1":[["0",1]]}"#,
   ])
-  func recordsOfTheWrongFormAreSeen(messages: String) {
+  func malformedRecordsAreRejected(messages: String) {
     let reply = body(#"{"type":"poll_ok","in_reply_to":1,"msgs":\#(messages)}"#)
     #expect(!reply.hasForm(of: .pollOK))
   }
@@ -134,7 +134,7 @@ import Testing
     #expect(payloads == [#""a""#, "[1,2]", "7"])
   }
 
-  @Test func anErrorMayCarryWhatItLikes() {
+  @Test func anErrorMayHaveAnyMembers() {
     let reply = body(#"{"type":"error","in_reply_to":4,"code":11,"text":"no","more":{}}"#)
     #expect(reply.kind == .error && reply.code == 11 && reply.inReplyTo == 4)
     #expect(body(#"{"type":"error","in_reply_to":4,"code":"11"}"#).code == nil)
@@ -146,7 +146,7 @@ import Testing
     #expect(reply.hasForm(of: .sendOK))
   }
 
-  /// `\u0065` is an e wherever it stands.
+  /// `\u0065` is an e in names and in values.
   @Test func namesAndStringsMayBeWrittenWithEscapes() throws {
     let reply = read(
       #"{"s\u0072c":"\u006e0","\u0064est":"c\u0031\u0037","bod\u0079":{"typ\u0065":"poll_o\u006B","#
@@ -159,10 +159,10 @@ import Testing
     #expect(read(#"{"src":"n0","dest":"c0\u0031","body":{}}"#).reply.destination == .stranger)
     #expect(
       read(#"{"src":"n0","dest":"c1","body":{},"i\u0064":"x"}"#).defect?.detail
-        == "id is no integer")
+        == "id is not an integer")
   }
 
-  /// Jackson keeps the last of equal names, so nothing of the others may be left.
+  /// Jackson uses the last of repeated names, so the earlier ones must have no effect.
   @Test func theLastOfEqualNamesCountsInTheEnvelope() {
     let reply = read(
       #"{"src":7,"dest":null,"body":3,"id":"x","src":"n0","dest":"c9","dest":"c2","id":1,"#
@@ -173,7 +173,7 @@ import Testing
     #expect(reply.present.isDisjoint(with: ReplyKind.pollOK.field))
     #expect(reply.inReplyTo == 5 && reply.hasForm(of: .sendOK))
     let wrong = read(#"{"src":"n0","dest":"c1","body":{},"dest":3}"#)
-    #expect(wrong.defect?.detail == "dest is no string")
+    #expect(wrong.defect?.detail == "dest is not a string")
     let empty = read(#"{"src":"n0","dest":"c1","body":{"type":"send_ok"},"body":null}"#)
     #expect(empty.defect == nil && empty.reply.present.isEmpty)
   }
@@ -189,12 +189,12 @@ import Testing
       (#"{"5":[[0,{"a":1}]],"5":[[9,"x"]]}"#, [5], [1], true),
     ] as [(String, [Int], [Int], Bool)])
   func aKeyOfMsgsThatIsNamedTwiceIsReadOnce(
-    messages: String, keys: [Int], counts: [Int], isRight: Bool
+    messages: String, keys: [Int], counts: [Int], isValid: Bool
   ) {
     let reply = body(#"{"type":"poll_ok","in_reply_to":1,"msgs":\#(messages)}"#)
     #expect(reply.body.polledKeys.map(\.key) == keys)
     #expect(reply.body.polledKeys.map(\.records.count) == counts)
-    #expect(reply.hasForm(of: .pollOK) == isRight)
+    #expect(reply.hasForm(of: .pollOK) == isValid)
   }
 
   @Test func anOffsetOfAKeyThatIsNamedTwiceIsTheLast() {
@@ -207,15 +207,15 @@ import Testing
   }
 
   @Test(arguments: ["\"\u{FF}\"", "\"a\u{C3}(\"", "{\"\u{ED}\u{A0}\u{80}\":1}"])
-  func bytesThatAreNotUTF8AreNamedForWhatTheyAre(text: String) {
+  func invalidUTF8IsReported(text: String) {
     // Latin-1: each character is one byte.
     let line = #"{"src":"n0","dest":"c1","body":{"type":"error","text":\#(text)}}"#
     #expect(WorkloadReply(line.unicodeScalars.map { UInt8($0.value) }).defect?.kind == .notUTF8)
     #expect(ProtocolViolationKind.notUTF8.consequence == .isIgnored)
   }
 
-  /// Maelstrom takes a tab in a string; a carriage return ends its line.
-  @Test func controlCharactersInStringsAreNamedAndMended() {
+  /// Maelstrom accepts a tab in a string; a carriage return ends its line.
+  @Test func controlCharactersInStringsAreReportedAndRepaired() {
     let lines: [(String, ProtocolViolationKind?)] = [
       ("\t", .controlCharacter), ("\u{1F}\u{0}", .controlCharacter), ("\r", .notJSON),
       ("\\t", nil), ("\u{7F}", nil), ("\\\"\u{1}", .controlCharacter),
@@ -224,9 +224,9 @@ import Testing
       let line =
         "\t{\"src\":\"n0\",\"dest\":\"c1\",\"body\":{\"type\":\"error\",\"text\":\"\(text)\"}}"
       #expect(read(line).defect?.kind == kind)
-      let mended = String(decoding: RepairedLine.text(of: Array(line.utf8)), as: UTF8.self)
-      #expect((read(mended).defect == nil) == (kind != .notJSON))
-      #expect((mended == line) == (kind != .controlCharacter))
+      let repaired = String(decoding: RepairedLine.text(of: Array(line.utf8)), as: UTF8.self)
+      #expect((read(repaired).defect == nil) == (kind != .notJSON))
+      #expect((repaired == line) == (kind != .controlCharacter))
     }
     #expect(RepairedLine.text(of: [0x22, 0x01, 0x22, 0x09]) == Array("\"\\u0001\"\t".utf8))
   }
@@ -242,18 +242,18 @@ import Testing
     for padding in [
       "", "x", String(repeating: "x", count: 500), String(repeating: "x", count: 940),
     ] {
-      for (count, isRight) in [(1000, true), (1001, false), (2500, false)] {
+      for (count, isValid) in [(1000, true), (1001, false), (2500, false)] {
         let digits = String(repeating: "7", count: count)
         for number in [digits, "-\(digits.dropLast(2)).5e0", "[1,\(digits)]"] {
           let line = #"{"src":"n0","dest":"c1","body":{"\#(padding)":\#(number)}}"#
-          #expect((read(line).defect == nil) == isRight, "\(count) \(padding.count)")
+          #expect((read(line).defect == nil) == isValid, "\(count) \(padding.count)")
         }
         #expect(read(#"{"src":"n0","dest":"c1","body":{"a\"":"\#(digits)"}}"#).defect == nil)
       }
     }
   }
 
-  @Test func aReplyKnowsNothingOfTheLineBefore() {
+  @Test func aReusedReplyIsReset() {
     var reply = body(#"{"type":"poll_ok","in_reply_to":1,"msgs":{"1":[[0,1]]}}"#).reply
     let line = Array(#"{"src":"n0","dest":"c1","body":{}}"#.utf8)
     _ = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply) { _, _, _ in true }

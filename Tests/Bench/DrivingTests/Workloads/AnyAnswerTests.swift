@@ -6,12 +6,12 @@ import Testing
 /// Whatever a node answers, the bench judges the run and gives its reasons.
 @Suite struct AnyAnswerTests {
   @Test(arguments: WorkloadName.allCases)
-  func aNodeThatSaysAnythingGetsAVerdict(workload: WorkloadName) throws {
+  func randomRepliesGetAVerdict(workload: WorkloadName) throws {
     let spools = (try Spool(), try Spool())
     var random = SeededGenerator("\(workload)")
     for _ in 0..<Effort.rounds(2) {
       var answers = RandomAnswer(
-        random: SeededGenerator(seed: random.next()), oddityIn: random.pick([3, 10, 100]))
+        random: SeededGenerator(seed: random.next()), extremeValueOdds: random.pick([3, 10, 100]))
       var count = Int.random(in: 1...200, using: &random)
       let run = AnsweredRun(workload, recordedIn: spools) { request in
         count -= 1
@@ -21,11 +21,11 @@ import Testing
     }
   }
 
-  /// A run in which no request was answered as was hoped.
+  /// A run in which no request was answered successfully.
   @Test(
     arguments: WorkloadName.allCases,
     ["", #""type":"error","code":11"#, #""type":"error","code":13"#, #""type":"ok""#])
-  func aNodeThatHelpsNobodyIsInvalid(workload: WorkloadName, members: String) throws {
+  func aRunWithoutASuccessfulOperationIsInvalid(workload: WorkloadName, members: String) throws {
     var count = 100
     var run = AnsweredRun(workload, recordedIn: (try Spool(), try Spool())) { _ in
       count -= 1

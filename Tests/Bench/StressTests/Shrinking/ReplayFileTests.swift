@@ -6,7 +6,7 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Runs that are written down, and the files that they stand in.
+/// Replays, their simplifications and their files.
 struct ReplayFileTests {
   private static func body(_ text: String) throws -> ReplayBody {
     try #require(ReplayBody(Array(text.utf8)))
@@ -20,49 +20,49 @@ struct ReplayFileTests {
       })
   }
 
-  @Test func aRecordedBodyIsKeptWithoutWhatDependsOnTheRun() throws {
+  @Test func aRecordedBodyOmitsOffsetsAndMessageID() throws {
     let line = #"{"body":{"offsets":{"0":3},"key":"0","type":"poll","msg_id":7}}"#
     let body = try #require(ReplayBody(inLine: Array(line.utf8)))
     #expect(String(decoding: body.text, as: UTF8.self) == #"{"type":"poll","key":"0"}"#)
     #expect(ReplayBody(Array("{}".utf8)) == nil && ReplayBody(Array("7".utf8)) == nil)
   }
 
-  @Test func whatIsLeftOverlapsWhatItOverlapped() throws {
+  @Test func remainingOperationsPreserveTheirOverlaps() throws {
     let run = try Self.run([(0, 3), (1, 0), (2, 1), (1, 0), (0, 0)])
-    let kept = run.keeping(nodeCount: 1) { number, _ in number != 1 }
-    #expect(kept.operations.map(\.overlap) == [2, 1, 0, 0])
-    // The second client asks later than the third now.
-    #expect(kept.operations.map(\.client) == [0, 1, 2, 0])
+    let result = run.keeping(nodeCount: 1) { number, _ in number != 1 }
+    #expect(result.operations.map(\.overlap) == [2, 1, 0, 0])
+    // The second client's first request now follows that of the third.
+    #expect(result.operations.map(\.client) == [0, 1, 2, 0])
   }
 
-  @Test func aClientThatIsLeftOutLeavesItsSlotToOneOfItsNode() throws {
+  @Test func aRemovedClientsSlotIsReusedOnTheSameNode() throws {
     let run = try Self.run([(0, 0), (2, 0), (3, 0), (5, 0)])
-    let kept = run.keeping(nodeCount: 2) { number, _ in number > 0 }
-    #expect(kept.operations.map(\.client) == [0, 1, 3])
-    #expect(kept.clientCount(nodeCount: 2) == 4 && kept.clientCount(nodeCount: 6) == 6)
+    let result = run.keeping(nodeCount: 2) { number, _ in number > 0 }
+    #expect(result.operations.map(\.client) == [0, 1, 3])
+    #expect(result.clientCount(nodeCount: 2) == 4 && result.clientCount(nodeCount: 6) == 6)
   }
 
-  @Test func faultsAndTimeStayWhereTheyWereWhenOperationsGo() throws {
+  @Test func faultsAndPausesSurviveTheRemovalOfOperations() throws {
     var run = try Self.run([(0, 0), (1, 0), (2, 0), (1, 0), (0, 0)])
-    for place in run.operations.indices { run.operations[place].pause = 10 }
+    for index in run.operations.indices { run.operations[index].pause = 10 }
     run.faults = [1..<2, 1..<4, 3..<5].map {
       ReplayFault(kind: .partition, targets: ["n0 n1"], operations: $0)
     }
-    let kept = run.keeping(nodeCount: 3) { number, _ in [2, 4].contains(number) }
-    #expect(kept.faults.map(\.operations) == [0..<1, 1..<2])
-    #expect(kept.operations.map(\.pause) == [30, 20])
+    let result = run.keeping(nodeCount: 3) { number, _ in [2, 4].contains(number) }
+    #expect(result.faults.map(\.operations) == [0..<1, 1..<2])
+    #expect(result.operations.map(\.pause) == [30, 20])
   }
 
-  @Test func aMilderRunHasOneThingLess() throws {
+  @Test func eachVariantHasOneWeakerFaultOrShorterPause() throws {
     var run = try Self.run([(0, 0), (1, 0)])
     #expect(run.milder.isEmpty)
     run.operations[1].pause = 10
     run.faults = [ReplayFault(kind: .pause, targets: ["n0", "n1"], operations: 0..<2)]
-    let milder = run.milder
-    #expect(milder.allSatisfy { $0.operations.count == 2 })
-    #expect(milder.map { $0.operations[1].pause } == [10, 0, 1, 5, 10, 10, 10, 10, 10])
-    #expect(milder.map { $0.faults.count } == [0, 1, 1, 1, 0, 1, 1, 1, 1])
-    #expect(Set(milder.flatMap(\.faults).map(\.targets)) == [["n0", "n1"], ["n0"], ["n1"]])
+    let variants = run.milder
+    #expect(variants.allSatisfy { $0.operations.count == 2 })
+    #expect(variants.map { $0.operations[1].pause } == [10, 0, 1, 5, 10, 10, 10, 10, 10])
+    #expect(variants.map { $0.faults.count } == [0, 1, 1, 1, 0, 1, 1, 1, 1])
+    #expect(Set(variants.flatMap(\.faults).map(\.targets)) == [["n0", "n1"], ["n0"], ["n1"]])
   }
 
   private static let runsWithManyKeys: [(WorkloadName, [String], [String]?)] = [
@@ -97,7 +97,7 @@ struct ReplayFileTests {
     #expect(try options.playing(run(bodies)).replayWithOneKey == expected.map(run))
   }
 
-  @Test func aFileSaysAllThatARunNeeds() throws {
+  @Test func aFileSurvivesARoundTrip() throws {
     let text = """
       {"options":["--workload","broadcast","--node-count","2","--latency","5"]}
       {"src":"c4","dest":"n0","body":{"type":"broadcast","message":7},"meanwhile":1}
@@ -137,7 +137,7 @@ struct ReplayFileTests {
     #expect(options.nodeCount == 2 && options.replay?.operations.map(\.pause) == [20])
   }
 
-  private static let wrongFiles: [(String, String)] = [
+  private static let invalidFiles: [(String, String)] = [
     ("", "is empty"), (send, "line 1: the first line must have the options"),
     (#"{"options":["--bin","x"]}"#, "line 1: --bin is for the command line"),
     (#"{"options":["--","x"]}"#, "line 1: options has a word that is not an option"),
@@ -176,8 +176,8 @@ struct ReplayFileTests {
     (file(send, send), #"line 3: 1 is sent a second time to key "0""#),
   ]
 
-  @Test(arguments: wrongFiles)
-  func aWrongFileIsToldWithItsLine(text: String, reason: String) throws {
+  @Test(arguments: invalidFiles)
+  func anInvalidFileIsRefusedWithItsLineNumber(text: String, reason: String) throws {
     let error = try #require(throws: (any Error).self) { try Options().replaying(text) }
     #expect("\(error)".contains(reason), "\(error)")
   }

@@ -6,14 +6,14 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Runs that are played from a list.
+/// Replays against real nodes.
 @Suite(.waiting) struct ReplayTests {
-  /// Parts of a random run, which are no run that any generator would make.
+  /// Random subsets of a generated run, which no generator would produce.
   private func lists(_ workload: WorkloadName, _ random: inout SeededGenerator) throws -> [Options]
   {
     var options = Options()
     options.workload = workload
-    // In these the node is right by itself alone.
+    // In these workloads the faulty node is correct only as a single node.
     options.nodeCount = [.kafka, .txnListAppend, .txnRWRegister, .linKV].contains(workload) ? 1 : 2
     options.clientCount = 4
     options.operationCount = 40
@@ -34,7 +34,7 @@ import Testing
     }
   }
 
-  /// Plays a list with correct nodes that lose what the network loses.
+  /// Plays a replay on correct nodes that do not retry lost messages.
   private func play(_ text: String, _ workload: String) throws -> Trial {
     var options = Options()
     options.program = StressProcess.product("FaultyNode")
@@ -47,9 +47,8 @@ import Testing
     return try #require(Trial.play(options, program: StressProcess.product("FaultyNode")))
   }
 
-  /// These nodes tell each other of a transaction only when it is over, so that several of them keep no
-  /// order: it takes one late message.
-  @Test func transactionsThatDoNotHearOfEachOtherAreFound() throws {
+  /// These nodes replicate a transaction only after it has committed, so one late message loses an update.
+  @Test func aHeldMessageExposesALostUpdate() throws {
     let trial = try play(
       """
       {"options":["--workload","txn-rw-register","--node-count","2"],"held":["n0 n1 1"]}
@@ -59,7 +58,7 @@ import Testing
     #expect(trial.judgement.complaints.contains("lost-update"))
   }
 
-  @Test func aWrittenCutLastsFromOneOperationToAnother() throws {
+  @Test func aPartitionLastsFromOneOperationToAnother() throws {
     let trial = try play(
       """
       {"options":["--workload","broadcast","--node-count","2"]}
@@ -92,7 +91,7 @@ import Testing
     #expect(trial.judgement.verdict != .valid)
   }
 
-  @Test func offsetsAreSentAsWrittenAndASeekIsNoAnomaly() throws {
+  @Test func offsetsAreSentAsWrittenAndASeekIsNotAnAnomaly() throws {
     let bodies = [
       #""key":"k1","msg":"hello","type":"send""#, #""key":"k1","msg":0,"type":"send""#,
       #""key":"k1","msg":{"a":[1]},"type":"send""#, #""offsets":{"k1":0},"type":"poll""#,
@@ -116,7 +115,7 @@ import Testing
   }
 
   @Test(arguments: WorkloadName.allCases)
-  func aCorrectNodeIsNeverAccused(workload: WorkloadName) throws {
+  func anySubsetOfARunIsValidOnACorrectNode(workload: WorkloadName) throws {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(1) {
       let lists = try lists(workload, &random)

@@ -2,17 +2,17 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Nodes with known faults get the verdicts that Maelstrom gave to nodes with the same faults, and what
-/// it let pass is named beyond that.
+/// Nodes with known faults get the verdicts that Maelstrom gave to nodes with the same faults, and the
+/// anomalies that it ignores are reported too.
 @Suite(.waiting) struct FaultyNodeVerdictTests {
-  /// A fault, and what is to be said of a run with it.
+  /// A fault, and the expected result of a run with it.
   struct Case: Sendable, CustomTestStringConvertible {
     let workload: String
     let fault: String
     let verdict: String
     var invalid: Set<String> = []
     var beyond: Set<String> = []
-    /// A figure of Maelstrom's, and how it begins.
+    /// One of Maelstrom's figures, and its expected value.
     var figure: (name: String, value: String)?
 
     var testDescription: String { "\(workload) \(fault)" }
@@ -62,20 +62,20 @@ import Testing
     if let figure = expected.figure { #expect(run.figures[figure.name] == figure.value) }
   }
 
-  /// Jepsen's checker holds a value for lost if the read that began last of all lacks it.
+  /// Jepsen's checker considers a value lost if the last read to begin lacks it.
   ///
-  /// That is one of n2 where each node has as many clients, and of n1 if there are two clients.
-  @Test func whetherAMissingValueIsLostDependsOnWhoIsAskedLast() throws {
+  /// That read goes to n2 if all nodes have equally many clients, and to n1 if there are two clients.
+  @Test func whetherAMissingValueIsLostDependsOnTheLastRead() throws {
     let run = try JudgedRun("broadcast", "never-on-one", concurrency: "2")
     #expect(run.verdict == "invalid" && run.anomalies("invalid") == ["lost"])
   }
 
-  @Test func whatMaelstromLetsPassCountsInAStrictRun() throws {
+  @Test func anomaliesThatMaelstromIgnoresInvalidateAStrictRun() throws {
     let run = try JudgedRun("broadcast", "list-twice", ["--strict"])
     #expect(run.status == 1 && run.verdict == "invalid")
   }
 
-  @Test func aNodeThatDoesNotTakeATopologyIsNamed() throws {
+  @Test func aNodeThatRejectsTheTopologyIsReported() throws {
     let result = try StressProcess.run([
       "-w", "broadcast", "--bin", StressProcess.product("maelstrom-challenges"), "--args", "echo",
       "--count", "10",

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// A short run of the bench against `FaultyNode`, as a user makes it, and what its JSON says.
+/// A short run of the bench against `FaultyNode`, and its JSON result.
 struct JudgedRun {
   let status: Int32
   let errors: String
@@ -19,7 +19,7 @@ struct JudgedRun {
       ] + words)
     status = result.status
     errors = result.errors
-    // What is wrong is told before it, for people.
+    // The explanations precede the JSON document.
     let start = result.output.range(of: "{\"verdict\"")?.lowerBound ?? result.output.startIndex
     document =
       try JSONSerialization.jsonObject(with: Data(result.output[start...].utf8)) as? [String: Any]

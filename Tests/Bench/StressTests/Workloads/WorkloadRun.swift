@@ -6,7 +6,7 @@ import Testing
 @testable import Cluster
 @testable import Driving
 
-/// A whole run of a workload on faulty nodes, so that its history can be judged in more than one way.
+/// A complete run of a workload on faulty nodes, so that its history can be judged in more than one way.
 struct WorkloadRun<History: ExplainedHistory> {
   let history: History
   let record: RunRecord
@@ -18,7 +18,7 @@ struct WorkloadRun<History: ExplainedHistory> {
     changeForWorkload change: (inout Options) -> Void = { _ in }
   ) throws where W.History == History {
     var options = options
-    // Named, it is given no arguments of a node that stands beside the bench.
+    // A program that is named explicitly does not get the default node's arguments.
     options.program = StressProcess.product("FaultyNode")
     options.programArguments = [fault]
     // The count ends the load, however long the machine takes for it.
@@ -38,7 +38,7 @@ struct WorkloadRun<History: ExplainedHistory> {
 }
 
 extension Judgement {
-  /// The kinds that make the run invalid, and those that Maelstrom lets pass and no correct node does.
+  /// The kinds that make the run invalid, and those that Maelstrom ignores although no correct node has them.
   var invalidKinds: Set<String> {
     Set(anomalies.filter { $0.consequence == .invalid }.map { $0.kind.rawValue })
   }

@@ -37,7 +37,7 @@ struct CounterWorkload: ~Copyable, Workload {
         RPC("add", RPC.Member("delta", .integer(deltas)), reply: "add_ok"),
         RPC("read", reply: "read_ok", RPC.Member("value", .integer())),
       ],
-      validSummary: "Every last read was the sum of what had been added.",
+      validSummary: "Every final read returned the sum of the adds.",
       finalSubject: FinalSubject(noun: "counter"), finalClientsAtOnce: 100,
       readsOnceInTheEnd: true)
   }

@@ -78,5 +78,5 @@ extension ProtocolViolationKind {
     "list_committed_offsets returns a lower offset than the last one that was committed.",
     verdictOfMaelstrom: ofCommitsInMaelstrom)
   static let ofCommits: [ProtocolViolationKind] = [forgottenCommit, lowerCommit]
-  private static let ofCommitsInMaelstrom: String = "Maelstrom never looks at committed offsets."
+  private static let ofCommitsInMaelstrom: String = "Maelstrom does not check committed offsets."
 }

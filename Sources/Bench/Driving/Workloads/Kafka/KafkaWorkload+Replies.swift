@@ -99,5 +99,5 @@ extension KafkaWorkload {
 extension ProtocolViolationKind {
   static let foreignKey = ProtocolViolationKind(
     "foreign-key", .leavesVerdictOpen, "A poll returns a key that was never written.",
-    verdictOfMaelstrom: "Maelstrom finds values that were never sent: its verdict is unknown.")
+    verdictOfMaelstrom: "Maelstrom finds values that were never sent, so its verdict is unknown.")
 }

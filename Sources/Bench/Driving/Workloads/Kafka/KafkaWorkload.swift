@@ -25,7 +25,7 @@ struct KafkaWorkload: ~Copyable, Workload {
           "list_committed_offsets", RPC.Member("keys", .stringKeys),
           reply: "list_committed_offsets_ok", offsets, operation: "assign"),
       ],
-      validSummary: "Every value that was acknowledged was polled, in order and at one offset.",
+      validSummary: "Every acknowledged value was polled, in order and at one offset.",
       optionGroups: [.keys, .kafka], program: "maelstrom-kafka", uniqueness: .perKey,
       keyForm: NumberForm(prefix: "\"", suffix: "\""), valueForm: NumberForm(minimum: 1),
       finalSubject: FinalSubject(noun: "key", manner: " from start to end"),
@@ -137,8 +137,8 @@ struct KafkaWorkload: ~Copyable, Workload {
 
   /// Creates the operation's keys, and moves the client to the offsets of a poll that has them.
   ///
-  /// The checker expects a client to continue in each key where it stopped, unless an assign took the key
-  /// away. So such a seek is recorded as an assign of the keys in which the client does continue.
+  /// The checker expects a client to continue in each key where it stopped, unless an assign removed the
+  /// key. So such a seek is recorded as an assign of the keys in which the client does continue.
   mutating func prepare(toReplay operation: Operation, by slot: Int, _ moment: EndedOperation) {
     let keys: [Int] = operation.keys + (operation.offsets ?? []).map(\.key)
     generator.createKeys(through: keys.max() ?? operation.key)

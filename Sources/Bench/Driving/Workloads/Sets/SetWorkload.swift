@@ -18,15 +18,15 @@ struct SetWorkload: ~Copyable, Workload {
 
     init(_ kind: SetOperationKind) { self.kind = kind }
 
-    init(_ kind: SetOperationKind, _ body: JSONDocument, _ words: SetWords) throws {
+    init(_ kind: SetOperationKind, _ body: JSONDocument, _ names: SetWords) throws {
       self.kind = kind
-      if kind == .add { element = try body[words.elementMember].number() }
+      if kind == .add { element = try body[names.elementMember].number() }
     }
 
-    func write(_ words: SetWords, to buffer: inout ByteBuffer) {
+    func write(_ names: SetWords, to buffer: inout ByteBuffer) {
       guard let element else { return }
       buffer.append("\"")
-      buffer.append(words.elementMember)
+      buffer.append(names.elementMember)
       buffer.append("\":")
       buffer.append(decimal: Int(element))
     }
@@ -41,16 +41,16 @@ struct SetWorkload: ~Copyable, Workload {
   private static let gapCountMax: SetElement = 1000
 
   static func facts(of name: WorkloadName) -> WorkloadFacts {
-    let words: SetWords = name == .broadcast ? .broadcast : .growOnlySet
+    let names: SetWords = name == .broadcast ? .broadcast : .growOnlySet
     return WorkloadFacts(
       workload: name,
       rpcs: [
         RPC(
-          words.add, RPC.Member(words.elementMember, .value),
+          names.add, RPC.Member(names.elementMember, .value),
           reply: name == .broadcast ? "broadcast_ok" : "add_ok"),
-        RPC("read", reply: "read_ok", RPC.Member(words.listMember, .values)),
+        RPC("read", reply: "read_ok", RPC.Member(names.listMember, .values)),
       ],
-      validSummary: "Every value that was acknowledged was found by every last read.",
+      validSummary: "Every final read contained every acknowledged value.",
       optionGroups: [.sets], uniqueness: .global, finalSubject: FinalSubject(noun: "value"),
       finalClientsAtOnce: 25, readsOnceInTheEnd: true)
   }

@@ -74,7 +74,7 @@ struct TransactionWorkload: ~Copyable, Workload {
     let txn: RPC.Member = RPC.Member("txn", .steps(name == .txnListAppend ? .lists : .registers))
     return WorkloadFacts(
       workload: name, rpcs: [RPC("txn", txn, reply: "txn_ok", txn)],
-      validSummary: "Nothing was read that the consistency model forbids.",
+      validSummary: "No anomaly occurred that the consistency model forbids.",
       optionGroups: [.keys, .transactions], uniqueness: .perKey, valueForm: NumberForm(minimum: 1),
       keepsClients: true)
   }
@@ -168,5 +168,5 @@ struct TransactionWorkload: ~Copyable, Workload {
 extension ProtocolViolationKind {
   static let keyOfOtherType = ProtocolViolationKind(
     "key-of-other-type", .leavesVerdictOpen, "A reply names a key that is not an integer.",
-    verdictOfMaelstrom: "Elle wants all keys to be of one type: its verdict is unknown.")
+    verdictOfMaelstrom: "Elle requires keys of one type, so its verdict is unknown.")
 }

@@ -21,7 +21,7 @@ struct UniqueIDsWorkload: ~Copyable, Workload {
   static func facts(of name: WorkloadName) -> WorkloadFacts {
     WorkloadFacts(
       workload: name, rpcs: [RPC("generate", reply: "generate_ok", RPC.Member("id", .value))],
-      validSummary: "No id was given twice.", keepsClients: true)
+      validSummary: "No ID was returned twice.", keepsClients: true)
   }
 
   var history: UniqueIDsHistory = UniqueIDsHistory()

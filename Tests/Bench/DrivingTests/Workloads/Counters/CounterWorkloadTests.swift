@@ -4,7 +4,7 @@ import Testing
 @testable import Checking
 @testable import Driving
 
-/// The workloads about a counter without a load: what they draw and ask, and what the log says.
+/// The requests, replies and log entries of the counter workloads, without a load.
 @Suite struct CounterWorkloadTests {
   /// How often each delta was drawn, of 30,000 operations, and reads under nil.
   private func draws(_ name: WorkloadName) -> [Int64?: Int] {
@@ -17,20 +17,20 @@ import Testing
     return counts
   }
 
-  @Test func aCounterIsAddedFromMinusFiveToFour() {
+  @Test func deltasRangeFromMinusFiveToFour() {
     let counts = draws(.pnCounter)
     #expect(Set(counts.keys) == Set([nil] + (-5...4).map { Int64?($0) }))
     #expect((14_500...15_500).contains(counts[nil] ?? 0))
     #expect((-5...4).allSatisfy { (1300...1700).contains(counts[Int64($0)] ?? 0) })
   }
 
-  @Test func aCounterThatOnlyGrowsIsReadTwiceAsOften() {
+  @Test func aGrowOnlyCounterHasTwoReadsPerAdd() {
     let counts = draws(.gCounter)
     #expect(Set(counts.keys) == Set([nil] + (0...4).map { Int64?($0) }))
     #expect((19_500...20_500).contains(counts[nil] ?? 0))
   }
 
-  @Test func requestsAndRepliesAreMaelstroms() {
+  @Test func requestsAndRepliesMatchMaelstrom() {
     let session = WorkloadSession<CounterWorkload>(.pnCounter)
     let add = session.perform(.init(kind: .add, value: -3), reply: #""type":"add_ok""#)
     #expect(add.request == #"add "delta":-3"# && add.isAnswered && add.logged == #"{"delta":-3}"#)

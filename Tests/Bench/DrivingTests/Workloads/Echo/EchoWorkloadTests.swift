@@ -4,7 +4,7 @@ import Testing
 @testable import Checking
 @testable import Driving
 
-/// The echo workload without a load: what it asks, what it makes of replies, and what the log says.
+/// The requests, replies and log entries of the echo workload, without a load.
 @Suite struct EchoWorkloadTests {
   @Test func numbersAreDrawnFrom0To127AndRepeatableByTheSeed() {
     let session = WorkloadSession<EchoWorkload>(.echo, seed: 3)
@@ -35,7 +35,7 @@ import Testing
     #""type":"echo","echo":1"#,
     #""type":"echo_ok","echo":1,"took":3"#,
   ])
-  func aBodyIsHeldToTheSchema(body: String) {
+  func aReplyThatViolatesTheSchemaIsRejected(body: String) {
     let session = WorkloadSession<EchoWorkload>(.echo, seed: 1)
     #expect(session.perform(.init(number: 7), reply: body).logged == #"{"value":"Please echo 7"}"#)
   }

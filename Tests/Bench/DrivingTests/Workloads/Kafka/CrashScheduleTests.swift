@@ -10,13 +10,13 @@ import Testing
     return (0..<300_000).count { schedule.isDue(at: 5_000_000_000 + $0 * 10_000_000) }
   }
 
-  @Test func eachClientCrashesAsOftenAsIsAsked() {
+  @Test func clientsCrashAtTheConfiguredRate() {
     #expect((900...1100).contains(crashCount(secondsPerClient: 30, clientCount: 10)))
     #expect((70...130).contains(crashCount(secondsPerClient: 30, clientCount: 1)))
     #expect(crashCount(secondsPerClient: 0, clientCount: 10) == 0)
   }
 
-  @Test func theFirstCrashesAtOnce() {
+  @Test func theFirstCrashIsImmediate() {
     var schedule = CrashSchedule(secondsPerClient: 30, clientCount: 1, seed: 1)
     #expect(schedule.isDue(at: 7) && !schedule.isDue(at: 8))
   }

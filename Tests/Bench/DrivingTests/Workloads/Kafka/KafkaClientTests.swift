@@ -27,7 +27,7 @@ import Testing
     }
   }
 
-  @Test func aKeyThatWasNotAskedForIsReadFromNowOn() {
+  @Test func anUnrequestedKeyIsPolledFromThenOn() {
     var client = reader([(3, 0)])
     var cursor = 0
     client.move(key: 8, to: 4, target: -1, cursor: &cursor)

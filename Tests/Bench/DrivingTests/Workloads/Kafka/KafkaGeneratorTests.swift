@@ -33,13 +33,13 @@ import Testing
       latest[key] = value
     }
     #expect(latest.values.allSatisfy { $0 <= 16 })
-    // What is not live any more is full.
+    // Only full keys are retired.
     let retired = (0..<run.generator.keyCount).filter { !run.generator.liveKeys.names.contains($0) }
     #expect(retired.count > 1000)
     #expect(retired.allSatisfy { latest[$0] == 16 })
   }
 
-  @Test func freshKeysAreNumberedInTheOrderInWhichTheyComeToLife() {
+  @Test func newKeysAreNumberedInOrderOfCreation() {
     var next = 10
     for (key, value) in sends(steps(seed: 4).steps) where value == 1 && key >= 10 {
       #expect(key == next)
@@ -50,7 +50,7 @@ import Testing
 
   @Test(arguments: [3, 10])
   func eachKeyIsHalfAsPopularAsTheOneBefore(keyCount: Int) {
-    // Keys that never fill keep their rank, so that a key's sends are its rank's.
+    // These keys are never replaced, so each has the same rank throughout.
     let run = steps(seed: 5, KeyOptions(count: keyCount, writesPerKeyMax: .max))
     var counts = [Int](repeating: 0, count: keyCount)
     for (key, _) in sends(run.steps) { counts[key] += 1 }
@@ -64,7 +64,7 @@ import Testing
     }
   }
 
-  @Test func theKindsHaveTheSharesThatWereAskedFor() {
+  @Test func theKindsOfOperationsHaveTheConfiguredRatios() {
     let run = steps(seed: 6) {
       $0.pollRatio = 0.25
       $0.assignRatio = 0.125
@@ -79,7 +79,7 @@ import Testing
     #expect(abs(Double(polls) / whole - 0.99 * 0.875 * 0.25) < 0.008)
   }
 
-  @Test func anAssignTakesOneLiveKeyWhenNothingIsUnpolled() {
+  @Test func anAssignHasOneActiveKeyWhenNothingIsUnpolled() {
     var generator = KafkaGenerator(KafkaOptions(), seed: 8)
     var count = 0
     for _ in 0..<20_000 {
@@ -124,7 +124,7 @@ import Testing
     #expect(generator.highestOffset(ofKey: 0) == nil)
   }
 
-  @Test func aPollOfAKeyThatNobodyWroteIsLeftAside() {
+  @Test func aPollOfAnUnknownKeyIsIgnored() {
     var generator = KafkaGenerator(KafkaOptions(), seed: 11)
     generator.polled(key: 10_000, offset: 1)
     #expect(generator.unpolledKeys.isEmpty)

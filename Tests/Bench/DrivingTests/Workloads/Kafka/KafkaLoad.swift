@@ -21,7 +21,7 @@ extension Load {
     beginMainPhase(at: now)
   }
 
-  /// What the workload knows, which must be kafka.
+  /// The load's workload, which must be kafka.
   var kafka: WorkloadSession<KafkaWorkload> {
     guard let session = workload as? WorkloadSession<KafkaWorkload> else {
       preconditionFailure("another workload than kafka")
@@ -30,7 +30,7 @@ extension Load {
   }
   var history: KafkaHistory { kafka.workload.history }
 
-  /// What waits for n0, the only node of most tests.
+  /// The pending output for n0, the only node of most tests.
   var requests: ByteBuffer {
     _read { yield router.outboxes[0] }
     _modify { yield &router.outboxes[0] }
@@ -47,7 +47,7 @@ extension Load {
   /// Sets both clocks.
   mutating func advance(to now: Instant) { advance(to: now, timeoutTime: now) }
 
-  /// Has n0 answer a request; `requests` then holds only the requests that followed.
+  /// Delivers n0's reply to a request; `requests` then holds only the requests that followed.
   @discardableResult
   mutating func answer(
     _ body: String, client: Int = 1, messageID: Int, at now: Instant = 1000

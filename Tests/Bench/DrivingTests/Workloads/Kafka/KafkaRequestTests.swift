@@ -3,8 +3,8 @@ import Testing
 @testable import Driving
 
 @Suite struct KafkaRequestTests {
-  /// The bodies are compared whole: their form is what a node sees of Maelstrom.
-  @Test func everyRequestHasItsOperationAndMaelstromsTypeAndMembers() {
+  /// The bodies are compared byte for byte, because a node gets this form from Maelstrom.
+  @Test func requestsMatchMaelstrom() {
     let kafka = WorkloadSession<KafkaWorkload>(.kafka)
     func text(_ operation: KafkaWorkload.Operation) -> String {
       let request = kafka.begin(operation, 0, at: 1)

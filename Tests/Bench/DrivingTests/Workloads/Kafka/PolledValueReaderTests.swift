@@ -29,19 +29,19 @@ import Testing
     for value in [1, 2, 3, 16, 17, 999, 123_456_789] {
       let bytes = payload(shape, value)
       #expect(self.value(of: bytes, shape) == ValueNumber(value))
-      // Whatever it is, it is one line of JSON.
+      // Every payload is one line of JSON.
       #expect(!bytes.contains(0x0A))
       _ = try JSONSerialization.jsonObject(with: Data(bytes), options: .fragmentsAllowed)
     }
   }
 
   @Test(arguments: [PayloadShape.string, .json], [100, 1000])
-  func aPayloadWithAFillingHasTheSizeThatWasAskedFor(shape: PayloadShape, byteCount: Int) {
+  func aPaddedPayloadHasTheRequestedSize(shape: PayloadShape, byteCount: Int) {
     let count = payload(shape, 7, byteCount: byteCount).count
     #expect((byteCount..<byteCount + 16).contains(count))
   }
 
-  @Test func mixedTakesTheShapesInTurn() {
+  @Test func mixedPayloadsCycleThroughTheShapes() {
     #expect((3...5).map { PayloadShape.mixed.resolved(for: $0) } == [.integer, .string, .json])
     #expect(payload(.mixed, 3) == Array("3".utf8))
   }
@@ -52,11 +52,11 @@ import Testing
       (.integer, "\"1\""), (.integer, "null"), (.integer, "12345678901"), (.string, "\"1 \""),
       (.string, "1"), (.json, "{\"n\":1}"), (.json, "[]"), (.mixed, "1"),
     ] as [(PayloadShape, String)])
-  func whatWasNeverSentIsNoValue(shape: PayloadShape, text: String) {
+  func aPayloadThatIsNeverGeneratedHasNoValue(shape: PayloadShape, text: String) {
     #expect(value(of: Array(text.utf8), shape) == nil)
   }
 
-  @Test func aChangedByteOfTheFillingIsSeen() {
+  @Test func aChangedPaddingByteIsDetected() {
     for shape in [PayloadShape.string, .json] {
       let bytes = payload(shape, 5)
       var changed = bytes
@@ -65,13 +65,13 @@ import Testing
     }
   }
 
-  /// What means the same to Foundation and not to Maelstrom: `true` and 1, 5 and 5.0, an accent as a
-  /// character of its own.
+  /// Values that are equal for Foundation but not for Maelstrom: `true` and 1, 5 and 5.0, an accent as a
+  /// combining character.
   @Test(arguments: [
     ("true", "1"), (#""n":9"#, #""n":9.0"#), ("é", "e\u{301}"), ("null", "false"),
     ("1.5", "1.50001"), ("-0.25", "0.25"), ("[]", "{}"),
   ])
-  func aChangeOfTheMeaningIsSeen(old: String, new: String) {
+  func aSemanticChangeIsDetected(old: String, new: String) {
     let text = String(decoding: payload(.json, 9, byteCount: 200), as: UTF8.self)
     #expect(text.contains(old))
     #expect(value(of: Array(text.replacing(old, with: new).utf8), .json, byteCount: 200) == nil)
@@ -81,7 +81,7 @@ import Testing
     ("1.5", "15e-1"), ("-0.25", "-2.50e-1"), ("é", #"\u00e9"#), ("/", #"\/"#),
     (#""n":9"#, #""n":1,"n":9"#),
   ])
-  func aChangeOfTheSpellingIsNone(old: String, new: String) {
+  func aChangeOfSpellingIsIgnored(old: String, new: String) {
     let text = String(decoding: payload(.json, 9, byteCount: 200), as: UTF8.self)
     #expect(text.contains(old))
     #expect(value(of: Array(text.replacing(old, with: new).utf8), .json, byteCount: 200) == 9)

@@ -4,7 +4,7 @@ import Testing
 @testable import Checking
 @testable import Driving
 
-/// The lin-kv workload without a load: who does what on which key, and what is made of replies.
+/// The client groups, requests and replies of the lin-kv workload, without a load.
 @Suite struct LinKVWorkloadTests {
   private func session(latency: Double = 0) -> WorkloadSession<LinKVWorkload> {
     WorkloadSession(.linKV) { $0.network.latency = latency }
@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: [(1, 19), (3, 15), (10, 1), (12, 1)])
-  func aGroupTakesAnotherKeyWhenTwentyProcessesHaveTouchedItsOwn(nodeCount: Int, count: Int) {
+  func aGroupMovesToANewKeyAfterTwentyProcesses(nodeCount: Int, count: Int) {
     var groups = LinKVGroups(nodeCount: nodeCount)
     let first = [0, 2 * nodeCount].map { groups.key(of: $0) }
     #expect(first == [0, 1])
@@ -32,7 +32,7 @@ import Testing
     }
   }
 
-  @Test func aWriteIsDrawnOnceInThreeTimesAndValuesAreBelowFive() {
+  @Test func aThirdOfTheOperationsWriteAndValuesAreBelowFive() {
     let session = session()
     var writeCount = 0
     var values: Set<UInt32> = []
@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test(arguments: [(0.0, 1.0), (100, 1), (250, 2.5)])
-  func repliesAreWaitedForTenTimesTheLatencyAndASecondAtLeast(latency: Double, seconds: Double) {
+  func theTimeoutIsTenTimesTheLatencyAndAtLeastASecond(latency: Double, seconds: Double) {
     #expect(session(latency: latency).facts.replyTimeoutNanoseconds == UInt64(seconds * 1e9))
   }
 
@@ -62,7 +62,7 @@ import Testing
       #"{"key":0,"from":2,"to":3}"#
     ),
   ])
-  func requestsAndRepliesAreMaelstroms(
+  func requestsAndRepliesMatchMaelstrom(
     slot: Int, kind: RegisterOperationKind, request: String, reply: String, logged: String
   ) {
     let session = session()
@@ -77,13 +77,13 @@ import Testing
     (0, #""type":"write_ok""#),
     (1, #""type":"write_ok","value":3"#),
   ])
-  func aBodyIsHeldToTheSchema(slot: Int, reply: String) {
+  func aReplyThatViolatesTheSchemaIsRejected(slot: Int, reply: String) {
     let session = session()
     let operation = session.perform(.init(kind: .write, value: 3), reply: reply, by: slot)
     #expect(!operation.isAnswered)
   }
 
-  @Test func onlyAReadHasFailedWithoutAReply() {
+  @Test func onlyAReadFailsOnTimeout() {
     let session = session()
     #expect(session.workload.outcome(of: .read, isDefinite: false) == .fail)
     for request in [RegisterOperationKind.write, .compareAndSet] {

@@ -4,8 +4,7 @@ import Testing
 @testable import Checking
 @testable import Driving
 
-/// The workloads about a growing set without a load: what they ask, what they make of replies, and what
-/// the log says.
+/// The requests, replies and log entries of the set workloads, without a load.
 @Suite struct SetWorkloadTests {
   private func session(isBroadcast: Bool = true, readRatio: Double = 0.5) -> WorkloadSession<
     SetWorkload
@@ -26,7 +25,7 @@ import Testing
   }
 
   @Test(arguments: [0, 0.1, 0.5, 1])
-  func theShareOfReadsIsAsAsked(ratio: Double) {
+  func readRatioSetsTheShareOfReads(ratio: Double) {
     let session = session(readRatio: ratio)
     var readCount = 0
     for _ in 0..<10_000 where session.workload.generate().kind == .read { readCount += 1 }
@@ -37,7 +36,7 @@ import Testing
     ("[]", []), ("[0]", [0]), ("[2,0,1]", [0, 1, 2]), ("[ 2, 0 ]", [0, 2]), ("null", []),
     ("[0,1.0,\"1\",[1],null]", [0]), ("[0,-1,99999999999999999999]", [0]),
   ])
-  func aListIsReadHoweverItIsWritten(list: String, elements: [UInt32]) {
+  func aListIsParsedInAnySpelling(list: String, elements: [UInt32]) {
     let session = session()
     for _ in 0..<3 { session.perform(.init(.add), reply: #""type":"broadcast_ok""#) }
     let read = session.perform(.init(.read), reply: #""type":"read_ok","messages":\#(list)"#)
@@ -51,7 +50,7 @@ import Testing
     #""type":"read_ok","messages":[],"value":[]"#,
     #""type":"broadcast_ok","messages":[]"#,
   ])
-  func aBodyIsHeldToTheSchema(body: String) {
+  func aReplyThatViolatesTheSchemaIsRejected(body: String) {
     let session = session()
     #expect(session.perform(.init(.read), reply: body).isAnswered == false)
   }
@@ -61,12 +60,14 @@ import Testing
     (SetOperationKind.read, false, Outcome.fail), (.read, true, .fail), (.add, false, .info),
     (.add, true, .fail),
   ])
-  func whatAnErrorMeansIsMaelstroms(kind: SetOperationKind, isDefinite: Bool, outcome: Outcome) {
+  func errorsHaveTheSameOutcomeAsInMaelstrom(
+    kind: SetOperationKind, isDefinite: Bool, outcome: Outcome
+  ) {
     #expect(session().workload.outcome(of: kind, isDefinite: isDefinite) == outcome)
     #expect(session(isBroadcast: false).workload.outcome(of: kind, isDefinite: isDefinite) == .info)
   }
 
-  @Test func theLogHasInWhatAReadDiffersFromTheOneBeforeIt() {
+  @Test func theLogHasTheDifferenceFromThePreviousRead() {
     let session = session()
     for _ in 0..<6 { session.perform(.init(.add), reply: #""type":"broadcast_ok""#) }
     for (list, logged) in [

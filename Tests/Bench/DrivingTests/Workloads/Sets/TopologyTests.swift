@@ -14,12 +14,12 @@ import Testing
     (.total, 3, #"{"n0":["n1","n2"],"n1":["n0","n2"],"n2":["n0","n1"]}"#),
     (.tree, 4, #"{"n0":["n1","n2"],"n1":["n0","n3"],"n2":["n0"],"n3":["n1"]}"#),
   ])
-  func neighboursAreMaelstroms(topology: Topology, nodeCount: Int, text: String) {
+  func neighboursMatchMaelstrom(topology: Topology, nodeCount: Int, text: String) {
     #expect(topology.text(for: NodeNames(count: nodeCount)) == text)
   }
 
   @Test(arguments: Topology.allCases, [1, 2, 3, 4, 5, 9, 10, 17, 25, 30])
-  func everybodyIsConnectedAndANeighbourOfHisNeighbours(topology: Topology, nodeCount: Int) {
+  func everyTopologyIsConnectedAndSymmetric(topology: Topology, nodeCount: Int) {
     let neighbours = topology.neighbours(nodeCount: nodeCount)
     #expect(neighbours.count == nodeCount)
     var reached: Set<Int> = [0]

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: [1, 4, 7])
-  func allLengthsUpToTheGreatestAreAsLikely(lengthMax: Int) {
+  func lengthsAreUniformUpToTheMaximum(lengthMax: Int) {
     var counts = [Int](repeating: 0, count: lengthMax + 1)
     for steps in transactions(7000, lengthMax: lengthMax) { counts[steps.count] += 1 }
     #expect(counts[0] == 0)

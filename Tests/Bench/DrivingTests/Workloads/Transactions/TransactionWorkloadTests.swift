@@ -2,7 +2,7 @@ import Testing
 
 @testable import Driving
 
-/// The transaction workloads without a load: what they ask, and what they make of replies.
+/// The requests and replies of the transaction workloads, without a load.
 @Suite struct TransactionWorkloadTests {
   private static let steps: [TransactionWorkload.Step] = [
     .init(key: 8, value: nil), .init(key: 9, value: 1), .init(key: 9, value: nil),
@@ -16,12 +16,12 @@ import Testing
   }
 
   @Test(arguments: [(false, "w"), (true, "append")])
-  func aRequestIsMaelstroms(hasLists: Bool, write: String) {
+  func requestsMatchMaelstrom(hasLists: Bool, write: String) {
     let result = perform(hasLists: hasLists)
     #expect(result.request == #"txn "txn":[["r",8,null],["\#(write)",9,1],["r",9,null]]"#)
   }
 
-  /// What is logged of a reply is what was taken from it.
+  /// The operation log shows what the history has recorded of a reply.
   @Test(
     arguments: [
       (#"[["r",8,null],["w",9,1],["r",9,1]]"#, nil, false),
@@ -33,7 +33,7 @@ import Testing
       (#"[["r",8,null],["r",9,1],["r",9,1]]"#, nil, true),
       (#"[["r",8,null],["w",9,1]]"#, nil, true), ("[]", nil, true), ("null", "[]", true),
     ] as [(String, String?, Bool)])
-  func theStepsOfTheReplyCount(txn: String, logged: String?, isAltered: Bool) {
+  func theHistoryHasTheStepsOfTheReply(txn: String, logged: String?, isAltered: Bool) {
     for isFastPath in [true, false] {
       for text in [txn, txn.replacing(",", with: ", ")] {
         let result = perform(
@@ -51,7 +51,7 @@ import Testing
       #"[["r",8,null],["append",9,1],["r",9,[3,2,1]]]"#,
       #"[["r",8,["x",null]],["append",9,1],["r",9,[[1]]]]"#,
     ])
-  func aListIsTakenElementByElement(txn: String) {
+  func aListIsRecordedElementByElement(txn: String) {
     for isFastPath in [true, false] {
       let result = perform(
         hasLists: true, reply: #""type":"txn_ok","txn":\#(txn)"#, isFastPath: isFastPath)
@@ -73,14 +73,14 @@ import Testing
     #""type":"txn_ok","txn":[],"took":1"#,
     #""type":"txn","txn":[]"#,
   ])
-  func aBodyIsHeldToTheSchema(reply: String) {
+  func aReplyThatViolatesTheSchemaIsRejected(reply: String) {
     let result = perform(reply: reply)
     #expect(!result.isAnswered)
-    // Its outcome is unknown, and what was asked for may have happened.
+    // Its outcome is unknown, and the requested steps may have taken effect.
     #expect(result.logged == #"{"txn":[["r",8,null],["w",9,1],["r",9,null]]}"#)
   }
 
-  @Test func aKeyThatIsNoIntegerLeavesTheVerdictOpen() {
+  @Test func aKeyThatIsNotAnIntegerMakesTheVerdictUnknown() {
     let result = perform(
       reply: #""type":"txn_ok","txn":[["r","8",1],["r",8.5,1],["w",9,1]]"#)
     #expect(result.isAnswered && result.violations == [.keyOfOtherType])

@@ -4,9 +4,9 @@ import Testing
 @testable import Checking
 @testable import Driving
 
-/// The unique-ids workload without a load: what it asks, what it keeps of replies, what the log says.
+/// The requests, replies and log entries of the unique-ids workload, without a load.
 @Suite struct UniqueIDsWorkloadTests {
-  /// The log has an id in the form that equal ones share, and nothing of a malformed reply.
+  /// The log has an ID in canonical form, and no ID for a malformed reply.
   @Test(arguments: [
     (#""type":"generate_ok","id":"n0-1""#, #"{"id":"n0-1"}"#),
     (#""type":"generate_ok","id":17"#, #"{"id":17}"#),
@@ -14,7 +14,7 @@ import Testing
     (#""type":"generate_ok""#, "{}"), (#""type":"generate","id":1"#, "{}"),
     (#""type":"generate_ok","id":1,"node":3"#, "{}"),
   ])
-  func requestsAndRepliesAreMaelstroms(reply: String, logged: String) {
+  func requestsAndRepliesMatchMaelstrom(reply: String, logged: String) {
     let session = WorkloadSession<UniqueIDsWorkload>(.uniqueIDs)
     session.perform(.init(), reply: #""type":"generate_ok","id":"earlier""#)
     let operation = session.perform(.init(), reply: reply)

@@ -2,9 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Whole runs of the echo workload, as a user makes them.
+/// End-to-end runs of the echo workload.
 @Suite(.waiting) struct EchoEndToEndTests {
-  /// Runs the workload against the node that is wrong in a way.
+  /// Runs the workload against a node with a fault.
   private func run(_ fault: String, _ words: [String] = []) throws -> StressProcess.Result {
     try StressProcess.run(
       [
@@ -35,7 +35,7 @@ import Testing
     #expect(result.status == 1)
     #expect(result.output.contains("\(kind), "))
     #expect(result.output.contains(text))
-    // One in fifty; the value of the one before is the same now and then.
+    // One in fifty; sometimes the previous value is equal by chance.
     let count = kind == "wrong-echo" ? 17...20 : 20...20
     #expect(
       count.contains {
@@ -44,7 +44,7 @@ import Testing
   }
 
   /// Maelstrom does not look at operations whose outcome is unknown.
-  @Test func aReplyOfAWrongFormCountsWhereTheRunIsJudgedStrictly() throws {
+  @Test func aMalformedReplyInvalidatesAStrictRun() throws {
     let result = try run("extra-key", ["--strict"])
     #expect(result.status == 1)
     #expect(result.output.contains("no-echo, 20 times"))
@@ -55,12 +55,12 @@ import Testing
     (["--payload", "int"], "--payload is an option of kafka, not of echo"),
     (["--assert", "send.p99<1s"], "--assert \"send.p99<1s\": echo has no send"),
   ])
-  func whatIsAnotherWorkloadsIsRefused(words: [String], message: String) throws {
+  func optionsOfOtherWorkloadsAreRefused(words: [String], message: String) throws {
     let result = try StressProcess.run(["-w", "echo", "--bin", "x"] + words)
     #expect(result.status == 64 && result.errors == "stress: \(message)\n")
   }
 
-  @Test func withoutAProgramItsOwnNodeIsRun() throws {
+  @Test func theDefaultNodeRunsWithoutBin() throws {
     let result = try StressProcess.run(["--workload", "echo", "--count", "500"])
     #expect(result.status == 0 && result.errors == "")
     #expect(result.output.hasPrefix("maelstrom-challenges   100 clients"))

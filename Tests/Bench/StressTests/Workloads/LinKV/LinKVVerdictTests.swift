@@ -6,13 +6,13 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Nodes of lin-kv with known faults, through the whole bench.
+/// Nodes of lin-kv with known faults, end to end.
 @Suite(.waiting) struct LinKVVerdictTests {
   @Test(arguments: [
     ("correct", false), ("stale-read", true), ("drop", true), ("cas-from-anything", true),
     ("invent", true), ("null-for-missing", false),
   ])
-  func aNodeIsInvalidIfItsOperationsHaveNoOrder(fault: String, isInvalid: Bool) throws {
+  func aHistoryThatIsNotLinearizableIsInvalid(fault: String, isInvalid: Bool) throws {
     var options = Options()
     options.workload = .linKV
     options.clientCount = 8

@@ -6,7 +6,7 @@ import Testing
 @testable import Driving
 @testable import Stress
 
-/// Nodes with known faults, through the whole bench: Maelstrom's verdict on each, and what it lets pass.
+/// Nodes with known faults, end to end: Maelstrom's verdict on each, and the anomalies that it ignores.
 @Suite(.waiting) struct TransactionVerdictTests {
   private func run(
     hasLists: Bool, _ fault: String, nodeCount: Int, count: Int = 1000
