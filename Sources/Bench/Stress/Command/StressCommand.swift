@@ -53,7 +53,7 @@ enum StressCommand {
       guard let options: Options = try Options.table.parseOrPrint(words) else {
         return Status.valid
       }
-      return try run(options).exitStatus
+      return try run(options, commandLine: words).exitStatus
     }
   }
 
@@ -82,9 +82,10 @@ enum StressCommand {
   }
 
   private static func run(
-    _ options: Options, failsFast: Bool = false, writesFilesOnSuccess: Bool = true
+    _ options: Options, commandLine: [String]? = nil, failsFast: Bool = false,
+    writesFilesOnSuccess: Bool = true
   ) throws -> RunJudgement {
-    let options = try options.readingReplay()
+    let options = try options.readingReplay(commandLine: commandLine)
     let program = try options.programPath()
     try checkFiles(options)
     let seed = options.seed ?? UInt64.random(in: 0...0xFFFF_FFFF)

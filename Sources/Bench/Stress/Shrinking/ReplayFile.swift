@@ -30,9 +30,11 @@ extension Options {
 
   /// Returns these options with the run of their replay file, if they name one.
   ///
+  /// - Parameter commandLine: the words that these options were parsed from. Without them, an option that
+  ///   was set to its default does not override the file.
   /// - Throws: `TextFileError` if the file cannot be read; `BenchFailure` with the line and the reason
   ///   if it is refused.
-  func readingReplay() throws -> Options {
+  func readingReplay(commandLine: [String]? = nil) throws -> Options {
     guard let replayPath else { return self }
     let file: TextFile = try TextFile(
       replayPath, byteCountMax: Self.replayByteCountMax,
@@ -40,7 +42,7 @@ extension Options {
     do {
       let head: ArraySlice<UInt8>? = try file.nextNonblankLine()
       guard let head else { throw TextFileError(path: replayPath, reason: "is empty") }
-      let options: Options = try readingHead(head.bytes)
+      let options: Options = try readingHead(head.bytes, overriddenBy: commandLine ?? words)
       var reader: ReplayReader = ReplayReader(options)
       while let line: ArraySlice<UInt8> = try file.nextNonblankLine() {
         try reader.read(line.bytes)
@@ -57,7 +59,9 @@ extension Options {
   }
 
   /// Returns these options merged with the first line of a file.
-  private func readingHead(_ bytes: RawSpan) throws(ReplayError) -> Options {
+  private func readingHead(_ bytes: RawSpan, overriddenBy commandLine: [String]) throws(ReplayError)
+    -> Options
+  {
     let line: JSONDocument = try JSONDocument(replayLine: bytes)
     guard line.text(of: "options") != nil else {
       throw ReplayError(
@@ -67,7 +71,7 @@ extension Options {
     var options: Options
     let words: [String] = try Self.words("options", in: line)
     do throws(UsageError) {
-      options = try merged(with: words)
+      options = try merged(words, overriddenBy: commandLine)
     } catch {
       throw ReplayError(error.message)
     }
@@ -99,8 +103,10 @@ extension Options {
     return words
   }
 
-  /// The options of a file's first line, overridden by those set here.
-  private func merged(with words: [String]) throws(UsageError) -> Options {
+  /// The options of a file's first line, overridden by those of the command line.
+  private func merged(_ words: [String], overriddenBy commandLine: [String]) throws(UsageError)
+    -> Options
+  {
     guard case .run(let fileOptions) = try Self.table.parse(words),
       fileOptions.programArguments.isEmpty
     else { throw UsageError(message: "options has a word that is not an option of a run") }
@@ -117,7 +123,7 @@ extension Options {
       Self.rows, defaults: fileOptions,
       helpText: OptionTable<Options>.HelpText(introduction: "", conclusion: ""),
       takeRest: { $0.programArguments += $1 })
-    guard case .run(let options) = try table.parse(self.words) else { return self }
+    guard case .run(let options) = try table.parse(commandLine) else { return self }
     return options
   }
 

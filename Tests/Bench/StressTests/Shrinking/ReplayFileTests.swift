@@ -137,6 +137,12 @@ struct ReplayFileTests {
     #expect(options.nodeCount == 2 && options.replay?.operations.map(\.pause) == [20])
   }
 
+  @Test func anOptionThatIsSetToItsDefaultOverridesTheFile() throws {
+    let text = #"{"options":["--node-count",2,"--latency",5]}"# + "\n" + Self.send
+    let options = try Options().replaying(text, commandLine: ["--node-count", "1"])
+    #expect(options.nodeCount == 1 && options.network.latency == 5)
+  }
+
   private static let invalidFiles: [(String, String)] = [
     ("", "is empty"), (send, "line 1: the first line must have the options"),
     (#"{"options":["--bin","x"]}"#, "line 1: --bin is for the command line"),
@@ -185,12 +191,12 @@ struct ReplayFileTests {
 
 extension Options {
   /// These options with the run of a replay file that holds `text`.
-  func replaying(_ text: String) throws -> Options {
+  func replaying(_ text: String, commandLine: [String]? = nil) throws -> Options {
     let path = NSTemporaryDirectory() + "replay-\(UUID().uuidString)"
     try text.write(toFile: path, atomically: true, encoding: .utf8)
     defer { unlink(path) }
     var options = self
     options.replayPath = path
-    return try options.readingReplay()
+    return try options.readingReplay(commandLine: commandLine)
   }
 }
