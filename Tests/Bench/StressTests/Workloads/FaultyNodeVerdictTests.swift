@@ -82,6 +82,7 @@ import Testing
     ])
     #expect(result.status == 2)
     #expect(
-      result.errors.hasPrefix("stress: n0 answered topology with what is no topology_ok for c1: "))
+      result.errors.hasPrefix("stress: n0 did not answer topology with a valid topology_ok to c1: ")
+    )
   }
 }

@@ -53,7 +53,7 @@ import Testing
 
   @Test(arguments: [
     (["--payload", "int"], "--payload is an option of kafka, not of echo"),
-    (["--assert", "send.p99<1s"], "--assert \"send.p99<1s\": echo has no send"),
+    (["--assert", "send.p99<1s"], "--assert \"send.p99<1s\": echo has no send operation"),
   ])
   func optionsOfOtherWorkloadsAreRefused(words: [String], message: String) throws {
     let result = try StressProcess.run(["-w", "echo", "--bin", "x"] + words)
