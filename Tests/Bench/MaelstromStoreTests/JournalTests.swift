@@ -51,12 +51,28 @@ import Testing
         #expect(names.text(of: event.type ?? 0) == "txn")
         offsets.append(offset)
       }
-      #expect(file.tornByteCount == 0 && file.errorOffset == nil)
+      #expect(!file.isTorn && file.errorOffset == nil)
       #expect(offsets.count == lines.count)
       for (offset, line) in zip(offsets, lines).shuffled(using: &random) {
         #expect(file.line(at: offset).map { String(decoding: $0, as: UTF8.self) } == line)
       }
     }
+  }
+
+  /// The file is read in blocks of 256 KiB.
+  @Test func eventsMayCrossAndExceedBlocks() throws {
+    let lengths = [200_000, 100_000, 5, 300_000, 0]
+    var writer = FressianWriter()
+    for (id, length) in lengths.enumerated() {
+      let body: TestValue.Members = [("key\(id)", .string(String(repeating: "x", count: length)))]
+      writer.event(id, at: 0, isSend: true, message: id, from: "c\(id)", to: "n0", body)
+    }
+    let file = try open(writer.bytes, NameTable())
+    var offsets: [Int] = []
+    file.forEachEvent { offsets.append($1) }
+    let envelope = #"{"id":0,"src":"c0","dest":"n0","body":{"key0":""}}"#
+    #expect(offsets.map { file.line(at: $0)?.count } == lengths.map { $0 + envelope.count })
+    #expect(!file.isTorn && file.errorOffset == nil)
   }
 
   @Test func namespacesAndNonStringTypesAreRead() throws {

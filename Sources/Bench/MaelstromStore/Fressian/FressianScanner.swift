@@ -72,11 +72,12 @@ struct FressianScanner: ~Copyable, ~Escapable {
     return value
   }
 
-  /// Reads an integer; returns `nil` and consumes nothing if the next value has another type.
-  mutating func integerIfAny() throws(DataError) -> Int64? {
-    let start = position
-    if let value = try integer(after: byte()) { return value }
+  /// Reads an integer, or skips any other value that a node may have written instead.
+  mutating func integerOrSkip(_ caches: inout FressianCaches) throws(DataError) -> Int64? {
+    let start: Int = position
+    if let value: Int64 = try integer(after: byte()) { return value }
     position = start
+    try skipValue(&caches)
     return nil
   }
 
@@ -100,31 +101,20 @@ struct FressianScanner: ~Copyable, ~Escapable {
   /// Reads the string that starts with `code`, and returns its bytes.
   private mutating func string(after code: UInt8) throws(DataError) -> [UInt8] {
     var text: [UInt8] = []
-    var code = code
-    // A long string is split into chunks, of which only the last has a different code.
-    while code == 0xE2 {
-      text += bytes.extracting(try consume(integer())).copy
-      code = try byte()
-    }
-    switch code {
-    case 0xDA...0xE1: text += bytes.extracting(try consume(Int64(code - 0xDA))).copy
-    case 0xE3: text += bytes.extracting(try consume(integer())).copy
-    default: throw .malformed
-    }
+    try skipString(after: code) { text += $0.copy }
     return SurrogatePairs.joined(text)
   }
 
-  private mutating func skipString(after code: UInt8) throws(DataError) {
-    var code = code
+  /// Skips the string that starts with `code`, and passes each of its chunks to `body`.
+  private mutating func skipString(after code: UInt8, _ body: (RawSpan) -> Void) throws(DataError) {
+    var code: UInt8 = code
+    // A long string is split into chunks, of which only the last has a different code.
     while code == 0xE2 {
-      _ = try consume(integer())
+      body(bytes.extracting(try consume(integer())))
       code = try byte()
     }
-    switch code {
-    case 0xDA...0xE1: _ = try consume(Int64(code - 0xDA))
-    case 0xE3: _ = try consume(integer())
-    default: throw .malformed
-    }
+    guard (0xDA...0xE3).contains(code) else { throw .malformed }
+    body(bytes.extracting(try consume(code == 0xE3 ? integer() : Int64(code - 0xDA))))
   }
 
   // MARK: Names
@@ -348,7 +338,7 @@ struct FressianScanner: ~Copyable, ~Escapable {
         guard open.count < DataLimits.depthMax else { throw .tooDeep }
         open.append(try listCount(after: code == 0xC0 ? byte() : code))
       case 0xC6: _ = try largeInteger()
-      case 0xDA...0xE3: try skipString(after: code)
+      case 0xDA...0xE3: try skipString(after: code) { _ in }
       case 0x80...0x9F, 0xCC, 0xCD, 0xCA: _ = try name(after: code, &caches)
       default: if try integer(after: code) == nil { throw .malformed }
       }

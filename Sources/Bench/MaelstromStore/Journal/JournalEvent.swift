@@ -66,11 +66,4 @@ extension FressianScanner {
       id: id, time: time, isSend: isSend, message: try integer(), source: try name(&caches),
       destination: try name(&caches))
   }
-
-  /// Reads an integer, or skips any other value that a node may have written there.
-  private mutating func integerOrSkip(_ caches: inout FressianCaches) throws(DataError) -> Int64? {
-    if let integer = try integerIfAny() { return integer }
-    try skipValue(&caches)
-    return nil
-  }
 }

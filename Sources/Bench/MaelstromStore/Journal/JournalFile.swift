@@ -7,12 +7,16 @@ import Platform
 final class JournalFile {
   /// The size of the first read for an event; few events are longer.
   private static let initialByteCount = 4096
+  /// The size of a sequential read, which doubles until it holds an event.
+  private static let blockByteCount: Int = 1 << 18
+  /// This exceeds any message: Maelstrom accepts strings of 20 million characters.
+  private static let blockByteCountMax: Int = 1 << 28
 
   let path: String
   private let file: StoreFile
   private var caches: FressianCaches
-  /// The size of an incomplete event at the end, if the run was interrupted or is still in progress.
-  private(set) var tornByteCount = 0
+  /// Whether reading stopped within an event, as it does if the run was interrupted or is in progress.
+  private(set) var isTorn: Bool = false
   /// The position of malformed data, at which reading stopped.
   private(set) var errorOffset: Int?
 
@@ -26,22 +30,27 @@ final class JournalFile {
 
   /// Reads the whole file once, and calls `body` with each event and its position.
   func forEachEvent(_ body: (JournalEvent, Int) -> Void) {
-    var window = FileWindow(file)
+    var offset: Int = 0
+    var count: Int = Self.blockByteCount
     while true {
-      let (nameCount, recordCount) = (caches.names.count, caches.records.count)
-      let bytes = window.bytes
-      var scanner = FressianScanner(bytes.bytes, addsNames: true)
+      let block: [UInt8] = file.read(at: offset, count: count)
+      var scanner: FressianScanner = FressianScanner(block.bytes, addsNames: true)
+      var start: (position: Int, nameCount: Int, recordCount: Int) = (0, 0, 0)
       do throws(DataError) {
-        let event = try scanner.event(&caches)
-        body(event, window.offset)
-        window.drop(scanner.position)
+        while true {
+          start = (scanner.position, caches.names.count, caches.records.count)
+          body(try scanner.event(&caches), offset + start.position)
+        }
       } catch {
-        // The event will be read again, so its cache entries are removed.
-        caches.names.removeLast(caches.names.count - nameCount)
-        caches.records.removeLast(caches.records.count - recordCount)
-        if error == .ended, window.grow() { continue }
-        if error == .ended { tornByteCount = bytes.count } else { errorOffset = window.offset }
-        return
+        // The next block begins with this event, which then adds its cache entries again.
+        caches.names.removeLast(caches.names.count - start.nameCount)
+        caches.records.removeLast(caches.records.count - start.recordCount)
+        offset += start.position
+        if error != .ended { errorOffset = offset }
+        isTorn = start.position < block.count
+        if error != .ended || block.count < count { return }
+        count = start.position == 0 ? 2 * count : Self.blockByteCount
+        if count > Self.blockByteCountMax { return }
       }
     }
   }

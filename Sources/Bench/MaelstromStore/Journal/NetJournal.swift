@@ -180,7 +180,7 @@ package final class NetJournal {
           receipts.append((event.message, event.time))
         }
       }
-      if file.tornByteCount > 0 || file.byteCount == 0 { isComplete = false }
+      if file.isTorn || file.byteCount == 0 { isComplete = false }
       if let offset: Int = file.errorOffset {
         problems.append(
           "\(PrintableText.of(file.path)) is damaged at byte \(offset); its later messages are missing."
