@@ -75,7 +75,7 @@ package struct EDNScanner: ~Copyable, ~Escapable {
   // MARK: Tokens
 
   /// Skips white space and commas, and returns the first byte of the next token.
-  package mutating func next() throws(DataError) -> UInt8 {
+  mutating func next() throws(DataError) -> UInt8 {
     while position < bytes.byteCount {
       let byte = bytes.byte(at: position)
       guard Self.isSpace(byte) else { return byte }

@@ -1,7 +1,7 @@
-import NodeServices
-import Explaining
 import Checking
 import Driving
+import Explaining
+import NodeServices
 import Platform
 
 /// The failed requests of one kind.
@@ -50,32 +50,22 @@ extension FailedRequests {
     requests: any RecordedLines, replies: any RecordedLines, timeoutCount: Int,
     _ explainer: @autoclosure () -> MessageExplainer
   ) -> [FailureReport] {
-    func line(
-      _ request: Request, _ direction: ExplainedLine.Direction, marking path: [JSONStep] = []
-    ) -> ExplainedLine? {
-      let isRequest = direction == .request
-      let bytes =
-        isRequest
-        ? requests.line(at: request.lines.request) : replies.line(at: request.lines.reply)
-      guard let bytes else { return nil }
-      var line = ExplainedLine(
-        time: isRequest ? request.begun : request.ended, client: UInt32(request.client),
-        direction: direction, text: "")
-      line.node = request.node
-      line.show(bytes, around: path.isEmpty ? nil : JSONStep.find(path, in: bytes))
-      return line
+    func line(_ request: Request, _ direction: ExplainedLine.Direction) -> [ExplainedLine] {
+      let isRequest: Bool = direction == .request
+      let bytes: [UInt8]? =
+        isRequest ? requests.line(at: request.lines.request) : replies.line(at: request.lines.reply)
+      let line: ExplainedLine = ExplainedLine(
+        bytes, direction, time: isRequest ? request.begun : request.ended,
+        client: UInt32(request.client), node: request.node, marking: isRequest ? nil : "text")
+      return bytes == nil ? [] : [line]
     }
-    let errors = self.errors.sorted { -$0.count }.map { kind in
+    let errors: [FailureReport] = self.errors.sorted { -$0.count }.map { kind in
       FailureReport(
         code: kind.code, name: StandardErrorCode(kind.code)?.name ?? "unknown",
         text: kind.text.isEmpty ? nil : PrintableText.of(kind.text, byteCountMax: 400),
         count: kind.count,
         explanation: Explanation(
-          summary: "",
-          lines: [
-            line(kind.first, .request),
-            line(kind.first, .reply, marking: [.member("body"), .member("text")]),
-          ].compactMap(\.self)))
+          summary: "", lines: line(kind.first, .request) + line(kind.first, .reply)))
     }
     guard let unanswered else { return errors }
     let messages = explainer().messages(
@@ -87,8 +77,21 @@ extension FailedRequests {
         : "These messages of n\(unanswered.node) and its peers followed.")
     let report = FailureReport(
       code: nil, name: FailureReport.noReply, text: nil, count: max(timeoutCount, 1),
-      explanation: Explanation(
-        summary: summary, lines: [line(unanswered, .request)].compactMap(\.self) + messages))
+      explanation: Explanation(summary: summary, lines: line(unanswered, .request) + messages))
     return [report] + errors
+  }
+}
+
+extension ExplainedLine {
+  /// Creates the line for a client's request or reply, with a member of its body marked.
+  init(
+    _ bytes: [UInt8]?, _ direction: Direction, time: Int64, client: UInt32, node: Int,
+    note: String = "", marking member: String? = nil
+  ) {
+    self.init(time: time, client: client, direction: direction, text: "", note: note)
+    self.node = node
+    guard let bytes else { return }
+    show(
+      bytes, around: member.flatMap { JSONStep.find([.member("body"), .member($0)], in: bytes) })
   }
 }

@@ -55,7 +55,7 @@ struct OutputFile: ~Copyable {
       throw failure(path)
     } else {
       if path.hasSuffix("/") { throw failure(path, EISDIR) }
-      if !Paths.allow(directory(of: path), W_OK | X_OK) { throw failure(path) }
+      if !Paths.allow(Paths.split(path).directory, W_OK | X_OK) { throw failure(path) }
     }
   }
 
@@ -86,7 +86,7 @@ struct OutputFile: ~Copyable {
   /// Creates the temporary file with the old file's mode; if that fails, opens the old file.
   private mutating func createTemporaryFile(_ old: String) {
     let status = Paths.status(old)
-    let folder = Self.directory(of: old)
+    let folder = Paths.split(old).directory
     var number = 0
     var new = ""
     repeat {
@@ -128,11 +128,6 @@ struct OutputFile: ~Copyable {
       return Int32(path.dropFirst(folder.count))
     }
     return nil
-  }
-
-  private static func directory(of path: String) -> String {
-    guard let slash = path.lastIndex(of: "/") else { return "." }
-    return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
   private static func failure(_ path: String, _ number: Int32 = errno) -> BenchFailure {

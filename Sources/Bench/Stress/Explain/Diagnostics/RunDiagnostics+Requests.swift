@@ -97,19 +97,18 @@ extension RunDiagnostics {
   /// Returns the request and the reply, as far as the journal has them.
   private func lines(of failure: Failure, replyNote: String) -> [ExplainedLine] {
     guard let call: Call = failure.call else { return [] }
-    return [request(call, "")] + (call.reply == nil ? [] : [reply(call, replyNote)])
+    return [request(call)] + (call.reply == nil ? [] : [reply(call, replyNote)])
   }
 
-  private func describeMalformed(_ failure: Failure) -> (explanation: Explanation, cause: String?) {
+  private func describeMalformed(_ failure: Failure) -> Example {
     let reply: (reason: String?, body: String?)? = details(of: failure)?.error.malformedReply
     let lines: [ExplainedLine] = lines(of: failure, replyNote: "this counts as no answer")
     let body: String? = lines.count < 2 ? reply?.body : nil
-    let explanation: Explanation = Explanation(
+    return Example(
       summary: "\(journal.names.text(of: failure.node)) answered \(requestName(failure))"
         + (body.map { " with \($0), which is malformed" } ?? " with a malformed reply")
         + (reply?.reason.map { ": \($0)." } ?? "."),
-      lines: lines)
-    return (explanation, reply?.reason.map(Self.cause))
+      lines: lines, cause: reply?.reason.map(Self.cause))
   }
 
   private static func cause(ofMalformedReply reason: String) -> String {
@@ -123,31 +122,23 @@ extension RunDiagnostics {
     }
   }
 
-  private func describeTimeout(_ failure: Failure) -> (explanation: Explanation, cause: String?) {
+  private func describeTimeout(_ failure: Failure) -> Example {
     let start: String =
       "\(journal.names.text(of: failure.node)) did not answer \(requestName(failure))"
     if let call: Call = failure.call, call.reply != nil {
-      return (
-        Explanation(summary: "\(start) in time.", lines: lines(of: failure, replyNote: "too late")),
-        "The node was too slow, or it waited too long for another node or a service."
-      )
+      return Example(
+        summary: "\(start) in time.", lines: lines(of: failure, replyNote: "too late"),
+        cause: "The node was too slow, or it waited too long for another node or a service.")
     }
-    if let call: Call = failure.call, let reply: MisdirectedReply = misdirectedReply(to: call) {
-      return (
-        Explanation(summary: "\(start): \(reply.reason).", lines: [request(call, ""), reply.line]),
-        reply.cause
-      )
+    if let example: Example = failure.call.flatMap({ misdirectedReply(to: $0, start) }) {
+      return example
     }
     let lines: [ExplainedLine] = failure.call.map { [request($0, "no answer")] } ?? []
-    guard journal.isComplete else {
-      let cause: String =
-        "The reply was late, or had a wrong dest or in_reply_to; or the request has no handler, or "
-        + "its handler failed or is blocked. The network journal is incomplete and does not show which."
-      let summary: String =
-        "\(start) before the timeout."
-      return (Explanation(summary: summary, lines: lines), cause)
-    }
-    return (Explanation(summary: "\(start).", lines: lines), nil)
+    if journal.isComplete { return Example(summary: "\(start).", lines: lines) }
+    let cause: String =
+      "The reply was late, or had a wrong dest or in_reply_to; or the request has no handler, or "
+      + "its handler failed or is blocked. The network journal is incomplete and does not show which."
+    return Example(summary: "\(start) before the timeout.", lines: lines, cause: cause)
   }
 
   // MARK: Errors
@@ -169,12 +160,10 @@ extension RunDiagnostics {
     return anomaly(
       .errorReply, count: sorted.reduce(0) { $0 + $1.value.count },
       sorted.prefix(Self.exampleCount).map { text, group in
-        let times: String = Quantity.times(group.count)
         let types: String = group.types.sorted().joined(separator: ", ")
-        let explanation: Explanation = Explanation(
-          summary: "\(text): \(qualifier)\(times), in answer to \(types).",
+        return Example(
+          summary: "\(text): \(qualifier)\(Quantity.times(group.count)), in answer to \(types).",
           lines: lines(of: group.first, replyNote: "the first such reply"))
-        return (explanation, nil)
       })
   }
 

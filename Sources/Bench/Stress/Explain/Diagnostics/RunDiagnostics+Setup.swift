@@ -13,16 +13,15 @@ extension RunDiagnostics {
   /// - Parameter explainedNodes: the nodes whose silence has another explanation.
   func notStarted(explainedNodes: Set<NameNumber>) -> [Anomaly] {
     guard journal.calls.isEmpty, index.operations.isEmpty else { return [] }
-    let found: [(explanation: Explanation, cause: String)] = journal.setups
+    let found: [Example] = journal.setups
       .filter { !explainedNodes.contains($0.node) }.compactMap(describeSetup)
     guard found.isEmpty, explainedNodes.isEmpty, let crash: String = log?.crash else {
       return anomaly(.notStarted, found)
     }
-    let explanation: Explanation = Explanation(summary: "Maelstrom says: \(crash)", lines: [])
     let isUnanswered: Bool = crash.contains("to respond to an init message")
-    return anomaly(
-      isUnanswered ? .notStarted : .testCrashed,
-      [(explanation, isUnanswered ? Self.causeOfNoOutput : Self.cause(ofCrash: crash))])
+    let cause: String? = isUnanswered ? Self.causeOfNoOutput : Self.cause(ofCrash: crash)
+    let example: Example = Example(summary: "Maelstrom says: \(crash)", cause: cause)
+    return anomaly(isUnanswered ? .notStarted : .testCrashed, [example])
   }
 
   /// Returns the cause if Java could not start the node's program; `error` is the errno of exec(2).
@@ -35,7 +34,7 @@ extension RunDiagnostics {
   }
 
   /// Describes what was received instead of an `init_ok` or a `topology_ok`; `nil` if nothing is wrong.
-  private func describeSetup(_ call: Call) -> (explanation: Explanation, cause: String)? {
+  private func describeSetup(_ call: Call) -> Example? {
     let name = journal.names.text(of: call.node)
     let type = journal.names.text(of: call.type)
     if call.answeredAt != nil {
@@ -45,45 +44,28 @@ extension RunDiagnostics {
       if found == "\"\(type)_ok\"" { return nil }
       let reason =
         call.isError ? invalid.error : "type is \(found) and must be \"\(type)_ok\""
-      let reply = line(call.reply, call, .reply, at: call.answeredAt ?? 0, "", marking: "type")
-      return (
-        Explanation(
-          summary: "\(name) answered \(type) incorrectly: \(reason).",
-          lines: [request(call, ""), reply]),
-        call.isError
-          ? "See the text of the error."
-          : "The type of a reply is that of its request followed by _ok."
-      )
+      return Example(
+        summary: "\(name) answered \(type) incorrectly: \(reason).",
+        lines: [request(call), reply(call, marking: "type")],
+        cause: call.isError
+          ? "See the text of the error." : "A reply's type is that of its request plus _ok.")
     }
-    if let reply = misdirectedReply(to: call) {
-      return (
-        Explanation(
-          summary: "\(name) did not answer \(type): \(reply.reason).",
-          lines: [request(call, ""), reply.line]), reply.cause
-      )
-    }
+    let start: String = "\(name) did not answer \(type)"
+    if let example: Example = misdirectedReply(to: call, start) { return example }
     // If the run was interrupted, the node may not have had enough time.
     guard journal.isComplete, log == nil || log?.crash != nil else { return nil }
     let hasOutput = journal.lastSent[call.node] != nil
-    return (
-      Explanation(
-        summary: "\(name) did not answer \(type)"
-          + (hasOutput ? "." : ", and wrote nothing to stdout."),
-        lines: [request(call, "no answer")]),
-      hasOutput
-        ? "\(type) has no handler, or its handler waits for something." : Self.causeOfNoOutput
-    )
+    return Example(
+      summary: start + (hasOutput ? "." : ", and wrote nothing to stdout."),
+      lines: [request(call, "no answer")],
+      cause: hasOutput
+        ? "\(type) has no handler, or its handler waits for something." : Self.causeOfNoOutput)
   }
 
-  /// A message that was meant as the reply to a request, but has a wrong `dest` or `in_reply_to`.
-  struct MisdirectedReply {
-    let line: ExplainedLine
-    let reason: String
-    let cause: String
-  }
-
-  /// Finds a message that appears to be meant as the reply to a request, and explains why it does not count.
-  func misdirectedReply(to call: Call) -> MisdirectedReply? {
+  /// Finds a message that was meant as the reply to a request, but has a wrong `dest` or `in_reply_to`.
+  ///
+  /// The summary of the example begins with `start`.
+  func misdirectedReply(to call: Call, _ start: String) -> Example? {
     let times = call.sentAt...call.sentAt + Self.replyTimeoutMax
     let unmatched = journal.unmatchedReplies.first {
       $0.node == call.node && times.contains($0.sentAt)
@@ -95,8 +77,8 @@ extension RunDiagnostics {
       }
       guard let reason else { return nil }
       return sentLine(unmatched.line, at: unmatched.sentAt, "", marking: Self.inReplyTo).map {
-        MisdirectedReply(
-          line: $0, reason: reason,
+        Example(
+          summary: "\(start): \(reason).", lines: [request(call), $0],
           cause: "A reply has the msg_id of its request as in_reply_to, and it must be an integer.")
       }
     }
@@ -109,9 +91,9 @@ extension RunDiagnostics {
       let line = sentLine(other.0, at: other.1, "", marking: [.member("dest")]),
       let route = line.route
     else { return nil }
-    return MisdirectedReply(
-      line: line, reason: "dest is \(route.destination) and must be c\(call.client)",
-      cause: "A reply goes to the src of its request.")
+    return Example(
+      summary: "\(start): dest is \(route.destination) and must be c\(call.client).",
+      lines: [request(call), line], cause: "A reply goes to the src of its request.")
   }
 
   /// The longest time that Maelstrom waits for a reply.

@@ -11,6 +11,14 @@ import Platform
 struct RunDiagnostics {
   typealias Call = NetJournal.Call
 
+  /// One occurrence of a problem.
+  struct Example {
+    let summary: String
+    var lines: [ExplainedLine] = []
+    /// The cause, if the run shows it.
+    var cause: String?
+  }
+
   /// How many examples of each kind are reported.
   static let exampleCount: Int = 3
   /// A node that is silent for less than this may only have had nothing to send.
@@ -35,15 +43,12 @@ struct RunDiagnostics {
   ///
   /// The anomaly lists the causes of the examples that are shown. If one has no cause, it lists the usual
   /// causes of its kind.
-  func anomaly(
-    _ kind: StoreAnomaly, count: Int? = nil,
-    _ examples: [(explanation: Explanation, cause: String?)]
-  ) -> [Anomaly] {
+  func anomaly(_ kind: StoreAnomaly, count: Int? = nil, _ examples: [Example]) -> [Anomaly] {
     guard !examples.isEmpty else { return [] }
-    let shown: ArraySlice<(explanation: Explanation, cause: String?)> = examples.prefix(
-      Self.exampleCount)
+    let shown: ArraySlice<Example> = examples.prefix(Self.exampleCount)
     var anomaly: Anomaly = Anomaly(
-      kind: kind, count: count ?? examples.count, explanations: shown.map(\.explanation))
+      kind: kind, count: count ?? examples.count,
+      explanations: shown.map { Explanation(summary: $0.summary, lines: $0.lines) })
     if !index.nemesisLines.contains(where: { $0.line.name == .startPartition }) {
       anomaly.circumstances.remove(.lostMessages)
     }
@@ -59,14 +64,12 @@ struct RunDiagnostics {
   private var exitedNodes: [NameNumber] { (log?.exits ?? []).map { number(of: $0.node) } }
 
   private func exitAnomalies() -> [Anomaly] {
-    anomaly(
-      .nodeExited,
-      (log?.exits ?? []).map { node, status in
-        let summary: String =
-          "\(PrintableText.of(node)) exited\(status.map { " with status \($0)" } ?? "")."
-        let lines: [ExplainedLine] = lastLine(of: number(of: node)).map { [$0] } ?? []
-        return (Explanation(summary: summary, lines: lines), status.map(Self.cause))
-      })
+    let examples: [Example] = (log?.exits ?? []).map { node, status in
+      Example(
+        summary: "\(PrintableText.of(node)) exited\(status.map { " with status \($0)" } ?? "").",
+        lines: lastLines(of: number(of: node)), cause: status.map(Self.cause))
+    }
+    return anomaly(.nodeExited, examples)
   }
 
   private static func cause(ofExitStatus status: Int) -> String {
@@ -116,7 +119,7 @@ struct RunDiagnostics {
     }
   }
 
-  private func describeSilence(_ silence: Silence) -> (explanation: Explanation, cause: String?) {
+  private func describeSilence(_ silence: Silence) -> Example {
     let name: String = journal.names.text(of: silence.node)
     let diagnosis: RejectedLine.Diagnosis? = log.flatMap {
       silence.rejectedLine?.diagnosis($0, journal)
@@ -128,11 +131,11 @@ struct RunDiagnostics {
       let count: Int = silence.unanswered.count
       let last: String =
         journal.lastSent[silence.node].map {
-          "Maelstrom received \(name)'s last message at \(seconds($0.time)) s"
+          "Maelstrom received \(name)'s last message at \(ExplainedLine.seconds($0.time - journal.clock)) s"
         } ?? "Maelstrom received no message from \(name)"
       let requests: String = Quantity.counted(count, "request")
       sentences.append(last + (count == 0 ? "." : ", and \(requests) went unanswered after that."))
-      if let line: ExplainedLine = lastLine(of: silence.node) { lines.append(line) }
+      lines += lastLines(of: silence.node)
       if let first: Call = silence.unanswered.first {
         lines.append(request(first, count == 1 ? "no answer" : "no answer, nor to later requests"))
       }
@@ -143,44 +146,31 @@ struct RunDiagnostics {
       + "it has no handler for these requests; or it does not flush stdout."
       + (exitedNodes.isEmpty
         ? "" : " Or it exited too: Maelstrom reports only one node that exited.")
-    return (
-      Explanation(summary: sentences.joined(separator: " "), lines: lines.sorted(on: \.time)),
-      diagnosis?.cause ?? (log == nil ? nil : stall)
-    )
-  }
-
-  private func lastLine(of node: NameNumber) -> ExplainedLine? {
-    guard journal.isComplete, let last: (time: Int64, line: Int64) = journal.lastSent[node] else {
-      return nil
-    }
-    return sentLine(last.line, at: last.time, "the last message of \(journal.names.text(of: node))")
+    return Example(
+      summary: sentences.joined(separator: " "), lines: lines.sorted(on: \.time),
+      cause: diagnosis?.cause ?? (log == nil ? nil : stall))
   }
 
   // MARK: Lines
 
-  func seconds(_ time: Int64) -> String { ExplainedLine.seconds(time - journal.clock) }
-
-  func request(_ call: Call, _ note: String) -> ExplainedLine {
-    line(call.request, call, .request, at: call.sentAt, note)
+  /// Returns the last message of a node, if the journal shows which that is.
+  private func lastLines(of node: NameNumber) -> [ExplainedLine] {
+    guard journal.isComplete, let (time, position) = journal.lastSent[node] else { return [] }
+    let note: String = "the last message of \(journal.names.text(of: node))"
+    return sentLine(position, at: time, note).map { [$0] } ?? []
   }
 
-  func reply(_ call: Call, _ note: String) -> ExplainedLine {
-    line(
-      call.reply, call, .reply, at: call.receivedAt ?? call.answeredAt ?? 0, note)
+  func request(_ call: Call, _ note: String = "") -> ExplainedLine {
+    ExplainedLine(
+      journal.line(at: call.request), .request, time: call.sentAt - journal.clock,
+      client: call.client, node: Int(journal.nodeNumber(call.node)), note: note)
   }
 
-  func line(
-    _ position: Int64?, _ call: Call, _ direction: ExplainedLine.Direction, at time: Int64,
-    _ note: String, marking member: String = "code"
-  ) -> ExplainedLine {
-    var line = ExplainedLine(
-      time: time - journal.clock, client: call.client, direction: direction, text: "", note: note)
-    line.node = Int(journal.nodeNumber(call.node))
-    if let bytes = position.flatMap(journal.line) {
-      let location = LineLocation.reply(.member(member))
-      line.show(bytes, around: direction == .reply ? location.find(in: bytes) : nil)
-    }
-    return line
+  func reply(_ call: Call, _ note: String = "", marking member: String = "code") -> ExplainedLine {
+    ExplainedLine(
+      call.reply.flatMap(journal.line), .reply,
+      time: (call.receivedAt ?? call.answeredAt ?? 0) - journal.clock, client: call.client,
+      node: Int(journal.nodeNumber(call.node)), note: note, marking: member)
   }
 
   /// Returns the explanation line for any message that a node sent.

@@ -11,20 +11,9 @@ import Platform
 enum SchemaMismatch {
   /// Describes a map of schema errors; input of any other form is returned in printable form.
   static func text(of mismatches: some Sequence<UInt8>) -> String {
-    let bytes = Array(mismatches)
-    let map = bytes.bytes
-    var sentences: [String] = []
-    var scanner = EDNScanner(map)
-    do throws(DataError) {
-      try scanner.beginMap()
-      while let name = try scanner.nextName() {
-        let member = PrintableText.of(map.extracting(name).copy, byteCountMax: 40)
-        let value = try scanner.skipValue()
-        sentences.append(
-          sentence(member, String(decoding: map.extracting(value).copy, as: UTF8.self)))
-      }
-    } catch {
-      sentences = []
+    let bytes: ArraySlice<UInt8> = ArraySlice(mismatches)
+    let sentences: [String] = ((try? EDNValue(bytes: bytes).members()) ?? []).map { name, value in
+      sentence(PrintableText.of(name, byteCountMax: 40), value.text)
     }
     return sentences.isEmpty
       ? PrintableText.of(bytes, byteCountMax: 200) : sentences.joined(separator: ", and ")

@@ -61,7 +61,7 @@ struct RunFiles {
       let text: [UInt8] = try TextFile.contents(
         of: path, byteCountMax: Self.resultsByteCountMax, reportProgress: reportProgress)
       do throws(DataError) {
-        verdict = try MaelstromVerdict(text.bytes)
+        verdict = try MaelstromVerdict(EDNValue(bytes: text[...]))
       } catch {
         let reason: String =
           text.isEmpty

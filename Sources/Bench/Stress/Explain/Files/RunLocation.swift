@@ -1,4 +1,4 @@
-import Libc
+import Foundation
 import MaelstromStore
 import Platform
 
@@ -47,17 +47,17 @@ enum RunLocation: Equatable, Sendable {
       return
     }
     let trimmed: String = Self.removingTrailingSlashes(path)
-    let isLink: Bool = ["latest", "current"].contains(Self.split(trimmed).name)
+    let isLink: Bool = ["latest", "current"].contains(Paths.split(trimmed).name)
     let mode: mode_t? = Paths.status(trimmed)?.st_mode
     let number: Int32 = errno
     var found: String?
     if let mode, mode & S_IFMT == S_IFDIR {
       found = Self.run(containing: trimmed) ?? Self.newestRun(in: trimmed)
     } else if isLink {
-      found = Self.target(of: trimmed) ?? Self.newestRun(in: Self.split(trimmed).directory)
+      found = Self.target(of: trimmed) ?? Self.newestRun(in: Paths.split(trimmed).directory)
     } else if let mode {
       let isRegular: Bool = mode & S_IFMT == S_IFREG
-      let run: String? = isRegular ? Self.run(containing: Self.split(trimmed).directory) : nil
+      let run: String? = isRegular ? Self.run(containing: Paths.split(trimmed).directory) : nil
       self = run.map { .directory($0) } ?? .file(trimmed)
       return
     }
@@ -106,7 +106,7 @@ enum RunLocation: Equatable, Sendable {
   /// Returns the run that a link, a broken link or a text file with a link's target refers to.
   private static func target(of link: String) -> String? {
     if isRun(link) { return link }
-    var target: String = linkTarget(link) ?? ""
+    var target: String = (try? FileManager.default.destinationOfSymbolicLink(atPath: link)) ?? ""
     if let mode: mode_t = Paths.status(link)?.st_mode, mode & S_IFMT == S_IFREG {
       let text: [UInt8] = (try? TextFile.contents(of: link, byteCountMax: 4096)) ?? []
       target = String(decoding: text.prefix { $0 != 0x0A }, as: UTF8.self)
@@ -114,16 +114,8 @@ enum RunLocation: Equatable, Sendable {
     // The store may have been moved, so only the workload and the time are used.
     let components: [Substring] = target.split { $0 == "/" || $0 == "\\" }
     return [2, 1].lazy.filter { $0 <= components.count }
-      .map { "\(split(link).directory)/\(components.suffix($0).joined(separator: "/"))" }
+      .map { "\(Paths.split(link).directory)/\(components.suffix($0).joined(separator: "/"))" }
       .first(where: isRun)
-  }
-
-  private static func linkTarget(_ path: String) -> String? {
-    var buffer: [CChar] = Array(repeating: 0, count: 4096)
-    // SAFETY: readlink writes at most `buffer.count` bytes, and the path stays alive during the call.
-    let count: Int = unsafe readlink(path, &buffer, buffer.count)
-    guard count > 0 else { return nil }
-    return String(decoding: buffer[..<count].map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
   }
 
   /// Searches breadth first, without following links or entering hidden directories.
@@ -150,18 +142,12 @@ enum RunLocation: Equatable, Sendable {
   /// Returns the name of a run if it is a time such as `20261222T081759.123Z`, which sorts in time order
   /// and survives copying; otherwise the empty string.
   private static func startTime(of run: String) -> String {
-    let name: String = split(run).name
+    let name: String = Paths.split(run).name
     let isTime: Bool = name.utf8.prefix(15).count { (0x30...0x39).contains($0) } == 14
     return isTime ? name : ""
   }
 
   // MARK: Paths
-
-  private static func split(_ path: String) -> (directory: String, name: String) {
-    guard let slash: String.Index = path.lastIndex(of: "/") else { return (".", path) }
-    let directory: Substring = slash == path.startIndex ? "/" : path[..<slash]
-    return (String(directory), String(path[path.index(after: slash)...]))
-  }
 
   private static func removingTrailingSlashes(_ path: String) -> String {
     var trimmed: String = path
