@@ -8,31 +8,28 @@ extension Anomaly {
   ///
   /// Only the first finding is expanded.
   func html(faults: [InjectedFault]) -> String {
-    let tone = consequence == .invalid ? "bad" : "open"
-    let items = explanations.map { explanation in
-      """
-      <p>\(HTML.escape(explanation.summary))</p>
-      \(IntervalDrawing(intervals: explanation.intervals).svg)
-      <div class="lines">\(explanation.lines.map(\.html).joined(separator: "\n"))</div>\
-      \(SpaceTimeDiagram(explanation, faults)?.html ?? "")
-      """
+    let examples: [String] = explanations.map { $0.html(faults: faults) }
+    var parts: [String] = [
+      HTML.paragraph(kind.rule), HTML.paragraph("Cause: \(cause)", style: "note"),
+      HTML.list(examples.prefix(1)),
+    ]
+    if examples.count > 1 {
+      parts.append(
+        "<details><summary>\(Quantity.counted(examples.count - 1, "more example"))</summary>"
+          + HTML.list(examples.dropFirst(), start: 2) + "</details>")
     }
-    let others: String = items.dropFirst().map { "<li>\($0)</li>" }.joined(separator: "\n")
-    let more: String =
-      items.count < 2
-      ? ""
-      : "<details><summary>\(Quantity.counted(items.count - 1, "more example"))</summary>"
-        + "<ol start=\"2\">\(others)</ol></details>"
-    let rest: String = remainder.map { "<p class=\"note\">\(HTML.escape($0)).</p>" } ?? ""
-    return """
-      <details open>
-      <summary><b class="\(tone)">\(kind.rawValue)</b> \(Quantity.times(count))\
-      \(HTML.escape(consequence.remark))</summary>
-      <p>\(HTML.escape(kind.rule))</p>
-      <p class="note">Cause: \(HTML.escape(cause))</p>
-      \(items.first.map { "<ol><li>\($0)</li></ol>" } ?? "")\(more)\(rest)
-      </details>
-      """
+    if let remainder { parts.append(HTML.paragraph("\(remainder).", style: "note")) }
+    return HTML.problem(
+      kind.rawValue, count: count, remark: consequence.remark, isSevere: consequence == .invalid,
+      parts)
+  }
+}
+
+extension Explanation {
+  func html(faults: [InjectedFault]) -> String {
+    HTML.paragraph(summary) + IntervalDrawing(intervals: intervals).svg
+      + "<div class=\"lines\">\(lines.map(\.html).joined(separator: "\n"))</div>"
+      + (SpaceTimeDiagram(self, faults)?.html ?? "")
   }
 }
 

@@ -1,5 +1,4 @@
 import Explaining
-import Driving
 import Foundation
 
 /// A chart as inline SVG, drawn in the page's own colours so that it follows light and dark.
@@ -33,15 +32,8 @@ struct Chart {
     let title: String
   }
 
-  struct Point {
-    let x: Double
-    let y: Double
-  }
-
-  struct Tick {
-    let value: Double
-    let label: String
-  }
+  typealias Point = (x: Double, y: Double)
+  typealias Tick = (value: Double, label: String)
 
   private static let width = 640.0
   private static let left = 72.0
@@ -180,19 +172,14 @@ extension Chart {
   /// The powers of ten that enclose a range of values above zero, with 2 and 5 times each where
   /// there are few powers.
   static func logarithmicTicks(
-    _ values: ClosedRange<Double>, label: (Double) -> String
+    _ range: ClosedRange<Double>, label: (Double) -> String
   ) -> [Tick] {
-    let lowest = Int(floor(log10(max(values.lowerBound, 1))))
-    let highest = max(Int(ceil(log10(max(values.upperBound, 1)))), lowest + 1)
+    let lowest = Int(floor(log10(max(range.lowerBound, 1))))
+    let highest = max(Int(ceil(log10(max(range.upperBound, 1)))), lowest + 1)
     let factors: [Double] = highest - lowest <= 2 ? [1, 2, 5] : [1]
-    var ticks: [Tick] = []
-    for exponent in lowest..<highest {
-      for factor in factors {
-        let value = factor * pow(10, Double(exponent))
-        ticks.append(Tick(value: value, label: label(value)))
-      }
+    let values: [Double] = (lowest..<highest).flatMap { exponent in
+      factors.map { $0 * pow(10, Double(exponent)) }
     }
-    let last = pow(10, Double(highest))
-    return ticks + [Tick(value: last, label: label(last))]
+    return (values + [pow(10, Double(highest))]).map { ($0, label($0)) }
   }
 }

@@ -31,9 +31,7 @@ enum HTML {
     title: String, verdict: Verdict, badge: String? = nil, subtitle: String,
     _ sentences: [(text: String, isGood: Bool)]
   ) -> String {
-    let paragraphs: [String] = sentences.map { text, isGood in
-      "<p class=\"reason\(isGood ? " met" : "")\">\(escape(text))</p>"
-    }
+    let paragraphs: [String] = sentences.map { paragraph($0, style: $1 ? "reason met" : "reason") }
     return """
       <header>
       <h1>\(escape(title)) <span class="verdict \(verdict.rawValue)">\(verdict.rawValue)</span>\
@@ -66,6 +64,27 @@ enum HTML {
       \(lines.joined(separator: "\n"))
       </tbody></table>
       """
+  }
+
+  /// An expanded box about one kind of problem, with its name and how often it occurred.
+  static func problem(
+    _ name: String, count: Int, remark: String = "", isSevere: Bool, _ parts: [String]
+  ) -> String {
+    """
+    <details open><summary><b class="\(isSevere ? "bad" : "open")">\(escape(name))</b> \
+    \(Quantity.times(count))\(escape(remark))</summary>
+    \(parts.joined(separator: "\n"))</details>
+    """
+  }
+
+  /// A paragraph; empty if the text is.
+  static func paragraph(_ text: String, style: String? = nil) -> String {
+    text.isEmpty ? "" : "<p\(style.map { " class=\"\($0)\"" } ?? "")>\(escape(text))</p>"
+  }
+
+  /// A numbered list; empty if it has no items.
+  static func list(_ items: some Collection<String>, start: Int = 1) -> String {
+    items.isEmpty ? "" : "<ol start=\"\(start)\">\(items.map { "<li>\($0)</li>" }.joined())</ol>"
   }
 
   /// The last lines that some nodes wrote to stderr.

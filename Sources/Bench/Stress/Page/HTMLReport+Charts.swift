@@ -10,24 +10,16 @@ import Platform
 
 extension HTMLReport {
   var charts: String {
-    """
-    <section class="charts">
-    <figure>
-    <figcaption><h2>Throughput</h2><p>completed operations per second, by kind</p></figcaption>
-    \(throughput)
-    </figure>
-    <figure>
-    <figcaption><h2>Latency over time</h2><p>median, 99th percentile and maximum \
-    of each second</p></figcaption>
-    \(latencyOverTime)
-    </figure>
-    <figure class="wide">
-    <figcaption><h2>Latency distribution</h2><p>latency by percentile, for each \
-    kind of operation</p></figcaption>
-    \(distribution)
-    </figure>
-    </section>
-    """
+    func figure(_ title: String, _ caption: String, _ chart: String, style: String = "") -> String {
+      "<figure class=\"\(style)\"><figcaption><h2>\(title)</h2><p>\(caption)</p></figcaption>\(chart)</figure>"
+    }
+    return """
+      <section class="charts">
+      \(figure("Throughput", "completed operations per second, by kind", throughput))
+      \(figure("Latency over time", "median, 99th percentile and maximum of each second", latencyOverTime))
+      \(figure("Latency distribution", "by percentile and kind of operation", distribution, style: "wide"))
+      </section>
+      """
   }
 
   /// The CSS class of a kind of operation, by its index.
@@ -72,10 +64,7 @@ extension HTMLReport {
     let series = result.figures.tallies.enumerated().map { kind, tally in
       Chart.Series(
         name: tally.name, style: Self.style(ofKind: kind),
-        points: zip(starts, result.timeline).map { start, interval in
-          Chart.Point(
-            x: start, y: Double(interval.counts[kind]) / interval.seconds)
-        })
+        points: zip(starts, result.timeline).map { ($0, Double($1.counts[kind]) / $1.seconds) })
     }
     return chart.stackedBars(series)
   }
@@ -88,9 +77,7 @@ extension HTMLReport {
     {
       Chart.Series(
         name: name, style: style,
-        points: measured.map { start, interval in
-          Chart.Point(x: start + interval.seconds / 2, y: Double(max(value(interval), 1)))
-        })
+        points: measured.map { ($0 + $1.seconds / 2, Double(max(value($1), 1))) })
     }
     let all = [
       series("max", "p100", \.maximum), series("p99", "p99", \.p99), series("p50", "p50", \.p50),
@@ -117,19 +104,16 @@ extension HTMLReport {
       let positions = known.map { $0 == 1 ? log10(Double(latencies.count)) : -log10(1 - $0) }
       return Chart.Series(
         name: tally.name, style: Self.style(ofKind: kind),
-        points: zip(positions, latencies.values(at: known)).map { position, value in
-          Chart.Point(x: position, y: Double(max(value, 1)))
-        })
+        points: zip(positions, latencies.values(at: known)).map { ($0, Double(max($1, 1))) })
     }
     let ticks = latencyTicks(series.flatMap(\.points).map(\.y))
-    let labels: [(Double, String)] = [
+    let labels: [Chart.Tick] = [
       (log10(2), "50 %"), (1, "90 %"), (2, "99 %"), (3, "99.9 %"), (4, "99.99 %"),
       (5, "99.999 %"), (6, "99.9999 %"), (7, "99.99999 %"),
     ]
     let chart = Chart(
       scale: .logarithmic, xEnd: nines,
-      xTicks: labels.filter { $0.0 <= nines }.map { Chart.Tick(value: $0.0, label: $0.1) },
-      yTicks: ticks, height: 200,
+      xTicks: labels.filter { $0.value <= nines }, yTicks: ticks, height: 200,
       description: "Latency by percentile, for each kind of operation")
     return chart.lines(series, dotCountMax: 0)
   }

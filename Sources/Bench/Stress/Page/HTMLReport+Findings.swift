@@ -3,9 +3,6 @@ import Cluster
 import Driving
 import Explaining
 
-// The findings of a run: the rules, how often each was violated, and the first few violations with their
-// messages.
-
 extension HTMLReport {
   /// What went wrong: the violations that end a test, then the anomalies, and then the lesser problems.
   var violations: String {
@@ -34,38 +31,24 @@ extension HTMLReport {
   }
 
   private func section(_ kind: ProtocolViolationKind) -> String {
-    let count = result.faults.count(of: kind)
-    let tone = kind.consequence == .isIgnored ? "open" : "bad"
-    let examples = result.faults.kept.filter { $0.kind == kind }.map { violation in
-      let detail = violation.detail.isEmpty ? "" : "<p>\(HTML.escape(violation.detail))</p>"
-      let line =
-        violation.line.isEmpty
-        ? ""
-        : """
-        <div class="lines"><div class="wire"><span class="when">\(Quantity.duration(violation.time))\
-        </span><span class="who">\(HTML.escape(violation.node))</span><code>\(HTML.escape(violation.line))</code></div></div>
+    let examples: [String] = result.faults.kept.filter { $0.kind == kind }.map { violation in
+      let line: String = """
+        <div class="wire"><span class="when">\(Quantity.duration(violation.time))</span>\
+        <span class="who">\(HTML.escape(violation.node))</span>\
+        <code>\(HTML.escape(violation.line))</code></div>
         """
-      return "<li>\(detail)\(line)</li>"
+      return HTML.paragraph(violation.detail) + (violation.line.isEmpty ? "" : line)
     }
-    return """
-      <details open>
-      <summary><b class="\(tone)">\(kind.name)</b> \(Quantity.times(count))</summary>
-      <p>\(HTML.escape(kind.rule))</p>
-      <p class="note">\(HTML.escape(kind.verdictOfMaelstrom))</p>
-      <ol>\(examples.joined(separator: "\n"))</ol>
-      </details>
-      """
+    let notes: String =
+      HTML.paragraph(kind.rule) + HTML.paragraph(kind.verdictOfMaelstrom, style: "note")
+    return HTML.problem(
+      kind.name, count: result.faults.count(of: kind), isSevere: kind.consequence != .isIgnored,
+      [notes, HTML.list(examples)])
   }
 
-  /// One kind of failed requests, with the lines of the first.
   private func section(_ failure: FailureReport) -> String {
-    """
-    <details open>
-    <summary><b class="\(failure.isOrdinary ? "open" : "bad")">\(HTML.escape(failure.title))</b> \
-    \(Quantity.times(failure.count))</summary>
-    <p>\(HTML.escape(failure.explanation.summary))</p>
-    <div class="lines">\(failure.explanation.lines.map(\.html).joined(separator: "\n"))</div>
-    </details>
-    """
+    HTML.problem(
+      failure.title, count: failure.count, isSevere: !failure.isOrdinary,
+      [failure.explanation.html(faults: result.injectedFaults)])
   }
 }

@@ -41,6 +41,15 @@ extension RunJudgement {
         ? "" : ", \(Quantity.grouped(neverBegunCount)) scheduled but not started")
   }
 
+  /// All failures in a line: `error 13 (crash) 20 times, no reply 4 times`; `nil` if there are none.
+  private var failuresText: String? {
+    let texts = failures.map(\.label).distinct.map { label in
+      let count = failures.filter { $0.label == label }.reduce(0) { $0 + $1.count }
+      return "\(label) \(Quantity.times(count))"
+    }
+    return texts.isEmpty ? nil : texts.joined(separator: ", ")
+  }
+
   private var servers: String? {
     let counts = result.network.servers
     guard counts.sent > 0 || isCluster else { return nil }

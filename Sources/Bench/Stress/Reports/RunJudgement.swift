@@ -47,6 +47,31 @@ struct RunJudgement: Sendable {
     outcome = RunVerdict(check, evidence)
   }
 
+  /// Checks a run's history, and adds the relevant messages between nodes to each explanation.
+  init(of result: RunResult, _ record: RunRecord) {
+    let clock = MonotonicClock()
+    var check = record.workload.judge(record.requests, record.replies, result.isCutShort)
+    // In a short run, a correct node may refuse all operations of a kind.
+    if result.options.replay != nil { check.allowFailedKinds() }
+    func explainer() -> MessageExplainer {
+      MessageExplainer(
+        record.messages, between: result.network.endpoints, requests: record.requests,
+        replies: record.replies)
+    }
+    if !check.anomalies.isEmpty {
+      let counts: MessageCounts = result.network.servers
+      explainer().review(
+        &check, faults: result.injectedFaults, hasLosses: counts.hasLosses,
+        isSilent: result.options.nodeCount > 1 && counts.sent == 0)
+    }
+    self.init(
+      check, of: result, operationCount: record.workload.operationCount(),
+      analysisSeconds: clock.now().seconds(since: 0))
+    failures = result.failures.reports(
+      requests: record.requests, replies: record.replies, timeoutCount: result.figures.timeoutCount,
+      explainer())
+  }
+
   var verdict: Verdict { outcome.verdict }
   var reasons: [String] { outcome.reasons }
   /// The protocol violations that Maelstrom tolerates, although no correct node commits them.
@@ -81,6 +106,18 @@ struct RunJudgement: Sendable {
   var headline: String {
     remark != nil && verdict == .valid
       ? "valid for Maelstrom, and wrong beyond what it judges" : verdict.rawValue
+  }
+
+  /// The failures that are reported as problems.
+  ///
+  /// Ordinary errors are included only if some kind of operation never succeeded. Timeouts are ordinary too in a
+  /// successful run with injected faults, because a node may prefer consistency to availability.
+  var toldFailures: [FailureReport] {
+    guard !check.hasFailedKind else { return failures }
+    let areTimeoutsOrdinary: Bool = isSuccess && remark == nil && !result.injectedFaults.isEmpty
+    return failures.filter { failure in
+      !failure.isOrdinary && !(areTimeoutsOrdinary && failure.name == FailureReport.noReply)
+    }
   }
 
   /// The sentences that follow the verdict: warnings, reasons and remarks.
