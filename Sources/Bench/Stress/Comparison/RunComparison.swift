@@ -13,7 +13,9 @@ struct RunComparison {
   /// Fewer seconds give no estimate of the spread.
   private static let intervalCountMin = 3
   /// The members of `run` that are not options.
-  private static let runFigures: Set = ["command", "seconds", "final_phase", "interrupted"]
+  private static let runFigures: Set = [
+    "command", "seconds", "final_phase", "interrupted", "stopped_early",
+  ]
 
   /// The cells are a name and the two values.
   private var rows: [(cells: [String], change: String)] = []

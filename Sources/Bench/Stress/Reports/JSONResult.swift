@@ -72,6 +72,7 @@ extension JSONEmitter {
       emitter.member("command", result.command)
       emitter.member("seconds", result.figures.seconds)
       emitter.member("interrupted", result.isInterrupted)
+      emitter.member("stopped_early", result.isStoppedEarly)
       emitter.append(result.final, result.workload.finalSubject)
     }
   }

@@ -3,8 +3,6 @@ import Checking
 import Cluster
 import Driving
 
-// The circumstances that distorted a run.
-
 extension RunJudgement {
   /// Warnings about circumstances that distorted the run.
   ///
@@ -35,6 +33,7 @@ extension RunJudgement {
   /// Reports that the machine, the bench or the nodes could not keep up, if that affected the run.
   var overload: String? {
     let figures: LoadFigures = result.figures
+    guard !result.isStoppedEarly else { return nil }
     guard figures.operationCount > 0, result.faults.count(of: .flood) == 0 else { return nil }
     let shortfall: String? = shortfall
     let waitShare: Double = min(figures.runQueueSeconds / figures.seconds, 1)
@@ -63,11 +62,8 @@ extension RunJudgement {
   private var shortfall: String? {
     let skippedCount: Int = result.figures.neverBegunCount
     let scheduledCount: Double = Double(skippedCount) + Double(result.figures.operationCount)
-    guard skippedCount >= Self.skippedCountMin,
-      Double(skippedCount) >= Self.skippedShareMin * scheduledCount
-    else {
-      return nil
-    }
+    let limit: Double = max(Double(Self.skippedCountMin), Self.skippedShareMin * scheduledCount)
+    guard Double(skippedCount) >= limit else { return nil }
     return result.rateText.map { "the run reached \($0)" }
   }
 

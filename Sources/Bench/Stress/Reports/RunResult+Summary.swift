@@ -23,7 +23,7 @@ extension RunResult {
     (options.nodeCount == 1 ? "" : "\(Quantity.grouped(options.nodeCount)) nodes, ")
       + "\(Quantity.counted(options.clientCount, "client")), \(loadText), "
       + "\(Quantity.fixed(figures.seconds, digits: 1)) s, seed \(seed)"
-      + (isInterrupted ? ", interrupted" : "")
+      + (isInterrupted ? ", interrupted" : "") + (isStoppedEarly ? ", stopped early" : "")
   }
 
   private var loadText: String {

@@ -83,6 +83,16 @@ import Testing
     #expect(judgement.toldFailures.count == shownCount)
   }
 
+  @Test func aRunThatStoppedEarlyIsLabelledAndHasNoOverload() {
+    let judgement = run {
+      $0.options.ratePerSecond = 2000
+      $0.figures.neverBegunCount = 3000
+      $0.isStoppedEarly = true
+    }
+    #expect(judgement.overload == nil && judgement.result.setupText.hasSuffix(", stopped early"))
+    #expect(JSONResult.text(of: judgement).contains(#""stopped_early":true"#))
+  }
+
   @Test func aMemoryLimitFailsIfOnlyAWrapperWasMeasured() throws {
     let assertion = try Assertion(parsing: "memory<1GB")
     let judgement = run {

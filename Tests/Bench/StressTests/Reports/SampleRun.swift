@@ -20,6 +20,7 @@ struct SampleRun {
   var usage = NodeProcess.Usage()
   var check = Judgement(anomalies: [], counts: [], names: [])
   var operationCount = 0
+  var isStoppedEarly = false
 
   var judgement: RunJudgement {
     let ending = NodeProcess.Ending(cause: .signal(9), usage: usage)
@@ -29,7 +30,7 @@ struct SampleRun {
       secondReading: SecondReading(), final: final, network: network, messageKinds: kinds.names,
       injectedFaults: injectedFaults,
       nodes: [NodeOutcome(name: "n0", ending: ending, stderrTail: ["panic: oops"])],
-      isInterrupted: true)
+      isInterrupted: true, isStoppedEarly: isStoppedEarly)
     return RunJudgement(check, of: result, operationCount: operationCount, analysisSeconds: 0.25)
   }
 
