@@ -21,20 +21,13 @@ struct LogReader {
       .split(separator: 0x09, maxSplits: 4, omittingEmptySubsequences: false)
     guard fields.count >= 4, let time: Int64 = record.milliseconds else { return nil }
     let texts: [String] = fields.prefix(3).map { String(decoding: $0, as: UTF8.self) }
-    guard
-      let name: OperationName = OperationName(
-        String(texts[2].dropFirst()), isNemesis: texts[0] == ":nemesis")
-    else {
-      return nil
-    }
-    let outcome: StoredOutcome?
-    let process: Int32?
-    do throws(DataError) {
-      outcome = try HistoryLine.outcome(String(texts[1].dropFirst()))
-      process = try HistoryLine.process(texts[0])
-    } catch {
-      return nil
-    }
+    let name: OperationName? = OperationName(
+      String(texts[2].dropFirst()), isNemesis: texts[0] == ":nemesis")
+    guard let name,
+      let (outcome, process) = try? (
+        HistoryLine.outcome(String(texts[1].dropFirst())), HistoryLine.process(texts[0])
+      )
+    else { return nil }
     let start: Int64 = startMilliseconds ?? time
     startMilliseconds = start
     let elapsed: Int64 = min(max(0, time - start), DataLimits.timeMax / 1_000_000)

@@ -69,7 +69,7 @@ extension RunDiagnostics {
 
   private func nodeName(of process: Int32) -> String {
     let nodes: [String] = log?.nodes ?? []
-    let node: Int = Int(parties.node(of: process))
+    let node: Int = Int(operations.parties.node(of: process))
     return nodes.indices.contains(node) ? nodes[node] : "A node"
   }
 

@@ -24,10 +24,10 @@ struct RunDiagnostics {
   /// A node that is silent for less than this may only have had nothing to send.
   static let silenceMin: Int64 = 1_000_000_000
 
-  let index: HistoryIndex
-  let journal: NetJournal
-  let parties: ProcessParties
+  let operations: StoredOperations
   let log: RunLog?
+  var index: HistoryIndex { operations.index }
+  var journal: NetJournal { operations.journal }
 
   /// Returns the problems, the most fundamental first.
   func anomalies() -> [Anomaly] {

@@ -107,7 +107,7 @@ final class StoredRun {
   var diagnostics: [Anomaly] { diagnosticsBuilder.anomalies() }
 
   private var diagnosticsBuilder: RunDiagnostics {
-    RunDiagnostics(index: operations.index, journal: journal, parties: operations.parties, log: log)
+    RunDiagnostics(operations: operations, log: log)
   }
 
   /// Remarks on files that are missing or unreadable, other than the history.
