@@ -1,6 +1,7 @@
 // Former names, and the scanner's deprecated matching methods, each of which forwards to a `JSONMatcher`.
 
 /// The former name of `JSONMatcher`.
+@available(*, deprecated, renamed: "JSONMatcher")
 public typealias JSONGuess = JSONMatcher
 
 /// The former name of `ExpectedLength`.

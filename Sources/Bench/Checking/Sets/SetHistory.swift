@@ -19,7 +19,7 @@ package struct SetHistory {
     let invented: UInt32?
   }
 
-  package let names: SetWords
+  package let names: SetWireNames
   package private(set) var operations = Operations<SetDetail>()
   package private(set) var changes = Chunks<SetChange>()
   private(set) var irregular = Chunks<IrregularRead>()
@@ -39,7 +39,7 @@ package struct SetHistory {
   private var repeated: UInt32?
   private var invented: UInt32?
 
-  package init(_ names: SetWords) {
+  package init(_ names: SetWireNames) {
     self.names = names
   }
 
@@ -63,7 +63,7 @@ package struct SetHistory {
   ///
   /// - Parameter list: the values in any order; a negative value represents anything that is not a 64-bit
   ///   integer.
-  package mutating func take(_ list: [Int64]) {
+  package mutating func recordList(_ list: [Int64]) {
     if hasPending { pending = ElementSet() }
     pending.reserve(createdCount)
     hasPending = true
@@ -88,7 +88,7 @@ package struct SetHistory {
       return operations.append(
         ended, .read, SetDetail(first: 0, changeCount: 0, createdCount: 0))
     }
-    if !hasPending { take([]) }
+    if !hasPending { recordList([]) }
     hasPending = false
     if repeated != nil || invented != nil {
       irregular.append(

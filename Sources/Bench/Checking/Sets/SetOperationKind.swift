@@ -6,7 +6,7 @@ package enum SetOperationKind: UInt8, OperationKind {
 }
 
 /// The names in which broadcast and g-set differ.
-package struct SetWords: Sendable {
+package struct SetWireNames: Sendable {
   /// The operation that adds an element.
   package let add: StaticString
   /// The member of an add's request that holds the element.
@@ -14,9 +14,9 @@ package struct SetWords: Sendable {
   /// The member of a read's reply that lists the elements.
   package let listMember: StaticString
 
-  package static let broadcast = SetWords(
+  package static let broadcast = SetWireNames(
     add: "broadcast", elementMember: "message", listMember: "messages")
-  package static let growOnlySet = SetWords(
+  package static let growOnlySet = SetWireNames(
     add: "add", elementMember: "element", listMember: "value")
 
   /// Maelstrom's name of a kind of operation.

@@ -21,7 +21,7 @@ package struct UniqueIDsHistory {
   /// Stores the id of a reply, given as JSON, and returns the detail for its operation.
   ///
   /// - Precondition: `id` is not empty.
-  package mutating func keep(_ id: RawSpan) -> UniqueIDsDetail {
+  package mutating func storeID(_ id: RawSpan) -> UniqueIDsDetail {
     if CanonicalJSON.isCanonical(id) { return appendWords(of: id) }
     let spelling = CanonicalJSON.spelling(of: id) ?? id.copy
     return appendWords(of: spelling.bytes)
@@ -41,7 +41,7 @@ package struct UniqueIDsHistory {
     return UniqueIDsDetail(firstWord: firstWord, byteCount: UInt32(canonical.byteCount))
   }
 
-  /// Appends an operation; `id` is the result of `keep(_:)`, and is ignored unless the operation was ok.
+  /// Appends an operation; `id` is the result of `storeID(_:)`, and is ignored unless the operation was ok.
   package mutating func append(_ ended: EndedOperation, id: UniqueIDsDetail = .none) {
     operations.append(ended, .generate, ended.outcome == .ok ? id : .none)
   }

@@ -15,7 +15,7 @@ package enum FaultKind: String, CaseIterable, Sendable {
   package static let ofNodes: Set<FaultKind> = [.kill, .pause]
 
   /// Whether this kind blocks links between nodes.
-  package var isOfLinks: Bool { self == .partition || self == .oneWay }
+  package var blocksLinks: Bool { self == .partition || self == .oneWay }
 }
 
 /// The beginning or the end of a fault.
@@ -27,10 +27,10 @@ package enum FaultEvent: Equatable, Sendable {
   case restart([Int])
   case pause([Int])
   case resume([Int])
-  case oneWay(OneWayCut)
+  case oneWay(OneWayPartition)
   case healOneWay
   /// These nodes are partitioned from the services.
-  case cutServices([Int])
+  case partitionServices([Int])
   case healServices
 
   /// The kind of fault that this event begins or ends.
@@ -40,7 +40,7 @@ package enum FaultEvent: Equatable, Sendable {
     case .kill, .restart: .kill
     case .pause, .resume: .pause
     case .oneWay, .healOneWay: .oneWay
-    case .cutServices, .healServices: .services
+    case .partitionServices, .healServices: .services
     }
   }
 
@@ -51,7 +51,7 @@ package enum FaultEvent: Equatable, Sendable {
     case .kill(let nodes): .restart(nodes)
     case .pause(let nodes): .resume(nodes)
     case .oneWay: .healOneWay
-    case .cutServices: .healServices
+    case .partitionServices: .healServices
     case .heal, .restart, .resume, .healOneWay, .healServices: nil
     }
   }
@@ -59,7 +59,7 @@ package enum FaultEvent: Equatable, Sendable {
   package var isWithoutEffect: Bool {
     switch self {
     case .partition(let grudge): grudge.links.isEmpty
-    case .kill(let nodes), .pause(let nodes), .cutServices(let nodes): nodes.isEmpty
+    case .kill(let nodes), .pause(let nodes), .partitionServices(let nodes): nodes.isEmpty
     case .oneWay(let cut): cut.links.isEmpty
     case .heal, .restart, .resume, .healOneWay, .healServices: false
     }

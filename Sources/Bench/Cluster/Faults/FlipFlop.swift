@@ -29,7 +29,7 @@ struct FlipFlop {
     maxGap = 2 * options.interval
     onlyEffective = options.onlyEffective
     nextTime = start
-    if onlyEffective, nodeCount == 1, kind.isOfLinks { return nil }
+    if onlyEffective, nodeCount == 1, kind.blocksLinks { return nil }
   }
 
   /// Returns the next event, and schedules the one after it.
@@ -54,9 +54,9 @@ struct FlipFlop {
     case .pause: .pause(drawNodes())
     case .oneWay:
       .oneWay(
-        OneWayCut(
-          drawFrom(OneWayCut.Shape.allCases), nodeCount: nodeCount, random: &targetRandom))
-    case .services: .cutServices(drawNodes())
+        OneWayPartition(
+          drawFrom(OneWayPartition.Shape.allCases), nodeCount: nodeCount, random: &targetRandom))
+    case .services: .partitionServices(drawNodes())
     }
   }
 

@@ -19,7 +19,7 @@ extension ClusterNetwork {
   }
 
   /// Partitions these nodes from all services, in both directions, from `time` on.
-  package mutating func cutServices(from nodes: [Int], at time: Instant) {
+  package mutating func partitionServices(from nodes: [Int], at time: Instant) {
     advanceAll(at: time)
     for node in nodes {
       precondition(node >= 0 && node < options.nodeCount, "the node does not exist")

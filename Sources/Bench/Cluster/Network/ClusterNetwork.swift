@@ -164,7 +164,7 @@ package struct ClusterNetwork: ~Copyable {
     }
     let link = sender * endpoints.count + receiver
     let fate: DeliveryLog.Fate =
-      blockedLinks.isBlocked(link) ? .lostToCut : isDown[receiver] ? .lostToKill : .arrived
+      blockedLinks.isBlocked(link) ? .lostToPartition : isDown[receiver] ? .lostToKill : .arrived
     counts.count(.sent, link: link, kind: kind)
     counts.count(fate.event, link: link, kind: kind)
     log.append(fate, link: link, tag: tag, sentAt: now, endedAt: now)
@@ -273,8 +273,8 @@ package struct ClusterNetwork: ~Copyable {
   /// Drops a message if its link is blocked, and returns whether it did.
   private mutating func dropIfBlocked(_ packet: Int32, at time: Instant) -> Bool {
     guard let link = packets[Int(packet)].link, blockedLinks.isBlocked(link) else { return false }
-    counts.count(.lostToCut, link: link, kind: packets[Int(packet)].kind)
-    recordOutcome(.lostToCut, packets[Int(packet)], at: time)
+    counts.count(.lostToPartition, link: link, kind: packets[Int(packet)].kind)
+    recordOutcome(.lostToPartition, packets[Int(packet)], at: time)
     free(packet)
     return true
   }

@@ -7,12 +7,12 @@ import Platform
 package struct DeliveryLog: Sendable {
   /// The outcome of a message.
   package enum Fate: UInt8, Sendable {
-    case arrived, lostToCut, lostByChance, lostToKill
+    case arrived, lostToPartition, lostByChance, lostToKill
 
     var event: MessageEvent {
       switch self {
       case .arrived: .delivered
-      case .lostToCut: .lostToCut
+      case .lostToPartition: .lostToPartition
       case .lostByChance: .lostByChance
       case .lostToKill: .lostToKill
       }

@@ -23,7 +23,7 @@ package struct MessageCounts: Equatable, Sendable {
     case .sent: sent += 1
     case .delivered: delivered += 1
     case .duplicated: duplicated += 1
-    case .lostToCut: lostToPartitions += 1
+    case .lostToPartition: lostToPartitions += 1
     case .lostByChance: lostByChance += 1
     case .lostToKill: lostToKills += 1
     case .reordered: reordered += 1
@@ -42,7 +42,7 @@ package struct MessageCounts: Equatable, Sendable {
 }
 
 enum MessageEvent {
-  case sent, delivered, duplicated, lostToCut, lostByChance, lostToKill, reordered
+  case sent, delivered, duplicated, lostToPartition, lostByChance, lostToKill, reordered
 }
 
 /// The message counts of a run, in Maelstrom's categories (`maelstrom.net.checker`) and by link and kind.

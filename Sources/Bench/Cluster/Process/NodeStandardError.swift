@@ -1,9 +1,9 @@
 /// The destination of a node's standard error.
 package enum NodeStandardError: Equatable, Sendable {
   /// The last lines are shown if the node ends early.
-  case keptForFailures
+  case shownOnExit
   /// Every line is forwarded to the bench's standard error, prefixed with the node's name.
-  case passedOn
+  case forwarded
   /// Every line goes to this file.
   case file(String)
 }

@@ -19,7 +19,7 @@ package struct ProtocolViolations: Equatable, Sendable {
   /// The length at which a stored line is truncated, in bytes.
   private static let lineByteCountMax = 2000
 
-  package private(set) var kept: [ProtocolViolation] = []
+  package private(set) var examples: [ProtocolViolation] = []
   package private(set) var counts: [ProtocolViolationKind: Int] = [:]
   /// The kinds that occurred, in order of first occurrence.
   package private(set) var kinds: [ProtocolViolationKind] = []
@@ -44,13 +44,13 @@ package struct ProtocolViolations: Equatable, Sendable {
       kind: kind, node: node, time: time,
       detail: PrintableText.of(detail, byteCountMax: Self.lineByteCountMax),
       line: text)
-    kept.append(violation)
+    examples.append(violation)
     return violation
   }
 
   package func count(of kind: ProtocolViolationKind) -> Int { counts[kind, default: 0] }
 
-  package func contain(_ consequence: ProtocolViolationKind.Consequence) -> Bool {
+  package func contains(_ consequence: ProtocolViolationKind.Consequence) -> Bool {
     kinds.contains { $0.consequence == consequence }
   }
 }

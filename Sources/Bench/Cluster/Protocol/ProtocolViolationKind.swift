@@ -133,7 +133,7 @@ extension ProtocolViolationKind {
   package static let noNewline = ProtocolViolationKind(
     "no-newline", .isIgnored, "The node's latest output does not end with a newline.",
     verdictOfMaelstrom: "Maelstrom also waits for the newline.")
-  package static let restless = ProtocolViolationKind(
+  package static let idleTraffic = ProtocolViolationKind(
     "talks-when-idle", .isIgnored, "The nodes still exchange messages long after the last update.",
     verdictOfMaelstrom: "Maelstrom counts these messages in msgs-per-op.", isAdvisory: true)
   package static let silent = ProtocolViolationKind(
@@ -156,7 +156,7 @@ extension ProtocolViolationKind {
   package static let all = [
     notJSON, blankLine, notAMessage, unknownSource, foreignSource, unknownDestination, clientGone,
     trailingBytes, notUTF8, controlCharacter, malformedReply, unexpectedReply, endlessLine,
-    noNewline, restless, secondInitOK, earlyMessage, lateReply, flood, notPaused,
+    noNewline, idleTraffic, secondInitOK, earlyMessage, lateReply, flood, notPaused,
     silent, outputClosed, inputClosed, exited, notInitialized,
   ]
 }

@@ -59,7 +59,8 @@ extension Bench {
     case .heal: load.router.network.heal(.partition, at: load.now)
     case .oneWay(let cut): load.router.network.cut(cut.links, for: .oneWay, at: load.now)
     case .healOneWay: load.router.network.heal(.oneWay, at: load.now)
-    case .cutServices(let targets): load.router.network.cutServices(from: targets, at: load.now)
+    case .partitionServices(let targets):
+      load.router.network.partitionServices(from: targets, at: load.now)
     case .healServices: load.router.network.heal(.services, at: load.now)
     case .pause(let targets):
       let table: ProcessTable = trackProcesses()

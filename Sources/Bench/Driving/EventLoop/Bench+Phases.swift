@@ -48,7 +48,8 @@ extension Bench {
   /// A phase normally ends by the clock of `TimeoutClock`, which stands still while the bench handles replies.
   /// The limit adds time for a last operation with two requests, and a margin for a slow machine.
   private mutating func limitPhase(_ name: String, expectedNanoseconds: UInt64 = 0) {
-    let nanoseconds: UInt64 = expectedNanoseconds + 2 * load.workload.facts.replyTimeoutNanoseconds
+    let nanoseconds: UInt64 =
+      expectedNanoseconds + 2 * load.workload.description.replyTimeoutNanoseconds
     phaseLimit = PhaseLimit(
       name: name, nanoseconds: min(nanoseconds + Self.phaseMarginNanoseconds, phaseNanosecondsMax),
       start: timeoutClock.elapsed)
@@ -67,7 +68,7 @@ extension Bench {
     }
     interruptCountDuringLoad = Interrupt.count
     if interruptCountDuringLoad > 0 {
-      progress.note("interrupted: finishing the run; interrupt again to check it at once")
+      progress.showStatus("interrupted: finishing the run; interrupt again to check it at once")
     }
     load.stopBeginning()
     endProcessFaults()
@@ -78,7 +79,7 @@ extension Bench {
     let deadline: Instant = clock.now() + Self.graceNanoseconds
     while isStoppedEarly, load.clients.outstandingCount > 0, clock.now() < deadline { turn() }
     load.endMainPhase()
-    if load.workload.facts.finalSubject != nil { healNetwork() }
+    if load.workload.description.finalSubject != nil { healNetwork() }
     guard let before, let after: ProcessorUse = measureProcessorUse() else { return }
     if let start: Double = before.nodeSeconds, let end: Double = after.nodeSeconds {
       load.figures.nodeProcessorSeconds = max(end - start, 0)
@@ -96,10 +97,10 @@ extension Bench {
     if load.violations.count(of: .unexpectedReply) + load.violations.count(of: .lateReply) > 0 {
       nanoseconds = Self.graceNanoseconds
     }
-    if load.workload.facts.finalSubject != nil, let seconds = options.recoverySeconds {
+    if load.workload.description.finalSubject != nil, let seconds = options.recoverySeconds {
       nanoseconds = .nanoseconds(inSeconds: seconds)
     } else if let purpose = recoveryPurpose, interruptCountDuringLoad == 0, !isOver {
-      progress.note("waiting 10 s for \(purpose), as Maelstrom does")
+      progress.showStatus("waiting 10 s for \(purpose), as Maelstrom does")
       nanoseconds = Self.recoveryNanoseconds
     }
     let start = clock.now()
@@ -114,9 +115,11 @@ extension Bench {
 
   /// The reason to wait before the final phase; `nil` if there is no reason, or no such phase.
   private var recoveryPurpose: String? {
-    if load.workload.facts.finalSubject == nil { return nil }
+    if load.workload.description.finalSubject == nil { return nil }
     if !injectedFaults.isEmpty { return "the nodes to recover" }
-    if load.workload.facts.readsOnceInTheEnd, nodes.count > 1 { return "the nodes to converge" }
+    if load.workload.description.hasSingleFinalRead, nodes.count > 1 {
+      return "the nodes to converge"
+    }
     return load.figures.timeoutCount > 0 ? "late replies" : nil
   }
 

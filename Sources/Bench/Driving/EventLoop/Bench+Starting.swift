@@ -34,7 +34,7 @@ extension Bench {
     _ names: NodeNames, _ options: Options, program: String
   ) throws(BenchFailure) -> PerNode<NodeUnderTest> {
     let forward: (@Sendable (String) -> Void)? =
-      if options.standardError == .passedOn { { ErrorStream.pass($0) } } else { nil }
+      if options.standardError == .forwarded { { ErrorStream.forward($0) } } else { nil }
     if case .file(let path) = options.standardError {
       // The nodes append to the file, so the previous run's content is removed here.
       let file: Int32 = Paths.openFile(path, O_WRONLY | O_TRUNC)
@@ -45,7 +45,7 @@ extension Bench {
     var nodes: PerNode<NodeUnderTest> = PerNode(capacity: names.count)
     for name in names.all {
       if names.count > quickNodeCountMax, nodes.count % quickNodeCountMax == 0 {
-        progress.note("starting nodes: \(nodes.count) of \(Quantity.grouped(names.count))")
+        progress.showStatus("starting nodes: \(nodes.count) of \(Quantity.grouped(names.count))")
       }
       do throws(BenchFailure) {
         let process: NodeProcess = try startProcess(options, program: program)
@@ -88,7 +88,7 @@ extension Bench {
     }
     if !isOver, load.requestSetup(), let request: SetupRequest = load.workload.setup(load.nodes) {
       try waitForReplies(
-        to: "\(request.type)", nanoseconds: load.workload.facts.replyTimeoutNanoseconds)
+        to: "\(request.type)", nanoseconds: load.workload.description.replyTimeoutNanoseconds)
     }
     areNodesInitialized = true
     for violation in deferredViolations { progress.report(violation) }

@@ -73,7 +73,7 @@ extension Bench {
     guard Double(total) > Self.idleMessageRateMax * seconds * Double(nodes.count) else { return }
     let busiest: Int = counts.indices.max { counts[$0] < counts[$1] } ?? 0
     recordViolation(
-      .restless, of: busiest,
+      .idleTraffic, of: busiest,
       "\(Quantity.grouped(total)) messages between nodes in the "
         + "\(Quantity.fixed(seconds, digits: 1)) s before the final phase, "
         + "\(Quantity.grouped(counts[busiest])) of them from this node")

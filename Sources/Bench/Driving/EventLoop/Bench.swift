@@ -136,9 +136,9 @@ package struct Bench: ~Copyable {
 
   package var result: RunResult {
     RunResult(
-      options: options, workload: load.workload.facts, program: program, seed: seed,
-      figures: load.figures, timeline: load.timeline.intervals, faults: load.violations,
-      failures: load.failures, secondReading: load.secondReading, final: final,
+      options: options, workload: load.workload.description, program: program, seed: seed,
+      figures: load.figures, timeline: load.timeline.intervals, violations: load.violations,
+      failures: load.failures, crossCheck: load.crossCheck, final: final,
       network: load.router.counts, messageKinds: load.router.messageKinds.names,
       injectedFaults: injectedFaults, nodes: outcomes, isInterrupted: Interrupt.count > 0,
       isCutShort: isCutShort, isStoppedEarly: isStoppedEarly, expiredPhase: expiredPhase,

@@ -4,14 +4,14 @@ import Platform
 /// The results of a run, before its history is checked.
 package struct RunResult: Sendable {
   package let options: Options
-  package let workload: WorkloadFacts
+  package let workload: WorkloadDescription
   package let program: String
   package let seed: UInt64
   package let figures: LoadFigures
   package let timeline: [Timeline.Interval]
-  package let faults: ProtocolViolations
+  package let violations: ProtocolViolations
   package var failures = FailedRequests()
-  package let secondReading: SecondReading
+  package let crossCheck: CrossCheck
   package let final: FinalPhaseFigures
   /// The message counts, including the final phase.
   package var network = NetworkCounts(nodeCount: 1)

@@ -10,14 +10,14 @@ extension Load {
   mutating func beginFinalPhase() {
     phase = .final
     finalReaderCount = workload.beginFinalPhase(clients.count)
-    for slot in 0..<min(finalReaderCount, workload.facts.finalClientsAtOnce) {
+    for slot in 0..<min(finalReaderCount, workload.description.finalClientsAtOnce) {
       joinFinalPhase(slot)
     }
   }
 
   private mutating func joinFinalPhase(_ slot: Int) {
     replaceIfGone(slot)
-    if workload.facts.crashesBeforeFinalPhase { crash(slot) }
+    if workload.description.crashesBeforeFinalPhase { crash(slot) }
     clients[slot].finalState = .underWay
     workload.joinFinalPhase(slot)
     continueFinal(slot)
@@ -52,7 +52,7 @@ extension Load {
     case .pause: pauseFinal(slot)
     case .done:
       clients[slot].finalState = .done
-      let next = slot + workload.facts.finalClientsAtOnce
+      let next = slot + workload.description.finalClientsAtOnce
       if next < finalReaderCount { joinFinalPhase(next) }
     }
   }

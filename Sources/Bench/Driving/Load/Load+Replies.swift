@@ -30,10 +30,10 @@ extension Load {
   ///
   /// - Returns: the line's protocol violation, if that is among the first of its kind.
   mutating func receive(_ line: InputBuffer.Line, of node: Int) -> ProtocolViolation? {
-    let isSampled = secondReading.isDue(byteCount: line.bytes.byteCount)
+    let isSampled = crossCheck.isDue(byteCount: line.bytes.byteCount)
     let defect = ReplyReader.read(line.bytes, from: nodes, into: &reply, workload.readMember)
     if isSampled, defect == nil {
-      secondReading.compare(line.bytes, from: nodes, with: reply, workload.bodyDifference)
+      crossCheck.compare(line.bytes, from: nodes, with: reply, workload.bodyDiffers)
     }
     var violation: ProtocolViolation?
     if let defect {
@@ -46,7 +46,7 @@ extension Load {
     switch reply.source {
     case .node, .service: break
     case .client(let name) where clients.slot(named: name) != nil: break
-    case .client, .stranger: return add(.unknownSource, "", line, of: node)
+    case .client, .unknown: return add(.unknownSource, "", line, of: node)
     }
     if reply.source != .node(node), phase != .initial {
       let isEchoed = reply.destination == .node(node)
@@ -87,7 +87,7 @@ extension Load {
     case .service(let service):
       traffic[node].countMessage(at: line.position)
       forward(line, defect, to: .service(service))
-    case .stranger:
+    case .unknown:
       let services = Services.Name.allCases.map(\.rawValue).joined(separator: ", ")
       return add(
         .unknownDestination, "the destinations are nodes, clients and \(services)", line, of: node)
@@ -180,7 +180,7 @@ extension Load {
       return add(.malformedReply, reason, line, of: node)
     }
     let time = stamp()
-    let next = workload.take(slot, line, time, &replyViolations)
+    let next = workload.receive(slot, line, time, &replyViolations)
     let violation = replyViolations.isEmpty ? nil : addReplyViolations(line, of: node)
     if let next {
       clients.endRequest(by: slot)

@@ -65,7 +65,7 @@ package struct Load: ~Copyable {
   var reply: ReadReply
   /// The violations that the workload has found in that line.
   var replyViolations: [ProtocolViolationKind] = []
-  var secondReading: SecondReading = SecondReading()
+  var crossCheck: CrossCheck = CrossCheck()
   /// Every line that was read from nodes, for explanations.
   let replySpool: Spool
 
@@ -96,8 +96,8 @@ package struct Load: ~Copyable {
     mutedNodes = Array(repeating: false, count: nodes.count)
     reply = ReadReply(workload.replyFormat)
     traffic = Array(repeating: NodeTraffic(), count: nodes.count)
-    figures = LoadFigures(of: workload.facts.kindNames, startedAt: 0)
-    timeline = Timeline(kindCount: workload.facts.kindNames.count, start: 0)
+    figures = LoadFigures(of: workload.description.kindNames, startedAt: 0)
+    timeline = Timeline(kindCount: workload.description.kindNames.count, start: 0)
   }
 
   // MARK: Phases
@@ -112,8 +112,8 @@ package struct Load: ~Copyable {
     router.holding.randomDelayPeriod = mainPhase
     options.trial?.control?.beginLoad()
     schedule = options.makeSchedule(of: workload, during: mainPhase, seeds: scheduleSeeds)
-    figures = LoadFigures(of: workload.facts.kindNames, startedAt: now)
-    timeline = Timeline(kindCount: workload.facts.kindNames.count, start: now)
+    figures = LoadFigures(of: workload.description.kindNames, startedAt: now)
+    timeline = Timeline(kindCount: workload.description.kindNames.count, start: now)
   }
 
   /// Begins no more operations.
@@ -249,7 +249,7 @@ package struct Load: ~Copyable {
   /// Only the history records the crash; no message is sent.
   mutating func crash(_ slot: Int) {
     let time = stamp()
-    workload.noteCrash(clients[slot].moment(.info, at: time))
+    workload.recordCrash(clients[slot].moment(.info, at: time))
     replace(slot)
   }
 
@@ -295,7 +295,7 @@ package struct Load: ~Copyable {
       figures.record(kind, outcome: outcome, nanoseconds: latency, at: now)
       timeline.record(kind, outcome: outcome, nanoseconds: latency)
     }
-    if outcome == .info, !workload.facts.keepsClients { clients[slot].isGone = true }
+    if outcome == .info, !workload.description.reusesClients { clients[slot].isGone = true }
     if outcome != .ok, phase.isFinal { pauseFinal(slot) }
   }
 
@@ -311,7 +311,7 @@ package struct Load: ~Copyable {
   func isOverdue(_ slot: Int, drainedAt: Instant) -> Bool {
     guard clients[slot].request != nil else { return false }
     let requestedAt: Instant = clients[slot].requestedAt
-    if drainedAt.since(requestedAt) > workload.facts.replyTimeoutNanoseconds { return true }
+    if drainedAt.since(requestedAt) > workload.description.replyTimeoutNanoseconds { return true }
     guard let timeout: UInt64 = options.trial?.replyTimeoutNanoseconds else { return false }
     return drainedAt.since(max(requestedAt, nodesWorkedAt)) > timeout
   }

@@ -76,7 +76,7 @@ package struct Options: Equatable, Sendable {
   package var historyPath: String?
   package var resultPath: String?
   package var isQuiet = false
-  package var standardError = NodeStandardError.keptForFailures
+  package var standardError = NodeStandardError.shownOnExit
   /// Which messages are shown on standard error.
   package var trace = MessageTrace()
 

@@ -143,7 +143,7 @@ package struct MessageExplainer {
       let destination = destination(of: entry)
       guard knownSince(source(of: entry)) <= entry.sentAt, entry.sentAt < knownSince(destination)
       else { continue }
-      if entry.fate == .lostToCut, partitioned[destination] == nil {
+      if entry.fate == .lostToPartition, partitioned[destination] == nil {
         partitioned[destination] = index
       }
       if entry.fate != .arrived, losses[destination] != nil { continue }
@@ -244,7 +244,7 @@ package struct MessageExplainer {
       case .arrived where subject == nil: ""
       case .arrived where end == ExplainedLine.seconds(sent): receives
       case .arrived: "\(receives) at \(end) s"
-      case .lostToCut: "never arrives: the link \(partition(of: entry, among: faults))"
+      case .lostToPartition: "never arrives: the link \(partition(of: entry, among: faults))"
       case .lostByChance: "never arrives: it was dropped at random"
       case .lostToKill: "never arrives: \(destination) was down at \(end) s"
       }

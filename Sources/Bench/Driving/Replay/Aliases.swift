@@ -94,13 +94,13 @@ final class Aliases {
 
   /// Assigns the aliases of a run; returns `nil` if all its keys and values can stand for themselves.
   init?(_ run: Replay, _ options: Options) {
-    let facts: WorkloadFacts = options.workload.facts
-    isPerKey = facts.uniqueness == .perKey
+    let description: WorkloadDescription = options.workload.description
+    isPerKey = description.uniqueness == .perKey
     var keyLiterals: [[UInt8]] = []
     var valueLiterals: [[UInt8]: [[UInt8]]] = [:]
     for operation in run.operations {
-      guard let index: Int = facts.rpcIndex(of: operation.body) else { continue }
-      for literal in facts.rpcs[index].literals(in: operation.body.text.bytes) {
+      guard let index: Int = description.rpcIndex(of: operation.body) else { continue }
+      for literal in description.rpcs[index].literals(in: operation.body.text.bytes) {
         guard let key: [UInt8] = literal.key else {
           keyLiterals.append(literal.text)
           continue
@@ -110,14 +110,14 @@ final class Aliases {
       }
     }
 
-    let keyLimit: Int = facts.keyForm.prefix.isEmpty ? Self.defaultLimit : Self.namedKeyLimit
-    keys = Table(facts.keyForm, limit: max(Set(keyLiterals).count, keyLimit))
+    let keyLimit: Int = description.keyForm.prefix.isEmpty ? Self.defaultLimit : Self.namedKeyLimit
+    keys = Table(description.keyForm, limit: max(Set(keyLiterals).count, keyLimit))
     for literal in keyLiterals { keys.add(literal, usedCount: 0) }
     var usedCount: Int = keys.aliases.count
-    var isEachCanonical: Bool = keyLiterals.allSatisfy { facts.keyForm.number(in: $0) != nil }
+    var isEachCanonical: Bool = keyLiterals.allSatisfy { description.keyForm.number(in: $0) != nil }
     let valueLimit: Int = min(Self.defaultLimit, Self.limitSum / max(valueLiterals.count, 1))
     for (key, literals) in valueLiterals.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
-      var table: Table = Table(facts.valueForm, limit: max(literals.count, valueLimit))
+      var table: Table = Table(description.valueForm, limit: max(literals.count, valueLimit))
       for literal in literals { table.add(literal, usedCount: usedCount) }
       usedCount += table.aliases.count
       values[key] = table
@@ -180,7 +180,7 @@ final class Aliases {
   private func withLiterals(_ anomaly: Anomaly) -> Anomaly {
     var anomaly: Anomaly = anomaly
     anomaly.explanations = anomaly.explanations.map(withLiterals)
-    anomaly.shownCause = anomaly.shownCause.map(withLiterals)
+    anomaly.knownCause = anomaly.knownCause.map(withLiterals)
     return anomaly
   }
 

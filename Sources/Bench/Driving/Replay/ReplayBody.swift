@@ -44,7 +44,7 @@ package struct ReplayBody: Equatable, Sendable {
   package subscript(name: String) -> [UInt8]? { try? JSONDocument(text.bytes).text(of: name) }
 }
 
-extension WorkloadFacts {
+extension WorkloadDescription {
   /// The index in `rpcs` of a request; `nil` if the workload has none of its type.
   package func rpcIndex(of body: ReplayBody) -> Int? {
     rpcs.firstIndex { $0.type.description == body.type }

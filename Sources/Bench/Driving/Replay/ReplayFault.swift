@@ -23,17 +23,17 @@ package struct ReplayFault: Equatable, Sendable {
       let names = target.split(separator: " ").compactMap {
         nodes.node(named: Array($0.utf8).bytes)
       }
-      let count: Int = kind.isOfLinks ? 2 : 1
+      let count: Int = kind.blocksLinks ? 2 : 1
       return Set(names).count == count && target.split(separator: " ").count == count ? names : nil
     }
     guard !parsed.isEmpty, parsed.count == targets.count else { return nil }
     var links = Links(endpointCount: nodes.count)
-    if kind.isOfLinks { for link in parsed { links.insert(from: link[0], to: link[1]) } }
+    if kind.blocksLinks { for link in parsed { links.insert(from: link[0], to: link[1]) } }
     let numbers = parsed.map { $0[0] }
     return switch kind {
     case .partition: .partition(Grudge(.one, cutting: links))
-    case .oneWay: .oneWay(OneWayCut(.link, cutting: links))
-    case .services: .cutServices(numbers)
+    case .oneWay: .oneWay(OneWayPartition(.link, cutting: links))
+    case .services: .partitionServices(numbers)
     case .kill: .kill(numbers)
     case .pause: .pause(numbers)
     }

@@ -16,7 +16,7 @@ package struct ImportedJudgement {
 
 extension WorkloadName {
   /// Whether the verdict depends on `--consistency-models`.
-  package var hasConsistencyModel: Bool { facts.optionGroups.contains(.transactions) }
+  package var hasConsistencyModel: Bool { description.optionGroups.contains(.transactions) }
 
   /// Reads the values of a stored run's operations, and judges them with this workload's checker.
   package func importAndJudge(

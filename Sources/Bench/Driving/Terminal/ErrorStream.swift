@@ -45,7 +45,7 @@ package enum ErrorStream {
   }
 
   /// Forwards a node's line, including its newline, unless the queue is full.
-  static func pass(_ line: String) {
+  static func forward(_ line: String) {
     let byteCount = line.utf8.count
     guard queuedByteCount.load(ordering: .relaxed) + byteCount <= queuedByteCountMax else {
       droppedLineCount.wrappingAdd(1, ordering: .relaxed)

@@ -31,8 +31,8 @@ package struct Progress: Sendable {
   }
 
   /// Shows what the bench is doing while there is no load.
-  package mutating func note(_ text: String) {
-    write(TerminalColumns.cut(text, to: TerminalColumns.available(on: 2)))
+  package mutating func showStatus(_ text: String) {
+    write(TerminalColumns.truncated(text, to: TerminalColumns.available(on: 2)))
   }
 
   /// Reports a protocol violation in full.

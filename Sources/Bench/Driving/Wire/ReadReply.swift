@@ -7,12 +7,12 @@ import NodeServices
 /// One value is reused for every line. The workload-specific member of a body is in a `ReplyBody`.
 struct ReadReply {
   let format: ReplyFormat
-  var source = Party.stranger
-  var destination = Party.stranger
+  var source = Party.unknown
+  var destination = Party.unknown
   /// The location of the body's `type`, without its quotes; `nil` if it has none.
   var type: JSONSlice?
   /// Whether the message has a body and no `id`; usually only the network adds an `id`.
-  var hasUsualEnvelope = true
+  var hasStandardEnvelope = true
   var kind = ReplyKind.other
   /// The fields that are present.
   var present: ReplyFields = []
@@ -29,9 +29,9 @@ struct ReadReply {
   init(_ format: ReplyFormat) { self.format = format }
 
   mutating func reset() {
-    source = .stranger
-    destination = .stranger
-    hasUsualEnvelope = true
+    source = .unknown
+    destination = .unknown
+    hasStandardEnvelope = true
     resetBody()
   }
 
@@ -75,7 +75,7 @@ extension Party {
     case .client(let name): .client(name)
     case .node(let node): .node(node)
     case .service(let service): .service(service)
-    case .stranger: nil
+    case .unknown: nil
     }
   }
 }
@@ -88,7 +88,7 @@ enum Party: Equatable {
   case node(Int)
   /// One of Maelstrom's key-value services or its timestamp oracle.
   case service(Services.Name)
-  case stranger
+  case unknown
 }
 
 /// The schema of a workload's replies.

@@ -48,6 +48,6 @@ struct ValueReply: ReplyBody {
 
   func differs(_ role: MemberRole, from other: Any?, in line: [UInt8]) -> Bool {
     if case .integer = role { return other as? Int64 != integer }
-    return !SecondReading.isEqual(value, of: line, to: other)
+    return !CrossCheck.isEqual(value, of: line, to: other)
   }
 }

@@ -111,24 +111,24 @@ struct ReplyReader {
       if scanner.matches(name, "src") {
         let party = try readParty(&scanner)
         envelope.source = party == nil ? .malformed : .valid
-        reply.source = party ?? .stranger
+        reply.source = party ?? .unknown
       } else if scanner.matches(name, "dest") {
         let party = try readParty(&scanner)
         envelope.destination = party == nil ? .malformed : .valid
-        reply.destination = party ?? .stranger
+        reply.destination = party ?? .unknown
       } else if scanner.matches(name, "body") {
         if envelope.body != .missing { reply.resetBody() }
         envelope.body = try readBody(&scanner, &reply, readMember) ? .valid : .malformed
       } else if scanner.matches(name, "id") {
         envelope.id = try scanner.integerOrNil() == nil ? .malformed : .valid
-        reply.hasUsualEnvelope = false
+        reply.hasStandardEnvelope = false
       } else {
         envelope.extraKey = scanner.text(of: name)
         try scanner.skipValue()
       }
     }
     if let detail = envelope.defect { return Defect(kind: .notAMessage, detail: detail) }
-    if envelope.body == .missing { reply.hasUsualEnvelope = false }
+    if envelope.body == .missing { reply.hasStandardEnvelope = false }
     guard let end = Self.firstByte(of: scanner.bytes, from: scanner.position) else { return nil }
     return Defect(kind: .trailingBytes, detail: JSONError(.trailingBytes, at: end).description)
   }
@@ -151,13 +151,13 @@ struct ReplyReader {
     let party = scanner.withText(of: name) { text -> Party in
       if text.byteCount > 0, text.byte(at: 0) == UInt8(ascii: "c") {
         let number = canonicalNumber(text.extracting(droppingFirst: 1))
-        return number.map { .client($0) } ?? .stranger
+        return number.map { .client($0) } ?? .unknown
       }
-      return nodes.node(named: text).map { .node($0) } ?? .stranger
+      return nodes.node(named: text).map { .node($0) } ?? .unknown
     }
-    if party != .stranger { return party }
+    if party != .unknown { return party }
     return scanner.withText(of: name) { text -> Party in
-      Services.Name(text).map { .service($0) } ?? .stranger
+      Services.Name(text).map { .service($0) } ?? .unknown
     }
   }
 
@@ -171,7 +171,7 @@ struct ReplyReader {
     case .object: break
     case .null:
       try scanner.null()
-      reply.hasUsualEnvelope = false
+      reply.hasStandardEnvelope = false
       return true
     default:
       try scanner.skipValue()

@@ -36,10 +36,10 @@ struct RequestWriter: Sendable {
 
   /// Appends a node's message as its receiver gets it, with the network's `id` first.
   ///
-  /// - Parameter hasUsualEnvelope: whether it has a body and no `id` from its sender, which would be dropped.
-  mutating func append(_ message: RawSpan, hasUsualEnvelope: Bool, to buffer: inout ByteBuffer) {
+  /// - Parameter hasStandardEnvelope: whether it has a body and no `id` from its sender, which would be dropped.
+  mutating func append(_ message: RawSpan, hasStandardEnvelope: Bool, to buffer: inout ByteBuffer) {
     appendID(to: &buffer)
-    guard !hasUsualEnvelope else { return buffer.append(Self.members(of: message)) }
+    guard !hasStandardEnvelope else { return buffer.append(Self.members(of: message)) }
     for name in ["src", "dest", "body"] as [StaticString] {
       var value = ObjectMember.value(name, of: message) ?? []
       if value.isEmpty || value[0] != UInt8(ascii: "{"), "\(name)" == "body" {

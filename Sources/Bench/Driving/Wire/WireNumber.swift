@@ -41,6 +41,6 @@ struct WireNumber: Equatable {
   func isEqual(to other: Any, in text: [UInt8]) -> Bool {
     guard let slice else { return other is NSNull }
     if let number { return other as? Int64 == Int64(number) }
-    return SecondReading.isEqual(slice, of: text, to: other)
+    return CrossCheck.isEqual(slice, of: text, to: other)
   }
 }

@@ -10,10 +10,10 @@ package typealias AnyWorkload = any RunningWorkload
 ///
 /// The requirements without a comment forward to `Workload` or `ReplyBody`.
 package protocol RunningWorkload: AnyObject {
-  static func facts(of name: WorkloadName) -> WorkloadFacts
+  static func description(of name: WorkloadName) -> WorkloadDescription
   init(_ options: Options, seed: UInt64)
 
-  var facts: WorkloadFacts { get }
+  var description: WorkloadDescription { get }
   var replyFormat: ReplyFormat { get }
   func setup(_ nodes: NodeNames) -> SetupRequest?
 
@@ -30,16 +30,16 @@ package protocol RunningWorkload: AnyObject {
 
   func readMember(_ role: MemberRole, _ scanner: inout JSONScanner, _ isFastPath: Bool)
     throws(JSONError) -> Bool
-  func bodyDifference(_ role: MemberRole, _ other: Any?, _ line: [UInt8]) -> Bool
+  func bodyDiffers(_ role: MemberRole, _ other: Any?, _ line: [UInt8]) -> Bool
   /// Passes the reply that was read last to a client, and returns the next request of its operation, if any.
-  func take(
+  func receive(
     _ slot: Int, _ line: InputBuffer.Line, _ time: Int64,
     _ violations: inout [ProtocolViolationKind]
   ) -> ClientRequest?
   func detail(_ violation: ProtocolViolationKind, _ requests: any RecordedLines) -> String
   func outcome(_ slot: Int, _ isDefinite: Bool) -> Outcome
   func end(_ slot: Int, _ ended: EndedOperation)
-  func noteCrash(_ ended: EndedOperation)
+  func recordCrash(_ ended: EndedOperation)
   func replaceClient(_ slot: Int)
 
   func beginFinalPhase(_ clientCount: Int) -> Int

@@ -7,7 +7,7 @@ import FastJSON
 ///
 /// Keys and values are small integers; `Aliases` translates any others in a replay.
 protocol WorkloadOperation {
-  /// The types of requests; the raw value is an index in `WorkloadFacts.rpcs`.
+  /// The types of requests; the raw value is an index in `WorkloadDescription.rpcs`.
   associatedtype Kind: RawRepresentable<UInt8>
   /// What else determines the text of a request, such as the names of its members.
   associatedtype Format = Void
@@ -49,7 +49,7 @@ protocol Workload: ~Copyable {
   associatedtype History: ExplainedHistory
 
   /// The description of one of the workloads that this type implements.
-  static func facts(of name: WorkloadName) -> WorkloadFacts
+  static func description(of name: WorkloadName) -> WorkloadDescription
 
   init(_ options: Options, seed: UInt64)
 
@@ -125,7 +125,7 @@ protocol Workload: ~Copyable {
 
   // MARK: The final phase
 
-  /// How many items of `WorkloadFacts.finalSubject` there are, once the final phase has begun.
+  /// How many items of `WorkloadDescription.finalSubject` there are, once the final phase has begun.
   var finalSubjectCount: Int { get }
 
   /// Begins the final phase, and returns how many clients take part.

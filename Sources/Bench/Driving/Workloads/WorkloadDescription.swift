@@ -2,7 +2,7 @@ import Checking
 import Explaining
 
 /// The properties of a workload that do not change during a run.
-package struct WorkloadFacts: Sendable {
+package struct WorkloadDescription: Sendable {
   /// The groups of command-line options that only some workloads have.
   package enum OptionGroup: CaseIterable, Sendable {
     case keys, kafka, sets, transactions
@@ -30,7 +30,7 @@ package struct WorkloadFacts: Sendable {
   /// Whether a client keeps its name when the outcome of its operation is unknown.
   ///
   /// Jepsen calls such clients reusable. Other clients are replaced, and a late reply to one mutes the node.
-  var keepsClients: Bool = false
+  var reusesClients: Bool = false
   /// The session sets this from `Workload.replyTimeoutNanoseconds`.
   var replyTimeoutNanoseconds: UInt64 = 0
 
@@ -41,7 +41,7 @@ package struct WorkloadFacts: Sendable {
   /// Whether a client joins the final phase under a new name.
   var crashesBeforeFinalPhase: Bool = false
   /// Whether a client reads only once in the final phase, so that the nodes must agree before it.
-  var readsOnceInTheEnd: Bool = false
+  var hasSingleFinalRead: Bool = false
 
   package var name: String { workload.rawValue }
 

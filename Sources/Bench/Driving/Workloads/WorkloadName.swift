@@ -37,15 +37,15 @@ extension WorkloadName {
   }
 
   /// The description of the workload.
-  package var facts: WorkloadFacts { implementation.facts(of: self) }
+  package var description: WorkloadDescription { implementation.description(of: self) }
 
   /// The default node: the name of a program beside the bench, and its first arguments.
   package var program: (name: String, arguments: [String]) {
-    facts.program.map { ($0, []) } ?? ("maelstrom-challenges", [rawValue])
+    description.program.map { ($0, []) } ?? ("maelstrom-challenges", [rawValue])
   }
 
   /// The names of the kinds of its operations.
-  package var kindNames: [String] { facts.kindNames }
+  package var kindNames: [String] { description.kindNames }
 
   /// The names of the kinds of operations of all workloads.
   package static let allKindNames: [String] = allCases.flatMap(\.kindNames)

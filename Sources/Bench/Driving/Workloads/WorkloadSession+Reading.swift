@@ -27,15 +27,15 @@ extension WorkloadSession where W: ~Copyable {
       return nil
     }
     // Values that are unique for each key have been numbered anew, and are not aliases.
-    let members: [UInt8] = members(of: operation, hasAliases: facts.uniqueness != .perKey)
+    let members: [UInt8] = members(of: operation, hasAliases: description.uniqueness != .perKey)
     return ReplayBody(type: rpc(of: operation).type, members: members)
   }
 
   private func operation(in body: ReplayBody) -> W.Operation? {
-    guard let index: Int = facts.rpcIndex(of: body),
+    guard let index: Int = description.rpcIndex(of: body),
       let kind: W.Operation.Kind = W.Operation.Kind(rawValue: UInt8(index))
     else { return nil }
-    let text: [UInt8] = aliases?.withAliases(body.text, facts.rpcs[index]) ?? body.text
+    let text: [UInt8] = aliases?.withAliases(body.text, description.rpcs[index]) ?? body.text
     return try? W.Operation(kind, JSONDocument(text.bytes), workload.format)
   }
 
@@ -56,7 +56,9 @@ extension WorkloadSession where W: ~Copyable {
     // A crash makes no request.
     guard stored.name != .crash else { return }
     guard
-      let index: Int = facts.rpcs.firstIndex(where: { $0.operationName == stored.name.rawValue }),
+      let index: Int = description.rpcs.firstIndex(where: {
+        $0.operationName == stored.name.rawValue
+      }),
       let kind: W.Operation.Kind = W.Operation.Kind(rawValue: UInt8(index))
     else { throw UnreadableOperation() }
     let value: [UInt8] = stored.value

@@ -17,7 +17,7 @@ class WorkloadSession<W: Workload & ~Copyable> {
     var hasJustJoined: Bool = false
   }
 
-  final let facts: WorkloadFacts
+  final let description: WorkloadDescription
   final let replyFormat: ReplyFormat
   /// The request for each of the workload's RPCs.
   private final let requests: [ClientRequest]
@@ -35,18 +35,18 @@ class WorkloadSession<W: Workload & ~Copyable> {
   /// The operations of an imported history that have not completed, by their number.
   final var openOperations: [Int: W.Operation] = [:]
 
-  static func facts(of name: WorkloadName) -> WorkloadFacts { W.facts(of: name) }
+  static func description(of name: WorkloadName) -> WorkloadDescription { W.description(of: name) }
 
   required init(_ options: Options, seed: UInt64) {
     var workload: W = W(options, seed: seed)
-    var facts: WorkloadFacts = W.facts(of: options.workload)
-    facts.replyTimeoutNanoseconds = workload.replyTimeoutNanoseconds
-    replyFormat = ReplyFormat(facts.rpcs)
-    requests = facts.clientRequests(replyFormat)
+    var description: WorkloadDescription = W.description(of: options.workload)
+    description.replyTimeoutNanoseconds = workload.replyTimeoutNanoseconds
+    replyFormat = ReplyFormat(description.rpcs)
+    requests = description.clientRequests(replyFormat)
     aliases = options.replay.flatMap { Aliases($0, options) }
     if let aliases { workload.nameKeys(aliases.keyLiterals) }
     clients = Array(repeating: Client(), count: options.clientCount)
-    self.facts = facts
+    self.description = description
     self.workload = workload
   }
 }
@@ -97,11 +97,11 @@ extension WorkloadSession where W: ~Copyable {
     return try reply.read(role, &scanner, isFastPath: isFastPath)
   }
 
-  func bodyDifference(_ role: MemberRole, _ other: Any?, _ line: [UInt8]) -> Bool {
+  func bodyDiffers(_ role: MemberRole, _ other: Any?, _ line: [UInt8]) -> Bool {
     reply.differs(role, from: other, in: line)
   }
 
-  func take(
+  func receive(
     _ slot: Int, _ line: InputBuffer.Line, _ time: Int64,
     _ violations: inout [ProtocolViolationKind]
   ) -> ClientRequest? {
@@ -121,7 +121,7 @@ extension WorkloadSession where W: ~Copyable {
     return next
   }
 
-  func rpc(of operation: W.Operation) -> RPC { facts.rpcs[Int(operation.kind.rawValue)] }
+  func rpc(of operation: W.Operation) -> RPC { description.rpcs[Int(operation.kind.rawValue)] }
 
   func detail(_ violation: ProtocolViolationKind, _ requests: any RecordedLines) -> String {
     workload.detail(of: violation, requests: requests)
@@ -137,7 +137,7 @@ extension WorkloadSession where W: ~Copyable {
     workload.end(operation, by: slot, ended.outcome)
   }
 
-  func noteCrash(_ ended: EndedOperation) { workload.recordCrash(ended) }
+  func recordCrash(_ ended: EndedOperation) { workload.recordCrash(ended) }
   func replaceClient(_ slot: Int) { workload.replaceClient(slot) }
 
   // MARK: The final phase
@@ -204,7 +204,7 @@ extension WorkloadSession where W: ~Copyable {
   }
 }
 
-extension WorkloadFacts {
+extension WorkloadDescription {
   fileprivate func clientRequests(_ format: ReplyFormat) -> [ClientRequest] {
     zip(rpcs, format.kinds).map { rpc, reply in
       ClientRequest(

@@ -21,7 +21,7 @@ package struct Anomaly: Sendable {
   /// The circumstances of the run, which decide the possible causes.
   package var circumstances: Circumstances = .all
   /// The cause, if the history as a whole shows it.
-  package var shownCause: String?
+  package var knownCause: String?
   /// The conditions under which a correct node has this anomaly too.
   var excuse: Excuse?
   /// Whether this is the first anomaly of its judgement; a terminal shows only one example of the others.
@@ -43,7 +43,7 @@ package struct Anomaly: Sendable {
   /// The known cause, or the possible causes that fit the explanations.
   package var cause: String {
     if isFollowOn { return "\(count == 1 ? "This follows" : "These follow") from \(originNames)." }
-    if let shownCause { return shownCause }
+    if let knownCause { return knownCause }
     let known: String? = explanations.lazy.compactMap(\.cause).first
     let possible: String = possibleCauses.joined(separator: "; or ")
     if possible.isEmpty { return known ?? "The history does not show the cause." }
@@ -92,9 +92,9 @@ extension [Anomaly] {
   /// follow from it. Nothing changes if that kind has a cause already.
   mutating func attribute(_ kinds: [any AnomalyKind], to cause: String) {
     let explained: [Int] = kinds.compactMap { index(of: $0) }.filter { !self[$0].isFollowOn }
-    guard let root: Int = explained.first, self[root].shownCause == nil else { return }
-    self[root].shownCause = cause
-    for index in explained.dropFirst() where self[index].shownCause == nil {
+    guard let root: Int = explained.first, self[root].knownCause == nil else { return }
+    self[root].knownCause = cause
+    for index in explained.dropFirst() where self[index].knownCause == nil {
       let ownCount: Int = self[index].origins.reduce(self[index].count) { $0 - $1.count }
       let origin: Anomaly.Origin = Anomaly.Origin(kind: self[root].kind, count: ownCount)
       self[index].origins.append(origin)

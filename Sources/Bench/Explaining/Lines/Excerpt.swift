@@ -5,13 +5,13 @@ struct Excerpt: Equatable, Sendable {
   /// The printable text.
   let text: String
   /// The number of bytes omitted before and after `text`.
-  let cutBefore: Int
-  let cutAfter: Int
+  let omittedBefore: Int
+  let omittedAfter: Int
   /// The range of Unicode scalars in `text` to highlight.
   let mark: Range<Int>?
 
-  var elisionBefore: String { cutBefore == 0 ? "" : "[\(cutBefore) bytes] … " }
-  var elisionAfter: String { cutAfter == 0 ? "" : " … [\(cutAfter) bytes]" }
+  var elisionBefore: String { omittedBefore == 0 ? "" : "[\(omittedBefore) bytes] … " }
+  var elisionAfter: String { omittedAfter == 0 ? "" : " … [\(omittedAfter) bytes]" }
 
   /// How many columns the text takes with its elisions.
   var width: Int { TerminalColumns.count(of: (elisionBefore + text + elisionAfter).unicodeScalars) }
@@ -41,8 +41,8 @@ struct Excerpt: Equatable, Sendable {
         isGrowing = true
       }
     }
-    let isTruncatedBefore = cutBefore > 0 || shown.lowerBound > 0
-    let isTruncatedAfter = cutAfter > 0 || shown.upperBound < scalars.count
+    let isTruncatedBefore = omittedBefore > 0 || shown.lowerBound > 0
+    let isTruncatedAfter = omittedAfter > 0 || shown.upperBound < scalars.count
     let piece = String(String.UnicodeScalarView(scalars[shown]))
     let start = marked.lowerBound - shown.lowerBound + (isTruncatedBefore ? 1 : 0)
     return (
@@ -72,8 +72,8 @@ extension Excerpt {
     let window: Range<Int> = Self.alignedToScalars(
       Self.window(around: marked, of: bytes.count), of: bytes)
     text = PrintableText.of(bytes[window])
-    cutBefore = window.lowerBound
-    cutAfter = bytes.count - window.upperBound
+    omittedBefore = window.lowerBound
+    omittedAfter = bytes.count - window.upperBound
     mark = marked.map { marked in
       let before: String = PrintableText.of(bytes[window.lowerBound..<marked.lowerBound])
       let start: Int = before.unicodeScalars.count

@@ -16,7 +16,7 @@ extension ExplainedLine {
     }
     let excerpt: Excerpt = Excerpt(bytes, around: mark)
     (text, self.mark) = (excerpt.text, excerpt.mark)
-    (cutBefore, cutAfter) = (excerpt.cutBefore, excerpt.cutAfter)
+    (omittedBefore, omittedAfter) = (excerpt.omittedBefore, excerpt.omittedAfter)
     bodies = Self.bodies(of: bytes, around: mark)
   }
 

@@ -30,8 +30,8 @@ package struct ExplainedLine: Equatable, Sendable {
   /// The line, or an excerpt around the mark.
   package var text: String
   /// The number of bytes omitted before and after `text`.
-  package var cutBefore: Int
-  package var cutAfter: Int
+  package var omittedBefore: Int
+  package var omittedAfter: Int
   /// The range of Unicode scalars in `text` to highlight, if any.
   package var mark: Range<Int>?
   /// A short annotation of the mark; may be empty.
@@ -50,15 +50,15 @@ package struct ExplainedLine: Equatable, Sendable {
   var peer: String?
 
   package init(
-    time: Int64, client: UInt32, direction: Direction, text: String, cutBefore: Int = 0,
-    cutAfter: Int = 0, mark: Range<Int>? = nil, note: String = ""
+    time: Int64, client: UInt32, direction: Direction, text: String, omittedBefore: Int = 0,
+    omittedAfter: Int = 0, mark: Range<Int>? = nil, note: String = ""
   ) {
     self.time = time
     self.client = client
     self.direction = direction
     self.text = text
-    self.cutBefore = cutBefore
-    self.cutAfter = cutAfter
+    self.omittedBefore = omittedBefore
+    self.omittedAfter = omittedAfter
     self.mark = mark
     self.note = note
   }

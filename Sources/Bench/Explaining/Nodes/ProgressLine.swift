@@ -21,6 +21,7 @@ package enum ProgressLine {
     }
     let wide: String = line(Quantity.grouped(operationCount).leftPadded(to: 9), gap: "  ")
     if wide.count <= columnCount { return wide }
-    return TerminalColumns.cut(line(Quantity.compact(operationCount), gap: " "), to: columnCount)
+    return TerminalColumns.truncated(
+      line(Quantity.compact(operationCount), gap: " "), to: columnCount)
   }
 }

@@ -75,7 +75,7 @@ extension ExplainedLine {
   package var elisionAfter: String { excerpt.elisionAfter }
 
   private var excerpt: Excerpt {
-    Excerpt(text: text, cutBefore: cutBefore, cutAfter: cutAfter, mark: mark)
+    Excerpt(text: text, omittedBefore: omittedBefore, omittedAfter: omittedAfter, mark: mark)
   }
 
   /// Formats the line for a terminal: time, parties and message, with the carets and the note below.

@@ -39,7 +39,7 @@ package enum Quantity {
   }
 
   /// Truncates a value to an integer, clamping it so that an extreme figure cannot crash the bench.
-  package static func whole(_ value: Double) -> Int {
+  package static func clamped(_ value: Double) -> Int {
     if value.isNaN { return 0 }
     return Int(exactly: value.rounded(.towardZero)) ?? (value < 0 ? .min : .max)
   }
@@ -57,7 +57,7 @@ package enum Quantity {
 
   /// A rate per second with grouped digits; a fractional rate below 1,000 is shown exactly.
   package static func rate(_ value: Double) -> String {
-    value == value.rounded() || value >= 1000 ? grouped(whole(value)) : value.exactText
+    value == value.rounded() || value >= 1000 ? grouped(clamped(value)) : value.exactText
   }
 
   /// A count with its noun: `1 kill`, `1,200 kills`.

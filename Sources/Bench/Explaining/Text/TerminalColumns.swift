@@ -38,7 +38,7 @@ package enum TerminalColumns {
 extension TerminalColumns {
   /// The default line width: one less than the usual 80, because some terminals wrap as soon as the last
   /// column is filled.
-  package static let usual = 79
+  package static let defaultWidth = 79
   /// The narrowest and the widest layout.
   private static let range = 40...100
 
@@ -49,7 +49,7 @@ extension TerminalColumns {
 
   /// The width for sentences on a terminal of this width; `nil` means no terminal.
   package static func sentence(within columnCount: Int?) -> Int {
-    columnCount.map { min(max($0, range.lowerBound), range.upperBound) } ?? usual
+    columnCount.map { min(max($0, range.lowerBound), range.upperBound) } ?? defaultWidth
   }
 
   /// The maximum line width of the terminal that is open as `descriptor`; `nil` if it is not a terminal.
@@ -63,7 +63,7 @@ extension TerminalColumns {
   }
 
   /// Truncates `text` to `columnCount` columns, ending with `…` if anything is omitted.
-  package static func cut(_ text: String, to columnCount: Int) -> String {
+  package static func truncated(_ text: String, to columnCount: Int) -> String {
     guard count(of: text.unicodeScalars) > columnCount else { return text }
     var prefix = ""
     for character in text {
@@ -77,7 +77,7 @@ extension TerminalColumns {
   ///
   /// A word that is longer than a line is not broken.
   package static func wrapped(
-    _ sentence: String, head: String, indent: Int, columnCount: Int = usual
+    _ sentence: String, head: String, indent: Int, columnCount: Int = defaultWidth
   ) -> String {
     var text = head + String(repeating: " ", count: max(0, indent - count(of: head.unicodeScalars)))
     var column = indent

@@ -129,7 +129,7 @@ struct AllWorkloads {
       self.status = status
       isInterrupted = (try? result["run"]["interrupted"].boolean()) ?? false
       let rate: Double = (try? result["operations"]["all"]["per_second"].double()) ?? 0
-      var figures: [String] = [Quantity.grouped(Quantity.whole(rate))]
+      var figures: [String] = [Quantity.grouped(Quantity.clamped(rate))]
       for quantile: String in ["p50", "p99"] {
         let nanoseconds: Double? = try? result["operations"]["all"]["latency"][quantile].double()
         figures.append(nanoseconds.map { Quantity.duration(UInt64($0)) } ?? "")

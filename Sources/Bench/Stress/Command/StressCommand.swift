@@ -135,7 +135,7 @@ enum StressCommand {
       print(
         "\(node.name)'s last lines on stderr:\n" + node.stderrTail.joined(separator: "\n") + "\n")
     }
-    for failure in judgement.toldFailures { print(failure.text(columnCount: columnCount)) }
+    for failure in judgement.reportedFailures { print(failure.text(columnCount: columnCount)) }
     // Anomalies that are only hints appear in the output files alone.
     for anomaly in judgement.check.anomalies where anomaly.consequence != .none {
       print(anomaly.text(columnCount: columnCount))

@@ -49,7 +49,7 @@ struct RunComparison {
 
   /// Appends a row for a quantity that `value` reads from each run, and `inSecond` from each second.
   private mutating func append(
-    _ name: String, as text: (Double) -> String = { Quantity.grouped(Quantity.whole($0)) },
+    _ name: String, as text: (Double) -> String = { Quantity.grouped(Quantity.clamped($0)) },
     inSecond: (([String: Double]) -> Double?)? = nil, value: (ComparedRun) -> Double?
   ) {
     let (old, new) = (value(before), value(after))
@@ -120,7 +120,7 @@ struct RunComparison {
   private mutating func appendLatencies() {
     for name in ["p50", "p99", "max"] {
       append(
-        name, as: { Quantity.duration(UInt64(clamping: Quantity.whole($0))) },
+        name, as: { Quantity.duration(UInt64(clamping: Quantity.clamped($0))) },
         inSecond: { $0[name] }, value: { $0.latencies[name] })
     }
   }
@@ -131,6 +131,6 @@ struct RunComparison {
       "servers' messages/op", as: { Quantity.fixed($0, digits: 3) }, value: \.messagesPerOperation)
     append(
       "nodes' time/op", as: { Quantity.fixed($0, digits: 2) + " µs" }, value: { $0.microseconds })
-    append("nodes' memory", as: { Quantity.size(Quantity.whole($0)) }, value: \.peakMemory)
+    append("nodes' memory", as: { Quantity.size(Quantity.clamped($0)) }, value: \.peakMemory)
   }
 }

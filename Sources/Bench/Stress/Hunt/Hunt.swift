@@ -110,7 +110,7 @@ struct Hunt {
       }
       if Int(seconds) > shownSeconds {
         shownSeconds = Int(seconds)
-        progress.note(
+        progress.showStatus(
           "\(String(shownSeconds).leftPadded(to: 4)) s  \(result.totals)"
             + (suspicions.isEmpty ? "" : "; repeating one with 10 s of recovery"))
       }
@@ -238,7 +238,7 @@ struct Hunt {
 
   /// Returns the smallest run with the violation, or else the trial itself.
   private mutating func shrink(_ finding: HuntFinding) -> SmallRun {
-    progress.note(
+    progress.showStatus(
       "found \(finding.violation.name) in trial \(finding.trialNumber); shrinking it")
     progress.finish()
     if finding.violation.isMissingValue, let small: SmallRun = earlyShrinking?.task.wait() {

@@ -40,7 +40,7 @@ struct HuntResult {
     for kind in trial.scheduleKinds { scheduleCounts[kind, default: 0] += 1 }
     tolerated.formUnion(
       trial.judgement.check.beyond.filter { !$0.kind.needsFinalRead }.map { $0.kind.rawValue }
-        + trial.result.faults.kinds.filter(\.isToleratedViolation).map(\.name))
+        + trial.result.violations.kinds.filter(\.isToleratedViolation).map(\.name))
   }
 
   private var operationCount: Int { operationCounts.values.reduce(0) { $0 + $1.all } }

@@ -109,7 +109,7 @@ struct HuntSchedule {
     let perNode: Int = random.choice(round == 0 ? [2, 4] : [1, 2, 4, 8])
     options.concurrency = .clientsPerNode(min(perNode, max(32 / options.nodeCount, 2)))
     // A replay file may have only the options of its own workload.
-    let groups: [WorkloadFacts.OptionGroup] = Array(options.workload.facts.optionGroups)
+    let groups: [WorkloadDescription.OptionGroup] = Array(options.workload.description.optionGroups)
     if groups.contains(.keys) {
       options.keys.count = random.choice([1, 2, 2, 4, 10])
       options.keys.writesPerKeyMax = random.choice([16, 64, 256])

@@ -38,7 +38,7 @@ struct HuntViolation: Equatable {
   static func all(in trial: Trial) -> [HuntViolation] {
     let result: RunResult = trial.result
     guard !trial.isAborted else { return [] }
-    let kinds: [ProtocolViolationKind] = result.faults.kinds.filter { counts($0, in: result) }
+    let kinds: [ProtocolViolationKind] = result.violations.kinds.filter { counts($0, in: result) }
     let anomalies: [Anomaly] = trial.judgement.check.anomalies.filter { counts($0, in: result) }
     let certain: [String] =
       kinds.map(\.name) + anomalies.filter { !isMissingValue($0) }.map { $0.kind.rawValue }
@@ -86,8 +86,8 @@ struct HuntViolation: Equatable {
   /// Whether all nodes took part in the final phase and answered promptly.
   private static func hasReliableFinalReads(_ trial: Trial) -> Bool {
     let result: RunResult = trial.result
-    guard !result.isCutShort, !result.faults.contain(.mutesNode),
-      !result.faults.contain(.failsTest)
+    guard !result.isCutShort, !result.violations.contains(.mutesNode),
+      !result.violations.contains(.failsTest)
     else { return false }
     let loadEnd: Int64 = Int64(clamping: result.figures.endedAt.nanoseconds)
     let workload: AnyWorkload = trial.record.workload

@@ -44,11 +44,11 @@ extension Shrinker {
       probe.operations[index].overlap = 0
       probe.operations[index].pause = run.faults.isEmpty ? 0 : 10
     }
-    probe.faults = run.faults.filter(\.kind.isOfLinks).prefix(1).map {
+    probe.faults = run.faults.filter(\.kind.blocksLinks).prefix(1).map {
       ReplayFault(kind: $0.kind, targets: $0.targets, operations: probe.operations.indices)
     }
     var options: Options = options(probe)
-    options.held = .these([])
+    options.held = .listed([])
     options.staleness = .fresh
     return options
   }
@@ -83,7 +83,7 @@ extension Shrinker {
         smallest.options, shrinker.run.operations
       )
       var (prompt, fresh): (Options, Options) = (current, current)
-      prompt.held = .these([])
+      prompt.held = .listed([])
       if current.staleness == .worst, smallest.uses(.sequential) { fresh.staleness = .fresh }
       // The last operation stays, so that the run lasts as long as before.
       let withoutType: [Options] = Set(operations.map(\.body.type)).sorted().map { type in
@@ -138,7 +138,7 @@ extension Shrinker {
     let indices: [Int] = Set([last, (last + 1) / 2, 0]).sorted(by: >)
     let seconds: Double =
       violation.isMissingValue ? HuntViolation.fullRecoverySeconds : recoverySeconds
-    progress.note("\(SmallRun.path(counts)); replaying it \(count) times")
+    progress.showStatus("\(SmallRun.path(counts)); replaying it \(count) times")
     let tasks: [BackgroundTask<[Trial?]>] = indices.map { index in
       let options: Options = accepted[index]
       let runs: [Options] = Array(

@@ -229,8 +229,8 @@ extension OptionSection {
 
 extension Options {
   fileprivate var forwardsStandardError: Bool {
-    get { standardError == .passedOn }
-    set { if newValue { standardError = .passedOn } }
+    get { standardError == .forwarded }
+    set { if newValue { standardError = .forwarded } }
   }
 
   /// The file that the node's standard error goes to.

@@ -7,10 +7,10 @@ import Driving
 
 extension WorkloadName {
   /// The sections of workload options that apply to this workload.
-  var sections: Set<OptionSection> { Set(facts.optionGroups.map(\.section)) }
+  var sections: Set<OptionSection> { Set(description.optionGroups.map(\.section)) }
 }
 
-extension WorkloadFacts.OptionGroup {
+extension WorkloadDescription.OptionGroup {
   var section: OptionSection {
     switch self {
     case .keys: .keys

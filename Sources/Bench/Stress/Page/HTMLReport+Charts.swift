@@ -57,7 +57,7 @@ extension HTMLReport {
   private var throughput: String {
     let (starts, end) = times
     let rates = result.timeline.map { Double($0.operationCount) / $0.seconds }
-    let ticks = Chart.linearTicks(to: rates.max() ?? 1) { Quantity.grouped(Quantity.whole($0)) }
+    let ticks = Chart.linearTicks(to: rates.max() ?? 1) { Quantity.grouped(Quantity.clamped($0)) }
     let chart = Chart(
       scale: .linear, xEnd: end, xTicks: timeTicks, yTicks: ticks, bands: bands,
       description: "Operations per second over time, by kind")

@@ -6,22 +6,22 @@ import Explaining
 extension HTMLReport {
   /// What went wrong: the violations that end a test, then the anomalies, and then the lesser problems.
   var violations: String {
-    let kinds: [ProtocolViolationKind] = result.faults.kinds.filter(Self.isViolation)
+    let kinds: [ProtocolViolationKind] = result.violations.kinds.filter(Self.isViolation)
     let anomalies: [Anomaly] = judgement.check.anomalies.filter { $0.consequence != .none }
     var parts: [String] = kinds.filter { !$0.isToleratedViolation }.map(section)
     parts += anomalies.map { $0.html(faults: result.injectedFaults) }
     parts += kinds.filter(\.isToleratedViolation).map(section)
-    parts += judgement.toldFailures.map(section)
+    parts += judgement.reportedFailures.map(section)
     parts += HTML.stderrTails(result.nodes.map { ($0.name, $0.stderrTail) })
     return HTML.section("What went wrong", parts)
   }
 
   /// What a correct node can cause too: hints, advisory violations and ordinary errors.
   var observations: String {
-    let reported: [String] = judgement.toldFailures.map(\.title)
+    let reported: [String] = judgement.reportedFailures.map(\.title)
     let hints: [Anomaly] = judgement.check.anomalies.filter { $0.consequence == .none }
     var parts: [String] = hints.map { $0.html(faults: result.injectedFaults) }
-    parts += result.faults.kinds.filter { !Self.isViolation($0) }.map(section)
+    parts += result.violations.kinds.filter { !Self.isViolation($0) }.map(section)
     parts += judgement.failures.filter { !reported.contains($0.title) }.map(section)
     return HTML.section("Other observations", parts)
   }
@@ -31,7 +31,8 @@ extension HTMLReport {
   }
 
   private func section(_ kind: ProtocolViolationKind) -> String {
-    let examples: [String] = result.faults.kept.filter { $0.kind == kind }.map { violation in
+    let examples: [String] = result.violations.examples.filter { $0.kind == kind }.map {
+      violation in
       let line: String = """
         <div class="wire"><span class="when">\(Quantity.duration(violation.time))</span>\
         <span class="who">\(HTML.escape(violation.node))</span>\
@@ -42,7 +43,7 @@ extension HTMLReport {
     let notes: String =
       HTML.paragraph(kind.rule) + HTML.paragraph(kind.verdictOfMaelstrom, style: "note")
     return HTML.problem(
-      kind.name, count: result.faults.count(of: kind), isSevere: kind.consequence != .isIgnored,
+      kind.name, count: result.violations.count(of: kind), isSevere: kind.consequence != .isIgnored,
       [notes, HTML.list(examples)])
   }
 

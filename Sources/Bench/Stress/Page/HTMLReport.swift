@@ -40,7 +40,7 @@ struct HTMLReport {
     let figures: LoadFigures = result.figures
     let latencies: [String] = figures.latencies.texts(at: [0.5, 0.99, 1])
     let tiles: [(name: String, value: String)] = [
-      ("operations per second", Quantity.grouped(Quantity.whole(figures.rate))),
+      ("operations per second", Quantity.grouped(Quantity.clamped(figures.rate))),
       ("median latency", latencies[0]),
       ("99th percentile", latencies[1]),
       ("maximum latency", latencies[2]),

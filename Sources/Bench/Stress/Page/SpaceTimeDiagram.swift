@@ -133,7 +133,7 @@ struct SpaceTimeDiagram {
         + "height=\"\(fixed(max(bottom - top, 2)))\"/>"
     }
     switch fault.event {
-    case .kill(let affected), .pause(let affected), .cutServices(let affected):
+    case .kill(let affected), .pause(let affected), .partitionServices(let affected):
       return nodes.filter { affected.map { "n\($0)" }.contains($0) }
         .map { box(x($0) - 14, x($0) + 14) }.joined()
     default:

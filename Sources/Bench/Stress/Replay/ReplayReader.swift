@@ -13,7 +13,7 @@ struct ReplayReader {
   private static let pauseMillisecondsMax: Int = 1_000_000
 
   private let options: Options
-  private let workload: WorkloadFacts
+  private let workload: WorkloadDescription
   private let nodes: NodeNames
   private var run: Replay = Replay()
   private var slots: ClientSlots
@@ -26,7 +26,7 @@ struct ReplayReader {
   /// Creates a reader for a run with the workload and the nodes of `options`.
   init(_ options: Options) {
     self.options = options
-    workload = options.workload.facts
+    workload = options.workload.description
     nodes = NodeNames(count: options.nodeCount)
     slots = ClientSlots(nodeCount: options.nodeCount)
   }
@@ -143,7 +143,8 @@ struct ReplayReader {
       operations: run.operations.count..<run.operations.count)
     guard fault.event(between: nodes) != nil else {
       let form: String =
-        kind.isOfLinks ? "links between two nodes, such as [\"n0 n1\"]" : "nodes, such as [\"n0\"]"
+        kind.blocksLinks
+        ? "links between two nodes, such as [\"n0 n1\"]" : "nodes, such as [\"n0\"]"
       throw line.mismatch("of", "an array of \(form), within --node-count \(options.nodeCount)")
     }
     openFaults[kind] = run.faults.count

@@ -12,7 +12,7 @@ extension FaultEvent {
     case .oneWay(let partition): "\(partition.shape.rawValue): \(Self.text(of: partition.links))"
     case .kill(let nodes): "\(Self.names(nodes)) killed"
     case .pause(let nodes): "\(Self.names(nodes)) paused"
-    case .cutServices(let nodes): "\(Self.names(nodes)) partitioned from the services"
+    case .partitionServices(let nodes): "\(Self.names(nodes)) partitioned from the services"
     case .heal, .healOneWay, .healServices: "healed"
     case .restart(let nodes): "\(Self.names(nodes)) restarted"
     case .resume(let nodes): "\(Self.names(nodes)) resumed"

@@ -32,7 +32,7 @@ struct FailureReport: Sendable {
   /// Formats the failure for a terminal: its name, its count, and the messages of the first occurrence.
   func text(columnCount: Int?) -> String {
     let sentence = explanation.summary.isEmpty ? "" : " \(explanation.summary)"
-    let width = columnCount.map { min($0, 100) } ?? TerminalColumns.usual
+    let width = columnCount.map { min($0, 100) } ?? TerminalColumns.defaultWidth
     return TerminalColumns.wrapped(
       "\(title), \(Quantity.times(count)).\(sentence)", head: "", indent: 0, columnCount: width)
       + "\n"

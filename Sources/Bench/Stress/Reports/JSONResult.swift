@@ -27,10 +27,10 @@ enum JSONResult {
       emitter.member("operations", judgement.operationCount)
       emitter.member("analysis_seconds", judgement.analysisSeconds)
       emitter.member("operations_per_second", judgement.checkedRate)
-      emitter.member("replies_read_twice", result.secondReading.comparedCount)
+      emitter.member("replies_read_twice", result.crossCheck.comparedCount)
     }
     emitter.append(judgement.conditions)
-    emitter.append(result.faults)
+    emitter.append(result.violations)
     emitter.append(judgement.failures)
     emitter.append(judgement.check.anomalies + judgement.check.allowed)
     emitter.append(result.timeline, result.figures.tallies.map(\.name))
@@ -168,7 +168,8 @@ extension JSONEmitter {
       emitter.member("count", violations.count(of: kind))
       emitter.member("rule", kind.rule)
       emitter.member("maelstrom", kind.verdictOfMaelstrom)
-      emitter.objects("first", violations.kept.filter { $0.kind == kind }) { emitter, violation in
+      emitter.objects("first", violations.examples.filter { $0.kind == kind }) {
+        emitter, violation in
         emitter.member("node", violation.node)
         emitter.member("time", violation.time)
         emitter.member("detail", violation.detail)
@@ -215,8 +216,8 @@ extension JSONEmitter {
         emitter.member("direction", line.direction.rawValue)
       }
       emitter.member("text", line.text)
-      emitter.member("bytes_before", line.cutBefore)
-      emitter.member("bytes_after", line.cutAfter)
+      emitter.member("bytes_before", line.omittedBefore)
+      emitter.member("bytes_after", line.omittedAfter)
       if let mark = line.mark {
         emitter.name("mark")
         emitter.beginArray()

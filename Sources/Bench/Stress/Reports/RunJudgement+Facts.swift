@@ -62,7 +62,7 @@ extension RunJudgement {
   private var usage: String {
     let memory = result.usage.peakMemoryByteCount.map { "\(Quantity.size($0)) peak memory" }
     let time =
-      result.figures.nodeTimeText.map { "\($0) per operation" } ?? "unknown time an operation"
+      result.figures.nodeTimeText.map { "\($0) per operation" } ?? "unknown time per operation"
     return "\(Quantity.fixed(result.usage.userSeconds, digits: 2)) s user and "
       + "\(Quantity.fixed(result.usage.systemSeconds, digits: 2)) s system, "
       + "\(time), \(memory ?? "memory unknown")"
@@ -80,7 +80,7 @@ extension RunJudgement {
   }
 
   private var busy: String {
-    func percent(_ share: Double) -> String { "\(Quantity.whole((share * 100).rounded())) %" }
+    func percent(_ share: Double) -> String { "\(Quantity.clamped((share * 100).rounded())) %" }
     guard result.figures.operationCount > 0 else { return "there was no load" }
     return "\(nodes) \(result.figures.nodeBusyShare.map(percent) ?? "unknown") and bench "
       + "\(percent(result.figures.benchBusyShare)) of a core during the load\(bound)"
@@ -109,11 +109,11 @@ extension RunJudgement {
   private var checked: String {
     "\(Quantity.grouped(operationCount)) operations in "
       + "\(Quantity.fixed(analysisSeconds, digits: 2)) s; end to end, "
-      + "\(Quantity.grouped(Quantity.whole(checkedRate))) per second"
+      + "\(Quantity.grouped(Quantity.clamped(checkedRate))) per second"
   }
 
   private var readTwice: String {
-    "\(Quantity.grouped(result.secondReading.comparedCount)) replies, also parsed by Foundation: "
+    "\(Quantity.grouped(result.crossCheck.comparedCount)) replies, also parsed by Foundation: "
       + (disagreement == nil ? "no difference" : "a difference")
   }
 

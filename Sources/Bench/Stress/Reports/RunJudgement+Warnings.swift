@@ -9,11 +9,13 @@ extension RunJudgement {
   /// They do not change the verdict.
   var warnings: [String] {
     var warnings: [String] = []
-    if let flood: ProtocolViolation = result.faults.kept.first(where: { $0.kind == .flood }) {
+    if let flood: ProtocolViolation = result.violations.examples.first(where: { $0.kind == .flood })
+    {
       warnings.append("There was a flood of messages: \(flood.detail).")
     }
-    if let violation: ProtocolViolation = result.faults.kept.first(where: { $0.kind == .notPaused })
-    {
+    if let violation: ProtocolViolation = result.violations.examples.first(where: {
+      $0.kind == .notPaused
+    }) {
       warnings.append("Faults did not reach \(violation.node). \(violation.kind.rule)")
     }
     return warnings
@@ -34,12 +36,12 @@ extension RunJudgement {
   var overload: String? {
     let figures: LoadFigures = result.figures
     guard !result.isStoppedEarly else { return nil }
-    guard figures.operationCount > 0, result.faults.count(of: .flood) == 0 else { return nil }
+    guard figures.operationCount > 0, result.violations.count(of: .flood) == 0 else { return nil }
     let shortfall: String? = shortfall
     let waitShare: Double = min(figures.runQueueSeconds / figures.seconds, 1)
     if waitShare >= Self.runQueueShareMin, shortfall != nil || hasMissedDeadline {
       return "The machine could not keep up: a node or the bench waited for a processor "
-        + "\(Quantity.whole(waitShare * 100)) % of the time\(shortfall.map { ", and \($0)" } ?? ""). "
+        + "\(Quantity.clamped(waitShare * 100)) % of the time\(shortfall.map { ", and \($0)" } ?? ""). "
         + "Latencies and timeouts may not be caused by the node."
     }
     if let shortfall, figures.benchBusyShare >= Self.benchBusyShareMin {
@@ -49,7 +51,8 @@ extension RunJudgement {
     guard result.injectedFaults.isEmpty else { return nil }
     let subject: String = result.options.nodeCount == 1 ? "The node" : "The nodes"
     if figures.timeoutCount == 0 { return shortfall.map { "\(subject) could not keep up: \($0)." } }
-    let lateCount: Int = result.faults.count(of: .lateReply) + result.faults.count(of: .clientGone)
+    let lateCount: Int =
+      result.violations.count(of: .lateReply) + result.violations.count(of: .clientGone)
     guard lateCount > 0, figures.counts.ok > 1,
       let median: UInt64 = figures.latencies.valueIfAny(at: 0.5), median >= Self.queueingNanoseconds
     else { return nil }

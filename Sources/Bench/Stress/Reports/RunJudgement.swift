@@ -34,9 +34,9 @@ struct RunJudgement: Sendable {
     self.check = check
     self.operationCount = operationCount
     self.analysisSeconds = analysisSeconds
-    disagreement = result.secondReading.disagreement
+    disagreement = result.crossCheck.disagreement
     var evidence: RunVerdict.Evidence = RunVerdict.Evidence(
-      violations: result.faults, availability: result.options.availability,
+      violations: result.violations, availability: result.options.availability,
       kindsWithoutSuccess: result.figures.occurred.filter { $0.counts.ok == 0 }.map(\.name),
       isStrict: result.options.isStrict)
     if let limit: PhaseLimit = result.expiredPhase {
@@ -76,7 +76,7 @@ struct RunJudgement: Sendable {
   var reasons: [String] { outcome.reasons }
   /// The protocol violations that Maelstrom tolerates, although no correct node commits them.
   var toleratedProtocolViolations: [ProtocolViolationKind] {
-    result.faults.kinds.filter(\.isToleratedViolation)
+    result.violations.kinds.filter(\.isToleratedViolation)
   }
   /// The violations that Maelstrom tolerates; a strict run has them among the reasons instead.
   var remark: String? { outcome.remark.map { "\($0) --strict makes such a run invalid." } }
@@ -112,7 +112,7 @@ struct RunJudgement: Sendable {
   ///
   /// Ordinary errors are included only if some kind of operation never succeeded. Timeouts are ordinary too in a
   /// successful run with injected faults, because a node may prefer consistency to availability.
-  var toldFailures: [FailureReport] {
+  var reportedFailures: [FailureReport] {
     guard !check.hasFailedKind else { return failures }
     let areTimeoutsOrdinary: Bool = isSuccess && remark == nil && !result.injectedFaults.isEmpty
     return failures.filter { failure in
@@ -154,7 +154,7 @@ struct RunJudgement: Sendable {
     case .stableLatency(let quantile): return check.stableLatency(quantile).map { Double($0) * 1e6 }
     case .memory:
       // The figure is only a wrapper's if the bench cannot find the process that does the work.
-      guard result.faults.count(of: .notPaused) == 0 else { return nil }
+      guard result.violations.count(of: .notPaused) == 0 else { return nil }
       return result.usage.peakMemoryByteCount.map { Double($0) }
     }
   }
@@ -173,8 +173,8 @@ extension RunJudgement.Condition {
     }
     return switch assertion.metric {
     case .latency, .stableLatency: Quantity.duration(UInt64(value))
-    case .memory: Quantity.size(Quantity.whole(value))
-    case .rate, .errors: Quantity.grouped(Quantity.whole(value))
+    case .memory: Quantity.size(Quantity.clamped(value))
+    case .rate, .errors: Quantity.grouped(Quantity.clamped(value))
     case .availability: Quantity.share(value)
     case .messagesPerOperation: Quantity.fixed(value, digits: 2)
     }
@@ -184,7 +184,7 @@ extension RunJudgement.Condition {
   var text: String {
     let result: String =
       value == nil
-      ? "FAILS, there is \(valueText) to hold it against"
+      ? "FAILS, there is \(valueText) to check"
       : "\(holds ? "holds" : "FAILS"), it is \(valueText)"
     return "\(PrintableText.of(assertion.text)): \(result)"
   }

@@ -57,9 +57,9 @@ extension RunResult {
       share == 1
       ? Quantity.rate(rate)
       : reached < 100
-        ? Quantity.fixed(reached, digits: 1) : Quantity.grouped(Quantity.whole(reached))
+        ? Quantity.fixed(reached, digits: 1) : Quantity.grouped(Quantity.clamped(reached))
     return
-      "\(number) of the requested \(Quantity.rate(rate)) ops/s (\(Quantity.whole(share * 100)) %)"
+      "\(number) of the requested \(Quantity.rate(rate)) ops/s (\(Quantity.clamped(share * 100)) %)"
   }
 
   /// The moment from which latencies are measured.
@@ -80,7 +80,7 @@ extension LoadFigures {
   /// A row for each kind of operation and one for all: name, count, rate, errors and five latencies.
   func rows(_ number: (Int) -> String) -> [[String]] {
     func row(_ name: String, _ counts: OperationCounts, _ latencies: LatencyRecorder) -> [String] {
-      let rate = Quantity.whole(Double(counts.count) / seconds)
+      let rate = Quantity.clamped(Double(counts.count) / seconds)
       return [name, number(counts.count), number(rate), number(counts.fail + counts.info)]
         + latencies.texts(at: [0.5, 0.9, 0.99, 0.999, 1])
     }

@@ -104,21 +104,22 @@ extension RunVerdict.Evidence {
 
 extension ProtocolViolations {
   fileprivate var mutedNodes: String? {
-    guard contain(.mutesNode) else { return nil }
+    guard contains(.mutesNode) else { return nil }
     let names: [String] = kinds.filter { $0.consequence == .mutesNode }.map(\.name)
     return
       "Maelstrom would lose contact with \(nodes(.mutesNode)): \(names.joined(separator: ", "))."
   }
 
   fileprivate var exitedNodes: String? {
-    guard contain(.failsTest) else { return nil }
+    guard contains(.failsTest) else { return nil }
     let alternative: String = count(of: .notInitialized) > 0 ? ", or failed to restart" : ""
     return "\(nodes(.failsTest)) exited before the test ended\(alternative)."
   }
 
   /// The names of the nodes whose retained violations have this consequence.
   private func nodes(_ consequence: ProtocolViolationKind.Consequence) -> String {
-    kept.filter { $0.kind.consequence == consequence }.map(\.node).distinct.joined(separator: ", ")
+    examples.filter { $0.kind.consequence == consequence }.map(\.node).distinct.joined(
+      separator: ", ")
   }
 }
 

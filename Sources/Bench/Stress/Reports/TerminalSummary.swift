@@ -8,7 +8,7 @@ import Platform
 struct TerminalSummary {
   let judgement: RunJudgement
   /// The maximum width of a line.
-  var columnCount = TerminalColumns.usual
+  var columnCount = TerminalColumns.defaultWidth
 
   private var result: RunResult { judgement.result }
 
@@ -20,7 +20,7 @@ struct TerminalSummary {
   }
 
   private var heading: String {
-    let head = TerminalColumns.cut(PrintableText.of(result.programName), to: 30) + "   "
+    let head = TerminalColumns.truncated(PrintableText.of(result.programName), to: 30) + "   "
     return wrapped(result.setupText, head: head, indent: head.count)
   }
 

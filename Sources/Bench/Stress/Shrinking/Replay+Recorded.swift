@@ -74,7 +74,8 @@ extension FaultEvent {
     switch self {
     case .partition(let grudge): return text(grudge.links)
     case .oneWay(let cut): return text(cut.links)
-    case .kill(let nodes), .pause(let nodes), .cutServices(let nodes): return nodes.map { "n\($0)" }
+    case .kill(let nodes), .pause(let nodes), .partitionServices(let nodes):
+      return nodes.map { "n\($0)" }
     case .heal, .restart, .resume, .healOneWay, .healServices: return []
     }
   }

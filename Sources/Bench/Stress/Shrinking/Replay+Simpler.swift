@@ -9,7 +9,7 @@ extension Replay {
   private static let singlePauseCountMax = 10
 
   /// Returns the replay with only the selected operations, and without the clients that become idle.
-  func keeping(nodeCount: Int, _ isIncluded: (Int, Operation) -> Bool) -> Replay {
+  func filtered(nodeCount: Int, _ isIncluded: (Int, Operation) -> Bool) -> Replay {
     var countBefore = [0]
     for (number, operation) in operations.enumerated() {
       countBefore.append(countBefore[number] + (isIncluded(number, operation) ? 1 : 0))
@@ -36,7 +36,7 @@ extension Replay {
   }
 
   /// Variants of this run, each with a weaker fault or shorter pauses.
-  var milder: [Replay] {
+  var withWeakerFaults: [Replay] {
     var runs: [Replay] = []
     func add(_ change: (inout Replay) -> Void) {
       var run = self

@@ -18,7 +18,7 @@ import Platform
 extension Options {
   /// The sections whose options a replay file may set: the load and the cluster.
   private static let replaySections: Set<OptionSection> = Set(
-    [.load, .cluster] + WorkloadFacts.OptionGroup.allCases.map(\.section))
+    [.load, .cluster] + WorkloadDescription.OptionGroup.allCases.map(\.section))
   /// The options that shape a generated load, which the requests of a file replace.
   private static let generatorOptions: [String] = [
     "--rate", "--count", "--time-limit", "--concurrency",
@@ -86,7 +86,7 @@ extension Options {
       }
       held.append(message)
     }
-    options.held = .these(held)
+    options.held = .listed(held)
     return options
   }
 
@@ -162,7 +162,7 @@ extension Options {
     var emitter = JSONEmitter(capacity: 4096)
     emitter.line { emitter in
       emitter.member("options", head.words)
-      if case .these(let messages)? = held, !messages.isEmpty {
+      if case .listed(let messages)? = held, !messages.isEmpty {
         emitter.member("held", messages.map(\.text))
       }
     }

@@ -16,12 +16,12 @@ extension Shrinker {
     var options = original.options
     options.seed = original.seed
     options.isQuiet = true
-    options.standardError = .keptForFailures
+    options.standardError = .shownOnExit
     options.trace = Options().trace
     options.assertions = []
     options.availability = nil
     options.recoverySeconds = options.nodeCount > 1 ? recoverySeconds : 0
-    options.held = hasMessages ? .these([]) : nil
+    options.held = hasMessages ? .listed([]) : nil
     options.faults.kinds = []
     options.trial = TrialSettings(
       replyTimeoutNanoseconds: original.trialTimeout / 5, waitsForMissing: false)
@@ -65,7 +65,7 @@ extension Shrinker {
           guard acceptFirst(of: [options(run)], rateMin: rateMin) != nil else { continue }
           // Most failures do not depend on a held message.
           var free = options(self.run)
-          free.held = hasMessages ? .these([]) : nil
+          free.held = hasMessages ? .listed([]) : nil
           if conditions == .held { _ = acceptFirst(of: [free]) }
           return true
         }
@@ -119,7 +119,7 @@ extension Shrinker {
     let nodeCount = original.options.nodeCount
     guard nodeCount > 1, mayBeLate, original.workload.finalSubject != nil else { return true }
     var remainingCount = 3
-    var probe = run.keeping(nodeCount: nodeCount) { _, operation in
+    var probe = run.filtered(nodeCount: nodeCount) { _, operation in
       if ["read", "poll", "list_committed_offsets"].contains(operation.body.type) { return false }
       remainingCount -= 1
       return remainingCount >= 0

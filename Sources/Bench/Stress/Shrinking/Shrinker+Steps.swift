@@ -41,21 +41,21 @@ extension Shrinker {
   /// Tries fewer and shorter faults and shorter pauses, unless the run then fails less often.
   mutating func weakenFaults() {
     acceptEach(rateMin: hasFailedVerification ? 0.9 * failureRate : nil) { shrinker in
-      shrinker.run.milder.map { shrinker.options($0) }
+      shrinker.run.withWeakerFaults.map { shrinker.options($0) }
     }
   }
 
   /// The messages that the smallest run delays for a fixed time.
   private var delayedMessages: [HeldMessage] {
-    guard case .these(let messages)? = smallest?.options.held else { return [] }
+    guard case .listed(let messages)? = smallest?.options.held else { return [] }
     return messages.filter { $0.delayMilliseconds != nil }
   }
 
   /// The options of the smallest run so far, with other delayed messages.
   private func options(delaying messages: some Sequence<HeldMessage>) -> Options {
     var options: Options = options(run)
-    guard case .these(let held)? = options.held else { return options }
-    options.held = .these(held.filter { $0.delayMilliseconds == nil } + messages)
+    guard case .listed(let held)? = options.held else { return options }
+    options.held = .listed(held.filter { $0.delayMilliseconds == nil } + messages)
     return options
   }
 
@@ -190,16 +190,16 @@ extension Shrinker {
 
   /// Releases messages that need not be held, or holds more if the run then fails more often.
   mutating func adjustHeldMessages() {
-    guard hasMessages, case .these(let messages)? = smallest?.options.held else { return }
+    guard hasMessages, case .listed(let messages)? = smallest?.options.held else { return }
     func options(holding messages: [HeldMessage]) -> Options {
       var options = self.options(run)
       options.network = options.network.calm
-      options.held = .these(messages)
+      options.held = .listed(messages)
       return options
     }
     if failures.count == failures.of {
       for message in messages where message.delayMilliseconds == nil && !isOver {
-        guard case .these(let rest)? = smallest?.options.held else { return }
+        guard case .listed(let rest)? = smallest?.options.held else { return }
         _ = acceptFirst(of: [options(holding: rest.filter { $0 != message })])
       }
       return
@@ -207,7 +207,7 @@ extension Shrinker {
     lengthenPauses()
     for message in (smallest?.holding.messagesOfNodes ?? []).prefix(Self.triedMessageCountMax)
     where !isOver {
-      guard case .these(let messages)? = smallest?.options.held, !messages.contains(message)
+      guard case .listed(let messages)? = smallest?.options.held, !messages.contains(message)
       else { continue }
       if acceptIfMoreReliable(options(holding: messages + [message])), failureRate == 1 { return }
     }

@@ -108,7 +108,7 @@ struct Shrinker {
 
   private mutating func search(for violationName: String, _ record: RunRecord) -> SmallRun? {
     defer { progress.finish() }
-    progress.note("looking for a smaller run that fails in the same way")
+    progress.showStatus("looking for a smaller run that fails in the same way")
     while !isOver {
       guard begin(with: record) else { return nil }
       if findRecoveryTime() { reduce() }
@@ -253,7 +253,7 @@ struct Shrinker {
     let count = trial.options.replay?.operations.count ?? trial.result.figures.operationCount
     guard count < counts.last ?? 0 else { return }
     counts.append(count)
-    progress.note(SmallRun.path(counts))
+    progress.showStatus(SmallRun.path(counts))
   }
 
   /// The options of the smallest run so far, with another replay.
@@ -264,10 +264,10 @@ struct Shrinker {
   /// The options of the smallest run so far, with a subset of its operations.
   func options(keeping isKept: (Int, Replay.Operation) -> Bool) -> Options {
     let nodeCount = smallest?.options.nodeCount ?? 1
-    var options = options(run.keeping(nodeCount: nodeCount, isKept))
-    if let smallest, case .these(let messages)? = smallest.options.held, !messages.isEmpty {
+    var options = options(run.filtered(nodeCount: nodeCount, isKept))
+    if let smallest, case .listed(let messages)? = smallest.options.held, !messages.isEmpty {
       let operations = run.operations
-      options.held = .these(
+      options.held = .listed(
         smallest.holding.messages { $0 < operations.count && isKept($0, operations[$0]) })
     }
     return options
@@ -287,7 +287,7 @@ struct Shrinker {
       let count = min(
         isShort ? Self.confirmationCount.short : Self.confirmationCount.long,
         Options.nodeCountMax / smallest.options.nodeCount)
-      progress.note("\(SmallRun.path(counts)); replaying it \(count) times")
+      progress.showStatus("\(SmallRun.path(counts)); replaying it \(count) times")
       var options = smallest.options
       if mayBeLate {
         options.trial = TrialSettings(replyTimeoutNanoseconds: original.trialTimeout)

@@ -49,7 +49,7 @@ struct SmallRun {
 
   /// The first protocol violation, which is either the violation or a likely cause of it.
   private var protocolViolation: ProtocolViolation? {
-    let violations = trial.result.faults.kept
+    let violations = trial.result.violations.examples
     return violations.first { $0.kind.name == violationName } ?? violations.first
   }
 
@@ -70,10 +70,10 @@ struct SmallRun {
         ? ["  " + line]
         : line.split(separator: Self.arrow).enumerated()
           .map { $0 == 0 ? "  \($1)" : "    \(Self.arrow.dropFirst())\($1)" }
-    }.map { TerminalColumns.cut($0, to: columnCount) }
+    }.map { TerminalColumns.truncated($0, to: columnCount) }
     let violation = protocolViolation.map { violation in
       violation.text(columnCount: columnCount).split(separator: "\n")
-        .map { TerminalColumns.cut(String($0), to: columnCount) + "\n" }.joined()
+        .map { TerminalColumns.truncated(String($0), to: columnCount) + "\n" }.joined()
     }
     let title: String = TerminalColumns.wrapped(
       "\(title): \(heading)", head: "", indent: 0, columnCount: columnCount)
@@ -156,7 +156,7 @@ struct SmallRun {
       lines.append(text(last.client, last.node, last.lines))
     }
     var held: [String] = []
-    if case .these(let messages)? = trial.options.held {
+    if case .listed(let messages)? = trial.options.held {
       held = messages.filter { $0.delayMilliseconds == nil }.map {
         "message \($0.index + 1) from \($0.link.source.name) to \($0.link.destination.name) is "
           + "held until the cluster is idle"

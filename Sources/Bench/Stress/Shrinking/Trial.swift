@@ -57,7 +57,7 @@ final class Trial {
   /// The trial's options, with a list of the messages that it held in place of a random choice.
   var repeatingOptions: Options {
     var options: Options = options
-    options.held = .these(holding.held.map(\.message))
+    options.held = .listed(holding.held.map(\.message))
     return options
   }
 
@@ -83,7 +83,7 @@ extension RunJudgement {
   /// The names of the violations and anomalies that keep the run from being valid, fatal ones first.
   var complaints: [String] {
     func protocolViolations(_ consequences: [ProtocolViolationKind.Consequence]) -> [String] {
-      result.faults.kinds.filter { consequences.contains($0.consequence) }.map(\.name)
+      result.violations.kinds.filter { consequences.contains($0.consequence) }.map(\.name)
     }
     func anomalies(_ isIncluded: (AnomalyConsequence) -> Bool) -> [String] {
       // A run in which nothing was added has no stable element either.

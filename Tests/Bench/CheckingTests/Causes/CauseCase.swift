@@ -33,7 +33,7 @@ struct CauseCase {
         Issue.record("the anomaly is not explained", sourceLocation: one.location)
         continue
       }
-      let known = anomaly.shownCause ?? anomaly.explanations.lazy.compactMap(\.cause).first
+      let known = anomaly.knownCause ?? anomaly.explanations.lazy.compactMap(\.cause).first
       let causes = known.map { [$0] } ?? anomaly.possibleCauses
       let fits =
         causes.count == one.phrases.count

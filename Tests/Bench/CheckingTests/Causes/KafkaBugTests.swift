@@ -44,7 +44,7 @@ struct KafkaBugTests {
   @Test func aRecordThatIsStoredTwiceHasTheGenericCauses() throws {
     let builder = HistoryBuilder(sending: 2).poll(1, "k", [(0, 1), (1, 2), (2, 2)])
     let anomaly = try #require(builder.judge().anomalies.first)
-    #expect(anomaly.kafkaKind == .duplicate && anomaly.shownCause == nil)
+    #expect(anomaly.kafkaKind == .duplicate && anomaly.knownCause == nil)
     // There is one node, and nothing was retried.
     #expect(anomaly.cause == "One send is appended twice.")
   }
@@ -61,7 +61,7 @@ struct KafkaBugTests {
   @Test func pollsThatOmitSeveralRecordsAreNotDiagnosedAsLate() {
     let builder = HistoryBuilder(sending: 6)
     for client in 1...3 as ClosedRange<UInt32> { builder.poll(client, "k", [(5, 6)]) }
-    #expect(builder.judge().anomalies.allSatisfy { $0.shownCause == nil })
+    #expect(builder.judge().anomalies.allSatisfy { $0.knownCause == nil })
   }
 
   @Test func aLogThatAllKeysShareIsDiagnosed() {

@@ -29,7 +29,7 @@ struct SimpleWorkloadCauseTests {
       let ended = EndedOperation(
         client: UInt32(index), node: nodes[index % nodes.count],
         invoked: overlapping ? 0 : Int64(index) * 2, completed: Int64(index) * 2 + 1, lines: nil)
-      history.append(ended, id: history.keep(Array(id.utf8).bytes))
+      history.append(ended, id: history.storeID(Array(id.utf8).bytes))
     }
     return history.judge()
   }

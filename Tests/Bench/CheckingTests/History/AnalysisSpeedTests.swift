@@ -45,7 +45,7 @@ import Testing
       for number in 0..<speed.count {
         // A faulty node gives each id ten times.
         let id = Array("\"n\(number % 3)-\(isFaulty ? number / 30 : number)\"".utf8)
-        let stored = history.keep(id.bytes)
+        let stored = history.storeID(id.bytes)
         history.append(ended(number, clientCount: 100, nodeCount: 3), id: stored)
       }
       return history
@@ -76,7 +76,7 @@ import Testing
       }
       let node = Int(ended.node)
       let received = list.dropLast(node)
-      history.take(
+      history.recordList(
         isFaulty
           ? received.filter {
             ($0 % 50 != 7 || node != 3) && ($0 % 50 != 9 || $0 + 100 > received.count)
@@ -90,7 +90,8 @@ import Testing
       var last = ended(number, clientCount: 100, nodeCount: nodeCount)
       last.client = 1000 + UInt32(node)
       last.node = UInt16(node)
-      history.take(isFaulty ? list.filter { $0 % 50 != 9 && ($0 % 50 != 7 || node != 3) } : list)
+      history.recordList(
+        isFaulty ? list.filter { $0 % 50 != 9 && ($0 % 50 != 7 || node != 3) } : list)
       history.appendRead(last)
     }
     return history

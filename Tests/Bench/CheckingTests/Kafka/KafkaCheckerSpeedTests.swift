@@ -125,7 +125,7 @@ private struct SimulatedRun {
       history.appendPolled(
         key: KeyNumber(log),
         (next..<lengths[log]).map {
-          ShownRecord(offset: Int64($0), value: ValueNumber($0 + 1))
+          ObservedRecord(offset: Int64($0), value: ValueNumber($0 + 1))
         })
       polledCount += lengths[log] - next
       positions[client][index].next = lengths[log]

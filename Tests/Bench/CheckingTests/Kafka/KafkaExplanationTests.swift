@@ -125,8 +125,8 @@ struct KafkaExplanationTests {
     let report = try #require(wire.judge().anomalies.first { $0.kafkaKind == .abortedRead })
     let line = try #require(report.explanations.first?.lines.last)
     #expect(line.text.utf8.count == 56 + "[100,100]".utf8.count + 56)
-    #expect(line.cutBefore > 700 && line.cutAfter > 700)
-    #expect(report.text().contains("[\(line.cutBefore) bytes] … "))
+    #expect(line.omittedBefore > 700 && line.omittedAfter > 700)
+    #expect(report.text().contains("[\(line.omittedBefore) bytes] … "))
     #expect(wire.marks("G1a")?.last == "[100,100]")
   }
 
@@ -143,8 +143,8 @@ struct KafkaExplanationTests {
       let filling = String(repeating: "x", count: count)
       wire.poll(3, "5", from: 0, [(0, 1)], tail: #","a":"\#(filling)","b":"\#(filling)""#)
       let line = try #require(wire.judge().anomalies.first?.explanations.first?.lines.first)
-      #expect(line.cutBefore == 0 || line.cutBefore >= 16)
-      #expect(line.cutAfter == 0 || line.cutAfter >= 16)
+      #expect(line.omittedBefore == 0 || line.omittedBefore >= 16)
+      #expect(line.omittedAfter == 0 || line.omittedAfter >= 16)
     }
   }
 
@@ -206,7 +206,7 @@ struct KafkaExplanationTests {
       "error, in reply to the commit", #"poll of key "5""#, #"poll_ok with [9,3] in key "5""#,
     ]
     #expect(lines.map(\.text) == expected.map { "(not recorded) " + $0 })
-    #expect(lines.allSatisfy { $0.mark == nil && $0.cutBefore == 0 && $0.cutAfter == 0 })
+    #expect(lines.allSatisfy { $0.mark == nil && $0.omittedBefore == 0 && $0.omittedAfter == 0 })
   }
 }
 
@@ -246,7 +246,7 @@ private final class Wire: SyntheticRun {
       #""type":"poll_ok","msgs":{\#(quoted(key)):[\#(list)]}\#(tail)"#)
     history.beginPolled()
     history.appendPolled(
-      key: history.key(named: key), records.map { ShownRecord(offset: $0.0, value: $0.1) })
+      key: history.key(named: key), records.map { ObservedRecord(offset: $0.0, value: $0.1) })
     let polled = history.endPolled()
     let invoked = now - 1_000_000
     let replied = now

@@ -6,7 +6,7 @@
 struct NaiveChecker {
   struct Read {
     var key: KeyNumber
-    var records: [ShownRecord]
+    var records: [ObservedRecord]
   }
 
   struct Step {
@@ -48,7 +48,7 @@ struct NaiveChecker {
     steps.first { $0.isSend && $0.operation.key == key && $0.operation.value == value }
   }
 
-  func readRecords(_ key: KeyNumber) -> [ShownRecord] {
+  func readRecords(_ key: KeyNumber) -> [ObservedRecord] {
     steps.flatMap(\.reads).filter { $0.key == key }.flatMap(\.records)
   }
 

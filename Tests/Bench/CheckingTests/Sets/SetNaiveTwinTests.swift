@@ -47,7 +47,7 @@ struct SetNaiveTwinTests {
         let listed = (0..<history.createdCount).filter { _ in
           Int.random(in: 0..<100, using: &random) < density
         }
-        history.take(listed.shuffled(using: &random).map { Int64($0) })
+        history.recordList(listed.shuffled(using: &random).map { Int64($0) })
         history.appendRead(
           EndedOperation(
             client: 0, node: UInt16.random(in: 0...1, using: &random), invoked: 0, completed: 1,
@@ -102,7 +102,7 @@ private struct RandomSetRun {
           inventedCount += isInvented ? 1 : 0
           repeatedCount += isRepeated ? 1 : 0
         }
-        if outcome == .ok { history.take(list.shuffled(using: &random).map { Int64($0) }) }
+        if outcome == .ok { history.recordList(list.shuffled(using: &random).map { Int64($0) }) }
         history.appendRead(ended)
         events.append((ended, .read(list: known, createdCount: isAdded.count)))
       }

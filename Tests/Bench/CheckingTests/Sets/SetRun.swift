@@ -20,7 +20,7 @@ final class SetRun: SyntheticRun {
 
   @discardableResult func read(_ client: UInt32, _ list: [Int64?], _ outcome: Outcome = .ok) -> Self
   {
-    if outcome == .ok { history.take(list.map { $0 ?? -1 }) }
+    if outcome == .ok { history.recordList(list.map { $0 ?? -1 }) }
     let texts = list.map { $0.map { String($0) } ?? #""x""# }.joined(separator: ",")
     history.appendRead(
       lines.ended(client, outcome, #""type":"read""#, #""type":"read_ok","messages":[\#(texts)]"#))

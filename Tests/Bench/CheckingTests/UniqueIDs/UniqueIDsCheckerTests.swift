@@ -9,7 +9,7 @@ struct UniqueIDsCheckerTests {
   private func history(_ ids: [String]) -> UniqueIDsHistory {
     var history = UniqueIDsHistory()
     for (index, id) in ids.enumerated() {
-      history.append(ended(index), id: history.keep(Array(id.utf8).bytes))
+      history.append(ended(index), id: history.storeID(Array(id.utf8).bytes))
     }
     return history
   }
@@ -72,7 +72,7 @@ struct UniqueIDsCheckerTests {
     var history = UniqueIDsHistory()
     for client in 0..<UInt32(3) {
       let operation = lines.ended(client, .ok, #""type":"generate""#, #""id":"x-7""#)
-      history.append(operation, id: history.keep(Array(#""x-7""#.utf8).bytes))
+      history.append(operation, id: history.storeID(Array(#""x-7""#.utf8).bytes))
     }
     let judgement = history.judge(requests: lines, replies: lines)
     let explanation = try #require(judgement.explanation("duplicated"))

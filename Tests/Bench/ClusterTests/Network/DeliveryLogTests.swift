@@ -40,7 +40,7 @@ import Testing
     network.send("ended", from: .node(1), to: .node(0), at: milliseconds(8))
     _ = network.arrivals(until: .distantFuture)
     let entries = network.log.entries
-    #expect(entries.map(\.fate) == [.lostToCut, .arrived, .lostToKill])
+    #expect(entries.map(\.fate) == [.lostToPartition, .arrived, .lostToKill])
     #expect(entries.map(\.sentAt) == [1, 0, milliseconds(8)])
     #expect(entries.map(\.endedAt) == [milliseconds(5), milliseconds(5), milliseconds(13)])
     #expect(entries.map(\.link) == [1, 1, 6])

@@ -102,7 +102,7 @@ import Testing
 
   @Test func servicesArePartitionedInBothDirections() {
     var network = network(.maelstrom, latency: 0)
-    network.cutServices(from: [0, 2], at: 0)
+    network.partitionServices(from: [0, 2], at: 0)
     for node in 0..<3 {
       for service in Services.Name.allCases {
         network.send("to \(node)", from: .service(service), to: .node(node), at: 1)

@@ -8,7 +8,7 @@ import Testing
 
 @Suite(.waiting) struct NodeProcessTests {
   private func shell(
-    _ script: String, _ standardError: NodeStandardError = .keptForFailures
+    _ script: String, _ standardError: NodeStandardError = .shownOnExit
   ) throws -> NodeProcess {
     try NodeProcess(
       program: "/bin/sh", arguments: ["-c", script], standardError: standardError)
@@ -161,18 +161,18 @@ import Testing
       #expect(read(writer.output) == "done\n")
     }
     try write(#"echo "$1""#)
-    let node = try NodeProcess(program: path, arguments: ["hello"], standardError: .passedOn)
+    let node = try NodeProcess(program: path, arguments: ["hello"], standardError: .forwarded)
     #expect(read(node.output) == "hello\n")
     try write(#"\177ELF\0\0\0\0"#)
     #expect(throws: SystemError(call: "posix_spawn \(path)", number: ENOEXEC)) {
-      _ = try NodeProcess(program: path, arguments: [], standardError: .passedOn)
+      _ = try NodeProcess(program: path, arguments: [], standardError: .forwarded)
     }
   }
 
   @Test func aMissingProgramIsNamedInTheError() {
     #expect(throws: SystemError(call: "posix_spawn /no/such/node", number: ENOENT)) {
       _ = try NodeProcess(
-        program: "/no/such/node", arguments: [], standardError: .keptForFailures)
+        program: "/no/such/node", arguments: [], standardError: .shownOnExit)
     }
   }
 }

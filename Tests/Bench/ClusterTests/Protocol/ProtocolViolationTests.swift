@@ -11,9 +11,9 @@ import Testing
       reported.prefix(5).allSatisfy { $0 != nil } && reported.dropFirst(5).allSatisfy { $0 == nil })
     #expect(violations.count(of: .unexpectedReply) == 20)
     #expect(violations.kinds == [.unexpectedReply, .blankLine])
-    #expect(violations.kept.map(\.time) == [0, 1, 2, 3, 4, 99])
-    #expect(violations.contain(.mutesNode) && violations.contain(.isIgnored))
-    #expect(!violations.contain(.failsTest))
+    #expect(violations.examples.map(\.time) == [0, 1, 2, 3, 4, 99])
+    #expect(violations.contains(.mutesNode) && violations.contains(.isIgnored))
+    #expect(!violations.contains(.failsTest))
   }
 
   @Test func aLongLineIsTruncated() {

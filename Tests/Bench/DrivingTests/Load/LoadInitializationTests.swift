@@ -43,7 +43,8 @@ import Testing
       _ = load.receive(hello(names[0], names[1]))
     }
     let faults = load.violations
-    #expect(faults.kept.map(\.node) == reported && faults.kinds.allSatisfy { $0 == .earlyMessage })
+    #expect(
+      faults.examples.map(\.node) == reported && faults.kinds.allSatisfy { $0 == .earlyMessage })
   }
 
   @Test func theEarliestUnansweredRequestIsRetained() throws {

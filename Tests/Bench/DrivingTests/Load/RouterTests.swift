@@ -60,7 +60,7 @@ import Testing
 
   @Test func aDelayedReplyOfAServiceIsOvertakenAndArrivesAfterItsDelay() throws {
     let held = try #require(HeldMessage("lin-tso n0 1 130ms", between: NodeNames(count: 1)))
-    var load = try Load { $0.held = .these([held]) }
+    var load = try Load { $0.held = .listed([held]) }
     var counts: [Int] = []
     for id in 1...2 {
       _ = load.receive(#"{"src":"n0","dest":"lin-tso","body":{"type":"ts","msg_id":\#(id)}}"#)

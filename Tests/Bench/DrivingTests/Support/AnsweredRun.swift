@@ -69,7 +69,7 @@ struct AnsweredRun {
           return "\(complaint), in reply to \(request)"
         }
       case .silence:
-        now = now + load.workload.facts.replyTimeoutNanoseconds + 1
+        now = now + load.workload.description.replyTimeoutNanoseconds + 1
         load.advance(to: now, timeoutTime: now)
         load.timeOutOverdueRequests(of: load.clients[slot].node, drainedAt: now)
       case .crash:
@@ -86,7 +86,7 @@ struct AnsweredRun {
       if load.phase == .final { load.resumeFinal() }
     }
     load.abandonAllOperations()
-    return load.secondReading.disagreement ?? problemOfJudgement(load)
+    return load.crossCheck.disagreement ?? problemOfJudgement(load)
   }
 
   /// Delivers a reply to a client, and describes any bug in its handling.
@@ -105,9 +105,9 @@ struct AnsweredRun {
         ReplyReader.read(
           line.bytes, from: load.nodes, into: &replies[index], load.workload.readMember))
       guard defects[index] == nil else { continue }
-      var second = SecondReading()
+      var second = CrossCheck()
       second.compare(
-        line.bytes, from: load.nodes, with: replies[index], load.workload.bodyDifference)
+        line.bytes, from: load.nodes, with: replies[index], load.workload.bodyDiffers)
       if let disagreement = second.disagreement { return disagreement }
     }
     guard defects[0] == defects[1] else { return "defects: \(defects)" }

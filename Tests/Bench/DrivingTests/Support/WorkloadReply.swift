@@ -35,14 +35,14 @@ struct WorkloadReply<Body: ReplyBody> {
 
   /// The part of the line that Foundation reads differently, if any.
   var disagreement: String? {
-    var reading = SecondReading()
+    var reading = CrossCheck()
     reading.compare(line.bytes, from: NodeNames(count: 1), with: reply, body.differs)
     return reading.disagreement.map { String($0.prefix { $0 != ":" }) }
   }
 }
 
 extension ReplyFormat {
-  static let kafka = ReplyFormat(WorkloadName.kafka.facts.rpcs)
+  static let kafka = ReplyFormat(WorkloadName.kafka.description.rpcs)
 }
 
 extension ReplyKind {

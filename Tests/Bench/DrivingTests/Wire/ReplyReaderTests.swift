@@ -50,8 +50,8 @@ import Testing
     arguments: [
       ("n0", .node(0)), ("c0", .client(0)), ("c17", .client(17)), ("seq-kv", .service(.sequential)),
       ("lin-kv", .service(.linearizable)), ("lww-kv", .service(.lastWriteWins)),
-      ("lin-tso", .service(.timestamps)), ("n1", .stranger),
-      ("c", .stranger), ("c01", .stranger), ("c-1", .stranger), ("", .stranger), ("C1", .stranger),
+      ("lin-tso", .service(.timestamps)), ("n1", .unknown),
+      ("c", .unknown), ("c01", .unknown), ("c-1", .unknown), ("", .unknown), ("C1", .unknown),
     ] as [(String, Party)])
   func sourcesAndDestinationsAreParsed(name: String, party: Party) {
     let reply = read(#"{"src":"\#(name)","dest":"\#(name)","body":{}}"#)
@@ -156,7 +156,7 @@ import Testing
     #expect(reply.kind == .pollOK && reply.inReplyTo == 3)
     #expect(reply.body.polledKeys.map(\.key) == [12, 34, nil])
     #expect(reply.hasForm(of: .pollOK))
-    #expect(read(#"{"src":"n0","dest":"c0\u0031","body":{}}"#).reply.destination == .stranger)
+    #expect(read(#"{"src":"n0","dest":"c0\u0031","body":{}}"#).reply.destination == .unknown)
     #expect(
       read(#"{"src":"n0","dest":"c1","body":{},"i\u0064":"x"}"#).defect?.detail
         == "id is not an integer")

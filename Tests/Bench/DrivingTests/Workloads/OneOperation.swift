@@ -48,7 +48,7 @@ extension WorkloadSession where W: ~Copyable {
       reply = read.body
       result.isAnswered = read.hasForm(of: request.reply)
       if result.isAnswered {
-        let next = take(
+        let next = receive(
           slot, InputBuffer.Line(bytes: line.bytes, position: 0), 2, &result.violations)
         if next != nil { Issue.record("the operation has a second request") }
       }

@@ -96,7 +96,7 @@ import Testing
       $0.inject([.kill], every: 0.1, operationCount: 120)
       $0.recoverySeconds = 0
     }
-    #expect(outcome.result.faults.counts == [:])
+    #expect(outcome.result.violations.counts == [:])
     #expect(outcome.result.nodes.contains { $0.startCount > 1 })
   }
 
@@ -135,7 +135,7 @@ import Testing
         $0.recoverySeconds = 0
       }
       outcome.expect(.invalid, violations: [.exited: 1])
-      #expect(outcome.result.faults.kept.first?.node == "n1")
+      #expect(outcome.result.violations.examples.first?.node == "n1")
       #expect(outcome.result.nodes.map(\.stderrTail) == [[], ["enough"], []])
       if keepsGoing {
         // The clients of the other nodes continue, and those of n1 time out.

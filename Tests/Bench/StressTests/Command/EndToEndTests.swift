@@ -65,7 +65,8 @@ import Testing
     ("forget-commits", "but the reply lacks it"), ("lower-commits", "but the reply has"),
   ])
   func aWrongCommitIsShownWithItsRequest(fault: String, phrase: String) throws {
-    let detail = try #require(try run(faulty: fault, finalSeconds: 1).violations.kept.first).detail
+    let detail = try #require(try run(faulty: fault, finalSeconds: 1).violations.examples.first)
+      .detail
     #expect(detail.contains(" was committed at offset ") && detail.contains(phrase), "\(detail)")
     #expect(detail.contains("; the commit was "))
   }
@@ -100,7 +101,7 @@ import Testing
     let outcome = try run(faulty: fault)
     outcome.expect(.invalid, violations: [kind: 1])
     #expect(outcome.anomalies.contains(.unseen))
-    #expect(outcome.violations.kept.allSatisfy { text.isEmpty || $0.line.contains(text) })
+    #expect(outcome.violations.examples.allSatisfy { text.isEmpty || $0.line.contains(text) })
   }
 
   @Test(arguments: ["extra-key", "null-msgs", "fractional-offset"])
@@ -132,7 +133,7 @@ import Testing
   ) throws {
     let outcome = try run(faulty: fault)
     outcome.expect(.invalid, violations: [kind: 1])
-    #expect(outcome.violations.kept.first?.detail == detail)
+    #expect(outcome.violations.examples.first?.detail == detail)
     if kind == .exited { #expect(outcome.anomalies.contains(.unseen)) }
     // The violation is detected before any request times out.
     #expect(outcome.result.figures.timeoutCount == 0)
@@ -180,7 +181,7 @@ import Testing
     let answer = #"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#
     let outcome = try run(script: "echo '\(answer)'; tr '\\0' x </dev/zero")
     outcome.expect(.invalid, violations: [.endlessLine: 1])
-    #expect(outcome.violations.kept.first?.line.hasPrefix("xxxx") == true)
+    #expect(outcome.violations.examples.first?.line.hasPrefix("xxxx") == true)
   }
 
   /// The node replies only after the client has timed out and been replaced.

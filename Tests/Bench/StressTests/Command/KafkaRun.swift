@@ -11,7 +11,7 @@ struct KafkaRun {
   let judgement: RunJudgement
 
   var result: RunResult { judgement.result }
-  var violations: ProtocolViolations { result.faults }
+  var violations: ProtocolViolations { result.violations }
 
   var anomalies: Set<KafkaAnomaly> {
     Set(judgement.check.anomalies.compactMap { $0.kind as? KafkaAnomaly })

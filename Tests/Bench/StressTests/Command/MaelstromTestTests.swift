@@ -23,7 +23,7 @@ import Testing
       try options("-w echo --bin demo/ruby/echo.rb --nodes n1 --time-limit 10").nodeCount == 1)
     #expect(try options("-w echo -n a --node b -n c").nodeCount == 3)
     let raft = try options("-w lin-kv --node-count 3 --concurrency 4n --rate 0 --log-stderr")
-    #expect(raft.ratePerSecond == 0 && raft.clientCount == 12 && raft.standardError == .passedOn)
+    #expect(raft.ratePerSecond == 0 && raft.clientCount == 12 && raft.standardError == .forwarded)
     let kafka = try options(
       "-w kafka --bin ./kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000")
     #expect(kafka.workload == .kafka && kafka.clientCount == 2)

@@ -86,7 +86,7 @@ import Testing
       ], isAsOnMacOS: isAsOnMacOS)
     #expect(result.status == 0 && result.output.hasSuffix("\nvalid\n"), "\(result.output)")
     // macOS does not report another process's processor time.
-    #expect(result.output.contains("unknown time an operation") == isAsOnMacOS)
+    #expect(result.output.contains("unknown time per operation") == isAsOnMacOS)
   }
 
   @Test func anUnwritableFileDoesNotPreventTheOthers() throws {
@@ -118,8 +118,8 @@ import Testing
     let run = try stress(
       "--count 200 --poll-ratio 1 --assign-ratio 0 --assert send.p99<1us --assert assign.max<1ns")
     #expect(run.status == 1)
-    #expect(run.output.contains("send.p99<1us: FAILS, there is no send to hold it against\n"))
-    #expect(run.output.contains("assign.max<1ns: FAILS, there is no assign to hold it against\n"))
+    #expect(run.output.contains("send.p99<1us: FAILS, there is no send to check\n"))
+    #expect(run.output.contains("assign.max<1ns: FAILS, there is no assign to check\n"))
   }
 
   @Test func nodeOutputIsEscapedInTheTerminalAndInAllFiles() throws {

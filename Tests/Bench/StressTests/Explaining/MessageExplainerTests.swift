@@ -110,7 +110,7 @@ private struct StoredLines: RecordedLines {
   }
 
   /// Two nodes return only their own writes for eight seconds, and send a message every second.
-  @Test(arguments: [DeliveryLog.Fate.arrived, .lostToCut])
+  @Test(arguments: [DeliveryLog.Fate.arrived, .lostToPartition])
   func partitionedNodesAreNotBlamed(fate: DeliveryLog.Fate) {
     var history = TransactionHistory(.registers, promising: .readCommitted)
     let key = history.key(named: 0)
@@ -152,11 +152,11 @@ private struct StoredLines: RecordedLines {
   }
 
   private static let losses: [(DeliveryLog.Fate, String, String?)] = [
-    (.lostToCut, payload, "never arrives: the link was partitioned"),
+    (.lostToPartition, payload, "never arrives: the link was partitioned"),
     (.lostByChance, payload, "never arrives: it was dropped at random"),
     (.lostToKill, payload, "never arrives: n2 was down at 0.003000 s"),
     // Nothing can cross a partition; other losses count only if the message carries the value.
-    (.lostToCut, "0", "never arrives: the link was partitioned"),
+    (.lostToPartition, "0", "never arrives: the link was partitioned"),
     (.lostByChance, "0", nil),
   ]
 
@@ -172,10 +172,10 @@ private struct StoredLines: RecordedLines {
 
   @Test func aLostMessageNamesTheStartOfItsPartition() {
     let faults = [
-      InjectedFault(.cutServices([0]), start: 0, end: 1_000_000),
-      InjectedFault(.cutServices([0]), start: 1_500_000),
+      InjectedFault(.partitionServices([0]), start: 0, end: 1_000_000),
+      InjectedFault(.partitionServices([0]), start: 1_500_000),
     ]
-    let lost: Message = (.node(0), .service(.linearizable), 2, 3, .lostToCut, Self.payload)
+    let lost: Message = (.node(0), .service(.linearizable), 2, 3, .lostToPartition, Self.payload)
     let note = explain([lost], faults: faults).lines[1].note
     #expect(note == "never arrives: the link has been partitioned since 0.001500 s")
   }

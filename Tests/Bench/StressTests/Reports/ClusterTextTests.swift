@@ -10,7 +10,7 @@ import Testing
     var random = SplitMix64(seed: 1)
     let one = FaultEvent.partition(Grudge(.one, nodeCount: 2, random: &random))
     let none = FaultEvent.partition(Grudge(.minorityThird, nodeCount: 2, random: &random))
-    let faults = [one, none, .kill([1]), one, .kill([0]), .cutServices([0])].map {
+    let faults = [one, none, .kill([1]), one, .kill([0]), .partitionServices([0])].map {
       InjectedFault($0, start: 0)
     }
     #expect(
@@ -29,7 +29,7 @@ import Testing
     #expect(FaultEvent.partition(none).text == "minority-third: no link is blocked")
     #expect(FaultEvent.kill([0, 2]).text == "n0, n2 killed")
     #expect(FaultEvent.pause([]).text == "no node paused")
-    #expect(FaultEvent.cutServices([1]).text == "n1 partitioned from the services")
+    #expect(FaultEvent.partitionServices([1]).text == "n1 partitioned from the services")
   }
 
   @Test func lostAndReorderedMessagesAreCounted() {

@@ -61,7 +61,7 @@ import Testing
   @Test func faultsWithAnEffectAreShadedInBothTimeCharts() throws {
     var run = try SampleRun.failed()
     run.injectedFaults = [
-      InjectedFault(.cutServices([0]), start: 500_000_000, end: 1_000_000_000),
+      InjectedFault(.partitionServices([0]), start: 500_000_000, end: 1_000_000_000),
       InjectedFault(.kill([]), start: 0), InjectedFault(.pause([0]), start: 1_500_000_000),
       InjectedFault(.kill([0]), start: 3_000_000_000),
     ]

@@ -35,7 +35,7 @@ private struct OneError: RecordedLines {
     let invented = history.inventedValue(Array("\"x\"".utf8))
     history.appendPolled(
       key: first,
-      [(0, 1), (1, 2), (5, invented)].map { ShownRecord(offset: $0.0, value: $0.1) })
+      [(0, 1), (1, 2), (5, invented)].map { ObservedRecord(offset: $0.0, value: $0.1) })
     history.appendPolledNothing(key: second)
     let polled = history.endPolled()
     history.appendPoll(

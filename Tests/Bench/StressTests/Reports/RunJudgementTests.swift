@@ -86,7 +86,7 @@ import Testing
     let judgement = run.judgement
     let condition = try #require(judgement.conditions.first)
     #expect(!condition.holds && condition.value == nil && condition.valueText == missing)
-    #expect(condition.text == "\(text): FAILS, there is \(missing) to hold it against")
+    #expect(condition.text == "\(text): FAILS, there is \(missing) to check")
     #expect(judgement.verdict == .valid && judgement.exitStatus == 1)
   }
 

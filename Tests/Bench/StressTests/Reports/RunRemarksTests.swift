@@ -20,7 +20,7 @@ import Testing
     arguments: ProtocolViolationKind.all.filter { $0.consequence == .isIgnored } + [.malformedReply]
   )
   func aToleratedViolationIsReportedAndFailsAStrictRun(kind: ProtocolViolationKind) {
-    let advisory: [ProtocolViolationKind] = [.lateReply, .flood, .notPaused, .restless, .silent]
+    let advisory: [ProtocolViolationKind] = [.lateReply, .flood, .notPaused, .idleTraffic, .silent]
     let (lenient, strict) = (judge(kind, isStrict: false), judge(kind, isStrict: true))
     #expect(lenient.exitStatus == 0 && strict.exitStatus == (advisory.contains(kind) ? 0 : 1))
     #expect((lenient.remark?.contains("\(kind.name) (1)") ?? false) != advisory.contains(kind))
@@ -80,7 +80,7 @@ import Testing
         code: nil, name: FailureReport.noReply, text: nil, count: 1,
         explanation: Explanation(summary: "", lines: []))
     ]
-    #expect(judgement.toldFailures.count == shownCount)
+    #expect(judgement.reportedFailures.count == shownCount)
   }
 
   @Test func aRunThatStoppedEarlyIsLabelledAndHasNoOverload() {

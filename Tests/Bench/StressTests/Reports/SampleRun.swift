@@ -25,9 +25,9 @@ struct SampleRun {
   var judgement: RunJudgement {
     let ending = NodeProcess.Ending(cause: .signal(9), usage: usage)
     let result = RunResult(
-      options: options, workload: options.makeWorkload(seed: seed).facts, program: program,
-      seed: seed, figures: figures, timeline: timeline.intervals, faults: faults,
-      secondReading: SecondReading(), final: final, network: network, messageKinds: kinds.names,
+      options: options, workload: options.makeWorkload(seed: seed).description, program: program,
+      seed: seed, figures: figures, timeline: timeline.intervals, violations: faults,
+      crossCheck: CrossCheck(), final: final, network: network, messageKinds: kinds.names,
       injectedFaults: injectedFaults,
       nodes: [NodeOutcome(name: "n0", ending: ending, stderrTail: ["panic: oops"])],
       isInterrupted: true, isStoppedEarly: isStoppedEarly)
@@ -75,7 +75,7 @@ struct SampleRun {
       line: Array("<got> it".utf8).bytes)
     let line = ExplainedLine(
       time: 1_204_518_000, client: 3, direction: .reply, text: "[4,\"<x>\"]",
-      cutBefore: 10, cutAfter: 0, mark: 1..<2, note: "here")
+      omittedBefore: 10, omittedAfter: 0, mark: 1..<2, note: "here")
     let explanation = Explanation(summary: "Value 3 is gone & lost.", lines: [line])
     check = Judgement(
       anomalies: [Anomaly(kind: KafkaAnomaly.lostWrite, count: 12, explanations: [explanation])],

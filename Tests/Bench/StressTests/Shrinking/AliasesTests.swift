@@ -38,7 +38,7 @@ import Testing
       var reply = ReadReply(workload.replyFormat)
       _ = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply, workload.readMember)
       var violations: [ProtocolViolationKind] = []
-      _ = workload.take(0, InputBuffer.Line(bytes: line.bytes, position: 0), time, &violations)
+      _ = workload.receive(0, InputBuffer.Line(bytes: line.bytes, position: 0), time, &violations)
       workload.end(
         0,
         EndedOperation(

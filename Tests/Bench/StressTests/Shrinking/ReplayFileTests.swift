@@ -29,7 +29,7 @@ struct ReplayFileTests {
 
   @Test func remainingOperationsPreserveTheirOverlaps() throws {
     let run = try Self.run([(0, 3), (1, 0), (2, 1), (1, 0), (0, 0)])
-    let result = run.keeping(nodeCount: 1) { number, _ in number != 1 }
+    let result = run.filtered(nodeCount: 1) { number, _ in number != 1 }
     #expect(result.operations.map(\.overlap) == [2, 1, 0, 0])
     // The second client's first request now follows that of the third.
     #expect(result.operations.map(\.client) == [0, 1, 2, 0])
@@ -37,7 +37,7 @@ struct ReplayFileTests {
 
   @Test func aRemovedClientsSlotIsReusedOnTheSameNode() throws {
     let run = try Self.run([(0, 0), (2, 0), (3, 0), (5, 0)])
-    let result = run.keeping(nodeCount: 2) { number, _ in number > 0 }
+    let result = run.filtered(nodeCount: 2) { number, _ in number > 0 }
     #expect(result.operations.map(\.client) == [0, 1, 3])
     #expect(result.clientCount(nodeCount: 2) == 4 && result.clientCount(nodeCount: 6) == 6)
   }
@@ -48,17 +48,17 @@ struct ReplayFileTests {
     run.faults = [1..<2, 1..<4, 3..<5].map {
       ReplayFault(kind: .partition, targets: ["n0 n1"], operations: $0)
     }
-    let result = run.keeping(nodeCount: 3) { number, _ in [2, 4].contains(number) }
+    let result = run.filtered(nodeCount: 3) { number, _ in [2, 4].contains(number) }
     #expect(result.faults.map(\.operations) == [0..<1, 1..<2])
     #expect(result.operations.map(\.pause) == [30, 20])
   }
 
   @Test func eachVariantHasOneWeakerFaultOrShorterPause() throws {
     var run = try Self.run([(0, 0), (1, 0)])
-    #expect(run.milder.isEmpty)
+    #expect(run.withWeakerFaults.isEmpty)
     run.operations[1].pause = 10
     run.faults = [ReplayFault(kind: .pause, targets: ["n0", "n1"], operations: 0..<2)]
-    let variants = run.milder
+    let variants = run.withWeakerFaults
     #expect(variants.allSatisfy { $0.operations.count == 2 })
     #expect(variants.map { $0.operations[1].pause } == [10, 0, 1, 5, 10, 10, 10, 10, 10])
     #expect(variants.map { $0.faults.count } == [0, 1, 1, 1, 0, 1, 1, 1, 1])

@@ -30,7 +30,7 @@ import Testing
     #expect(run.operations.count == 40)
     return (0..<4).map { _ in
       options.playing(
-        run.keeping(nodeCount: options.nodeCount) { _, _ in Bool.random(using: &random) })
+        run.filtered(nodeCount: options.nodeCount) { _, _ in Bool.random(using: &random) })
     }
   }
 

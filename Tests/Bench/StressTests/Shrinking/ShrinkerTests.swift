@@ -74,7 +74,7 @@ import Testing
       let alwaysFails = fault.needsPartition || small.failures.count == small.failures.of
       if isShort, alwaysFails, run.network.isInstant { return small }
       // On a busy machine a held message may be released before it is overtaken, so that search is repeated.
-      let dependsOnTime = !run.network.isInstant || run.held ?? .these([]) != .these([])
+      let dependsOnTime = !run.network.isInstant || run.held ?? .listed([]) != .listed([])
       try #require(dependsOnTime, "\(small.text(columnCount: 79))")
     }
     throw BenchFailure("no seed leads to a short run that always fails")

@@ -72,7 +72,7 @@ struct KafkaBugSearch {
     var rightCount: Int = 0
     for poll in history.operations where poll.kind == .poll && poll.outcome == .ok {
       for run in history.runs[poll.polled.range] where run.count > 0 {
-        let first: ShownRecord = history.record(0, of: run)
+        let first: ObservedRecord = history.record(0, of: run)
         guard let id: ValueID = table.id(key: run.key, value: first.value), table.isAcknowledged(id)
         else {
           continue
@@ -97,7 +97,7 @@ struct KafkaBugSearch {
     var shift: Int64?
     var shiftedIDs: Set<ValueID> = []
     for key in 0..<KeyNumber(history.keyNames.count) {
-      let records: [ShownRecord] = history.observed[Int(key)].records
+      let records: [ObservedRecord] = history.observed[Int(key)].records
       let slots: Range<Int> = table.slots(of: PolledRun(key: key, 0..<records.count))
       for (record, id) in zip(records, table.observedIDs[slots])
       where id != ValueTable.none && table.isAcknowledged(id) {

@@ -176,7 +176,7 @@ extension LogChecks {
     let value: ValueNumber = table.value(of: id, key: order.key)
     for (number, poll) in history.operations.enumerated()
     where poll.kind == .poll && poll.outcome == .ok {
-      let records: [ShownRecord] = history.records(of: order.key, in: poll)
+      let records: [ObservedRecord] = history.records(of: order.key, in: poll)
       guard let first: Int = records.firstIndex(where: { $0.value == value }),
         let second: Int = records.firstIndex(where: { $0.value == value && $0 != records[first] })
       else { continue }

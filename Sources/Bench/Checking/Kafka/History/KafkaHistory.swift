@@ -70,7 +70,7 @@ package struct KafkaHistory {
   }
 
   /// Adds the records that the current reply lists for one key, in their order.
-  package mutating func appendPolled(key: KeyNumber, _ records: [ShownRecord]) {
+  package mutating func appendPolled(key: KeyNumber, _ records: [ObservedRecord]) {
     var index = 0
     while index < records.count {
       let run = PolledRun(key: key, observed[Int(key)].intern(records, from: index))
@@ -132,13 +132,13 @@ package struct KafkaHistory {
   // MARK: Reading back
 
   /// The record at a zero-based index in a run.
-  package func record(_ step: UInt32, of run: PolledRun) -> ShownRecord {
+  package func record(_ step: UInt32, of run: PolledRun) -> ObservedRecord {
     observed[Int(run.key)].records[Int(run.start) + Int(step)]
   }
 
   /// The records that a poll lists for a key, in their order.
-  package func records(of key: KeyNumber, in poll: KafkaOperation) -> [ShownRecord] {
-    var records: [ShownRecord] = []
+  package func records(of key: KeyNumber, in poll: KafkaOperation) -> [ObservedRecord] {
+    var records: [ObservedRecord] = []
     for run in runs[poll.polled.range] where run.key == key {
       records += observed[Int(key)].records[Int(run.start)..<Int(run.start + run.count)]
     }

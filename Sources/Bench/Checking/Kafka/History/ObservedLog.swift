@@ -17,7 +17,7 @@ import Platform
 ///
 /// Its members are inlinable because the load generator creates tens of millions of records, and a
 /// cross-module call for each would cost a tenth of its time.
-public struct ShownRecord: Equatable, Sendable {
+public struct ObservedRecord: Equatable, Sendable {
   /// The generator's number of the value.
   public let value: ValueNumber
   // The offset is split into halves so that a record takes 12 bytes instead of 16.
@@ -43,7 +43,7 @@ package struct ObservedLog: Sendable {
   /// How many of the most recent records are searched for an out-of-order record.
   private static let searchedCountMax = 16
 
-  package private(set) var records: [ShownRecord] = []
+  package private(set) var records: [ObservedRecord] = []
   /// The length of the prefix of `records` whose offsets ascend.
   private var ascendingCount = 0
 
@@ -52,7 +52,7 @@ package struct ObservedLog: Sendable {
   /// - Returns: the range of the run in `records`.
   /// - Precondition: `first` is a valid index of `list`.
   /// - Complexity: O(length of the run), plus O(log n) for each search in a log of n records.
-  mutating func intern(_ list: [ShownRecord], from first: Int) -> Range<Int> {
+  mutating func intern(_ list: [ObservedRecord], from first: Int) -> Range<Int> {
     let start = index(of: list[first]) ?? records.count
     var end = start
     var next = first
@@ -69,7 +69,7 @@ package struct ObservedLog: Sendable {
     return start..<records.count
   }
 
-  private mutating func append(_ record: ShownRecord) {
+  private mutating func append(_ record: ObservedRecord) {
     if ascendingCount == records.count, record.offset > records.last?.offset ?? .min {
       ascendingCount += 1
     }
@@ -77,7 +77,7 @@ package struct ObservedLog: Sendable {
   }
 
   /// The index of a record in `records`, if it is found.
-  private func index(of record: ShownRecord) -> Int? {
+  private func index(of record: ObservedRecord) -> Int? {
     let isAscending = ascendingCount == records.count
     if isAscending, record.offset > records.last?.offset ?? .min { return nil }
     let index = lowerBound(in: 0..<ascendingCount) { records[$0].offset < record.offset }

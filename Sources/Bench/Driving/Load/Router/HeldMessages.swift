@@ -61,7 +61,7 @@ package enum HeldMessages: Equatable, Sendable {
   case random(Chance, seed: UInt64)
   /// Random messages of nodes and services, each for a time, until the time limit of the load.
   case delayed(RandomDelays)
-  case these([HeldMessage])
+  case listed([HeldMessage])
 }
 
 /// The distribution of the delays of messages.
@@ -141,7 +141,7 @@ package struct Holding {
     switch messages {
     case .random(_, let seed): random = SplitMix64(seed: seed)
     case .delayed(let delays): random = SplitMix64(seed: delays.seed)
-    case .these(let messages):
+    case .listed(let messages):
       for message in messages { listed[message.link, default: [:]][message.index] = message }
     case nil: break
     }
@@ -191,7 +191,7 @@ package struct Holding {
     case .delayed(let delays):
       guard randomDelayPeriod.contains(now) else { return nil }
       message.delayMilliseconds = delays.draw(delayedCount: held.count, &random)
-    case .these:
+    case .listed:
       guard let match: HeldMessage = listed[link]?[message.index] else { return nil }
       message = match
     }

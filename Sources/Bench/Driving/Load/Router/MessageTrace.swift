@@ -18,6 +18,6 @@ package struct MessageTrace: Equatable, Sendable {
     let end = line.byteCount - 1
     let hasNewline = end >= 0 && line.byte(at: end) == UInt8(ascii: "\n")
     let text = PrintableText.of(hasNewline ? line.extracting(first: end) : line)
-    ErrorStream.pass("\(event) \(text)\n")
+    ErrorStream.forward("\(event) \(text)\n")
   }
 }

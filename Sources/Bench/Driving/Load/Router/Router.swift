@@ -134,11 +134,12 @@ package struct Router: ~Copyable {
         return
       }
       trace.received(message)
-      writer.append(message, hasUsualEnvelope: parsed.hasUsualEnvelope, to: &outboxes[receiver])
+      writer.append(
+        message, hasStandardEnvelope: parsed.hasStandardEnvelope, to: &outboxes[receiver])
       return outboxes[receiver].append(UInt8(ascii: "\n"))
     }
     scratch.removeAll()
-    writer.append(message, hasUsualEnvelope: parsed.hasUsualEnvelope, to: &scratch)
+    writer.append(message, hasStandardEnvelope: parsed.hasStandardEnvelope, to: &scratch)
     sendScratch(from: source, to: destination, at: now, kind: kind, tag: tag, heldAs: held)
   }
 

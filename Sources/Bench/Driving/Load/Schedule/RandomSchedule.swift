@@ -81,7 +81,7 @@ struct RandomSchedule: Schedule {
 
   func missedCount(at now: Instant, begunCount: Int) -> Int {
     let seconds: Double = Double(lostNanoseconds) / 1e9 + min(now, end).seconds(since: dueAt)
-    return Quantity.whole(seconds / meanGapSeconds)
+    return Quantity.clamped(seconds / meanGapSeconds)
   }
 
   private mutating func drawBurst(at start: Instant) {

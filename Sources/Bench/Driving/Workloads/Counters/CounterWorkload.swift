@@ -29,9 +29,9 @@ struct CounterWorkload: ~Copyable, Workload {
   /// The largest delta that `CounterHistory` accepts.
   private static let deltaMax: Int = 999_999
 
-  static func facts(of name: WorkloadName) -> WorkloadFacts {
+  static func description(of name: WorkloadName) -> WorkloadDescription {
     let deltas: ClosedRange<Int> = (name == .pnCounter ? -deltaMax : 0)...deltaMax
-    return WorkloadFacts(
+    return WorkloadDescription(
       workload: name,
       rpcs: [
         RPC("add", RPC.Member("delta", .integer(deltas)), reply: "add_ok"),
@@ -39,7 +39,7 @@ struct CounterWorkload: ~Copyable, Workload {
       ],
       validSummary: "Every final read returned the sum of the adds.",
       finalSubject: FinalSubject(noun: "counter"), finalClientsAtOnce: 100,
-      readsOnceInTheEnd: true)
+      hasSingleFinalRead: true)
   }
 
   private let addsNegativeNumbers: Bool

@@ -37,9 +37,9 @@ struct EchoWorkload: ~Copyable, Workload {
     func withOneKey(_ valueCount: inout Int) -> Operation? { self }
   }
 
-  static func facts(of name: WorkloadName) -> WorkloadFacts {
+  static func description(of name: WorkloadName) -> WorkloadDescription {
     let echo: RPC.Member = RPC.Member("echo", .value)
-    return WorkloadFacts(
+    return WorkloadDescription(
       workload: name, rpcs: [RPC("echo", echo, reply: "echo_ok", echo)],
       validSummary: "Every request was answered with the value that it carried.",
       valueForm: NumberForm(prefix: "\"Please echo ", suffix: "\""))

@@ -31,13 +31,13 @@ struct KafkaReply: ReplyBody {
     if case .integer = role { return other as? Int64 != offset }
     guard role == .records else { return false }
     guard let messages: [String: Any] = other as? [String: Any],
-      Set(messages.keys.compactMap(SecondReading.number)) == Set(polledKeys.compactMap(\.key))
+      Set(messages.keys.compactMap(CrossCheck.number)) == Set(polledKeys.compactMap(\.key))
     else { return true }
     return polledKeys.contains { polled in
       guard let key: Int = polled.key else { return false }
       return !records[polled.records].elementsEqual(messages[String(key)] as? [[Any]] ?? []) {
         $1.count == 2 && $1[0] as? Int64 == $0.offset
-          && SecondReading.isEqual($0.payload, of: line, to: $1[1])
+          && CrossCheck.isEqual($0.payload, of: line, to: $1[1])
       }
     }
   }

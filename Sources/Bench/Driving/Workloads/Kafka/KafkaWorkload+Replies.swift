@@ -54,7 +54,7 @@ extension KafkaWorkload {
       for index in polled.records {
         let record: KafkaReply.Record = reply.records[index]
         highest = max(highest, record.offset)
-        polledRecords.append(ShownRecord(offset: record.offset, value: value(of: record, line)))
+        polledRecords.append(ObservedRecord(offset: record.offset, value: value(of: record, line)))
       }
       history.appendPolled(key: KeyNumber(truncatingIfNeeded: key), polledRecords)
       if isImporting { continue }

@@ -9,9 +9,9 @@ struct KafkaWorkload: ~Copyable, Workload {
   /// How many clients are in the final phase at a time.
   static let finalClientsAtOnce: Int = 10
 
-  static func facts(of name: WorkloadName) -> WorkloadFacts {
+  static func description(of name: WorkloadName) -> WorkloadDescription {
     let offsets: RPC.Member = RPC.Member("offsets", .offsets)
-    return WorkloadFacts(
+    return WorkloadDescription(
       workload: name,
       rpcs: [
         RPC(
@@ -39,7 +39,7 @@ struct KafkaWorkload: ~Copyable, Workload {
   var clients: [KafkaClient]
   var payloads: PolledValueReader
   /// A buffer for the records of one key in the current reply.
-  var polledRecords: [ShownRecord] = []
+  var polledRecords: [ObservedRecord] = []
   /// The number of sends that were acknowledged.
   private(set) var acknowledgedCount: Int = 0
   /// The keys that the final phase reads, once it has begun.

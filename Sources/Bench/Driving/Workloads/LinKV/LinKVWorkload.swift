@@ -38,9 +38,9 @@ struct LinKVWorkload: ~Copyable, Workload {
   /// The limit on the keys in Maelstrom's histories; the checker has a table with an entry for each.
   private static let storedKeyCountMax: UInt32 = 1 << 20
 
-  static func facts(of name: WorkloadName) -> WorkloadFacts {
+  static func description(of name: WorkloadName) -> WorkloadDescription {
     let key: RPC.Member = RPC.Member("key", .key)
-    return WorkloadFacts(
+    return WorkloadDescription(
       workload: name,
       rpcs: [
         RPC("read", key, reply: "read_ok", RPC.Member("value", .value)),
@@ -49,7 +49,7 @@ struct LinKVWorkload: ~Copyable, Workload {
       ],
       validSummary:
         "The operations on each key have an order in which each read returns what was written last.",
-      keepsClients: true)
+      reusesClients: true)
   }
 
   /// Ten times the latency, but at least one second.

@@ -18,12 +18,12 @@ struct SetWorkload: ~Copyable, Workload {
 
     init(_ kind: SetOperationKind) { self.kind = kind }
 
-    init(_ kind: SetOperationKind, _ body: JSONDocument, _ names: SetWords) throws {
+    init(_ kind: SetOperationKind, _ body: JSONDocument, _ names: SetWireNames) throws {
       self.kind = kind
       if kind == .add { element = try body[names.elementMember].number() }
     }
 
-    func write(_ names: SetWords, to buffer: inout ByteBuffer) {
+    func write(_ names: SetWireNames, to buffer: inout ByteBuffer) {
       guard let element else { return }
       buffer.append("\"")
       buffer.append(names.elementMember)
@@ -40,9 +40,9 @@ struct SetWorkload: ~Copyable, Workload {
   /// The limit on consecutive elements that a damaged history of Maelstrom may lack.
   private static let gapCountMax: SetElement = 1000
 
-  static func facts(of name: WorkloadName) -> WorkloadFacts {
-    let names: SetWords = name == .broadcast ? .broadcast : .growOnlySet
-    return WorkloadFacts(
+  static func description(of name: WorkloadName) -> WorkloadDescription {
+    let names: SetWireNames = name == .broadcast ? .broadcast : .growOnlySet
+    return WorkloadDescription(
       workload: name,
       rpcs: [
         RPC(
@@ -52,10 +52,10 @@ struct SetWorkload: ~Copyable, Workload {
       ],
       validSummary: "Every final read contained every acknowledged value.",
       optionGroups: [.sets], uniqueness: .global, finalSubject: FinalSubject(noun: "value"),
-      finalClientsAtOnce: 25, readsOnceInTheEnd: true)
+      finalClientsAtOnce: 25, hasSingleFinalRead: true)
   }
 
-  let format: SetWords
+  let format: SetWireNames
   private let isBroadcast: Bool
   private let topology: Topology
   private let nodeCount: Int
@@ -93,7 +93,7 @@ struct SetWorkload: ~Copyable, Workload {
   mutating func receive(
     _ reply: SetReply, in line: RawSpan, to operation: inout Operation, _: inout ReplyContext
   ) {
-    if operation.kind == .read { history.take(reply.list) }
+    if operation.kind == .read { history.recordList(reply.list) }
   }
 
   /// Maelstrom's broadcast client treats a read as free of side effects; its g-set client ignores even error

@@ -70,13 +70,13 @@ struct TransactionWorkload: ~Copyable, Workload {
     }
   }
 
-  static func facts(of name: WorkloadName) -> WorkloadFacts {
+  static func description(of name: WorkloadName) -> WorkloadDescription {
     let txn: RPC.Member = RPC.Member("txn", .steps(name == .txnListAppend ? .lists : .registers))
-    return WorkloadFacts(
+    return WorkloadDescription(
       workload: name, rpcs: [RPC("txn", txn, reply: "txn_ok", txn)],
       validSummary: "No anomaly occurred that the consistency model forbids.",
       optionGroups: [.keys, .transactions], uniqueness: .perKey, valueForm: NumberForm(minimum: 1),
-      keepsClients: true)
+      reusesClients: true)
   }
 
   let format: TransactionStyle

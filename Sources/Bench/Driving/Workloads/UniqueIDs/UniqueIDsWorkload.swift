@@ -18,10 +18,10 @@ struct UniqueIDsWorkload: ~Copyable, Workload {
     func withOneKey(_ valueCount: inout Int) -> Operation? { self }
   }
 
-  static func facts(of name: WorkloadName) -> WorkloadFacts {
-    WorkloadFacts(
+  static func description(of name: WorkloadName) -> WorkloadDescription {
+    WorkloadDescription(
       workload: name, rpcs: [RPC("generate", reply: "generate_ok", RPC.Member("id", .value))],
-      validSummary: "No ID was returned twice.", keepsClients: true)
+      validSummary: "No ID was returned twice.", reusesClients: true)
   }
 
   var history: UniqueIDsHistory = UniqueIDsHistory()
@@ -33,7 +33,7 @@ struct UniqueIDsWorkload: ~Copyable, Workload {
   mutating func receive(
     _ reply: ValueReply, in line: RawSpan, to operation: inout Operation, _: inout ReplyContext
   ) {
-    operation.id = history.keep(line.extracting(reply.value))
+    operation.id = history.storeID(line.extracting(reply.value))
   }
 
   static func append(

@@ -161,7 +161,7 @@ struct KafkaExplainer {
   }
 
   private func describeDisorder(_ from: RecordLocation, _ to: RecordLocation) -> Example {
-    let records: [ShownRecord] = history.records(of: to.key, in: history.operations[to.poll])
+    let records: [ObservedRecord] = history.records(of: to.key, in: history.operations[to.poll])
     let isRepeated: Bool = records[from.index] == records[to.index]
     let isTextOrder: Bool =
       records.count > 2
@@ -190,7 +190,7 @@ struct KafkaExplainer {
   /// The name of a record: `offset 7 (value 8)`.
   private func name(_ location: RecordLocation) -> String {
     let poll: KafkaOperation = history.operations[location.poll]
-    let record: ShownRecord = history.records(of: location.key, in: poll)[location.index]
+    let record: ObservedRecord = history.records(of: location.key, in: poll)[location.index]
     let isInvented: Bool = history.inventedPayload(record.value) != nil
     return "offset \(record.offset)" + (isInvented ? "" : " (value \(record.value))")
   }

@@ -32,7 +32,7 @@ extension KafkaHistory: ExplainedHistory {
     guard case .element(let index) = location.steps.last else {
       return "poll_ok with a list for \(name(ofKey: key))"
     }
-    let record: ShownRecord = records(of: key, in: operation)[index]
+    let record: ObservedRecord = records(of: key, in: operation)[index]
     let value: String = inventedPayloads.text(of: record.value)
     return "poll_ok with [\(record.offset),\(value)] in \(name(ofKey: key))"
   }

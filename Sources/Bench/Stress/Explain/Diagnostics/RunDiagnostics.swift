@@ -53,7 +53,7 @@ struct RunDiagnostics {
       anomaly.circumstances.remove(.lostMessages)
     }
     let causes: [String] = shown.map { $0.cause ?? anomaly.cause }
-    anomaly.shownCause =
+    anomaly.knownCause =
       Set(causes).count == 1
       ? causes[0] : causes.enumerated().map { "(\($0 + 1)) \($1)" }.joined(separator: " ")
     return [anomaly]

@@ -41,7 +41,7 @@ struct StoredMessages {
       else { continue }
       // A message that never arrived was dropped by a partition, or was in flight when the run ended.
       log.append(
-        message.receivedAt == nil ? .lostToCut : .arrived,
+        message.receivedAt == nil ? .lostToPartition : .arrived,
         link: source * endpoints.count + destination, tag: UInt64(message.line),
         sentAt: instant(message.sentAt), endedAt: instant(message.receivedAt ?? message.sentAt))
     }

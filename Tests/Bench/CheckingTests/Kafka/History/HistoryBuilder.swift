@@ -34,7 +34,7 @@ final class HistoryBuilder: SyntheticRun {
     for (name, records) in lists {
       let key = history.key(named: name)
       if records.isEmpty { history.appendPolledNothing(key: key) }
-      history.appendPolled(key: key, records.map(ShownRecord.init))
+      history.appendPolled(key: key, records.map(ObservedRecord.init))
     }
     history.appendPoll(ended, polled: history.endPolled(), replied: ended.completed)
     return self

@@ -9,25 +9,25 @@ struct KafkaHistoryTests {
     #expect(MemoryLayout<KafkaOperation>.stride == 48)
     #expect(MemoryLayout<Exchange>.stride == 16)
     #expect(MemoryLayout<PolledRun>.stride == 12)
-    #expect(MemoryLayout<ShownRecord>.stride == 12)
+    #expect(MemoryLayout<ObservedRecord>.stride == 12)
   }
 
   @Test func aRunEndsWithItsKeyAndWithItsReply() {
     var history = KafkaHistory()
     let keys = [history.addKey("a"), history.addKey("b")]
     history.beginPolled()
-    history.appendPolled(key: keys[0], [ShownRecord(offset: 0, value: 1)])
-    history.appendPolled(key: keys[1], [ShownRecord(offset: 1, value: 2)])
+    history.appendPolled(key: keys[0], [ObservedRecord(offset: 0, value: 1)])
+    history.appendPolled(key: keys[1], [ObservedRecord(offset: 1, value: 2)])
     history.appendPolledNothing(key: keys[0])
     let first = history.endPolled()
     history.beginPolled()
     history.appendPolled(
-      key: keys[1], [ShownRecord(offset: 1, value: 2), ShownRecord(offset: 3, value: 4)])
+      key: keys[1], [ObservedRecord(offset: 1, value: 2), ObservedRecord(offset: 3, value: 4)])
     let second = history.endPolled()
     #expect(first.count == 3 && second.count == 1)
     let run = history.runs[second.range.lowerBound]
     #expect(run == PolledRun(key: 1, 0..<2))
-    #expect(history.record(1, of: run) == ShownRecord(offset: 3, value: 4))
+    #expect(history.record(1, of: run) == ObservedRecord(offset: 3, value: 4))
   }
 
   @Test func aCrashIsIndefiniteAndHasNoLines() {

@@ -6,12 +6,12 @@ import Testing
 
 /// The lists of replies are read back unchanged, and repeated records use no more memory.
 struct ShownLogTests {
-  private func records(_ list: [(Int64, ValueNumber)]) -> [ShownRecord] {
-    list.map { ShownRecord(offset: $0.0, value: $0.1) }
+  private func records(_ list: [(Int64, ValueNumber)]) -> [ObservedRecord] {
+    list.map { ObservedRecord(offset: $0.0, value: $0.1) }
   }
 
   /// Interns a complete list, and returns its runs.
-  private func intern(_ list: [ShownRecord], into log: inout ObservedLog) -> [Range<Int>] {
+  private func intern(_ list: [ObservedRecord], into log: inout ObservedLog) -> [Range<Int>] {
     var runs: [Range<Int>] = []
     var index = 0
     while index < list.count {
@@ -23,7 +23,7 @@ struct ShownLogTests {
 
   @Test(arguments: [Int64.min, -1, 0, 1, 1 << 32, .max] as [Int64])
   func aRecordHoldsAnyOffset(offset: Int64) {
-    #expect(ShownRecord(offset: offset, value: 2).offset == offset)
+    #expect(ObservedRecord(offset: offset, value: 2).offset == offset)
   }
 
   @Test func aGrowingLogIsOneRunWhereverAReplyBegins() {

@@ -10,7 +10,7 @@ import Testing
       let request = kafka.begin(operation, 0, at: 1)
       var buffer = ByteBuffer()
       kafka.write(0, &buffer)
-      return "\(kafka.facts.kindNames[request.kind]): \(request.type) \(buffer.text)"
+      return "\(kafka.description.kindNames[request.kind]): \(request.type) \(buffer.text)"
     }
     let offsets = [KeyPosition(key: 5, offset: 0), KeyPosition(key: 17, offset: 12)]
     #expect(text(.init(kind: .send, key: 5, value: 1)) == #"send: send "key":"5","msg":1"#)

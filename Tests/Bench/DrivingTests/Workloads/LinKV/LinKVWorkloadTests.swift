@@ -46,7 +46,7 @@ import Testing
 
   @Test(arguments: [(0.0, 1.0), (100, 1), (250, 2.5)])
   func theTimeoutIsTenTimesTheLatencyAndAtLeastASecond(latency: Double, seconds: Double) {
-    #expect(session(latency: latency).facts.replyTimeoutNanoseconds == UInt64(seconds * 1e9))
+    #expect(session(latency: latency).description.replyTimeoutNanoseconds == UInt64(seconds * 1e9))
   }
 
   @Test(arguments: [

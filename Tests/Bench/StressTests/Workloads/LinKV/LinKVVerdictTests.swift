@@ -21,7 +21,7 @@ import Testing
     let run = try WorkloadRun(LinKVWorkload.self, fault: fault, options) {
       $0.network.latency = 6000
     }
-    #expect(run.result.faults.kinds.isEmpty)
+    #expect(run.result.violations.kinds.isEmpty)
     let judgement = run.history.judge(requests: run.record.requests, replies: run.record.replies)
     #expect(judgement.verdict == (isInvalid ? .invalid : .valid))
     #expect(judgement.invalidKinds == (isInvalid ? ["not-linearizable"] : []))

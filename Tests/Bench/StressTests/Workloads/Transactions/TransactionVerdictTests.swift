@@ -40,7 +40,7 @@ import Testing
   ) throws {
     let run = try run(
       hasLists: false, fault, nodeCount: nodeCount, count: fault == "interleave" ? 2000 : 1000)
-    #expect(run.result.faults.kinds.isEmpty)
+    #expect(run.result.violations.kinds.isEmpty)
     let committed = judge(run, .readCommitted)
     #expect(committed.verdict == (invalid.isEmpty ? .valid : .invalid))
     #expect(committed.invalidKinds == invalid)

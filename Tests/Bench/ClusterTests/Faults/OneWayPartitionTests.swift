@@ -4,13 +4,13 @@ import Testing
 @testable import Cluster
 @testable import Platform
 
-@Suite struct OneWayCutTests {
+@Suite struct OneWayPartitionTests {
   @Test(arguments: [2, 3, 5, 8])
   func noLinkIsBlockedInBothDirections(nodeCount: Int) {
     var random = SplitMix64(seed: TestSeed.value)
-    for shape in OneWayCut.Shape.allCases {
+    for shape in OneWayPartition.Shape.allCases {
       for _ in 0..<100 {
-        let links = OneWayCut(shape, nodeCount: nodeCount, random: &random).links
+        let links = OneWayPartition(shape, nodeCount: nodeCount, random: &random).links
         var pairs: [(source: Int, destination: Int)] = []
         for source in 0..<nodeCount {
           for destination in 0..<nodeCount where links.contains(from: source, to: destination) {
@@ -36,8 +36,8 @@ import Testing
 
   @Test func aSingleNodeHasNoLinksToBlock() {
     var random = SplitMix64(seed: 1)
-    for shape in OneWayCut.Shape.allCases {
-      #expect(OneWayCut(shape, nodeCount: 1, random: &random).links.isEmpty)
+    for shape in OneWayPartition.Shape.allCases {
+      #expect(OneWayPartition(shape, nodeCount: 1, random: &random).links.isEmpty)
     }
   }
 }

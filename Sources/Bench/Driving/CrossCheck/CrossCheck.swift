@@ -8,7 +8,7 @@ import Platform
 ///
 /// This exposes bugs in the scanner, which the node and the bench share. Differences that RFC 8259 permits
 /// are ignored; see `FoundationLimits`.
-package struct SecondReading: Sendable {
+package struct CrossCheck: Sendable {
   typealias BodyDifference = (MemberRole, _ other: Any?, _ line: [UInt8]) -> Bool
 
   /// The first lines are all cross-checked, and then one in 4,096, because Foundation takes about 50 µs a
@@ -40,20 +40,20 @@ package struct SecondReading: Sendable {
 
   /// Compares the bench's parse of a line with Foundation's.
   ///
-  /// - Parameter bodyDifference: see `ReplyBody.differs`.
+  /// - Parameter bodyDiffers: see `ReplyBody.differs`.
   mutating func compare(
-    _ line: RawSpan, from nodes: NodeNames, with reply: ReadReply, _ bodyDifference: BodyDifference
+    _ line: RawSpan, from nodes: NodeNames, with reply: ReadReply, _ bodyDiffers: BodyDifference
   ) {
     comparedCount += 1
     comparedByteCount += line.byteCount
     guard disagreement == nil,
-      let difference = Self.difference(line, nodes.all, reply, bodyDifference)
+      let difference = Self.difference(line, nodes.all, reply, bodyDiffers)
     else { return }
     disagreement = "\(difference): \(PrintableText.of(line, byteCountMax: 2000))"
   }
 
   private static func difference(
-    _ line: RawSpan, _ nodes: [String], _ reply: ReadReply, _ bodyDifference: BodyDifference
+    _ line: RawSpan, _ nodes: [String], _ reply: ReadReply, _ bodyDiffers: BodyDifference
   ) -> String? {
     let text = FoundationLimits.sanitized(line.copy)
     let root = try? JSONSerialization.jsonObject(with: Data(text))
@@ -77,17 +77,17 @@ package struct SecondReading: Sendable {
     }
     for (member, field) in reply.format.members where reply.hasValid(field) {
       let name: String = "\(member.name)"
-      if bodyDifference(member.role, body[name], text) { return name }
+      if bodyDiffers(member.role, body[name], text) { return name }
     }
     if let code = reply.code, body["code"] as? Int64 != code { return "code" }
     return nil
   }
 
   private static func party(_ name: Any?, _ nodes: [String]) -> Party {
-    guard let name = name as? String else { return .stranger }
+    guard let name = name as? String else { return .unknown }
     if let node = nodes.firstIndex(of: name) { return .node(node) }
     if let service = Services.Name(rawValue: name) { return .service(service) }
-    guard name.first == "c", let number = number(String(name.dropFirst())) else { return .stranger }
+    guard name.first == "c", let number = number(String(name.dropFirst())) else { return .unknown }
     return .client(number)
   }
 

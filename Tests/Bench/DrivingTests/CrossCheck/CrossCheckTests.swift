@@ -3,7 +3,7 @@ import Testing
 @testable import Platform
 @testable import Driving
 
-@Suite struct SecondReadingTests {
+@Suite struct CrossCheckTests {
   private func disagreement(
     _ line: String, _ change: (inout WorkloadReply<KafkaReply>) -> Void = { _ in }
   ) -> String? {
@@ -99,7 +99,7 @@ import Testing
   }
 
   @Test func theFirstLinesAndThenASampleAreDue() {
-    var reading = SecondReading()
+    var reading = CrossCheck()
     let due = (1...20_000).filter { _ in reading.isDue(byteCount: 100) }
     #expect(due.prefix(200) == [Int](1...200)[...])
     #expect(due.dropFirst(200) == [4096, 8192, 12_288, 16_384])
@@ -109,7 +109,7 @@ import Testing
   @Test(arguments: [1000, 100_000, 1_000_000, 10_000_000])
   func longLinesAreCrossCheckedWithinABudget(byteCount: Int) {
     let line = [UInt8](repeating: UInt8(ascii: " "), count: byteCount)
-    var reading = SecondReading()
+    var reading = CrossCheck()
     let reply = ReadReply(.kafka)
     let lineCount = 300
     for _ in 0..<lineCount where reading.isDue(byteCount: byteCount) {

@@ -2,7 +2,7 @@
 ///
 /// Maelstrom creates these only as a side effect, in the ring of three nodes. They test cases that a
 /// symmetric partition misses: a node that can send but not receive, and acknowledgements that never arrive.
-package struct OneWayCut: Equatable, Sendable {
+package struct OneWayPartition: Equatable, Sendable {
   package enum Shape: String, CaseIterable, Sendable {
     /// One node cannot receive from one other node.
     case link
