@@ -28,6 +28,7 @@ struct FaultyNode {
   /// A reply that is held back until a new client sends a request. The client that
   /// waited for it has then been replaced, however busy the machine is.
   private var lateReply: String?
+  ///
   private var clients: Set<String> = []
 
   private var transactions: TransactionStore

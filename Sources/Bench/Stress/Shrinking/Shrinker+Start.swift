@@ -1,4 +1,3 @@
-import Explaining
 import Checking
 import Driving
 import Platform

@@ -1,4 +1,3 @@
-import Explaining
 import Checking
 
 // The final phase: every client crashes, restarts, reads every key from the start, and polls until it has

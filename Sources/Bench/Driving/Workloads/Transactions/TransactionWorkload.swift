@@ -1,6 +1,5 @@
 import Checking
 import Cluster
-import Explaining
 import FastJSON
 import Platform
 

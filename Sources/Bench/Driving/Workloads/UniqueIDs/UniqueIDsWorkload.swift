@@ -1,5 +1,4 @@
 import Checking
-import Explaining
 import FastJSON
 import Platform
 

@@ -1,4 +1,3 @@
-@testable import Explaining
 @testable import Checking
 @testable import Cluster
 @testable import Platform

@@ -1,4 +1,3 @@
-@testable import Explaining
 import Testing
 
 @testable import Checking
