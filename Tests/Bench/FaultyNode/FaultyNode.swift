@@ -25,10 +25,11 @@ struct FaultyNode {
   private var pollCount = 0
   private var echoCount = 0
   private var latestEcho: Any = NSNull()
-  /// A reply that is held back until a new client sends a request. The client that
+  /// A reply that is held back until a new client sends a request.
+  ///
+  /// The client that
   /// waited for it has then been replaced, however busy the machine is.
   private var lateReply: String?
-  ///
   private var clients: Set<String> = []
 
   private var transactions: TransactionStore
