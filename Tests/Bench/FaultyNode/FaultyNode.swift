@@ -27,8 +27,7 @@ struct FaultyNode {
   private var latestEcho: Any = NSNull()
   /// A reply that is held back until a new client sends a request.
   ///
-  /// The client that
-  /// waited for it has then been replaced, however busy the machine is.
+  /// The client that waited for it has then been replaced, however busy the machine is.
   private var lateReply: String?
   private var clients: Set<String> = []
 
