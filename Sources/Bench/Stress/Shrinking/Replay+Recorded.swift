@@ -31,15 +31,15 @@ extension Replay {
   /// Copies the faults of a run, and the pauses between its operations.
   mutating func copyTiming(_ faults: [InjectedFault], _ recorded: [RecordedOperation]) {
     guard recorded.count == operations.count else { return }
-    func place(of time: UInt64?) -> Int {
+    func operationIndex(of time: UInt64?) -> Int {
       guard let time else { return recorded.count }
       return recorded.firstIndex { $0.invoked >= Int64(clamping: time) } ?? recorded.count
     }
     self.faults = faults.compactMap { fault in
-      let first = place(of: fault.start)
+      let first = operationIndex(of: fault.start)
       let written = ReplayFault(
         kind: fault.event.kind, targets: fault.event.targets,
-        operations: first..<max(place(of: fault.end), first))
+        operations: first..<max(operationIndex(of: fault.end), first))
       return written.targets.isEmpty || written.operations.isEmpty ? nil : written
     }
     let ends = recorded.map(\.completed).sorted()
