@@ -77,7 +77,7 @@ import Testing
   @Test func anEmptyRunHasAPageWithoutAnomalies() {
     let page = html(SampleRun())
     #expect(page.contains("<span class=\"verdict valid\">valid</span>"))
-    #expect(page.contains("No anomalies. Every value") && page.contains("</html>"))
+    #expect(page.contains("No anomalies. Every acknowledged value") && page.contains("</html>"))
     #expect(!page.contains("lost-write") && !page.contains("nan") && !page.contains("inf "))
   }
 }
