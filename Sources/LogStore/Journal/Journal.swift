@@ -34,9 +34,6 @@ import Synchronization
 ///
 /// Any number of threads may use it, but only one process. It stays open until `close` is called or
 /// its last reference is released; a running sync also holds a reference.
-///
-/// The journal finds its files by their paths. If it was opened with a relative path, do not change the
-/// working directory before it is closed.
 public final class Journal: Sendable {
   /// When frames are made durable.
   public enum SyncPolicy: Equatable, Sendable {

@@ -16,9 +16,20 @@ private func retryingOnInterrupt(_ call: () -> Int32) -> Int32 {
 
 /// The real file system.
 struct SystemFiles: FileLayer {
+  /// The directory in which relative paths begin, so that a later change of the working directory has no effect.
+  var baseDirectory: String? = Paths.resolved(".")
+
+  /// Returns the path for a system call; error messages show the path as the caller gave it.
+  private func absolute(_ path: String) -> String {
+    guard let baseDirectory, let first: UInt8 = path.utf8.first, first != UInt8(ascii: "/") else {
+      return path
+    }
+    return baseDirectory + "/" + path
+  }
+
   func makeDirectory(_ path: String) throws(FileFailure) {
     // SAFETY: the path lives through the call; see the head of this file.
-    if unsafe mkdir(path, 0o777) == 0 { return }
+    if unsafe mkdir(absolute(path), 0o777) == 0 { return }
     let code = errno
     if code == ENOENT || code == ENOTDIR {
       // The error concerns the parent directory, so report that one.
@@ -33,7 +44,7 @@ struct SystemFiles: FileLayer {
 
   func names(in directory: String) throws(FileFailure) -> [String] {
     do {
-      return try Paths.names(in: directory)
+      return try Paths.names(in: absolute(directory))
     } catch {
       throw FileFailure("read the directory", directory, code: error.number)
     }
@@ -61,7 +72,9 @@ struct SystemFiles: FileLayer {
   private func open(
     _ path: String, flags: Int32, _ action: String
   ) throws(FileFailure) -> OpenFile {
-    let descriptor = retryingOnInterrupt { Paths.openFile(path, flags | O_CLOEXEC, mode: 0o666) }
+    let descriptor = retryingOnInterrupt {
+      Paths.openFile(absolute(path), flags | O_CLOEXEC, mode: 0o666)
+    }
     guard descriptor >= 0 else { throw FileFailure(action, path, code: errno) }
     return OpenFile(descriptor: descriptor, path: path)
   }
@@ -87,7 +100,7 @@ struct SystemFiles: FileLayer {
 
   func isAtItsPath(_ file: OpenFile, byteCount: Int) throws(FileFailure) -> Bool {
     let open: stat = try status(of: file)
-    guard let named: stat = Paths.status(file.path) else {
+    guard let named: stat = Paths.status(absolute(file.path)) else {
       if errno == ENOENT || errno == ENOTDIR { return false }
       throw FileFailure("find", file.path, code: errno)
     }
@@ -137,13 +150,13 @@ struct SystemFiles: FileLayer {
   }
 
   func rename(_ path: String, to newPath: String) throws(FileFailure) {
-    let isDone = Paths.renameFile(path, to: newPath)
+    let isDone = Paths.renameFile(absolute(path), to: absolute(newPath))
     guard isDone else { throw FileFailure("rename", path, code: errno) }
   }
 
   func remove(_ path: String) throws(FileFailure) {
     // SAFETY: the path lives through the call; see the head of this file.
-    guard unsafe unlink(path) == 0 else { throw FileFailure("remove", path, code: errno) }
+    guard unsafe unlink(absolute(path)) == 0 else { throw FileFailure("remove", path, code: errno) }
   }
 }
 

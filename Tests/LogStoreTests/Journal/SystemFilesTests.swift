@@ -28,5 +28,20 @@
       try files.sync(file)
       #expect(interruptionCount.load(ordering: .relaxed) == 0)
     }
+
+    /// The working directory of the test is another one.
+    @Test func relativePathsBeginInTheBaseDirectory() throws {
+      let directory = try TemporaryFolder()
+      let files = SystemFiles(baseDirectory: directory.path)
+      try files.makeDirectory("data")
+      try files.close(files.open("data/old", .creating))
+      try files.rename("data/old", to: "data/new")
+      let file = try files.open("data/new", .writing)
+      defer { files.close(file) }
+      #expect(try file.path == "data/new" && files.isAtItsPath(file, byteCount: 0))
+      #expect(try SystemFiles().names(in: directory.path + "/data") == ["new"])
+      try files.remove("data/new")
+      #expect(try files.names(in: "data").isEmpty)
+    }
   }
 #endif
