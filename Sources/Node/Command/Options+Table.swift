@@ -27,7 +27,10 @@ extension Options {
       """, .integer(1...Int.max, of: "bytes"), \.logByteCountMax),
     .value(
       "--replication-interval", "MS", .options,
-      "time between two messages to a peer while there are updates for it (default: 45)",
+      """
+      base time between two messages to a peer; shorter under load, longer in large clusters
+      (default: 45)
+      """,
       .integer(1...60_000, of: "milliseconds"), \.replicationInterval),
     .value(
       "--max-waiting-bytes", "N", .options,
@@ -55,14 +58,14 @@ extension Options {
     .value(
       "--reply-deadline", "S", .options,
       """
-      drop replies that have not been read after S seconds; Maelstrom stops reading from a node that
-      replies after the client's timeout of 5 seconds (default: never)
+      drop a reply that cannot be written within S seconds of reading its request; Maelstrom stops
+      reading from a node that replies after the client's timeout of 5 seconds (default: never)
       """, .number(0.001...86_400, of: "seconds"), \.replyDeadline),
     .value(
       "--threads", "N", .options,
       "maximum number of serving threads, 1 or 2 (default: 2, or 1 on a single processor)",
       .integer(1...2), \.threadCountMax),
-    .flag("--quiet", .options, "print only errors on stderr", \.isQuiet),
+    .flag("--quiet", .options, "print only errors on stderr, and no statistics", \.isQuiet),
   ]
 
   /// The maximum of `--max-line-bytes`: 1 GiB.
@@ -114,8 +117,9 @@ extension Options {
 
       Exit status:
         0   the input ended, or the reader closed stdout
-        1   reading, writing or persisting failed, or stdout stayed blocked for
-            0.7 seconds after a signal
+        1   reading, writing or persisting failed, the node is in conflict with
+            its peers, stdout stayed blocked for 0.7 seconds after a signal, or
+            --inspect found damage
         64  the command line is invalid
       """)
 }
