@@ -6,6 +6,9 @@ import Platform
 /// be the same one, and is then served by a random replica. A merge keeps the value with the later Lamport
 /// time, and the source's value if the times are equal. Unlike the other services, this one does not
 /// create keys by compare-and-set.
+///
+/// This is the behaviour that Maelstrom documents. Its own service computes the merge and then discards it
+/// (`Eventual` in `maelstrom.service`), so its replicas never converge.
 package struct LastWriteWinsStore: Sendable {
   private struct Entry: Sendable {
     let time: UInt64

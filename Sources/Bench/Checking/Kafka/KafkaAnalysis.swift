@@ -16,7 +16,11 @@ package struct KafkaAnalysis {
   /// The systematic bugs that explain the findings, the most fundamental first.
   package private(set) var bugs: [KafkaBug] = []
 
-  package init(_ history: KafkaHistory) {
+  /// Checks a history.
+  ///
+  /// - Parameter isCutShort: whether the final polls are missing. They could return any value, so
+  ///   `lost-write` is then not reported, and no other anomaly is attributed to it.
+  package init(_ history: KafkaHistory, isCutShort: Bool) {
     table = ValueTable(history)
     findings = Findings(HistorySummary(history.operations))
     var index: [UInt32] = Array(repeating: ValueTable.none, count: table.count)
@@ -24,7 +28,8 @@ package struct KafkaAnalysis {
     for key in 0..<KeyNumber(history.keyNames.count) {
       let order: VersionOrder = VersionOrder(of: key, in: table)
       order.storeIndices(in: &index)
-      LogChecks(history, table, order).run(into: &findings, origins: &origins)
+      LogChecks(history, table, order).run(
+        isCutShort: isCutShort, into: &findings, origins: &origins)
     }
     ReadChecks(history: history, table: table).run(into: &findings)
     var clients: ClientChecks = ClientChecks(history, table, index: index, origins: origins)

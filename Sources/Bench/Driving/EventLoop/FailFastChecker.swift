@@ -78,12 +78,11 @@ extension Load {
 extension Judgement {
   /// Whether a run fails however it continues, given this judgement of a snapshot.
   ///
-  /// The judgement omits the anomalies that need the final reads, except for kafka's lost writes.
+  /// The judgement omits the anomalies that need the final reads.
   func hasCertainViolation(isStrict: Bool) -> Bool {
     anomalies.contains { anomaly in
       switch anomaly.consequence {
-      // A later poll may still return the value.
-      case .invalid: anomaly.kind as? KafkaAnomaly != .lostWrite
+      case .invalid: true
       case .unknown(_, let endsAnalysis): endsAnalysis
       case .beyond: isStrict
       case .none: false

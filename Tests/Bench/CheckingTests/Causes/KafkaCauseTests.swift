@@ -144,6 +144,16 @@ struct KafkaCauseTests {
     #expect(judgement.anomaly(explaining: "poll-skip")?.kafkaKind == .duplicate)
   }
 
+  /// The final polls may still return the value, so only the skip is certain.
+  @Test func noWriteIsLostInARunThatWasCutShort() {
+    let skipping = Log(sending: 3).poll(1, "k", records([0, 2])).history
+      .judge(requests: nil, replies: nil, isCutShort: true)
+    #expect(skipping.counts == ["int-poll-skip": 1] && skipping.explained == ["int-poll-skip"])
+    let unread = Log(sending: 3).poll(1, "k", records([2])).history
+      .judge(requests: nil, replies: nil, isCutShort: true)
+    #expect(unread.counts.isEmpty && unread.verdict == .unknown)
+  }
+
   @Test func oneBugIsExplainedOnce() {
     let lost = Log(sending: 3).poll(1, "k", records([0, 2])).poll(2, "k", records([0]))
       .poll(2, "k", records([2])).judge()

@@ -114,6 +114,18 @@ import Testing
     #expect(load.isMuted && !load.mayBegin)
   }
 
+  /// Maelstrom's client treats an assign as idempotent.
+  @Test func anAssignThatTimesOutFailsAndItsClientStays() throws {
+    var load = try load { $0.kafka.assignRatio = 1 }
+    load.advance(to: 5_000_000_001)
+    load.timeOutOverdueRequests(of: 0, drainedAt: 5_000_000_001)
+    #expect(load.history.operations[0].outcome == .fail)
+    #expect(load.clients[0].name == 1)
+    let violation = load.answer(
+      #""type":"list_committed_offsets_ok","offsets":{}"#, messageID: 1, at: 6_500_000_000)
+    #expect(violation?.kind == .lateReply && !load.isMuted)
+  }
+
   /// Its worker begins no other operation, so that the client is still there.
   @Test func aReplyThatComesAfterTheLoadMutesNoNode() throws {
     var load = try load()

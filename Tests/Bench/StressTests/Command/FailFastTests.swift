@@ -82,12 +82,6 @@ import Testing
     #expect(!fromTheFirst.isEmpty && !fromTheFirst.contains(false))
   }
 
-  @Test func aLostWriteAloneIsNotCertain() {
-    let anomaly = Anomaly(kind: KafkaAnomaly.lostWrite, count: 1, explanations: [])
-    let judgement = Judgement(anomalies: [anomaly], counts: [], names: [], isCutShort: true)
-    #expect(judgement.verdict == .invalid && !judgement.hasCertainViolation(isStrict: true))
-  }
-
   @Test(arguments: [
     ("5a --time-limit 600", true), ("5a --count 1000 --no-fail-fast", false),
     ("test -w kafka --node-count 1 --rate 1000 --count 1000", false),

@@ -53,10 +53,10 @@ struct LogChecks {
   /// Checks one key.
   ///
   /// - Complexity: O(n) in the entries of its version order.
-  func run(into findings: inout KafkaFindings, origins: inout KafkaOrigins) {
+  func run(isCutShort: Bool, into findings: inout KafkaFindings, origins: inout KafkaOrigins) {
     findDuplicates(&findings)
     findInconsistentOffsets(&findings)
-    let lost: [ValueID: KafkaAnomaly] = findLostWrites(&findings)
+    let lost: [ValueID: KafkaAnomaly] = isCutShort ? [:] : findLostWrites(&findings)
     findUnseen(lost: lost, &findings)
     findRealtimeWriteCycles(&findings)
     if !lost.isEmpty || !offsetOrigins.isEmpty { recordOrigins(lost: lost, in: &origins) }

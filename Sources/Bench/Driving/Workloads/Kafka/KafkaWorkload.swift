@@ -95,6 +95,11 @@ struct KafkaWorkload: ~Copyable, Workload {
     }
   }
 
+  /// An assign changes nothing on the node, so it fails whatever the error, and its client stays.
+  func outcome(of kind: KafkaRequest, isDefinite: Bool) -> Outcome {
+    isDefinite || kind == .listCommittedOffsets ? .fail : .info
+  }
+
   mutating func end(_ operation: Operation, by slot: Int, _ outcome: Outcome) {
     switch operation.kind {
     case .send where outcome == .ok:

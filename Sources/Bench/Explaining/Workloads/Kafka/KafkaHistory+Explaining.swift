@@ -3,7 +3,7 @@ import Platform
 
 extension KafkaHistory: ExplainedHistory {
   package func judgement(by explainer: Explainer) -> Judgement {
-    let analysis: KafkaAnalysis = KafkaAnalysis(self)
+    let analysis: KafkaAnalysis = KafkaAnalysis(self, isCutShort: explainer.isCutShort)
     return explainer.judge(
       analysis.findings, KafkaExplainer(history: self, table: analysis.table).describe,
       bugs: analysis.bugs.map { ($0.cause, $0.anomalies) })
