@@ -108,7 +108,7 @@ extension ProtocolViolationKind {
     verdictOfMaelstrom: "Maelstrom replaces the invalid bytes with U+FFFD.")
   package static let controlCharacter = ProtocolViolationKind(
     "control-character", .isIgnored, "A string has an unescaped control character, such as a tab.",
-    verdictOfMaelstrom: "Maelstrom accepts it, but strict JSON parsers do not (RFC 8259 § 7).")
+    verdictOfMaelstrom: "Maelstrom tolerates it, but strict JSON parsers do not (RFC 8259 § 7).")
   package static let malformedReply = ProtocolViolationKind(
     "malformed-reply", .makesOutcomeUnknown, "A reply does not match the schema for its request.")
   package static let unexpectedReply = ProtocolViolationKind(

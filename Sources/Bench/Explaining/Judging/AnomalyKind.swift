@@ -28,7 +28,7 @@ package enum AnomalyConsequence: Equatable, Sendable {
   /// Another violation still makes the run invalid, unless `endsAnalysis` is set: then Maelstrom's workload
   /// checker throws at this anomaly and loses its other findings.
   case unknown(because: String, endsAnalysis: Bool = false)
-  /// Maelstrom accepts the anomaly, although no correct node has it.
+  /// Maelstrom tolerates the anomaly, although no correct node has it.
   ///
   /// A strict judgement counts it as a violation.
   case beyond
@@ -39,7 +39,7 @@ package enum AnomalyConsequence: Equatable, Sendable {
   package var remark: String {
     switch self {
     case .invalid, .unknown: ""
-    case .beyond: "; Maelstrom accepts this"
+    case .beyond: "; Maelstrom tolerates this"
     case .none: "; not a violation"
     }
   }

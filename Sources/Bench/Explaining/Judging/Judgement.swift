@@ -45,7 +45,7 @@ package struct Judgement: Sendable {
     return count == 0 ? nil : stableLatencies[min(count - 1, Int(Double(count) * quantile))]
   }
 
-  /// The anomalies that Maelstrom accepts, although no correct node has them.
+  /// The anomalies that Maelstrom tolerates, although no correct node has them.
   package var beyond: [Anomaly] { anomalies.filter { $0.consequence == .beyond } }
 
   /// Derives the verdict from the anomalies and the operation counts.

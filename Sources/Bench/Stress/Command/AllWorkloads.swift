@@ -14,9 +14,8 @@ struct AllWorkloads {
   /// The default length of each run.
   private static let timeLimit = ["--time-limit", "2"]
 
-  /// The arguments of every run, apart from the workload's name.
-  private let words: [String]
-  private var runs: [Options] = []
+  /// The options of each run, and the arguments that give them.
+  private var runs: [(options: Options, words: [String])] = []
 
   static let help: String = """
     stress all: runs every workload briefly, and prints a table of the results
@@ -32,7 +31,8 @@ struct AllWorkloads {
     usage: stress all [options]
 
     The options are those that `stress --help` lists, except --workload, --json,
-    --report, --history and the options of particular workloads.
+    --report, --history and the options of particular workloads. On several nodes,
+    the built-in txn-rw-register node is checked as read-committed.
 
     The exit status is that of the worst run: 0 valid, 2 unknown, 1 invalid.
     """
@@ -46,16 +46,20 @@ struct AllWorkloads {
       print(Self.help)
       return nil
     }
-    self.words = has("--time-limit") || has("--count") ? words : Self.timeLimit + words
+    let common: [String] = has("--time-limit") || has("--count") ? words : Self.timeLimit + words
     if let option: String = ["-w", "--workload", "--json", "--report", "--history"].first(
       where: has)
     {
       throw UsageError(message: "\(option) applies to a single run, not to `stress all`")
     }
     for workload in WorkloadName.allCases {
-      guard let options = try Options.table.parseOrPrint(["-w", workload.rawValue] + self.words)
-      else { return nil }
-      runs.append(options)
+      var words: [String] = ["--workload", workload.rawValue] + common
+      guard let options: Options = try Options.table.parseOrPrint(words) else { return nil }
+      // In a cluster, the built-in node prefers availability to serializability.
+      if workload == .txnRWRegister, options.program == nil, options.nodeCount > 1 {
+        words = ["--consistency-models", "read-committed"] + words
+      }
+      runs.append((options, words))
     }
   }
 
@@ -64,12 +68,12 @@ struct AllWorkloads {
   /// - Returns: the exit status of the worst run, where invalid is worse than unknown.
   /// - Throws: `BenchFailure` if a node's program is missing.
   func run() throws(BenchFailure) -> Int32 {
-    for options in runs { _ = try options.programPath() }
+    for run in runs { _ = try run.options.programPath() }
     try StressCommand.startWatchdog()
     var statuses: Set<Int32> = []
     print(Row.heading)
-    for workload in WorkloadName.allCases {
-      let row = Self.run(workload, words)
+    for (options, words) in runs {
+      let row: Row = Self.run(options.workload, words)
       print(row.text)
       fflush(nil)
       statuses.insert(row.status)
@@ -85,8 +89,7 @@ struct AllWorkloads {
     defer { try? FileManager.default.removeItem(atPath: path) }
     let process = Process()
     process.executableURL = URL(fileURLWithPath: System.programPath ?? CommandLine.arguments[0])
-    process.arguments =
-      ["--workload", workload.rawValue, "--quiet", "--json", path] + words
+    process.arguments = ["--quiet", "--json", path] + words
     process.standardOutput = FileHandle.nullDevice
     let errors = Pipe()
     process.standardError = errors
@@ -134,13 +137,13 @@ struct AllWorkloads {
         let nanoseconds: Double? = try? result["operations"]["all"]["latency"][quantile].double()
         figures.append(nanoseconds.map { Quantity.duration(UInt64($0)) } ?? "")
       }
-      var undetected: [String] = []
-      while let anomaly: String = try? result["beyond_maelstrom"][undetected.count].string() {
-        undetected.append(anomaly)
+      var tolerated: [String] = []
+      while let anomaly: String = try? result["beyond_maelstrom"][tolerated.count].string() {
+        tolerated.append(anomaly)
       }
       var verdict: String = (try? result["verdict"].string()) ?? "unknown"
-      if verdict == "valid", !undetected.isEmpty {
-        verdict += " for Maelstrom, which does not detect: " + undetected.joined(separator: ", ")
+      if verdict == "valid", !tolerated.isEmpty {
+        verdict += " for Maelstrom, which tolerates: " + tolerated.joined(separator: ", ")
       }
       if let reason: String = try? result["reasons"][0].string() { verdict += ": " + reason }
       text = Self.line(name, figures, verdict)

@@ -35,7 +35,7 @@ extension Options {
       "mean duration of a fault, and mean time between faults (default: 10)",
       .number(0.001...86_400, of: "seconds"), \.faults.interval),
     .flag(
-      "--effective-partitions", .cluster, "skip faults that would affect no node",
+      "--effective-partitions", .cluster, "inject only faults that have an effect",
       \.faults.onlyEffective),
     .value(
       "--loss", "R", .cluster, "share of messages between nodes to drop (default: 0)",
@@ -63,7 +63,8 @@ extension Options {
       "--log-net-recv", .cluster, "print each message on stderr when it arrives",
       \.trace.showsReceived),
     .flag(
-      "--keep-going", .cluster, "continue after a node has exited or been muted, as Maelstrom does",
+      "--keep-going", .cluster,
+      "continue after a node has exited or written a line that Maelstrom rejects",
       \.keepsGoing),
   ]
 }

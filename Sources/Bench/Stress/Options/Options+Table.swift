@@ -81,7 +81,7 @@ extension Options {
     .value(
       "--replay", "FILE", .results, "replay a saved run against any node", .path, \.replayPath),
     .flag(
-      "--strict", .results, "also fail on violations that Maelstrom does not detect", \.isStrict),
+      "--strict", .results, "also fail on violations that Maelstrom tolerates", \.isStrict),
     .value(
       "--availability", "SHARE", .results,
       "share of operations that must succeed: total, or a number from 0 to 1",

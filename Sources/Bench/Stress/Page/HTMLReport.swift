@@ -31,7 +31,7 @@ struct HTMLReport {
       ? [("No anomalies. \(result.workload.validSummary)", true)] : []
     return HTML.header(
       title: result.programName, verdict: judgement.verdict,
-      badge: judgement.remark == nil ? nil : "violations that Maelstrom accepts",
+      badge: judgement.remark == nil ? nil : "violations that Maelstrom tolerates",
       subtitle: "Maelstrom’s \(result.workload.name) workload · \(result.setupText)",
       judgement.sentences(includingOverload: true).map { ($0, false) } + summary + conditions)
   }

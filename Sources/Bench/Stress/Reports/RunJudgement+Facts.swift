@@ -113,7 +113,9 @@ extension RunJudgement {
   }
 
   private var readTwice: String {
-    "\(Quantity.grouped(result.crossCheck.comparedCount)) replies, also parsed by Foundation: "
+    let count: Int = result.crossCheck.comparedCount
+    return
+      "\(Quantity.grouped(count)) \(count == 1 ? "reply" : "replies"), also parsed by Foundation: "
       + (disagreement == nil ? "no difference" : "a difference")
   }
 

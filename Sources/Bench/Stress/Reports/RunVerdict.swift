@@ -87,7 +87,7 @@ extension RunVerdict.Evidence {
 
   fileprivate func describe(_ tolerated: [(name: String, count: Int)]) -> String {
     let list: String = tolerated.map { "\($0.name) (\($0.count))" }.joined(separator: ", ")
-    var text: String = "Maelstrom accepts this, but no correct node does it: \(list)."
+    var text: String = "Maelstrom tolerates this, but no correct node does it: \(list)."
     let count: Int = violations.count(of: .malformedReply)
     if count > 0 {
       text += count == 1 ? " 1 reply was" : " \(Quantity.grouped(count)) replies were"

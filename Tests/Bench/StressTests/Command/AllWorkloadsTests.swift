@@ -26,11 +26,18 @@ import Testing
       .text.hasSuffix("   invalid: Rules were broken: lost (3)."))
     #expect(
       try row(#"{"verdict":"valid","beyond_maelstrom":["invented"]}"#).text
-        .hasSuffix("valid for Maelstrom, which does not detect: invented"))
+        .hasSuffix("valid for Maelstrom, which tolerates: invented"))
     #expect(
       AllWorkloads.Row("echo", status: 2, problem: "no such program").text
         == "echo" + String(repeating: " ", count: 45) + "did not run: no such program")
     #expect(try row(#"{"run":{"interrupted":true}}"#).isInterrupted)
+  }
+
+  @Test func theBuiltInTransactionNodeIsValidInACluster() throws {
+    let result = try StressProcess.run(
+      ["all", "--node-count", "2", "--count", "200", "--concurrency", "4", "--recovery", "0"])
+    let row = result.output.split(separator: "\n").first { $0.hasPrefix("txn-rw-register") }
+    #expect(row?.hasSuffix("   valid") == true, "\(result)")
   }
 
   /// The program is not a node, so every run fails to start.
