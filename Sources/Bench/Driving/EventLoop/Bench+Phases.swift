@@ -18,7 +18,6 @@ extension Bench {
     /// The sum over all nodes; `nil` if the time of one is not known.
     var nodeSeconds: Double?
     var benchSeconds: Double
-    /// How long the bench, and then each node, has waited for a processor.
     var runQueueSeconds: [Double]
   }
 
@@ -30,8 +29,13 @@ extension Bench {
     return ProcessorUse(
       nodeSeconds: seconds.count == nodes.count ? seconds.reduce(0, +) : nil,
       benchSeconds: ProcessorClock.secondsOfThisThread ?? 0,
-      runQueueSeconds: [ProcessStatus.runQueueSecondsOfThisThread]
-        + (0..<nodes.count).map { nodes[$0].process.runQueueSeconds(in: table) })
+      runQueueSeconds: runQueueSeconds(in: table))
+  }
+
+  /// How long the bench, and then each node, has waited for a processor.
+  private func runQueueSeconds(in table: ProcessTable) -> [Double] {
+    [ProcessStatus.runQueueSecondsOfThisThread]
+      + (0..<nodes.count).map { nodes[$0].process.runQueueSeconds(in: table) }
   }
 
   /// Finds the processes that the nodes have started, and returns the process table that it read.
@@ -99,7 +103,7 @@ extension Bench {
     }
     if load.workload.description.finalSubject != nil, let seconds = options.recoverySeconds {
       nanoseconds = .nanoseconds(inSeconds: seconds)
-    } else if let purpose = recoveryPurpose, interruptCountDuringLoad == 0, !isOver {
+    } else if let purpose = recoveryPurpose, !isOver {
       progress.showStatus("waiting 10 s for \(purpose), as Maelstrom does")
       nanoseconds = Self.recoveryNanoseconds
     }
@@ -125,6 +129,8 @@ extension Bench {
 
   /// Runs the final phase, in which the clients read the nodes' state.
   mutating func runFinalPhase() {
+    let table: ProcessTable? = options.trial?.waitsForMissing == true ? trackProcesses() : nil
+    let waitsBefore: [Double] = table.map { runQueueSeconds(in: $0) } ?? []
     setTime()
     load.beginFinalPhase()
     let start = clock.now()
@@ -138,8 +144,10 @@ extension Bench {
     while timeoutClock.now < deadline, !load.isFinalPhaseOver, !isOver { turn() }
     load.stopBeginning()
     while load.clients.outstandingCount > 0, !isOver { turn() }
+    let waitsAfter: [Double] = table.map { runQueueSeconds(in: $0) } ?? []
     final = FinalPhaseFigures(
       seconds: clock.now().seconds(since: start), subjectCount: load.workload.finalSubjectCount(),
-      readerCount: load.finalReaderCount, finishedReaderCount: load.finishedReaderCount)
+      readerCount: load.finalReaderCount, finishedReaderCount: load.finishedReaderCount,
+      runQueueSeconds: zip(waitsAfter, waitsBefore).map { $0 - $1 }.max() ?? 0)
   }
 }

@@ -12,7 +12,7 @@ package struct RunResult: Sendable {
   package let violations: ProtocolViolations
   package var failures = FailedRequests()
   package let crossCheck: CrossCheck
-  package let final: FinalPhaseFigures
+  package var final: FinalPhaseFigures
   /// The message counts, including the final phase.
   package var network = NetworkCounts(nodeCount: 1)
   /// The names of the kinds of messages between nodes, indexed by kind.
@@ -58,6 +58,10 @@ package struct FinalPhaseFigures: Equatable, Sendable {
   package var readerCount = 0
   /// The number of those clients that read everything.
   package var finishedReaderCount = 0
+  /// The longest time that the bench or one node waited for a processor.
+  ///
+  /// It is measured only in trials that wait for missing values.
+  package var runQueueSeconds: Double = 0
 }
 
 /// The record of a run that the checker needs.

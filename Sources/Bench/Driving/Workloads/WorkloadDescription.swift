@@ -41,7 +41,7 @@ package struct WorkloadDescription: Sendable {
   /// Whether a client joins the final phase under a new name.
   var crashesBeforeFinalPhase: Bool = false
   /// Whether a client reads only once in the final phase, so that the nodes must agree before it.
-  var hasSingleFinalRead: Bool = false
+  package var hasSingleFinalRead: Bool = false
 
   package var name: String { workload.rawValue }
 

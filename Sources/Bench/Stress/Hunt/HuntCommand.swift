@@ -12,7 +12,7 @@ enum HuntCommand {
   /// A trial has at most the operations that its challenge sends in this time, within `operationCounts`.
   ///
   /// A node that keeps up with the challenge can then catch up with any trial in half the recovery time.
-  private static let backlogSecondsMax: Double = HuntViolation.fullRecoverySeconds / 2
+  private static let backlogSecondsMax: Double = Trial.fullRecoverySeconds / 2
   private static let operationCounts: ClosedRange<Int> = 50...5000
 
   /// Runs the arguments after `hunt`, and returns the exit status.

@@ -4,6 +4,14 @@ import Explaining
 import FastJSON
 import Platform
 
+/// A confirmed violation.
+struct HuntFinding {
+  let small: SmallRun
+  let trialNumber: Int
+  /// When the violation first showed, from the start of the hunt.
+  let seconds: Double
+}
+
 /// What a hunt tried and what it found.
 struct HuntResult {
   /// A kind of operation that never succeeded makes a hunt meaningless once it has been tried this often.
@@ -18,6 +26,8 @@ struct HuntResult {
   var unstartedCount: Int = 0
   /// The missing values whose trials were not repeated to the end.
   var unconfirmedCount: Int = 0
+  /// The missing values that no repetition with the full recovery time confirmed.
+  var dismissedCount: Int = 0
   private(set) var trialCount: Int = 0
   private var timeoutCount: Int = 0
   /// The number of operations and of successes, by kind of operation.
@@ -55,7 +65,9 @@ struct HuntResult {
     let failed: [String] = operationCounts.filter { $1.ok == 0 && $1.all >= Self.attemptCountMin }
       .keys.sorted()
     guard !failed.isEmpty || operationCounts.values.allSatisfy({ $0.ok == 0 }) else { return nil }
-    return "no \(failed.first ?? "operation") succeeded; a run without `hunt` shows why"
+    return
+      "no \(failed.first ?? "operation") succeeded. A run without `hunt` shows why; nodes that are slow "
+      + "to elect a leader need a longer --time-limit"
   }
 
   var exitStatus: Int32 {
@@ -68,7 +80,8 @@ struct HuntResult {
   private var headline: String {
     let time: String = "\(Quantity.fixed(finding?.seconds ?? seconds, digits: 1)) s"
     if let finding {
-      return "Found \(finding.name) after \(time), in trial \(finding.trialNumber) of seed \(seed)."
+      return
+        "Found \(finding.small.violationName) after \(time), in trial \(finding.trialNumber) of seed \(seed)."
     }
     let outcome: String =
       obstacle.map { "The node could not be tested: \($0)." } ?? "No violation found."
@@ -96,6 +109,10 @@ struct HuntResult {
           + "tell whether they were lost or only late.", unconfirmedCount > 0
       ),
       (
+        "Values were missing after a short recovery time in \(Quantity.counted(dismissedCount, "trial")). "
+          + "Repetitions with 10 s of recovery did not confirm a loss.", dismissedCount > 0
+      ),
+      (
         "Maelstrom tolerates what some trials showed: \(tolerated.sorted().joined(separator: ", ")). "
           + "With --strict it counts.", !tolerated.isEmpty
       ),
@@ -112,11 +129,10 @@ struct HuntResult {
       TerminalColumns.wrapped(sentence, head: "", indent: 0, columnCount: columnCount) + "\n"
     }
     if let small: SmallRun = finding?.small {
-      let stderrTails: [String] = small.trial.result.nodes.filter { !$0.stderrTail.isEmpty }.prefix(
-        1
-      )
-      .map { "\n\($0.name)'s last lines on stderr:\n\($0.stderrTail.joined(separator: "\n"))\n" }
-      return wrapped(headline) + stderrTails.joined() + "\n" + small.text(columnCount: columnCount)
+      let stderrTail: String? = small.trial.result.nodes.first { !$0.stderrTail.isEmpty }.map {
+        "\n\($0.name)'s last lines on stderr:\n\($0.stderrTail.joined(separator: "\n"))\n"
+      }
+      return wrapped(headline) + (stderrTail ?? "") + "\n" + small.text(columnCount: columnCount)
     }
     let rows: [String] = scheduleRows.map { "\($0[1].leftPadded(to: 7))  \($0[0])\n" }
     return wrapped(headline) + (rows.isEmpty ? "" : "\n trials  schedule\n" + rows.joined())
@@ -156,9 +172,10 @@ struct HuntResult {
       }
     }
     emitter.member("remarks", finding == nil ? remarks : [])
-    if let finding, let small: SmallRun = finding.small {
+    if let finding {
+      let small: SmallRun = finding.small
       emitter.object("finding") { emitter in
-        emitter.member("name", finding.name)
+        emitter.member("name", small.violationName)
         emitter.member("trial", finding.trialNumber)
         emitter.member("seconds", finding.seconds)
         emitter.member("schedule", small.schedule)
@@ -176,9 +193,4 @@ struct HuntResult {
     emitter.newline()
     return emitter.text
   }
-}
-
-extension HuntFinding {
-  /// The name of the violation in the run that is reported.
-  fileprivate var name: String { small?.violationName ?? violation.name }
 }

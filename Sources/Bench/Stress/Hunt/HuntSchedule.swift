@@ -21,7 +21,7 @@ struct HuntSchedule {
     case reordering
     /// One fault outlasts a node's likely retries.
     case longFault
-    /// Faults begin and end while messages are in flight.
+    /// Faults begin between a request and its replication, because messages are slow and faults frequent.
     case shortFaults
 
     /// The time scale in successive rounds, in seconds: how long a message is held, or else the load lasts.
@@ -84,8 +84,8 @@ struct HuntSchedule {
       isClosedLoop = random.choice([true, false])
     case .longFault: options.faults = drawFaults(interval: 1000 * seconds, &random)
     case .shortFaults:
-      options.faults = drawFaults(interval: seconds / random.choice([3, 8]), &random)
-      delays.latencyMilliseconds = random.choice([0, 5, 20])
+      options.faults = drawFaults(interval: seconds / random.choice([4, 10]), &random)
+      delays.latencyMilliseconds = random.choice([10, 30])
     }
     options.held = .delayed(delays)
     options.timeLimitSeconds += warmUpSeconds

@@ -14,24 +14,28 @@ import Platform
 // 3. A missing value is only a suspicion, until it is missing after Maelstrom's full recovery time, during
 //    which no message is delayed or lost. The final reads must also have been answered promptly, since a node
 //    that is working off a backlog may still get the value.
+// 4. A slow final read proves nothing if the nodes had to wait for a processor. The wait may have made one of a
+//    node's own timeouts fire, so that it answered with what it had.
 
 /// A violation in a hunt's trial.
 struct HuntViolation: Equatable {
-  /// Maelstrom's recovery time before the final phase.
-  static let fullRecoverySeconds: Double = 10
   /// A node that takes longer to answer a final read is considered overloaded.
   private static let finalLatencyNanosecondsMax: Int64 = 2_000_000_000
+  /// A final read that takes less time than this ended before any likely timeout of a node.
+  private static let promptNanosecondsMax: Int64 = 50_000_000
+  /// A shorter wait for a processor does not make such a timeout fire.
+  private static let runQueueSecondsMax: Double = 0.02
 
   /// The name of the anomaly or protocol violation.
   let name: String
   /// Whether a value is missing at the end, which more time might cure.
   let isMissingValue: Bool
 
-  /// Whether both show the same bug, as far as their names can tell.
+  /// Returns the violation in a trial that shows the same bug, as far as their names can tell.
   ///
   /// Which anomaly a missing value causes depends on the order of the final reads.
-  func matches(_ other: HuntViolation) -> Bool {
-    self == other || isMissingValue && other.isMissingValue
+  func match(in trial: Trial) -> HuntViolation? {
+    Self.all(in: trial).first { $0 == self || isMissingValue && $0.isMissingValue }
   }
 
   /// Returns the violations in a trial, the missing values last.
@@ -42,10 +46,12 @@ struct HuntViolation: Equatable {
     let anomalies: [Anomaly] = trial.judgement.check.anomalies.filter { counts($0, in: result) }
     let certain: [String] =
       kinds.map(\.name) + anomalies.filter { !isMissingValue($0) }.map { $0.kind.rawValue }
-    let missing: [String] = anomalies.filter(isMissingValue).map { $0.kind.rawValue }
-    let countsMissing: Bool = !missing.isEmpty && hasReliableFinalReads(trial)
+    let missing: [Anomaly] = anomalies.filter(isMissingValue)
+    let isProven: Bool = !missing.isEmpty && finalReads(of: result, trial.record, prove: missing)
     return certain.map { HuntViolation(name: $0, isMissingValue: false) }
-      + (countsMissing ? missing.map { HuntViolation(name: $0, isMissingValue: true) } : [])
+      + (isProven ? missing : []).map {
+        HuntViolation(name: $0.kind.rawValue, isMissingValue: true)
+      }
   }
 
   private static func counts(_ kind: ProtocolViolationKind, in result: RunResult) -> Bool {
@@ -83,30 +89,28 @@ struct HuntViolation: Equatable {
       || anomaly.kind as? KafkaAnomaly == .lostWrite
   }
 
-  /// Whether all nodes took part in the final phase and answered promptly.
-  private static func hasReliableFinalReads(_ trial: Trial) -> Bool {
-    let result: RunResult = trial.result
+  /// Whether all nodes took part in the final phase, and the values are missing from prompt replies.
+  static func finalReads(of result: RunResult, _ record: RunRecord, prove anomalies: [Anomaly])
+    -> Bool
+  {
     guard !result.isCutShort, !result.violations.contains(.mutesNode),
       !result.violations.contains(.failsTest)
     else { return false }
     let loadEnd: Int64 = Int64(clamping: result.figures.endedAt.nanoseconds)
-    let workload: AnyWorkload = trial.record.workload
-    return (0..<workload.operationCount()).lazy.map(workload.recorded).allSatisfy { operation in
-      operation.invoked <= loadEnd
-        || operation.completed - operation.invoked < finalLatencyNanosecondsMax
+    let workload: AnyWorkload = record.workload
+    let reads: [(client: UInt32, latency: Int64)] = (0..<workload.operationCount())
+      .map(workload.recorded).filter { $0.invoked > loadEnd }
+      .map { ($0.client, $0.completed - $0.invoked) }
+    guard reads.allSatisfy({ $0.latency < finalLatencyNanosecondsMax }) else { return false }
+    // Kafka's clients poll again until nothing is missing, so one delayed reply does not matter.
+    guard workload.description.hasSingleFinalRead, result.final.runQueueSeconds > runQueueSecondsMax
+    else { return true }
+    let delayed: Set<UInt32> = Set(
+      reads.filter { $0.latency >= promptNanosecondsMax }.map(\.client))
+    return anomalies.flatMap(\.explanations).contains { explanation in
+      !explanation.lines.contains {
+        $0.time > loadEnd && $0.route == nil && delayed.contains($0.client)
+      }
     }
-  }
-}
-
-extension Options {
-  /// Returns these options for a hunt's trial, which keeps Maelstrom's reply timeouts.
-  ///
-  /// With less than the full recovery time, the final phase does not wait for missing values either.
-  func recovering(seconds: Double, _ control: TrialControl) -> Options {
-    var options: Options = self
-    options.recoverySeconds = seconds
-    options.trial = TrialSettings(
-      waitsForMissing: seconds >= HuntViolation.fullRecoverySeconds, control: control)
-    return options
   }
 }

@@ -35,13 +35,13 @@ extension Replay {
       guard let time else { return recorded.count }
       return recorded.firstIndex { $0.invoked >= Int64(clamping: time) } ?? recorded.count
     }
-    self.faults = faults.compactMap { fault in
-      let first = operationIndex(of: fault.start)
-      let written = ReplayFault(
+    let copies: [ReplayFault] = faults.filter { !$0.event.targets.isEmpty }.map { fault in
+      let first: Int = operationIndex(of: fault.start)
+      return ReplayFault(
         kind: fault.event.kind, targets: fault.event.targets,
         operations: first..<max(operationIndex(of: fault.end), first))
-      return written.targets.isEmpty || written.operations.isEmpty ? nil : written
     }
+    setFaults(copies)
     let ends = recorded.map(\.completed).sorted()
     for number in recorded.indices.dropFirst() {
       let time = recorded[number].invoked
@@ -50,6 +50,25 @@ extension Replay {
       let ready = max(recorded[number - 1].invoked, ends[..<endedCount].last ?? 0)
       operations[number].pause = Int((time - ready) / 1_000_000)
     }
+  }
+}
+
+extension Replay {
+  /// Sets the faults, and extends each one during which no operation begins to the nearest operation.
+  ///
+  /// Such a fault would otherwise end as soon as it has begun, which leaves only a kill with an effect. It is
+  /// omitted if that operation already has a fault of its kind.
+  mutating func setFaults(_ faults: [ReplayFault]) {
+    self.faults = faults.filter { !$0.operations.isEmpty }
+    for var fault in faults where fault.operations.isEmpty && !operations.isEmpty {
+      let nearest: Int = min(fault.operations.lowerBound, operations.count - 1)
+      if self.faults.contains(where: { $0.kind == fault.kind && $0.operations.contains(nearest) }) {
+        continue
+      }
+      if fault.kind != .kill { fault.operations = nearest..<nearest + 1 }
+      self.faults.append(fault)
+    }
+    self.faults = self.faults.sorted(on: \.operations.lowerBound)
   }
 }
 

@@ -15,6 +15,8 @@ struct SmallRun {
   let failures: (count: Int, of: Int)
   /// The delays, faults and concurrency in a sentence, if a hunt found the run.
   var schedule: String?
+  /// Whether `failures` counts plays of the replay, rather than repetitions of a hunt's trial.
+  var isReplayed: Bool = true
 
   /// The minimum number of lines to omit; a shorter excess is shown in full.
   private static let omittedCountMin = 4
@@ -85,8 +87,14 @@ struct SmallRun {
       + [violation, anomaly?.text(columnCount: columnCount)].compactMap(\.self).joined(
         separator: "\n")
       + commands.map { "\n" + $0 }.joined() + "\n"
-      + (failures.count < failures.of
-        ? "\nIt does not fail every time, so replay it several times.\n" : "")
+      + (caveat.map { "\n\($0)\n" } ?? "")
+  }
+
+  /// Why the replay may pass.
+  private var caveat: String? {
+    if !isReplayed { return "The replay only approximates the trial's timing, so it may pass." }
+    return failures.count < failures.of
+      ? "It does not fail every time, so replay it several times." : nil
   }
 
   /// The summary as a section of the HTML report.
@@ -98,7 +106,8 @@ struct SmallRun {
     <pre>\(HTML.escape(operations.joined(separator: "\n")))</pre>
     \(protocolViolation.map { "<pre>\(HTML.escape($0.text()))</pre>" } ?? "")
     \(anomaly?.html(faults: []) ?? "")
-    <pre>\(HTML.escape(commands.joined(separator: "\n")))</pre></section>
+    <pre>\(HTML.escape(commands.joined(separator: "\n")))</pre>
+    \(caveat.map { "<p>\(HTML.escape($0))</p>" } ?? "")</section>
     """
   }
 
@@ -164,7 +173,7 @@ struct SmallRun {
     }
     guard lines.count >= Self.shownCountMax + Self.omittedCountMin else { return lines + held }
     let half = Self.shownCountMax / 2
-    return lines.prefix(half) + ["… \(lines.count - 2 * half) more …"] + lines.suffix(half)
+    return lines.prefix(half) + ["… \(lines.count - 2 * half) more lines …"] + lines.suffix(half)
       + held
   }
 
@@ -193,14 +202,30 @@ struct SmallRun {
   }
 }
 
+extension ReplayFault {
+  /// Such as `kill of n1`, `partition between n0 and n1, n2`, or `one-way of n0 → n1`.
+  var text: String {
+    let links: [[Substring]] = targets.map { $0.split(separator: " ") }
+    // If the partition separates two groups, the first link leads from one to the other.
+    if kind == .partition, let first: [Substring] = links.first, first.count == 2 {
+      let near: [Substring] = links.filter { $0.last == first[1] }.map { $0[0] }
+      let far: [Substring] = links.filter { $0.first == first[0] }.compactMap(\.last)
+      if Set(links) == Set(near.flatMap { one in far.flatMap { [[one, $0], [$0, one]] } }) {
+        return
+          "partition between \(near.joined(separator: ", ")) and \(far.joined(separator: ", "))"
+      }
+    }
+    return "\(kind.rawValue) of "
+      + links.map { $0.joined(separator: " → ") }.joined(separator: ", ")
+  }
+}
+
 extension Replay {
   /// Describes the faults and the pause before an operation.
   func events(before number: Int) -> [String] {
     let pause = operations.indices.contains(number) ? operations[number].pause : 0
     return (faultSteps[number] ?? []).map { fault, isBeginning in
-      isBeginning
-        ? "\(fault.kind.rawValue) of \(fault.targets.joined(separator: ", "))"
-        : "end of \(fault.kind.rawValue)"
+      isBeginning ? fault.text : "end of \(fault.kind.rawValue)"
     }
       + (pause > 0 ? ["\(pause) ms pass"] : [])
   }

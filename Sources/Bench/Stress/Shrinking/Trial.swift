@@ -2,11 +2,15 @@ import Explaining
 import Checking
 import Cluster
 import Driving
+import Libc
 import NodeServices
 import Platform
 
 /// A run that the shrinker or a hunt has played, with its outcome.
 final class Trial {
+  /// Maelstrom's recovery time before the final phase.
+  static let fullRecoverySeconds: Double = 10
+
   var options: Options
   let record: RunRecord
   let holding: Holding
@@ -49,9 +53,13 @@ final class Trial {
   }
 
   /// Plays several runs at once.
+  ///
+  /// Runs with the full recovery time start at intervals, so that their final reads do not compete for processors.
   static func playAll(_ runs: [Options], program: String) -> [Trial?] {
-    runs.map { options in BackgroundTask { play(options, program: program) } }
-      .map { $0.wait() }
+    runs.map { options in
+      if options.recoverySeconds == fullRecoverySeconds { usleep(80_000) }
+      return BackgroundTask { play(options, program: program) }
+    }.map { $0.wait() }
   }
 
   /// The trial's options, with a list of the messages that it held in place of a random choice.
@@ -76,6 +84,24 @@ final class Trial {
     (0..<options.nodeCount).contains { node in
       result.network.link(from: .node(node), to: .service(service))?.sent ?? 0 > 0
     }
+  }
+}
+
+extension [Trial] {
+  /// The trial to report: one that Maelstrom would call invalid, if there is any.
+  var bestExample: Trial? { first { $0.judgement.outcome.verdictOfMaelstrom == .invalid } ?? first }
+}
+
+extension Options {
+  /// Returns these options for a trial that keeps Maelstrom's reply timeouts.
+  ///
+  /// With less than the full recovery time, the final phase does not wait for missing values either.
+  func recovering(seconds: Double, _ control: TrialControl) -> Options {
+    var options: Options = self
+    options.recoverySeconds = seconds
+    options.trial = TrialSettings(
+      waitsForMissing: seconds >= Trial.fullRecoverySeconds, control: control)
+    return options
   }
 }
 

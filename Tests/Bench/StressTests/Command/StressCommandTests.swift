@@ -175,6 +175,15 @@ import Testing
     #expect(!result.output.contains("unseen"))
   }
 
+  @Test func anInterruptedClusterStillHasTimeToConverge() throws {
+    let script = "tee -a '\(path)' | '\(StressProcess.product("maelstrom-challenges"))' g-counter"
+    let result = try StressProcess.run(
+      ["-w", "g-counter", "--node-count", "3", "--rate", "200", "--time-limit", "600"]
+        + ["--bin", "/bin/sh", "--", "-c", script],
+      signals: [(SIGINT, .written(path, byteCount: 20_000))])
+    #expect(result.status == 0 && result.output.hasSuffix("\nvalid\n"), "\(result)")
+  }
+
   @Test func aSignalDuringInitEndsTheRun() throws {
     let result = try StressProcess.run(
       ["--bin", "/bin/sh", "--", "-c", "echo >'\(path)'; exec sleep 100"],

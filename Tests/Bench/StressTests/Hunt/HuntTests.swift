@@ -1,7 +1,11 @@
+import CommandOptions
 import Foundation
 import TestSupport
 import Testing
 
+@testable import Checking
+@testable import Driving
+@testable import Explaining
 @testable import Stress
 
 /// Whole hunts; scripts/hunt-table runs all nodes of Tests/Fixtures/Hunt with many seeds.
@@ -67,6 +71,46 @@ import Testing
     let (run, json) = try hunt(
       "-w broadcast --node-count 2 --time-limit 0.1", node: ["--", "--window", "3000"])
     #expect(run.status == 0 && json["found"] as? Bool == false, "\(run)")
+  }
+
+  /// The nodes do not replicate, and take 0.1 s for a read.
+  @Test(.enabled(if: hasPython)) func aSlowFinalReadProvesALossOnlyOnAnIdleMachine() throws {
+    let script = """
+      import json, sys, time
+      total = 0
+      for message in map(json.loads, sys.stdin):
+          body, name = message["body"], message["dest"]
+          reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
+          total += body.get("delta", 0)
+          if body["type"] == "read":
+              time.sleep(0.1)
+              reply["value"] = total
+          print(json.dumps({"src": name, "dest": message["src"], "body": reply}), flush=True)
+      """
+    var run = Replay()
+    let add = try #require(ReplayBody(inLine: Array(#"{"body":{"type":"add","delta":1}}"#.utf8)))
+    run.operations = [Replay.Operation(client: 0, body: add)]
+    var options = try Options.table.parsed(["-w", "g-counter", "--node-count", "2"]).playing(run)
+    (options.program, options.programArguments) = ("/usr/bin/env", ["python3", "-c", script])
+    (options.isQuiet, options.recoverySeconds) = (true, 0)
+    options.trial = TrialSettings(waitsForMissing: true)
+    let trial = try Trial(options, program: "/usr/bin/env")
+    let anomalies = trial.judgement.check.anomalies.filter { $0.kind.needsFinalRead }
+    let areProven = [0, 0.1].map { seconds in
+      var result = trial.result
+      result.final.runQueueSeconds = seconds
+      return HuntViolation.finalReads(of: result, trial.record, prove: anomalies)
+    }
+    #expect(!anomalies.isEmpty && areProven == [true, false])
+  }
+
+  /// The fifth trial has short faults; it is lengthened so that a busy machine does not change the outcome.
+  @Test func partitionsBeginBetweenARequestAndItsReplication() throws {
+    let schedule = try #require(try HuntCommand.parse(["3c", "--seed", "1"]))
+    var options = schedule.options(ofTrial: 4).recovering(seconds: 0, TrialControl())
+    (options.ratePerSecond, options.operationCount, options.timeLimitSeconds) = (200, nil, 2)
+    let trial = try Trial(options, program: StressProcess.product("maelstrom-challenges"))
+    #expect(trial.hasPartitionDuringFlight)
   }
 
   @Test func aNodeThatDoesNotStartCannotBeTested() throws {

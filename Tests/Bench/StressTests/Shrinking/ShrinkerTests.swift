@@ -186,6 +186,29 @@ import Testing
     #expect(small.text(columnCount: 79).contains("partition of n"))
   }
 
+  @Test func aFaultDuringWhichNoOperationBeginsIsKept() {
+    var run = Replay()
+    let body = ReplayBody(inLine: Array(#"{"body":{"type":"read"}}"#.utf8))
+    run.operations = [body, body, body].compactMap {
+      $0.map { Replay.Operation(client: 0, body: $0) }
+    }
+    let faults: [(FaultKind, Range<Int>)] = [
+      (.partition, 0..<0), (.kill, 1..<1), (.pause, 1..<1), (.pause, 1..<2), (.partition, 3..<3),
+    ]
+    run.setFaults(faults.map { ReplayFault(kind: $0, targets: ["n0"], operations: $1) })
+    #expect(run.faults.map(\.kind) == [.partition, .pause, .kill, .partition])
+    #expect(run.faults.map(\.operations) == [0..<1, 1..<2, 1..<1, 2..<3])
+  }
+
+  @Test(arguments: [
+    (["n0 n1", "n0 n2", "n1 n0", "n2 n0"], "partition between n0 and n1, n2"),
+    (["n0 n2", "n1 n2", "n2 n0", "n2 n1"], "partition between n0, n1 and n2"),
+    (["n0 n1", "n1 n2", "n2 n0"], "partition of n0 → n1, n1 → n2, n2 → n0"),
+  ])
+  func aPartitionIsDescribedByItsGroups(links: [String], text: String) {
+    #expect(ReplayFault(kind: .partition, targets: links, operations: 0..<1).text == text)
+  }
+
   /// The counter is right as long as no message overtakes another; held back, one always is overtaken.
   @Test func anIntermittentFailureIsMadeReliable() throws {
     let fault = Case(workload: .gCounter, fault: "correct", minimum: 2, nodeCount: 2)

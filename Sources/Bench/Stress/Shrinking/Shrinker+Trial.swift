@@ -2,37 +2,38 @@ import Driving
 import Platform
 
 // Shrinking a hunt's trial differs from shrinking a long run at both ends. It starts from the schedule that is
-// known to expose the bug, and its result must satisfy the rules in HuntViolation.swift.
+// known to expose the bug, and it confirms a missing value with Maelstrom's full recovery time.
 
 extension Shrinker {
+  /// A failing run, the lengths of the runs that led to it, and how often it fails.
+  typealias Outcome = (trial: Trial, counts: [Int], failures: (count: Int, of: Int))
+
   /// The numbers of operations with which the trial's schedule is tried again.
   private static let smallerCounts: [Int] = [2, 5, 12, 30, 100]
   /// How many batches of replays may pass before the violation counts as not reproducible.
   private static let beginAttemptCount: Int = 2
 
-  /// Returns the smallest run with a finding's violation; `nil` if no replay reproduces it.
+  /// Returns the smallest run with a trial's violation; `nil` if no replay reproduces it.
   ///
   /// - Parameter didReproduce: called once a replay fails although the nodes had enough time to recover.
   static func run(
-    _ finding: HuntFinding, _ control: TrialControl, isQuiet: Bool, didReproduce: () -> Void = {}
-  ) -> SmallRun? {
-    let violation: HuntViolation = finding.violation
+    _ trial: Trial, mayBeLate: Bool, _ control: TrialControl,
+    showsViolation: @escaping (Trial) -> Bool, didReproduce: () -> Void
+  ) -> Outcome? {
     var shrinker: Shrinker = Shrinker(
-      finding.trial.result, mayBeLate: violation.isMissingValue, start: MonotonicClock.now,
-      isQuiet: isQuiet, huntControl: control
-    ) { HuntViolation.all(in: $0).contains(where: violation.matches) }
-    defer { shrinker.progress.finish() }
+      trial.result, mayBeLate: mayBeLate, start: MonotonicClock.now, isQuiet: true,
+      huntControl: control, showsViolation: showsViolation)
     let seconds: Double = shrinker.recoverySeconds
-    let replay: Options = finding.trial.replayOptions.recovering(seconds: seconds, control)
-    shrinker.accept(Trial(finding.trial, options: replay))
+    shrinker.accept(
+      Trial(trial, options: trial.replayOptions.recovering(seconds: seconds, control)))
     if shrinker.findRecoveryTime() {
-      let drawn: Options = finding.trial.options.recovering(seconds: seconds, control)
+      let drawn: Options = trial.options.recovering(seconds: seconds, control)
       guard shrinker.begin(with: drawn) else { return nil }
       didReproduce()
       shrinker.takeLargeSteps()
       shrinker.reduce()
     }
-    return shrinker.confirm(violation, control)
+    return shrinker.confirm(control)
   }
 
   /// Returns the options of a replay without the schedule that exposed the bug, to measure the recovery time.
@@ -127,18 +128,16 @@ extension Shrinker {
   /// Replays the smallest run, with the full recovery time if a value is missing, and counts its failures.
   ///
   /// Two earlier runs are played at the same time, in case a step was accepted by chance.
-  private mutating func confirm(_ violation: HuntViolation, _ control: TrialControl) -> SmallRun? {
+  private func confirm(_ control: TrialControl) -> Outcome? {
     guard let smallest else { return nil }
     if Interrupt.count > 0 || control.isCancelled {
-      guard !violation.isMissingValue else { return nil }
-      return SmallRun(smallest, violation, counts: counts, failures: (1, 1))
+      guard !mayBeLate else { return nil }
+      return (smallest, counts, (count: 1, of: 1))
     }
     let count: Int = min(max(50 / smallest.options.nodeCount, 3), 10)
     let last: Int = accepted.count - 1
     let indices: [Int] = Set([last, (last + 1) / 2, 0]).sorted(by: >)
-    let seconds: Double =
-      violation.isMissingValue ? HuntViolation.fullRecoverySeconds : recoverySeconds
-    progress.showStatus("\(SmallRun.path(counts)); replaying it \(count) times")
+    let seconds: Double = mayBeLate ? Trial.fullRecoverySeconds : recoverySeconds
     let tasks: [BackgroundTask<[Trial?]>] = indices.map { index in
       let options: Options = accepted[index]
       let runs: [Options] = Array(
@@ -148,27 +147,10 @@ extension Shrinker {
     }
     for trials in tasks.map({ $0.wait() }) {
       let failed: [Trial] = trials.compactMap(\.self).filter(fails)
-      guard let trial: Trial = failed.first else { continue }
+      guard let trial: Trial = failed.bestExample else { continue }
       let length: Int = trial.options.replay?.operations.count ?? 0
-      return SmallRun(
-        trial, violation, counts: counts.filter { $0 > length } + [length],
-        failures: (failed.count, trials.count))
+      return (trial, counts.filter { $0 > length } + [length], (failed.count, trials.count))
     }
-    return Interrupt.count > 0 ? confirm(violation, control) : nil
-  }
-}
-
-extension SmallRun {
-  /// Creates the report of a trial that shows a hunt's violation.
-  init(_ trial: Trial, _ violation: HuntViolation, counts: [Int], failures: (count: Int, of: Int)) {
-    let shown: HuntViolation =
-      HuntViolation.all(in: trial).first(where: violation.matches) ?? violation
-    // The command that replays it must fail whatever the order of the final reads.
-    if trial.judgement.check.anomalies.contains(where: HuntViolation.predictsFailure) {
-      trial.options.isStrict = true
-    }
-    self.init(
-      trial: trial, violationName: shown.name, counts: counts, failures: failures,
-      schedule: trial.scheduleSentence)
+    return Interrupt.count > 0 ? confirm(control) : nil
   }
 }

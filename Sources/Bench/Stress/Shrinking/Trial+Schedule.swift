@@ -17,6 +17,7 @@ extension Trial {
       ("bursts of requests", options.ratePerSecond != nil && options.pacing == .bursts),
       ("one or two hot keys", options.workload.sections.contains(.keys) && options.keys.count <= 2),
       ("stalest seq-kv", isSequentialStoreStalest),
+      ("a partition began while a message was in flight", hasPartitionDuringFlight),
     ]
     if case .delayed(let delays)? = options.held, !holding.held.isEmpty {
       kinds += [
@@ -41,6 +42,18 @@ extension Trial {
   }
 
   private var isSequentialStoreStalest: Bool { options.staleness == .worst && uses(.sequential) }
+
+  /// Whether a partition dropped a message that had been sent before the partition began.
+  var hasPartitionDuringFlight: Bool {
+    let starts: [UInt64] = result.injectedFaults.filter(\.event.kind.blocksLinks).map(\.start)
+    return !starts.isEmpty
+      && record.messages.entries.contains { message in
+        message.fate == .lostToPartition
+          && starts.contains {
+            message.sentAt.nanoseconds < $0 && $0 <= message.endedAt.nanoseconds
+          }
+      }
+  }
 
   private var delayClauses: [String] {
     let delayed: [(message: HeldMessage, kind: MessageKind)] = holding.held.filter {
