@@ -9,16 +9,39 @@ var common: [SwiftSetting] =
   common.append(.enableExperimentalFeature("SuppressedAssociatedTypes"))
 #endif
 
+// Flags that shorten a first debug build, such as that of `swift test`. With `INCREMENTAL` in the environment
+// they are omitted, so that an edit recompiles only the affected files, and a debugger shows variables.
+// The library products and their dependencies never get them, because users compile those.
+var quickBuild: [SwiftSetting] = []
+#if compiler(<6.4)  // Later versions have another default build system.
+  if Context.environment["INCREMENTAL"] == nil {
+    let flags: [[String]] = [
+      // One job compiles the whole module, so imports and macros are processed once, not once for each file.
+      ["-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo"],
+      // SwiftPM expects an object file for each source file, which that job writes only if it has threads.
+      ["-num-threads", "4"],
+      // The compiler does not verify its own output, nor hash it to find unchanged object files.
+      ["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"],
+      ["-Xfrontend", "-disable-incremental-llvm-codegen"],
+      // Backtraces need only the line tables of the debug information.
+      ["-Xfrontend", "-gline-tables-only"],
+    ]
+    quickBuild = [
+      .unsafeFlags(flags.flatMap { $0 }, .when(platforms: [.linux], configuration: .debug))
+    ]
+  }
+#endif
+
 // Everything but the tests is compiled with strict memory safety, so each unsafe expression is
 // marked `unsafe`. `Lifetimes` lets `JSONScanner` hold the span that it reads; a package that uses
 // the library needs no flag of its own.
-let strict: [SwiftSetting] =
+let library: [SwiftSetting] =
   common + [.strictMemorySafety(), .enableExperimentalFeature("Lifetimes")]
+// The programs, and the modules that only they use.
+let program: [SwiftSetting] = library + quickBuild
 // Command lines and reports run for milliseconds, and take four times as long to compile if optimised.
-let unoptimized: [SwiftSetting] = strict + [.unsafeFlags(["-Onone"])]
-// The compiler's checks of its own output take 7 % of the time that tests need to build.
-let testing: [SwiftSetting] =
-  common + [.unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"])]
+let unoptimized: [SwiftSetting] = program + [.unsafeFlags(["-Onone"])]
+let testing: [SwiftSetting] = common + quickBuild
 
 func lastComponent(of path: String) -> String {
   String(path.split(separator: "/").last ?? "")
@@ -27,7 +50,7 @@ func lastComponent(of path: String) -> String {
 /// Returns a library or a program whose name is the last component of its folder.
 func module(
   _ path: String, isProgram: Bool = false, uses dependencies: [Target.Dependency] = [],
-  settings: [SwiftSetting] = strict
+  settings: [SwiftSetting] = library
 ) -> Target {
   let name: String = lastComponent(of: path)
   return isProgram
@@ -45,11 +68,12 @@ func tests(_ path: String, use dependencies: [Target.Dependency], exclude: [Stri
 
 // The kafka node and its two building blocks.
 let core: [Target] = [
-  module("Sources/FastJSON", settings: strict + [.enableExperimentalFeature("BuiltinModule")]),
+  module("Sources/FastJSON", settings: library + [.enableExperimentalFeature("BuiltinModule")]),
   module("Sources/LogStore", uses: ["Platform"]),
   module(
     "Sources/Node", isProgram: true,
-    uses: ["CommandOptions", "FastJSON", "LinePipeline", "LogStore", "NodeServices", "Platform"]),
+    uses: ["CommandOptions", "FastJSON", "LinePipeline", "LogStore", "NodeServices", "Platform"],
+    settings: program),
 
   tests("Tests/FastJSONTests", use: ["FastJSON", "TestSupport"], exclude: ["Data"]),
   tests("Tests/LogStoreTests", use: ["LogStore", "TestSupport"]),
@@ -84,8 +108,7 @@ let bench: [Target] = [
     "Sources/Bench/Stress", isProgram: true,
     uses: [
       "Checking", "Cluster", "CommandOptions", "Driving", "Explaining", "FastJSON",
-      "MaelstromStore", "Node",
-      "Platform",
+      "MaelstromStore", "Node", "Platform",
     ],
     settings: unoptimized),
   module(
@@ -96,18 +119,19 @@ let bench: [Target] = [
     "Sources/Bench/Driving",
     uses: [
       "Checking", "Cluster", "Explaining", "FastJSON", "MaelstromStore", "NodeServices", "Platform",
-    ]),
-  module("Sources/Bench/Cluster", uses: ["FastJSON", "NodeServices", "Platform"]),
-  module("Sources/Bench/Checking", uses: ["FastJSON", "NodeServices", "Platform"]),
-  module("Sources/Bench/MaelstromStore", uses: ["FastJSON", "Libc", "Platform"]),
+    ], settings: program),
+  module(
+    "Sources/Bench/Cluster", uses: ["FastJSON", "NodeServices", "Platform"], settings: program),
+  module(
+    "Sources/Bench/Checking", uses: ["FastJSON", "NodeServices", "Platform"], settings: program),
+  module(
+    "Sources/Bench/MaelstromStore", uses: ["FastJSON", "Libc", "Platform"], settings: program),
 
   tests(
     "Tests/Bench/StressTests",
     use: [
       "Stress", "Challenges", "Checking", "Cluster", "CommandOptions", "Driving", "Explaining",
-      "FaultyNode",
-      "Platform",
-      "TestSupport",
+      "FaultyNode", "Platform", "TestSupport",
     ]),
   tests(
     "Tests/Bench/DrivingTests",
@@ -131,7 +155,7 @@ let bench: [Target] = [
 let support: [Target] = [
   module("Sources/Support/LinePipeline", uses: ["FastJSON", "Libc", "Platform"]),
   module("Sources/Support/NodeServices", uses: ["FastJSON", "Platform"]),
-  module("Sources/Support/CommandOptions", uses: ["Platform"]),
+  module("Sources/Support/CommandOptions", uses: ["Platform"], settings: program),
   module(
     "Sources/Support/Platform",
     uses: ["Libc", .target(name: "LinuxTimer", condition: .when(platforms: [.linux]))]),
@@ -152,14 +176,13 @@ let support: [Target] = [
 let examples: [Target] = [
   module(
     "Examples/Challenges", isProgram: true,
-    uses: ["CommandOptions", "FastJSONCoding", "Maelstrom", "Platform"]),
+    uses: ["CommandOptions", "FastJSONCoding", "Maelstrom", "Platform"], settings: program),
 
   tests(
     "Tests/Examples/ChallengesTests",
     use: [
       "Challenges", "Checking", "CommandOptions", "Explaining", "FastJSONCoding", "Maelstrom",
-      "Platform",
-      "TestSupport",
+      "Platform", "TestSupport",
     ]),
 ]
 
