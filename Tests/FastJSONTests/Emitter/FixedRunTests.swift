@@ -17,9 +17,9 @@ import Testing
             run.copy(piece)
             run.literal("]")
           }
-          #expect(
-            emitter.bytes.withUnsafeBytes { Array($0) } == [0x21, 0x21] + text[start..<end] + [0x5D]
-          )
+          let emitted: [UInt8] = emitter.bytes.withUnsafeBytes { Array($0) }
+          let expected: [UInt8] = [0x21, 0x21] + Array(text[start..<end]) + [0x5D]
+          #expect(emitted == expected)
         }
       }
     }

@@ -86,8 +86,9 @@ import Testing
   private func record(_ reply: String, to request: Request, _ known: inout [KnownLog]) throws {
     switch request {
     case .send(let key, let value):
-      let digits = try #require(reply.firstMatch(of: /"type":"send_ok","offset":([0-9]+)/))
-      let offset = try #require(Int(digits.1))
+      let prefix = try #require(reply.range(of: #""type":"send_ok","offset":"#))
+      let digits = reply[prefix.upperBound...].prefix { $0.isNumber }
+      let offset = try #require(Int(digits))
       #expect(known[key].values[offset] == nil, "offset \(offset) was assigned twice")
       known[key].values[offset] = value
     case .commit(let key, let offset):

@@ -68,7 +68,8 @@ import Testing
       let prefixes = sizes.indices.map { byteCount([sizes], [$0 + 1]) } + [0]
       sums = Set(sums.flatMap { sum in prefixes.map { sum + $0 } })
     }
-    return Set(sums.flatMap { [$0 - 1, $0, $0 + 1] }).filter { $0 > 0 }.sorted() + [.max]
+    let limits: [Int] = sums.flatMap { (sum: Int) in sum - 1...sum + 1 }
+    return Set(limits).filter { $0 > 0 }.sorted() + [Int.max]
   }
 
   /// One to three keys of up to two records, each of them small or not; the third is always the same but

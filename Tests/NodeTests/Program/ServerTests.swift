@@ -166,7 +166,8 @@ import Testing
   func lineOverTheLimitIsSkippedWithoutBeingBuffered(_ lineEnd: String) throws {
     let node = try NodeProcess(["--max-line-bytes", "100000"]).initialized()
     let before = try node.peakMemory()
-    for _ in 0..<24 { try node.feed(String(repeating: "x", count: 1 << 20)) }
+    let mebibyte = String(repeating: "x", count: 1 << 20)
+    for _ in 0..<24 { try node.feed(mebibyte) }
     #expect(try node.peakMemory() - before < 4 << 20)
     if !lineEnd.isEmpty { try node.expect(lineEnd + poll.requestLine(), [poll.replyLine()]) }
     node.closeInput()

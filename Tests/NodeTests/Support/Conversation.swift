@@ -75,7 +75,11 @@ func initLine(_ name: String = "n0", peers: [String] = []) -> String {
 let initReply = #"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#
 
 /// A JSON string of so many letters.
-func letters(_ count: Int) -> String { "\"\(String(repeating: "x", count: count))\"" }
+///
+/// `String(repeating:count:)` appends one letter at a time, which takes seconds for the megabytes of some tests.
+func letters(_ count: Int) -> String {
+  "\"\(String(decoding: Data(repeating: UInt8(ascii: "x"), count: count), as: UTF8.self))\""
+}
 
 func nestedArrays(_ depth: Int) -> String {
   String(repeating: "[", count: depth) + String(repeating: "]", count: depth)

@@ -39,7 +39,8 @@ import Testing
         text = String(text.dropFirst(count))
       }
       let all = expected.last == "" ? expected.dropLast() : expected[...]
-      #expect(log(chunks).stderrTail == all.suffix(32).map(String.init), "SEED=\(TestSeed.value)")
+      let tail: [String] = all.suffix(32).map { String($0) }
+      #expect(log(chunks).stderrTail == tail, "SEED=\(TestSeed.value)")
     }
   }
 }

@@ -62,7 +62,8 @@ import Testing
     #expect(rows.map { $0[0] } == GossipChallenge.all.map(\.name))
     for (row, challenge) in zip(rows, GossipChallenge.all) {
       #expect(row[2].trimmingCharacters(in: ["\""]) == challenge.words)
-      #expect(row[1].split(separator: " ").dropFirst().map(String.init) == challenge.nodeArguments)
+      let words: [String] = row[1].split(separator: " ").map { String($0) }
+      #expect(Array(words.dropFirst()) == challenge.nodeArguments)
     }
   }
 
