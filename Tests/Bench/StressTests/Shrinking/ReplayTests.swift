@@ -119,13 +119,19 @@ import Testing
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(1) {
       let lists = try lists(workload, &random)
+      var okCount = 0
       for trial in Trial.playAll(lists, program: StressProcess.product("FaultyNode")) {
         let trial = try #require(trial)
         #expect(trial.judgement.complaints == [])
         #expect(trial.judgement.verdict != .invalid, "\(trial.judgement.reasons)")
         #expect(
           trial.result.figures.operationCount == trial.options.replay?.operations.count)
+        // A node that only returns errors is valid too. Only lin-kv has requests that a correct node rejects.
+        let counts = trial.result.figures.counts
+        #expect(counts.info == 0 && (counts.fail == 0 || workload == .linKV), "\(counts)")
+        okCount += counts.ok
       }
+      #expect(okCount > 0)
     }
   }
 }
