@@ -1,16 +1,25 @@
 import Foundation
 
-/// How much random tests do: `EFFORT=20 swift test` makes twenty times as many rounds of each.
+/// How much work the random tests do, as set by the environment variable `EFFORT`.
 ///
-/// Without it the suite is short enough to be run after every change.
+/// | `EFFORT` | work |
+/// |---|---|
+/// | not set | a quarter of the rounds, so that the tests can run after every change |
+/// | 1 | all rounds and the slow cases, as in CI |
+/// | n | n times the rounds; from 10 on, all cases in place of samples |
 public enum Effort {
-  /// The factor that the environment gives; 1 where it gives none.
-  public static let factor =
-    ProcessInfo.processInfo.environment["EFFORT"].flatMap { Int($0) }.map { max($0, 1) } ?? 1
+  private static let factor =
+    ProcessInfo.processInfo.environment["EFFORT"].flatMap { Int($0) }.map { max($0, 1) }
 
-  /// Whether tests go through all cases of what they otherwise take samples of.
-  public static var isExhaustive: Bool { factor >= 10 }
+  /// Whether tests include their slow cases.
+  public static var isFull: Bool { factor != nil }
 
-  /// How often a random test does what takes its time.
-  public static func rounds(_ count: Int) -> Int { count * factor }
+  /// Whether tests try all cases of what they otherwise sample.
+  public static var isExhaustive: Bool { factor ?? 1 >= 10 }
+
+  /// The number of rounds for a test that makes `count` rounds in CI.
+  public static func rounds(_ count: Int) -> Int { isFull ? fullRounds(count) : (count + 3) / 4 }
+
+  /// The number of rounds for a test that needs at least `count`, for example to reach every rare case.
+  public static func fullRounds(_ count: Int) -> Int { count * (factor ?? 1) }
 }

@@ -1,5 +1,6 @@
 import FastJSONCoding
 import Maelstrom
+import TestSupport
 import Testing
 
 @testable import Challenges
@@ -15,7 +16,7 @@ import Testing
   @Test(arguments: [3, 5])
   func clustersAreLinearizableUnderEveryFault(_ nodeCount: Int) throws {
     let cluster = FaultyCluster()
-    try Network.simulate(seeds: 2, nodes: nodeCount, cluster.program, cluster.run)
+    try Network.simulate(seeds: Effort.rounds(2), nodes: nodeCount, cluster.program, cluster.run)
   }
 
   @Test func theProtocolIsThatOfMaelstromsService() throws {

@@ -98,7 +98,7 @@ import Testing
     var generator = SeededGenerator()
     var validCount = 0
     var wrongCount = 0
-    for _ in 0..<Effort.rounds(1_000) {
+    for _ in 0..<Effort.fullRounds(1_000) {
       let calls = program(&generator)
       let text = emitted { emitter in
         for call in calls { call.make(on: &emitter) }
@@ -109,7 +109,7 @@ import Testing
         "\(calls): \(String(decoding: text, as: UTF8.self))")
       if isRight { validCount += 1 } else { wrongCount += 1 }
     }
-    #expect(validCount > Effort.rounds(80) && wrongCount > Effort.rounds(80))
+    #expect(validCount > Effort.fullRounds(80) && wrongCount > Effort.fullRounds(80))
   }
 
   /// Adjacent names, values without names, ends too many and too few.

@@ -146,7 +146,7 @@ import Testing
     let memory = GuardedMemory()
     var random = RandomText()
     var fastPathCount = 0
-    for _ in 0..<Effort.rounds(20_000) {
+    for _ in 0..<Effort.fullRounds(20_000) {
       let number = random.numberText()
       let before = Int.random(in: 0...20, using: &random.generator)
       let after = Int.random(in: 0...40, using: &random.generator)

@@ -164,7 +164,7 @@ import Testing
   @Test func callSequencesAgreeWithTheNaiveTwin() {
     var random = RandomText()
     var endsSeen = 0
-    for _ in 0..<Effort.rounds(1_500) {
+    for _ in 0..<Effort.fullRounds(1_500) {
       let document = random.document(depthMax: 4)
       let text = random.generator.oneIn(2) ? random.mutated(document) : document
       let strangeness = random.generator.pick([0, 0, 1, 4])
@@ -179,6 +179,6 @@ import Testing
         on: text.span.bytes, program: program, endsSeen: &endsSeen)
       #expect(complaint == nil, "\(String(decoding: text, as: UTF8.self))")
     }
-    #expect(endsSeen > Effort.rounds(200))
+    #expect(endsSeen > Effort.fullRounds(200))
   }
 }

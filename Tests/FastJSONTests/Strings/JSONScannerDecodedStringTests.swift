@@ -38,7 +38,7 @@ import Testing
     var memory = [UInt8](repeating: 0, count: 4_000)
     let tail = [UInt8](repeating: 0x20, count: 140)
     var refusedCount = 0
-    for _ in 0..<Effort.rounds(10_000) {
+    for _ in 0..<Effort.fullRounds(10_000) {
       let string = Array(random.stringText().dropLast() + random.stringText().dropFirst())
       let corrupted = random.generator.oneIn(3) ? string : random.mutated(string)
       let text: [UInt8] = [0x5B, 0x20] + corrupted + tail

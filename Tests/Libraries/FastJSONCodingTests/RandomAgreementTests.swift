@@ -62,7 +62,7 @@ import Testing
     var plain = coders.ourEncoder
     plain.outputFormatting = []
     var decodedCount = 0
-    for _ in 0..<Effort.rounds(8) {
+    for _ in 0..<Effort.fullRounds(8) {
       let document = random.document()
       for (text, check) in [
         (try plain.encode(document), { coders.disagreement(Document.self, on: $0) }),
@@ -79,7 +79,7 @@ import Testing
         }
       }
     }
-    #expect(decodedCount > Effort.rounds(600))
+    #expect(decodedCount > Effort.fullRounds(600))
   }
 
   /// Whether a text may hold what the two read differently on purpose.

@@ -9,7 +9,7 @@ import Testing
 /// Method: random sends, commits and segments, which may be reordered, repeated, truncated or have
 /// gaps. The nodes are compared with a reference model after each step.
 @Suite struct ReplicatedLogsTests {
-  @Test(arguments: [2, 3, 5, 7], 0..<Effort.rounds(2))
+  @Test(arguments: [2, 3, 5, 7], 0..<Effort.fullRounds(2))
   func everyNodeShowsTheRecordsBelowItsHighWatermark(nodeCount: Int, round: Int) throws {
     var random = SeededGenerator("everyNodeShowsWhatLiesBelowTheLowestFloor \(nodeCount) \(round)")
     var nodes = OwnedArray<ClusterNode>(capacity: nodeCount)

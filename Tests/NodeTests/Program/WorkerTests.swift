@@ -14,7 +14,7 @@ import Testing
   @Test(arguments: [0, 5, 60])
   func muchInputAtOnceIsAnsweredAsInProcess(wildPercentage: Int) throws {
     var traffic = Traffic(SeededGenerator(), wildPercentage: wildPercentage)
-    let text = initLine() + "\n" + traffic.text(byteCount: Effort.rounds(600_000))
+    let text = initLine() + "\n" + traffic.text(byteCount: Effort.fullRounds(600_000))
     let node = try NodeProcess(["--quiet"])
     var twin = NodeInProcess()
     expectSame(try node.exchange(text.utf8), twin.replies(to: text))
@@ -26,7 +26,7 @@ import Testing
     var random = SeededGenerator()
     let node = try NodeProcess(["--quiet"]).initialized()
     var number = 0
-    for _ in 0..<Effort.rounds(80) {
+    for _ in 0..<Effort.fullRounds(80) {
       let count = random.pick([1, 2, 10, 300, 600, 1_000, 3_000])
       try node.expect(.sends(at: number..<number + count))
       number += count

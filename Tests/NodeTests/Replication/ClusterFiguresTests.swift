@@ -61,15 +61,14 @@ import Testing
     return figures
   }
 
-  @Test(arguments: [2, 3, 5])
+  @Test(arguments: [2, 3] + (Effort.isFull ? [5] : []))
   func aTenthOfAMessagePerOperationIsEnough(nodeCount: Int) throws {
     // The first and last messages of a run weigh more in a larger cluster, so it runs longer.
-    let seconds = Effort.rounds(nodeCount < 5 ? 2 : 8)
+    let seconds = Effort.fullRounds(nodeCount < 5 ? 2 : 8)
     let figures = try Self.measure(nodeCount: nodeCount, rate: 1_000, seconds: seconds)
     #expect(figures.messagesPerOperation <= 0.1)
     // Offsets stay as dense as the traffic allows.
     #expect(figures.offsetsPerRecord <= 2)
     if nodeCount == 2 { #expect(figures.p99 <= 100) }
   }
-
 }

@@ -24,7 +24,8 @@ import Testing
   @Test func clustersAreValidUnderEveryFault() throws {
     let first =
       Self.number("SEED") ?? Self.number("FIRST_SEED") ?? UInt64.random(in: 0...1 << 32)
-    let count = Self.number("SEED") == nil ? Self.number("SIMULATIONS") ?? 20 : 1
+    let count =
+      Self.number("SEED") == nil ? Self.number("SIMULATIONS") ?? UInt64(Effort.rounds(20)) : 1
     print("clustersAreValidUnderEveryFault: SEED=\(first) and \(count - 1) more")
     for seed in first..<first + count {
       let failures = try Self.run(seed).checker.failures

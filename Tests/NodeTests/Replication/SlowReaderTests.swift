@@ -1,4 +1,5 @@
 import Maelstrom
+import TestSupport
 import Testing
 
 @testable import Node
@@ -31,7 +32,7 @@ import Testing
   }
 
   /// Maelstrom's clients time out after five seconds, after which its network ignores the node.
-  @Test(arguments: [2, 3, 5, 10])
+  @Test(arguments: [2, 3, 5] + (Effort.isFull ? [10] : []))
   func clientsAreAnsweredInTimeWithoutExtraMessages(nodes: Int) throws {
     let normal = try Self.run(nodes: nodes, linesPerSecond: nil)
     let slow = try Self.run(nodes: nodes, linesPerSecond: 12)

@@ -97,10 +97,10 @@ import Testing
   @Test(arguments: [(FastPath.canonical, 20, 1_000), (.unordered, 80, 2_000)])
   func randomRequestsAreReadAlike(_ path: FastPath, wildPercentage: Int, lineCount: Int) {
     var traffic = Traffic(SeededGenerator(), wildPercentage: wildPercentage)
-    let count = (0..<Effort.rounds(lineCount)).count { _ in
+    let count = (0..<Effort.fullRounds(lineCount)).count { _ in
       isAccepted(Array(traffic.next().text.utf8), by: path)
     }
-    #expect(count > Effort.rounds(150))
+    #expect(count > Effort.fullRounds(150))
   }
 
   @Test(arguments: [(FastPath.canonical, 2_000, 10), (.unordered, 4_000, 100)])
@@ -110,12 +110,12 @@ import Testing
     var random = SeededGenerator()
     var traffic = Traffic(random, wildPercentage: 0)
     let lines = path.lines
-    let count = (0..<Effort.rounds(lineCount)).count { _ in
+    let count = (0..<Effort.fullRounds(lineCount)).count { _ in
       var line = path == .canonical ? Array(traffic.next().text.utf8) : random.pick(lines)
       for _ in 0..<Int.random(in: 1...3, using: &random) { Corruption.atRandom(&line, &random) }
       return isAccepted(line, by: path)
     }
-    #expect(count > Effort.rounds(acceptedCountMin))
+    #expect(count > Effort.fullRounds(acceptedCountMin))
   }
 
   /// A node with fast paths gives the replies of one without, and serves the next line.

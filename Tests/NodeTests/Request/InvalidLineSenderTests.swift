@@ -193,7 +193,7 @@ import Testing
   @Test func theReplyGoesToTheSenderNamedBeforeTheFirstOfManyErrors() throws {
     var random = SeededGenerator()
     var count = 0
-    for _ in 0..<Effort.rounds(1_500) {
+    for _ in 0..<Effort.fullRounds(1_500) {
       var line = Array(random.pick(Self.linesToCorrupt).utf8)
       for _ in 0..<Int.random(in: 2...4, using: &random) {
         guard random.oneIn(4) else {
@@ -207,7 +207,7 @@ import Testing
       }
       if try isAnsweredRightly(line) { count += 1 }
     }
-    #expect(count > Effort.rounds(20))
+    #expect(count > Effort.fullRounds(20))
   }
 
   /// Expects that a line, if it is not JSON and answered, is answered to whom it may be.
@@ -237,7 +237,7 @@ import Testing
     var traffic = Traffic(SeededGenerator())
     var node = NodeInProcess.initialized()
     var count = 0
-    for _ in 0..<Effort.rounds(1_000) {
+    for _ in 0..<Effort.fullRounds(1_000) {
       let line = traffic.next()
       var head = Array(line.head.utf8)
       if Bool.random(using: &traffic.random) {
@@ -250,6 +250,6 @@ import Testing
         count += 1
       }
     }
-    #expect(count > Effort.rounds(300))
+    #expect(count > Effort.fullRounds(300))
   }
 }

@@ -97,7 +97,7 @@ import Testing
   @Test func randomObjectsAgree() {
     var random = SeededGenerator()
     var acceptedCount = 0
-    for _ in 0..<Effort.rounds(1_000) {
+    for _ in 0..<Effort.fullRounds(1_000) {
       let members = (0..<Int.random(in: 1...30, using: &random)).map { _ in
         let key = Int.random(in: 0..<random.pick([10, 1_000, 100_000]), using: &random)
         let offset = Int.random(in: 0..<random.pick([1, 20, 10_000, 10_000_000]), using: &random)
@@ -107,7 +107,7 @@ import Testing
       if random.oneIn(2) { Corruption.atRandom(&object, &random) }
       if expectAgreement(object) { acceptedCount += 1 }
     }
-    #expect(acceptedCount > Effort.rounds(400))
+    #expect(acceptedCount > Effort.fullRounds(400))
   }
 
   /// The parser reads 32 bytes from each key on, so it leaves members near the end to the other parsers.

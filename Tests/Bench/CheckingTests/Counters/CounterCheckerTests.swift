@@ -81,7 +81,7 @@ struct CounterCheckerTests {
   @Test func checkerAndNaiveTwinAgree() throws {
     var random = SeededGenerator()
     var occurred: [String: Int] = [:]
-    for _ in 0..<Effort.rounds(800) {
+    for _ in 0..<Effort.fullRounds(800) {
       let run = CounterRun()
       run.fill(&random)
       let counts = run.judge().counts

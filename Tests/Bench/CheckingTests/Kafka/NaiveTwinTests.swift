@@ -9,7 +9,7 @@ struct NaiveTwinTests {
   @Test func checkerAndNaiveTwinAgree() throws {
     var random = RandomHistories(generator: SeededGenerator())
     var occurred: [KafkaAnomaly: Int] = [:]
-    for _ in 0..<Effort.rounds(2_000) {
+    for _ in 0..<Effort.fullRounds(2_000) {
       let builder = random.next()
       let counts = builder.judge().counts
       var found: [KafkaAnomaly: Int] = [:]

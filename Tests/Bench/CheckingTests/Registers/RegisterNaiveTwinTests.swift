@@ -9,7 +9,7 @@ struct RegisterNaiveTwinTests {
   @Test func checkerAndNaiveTwinAgree() throws {
     var random = SeededGenerator()
     var stuckCount = 0
-    for _ in 0..<Effort.rounds(1_500) {
+    for _ in 0..<Effort.fullRounds(1_500) {
       let history = Self.history(&random)
       let judgement = history.judge()
       let operations = OperationsByKey(history).operations(of: 0)

@@ -10,7 +10,7 @@ struct SetNaiveTwinTests {
   @Test func checkerAndNaiveTwinAgree() throws {
     var random = SeededGenerator()
     var occurred: [String: Int] = [:]
-    for _ in 0..<Effort.rounds(1_000) {
+    for _ in 0..<Effort.fullRounds(1_000) {
       var run = RandomSetRun()
       run.fill(&random)
       let judgement = run.history.judge()

@@ -35,14 +35,14 @@ struct TransactionNaiveTwinTests {
   /// Compares the checker with the naive twin, and fails at the first history on which they differ.
   ///
   /// Further histories are drawn only for coverage, until each of the rare kinds has occurred twice. If
-  /// twenty times the normal number is not enough for that, the test fails too.
+  /// 24,000 are not enough for that, the test fails too.
   private func compare(
     _ style: TransactionStyle, _ model: ConsistencyModel, _ kinds: [String]
   ) throws {
     var random = SeededGenerator("\(style), \(model)")
     var occurred: [String: Int] = [:]
     let roundCount = Effort.rounds(1_200)
-    for round in 0..<20 * roundCount {
+    for round in 0..<Effort.fullRounds(24_000) {
       if round >= roundCount, kinds.allSatisfy({ occurred[$0, default: 0] > 1 }) { break }
       var run = TransactionRun(style)
       run.fill(&random)

@@ -11,7 +11,7 @@ import Testing
 /// repeats a run.
 @Suite struct BoundaryTimeTests {
   private static let second: UInt64 = 1_000_000_000
-  private static let programCount = Effort.rounds(20)
+  private static let programCount = Effort.fullRounds(20)
 
   /// A time near an edge: a whole number of seconds, or a tenth more, from the start of the load.
   private func time(_ random: inout SplitMix64, start: UInt64) -> Instant {

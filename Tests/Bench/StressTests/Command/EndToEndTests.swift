@@ -32,7 +32,7 @@ import Testing
   func ourNodeAndOneInPythonAreValidWithEveryPayload(node: String, shape: PayloadShape) throws {
     let outcome = try KafkaRun(node) {
       $0.kafka.payload = shape
-      $0.operationCount = Effort.rounds(400)
+      $0.operationCount = Effort.fullRounds(400)
     }
     outcome.expect(.valid)
     #expect(outcome.result.figures.availability == 1)

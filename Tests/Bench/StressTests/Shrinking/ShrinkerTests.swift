@@ -82,8 +82,12 @@ import Testing
 
   private static let quickCases = [
     Case(workload: .broadcast, fault: "lose-value", minimum: 1, nodeCount: 3),
-    Case(workload: .gCounter, fault: "add-twice", minimum: 10, nodeCount: 2),
     Case(workload: .txnRWRegister, fault: "show-intermediate", minimum: 1),
+  ]
+
+  /// Each of these cases starts hundreds of processes.
+  private static let slowCases = [
+    Case(workload: .gCounter, fault: "add-twice", minimum: 10, nodeCount: 2),
     Case(workload: .uniqueIDs, fault: "repeat-id", minimum: 25),
   ]
 
@@ -145,7 +149,10 @@ import Testing
       needsPartition: true),
   ]
 
-  @Test(arguments: quickCases + (Effort.isExhaustive ? longCases : []))
+  private static let cases: [Case] =
+    quickCases + (Effort.isFull ? slowCases : []) + (Effort.isExhaustive ? longCases : [])
+
+  @Test(arguments: cases)
   func theSmallestRunIsFound(fault: Case) throws {
     let small = try search(fault)
     let text = small.text(columnCount: 79)

@@ -1,4 +1,5 @@
 import Maelstrom
+import TestSupport
 import Testing
 
 @testable import Challenges
@@ -15,7 +16,7 @@ import Testing
   }
 
   @Test func aSecondAfterAHealAllNodesHaveTheSum() throws {
-    try Network.simulate(seeds: 20, nodes: 3, Self.program) { network in
+    try Network.simulate(seeds: Effort.rounds(20), nodes: 3, Self.program) { network in
       var random = NodeRandom(seed: network.seed)
       network.latency = .uniform(mean: .milliseconds(20))
       network.lossRate = 0.2
@@ -52,7 +53,7 @@ import Testing
   }
 
   @Test func replicatedAdditionsSurviveARestart() throws {
-    try Network.simulate(seeds: 5, nodes: 3, Self.program) { network in
+    try Network.simulate(seeds: Effort.rounds(5), nodes: 3, Self.program) { network in
       let client = network.client()
       for round in 1...3 {
         for name in network.names {
@@ -83,7 +84,7 @@ import Testing
   }
 
   @Test func aStoredCounterIsCorrectDespiteStaleReads() throws {
-    try Network.simulate(seeds: 8, nodes: 3, StoredCounter.program) { network in
+    try Network.simulate(seeds: Effort.rounds(8), nodes: 3, StoredCounter.program) { network in
       var random = NodeRandom(seed: network.seed)
       network.latency = .uniform(mean: .milliseconds(10))
       let clients = (0..<6).map { _ in network.client() }

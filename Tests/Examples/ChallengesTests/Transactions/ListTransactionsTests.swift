@@ -2,6 +2,7 @@ import Explaining
 import Checking
 import FastJSONCoding
 import Maelstrom
+import TestSupport
 import Testing
 
 @testable import Challenges
@@ -14,7 +15,7 @@ import Testing
 
   /// Checks Maelstrom's default consistency model.
   @Test func clustersAreStrictlySerializableUnderPartitions() throws {
-    try Network.simulate(seeds: 2, nodes: 3, Self.program) { network in
+    try Network.simulate(seeds: Effort.rounds(2), nodes: 3, Self.program) { network in
       var run = TransactionRun(network, .lists)
       network.latency = .exponential(mean: .milliseconds(3))
       network.lossRate = 0.02

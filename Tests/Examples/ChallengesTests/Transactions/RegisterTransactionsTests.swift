@@ -3,6 +3,7 @@ import Checking
 import FastJSONCoding
 import Maelstrom
 import Platform
+import TestSupport
 import Testing
 
 @testable import Challenges
@@ -13,7 +14,8 @@ import Testing
   /// Every transaction is answered at once, the checker of `stress` accepts the history, and all
   /// nodes converge.
   @Test func clustersAreAvailableAndReadCommittedUnderEveryFault() throws {
-    try Network.simulate(seeds: 4, nodes: 5, RegisterTransactions.program) { network in
+    try Network.simulate(seeds: Effort.fullRounds(4), nodes: 5, RegisterTransactions.program) {
+      network in
       var run = TransactionRun(network, .registers)
       network.latency = .exponential(mean: .milliseconds(Int(network.seed % 3) * 20))
       network.lossRate = network.seed % 2 == 0 ? 0.2 : 0
@@ -35,7 +37,8 @@ import Testing
 
   /// Two registers that are always written together are never seen apart.
   @Test func aTransactionIsSeenAtomically() throws {
-    try Network.simulate(seeds: 4, nodes: 3, RegisterTransactions.program) { network in
+    try Network.simulate(seeds: Effort.rounds(4), nodes: 3, RegisterTransactions.program) {
+      network in
       var random = SplitMix64(seed: network.seed)
       let client = network.client()
       network.latency = .exponential(mean: .milliseconds(30))
@@ -60,7 +63,8 @@ import Testing
 
   /// A restarted node gets its replicated writes back, and its new writes take effect.
   @Test func aRestartedNodeGetsItsRegistersBack() throws {
-    try Network.simulate(seeds: 5, nodes: 3, RegisterTransactions.program) { network in
+    try Network.simulate(seeds: Effort.rounds(5), nodes: 3, RegisterTransactions.program) {
+      network in
       var run = TransactionRun(network, .registers)
       network.latency = .exponential(mean: .milliseconds(10))
       for round in 0..<4 {

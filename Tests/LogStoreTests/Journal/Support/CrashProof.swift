@@ -38,7 +38,7 @@ struct CrashProof {
     let first = run(on: SimulatedDisk(), sent: &sent, .init(), promised: 0, isFirst: true)
     for moment in first.moments where violation == nil {
       check(moment.disk, sent, moment.progress, isKilled: true)
-      let disks = moment.disk.powerCuts(limit: Effort.rounds(16), &self.random)
+      let disks = moment.disk.powerCuts(limit: Effort.fullRounds(16), &self.random)
       for disk in disks { check(disk, sent, moment.progress, isKilled: false) }
       // Second processes take most of the time.
       guard Effort.isExhaustive || mutation != nil || self.random.oneIn(3) else { continue }
