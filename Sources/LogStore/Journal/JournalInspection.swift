@@ -95,13 +95,18 @@ extension Journal {
   ///
   /// - Throws: `system` if there is no such directory, or it cannot be read.
   public static func directoryNames(in parent: String) throws(JournalError) -> [String] {
-    let files = SystemFiles()
-    return try systemCall(files.names(in: parent)).sorted().filter { name in
-      // An entry that cannot be read as a directory is not a journal.
-      let names = (try? files.names(in: JournalDirectory(in: parent, named: name).path)) ?? []
-      let journal: JournalNames = JournalNames(names)
-      return names.contains("lock") || !journal.numbers.isEmpty || !journal.recordedNumbers.isEmpty
+    try systemCall(SystemFiles().names(in: parent)).sorted().filter {
+      exists(in: parent, named: $0)
     }
+  }
+
+  /// Whether the subdirectory `name` of `parent` holds a journal.
+  package static func exists(in parent: String, named name: String) -> Bool {
+    // An entry that cannot be read as a directory is not a journal.
+    let names: [String] =
+      (try? SystemFiles().names(in: JournalDirectory(in: parent, named: name).path)) ?? []
+    let journal: JournalNames = JournalNames(names)
+    return names.contains("lock") || !journal.numbers.isEmpty || !journal.recordedNumbers.isEmpty
   }
 
   /// Returns the owner of the journal in `DIR/NAME`, or nil if its first file header cannot be

@@ -12,7 +12,7 @@ enum NodeDirectory {
     }
     var parent = parts.dropLast().joined(separator: "/")
     if parent.isEmpty { parent = parts.count > 1 ? "/" : "." }
-    guard (try? Journal.directoryNames(in: parent))?.contains(name) == true,
+    guard Journal.exists(in: parent, named: name),
       (try? Journal.directoryNames(in: directory))?.isEmpty == true
     else { return nil }
     let owner = Journal.owner(in: parent, named: name).map { String(decoding: $0, as: UTF8.self) }
