@@ -4,8 +4,8 @@ import Testing
 /// Marks tests that wait for processes most of their time.
 ///
 /// Swift Testing runs tests on one thread for each processor, and a test that waits there holds up all
-/// others. Marked tests run on threads of their own. Their number is limited, because the processes that the
-/// tests wait for need the processors too.
+/// others. Marked tests run on threads of their own. There are few of these, because the processes that the
+/// tests wait for need the processors too. With 24 threads in place of 8, the tests took longer.
 public struct WaitingTrait: SuiteTrait, TestTrait, TestScoping {
   /// The tests of a suite are marked with it.
   public var isRecursive: Bool { true }
@@ -33,7 +33,7 @@ private final class WaitingThreads: TaskExecutor {
 
   private let threads = OperationQueue()
 
-  init() { threads.maxConcurrentOperationCount = 24 }
+  init() { threads.maxConcurrentOperationCount = 8 }
 
   func enqueue(_ job: consuming ExecutorJob) {
     let job = UnownedJob(job)
