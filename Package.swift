@@ -205,14 +205,17 @@ let package = Package(
 
 // `swift test` neither builds nor runs the benchmarks; scripts/bench asks for them.
 if Context.environment["BENCH"] != nil {
+  // The simulated clusters of these tests also produce figures.
+  let simulations: [String] = ["ChallengesTests", "NodeTests"]
+  // Optimising the other tests takes minutes.
+  if Context.environment["ONLY_BENCHMARKS"] != nil {
+    package.targets.removeAll { $0.isTest && !simulations.contains($0.name) }
+  }
   package.targets.append(
-    .testTarget(
-      name: "Benchmarks",
-      dependencies: [
+    tests(
+      "Benchmarks",
+      use: [
         "FastJSON", "FastJSONCoding", "FastJSONFoundation", "LinePipeline", "LogStore", "Maelstrom",
         "Node",
-        // The simulated clusters of the tests also produce figures.
-        "ChallengesTests", "NodeTests",
-      ],
-      path: "Benchmarks", swiftSettings: testing))
+      ] + simulations.map { .target(name: $0) }))
 }

@@ -5,7 +5,7 @@ import Testing
 ///
 /// Swift Testing runs tests on one thread for each processor, and a test that waits there holds up all
 /// others. Marked tests run on threads of their own. There are few of these, because the processes that the
-/// tests wait for need the processors too. With 24 threads in place of 8, the tests took longer.
+/// tests wait for need the processors too.
 public struct WaitingTrait: SuiteTrait, TestTrait, TestScoping {
   /// The tests of a suite are marked with it.
   public var isRecursive: Bool { true }
