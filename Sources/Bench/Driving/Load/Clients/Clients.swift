@@ -39,7 +39,8 @@ struct Clients {
   var count: Int { clients.count }
 
   subscript(slot: Int) -> Client {
-    _read { yield clients[slot] }
+    // With `_read` in an unoptimised build, an optimised caller used the value after the coroutine had freed it.
+    get { clients[slot] }
     _modify { yield &clients[slot] }
   }
 
