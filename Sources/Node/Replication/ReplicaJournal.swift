@@ -133,7 +133,9 @@ extension Replica {
     }
     let log: LogIndex = table.logIndex(creating: key)
     let floor: Offset = Offset(entry.value)
-    guard log.number < logs.logCount, floor <= logs.ownFloor(in: log) else { return false }
+    guard floor <= logs.ownFloor(in: log) else { return false }
+    // A log may have had no entry yet, so that the peer has acknowledged only its initial floor.
+    guard log.number < logs.logCount else { return true }
     peers[index].progress[log].markAcknowledged(
       SentMessage.Part(log: log, floor: floor, commit: entry.commit))
     return true

@@ -33,6 +33,11 @@ import Testing
     }
   }
 
+  /// In this run, a node restarts after a peer has acknowledged the initial floor of a log without entries.
+  @Test func anAcknowledgementMayBeTheFirstJournalEntryOfALog() throws {
+    #expect(try Self.run(320_961_296).checker.failures.isEmpty)
+  }
+
   /// A partitioned node has kilobytes of one key to send, in short messages that are reordered.
   ///
   /// Its peer buffers only half a kilobyte of early messages, so most are dropped and
