@@ -77,7 +77,7 @@ enum SeenRefusal: Equatable {
   case missing(Refusal.Field)
   case wrongType(Refusal.Field)
   case unknownType([UInt8])
-  case notInitialized
+  case notAMember
 }
 
 // MARK: What the node decodes
@@ -144,13 +144,23 @@ private func seen(
   case .commitOffsets(let range): return .commitOffsets(seen(range, batch, bytes))
   case .listCommittedOffsets(let range): return .listCommittedOffsets(seen(range, batch, bytes))
   case .replicate(_, let type): return .replicate(type: bytes.slice(type.slice))
-  case .refuse(.invalidJSON(let error)): return .refused(.invalidJSON(error))
-  case .refuse(.missing(let field)): return .refused(.missing(field))
-  case .refuse(.wrongType(let field)): return .refused(.wrongType(field))
-  case .refuse(.unknownType(let name)): return .refused(.unknownType(bytes.slice(name)))
-  case .refuse(.notInitialized): return .refused(.notInitialized)
-  case .refuse:
-    preconditionFailure("a request that is only decoded is not refused for what the node holds")
+  case .refuse(let refusal): return .refused(seen(refusal, bytes))
+  }
+}
+
+/// The switch has no default, so a new refusal does not compile until it is listed here.
+///
+/// A refusal that a parser can give also needs a rule in `NaiveRequest`, and a seed.
+private func seen(_ refusal: Refusal, _ bytes: [UInt8]) -> SeenRefusal {
+  switch refusal {
+  case .invalidJSON(let error): .invalidJSON(error)
+  case .missing(let field): .missing(field)
+  case .wrongType(let field): .wrongType(field)
+  case .unknownType(let name): .unknownType(bytes.slice(name))
+  case .notAMember: .notAMember
+  case .notInitialized, .lineLimitTooLow, .memoryLimit, .backlogFull, .tooLargeToReplicate,
+    .keyTooLongToReplicate, .noOffsetLeft, .recovering, .conflicted:
+    preconditionFailure("a parser gave \(refusal), which depends on the state of the node")
   }
 }
 
@@ -292,7 +302,10 @@ private struct NaiveRequest {
     if let refusal = refusal(body["node_ids"], .nodeIDs, isArrayOfStrings) {
       return .refused(refusal)
     }
-    return .initialize(nodeID: body["node_id"].map(contents) ?? [])
+    guard let nodeID = body["node_id"], case .array(let nodeIDs) = body["node_ids"]?.content,
+      nodeIDs.contains(where: { $0.string == nodeID.string })
+    else { return .refused(.notAMember) }
+    return .initialize(nodeID: contents(nodeID))
   }
 
   /// What is wrong with a field that must be there and of a kind.
@@ -326,9 +339,12 @@ private struct NaiveRequest {
 }
 
 extension NaiveJSON {
-  fileprivate var isString: Bool {
-    if case .string = content { true } else { false }
+  /// The bytes of a string, without escapes; nil for any other value.
+  fileprivate var string: [UInt8]? {
+    if case .string(let bytes) = content { bytes } else { nil }
   }
+
+  fileprivate var isString: Bool { string != nil }
 
   fileprivate var isObject: Bool {
     if case .object = content { true } else { false }
