@@ -53,6 +53,12 @@ import Testing
     try node.end()
   }
 
+  @Test func aSoftDataLimitOfZeroIsIgnored() throws {
+    let node = try NodeProcess(["--quiet"], limit: "-S -d 0").initialized()
+    try node.expect(.sendAndPoll(letters(1_000_000)))
+    try node.end()
+  }
+
   @Test(arguments: [64, 150, 512, 2_048, 65_536])
   func theBudgetLeavesRoomForTheBuffers(mebibytes: Int) {
     let budget = MemoryBudget(byteCount: mebibytes << 20)
