@@ -2,7 +2,7 @@
 //
 //     DIR/n0/0000000001.journal   │ frame 1 │ frame 2 │ … │ frame 812 │      complete, never written again
 //     DIR/n0/0000000002.journal   │ frame 813 │ … │ frame 1090 │             the active file
-//     DIR/n0/newest-0000000002                                               empty; names the last file
+//     DIR/n0/newest-0000000002-4096                                          empty; a `DurableEnd`
 //     DIR/n0/lock                                                            held while it is open
 //
 // Durability rests on six rules:
@@ -195,7 +195,7 @@ extension Journal {
     try makeDurable(through: number)
   }
 
-  /// Syncs all frames, writes a final checkpoint, and releases the journal's lock.
+  /// Syncs all frames, records the end of the journal, and releases the journal's lock.
   ///
   /// - Throws: the failure of a write or a sync, or `notDurable` if a file of the journal was removed or
   ///   replaced. The journal is closed nevertheless.
@@ -206,14 +206,26 @@ extension Journal {
       try requireUsable(state)
       do throws(FileFailure) { try checkAllFiles(state) } catch { throw .notDurable(error) }
     }
+    try confirmFrames()
+  }
+
+  /// Records that all frames are durable, so that damage to them is never taken for a torn write.
+  ///
+  /// The checkpoint serves releases that do not read a `DurableEnd`, and a copy of the files alone.
+  func confirmFrames() throws(JournalError) {
     try writeCheckpoint()
+    try writeState.withLock { (state) throws(JournalError) in
+      // Another thread may have written a frame, or closed the journal, in the meantime.
+      guard state.isOpen, state.durableNumber == state.lastNumber else { return }
+      try systemCall(record(DurableEnd(fileNumber: state.fileNumber, byteCount: state.position)))
+    }
   }
 
   /// Writes and syncs a checkpoint: an empty frame which records that all earlier frames are
   /// durable.
   ///
   /// A full disk is not an error, because the frames are durable without the checkpoint.
-  func writeCheckpoint() throws(JournalError) {
+  private func writeCheckpoint() throws(JournalError) {
     do throws(JournalError) {
       let number = try writeState.withLock { (state) throws(JournalError) -> UInt64 in
         guard !state.endsWithCheckpoint else { return state.durableNumber }
@@ -315,7 +327,7 @@ extension Journal {
       let file = try Self.publishFile(temporary, files, directory, header)
       files.close(state.file)
       state.file = file
-      try Self.recordNewestFile(header.fileNumber, files, directory)
+      try record(DurableEnd(fileNumber: header.fileNumber, byteCount: header.byteCount))
     } catch {
       // The new file may already have its final name, so the old one must not be written again.
       throw state.fail(error)
@@ -357,22 +369,20 @@ extension Journal {
     return OpenFile(descriptor: file.descriptor, path: path)
   }
 
-  /// Records the number of the last file in the name of an empty file, so that its loss is detected.
+  /// Replaces the recorded end of the journal, so that the loss of anything before it is detected.
   ///
-  /// This happens after the file's own name is durable, so the number never names a file that a
-  /// power failure can remove. A full disk is not an error, because the journal is complete without it.
-  static func recordNewestFile(
-    _ number: UInt64, _ files: any FileLayer, _ directory: JournalDirectory
-  ) throws(FileFailure) {
-    let recorded: [UInt64] = JournalNames(try files.names(in: directory.path)).recordedNumbers
-    guard recorded != [number] else { return }
+  /// The file's name and these bytes must be durable, so that no power failure can make the record
+  /// false. A full disk is not an error, because the journal is complete without the record.
+  private func record(_ end: DurableEnd) throws(FileFailure) {
+    let recorded: [DurableEnd] = JournalNames(try files.names(in: directory.path)).recordedEnds
+    guard recorded != [end] else { return }
     do throws(FileFailure) {
-      files.close(try files.open(directory.newestPath(number), .writingOrCreating))
+      files.close(try files.open(directory.recordPath(end), .writingOrCreating))
     } catch {
       guard error.isOutOfSpace else { throw error }
       return
     }
     try files.syncDirectory(directory.path)
-    for older in recorded where older != number { try files.remove(directory.newestPath(older)) }
+    for older in recorded where older != end { try files.remove(directory.recordPath(older)) }
   }
 }

@@ -23,27 +23,20 @@ struct JournalDirectory: Equatable, Sendable {
   /// The temporary path of a file whose header is not durable yet.
   func unfinishedPath(_ number: UInt64) -> String { filePath(number) + Self.unfinishedSuffix }
 
-  /// The empty file whose name records the number of the last file.
-  func newestPath(_ number: UInt64) -> String { path + "/" + Self.newestName(number) }
+  /// The empty file whose name records an end of the journal.
+  func recordPath(_ end: DurableEnd) -> String { path + "/" + end.name }
 
   private static let suffix = ".journal"
   private static let unfinishedSuffix = ".new"
-  private static let newestPrefix: String = "newest-"
 
-  static func fileName(_ number: UInt64) -> String { digits(number, 10, radix: 10) + suffix }
+  static func fileName(_ number: UInt64) -> String { digits(of: number) + suffix }
 
-  static func newestName(_ number: UInt64) -> String {
-    newestPrefix + digits(number, 10, radix: 10)
-  }
+  /// The number of a file as it is written in names.
+  static func digits(of fileNumber: UInt64) -> String { digits(fileNumber, 10, radix: 10) }
 
   /// The number of the file with this name; nil if it is not a journal file.
   static func fileNumber(_ name: String) -> UInt64? {
     UInt64(name.dropLast(suffix.count)).flatMap { fileName($0) == name ? $0 : nil }
-  }
-
-  /// The number that a file of this name records as the newest; nil for any other name.
-  static func newestNumber(_ name: String) -> UInt64? {
-    UInt64(name.dropFirst(newestPrefix.count)).flatMap { newestName($0) == name ? $0 : nil }
   }
 
   /// Whether this is the temporary name of a journal file.

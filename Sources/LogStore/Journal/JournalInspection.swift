@@ -77,7 +77,7 @@ extension Journal {
       defer { files.close(file) }
       let scan = JournalScan(
         file, number: number, firstFrameNumber: firstFrameNumber, owner: inspection.owner,
-        isLast: number == names.numbers.last, by: files, into: &visitor)
+        among: names, by: files, into: &visitor)
       inspection.files.append(scan.report)
       if inspection.owner == nil { inspection.owner = scan.header?.owner }
       // After a damaged or missing file, any frame number may be right.
@@ -106,7 +106,7 @@ extension Journal {
     let names: [String] =
       (try? SystemFiles().names(in: JournalDirectory(in: parent, named: name).path)) ?? []
     let journal: JournalNames = JournalNames(names)
-    return names.contains("lock") || !journal.numbers.isEmpty || !journal.recordedNumbers.isEmpty
+    return names.contains("lock") || !journal.numbers.isEmpty || !journal.recordedEnds.isEmpty
   }
 
   /// Returns the owner of the journal in `DIR/NAME`, or nil if its first file header cannot be

@@ -2,16 +2,16 @@
 struct JournalNames {
   /// The numbers of the files, in order.
   let numbers: [UInt64]
-  /// The numbers that are recorded as the newest file's, in order.
+  /// The recorded ends, in order; the last one counts.
   ///
-  /// A journal of an earlier release has none, and a crash can leave two.
-  let recordedNumbers: [UInt64]
+  /// A journal of an earlier release may have none, and a crash can leave several.
+  let recordedEnds: [DurableEnd]
   /// The temporary names of files whose creation was interrupted.
   let unfinished: [String]
 
   init(_ names: [String]) {
     numbers = names.compactMap(JournalDirectory.fileNumber).sorted()
-    recordedNumbers = names.compactMap(JournalDirectory.newestNumber).sorted()
+    recordedEnds = names.compactMap(DurableEnd.init(name:)).sorted()
     unfinished = names.filter(JournalDirectory.isUnfinished)
   }
 
@@ -21,16 +21,17 @@ struct JournalNames {
       return UInt64(index + 1)
     }
     let count: UInt64 = UInt64(numbers.count)
-    return recordedNumbers.last ?? 0 > count ? count + 1 : nil
+    return recordedEnds.last?.fileNumber ?? 0 > count ? count + 1 : nil
   }
 
   /// The error with which the journal is refused if a file is missing.
   func missingFileError(in directory: JournalDirectory) -> JournalError? {
     guard let missing: UInt64 = missingNumber else { return nil }
     var reason: String = "the file is missing"
-    if missing > numbers.count, let newest: UInt64 = recordedNumbers.last {
+    if missing > numbers.count {
       reason +=
-        "; restore it, or remove \(directory.newestPath(newest)) to continue without its records"
+        "; restore it, or move \(directory.path)/\(DurableEnd.namePrefix)* aside to continue "
+        + "without its records"
     }
     return .damaged(file: directory.filePath(missing), position: 0, reason: reason)
   }

@@ -54,8 +54,7 @@ extension Journal {
     }
     let journal = Journal(
       files, directory, owner: owner, options, lockFile: lockFile, writeState, recovery)
-    try systemCall(recordNewestFile(writeState.fileNumber, files, directory))
-    try journal.writeCheckpoint()
+    try journal.confirmFrames()
     if case .every(let interval) = options.syncPolicy {
       try systemCall(journal.startSyncing(every: interval))
     }
@@ -90,7 +89,7 @@ extension Journal {
       let file = try systemCall(files.open(directory.filePath(number), .reading))
       defer { files.close(file) }
       let scan = JournalScan(
-        file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, isLast: false,
+        file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, among: names,
         by: files, into: &visitor)
       try recovery.add(scan)
       nextFrameNumber = scan.report.nextFrameNumber
@@ -104,7 +103,7 @@ extension Journal {
     let file = try systemCall(files.open(directory.filePath(number), .writing))
     do throws(JournalError) {
       let scan = JournalScan(
-        file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, isLast: true,
+        file, number: number, firstFrameNumber: nextFrameNumber, owner: owner, among: names,
         by: files, into: &visitor)
       try recovery.add(scan)
       try makeDurable(scan, file, directory, files)

@@ -9,10 +9,10 @@
 //    gets its name.
 // 2. If any later frame records that n was durable, n is damaged: that frame was written after a
 //    sync that covered n had succeeded, and a power failure cannot undo a sync.
-// 3. Otherwise n is treated as torn. Either it was never durable, or nothing was written after its
+// 3. If n begins before the recorded `DurableEnd`, it is damaged. So is a file that ends before it.
+// 4. Otherwise n is treated as torn. Either it was never durable, or nothing was written after its
 //    sync; no journal can distinguish these cases. With one sync per batch only the last batch is
-//    in doubt, and only until the next write. `close` and `open` write a checkpoint for that
-//    reason.
+//    in doubt, and only until the next write. `close` and `open` record the end for that reason.
 //
 // A frame header has its own checksum, so it counts as evidence even if its entries are torn. The
 // random marker prevents a payload from being mistaken for a header.
@@ -75,8 +75,8 @@ struct JournalScan {
   ///
   /// The file is refused if its header has another `number`, `firstFrameNumber` or `owner`; nil accepts any.
   init<Visitor: JournalVisitor & ~Copyable>(
-    _ file: OpenFile, number: UInt64, firstFrameNumber: UInt64?, owner: [UInt8]?, isLast: Bool,
-    by files: any FileLayer, into visitor: inout Visitor
+    _ file: OpenFile, number: UInt64, firstFrameNumber: UInt64?, owner: [UInt8]?,
+    among names: JournalNames, by files: any FileLayer, into visitor: inout Visitor
   ) {
     report = JournalFileReport(path: file.path, number: number)
     do throws(JournalError) {
@@ -84,7 +84,8 @@ struct JournalScan {
       try check(reader.header, firstFrameNumber: firstFrameNumber, owner: owner)
       header = reader.header
       report.byteCount = reader.byteCount
-      try readFrames(&reader, isLast: isLast, into: &visitor)
+      try readFrames(&reader, isLast: number == names.numbers.last, into: &visitor)
+      if let recorded: DurableEnd = names.recordedEnds.last { try check(reaches: recorded) }
     } catch {
       report.state = .refused(error)
     }
@@ -107,6 +108,16 @@ struct JournalScan {
         at: 24,
         "it begins with frame \(header.firstFrameNumber) instead of frame \(first)")
     }
+  }
+
+  /// Throws if the intact frames end before a recorded end.
+  private func check(reaches recorded: DurableEnd) throws(JournalError) {
+    guard recorded.fileNumber == report.number, end < recorded.byteCount else { return }
+    let reason: String =
+      if case .torn(let tail) = report.state { tail.reason } else { "the file ends there" }
+    throw damaged(
+      at: end,
+      "\(reason), although \(recorded.name) shows that \(recorded.byteCount) bytes were durable")
   }
 
   private mutating func readFrames<Visitor: JournalVisitor & ~Copyable>(

@@ -15,10 +15,10 @@ extension KafkaNode {
   /// - Parameters:
   ///   - name: the name of this node.
   ///   - members: all nodes, including this one, in the order of `init`.
-  ///   - notes: receives a summary of the recovery.
+  ///   - outbox: receives the report on the recovery.
   mutating func openJournal(
     _ options: JournalOptions, of name: [UInt8], among members: NodeMembers,
-    logLines: inout [String]
+    into outbox: inout Outbox
   ) throws(ServiceFailure) {
     if let advice = NodeDirectory.mistakenForDataDirectory(options.directory) {
       throw ServiceFailure(advice)
@@ -43,6 +43,7 @@ extension KafkaNode {
     if let problem = recovery.problem { throw refusal(problem) }
     let journal: Journal
     do throws(JournalError) { journal = try result.get() } catch { throw refusal(error) }
+    if let tail: TornTail = journal.recovery.tornTail { outbox.errors.append(tail.report) }
     let bootID: [UInt8] = System.bootID
     guard recovery.unsyncedBoot.isEmpty || recovery.unsyncedBoot == bootID else {
       throw refusal(
@@ -61,8 +62,8 @@ extension KafkaNode {
     } catch {
       throw refusal(error)
     }
-    logLines.append(journal.recovery.summary(of: owner, in: options.directory))
-    if let renamed { logLines.append(renamed) }
+    outbox.logLines.append(journal.recovery.summary(of: owner, in: options.directory))
+    if let renamed { outbox.logLines.append(renamed) }
     self.journal = journal
   }
 
@@ -119,17 +120,19 @@ extension KafkaNode {
 extension JournalRecovery {
   /// Returns a summary of the recovery for the operator.
   fileprivate func summary(of owner: String, in directory: String) -> String {
-    func counted(_ count: Int, _ noun: String) -> String {
-      "\(count) \(noun)\(count == 1 ? "" : "s")"
-    }
-    var summary: String =
-      "\(owner) recovered \(counted(counts.recordCount, "record")) and \(counted(counts.commitCount, "commit")) "
+    "\(owner) recovered \(counted(counts.recordCount, "record")) and \(counted(counts.commitCount, "commit")) "
       + "from \(directory) (\(byteCount) bytes in \(counted(fileCount, "file")))"
-    if let tornTail {
-      summary +=
-        "; truncated an incomplete write of \(counted(tornTail.byteCount, "byte")) at byte \(tornTail.position) of "
-        + "\(tornTail.file): \(tornTail.reason)"
-    }
-    return summary
   }
+}
+
+extension TornTail {
+  /// Describes the truncation for the operator.
+  fileprivate var report: String {
+    "truncated an incomplete write of \(counted(byteCount, "byte")) at byte \(position) of "
+      + "\(file): \(reason)"
+  }
+}
+
+private func counted(_ count: Int, _ noun: String) -> String {
+  "\(count) \(noun)\(count == 1 ? "" : "s")"
 }

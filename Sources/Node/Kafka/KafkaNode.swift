@@ -179,7 +179,7 @@ struct KafkaNode: ~Copyable {
       counts.inits &+= 1
       do throws(ServiceFailure) {
         if let journalOptions {
-          try openJournal(journalOptions, of: name, among: members, logLines: &outbox.logLines)
+          try openJournal(journalOptions, of: name, among: members, into: &outbox)
         }
       } catch {
         replica = nil

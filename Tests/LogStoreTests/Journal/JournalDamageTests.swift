@@ -58,31 +58,55 @@ import Testing
             tornTailCount += 1
             #expect(outcome.tornTail?.file == path)
             #expect(outcome.tornTail?.intactFrameCount == 0)
-            #expect(outcome.entries.count == (isClosed ? entries.count : entries.count - 2))
+            #expect(outcome.entries.count == entries.count - 2)
           default: Issue.record("\(String(describing: outcome.error))")
           }
         }
       }
     }
-    // The last frame is the checkpoint of `close`, or else the last batch.
-    let last = FrameHeader.byteCount + (isClosed ? 0 : 5 + 12 + 1 + 20 + 5 + 8 + 1)
+    // Only the last batch of a journal that was not closed is in doubt.
+    let last = isClosed ? 0 : FrameHeader.byteCount + 5 + 12 + 1 + 20 + 5 + 8 + 1
     #expect(tornTailCount == (Effort.isExhaustive ? 8 : 1) * last)
   }
 
   @Test func aFileTruncatedAtAnyByteIsDetected() throws {
-    for (number, file) in files.enumerated() {
+    for file in files {
       for byteCount in 0..<disk.files[file.index].cached.count {
         var damaged = disk
         damaged.files[file.index].cached.removeLast(
           damaged.files[file.index].cached.count - byteCount)
         let outcome = damaged.recover()
         #expect(entries.starts(with: outcome.entries))
-        if number < files.count - 1 {
-          #expect(outcome.error != nil)
-        } else if outcome.error == nil {
-          // Truncation at a frame boundary looks as if nothing more had been written.
-          #expect(byteCount >= 45)
+        #expect(outcome.error != nil)
+        #expect(try inspect(damaged).0.refusal == outcome.error)
+      }
+    }
+  }
+
+  /// What was durable at a `close` or an `open` stays protected through a power failure and later
+  /// appends.
+  @Test(arguments: [false, true], [false, true])
+  func zerosFromAnyByteOfTheRecordedPartOnAreDamage(isClosed: Bool, isContinued: Bool) throws {
+    var disk = isClosed ? disk : diskBeforeClosing.recover().disk
+    let file = try #require(files.last)
+    let recorded = disk.files[file.index].cached
+    if isContinued {
+      let files = SimulatedFiles(disk)
+      try Journal.open(files, .init(syncPolicy: .never)).append(entries)
+      disk = files.disk
+    }
+    var random = SeededGenerator()
+    for disk in disk.powerCuts(limit: 4, &random) {
+      #expect(disk.recover().error == nil)
+      for start in 0...(try #require(recorded.lastIndex { $0 != 0 })) {
+        var damaged = disk
+        for position in damaged.files[file.index].cached.indices.dropFirst(start) {
+          damaged.files[file.index].cached[position] = 0
         }
+        let outcome = damaged.recover()
+        #expect(outcome.error != nil)
+        #expect(outcome.disk.files.map(\.cached) == damaged.files.map(\.cached))
+        #expect(outcome.disk.cachedNames == damaged.cachedNames)
       }
     }
   }

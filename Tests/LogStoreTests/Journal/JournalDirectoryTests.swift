@@ -37,6 +37,16 @@ import Testing
     }
   }
 
+  @Test func aRecordedEndIsParsedFromItsName() {
+    let names = [
+      "newest-0000000010", "newest-0000000002-100", "newest-0000000002-99", "newest-0000000002",
+      "newest-0000000003-0", "newest-0000000003-07", "newest-0000000003-", "newest-0000000003--7",
+      "newest-0000000003-7-7", "newest-0000000003-7.old", "newest-3-7", "oldest-0000000003-7",
+      "newest-0000000003-99999999999999999999", "newest-",
+    ]
+    #expect(JournalNames(names).recordedEnds.map(\.name) == names.prefix(4).reversed())
+  }
+
   @Test func aMissingFileNumberIsFound() {
     let names = [3, 1, 4].map(JournalDirectory.fileName)
     #expect(JournalNames(names).missingNumber == 2)

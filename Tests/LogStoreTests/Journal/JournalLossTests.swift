@@ -67,11 +67,11 @@ import Testing
     for number in first...3 { try run("rm n0/000000000\(number).journal") }
     let refusal = JournalError.damaged(
       file: path + "/000000000\(first).journal", position: 0,
-      reason: "the file is missing; restore it, or remove \(path)/newest-0000000003 to continue "
+      reason: "the file is missing; restore it, or move \(path)/newest-* aside to continue "
         + "without its records")
     #expect(try Journal.inspect(in: directory.path, owner: "n0").refusal == refusal)
     #expect(throws: refusal) { try open() }
-    try run("rm n0/newest-0000000003")
+    try run("mv n0/newest-* .")
     #expect(try open().recovery.counts.commitCount == first - 1)
   }
 
@@ -82,7 +82,33 @@ import Testing
     try open(appending: 2).close()
     try run(change)
     try open().close()
-    #expect(try names == ["0000000001.journal", "0000000002.journal", "lock", "newest-0000000002"])
+    #expect(
+      try names == ["0000000001.journal", "0000000002.journal", "lock", "newest-0000000002-139"])
+  }
+
+  @Test func aClosedJournalThatWasShortenedIsRefusedUntilItsRecordIsMovedAside() throws {
+    try open(appending: 2, .init()).close()
+    try run("head -c 99 n0/0000000001.journal > short && mv short n0/0000000001.journal")
+    let refusal = JournalError.damaged(
+      file: path + "/0000000001.journal", position: 99,
+      reason:
+        "the file ends there, although newest-0000000001-192 shows that 192 bytes were durable"
+    )
+    #expect(try Journal.inspect(in: directory.path, owner: "n0").refusal == refusal)
+    #expect(throws: refusal) { try open() }
+    try run("mv n0/newest-* .")
+    #expect(try open().recovery.counts.commitCount == 1)
+  }
+
+  /// Such a release leaves the record alone, appends, and records only the number of its last file.
+  @Test(arguments: [1, 3])
+  func aJournalThatAnEarlierReleaseHasContinuedOpens(fileCount: Int) throws {
+    try open(appending: 1, .init()).close()
+    try run("cp n0/newest-* .")
+    try open(appending: 2, .init(fileByteCountMax: fileCount == 1 ? 1_000 : 50)).close()
+    try run("rm n0/newest-* && mv newest-* n0 && touch n0/newest-000000000\(fileCount)")
+    #expect(try open().recovery.counts.commitCount == 3)
+    #expect(try names.count { $0.hasPrefix("newest-") } == 1)
   }
 
   @Test func openingRemovesOnlyItsOwnUnfinishedFiles() throws {
@@ -90,7 +116,9 @@ import Testing
     try run("touch n0/notes.new n0/newest-notes n0/0000000002.journal.new")
     try open().close()
     #expect(
-      try names == ["0000000001.journal", "lock", "newest-0000000001", "newest-notes", "notes.new"])
+      try names == [
+        "0000000001.journal", "lock", "newest-0000000001-46", "newest-notes", "notes.new",
+      ])
   }
 
   /// After a failed write, `close` has nothing to sync itself and goes straight to closing the files.

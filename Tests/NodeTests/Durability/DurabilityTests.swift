@@ -49,15 +49,28 @@ import Testing
     }
   }
 
-  @Test func aTornTailIsTruncatedAndReported() throws {
+  @Test func aTornTailIsTruncatedAndReportedEvenIfQuiet() throws {
     var node = try start()
     try node.expect([.send("1", at: 0)])
     try node.crash()
     try (Data(contentsOf: file) + Data("half a frame".utf8)).write(to: file)
-    node = try start()
+    node = try start(["--quiet"])
     try node.expect([.poll(records: "[0,1]")])
     let errors = try node.end()
     #expect(errors.contains("incomplete write of 12 bytes") && errors.contains(file.path))
+  }
+
+  @Test(arguments: ["always", "never"])
+  func aZeroedLastSectorAfterACleanExitIsRefused(sync: String) throws {
+    let node = try start(["--sync", sync])
+    for turn in [Turn].sends(at: 0..<20) { try node.expect([turn]) }
+    try node.end()
+    var bytes = try Data(contentsOf: file)
+    bytes.resetBytes(in: (bytes.count - 1) / 512 * 512..<bytes.count)
+    try bytes.write(to: file)
+    #expect(try problem(directory.path).contains("\(bytes.count) bytes were durable"))
+    try NodeProcess(["--inspect", directory.path]).expectExit(1)
+    #expect(try Data(contentsOf: file) == bytes)
   }
 
   @Test(arguments: [[], ["n1"]])
@@ -186,6 +199,10 @@ import Testing
     for position in intact.indices where position % 5 == 0 {
       var bytes = intact
       bytes[position] ^= UInt8(1) << UInt8.random(in: 0..<8, using: &random)
+      // A node that has started has recorded another end.
+      let folder = file.deletingLastPathComponent()
+      try FileManager.default.removeItem(at: folder)
+      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: false)
       try bytes.write(to: file)
       node = try NodeProcess(["--data-dir", directory.path])
       let replies = try node.exchange("\(initLine())\n\(poll.requestLine())".utf8)

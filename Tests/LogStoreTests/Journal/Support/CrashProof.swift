@@ -85,7 +85,7 @@ struct CrashProof {
       // Disk space has been freed.
       if index == batchCount / 2 { files.capacity = .max }
     }
-    if isFirst, (try? journal.close()) != nil {
+    if (try? journal.close()) != nil {
       files.progress.durableCount = files.progress.acknowledgedCount
     }
     return files
