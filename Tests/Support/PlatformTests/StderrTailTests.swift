@@ -3,6 +3,16 @@ import Testing
 @testable import Platform
 
 @Suite struct StderrTailTests {
+  @Test(arguments: [0, 1, 50])
+  func theEndOfAPythonTracebackIsShownHoweverMuchFollows(laterCount: Int) {
+    let trace = ["Exception in thread Thread-1:", "Traceback (most recent call last):"]
+    let lines =
+      trace + Array(repeating: "  File", count: 20) + ["KeyError: 1"]
+      + Array(repeating: "log", count: laterCount)
+    let shown = StderrTail.lines(of: (lines.joined(separator: "\n") + "\n").utf8, countMax: 8)
+    #expect(shown.count == 8 && shown.contains("KeyError: 1") && shown.last == lines.last)
+  }
+
   private func shown(_ lines: [String], countMax: Int = 4) -> [String] {
     StderrTail.lines(of: (lines.joined(separator: "\n") + "\n").utf8, countMax: countMax)
   }

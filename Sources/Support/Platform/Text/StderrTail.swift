@@ -23,8 +23,17 @@ package enum StderrTail {
     if let second = crash {
       crash = end[..<second].suffix(Self.gapMax).firstIndex(where: isHeadline) ?? second
     }
-    let shown =
+    var shown =
       crash.map { $0 < last.startIndex ? end[$0...].prefix(countMax) : end[$0...] } ?? last
+    // Python names the cause after the stack trace, and keeps running if only a thread failed.
+    if let start: Int = end.lastIndex(of: traceback), start < last.startIndex, start > crash ?? -1 {
+      let cause: Int = end[(start + 1)...].firstIndex { $0.first != 0x20 } ?? end.endIndex - 1
+      let later: ArraySlice<[UInt8]> = end[(cause + 1)...]
+      let laterCount: Int = countMax / 4
+      shown = end[start...cause]
+      shown += later.count > laterCount ? [Array("…".utf8)] + later.suffix(laterCount) : later
+      shown = shown.suffix(countMax)
+    }
     return shown.map { line in
       PrintableText.of(
         line.flatMap { $0 == 0x09 ? Array("    ".utf8) : [$0] }, byteCountMax: lineByteCountMax)
@@ -42,6 +51,7 @@ package enum StderrTail {
   private static let headlines = [
     "panic: ", "fatal error: ", "thread '", "Exception in thread ", "*** Program crashed: ",
   ].map { Array($0.utf8) }
+  private static let traceback: [UInt8] = Array("Traceback (most recent call last):".utf8)
   /// Swift prints the source location first: `main.swift:7: Fatal error: …`.
   private static let fatalError = Array(": Fatal error: ".utf8)
 }
