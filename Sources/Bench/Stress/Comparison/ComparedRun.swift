@@ -18,6 +18,8 @@ struct ComparedRun {
   /// Messages of nodes and services per operation.
   let messagesPerOperation: Double?
   /// The nodes' processor time per operation, in microseconds.
+  ///
+  /// It covers the load alone, as in the summary, if the system measured that.
   let microseconds: Double
   private(set) var peakMemory: Double?
   /// The count of each anomaly and each protocol violation, in the order of the file.
@@ -64,7 +66,14 @@ struct ComparedRun {
         peakMemory = max(peakMemory ?? 0, memory)
       }
     }
-    microseconds = processorSeconds * 1e6 / max(try document["checked"]["operations"].double(), 1)
+    let checkedCount: Double = try document["checked"]["operations"].double()
+    if let share: Double = try? document["node_busy_share"].double(),
+      let rate: Double = rates["all"], rate > 0
+    {
+      microseconds = share * 1e6 / rate
+    } else {
+      microseconds = processorSeconds * 1e6 / max(checkedCount, 1)
+    }
     for name in ["anomalies", "protocol_faults"] {
       var list: JSONViewValues = try document[name].values()
       while let finding: JSONView = list.next() {
