@@ -29,6 +29,15 @@ package struct Circumstances: OptionSet, Sendable {
   /// There were several nodes, and none sent a message to another node or to a service.
   package static let silence: Circumstances = .init(rawValue: 1 << 9)
 
+  // Circumstances that only the nodes' output shows.
+
+  /// A request timed out, and a node's standard error reports an exception or a panic.
+  package static let uncaughtErrors: Circumstances = .init(rawValue: 1 << 10)
+  /// A reply came after its request had timed out.
+  package static let lateReplies: Circumstances = .init(rawValue: 1 << 11)
+  /// A reply did not name an outstanding request.
+  package static let unmatchedReplies: Circumstances = .init(rawValue: 1 << 12)
+
   /// What is assumed of a run whose history and network are unknown.
   package static let all: Circumstances = [
     .severalNodes, .overlap, .refusals, .lostMessages, .nodeMessages,

@@ -53,4 +53,7 @@ package struct ProtocolViolations: Equatable, Sendable {
   package func contains(_ consequence: ProtocolViolationKind.Consequence) -> Bool {
     kinds.contains { $0.consequence == consequence }
   }
+
+  /// Whether a node exited, or did something after which Maelstrom would not read its output.
+  package var hasLostNode: Bool { contains(.failsTest) || contains(.mutesNode) }
 }

@@ -138,8 +138,7 @@ extension ProtocolViolationKind {
     verdictOfMaelstrom: "Maelstrom counts these messages in msgs-per-op.", isAdvisory: true)
   package static let silent = ProtocolViolationKind(
     "silent", .isIgnored,
-    "The node has answered no client for 5 s: it has stopped reading, or does not flush its "
-      + "stdout after each line.",
+    "The node has written nothing on stdout since the load began, and a request has timed out.",
     verdictOfMaelstrom: "In Maelstrom, each operation times out after 5 s.", isAdvisory: true)
   package static let outputClosed = ProtocolViolationKind(
     "stdout-closed", .mutesNode, "The node closed its stdout but did not exit.")

@@ -91,7 +91,7 @@ extension Bench {
         to: "\(request.type)", nanoseconds: load.workload.description.replyTimeoutNanoseconds)
     }
     areNodesInitialized = true
-    for violation in deferredViolations { progress.report(violation) }
+    for violation in deferredViolations { report(violation) }
   }
 
   /// Waits until every node has answered a request that the run depends on.

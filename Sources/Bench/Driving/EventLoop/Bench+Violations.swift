@@ -25,17 +25,17 @@ extension Bench {
     }
   }
 
-  /// Reports a violation at once, or defers it during `init` until it is known whether the run starts.
+  /// Announces a violation, or defers it during `init` until it is known whether the run starts.
   mutating func report(_ violation: ProtocolViolation) {
     guard areNodesInitialized else { return deferredViolations.append(violation) }
-    // A correct node may answer late once it has been partitioned or paused.
-    if violation.kind != .lateReply || injectedFaults.isEmpty { progress.report(violation) }
+    if !violation.kind.isAdvisory || violation.kind == .silent { progress.announce(violation) }
   }
 
   /// Looks for the reason why a request to a node has timed out.
   ///
   /// An unterminated line is reported once per run, and total silence since the load began once per node.
   mutating func diagnoseTimeout(of node: Int, at now: Instant) {
+    nodes[node].hasTimedOut = true
     guard isReadable(node) else { return }
     if !nodes[node].input.unfinishedLine.bytes.isEmpty {
       let isStalled: Bool = now.since(nodes[node].latestReadAt) > Self.unterminatedLineNanoseconds

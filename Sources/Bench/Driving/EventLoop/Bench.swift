@@ -74,7 +74,7 @@ package struct Bench: ~Copyable {
     self.seed = seed
     self.nodes = nodes
     self.load = load
-    progress = Progress(isQuiet: options.isQuiet, isSilent: options.trial != nil)
+    progress = Progress(isQuiet: options.isQuiet || options.trial != nil)
   }
 
   /// Drives the nodes through all phases, and stops them.
@@ -85,7 +85,9 @@ package struct Bench: ~Copyable {
     runLoad()
     waitForRecovery()
     if !isOver { runFinalPhase() }
-    isCutShort = isInterruptedAgain || expiredPhase != nil || isStoppedEarly
+    // Without one of the nodes, even a complete final phase cannot show that a value is missing.
+    isCutShort =
+      isInterruptedAgain || expiredPhase != nil || isStoppedEarly || load.violations.hasLostNode
     detectFloods(at: setTime(), isEndOfRun: true)
     load.abandonAllOperations()
     checkProcesses()
@@ -103,7 +105,9 @@ package struct Bench: ~Copyable {
       outcomes.append(
         NodeOutcome(
           name: nodes[node].name, ending: ending, startCount: nodes[node].startCount,
-          stderrTail: nodes[node].isGone ? nodes[node].log.stderrTail : []))
+          isGone: nodes[node].isGone, hasTimedOut: nodes[node].hasTimedOut,
+          stderrTail: nodes[node].isGone || load.figures.timeoutCount > 0
+            ? nodes[node].log.stderrTail : []))
     }
   }
 

@@ -21,7 +21,7 @@ package struct RunResult: Sendable {
   /// The outcome of each node, indexed by node.
   package let nodes: [NodeOutcome]
   package let isInterrupted: Bool
-  /// Whether the run ended before the final phase was complete.
+  /// Whether the run ended before the final phase was complete, or lost a node.
   package var isCutShort = false
   /// Whether the run was cut short because a violation was certain.
   package var isStoppedEarly: Bool = false
@@ -46,7 +46,11 @@ package struct NodeOutcome: Sendable {
   package let ending: NodeProcess.Ending
   /// How often it was started.
   package var startCount = 1
-  /// The last lines of its standard error, if it ended before the bench stopped it.
+  /// Whether its output ended before the bench stopped it.
+  package var isGone: Bool = false
+  /// Whether a request to it timed out.
+  package var hasTimedOut: Bool = false
+  /// The last lines of its standard error, if it is gone or if a request to any node timed out.
   package let stderrTail: [String]
 }
 

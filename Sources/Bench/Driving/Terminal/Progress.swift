@@ -4,18 +4,14 @@ import Explaining
 import Libc
 
 /// Shows progress on standard error each second, rewriting one line on a terminal and adding lines elsewhere.
-///
-/// A protocol violation is reported at once, even if progress is turned off.
 package struct Progress: Sendable {
   private let isQuiet: Bool
-  /// Whether protocol violations are suppressed too.
-  private let isSilent: Bool
   private let isTerminal: Bool
   private var isLineOpen = false
+  private var announcedKinds: [ProtocolViolationKind] = []
 
-  package init(isQuiet: Bool, isSilent: Bool = false) {
+  package init(isQuiet: Bool) {
     self.isQuiet = isQuiet
-    self.isSilent = isSilent
     isTerminal = isatty(2) == 1
   }
 
@@ -35,11 +31,12 @@ package struct Progress: Sendable {
     write(TerminalColumns.truncated(text, to: TerminalColumns.available(on: 2)))
   }
 
-  /// Reports a protocol violation in full.
-  mutating func report(_ violation: ProtocolViolation) {
-    if isSilent { return }
+  /// Names the first protocol violation of each kind; the summary has the details.
+  mutating func announce(_ violation: ProtocolViolation) {
+    if announcedKinds.contains(violation.kind) { return }
+    announcedKinds.append(violation.kind)
+    showStatus(violation.title)
     finish()
-    ErrorStream.write(violation.text(columnCount: TerminalColumns.ofTerminal(2)) + "\n")
   }
 
   /// Ends the progress line, so that it stays on the screen.

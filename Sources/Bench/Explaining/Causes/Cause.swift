@@ -13,16 +13,19 @@ package struct Cause: Sendable {
   let symptoms: Set<Symptom>
   /// The circumstances without which this cannot be the cause.
   package let needs: Circumstances
+  /// The circumstances that each rule this cause out.
+  let exclusions: Circumstances
   /// Whether this cause, where it fits, rules out all that are not conclusive.
   let isConclusive: Bool
 
   package init(
     _ text: String, when symptoms: Set<Symptom> = [], needs: Circumstances = [],
-    isConclusive: Bool = false
+    without exclusions: Circumstances = [], isConclusive: Bool = false
   ) {
     self.text = text
     self.symptoms = symptoms
     self.needs = needs
+    self.exclusions = exclusions
     self.isConclusive = isConclusive
   }
 
@@ -40,6 +43,20 @@ package struct Cause: Sendable {
       needs: .restarts)
   }
 
+  /// The causes of a request that got no reply.
+  static let ofTimeouts: [Cause] = [
+    Cause(
+      "the handler failed before it replied: see the node's stderr", when: [.unanswered],
+      needs: .uncaughtErrors),
+    Cause("the reply comes after the timeout", when: [.unanswered], needs: .lateReplies),
+    Cause(
+      "the reply does not have the request's msg_id as in_reply_to", when: [.unanswered],
+      needs: .unmatchedReplies),
+    Cause(
+      "the handler blocks or ends without a reply, or the reply is not flushed",
+      when: [.unanswered], without: [.uncaughtErrors, .lateReplies, .unmatchedReplies]),
+  ]
+
   /// An update was still spreading when the final reads began.
   static func shortRecovery(when symptoms: Set<Symptom>) -> Cause {
     Cause(
@@ -53,6 +70,7 @@ extension [Cause] {
   func fitting(_ symptoms: Set<Symptom>, in circumstances: Circumstances) -> [Cause] {
     let fitting: [Cause] = filter {
       symptoms.isSuperset(of: $0.symptoms) && circumstances.isSuperset(of: $0.needs)
+        && circumstances.isDisjoint(with: $0.exclusions)
     }
     return fitting.first(where: \.isConclusive).map { [$0] } ?? fitting
   }

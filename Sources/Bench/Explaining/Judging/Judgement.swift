@@ -76,7 +76,7 @@ package struct Judgement: Sendable {
     }
     if isCutShort, verdict == .valid {
       verdict = .unknown
-      reasons.append("The run was ended before everything had been read.")
+      reasons.append(Self.cutShortReason)
     }
     availability = count == 0 ? 1 : Double(ok) / Double(count)
     okFraction = operationCount == 0 ? 1 : Double(ok) / Double(operationCount)
@@ -101,6 +101,9 @@ package struct Judgement: Sendable {
     if verdict == .unknown, !violations.isEmpty { reasons.append(lostFindings) }
     return (verdict, reasons)
   }
+
+  /// Why a run that was cut short is not valid, although it breaks no rule.
+  package static let cutShortReason: String = "The run was ended before everything had been read."
 
   /// Names the one exception to the rule that invalid outweighs unknown.
   private static let lostFindings: String =

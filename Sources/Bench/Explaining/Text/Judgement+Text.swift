@@ -58,8 +58,10 @@ extension Anomaly {
 }
 
 extension ExplainedLine {
-  /// The time in seconds, to the microsecond: `1.204518`.
-  package var seconds: String { Self.seconds(time) }
+  /// Labels a time: `1.204518 s`, or `at startup`, since Maelstrom's clock starts with the load.
+  package static func label(ofTime nanoseconds: Int64) -> String {
+    nanoseconds < 0 ? "at startup" : "\(seconds(nanoseconds)) s"
+  }
 
   /// Formats nanoseconds as seconds, to the microsecond.
   package static func seconds(_ nanoseconds: Int64) -> String {
@@ -84,12 +86,14 @@ extension ExplainedLine {
   /// still too wide gets a row of its own, and is truncated only if it exceeds that too.
   package func text(columnCount: Int? = nil) -> String {
     let margin: String = columnCount ?? .max < 70 ? "  " : "     "
-    var head: String = "\(margin)\(seconds) s  \(parties)  "
+    var head: String = "\(margin)\(Self.label(ofTime: time))  \(parties)  "
     var shown: Excerpt = excerpt
     var result: String = ""
     func fits(_ excerpt: Excerpt) -> Bool { excerpt.width <= (columnCount ?? .max) - head.count }
     if !fits(shown), let shortest: Excerpt = bodies.last {
-      if route == nil, let peer { head = "\(margin)\(seconds) s  \(parties) \(peer)  " }
+      if route == nil, let peer {
+        head = "\(margin)\(Self.label(ofTime: time))  \(parties) \(peer)  "
+      }
       if !fits(shortest) {
         result = head.dropLast(2) + "\n"
         head = margin + "  "

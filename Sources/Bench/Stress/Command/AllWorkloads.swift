@@ -75,7 +75,6 @@ struct AllWorkloads {
     for (options, words) in runs {
       let row: Row = Self.run(options.workload, words)
       print(row.text)
-      fflush(nil)
       statuses.insert(row.status)
       if row.isInterrupted { break }
     }

@@ -22,7 +22,6 @@ extension GossipChallenge {
     {
       if !test.options.isQuiet {
         print("\nchallenge \(name) also requires correctness under partitions; second run:\n")
-        fflush(nil)
       }
       // The files of the first run have the figures that the challenge limits.
       judgements += try StressCommand.run(second, writesFilesOnSuccess: false)

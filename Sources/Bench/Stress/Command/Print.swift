@@ -1,7 +1,16 @@
+import Driving
+import Libc
 import Platform
 
 /// Prints lines on standard output, with all control characters but line feeds escaped.
 ///
 /// It shadows `Swift.print` throughout this module, so that no name of a file or a node reaches the
 /// terminal unescaped. `ErrorStream` does the same for standard error.
-func print(_ text: String) { Swift.print(PrintableText.ofLines(text)) }
+///
+/// The text follows everything that has been queued for standard error, and precedes later output,
+/// such as a file that is written to /dev/stdout.
+func print(_ text: String, terminator: String = "\n") {
+  ErrorStream.flush()
+  Swift.print(PrintableText.ofLines(text), terminator: terminator)
+  fflush(nil)
+}

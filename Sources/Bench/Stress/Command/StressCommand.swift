@@ -126,20 +126,7 @@ enum StressCommand {
     let options = result.options
     let isValid = judgement.isSuccess
     let width = TerminalColumns.available(on: 1)
-    // An overload may explain everything that follows.
-    if let overload: String = judgement.overload, !options.isQuiet || !isValid {
-      print(TerminalColumns.wrapped(overload, head: "", indent: 0, columnCount: width) + "\n")
-    }
-    // The reason why a node exited may explain the anomalies that follow.
-    for node in result.nodes where !node.stderrTail.isEmpty {
-      print(
-        "\(node.name)'s last lines on stderr:\n" + node.stderrTail.joined(separator: "\n") + "\n")
-    }
-    for failure in judgement.reportedFailures { print(failure.text(columnCount: columnCount)) }
-    // Anomalies that are only hints appear in the output files alone.
-    for anomaly in judgement.check.anomalies where anomaly.consequence != .none {
-      print(anomaly.text(columnCount: columnCount))
-    }
+    for paragraph in judgement.problems(columnCount: columnCount) { print(paragraph) }
     if !options.isQuiet || !isValid {
       print(TerminalSummary(judgement: judgement, columnCount: width).text)
     }
@@ -161,8 +148,6 @@ enum StressCommand {
     } else if options.shrinks, !isValid {
       ErrorStream.report("no smaller run was found that fails in the same way")
     }
-    // A file may be /dev/stdout, and must then follow the summary.
-    fflush(nil)
     if let path = options.historyPath {
       attempt { try OperationLog.write(record.workload, replies: record.replies, to: path) }
     }

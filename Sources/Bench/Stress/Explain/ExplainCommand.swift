@@ -2,7 +2,6 @@ import Explaining
 import Checking
 import CommandOptions
 import Driving
-import Libc
 import MaelstromStore
 import Platform
 
@@ -32,10 +31,7 @@ enum ExplainCommand {
     let run: StoredRun = try StoredRun(
       location, models: options.models, reportProgress: ErrorStream.report)
     let explanation = StoreExplanation(run)
-    ErrorStream.flush()
     print(explanation.text(columnCount: TerminalColumns.ofTerminal(1)))
-    // A file may be /dev/stdout, and must then follow the text.
-    fflush(nil)
     if let path = options.reportPath { try OutputFile.write(explanation.html, to: path) }
     return explanation.comparison.verdict.exitStatus
   }

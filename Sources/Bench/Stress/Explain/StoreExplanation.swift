@@ -16,8 +16,7 @@ struct StoreExplanation {
   let diagnostics: [Anomaly]
   let comparison: VerdictComparison
   let faults: [InjectedFault]
-  /// By node, the last lines on stderr.
-  let stderrTail: [(node: String, lines: [String])]
+  let stderrExcerpts: [StderrExcerpt]
 
   init(_ run: StoredRun) {
     self.run = run
@@ -31,9 +30,9 @@ struct StoreExplanation {
       &judgement, faults: faults, hasLosses: !messages.haveAllArrived,
       isSilent: messages.areNone && !run.isUnfinished)
     comparison = VerdictComparison(judgement, run)
-    stderrTail = run.suspectNodes.prefix(Self.stderrNodeCountMax).compactMap { node in
+    stderrExcerpts = run.suspectNodes.prefix(Self.stderrNodeCountMax).compactMap { node in
       let lines = run.lastLines(of: node, countMax: Self.stderrLineCountMax)
-      return lines.isEmpty ? nil : (node: node, lines: lines)
+      return lines.isEmpty ? nil : StderrExcerpt(node: node, lines: lines)
     }
   }
 
@@ -51,9 +50,7 @@ struct StoreExplanation {
   // MARK: Output
 
   func text(columnCount: Int?) -> String {
-    var sections = stderrTail.map { node, lines in
-      "\(node)'s last lines on stderr:\n" + lines.joined(separator: "\n") + "\n"
-    }
+    var sections: [String] = stderrExcerpts.map(\.text)
     sections += anomalies.map { $0.text(columnCount: columnCount) }
     let width = TerminalColumns.sentence(within: columnCount)
     let wrapped = sentences.map {
@@ -65,12 +62,14 @@ struct StoreExplanation {
 
   /// The explanation as an HTML page.
   var html: String {
+    let agreement: SentenceKind = comparison.verdict == .valid ? .success : .failure
     let header: String = HTML.header(
       title: workloadName, verdict: comparison.verdict,
       subtitle: "\(heading) · \(PrintableText.of(run.location.path))",
-      sentences.map { ($0, false) }
-        + (comparison.areEqual ? [(comparison.maelstrom, comparison.verdict == .valid)] : []))
-    let parts: [String] = anomalies.map { $0.html(faults: faults) } + HTML.stderrTails(stderrTail)
+      comparison.reasons.map { ($0, .failure) } + remarks.map { ($0, .warning) }
+        + (comparison.areEqual ? [(comparison.maelstrom, agreement)] : []))
+    let parts: [String] =
+      anomalies.map { $0.html(faults: faults) } + stderrExcerpts.map(HTML.stderr)
     return HTML.page(
       title: "\(workloadName): \(comparison.verdict.rawValue)",
       header + "\n" + HTML.section("What went wrong", parts))
@@ -88,12 +87,15 @@ struct StoreExplanation {
     return comparison.areEqual ? "\(verdict), as Maelstrom says" : verdict
   }
 
-  /// The reasons for the verdict, and Maelstrom's verdict if it differs.
-  var sentences: [String] {
-    let remarks: [String?] = [
+  /// The reasons for the verdict, and what qualifies it.
+  var sentences: [String] { comparison.reasons + remarks }
+
+  /// Maelstrom's verdict if it differs, the tolerated violations, and the problems with the files.
+  private var remarks: [String] {
+    let verdicts: [String?] = [
       comparison.areEqual ? nil : comparison.maelstrom, comparison.outcome.remark,
-      comparison.modelRemark,
     ]
-    return comparison.reasons + remarks.compactMap(\.self) + run.fileProblems
+    return verdicts.compactMap(\.self) + comparison.outcome.tolerated.map(\.meaning)
+      + [comparison.modelRemark].compactMap(\.self) + run.fileProblems
   }
 }

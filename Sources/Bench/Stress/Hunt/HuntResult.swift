@@ -129,9 +129,7 @@ struct HuntResult {
       TerminalColumns.wrapped(sentence, head: "", indent: 0, columnCount: columnCount) + "\n"
     }
     if let small: SmallRun = finding?.small {
-      let stderrTail: String? = small.trial.result.nodes.first { !$0.stderrTail.isEmpty }.map {
-        "\n\($0.name)'s last lines on stderr:\n\($0.stderrTail.joined(separator: "\n"))\n"
-      }
+      let stderrTail: String? = small.trial.judgement.stderrExcerpts.first.map { "\n" + $0.text }
       return wrapped(headline) + (stderrTail ?? "") + "\n" + small.text(columnCount: columnCount)
     }
     let rows: [String] = scheduleRows.map { "\($0[1].leftPadded(to: 7))  \($0[0])\n" }

@@ -47,7 +47,7 @@ extension ExplainedLine {
     let body = marked ?? HTML.escape(text)
     let note = note.isEmpty ? "" : "<span class=\"hint\">\(HTML.escape(note))</span>"
     return """
-      <div class="wire"><span class="when">\(seconds) s</span>\
+      <div class="wire"><span class="when">\(Self.label(ofTime: time))</span>\
       <span class="who">\(parties)</span>\
       <code>\(HTML.escape(elisionBefore))\(body)\(HTML.escape(elisionAfter))\(note)</code></div>
       """

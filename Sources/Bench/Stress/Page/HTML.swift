@@ -29,9 +29,9 @@ enum HTML {
   /// The top of a page: the verdict, an optional second badge, and the sentences that explain the verdict.
   static func header(
     title: String, verdict: Verdict, badge: String? = nil, subtitle: String,
-    _ sentences: [(text: String, isGood: Bool)]
+    _ sentences: [(text: String, kind: SentenceKind)]
   ) -> String {
-    let paragraphs: [String] = sentences.map { paragraph($0, style: $1 ? "reason met" : "reason") }
+    let paragraphs: [String] = sentences.map { paragraph($0, style: "reason \($1)") }
     return """
       <header>
       <h1>\(escape(title)) <span class="verdict \(verdict.rawValue)">\(verdict.rawValue)</span>\
@@ -87,14 +87,12 @@ enum HTML {
     items.isEmpty ? "" : "<ol start=\"\(start)\">\(items.map { "<li>\($0)</li>" }.joined())</ol>"
   }
 
-  /// The last lines that some nodes wrote to stderr.
-  static func stderrTails(_ nodes: [(node: String, lines: [String])]) -> [String] {
-    nodes.filter { !$0.lines.isEmpty }.map { node, lines in
-      """
-      <details open><summary><b>stderr</b> the last lines of \(escape(node))</summary>
-      <pre>\(escape(lines.joined(separator: "\n")))</pre></details>
-      """
-    }
+  /// The last lines that a node wrote to stderr.
+  static func stderr(_ excerpt: StderrExcerpt) -> String {
+    """
+    <details open><summary><b>stderr</b> the last lines of \(escape(excerpt.node))</summary>
+    <pre>\(escape(excerpt.lines.joined(separator: "\n")))</pre></details>
+    """
   }
 
   /// Escapes HTML's five special characters, and invisible ones (`PrintableText`) except newlines.

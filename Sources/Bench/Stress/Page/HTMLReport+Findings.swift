@@ -4,15 +4,15 @@ import Driving
 import Explaining
 
 extension HTMLReport {
-  /// What went wrong: the violations that end a test, then the anomalies, and then the lesser problems.
+  /// What went wrong: the violations that end a test, the nodes' stderr, the anomalies, and the rest.
   var violations: String {
     let kinds: [ProtocolViolationKind] = result.violations.kinds.filter(Self.isViolation)
     let anomalies: [Anomaly] = judgement.check.anomalies.filter { $0.consequence != .none }
     var parts: [String] = kinds.filter { !$0.isToleratedViolation }.map(section)
+    parts += judgement.stderrExcerpts.map(HTML.stderr)
     parts += anomalies.map { $0.html(faults: result.injectedFaults) }
     parts += kinds.filter(\.isToleratedViolation).map(section)
     parts += judgement.reportedFailures.map(section)
-    parts += HTML.stderrTails(result.nodes.map { ($0.name, $0.stderrTail) })
     return HTML.section("What went wrong", parts)
   }
 

@@ -37,7 +37,7 @@ extension HTMLReport {
     .invalid, .bad { color: var(--bad); } .verdict.invalid { background: var(--bad-ground); }
     .unknown, .open { color: var(--open); } .verdict.unknown { background: var(--open-ground); }
     .reason { border-left: 3px solid var(--bad); padding-left: 12px; }
-    .reason.met { border-color: var(--good); }
+    .reason.success { border-color: var(--good); } .reason.warning { border-color: var(--open); }
     .tiles { display: grid; grid-template-columns: repeat(4, 1fr); gap: 12px; }
     .tile, figure, details { background: var(--sheet); border: 1px solid var(--rule);
       border-radius: 10px; }
@@ -123,6 +123,7 @@ extension HTMLReport {
       main { padding: 20px 12px 32px; }
       .tick, figure.wide .tick { font-size: 16px; }
       details ol { padding-left: 18px; }
+      li .space { margin-left: -32px; margin-right: -14px; }
       .wire { grid-template-columns: auto 1fr; gap: 0 10px; }
       .wire code { grid-column: 1 / -1; }
     }

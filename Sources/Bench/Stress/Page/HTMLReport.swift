@@ -23,17 +23,17 @@ struct HTMLReport {
   }
 
   private var header: String {
-    let conditions: [(text: String, isGood: Bool)] = judgement.conditions.map {
-      ("assert \($0.text)", $0.holds)
+    let conditions: [(text: String, kind: SentenceKind)] = judgement.conditions.map {
+      ("assert \($0.text)", $0.holds ? .success : .failure)
     }
-    let summary: [(text: String, isGood: Bool)] =
+    let summary: [(text: String, kind: SentenceKind)] =
       judgement.verdict == .valid && judgement.check.anomalies.isEmpty && judgement.remark == nil
-      ? [("No anomalies. \(result.workload.validSummary)", true)] : []
+      ? [("No anomalies. \(result.workload.validSummary)", .success)] : []
     return HTML.header(
       title: result.programName, verdict: judgement.verdict,
       badge: judgement.remark == nil ? nil : "violations that Maelstrom tolerates",
       subtitle: "Maelstrom’s \(result.workload.name) workload · \(result.setupText)",
-      judgement.sentences(includingOverload: true).map { ($0, false) } + summary + conditions)
+      judgement.sentences(includingOverload: true) + summary + conditions)
   }
 
   private var tiles: String {

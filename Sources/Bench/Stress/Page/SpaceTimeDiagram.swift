@@ -113,7 +113,7 @@ struct SpaceTimeDiagram {
     }
     return """
       <div class="space"><svg viewBox="0 0 \(fixed(width)) \(fixed(height))" \
-      width="\(fixed(width))" style="min-width: \(fixed(width * 0.72))px" role="img" \
+      width="\(fixed(width))" style="min-width: \(fixed(width * 0.66))px" role="img" \
       aria-label="Messages in time order, from top to bottom">
       \(faults.map(band).joined())
       \(parties.map(lifeline).joined())
@@ -153,7 +153,7 @@ struct SpaceTimeDiagram {
   private var timeLabels: String {
     var before = ""
     return times.enumerated().map { row, time in
-      let text = ExplainedLine.seconds(time) + " s"
+      let text = ExplainedLine.label(ofTime: time)
       defer { before = text }
       guard text != before else { return "" }
       return "<text class=\"time\" text-anchor=\"end\" x=\"\(fixed(Self.left - 8))\" "

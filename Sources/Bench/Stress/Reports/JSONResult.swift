@@ -46,7 +46,7 @@ extension JSONEmitter {
   fileprivate mutating func append(_ judgement: RunJudgement) {
     member("verdict", judgement.verdict.rawValue)
     member("verdict_of_maelstrom", judgement.outcome.verdictOfMaelstrom.rawValue)
-    member("beyond_maelstrom", judgement.outcome.toleratedNames)
+    member("beyond_maelstrom", judgement.outcome.tolerated.map(\.name))
     member("reasons", judgement.reasons)
     member("warnings", [judgement.overload].compactMap(\.self) + judgement.warnings)
     object("workload_figures") { emitter in
@@ -151,6 +151,7 @@ extension JSONEmitter {
       emitter.member("user_seconds", usage.userSeconds)
       emitter.member("system_seconds", usage.systemSeconds)
       emitter.member("peak_memory_bytes", usage.peakMemoryByteCount)
+      emitter.member("stderr", node.stderrTail)
     }
   }
 

@@ -97,9 +97,9 @@ extension RunJudgement {
     return ": limited by the \(nodeBusyShare > figures.benchBusyShare ? "node" : "bench")"
   }
 
-  private var finalPhase: String {
+  private var finalPhase: String? {
     let final = result.final
-    guard final.readerCount > 0, let subject = result.workload.finalSubject else { return "none" }
+    guard final.readerCount > 0, let subject = result.workload.finalSubject else { return nil }
     let areAllDone = final.finishedReaderCount == final.readerCount
     return (areAllDone ? "" : "\(final.finishedReaderCount) of ")
       + "\(Quantity.counted(final.readerCount, "client")) read \(subject.text(count: final.subjectCount)) "

@@ -35,7 +35,7 @@ extension RunJudgement {
   /// Reports that the machine, the bench or the nodes could not keep up, if that affected the run.
   var overload: String? {
     let figures: LoadFigures = result.figures
-    guard !result.isStoppedEarly else { return nil }
+    guard !result.isStoppedEarly, !result.violations.contains(.failsTest) else { return nil }
     guard figures.operationCount > 0, result.violations.count(of: .flood) == 0 else { return nil }
     let shortfall: String? = shortfall
     let waitShare: Double = min(figures.runQueueSeconds / figures.seconds, 1)

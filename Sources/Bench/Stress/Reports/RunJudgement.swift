@@ -63,6 +63,10 @@ struct RunJudgement: Sendable {
       explainer().review(
         &check, faults: result.injectedFaults, hasLosses: counts.hasLosses,
         isSilent: result.options.nodeCount > 1 && counts.sent == 0)
+      let circumstances: Circumstances = result.outputCircumstances
+      for index in check.anomalies.indices {
+        check.anomalies[index].circumstances.formUnion(circumstances)
+      }
     }
     self.init(
       check, of: result, operationCount: record.workload.operationCount(),
@@ -79,7 +83,9 @@ struct RunJudgement: Sendable {
     result.violations.kinds.filter(\.isToleratedViolation)
   }
   /// The violations that Maelstrom tolerates; a strict run has them among the reasons instead.
-  var remark: String? { outcome.remark.map { "\($0) --strict makes such a run invalid." } }
+  var remark: String? {
+    outcome.remark.map { $0 + (verdict == .invalid ? "" : " --strict makes such a run invalid.") }
+  }
 
   var conditions: [Condition] {
     result.options.assertions.map { Condition(assertion: $0, value: value(of: $0.metric)) }
@@ -105,7 +111,7 @@ struct RunJudgement: Sendable {
   /// The verdict, qualified if Maelstrom's alone would mislead.
   var headline: String {
     remark != nil && verdict == .valid
-      ? "valid for Maelstrom, and wrong beyond what it judges" : verdict.rawValue
+      ? "valid for Maelstrom, with a remark" : verdict.rawValue
   }
 
   /// The failures that are reported as problems.
@@ -120,11 +126,19 @@ struct RunJudgement: Sendable {
     }
   }
 
-  /// The sentences that follow the verdict: warnings, reasons and remarks.
-  func sentences(includingOverload: Bool) -> [String] {
-    let remarks: [String?] = [remark, benchFailure.map { "The bench itself failed: \($0)" }]
-    let first: [String] = includingOverload ? overload.map { [$0] } ?? [] : []
-    return first + warnings + reasons + remarks.compactMap(\.self)
+  /// The sentences that follow the verdict, and which of them are only warnings.
+  ///
+  /// Warnings come first, because they may explain the reasons, unless a node exited.
+  func sentences(includingOverload: Bool) -> [(text: String, kind: SentenceKind)] {
+    let overloads: [String] = includingOverload ? overload.map { [$0] } ?? [] : []
+    let cautions: [(String, SentenceKind)] = (overloads + warnings).map { ($0, .warning) }
+    let failures: [(String, SentenceKind)] = reasons.map { ($0, .failure) }
+    var sentences: [(String, SentenceKind)] =
+      result.violations.contains(.failsTest) ? failures + cautions : cautions + failures
+    if let remark { sentences.append((remark, .warning)) }
+    sentences += outcome.tolerated.map { ($0.meaning, remark == nil ? .failure : .warning) }
+    if let benchFailure { sentences.append(("The bench itself failed: \(benchFailure)", .failure)) }
+    return sentences
   }
 
   /// A failure of the bench takes precedence, then an invalid verdict or a failed condition.
@@ -158,6 +172,11 @@ struct RunJudgement: Sendable {
       return result.usage.peakMemoryByteCount.map { Double($0) }
     }
   }
+}
+
+/// What a sentence below the verdict reports.
+enum SentenceKind {
+  case success, warning, failure
 }
 
 extension RunJudgement.Condition {

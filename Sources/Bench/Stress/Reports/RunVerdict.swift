@@ -11,6 +11,8 @@ import Explaining
 /// 2. *Invalid* if the availability is too low, if Maelstrom would stop reading a node, or if a node exited.
 /// 3. *Unknown* instead of valid if the record of the run is incomplete or in doubt.
 /// 4. *Invalid* in a strict run if it has a violation that Maelstrom tolerates.
+///
+/// The loss of a node is the first reason, and replaces the reasons that follow from it.
 struct RunVerdict: Sendable {
   /// What is known about a run besides the checker's judgement.
   struct Evidence {
@@ -29,13 +31,20 @@ struct RunVerdict: Sendable {
     var isStrict: Bool = false
   }
 
+  /// A kind of violation that Maelstrom tolerates, although no correct node commits it.
+  struct Tolerated: Sendable {
+    let name: String
+    let count: Int
+    /// One sentence that begins with the name, and explains it.
+    let meaning: String
+  }
+
   let verdict: Verdict
   /// The verdict without the last rule.
   let verdictOfMaelstrom: Verdict
   /// Why the verdict is not `valid`, one sentence each.
   let reasons: [String]
-  /// The names of the violations that Maelstrom tolerates, although no correct node commits them.
-  let toleratedNames: [String]
+  let tolerated: [Tolerated]
   /// A description of those violations; `nil` if there are none, or if they are among the reasons.
   let remark: String?
 
@@ -45,19 +54,22 @@ struct RunVerdict: Sendable {
     for kind in violations.kinds where kind.consequence == .leavesVerdictOpen {
       check.endAnalysis(because: kind.rule)
     }
-    let failures: [String] = [
-      evidence.lowAvailability(check.okFraction), violations.mutedNodes, violations.exitedNodes,
-    ].compactMap(\.self)
-    var verdict: Verdict = failures.isEmpty ? check.verdict : .invalid
-    var reasons: [String] = check.reasons + failures + evidence.gaps
+    let losses: [String] = [violations.exitedNodes, violations.mutedNodes].compactMap(\.self)
+    let shortfall: String? = losses.isEmpty ? evidence.lowAvailability(check.okFraction) : nil
+    var verdict: Verdict = losses.isEmpty && shortfall == nil ? check.verdict : .invalid
+    var reasons: [String] =
+      losses + check.reasons.filter { losses.isEmpty || $0 != Judgement.cutShortReason }
+    reasons += [shortfall].compactMap(\.self) + evidence.gaps
     if verdict == .valid, !evidence.gaps.isEmpty { verdict = .unknown }
     if verdict == .valid, let doubt: String = evidence.doubt {
       verdict = .unknown
       reasons.append(doubt)
     }
-    let tolerated: [(name: String, count: Int)] =
-      check.beyond.map { ($0.kind.rawValue, $0.count) }
-      + violations.kinds.filter(\.isToleratedViolation).map { ($0.name, violations.count(of: $0)) }
+    tolerated =
+      check.beyond.map(Tolerated.init)
+      + violations.kinds.filter(\.isToleratedViolation).map {
+        Tolerated($0, count: violations.count(of: $0))
+      }
     let description: String? = tolerated.isEmpty ? nil : evidence.describe(tolerated)
     verdictOfMaelstrom = verdict
     if evidence.isStrict, let description {
@@ -66,8 +78,25 @@ struct RunVerdict: Sendable {
     }
     self.verdict = verdict
     self.reasons = reasons
-    toleratedNames = tolerated.map(\.name)
     remark = evidence.isStrict ? nil : description
+  }
+}
+
+extension RunVerdict.Tolerated {
+  fileprivate init(_ anomaly: Anomaly) {
+    let name: String = anomaly.kind.rawValue
+    self.init(
+      name: name, count: anomaly.count,
+      meaning: "\(name) breaks this rule: \(Self.firstSentence(of: anomaly.kind.rule))")
+  }
+
+  fileprivate init(_ kind: ProtocolViolationKind, count: Int) {
+    self.init(
+      name: kind.name, count: count, meaning: "\(kind.name): \(Self.firstSentence(of: kind.rule))")
+  }
+
+  private static func firstSentence(of text: String) -> String {
+    text.firstRange(of: ". ").map { text[..<$0.lowerBound] + "." } ?? text
   }
 }
 
@@ -85,7 +114,7 @@ extension RunVerdict.Evidence {
       "\(Quantity.share(share)) of the operations succeeded, but --availability requires \(required)."
   }
 
-  fileprivate func describe(_ tolerated: [(name: String, count: Int)]) -> String {
+  fileprivate func describe(_ tolerated: [RunVerdict.Tolerated]) -> String {
     let list: String = tolerated.map { "\($0.name) (\($0.count))" }.joined(separator: ", ")
     var text: String = "Maelstrom tolerates this, but no correct node does it: \(list)."
     let count: Int = violations.count(of: .malformedReply)

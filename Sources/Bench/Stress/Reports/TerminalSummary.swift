@@ -74,7 +74,8 @@ struct TerminalSummary {
 
   private var verdict: String {
     // The overload was also reported first, but after a failure that line has scrolled away.
-    let sentences: [String] = judgement.sentences(includingOverload: !judgement.isSuccess)
+    let sentences: [String] =
+      judgement.sentences(includingOverload: !judgement.isSuccess).map(\.text)
     return ([judgement.headline] + sentences.map { wrapped($0, head: "", indent: 2) })
       .joined(separator: "\n")
   }

@@ -17,7 +17,11 @@ struct SimpleWorkloadCauseTests {
         CauseCase("wrong-echo", EchoRun().echo(4, other: "null").judge(), [], "not copied"),
         CauseCase("no-echo", EchoRun().echo(4, .fail).judge(), [], "refuses"),
         CauseCase("no-echo", EchoRun().echo(4, .info, other: "1").judge(), [], "indefinite"),
-        CauseCase("no-echo", EchoRun().echo(4, .info).judge(), [], "has stopped"),
+        CauseCase("no-echo", EchoRun().echo(4, .info).judge(), [], "not flushed"),
+        CauseCase("no-echo", EchoRun().echo(4, .info).judge(), [.uncaughtErrors], "stderr"),
+        CauseCase(
+          "no-echo", EchoRun().echo(4, .info).judge(), [.lateReplies, .unmatchedReplies],
+          "after the timeout", "in_reply_to"),
       ], cover: EchoAnomaly.self)
   }
 

@@ -136,7 +136,7 @@ import Testing
       }
       outcome.expect(.invalid, violations: [.exited: 1])
       #expect(outcome.result.violations.examples.first?.node == "n1")
-      #expect(outcome.result.nodes.map(\.stderrTail) == [[], ["enough"], []])
+      #expect(outcome.judgement.stderrExcerpts.first?.lines == ["enough"])
       if keepsGoing {
         // The clients of the other nodes continue, and those of n1 time out.
         #expect(outcome.result.figures.counts.ok > 500)

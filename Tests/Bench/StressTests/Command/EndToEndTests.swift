@@ -100,7 +100,7 @@ import Testing
   func oneBadLineMutesTheNode(fault: String, kind: ProtocolViolationKind, text: String) throws {
     let outcome = try run(faulty: fault)
     outcome.expect(.invalid, violations: [kind: 1])
-    #expect(outcome.anomalies.contains(.unseen))
+    #expect(outcome.anomalies == [])
     #expect(outcome.violations.examples.allSatisfy { text.isEmpty || $0.line.contains(text) })
   }
 
@@ -134,7 +134,7 @@ import Testing
     let outcome = try run(faulty: fault)
     outcome.expect(.invalid, violations: [kind: 1])
     #expect(outcome.violations.examples.first?.detail == detail)
-    if kind == .exited { #expect(outcome.anomalies.contains(.unseen)) }
+    #expect(outcome.anomalies == [])
     // The violation is detected before any request times out.
     #expect(outcome.result.figures.timeoutCount == 0)
   }
@@ -191,7 +191,7 @@ import Testing
       $0.recoverySeconds = 0
     }
     outcome.expect(.invalid, violations: [.clientGone: 1])
-    #expect(outcome.anomalies == [.unseen])
+    #expect(outcome.anomalies == [])
     #expect(outcome.result.figures.timeoutCount == 1)
   }
 

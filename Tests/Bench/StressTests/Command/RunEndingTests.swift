@@ -44,8 +44,8 @@ import Testing
     let script = "\(Self.start)\n[ $n != 0 ] || ok; sleep 100"
       .replacing("\nok\n", with: "\n[ $n = 0 ] || sleep 0.3; ok\n")
     let result = try stress(line + " --node-count 3", script: script)
-    #expect(result.status == 1 && result.errors.contains("second-init-ok by n0"), "\(result)")
-    #expect(!result.errors.contains("n1"))
+    #expect(result.status == 1 && result.output.contains("second-init-ok by n0"), "\(result)")
+    #expect(!result.output.contains("by n1"))
   }
 
   @Test func aNodeInARetryLoopIsReportedAndTheRunEnds() throws {
@@ -55,7 +55,7 @@ import Testing
       script:
         "\(Self.start)\nread line; yes '\(request)'")
     #expect(result.status == 1 && result.output.contains("There was a flood of messages: n0 sent"))
-    #expect(result.errors.contains("the latest to lin-kv, and answered 0 requests"))
+    #expect(result.output.contains("the latest to lin-kv, and answered 0 requests"))
   }
 
   @Test func aPhaseEndsAtItsWallClockLimit() throws {
@@ -101,6 +101,16 @@ import Testing
       #"trap '' CHLD; exec 7</dev/null; exec "$0" --bin /bin/sh -- -c '[ -e /dev/fd/7 ] || exit 3'"#
     )
     #expect(result.output.contains("n0 ended before it answered init (exit status 3)"))
+  }
+
+  /// Standard error is a full pipe at first, which holds the progress lines back.
+  @Test func theSummaryFollowsTheProgressLines() throws {
+    let result = try shell(
+      #"""
+      { { yes | head -c 65536; "$0" --rate 10 --time-limit 1.2 >&3; } 2>&1 |
+        { sleep 3; echo drained; cat >/dev/null; }; } 3>&1
+      """#)
+    #expect(result.output.hasPrefix("drained\n") && result.output.hasSuffix("\nvalid\n"))
   }
 
   @Test func aNodeCountBeyondTheLimitOnFilesIsRefused() throws {

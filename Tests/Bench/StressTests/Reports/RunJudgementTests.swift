@@ -123,7 +123,7 @@ import Testing
     #expect(
       judgement.headline
         == (judgement.remark == nil
-          ? verdict.rawValue : "valid for Maelstrom, and wrong beyond what it judges"))
+          ? verdict.rawValue : "valid for Maelstrom, with a remark"))
     #expect(judgement.reasons.isEmpty == (verdict == .valid))
   }
 }

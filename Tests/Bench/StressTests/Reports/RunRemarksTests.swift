@@ -33,6 +33,19 @@ import Testing
     }
   }
 
+  @Test func aRemarkExplainsItsNameAndIsNoFailureOnThePage() throws {
+    let judgement = judge(.earlyMessage, isStrict: false)
+    let meaning =
+      "early-message: The node sent a message to a peer right after init, when the peer may not "
+      + "have started yet."
+    #expect(judgement.sentences(includingOverload: true).last?.text == meaning)
+    #expect(HTMLReport(judgement: judgement).html.contains(#""reason warning">\#(meaning)"#))
+    #expect(judgement.remark?.contains("--strict") == true)
+    var failed = try SampleRun.failed()
+    failed.faults.add(.earlyMessage, of: "n0", time: 0)
+    #expect(failed.judgement.remark?.contains("--strict") == false)
+  }
+
   @Test func malformedRepliesAreCountedWithTheKindThatNeverSucceeded() {
     var run = SampleRun()
     run.figures.record(0, outcome: .ok, nanoseconds: 1, at: 1)

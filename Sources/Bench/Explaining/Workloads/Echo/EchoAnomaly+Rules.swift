@@ -29,10 +29,7 @@ extension EchoAnomaly: AnomalyKind {
         Cause(
           "the node replies with an indefinite error, or with a body that is not a valid echo_ok",
           when: [.wrongReply]),
-        Cause(
-          "the node has stopped, or its reply is not flushed, comes after 5 s or lacks in_reply_to",
-          when: [.unanswered]),
-      ]
+      ] + Cause.ofTimeouts
     }
   }
 }

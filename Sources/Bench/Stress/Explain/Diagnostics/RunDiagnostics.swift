@@ -131,7 +131,9 @@ struct RunDiagnostics {
       let count: Int = silence.unanswered.count
       let last: String =
         journal.lastSent[silence.node].map {
-          "Maelstrom received \(name)'s last message at \(ExplainedLine.seconds($0.time - journal.clock)) s"
+          "Maelstrom received \(name)'s last message "
+            + ($0.time < journal.clock
+              ? "before the load began" : "at \(ExplainedLine.seconds($0.time - journal.clock)) s")
         } ?? "Maelstrom received no message from \(name)"
       let requests: String = Quantity.counted(count, "request")
       sentences.append(last + (count == 0 ? "." : ", and \(requests) went unanswered after that."))
@@ -143,7 +145,7 @@ struct RunDiagnostics {
     // The log would have a warning if Maelstrom had rejected a line.
     let stall: String =
       "The node is blocked, for example by a deadlock or by waiting for a message that never comes; or "
-      + "it has no handler for these requests; or it does not flush stdout."
+      + "its handler fails or is missing; or it does not flush stdout."
       + (exitedNodes.isEmpty
         ? "" : " Or it exited too: Maelstrom reports only one node that exited.")
     return Example(

@@ -169,7 +169,8 @@ final class StoredRun {
   private func judge(under model: ConsistencyModel) -> Judgement {
     // Without a successful read, the operations do not show whether they belong to a set or a counter.
     let imported: ImportedJudgement = (workload ?? .pnCounter).importAndJudge(
-      operations, model: model, isCutShort: isUnfinished || !indexDamage.isEmpty)
+      operations, model: model,
+      isCutShort: isUnfinished || !indexDamage.isEmpty || log?.exits.isEmpty == false)
     damage = indexDamage
     damage.addUnreadableValues(
       count: imported.unreadableCount, pollWithoutRecordsCount: imported.pollWithoutRecordsCount)
