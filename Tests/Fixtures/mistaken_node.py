@@ -72,4 +72,9 @@ class ExitingLog(Log):
         return super().send(body)
 
 
+class ErasingCommit(Log):
+    def commit_offsets(self, body):
+        self.committed = body["offsets"]
+
+
 globals()[sys.argv[1]](is_faulty=True).run()

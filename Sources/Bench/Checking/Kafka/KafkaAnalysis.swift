@@ -2,7 +2,7 @@
 //
 //     KafkaHistory ─▶ ValueTable ─▶ VersionOrder of each key ─▶ LogChecks
 //                     │                 └─▶ index, KafkaOrigins ─▶ ClientChecks
-//                     ├─▶ ReadChecks
+//                     ├─▶ ReadChecks, CommitChecks
 //                     └─▶ KafkaBugSearch, if there are findings
 //
 // Every step is linear in the operations and polled records, except for sorting the logs whose offsets are
@@ -34,6 +34,7 @@ package struct KafkaAnalysis {
     ReadChecks(history: history, table: table).run(into: &findings)
     var clients: ClientChecks = ClientChecks(history, table, index: index, origins: origins)
     clients.run(into: &findings)
+    CommitChecks(history: history).run(into: &findings)
     guard !findings.tallies.isEmpty else { return }
 
     let search: KafkaBugSearch = KafkaBugSearch(history: history, table: table)

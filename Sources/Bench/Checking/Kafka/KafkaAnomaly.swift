@@ -20,6 +20,9 @@ package enum KafkaAnomaly: String, CaseIterable, Sendable {
   /// A poll named a key with an empty list, and no poll returned a record of it: Jepsen's checker then
   /// takes the last element of an empty list and fails.
   case emptyList = "empty-list"
+  /// Maelstrom does not check committed offsets.
+  case forgottenCommit = "forgotten-commit"
+  case lowerCommit = "lower-commit"
   /// Reported, but never a violation, as in Jepsen.
   case realtimeWriteCycle = "G0-realtime"
 }

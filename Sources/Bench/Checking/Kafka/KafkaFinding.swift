@@ -38,10 +38,26 @@ package enum KafkaFinding {
   /// The second of two records that a client read in succession is not higher in the log.
   case stepBack(from: RecordLocation, to: RecordLocation, isSameValue: Bool, isFirstOfLog: Bool)
 
+  // Found by `CommitChecks`.
+
+  case wrongCommit(WrongCommit)
+
   // Found by `KafkaBugSearch`.
 
   /// A poll returned a value before it was sent, below the lowest offset acknowledged for its key.
   case earlierRecord(ValueID, offset: Int64, poll: Int, lowestAcknowledged: Int64)
+}
+
+/// A reply to `list_committed_offsets` that lacks a commit of its node, or is below it.
+package struct WrongCommit {
+  package let key: KeyNumber
+  /// The key's last commit that the node acknowledged before `list` began.
+  package let commit: Int
+  /// The last such commit of any key.
+  package let latestCommit: Int
+  package let list: Int
+  /// The offset in the reply; `nil` if the reply lacks the key.
+  package let listed: Int64?
 }
 
 /// One record in the reply to a poll.

@@ -197,10 +197,7 @@ extension Load {
     _ line: InputBuffer.Line, of node: Int
   ) -> ProtocolViolation? {
     var violation: ProtocolViolation?
-    for kind in replyViolations {
-      let detail: String = needsDetail(kind) ? workload.detail(kind, router.requestSpool) : ""
-      violation = add(kind, detail, line, of: node) ?? violation
-    }
+    for kind in replyViolations { violation = add(kind, "", line, of: node) ?? violation }
     replyViolations.removeAll(keepingCapacity: true)
     return violation
   }

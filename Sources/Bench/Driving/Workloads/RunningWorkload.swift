@@ -36,7 +36,6 @@ package protocol RunningWorkload: AnyObject {
     _ slot: Int, _ line: InputBuffer.Line, _ time: Int64,
     _ violations: inout [ProtocolViolationKind]
   ) -> ClientRequest?
-  func detail(_ violation: ProtocolViolationKind, _ requests: any RecordedLines) -> String
   func outcome(_ slot: Int, _ isDefinite: Bool) -> Outcome
   func end(_ slot: Int, _ ended: EndedOperation)
   func recordCrash(_ ended: EndedOperation)

@@ -83,9 +83,6 @@ protocol Workload: ~Copyable {
   /// Appends an operation's details as members of its line in the operation log.
   func appendDetail(of operation: Checking.Operation<History.Detail>, to emitter: inout JSONEmitter)
 
-  /// The details of a violation that `receive` has just reported; empty if its rule needs none.
-  func detail(of violation: ProtocolViolationKind, requests: any RecordedLines) -> String
-
   // MARK: Maelstrom's histories
 
   /// Reads and begins the operation of an invocation, whose value is `value`.
@@ -141,7 +138,6 @@ extension Workload where Self: ~Copyable {
   mutating func begin(_ operation: inout Operation, by slot: Int, at time: Int64) {}
   func outcome(of kind: Operation.Kind, isDefinite: Bool) -> Outcome { isDefinite ? .fail : .info }
   mutating func end(_ operation: Operation, by slot: Int, _ outcome: Outcome) {}
-  func detail(of violation: ProtocolViolationKind, requests: any RecordedLines) -> String { "" }
   func result(of operation: Operation, in value: RawSpan) -> JSONSlice? {
     JSONSlice(start: 0, end: value.byteCount)
   }

@@ -123,10 +123,6 @@ extension WorkloadSession where W: ~Copyable {
 
   func rpc(of operation: W.Operation) -> RPC { description.rpcs[Int(operation.kind.rawValue)] }
 
-  func detail(_ violation: ProtocolViolationKind, _ requests: any RecordedLines) -> String {
-    workload.detail(of: violation, requests: requests)
-  }
-
   func outcome(_ slot: Int, _ isDefinite: Bool) -> Outcome {
     clients[slot].operation.map { workload.outcome(of: $0.kind, isDefinite: isDefinite) } ?? .info
   }

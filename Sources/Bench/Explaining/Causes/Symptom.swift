@@ -51,7 +51,7 @@ package enum Symptom: Sendable {
   case moved
   /// Both of two conflicting values were acknowledged.
   case acknowledged
-  /// Only a poll shows one of two conflicting values.
+  /// Only a poll shows one of two conflicting values, or a commit of other keys followed it.
   case replaced
   /// Offsets are in the order of their decimal strings.
   case textOrder

@@ -121,6 +121,14 @@ struct KafkaCauseTests {
       CauseCase("no-writer-of", stray(#""1""#), [], "different form"),
       CauseCase("empty-list", Log().poll(1, "k", []).judge(), [], "gets a list"),
       CauseCase("earlier-records", earlier, [], "directory"),
+      CauseCase(
+        "forgotten-commit", Log().commit(0, "k", 1).list(1, "k", nil).judge(), [], "not stored"),
+      CauseCase(
+        "forgotten-commit", Log().commit(0, "k", 0).commit(0, "l", 0).list(1, "k", nil).judge(), [],
+        "not stored", "all keys", "offset 0"),
+      CauseCase(
+        "lower-commit", Log().commit(0, "k", 1).list(1, "k", 0).judge(), [.nodeMessages],
+        "earlier commit", "before it reaches"),
     ]
   }
 

@@ -61,14 +61,12 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    ("forget-commits", "but the reply lacks it"), ("lower-commits", "but the reply has"),
-  ])
-  func aWrongCommitIsShownWithItsRequest(fault: String, phrase: String) throws {
-    let detail = try #require(try run(faulty: fault, finalSeconds: 1).violations.examples.first)
-      .detail
-    #expect(detail.contains(" was committed at offset ") && detail.contains(phrase), "\(detail)")
-    #expect(detail.contains("; the commit was "))
+  @Test(arguments: [("forget-commits", "forgotten-commit"), ("lower-commits", "lower-commit")])
+  func aWrongCommitIsARemarkThatShowsItsRequest(fault: String, name: String) throws {
+    let judgement = try run(faulty: fault, finalSeconds: 1).judgement
+    #expect(judgement.verdict == .valid && judgement.outcome.tolerated.map(\.name) == [name])
+    let types = judgement.check.anomalies.first?.explanations.first?.lines.map(\.type)
+    #expect(types?.first == "commit_offsets" && types?.last == "list_committed_offsets_ok")
   }
 
   @Test func aValueThatNoPollReturnsIsUnseen() throws {

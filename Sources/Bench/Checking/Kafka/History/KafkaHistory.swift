@@ -5,6 +5,7 @@
 //     observed     12 bytes each   the polled records by key, deduplicated (`ObservedLog`)
 //     runs         12 bytes each   the ranges of `observed` that each reply listed
 //     keySets       4 bytes each   the keys of the assigns
+//     listings     16 bytes a key  the committed offsets in the replies to the assigns
 //
 // The records of a poll are appended when its reply is read, which is before the operation completes
 // because a commit follows. The records of operations that then fail stay unused.
@@ -24,6 +25,10 @@ package struct KafkaHistory {
   /// The records that polls have returned for each key.
   private(set) var observed: [ObservedLog] = []
   package private(set) var keySets = Chunks<KeyNumber>()
+  /// The committed offsets that each successful assign was given; Maelstrom's histories lack them.
+  private(set) var listings: [(operation: Int, offsets: [KeyOffset])] = []
+  /// By operation, the offsets of the commits that follow no poll, which only replays have.
+  private(set) var bareCommits: [Int: [KeyOffset]] = [:]
   package private(set) var keyNames: [String] = []
   private var keyNumbers: [String: KeyNumber] = [:]
   package private(set) var inventedPayloads = InventedValues()
@@ -108,8 +113,19 @@ package struct KafkaHistory {
       ended, .poll, KafkaDetail(third: replied, first: polled.start, second: polled.count))
   }
 
+  /// Appends a commit that follows no poll, as a poll without records.
+  package mutating func appendCommit(_ ended: EndedOperation, offsets: [KeyOffset]) {
+    bareCommits[count] = offsets
+    appendPoll(ended, polled: .none, replied: ended.invoked)
+  }
+
   /// Appends an assign; the keys of one that failed are ignored.
-  package mutating func appendAssign(_ ended: EndedOperation, keys: KeySet) {
+  ///
+  /// - Parameter listed: the committed offsets in its reply, if they are known.
+  package mutating func appendAssign(
+    _ ended: EndedOperation, keys: KeySet, listed: [KeyOffset]? = nil
+  ) {
+    if let listed { listings.append((count, listed)) }
     operations.append(
       ended, .assign, KafkaDetail(third: 0, first: keys.start, second: keys.count))
   }
@@ -143,6 +159,20 @@ package struct KafkaHistory {
       records += observed[Int(key)].records[Int(run.start)..<Int(run.start + run.count)]
     }
     return records
+  }
+
+  /// The offsets that an operation tried to commit: for a poll, the highest of each key, or 0.
+  package func commits(of number: Int) -> [KeyOffset] {
+    let operation: KafkaOperation = operations[number]
+    guard operation.isPollWithCommit else { return bareCommits[number] ?? [] }
+    var commits: [KeyOffset] = []
+    for index in operation.polled.range where runs[index].count > 0 {
+      let run: PolledRun = runs[index]
+      var highest: Int64 = commits.last?.key == run.key ? commits.removeLast().offset : 0
+      for step in 0..<run.count { highest = max(highest, record(step, of: run).offset) }
+      commits.append(KeyOffset(key: run.key, offset: highest))
+    }
+    return commits
   }
 
   /// The key with this name among those that a poll lists.

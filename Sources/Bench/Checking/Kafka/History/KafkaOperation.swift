@@ -40,8 +40,21 @@ extension KafkaOperation {
   package var replied: Int64 { detail.third }
   /// The runs of a poll.
   package var polled: PolledRecords { PolledRecords(start: detail.first, count: detail.second) }
+  /// Whether this is a poll whose client went on to commit the records.
+  package var isPollWithCommit: Bool { kind == .poll && exchangeCount == 2 }
   /// The keys of an assign.
   package var assigned: KeySet { KeySet(start: detail.first, count: detail.second) }
+}
+
+/// A committed offset of a key.
+package struct KeyOffset: Hashable, Sendable {
+  package let key: KeyNumber
+  package let offset: Int64
+
+  package init(key: KeyNumber, offset: Int64) {
+    self.key = key
+    self.offset = offset
+  }
 }
 
 /// The keys of one assign: a range of `KafkaHistory.keySets`, or every key made so far.

@@ -4,8 +4,6 @@ struct KafkaClient {
   var positions: [KeyPosition] = []
   /// The highest offset of each key among the records of its latest poll.
   var highestPolled: [KeyPosition] = []
-  /// The commits that its last request checks: each key with the offset after the committed one.
-  var committed: [KeyPosition] = []
   /// Its progress in the final phase.
   var finalReading: FinalReading?
 

@@ -106,17 +106,19 @@ extension KafkaReply {
 
   /// Reads `{key: offset, …}`, and returns whether the value has that form.
   private mutating func readOffsets(_ scanner: inout JSONScanner) throws(JSONError) -> Bool {
-    offsets.start = scanner.position
+    committed.removeAll(keepingCapacity: true)
     var malformedKeys: Set<String> = []
     try scanner.beginObject()
     while let name = try scanner.nextName() {
-      if try scanner.integerOrNil() == nil {
+      guard let offset: Int64 = try scanner.integerOrNil() else {
         malformedKeys.insert(scanner.text(of: name))
-      } else if !malformedKeys.isEmpty {
-        malformedKeys.remove(scanner.text(of: name))
+        continue
+      }
+      if !malformedKeys.isEmpty { malformedKeys.remove(scanner.text(of: name)) }
+      if let key: Int = scanner.withText(of: name, canonicalNumber) {
+        committed.append(KeyPosition(key: key, offset: offset))
       }
     }
-    offsets.end = scanner.position
     return malformedKeys.isEmpty
   }
 }

@@ -24,8 +24,8 @@ struct KafkaReply: ReplyBody {
   var offset: Int64 = 0
   var polledKeys: [PolledKey] = []
   var records: [Record] = []
-  /// The location of the committed offsets in the line.
-  var offsets: JSONSlice = JSONSlice(start: 0, end: 0)
+  /// The committed offsets of the keys whose names are numbers as the bench writes them.
+  var committed: [KeyPosition] = []
 
   func differs(_ role: MemberRole, from other: Any?, in line: [UInt8]) -> Bool {
     if case .integer = role { return other as? Int64 != offset }

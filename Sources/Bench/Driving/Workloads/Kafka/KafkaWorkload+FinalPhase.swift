@@ -13,8 +13,7 @@ import Checking
 // 3. If all clients together would read more than 8 million records, or 2 GB, fewer clients read, but at
 //    least two. One complete read decides which values are unseen.
 // 4. Maelstrom's clients pause between polls. Here they pause only after an empty poll.
-// 5. The last client to finish lists the committed offsets, which Maelstrom never checks. No other operation
-//    is in progress then, so they must match what it committed.
+// 5. The last client to finish lists the committed offsets, so that even a run without assigns checks them.
 
 /// A client's progress in the final phase.
 struct FinalReading {
@@ -97,10 +96,9 @@ extension KafkaWorkload {
   private mutating func endReading(of slot: Int) -> FinalStep<Operation> {
     clients[slot].finalReading = nil
     readingCount -= 1
-    guard readingCount == 0, areFinalCommitsKnown else { return .done }
-    let committed: [KeyPosition] = clients[slot].positions.filter { $0.offset > 0 }
-    clients[slot].committed = committed
-    return .operation(Operation(kind: .listCommittedOffsets, keys: committed.map(\.key)))
+    guard readingCount == 0 else { return .done }
+    let keys: [Int] = clients[slot].positions.filter { $0.offset > 0 }.map(\.key)
+    return .operation(Operation(kind: .listCommittedOffsets, keys: keys))
   }
 
   /// Assigns a group of keys, from the start; Maelstrom's client sends nothing for it.

@@ -20,7 +20,9 @@ extension KafkaWorkload {
     var offset: Int64 = 0
     /// The keys of an assign.
     var keys: [Int] = []
-    /// The offsets of a poll or a commit; `nil` in a poll that will continue where its client stopped.
+    /// The offsets of a poll or a commit, or those in the reply to an assign.
+    ///
+    /// They are `nil` in a poll that will continue where its client stopped.
     var offsets: [KeyPosition]?
     /// Whether a poll commits what it receives, as Maelstrom's client does.
     var commits: Bool = false
@@ -28,6 +30,11 @@ extension KafkaWorkload {
     var polled: PolledRecords = .none
     /// When the reply to a poll was read, or the poll was begun.
     var polledAt: Int64?
+
+    /// The offsets in the form of the history.
+    var keyOffsets: [KeyOffset]? {
+      offsets?.map { KeyOffset(key: KeyNumber($0.key), offset: $0.offset) }
+    }
 
     func write(_ options: KafkaOptions, to buffer: inout ByteBuffer) {
       switch kind {

@@ -25,9 +25,8 @@ extension KafkaWorkload {
       context.continues = true
     case .commitOffsets: break
     case .listCommittedOffsets:
-      if !clients[context.slot].committed.isEmpty {
-        context.violations = checkCommits(of: context.slot, line.extracting(reply.offsets))
-      }
+      let keyCount: Int = history.keyNames.count
+      operation.offsets = reply.committed.filter { $0.key < keyCount }
       assign(operation.keys, to: context.slot)
     }
   }

@@ -46,10 +46,6 @@ struct KafkaWorkload: ~Copyable, Workload {
   var finalKeys: [Int] = []
   /// The number of clients that have not finished their final reads.
   var readingCount: Int = 0
-  /// The first commit that the final check found missing, and the first that it found too low.
-  var wrongCommits: [WrongCommit] = []
-  /// Whether every commit of the final phase was acknowledged.
-  private(set) var areFinalCommitsKnown: Bool = true
   /// Whether the operations come from Maelstrom's history, where keys may have any name.
   private(set) var isImporting: Bool = false
   /// How many values that history has sent to each key; they count up from 1.
@@ -87,11 +83,15 @@ struct KafkaWorkload: ~Copyable, Workload {
       history.appendSend(
         ended, key: KeyNumber(truncatingIfNeeded: operation.key),
         value: ValueNumber(truncatingIfNeeded: operation.value), offset: operation.offset)
+    case .commitOffsets where !operation.commits:
+      history.appendCommit(ended, offsets: operation.keyOffsets ?? [])
     case .poll, .commitOffsets:
       history.appendPoll(
         ended, polled: operation.polled, replied: operation.polledAt ?? ended.completed)
     case .listCommittedOffsets:
-      history.appendAssign(ended, keys: history.keySet(operation.keys.map { KeyNumber($0) }))
+      history.appendAssign(
+        ended, keys: history.keySet(operation.keys.map { KeyNumber($0) }),
+        listed: operation.keyOffsets)
     }
   }
 
@@ -106,7 +106,6 @@ struct KafkaWorkload: ~Copyable, Workload {
       acknowledgedCount += 1
       generator.acknowledge(key: operation.key, offset: operation.offset)
     case .poll, .commitOffsets:
-      if outcome != .ok, readingCount > 0 { areFinalCommitsKnown = false }
       guard outcome == .ok else { return }
       for position in clients[slot].highestPolled {
         generator.polled(key: position.key, offset: position.offset)

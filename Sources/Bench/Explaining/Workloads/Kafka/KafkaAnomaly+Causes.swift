@@ -77,6 +77,17 @@ extension KafkaAnomaly {
           "every requested key gets a list, even if it has no records: reply with "
             + "{\"msgs\":{}} instead of {\"msgs\":{\"k\":[]}}")
       ]
+    case .forgottenCommit:
+      [
+        Cause(
+          "a commit replaces the offsets of all keys instead of updating its own", when: [.replaced]
+        ),
+        Cause("the committed offset 0 is mistaken for a missing one", when: [.first]),
+        Cause("the commit is acknowledged but not stored, or lists do not read it"),
+      ] + Self.lateCommitCauses
+    case .lowerCommit:
+      [Cause("the node keeps an earlier commit, or stores a lower offset than it was given")]
+        + Self.lateCommitCauses
     case .earlierRecords:
       [
         Cause(
@@ -130,6 +141,13 @@ extension KafkaAnomaly {
     Cause("polls leave the record out"),
     Cause(
       "the message that carried the record was lost and not sent again", needs: .lostMessages),
+    .restart(),
+  ]
+
+  private static let lateCommitCauses: [Cause] = [
+    Cause(
+      "the commit is acknowledged before it reaches the node that answers the list",
+      needs: .nodeMessages),
     .restart(),
   ]
 

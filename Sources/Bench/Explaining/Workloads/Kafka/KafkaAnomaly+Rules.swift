@@ -4,6 +4,7 @@ extension KafkaAnomaly: AnomalyKind {
   package var consequence: AnomalyConsequence {
     switch self {
     case .realtimeWriteCycle: .none
+    case .forgottenCommit, .lowerCommit: .beyond
     case .noWriter:
       .unknown(
         because: "A value was polled that was never sent: Maelstrom's checker then gives up.",
@@ -44,6 +45,11 @@ extension KafkaAnomaly: AnomalyKind {
       "A value that is sent after another was acknowledged gets a higher offset. (This is only a "
         + "hint: Maelstrom does not require it.)"
     case .noWriter: "A poll returns only values that were sent to that key."
+    case .forgottenCommit:
+      "Once a node has acknowledged a commit of a key, its list_committed_offsets returns that key."
+    case .lowerCommit:
+      "list_committed_offsets returns at least the last offset that the same node has acknowledged "
+        + "as committed."
     case .earlierRecords: "A run begins with a node that has no records."
     case .emptyList:
       "If a poll returns an empty list for a key, some other poll returns a record of that key. "

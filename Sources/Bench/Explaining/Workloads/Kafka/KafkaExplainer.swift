@@ -109,7 +109,40 @@ struct KafkaExplainer {
       // Going back from the first record to the first record fits both causes, and proves neither.
       if isSame != isFirst { example.symptoms = [isFirst ? .first : .repeated] }
       return example
+
+    case .wrongCommit(let wrong): return describe(wrong)
     }
+  }
+
+  // MARK: Commits
+
+  private func describe(_ wrong: WrongCommit) -> Example {
+    func exchange(_ number: Int) -> Int { history.operations[number].isPollWithCommit ? 1 : 0 }
+    let (name, key): (String, String) = (
+      history.keyNames[Int(wrong.key)], history.name(ofKey: wrong.key)
+    )
+    let offset: Int64 = history.commits(of: wrong.commit).last { $0.key == wrong.key }?.offset ?? 0
+    var example: Example = Example(
+      summary: "\(history.client(wrong.commit)) committed offset \(offset) of \(key) on "
+        + "\(history.node(wrong.commit)); a later list_committed_offsets on that node "
+        + (wrong.listed.map { "returned offset \($0)." } ?? "lacks the key."),
+      evidence: [
+        Evidence(
+          wrong.commit, .commit(key: name, exchange: exchange(wrong.commit)),
+          "\(key) is committed"),
+        Evidence(wrong.list, .request(.member("keys")), "this asks for \(key)"),
+        wrong.listed == nil
+          ? Evidence(wrong.list, .reply(.member("offsets")), "\(key) is missing")
+          : Evidence(wrong.list, .reply(.member("offsets"), .member(name)), "too low"),
+      ], symptoms: offset == 0 ? [.first] : [])
+    if wrong.listed == nil, wrong.latestCommit != wrong.commit {
+      example.symptoms.insert(.replaced)
+      example.evidence.append(
+        Evidence(
+          wrong.latestCommit, .commit(key: nil, exchange: exchange(wrong.latestCommit)),
+          "a later commit, of other keys"))
+    }
+    return example
   }
 
   // MARK: The steps of a client

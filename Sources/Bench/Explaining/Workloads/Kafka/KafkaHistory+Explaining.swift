@@ -10,8 +10,10 @@ extension KafkaHistory: ExplainedHistory {
   }
 
   package func time(of location: LineLocation, in operation: KafkaOperation) -> Int64 {
-    if location.direction == .request { return operation.invoked }
     // A poll's own reply comes before the commit that follows it.
+    if location.direction == .request {
+      return location.exchange == 0 ? operation.invoked : operation.replied
+    }
     return operation.kind == .poll && location.exchange == 0
       ? operation.replied : operation.completed
   }
@@ -23,6 +25,9 @@ extension KafkaHistory: ExplainedHistory {
     case .acknowledgedOffset: return "send_ok with offset \(operation.offset)"
     case .errorCode: return "error, in reply to the send"
     case .commitErrorCode: return "error, in reply to the commit"
+    case _ where operation.kind == .assign:
+      return "list_committed_offsets" + (location.direction == .reply ? "_ok" : "")
+    case _ where location.exchange == 1: return "commit_offsets"
     default: break
     }
     guard case .member(let keyName) = location.steps.dropFirst().first,

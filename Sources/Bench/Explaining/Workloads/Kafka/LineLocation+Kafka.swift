@@ -12,6 +12,12 @@ extension LineLocation {
     Self(direction: .reply, steps: [.member("code")], exchange: 1)
   }
 
+  /// The offset of a key in a `commit_offsets`, or all its offsets.
+  static func commit(key: String?, exchange: Int) -> Self {
+    let steps: [JSONStep] = [.member("offsets")] + (key.map { [.member($0)] } ?? [])
+    return Self(direction: .request, steps: steps, exchange: exchange)
+  }
+
   /// The offset from which a `poll` asked for a key.
   static func requestedOffset(key: String) -> Self { .request(.member("offsets"), .member(key)) }
 

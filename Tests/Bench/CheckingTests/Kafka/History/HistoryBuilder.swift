@@ -56,6 +56,35 @@ final class HistoryBuilder: SyntheticRun {
     return self
   }
 
+  /// Commits an offset of a key, with or without a poll of that record.
+  @discardableResult func commit(
+    _ client: UInt32, _ key: String, _ offset: Int64, _ outcome: Outcome = .ok,
+    time: ClosedRange<Int64>? = nil, isPolled: Bool = false
+  ) -> Self {
+    var ended = ended(client, outcome, time)
+    let key = history.key(named: key)
+    ended.laterLines = isPolled ? Exchange() : nil
+    guard isPolled else {
+      history.appendCommit(ended, offsets: [KeyOffset(key: key, offset: offset)])
+      return self
+    }
+    history.beginPolled()
+    history.appendPolled(key: key, (0...offset).map { .init(offset: $0, value: UInt32($0) + 1) })
+    history.appendPoll(ended, polled: history.endPolled(), replied: ended.invoked)
+    return self
+  }
+
+  /// Lists the committed offset of a key.
+  @discardableResult func list(
+    _ client: UInt32, _ key: String, _ offset: Int64?, time: ClosedRange<Int64>? = nil
+  ) -> Self {
+    let key = history.key(named: key)
+    history.appendAssign(
+      ended(client, .ok, time), keys: history.keySet([key]),
+      listed: offset.map { [KeyOffset(key: key, offset: $0)] } ?? [])
+    return self
+  }
+
   @discardableResult func crash(_ client: UInt32) -> Self {
     history.appendCrash(client: client, at: ended(client, .info).completed)
     return self
