@@ -26,8 +26,14 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   /// Log messages for the operator that are printed even if the pipeline is quiet.
   package var errors: [String] = [] { didSet { updateHasOnlyLines() } }
   /// Messages that cannot be answered, each with a position in its line.
-  package var dropped: [(problem: LineProblem, position: Int)] = [] {
-    didSet { updateHasOnlyLines() }
+  ///
+  /// With `didSet`, each append from another module would copy the array.
+  package var dropped: [(problem: LineProblem, position: Int)] {
+    get { droppedMessages }
+    _modify {
+      defer { updateHasOnlyLines() }
+      yield &droppedMessages
+    }
   }
   /// What must be persisted before the lines are written; nil if they may be written at once.
   package var pendingWrites: (any PendingWrites)? { didSet { updateHasOnlyLines() } }
@@ -35,6 +41,7 @@ package struct Outbox: ~Copyable, @unchecked Sendable {
   package var failure: ServiceFailure? { didSet { updateHasOnlyLines() } }
   /// Whether the five properties above are empty; the hot path checks only this.
   private(set) var hasOnlyLines = true
+  private var droppedMessages: [(problem: LineProblem, position: Int)] = []
   private let passByAddress = PassByAddress()
 
   package init() {}
