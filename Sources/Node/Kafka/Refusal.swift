@@ -88,7 +88,7 @@ extension Refusal {
     case .missing(let field):
       "the field \"\(field.rawValue)\" is missing; expected \(field.expectation)"
     case .wrongType(let field): "the field \"\(field.rawValue)\" must be \(field.expectation)"
-    case .unknownType: "unknown request type "
+    case .unknownType: "unknown request type"
     case .notInitialized: "the node has not been initialized; send \"init\" first"
     case .notAMember: "\"node_id\" must be one of \"node_ids\""
     case .lineLimitTooLow(let minimum): "these nodes need a --max-line-bytes of at least \(minimum)"

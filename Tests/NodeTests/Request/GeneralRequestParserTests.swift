@@ -162,7 +162,7 @@ import Testing
     expectConversation([
       .refused(#""type":"\u0041\n\"é""#, code: 10, #"unknown request type \"\u0041\n\"é\""#),
       .refused(
-        #""type":"\#(String(repeating: "x", count: 65))""#, code: 10, "unknown request type "),
+        #""type":"\#(String(repeating: "x", count: 65))""#, code: 10, "unknown request type"),
     ])
   }
 
