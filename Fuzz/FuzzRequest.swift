@@ -32,7 +32,9 @@ enum FuzzRequest: FuzzTarget {
         return "fast path: \(result.request)\ngeneral: \(decoded)"
       }
     }
-    return nil
+    let limited: SeenRequest = decodedWithinLimits(bytes, from: before.count, to: end)
+    return NaiveLimits(line: line).allow(limited, unlimited: decoded)
+      ? nil : "with limits: \(limited)\nwithout: \(decoded)"
   }
 }
 
@@ -78,6 +80,7 @@ enum SeenRefusal: Equatable {
   case wrongType(Refusal.Field)
   case unknownType([UInt8])
   case notAMember
+  case lineTooLong, tooManyKeys, tooManyNodes
 }
 
 // MARK: What the node decodes
@@ -91,6 +94,17 @@ private func decodedGenerally(_ bytes: [UInt8], from start: Int, to end: Int) ->
   } catch {
     return .dropped(error)
   }
+}
+
+private func decodedWithinLimits(_ bytes: [UInt8], from start: Int, to end: Int) -> SeenRequest {
+  var parser: RequestParser = RequestParser(lineByteCountMax: NaiveLimits.lineByteCountMax)
+  var batch: RequestBatch = RequestBatch(keyCountMax: NaiveLimits.keyCountMax)
+  var dropped: LineProblem?
+  _ = parser.parse(bytes.span.bytes, from: start, to: end + 1, atMost: 1, into: &batch) {
+    problem, _ in dropped = problem
+  }
+  if batch.count == 0, let dropped { return .dropped(dropped) }
+  return seen(batch, bytes)
 }
 
 private func parsedCanonical(_ bytes: [UInt8], from start: Int) -> (request: SeenRequest, end: Int)?
@@ -150,7 +164,7 @@ private func seen(
 
 /// The switch has no default, so a new refusal does not compile until it is listed here.
 ///
-/// A refusal that a parser can give also needs a rule in `NaiveRequest`, and a seed.
+/// A refusal of a parser also needs a rule in `NaiveRequest` or `NaiveLimits`, and a seed.
 private func seen(_ refusal: Refusal, _ bytes: [UInt8]) -> SeenRefusal {
   switch refusal {
   case .invalidJSON(let error): .invalidJSON(error)
@@ -158,6 +172,9 @@ private func seen(_ refusal: Refusal, _ bytes: [UInt8]) -> SeenRefusal {
   case .wrongType(let field): .wrongType(field)
   case .unknownType(let name): .unknownType(bytes.slice(name))
   case .notAMember: .notAMember
+  case .lineTooLong: .lineTooLong
+  case .tooManyKeys: .tooManyKeys
+  case .tooManyNodes: .tooManyNodes
   case .notInitialized, .lineLimitTooLow, .memoryLimit, .backlogFull, .tooLargeToReplicate,
     .keyTooLongToReplicate, .noOffsetLeft, .recovering, .conflicted:
     preconditionFailure("a parser gave \(refusal), which depends on the state of the node")
@@ -207,11 +224,11 @@ private struct NaiveRequest {
     }
   }
 
-  /// Who a line names before its error: what ends at the last comma between two members of the message
-  /// is, with a brace, a valid object.
+  /// Who a line names before its error: what precedes the end of a member of the message is, with a
+  /// brace, a valid object.
   static func source(of line: [UInt8], before errorPosition: Int) -> [UInt8]? {
-    for comma in (0..<errorPosition).reversed() where line[comma] == 0x2C {
-      let message = Array(line[..<comma]) + [0x7D]
+    for end in (0..<errorPosition).reversed() where line[end] == 0x2C || line[end] == 0x7D {
+      let message = Array(line[..<end]) + [0x7D]
       if let tree = try? NaiveJSON.read(message) {
         return tree["src"].map { Array(line[$0.range].dropFirst().dropLast()) }
       }
@@ -338,6 +355,45 @@ private struct NaiveRequest {
   }
 }
 
+/// Limits that short inputs reach, and what they may change in the reading of a line.
+private struct NaiveLimits {
+  static let lineByteCountMax: Int = 200
+  /// So few keys leave room for one node.
+  static let keyCountMax: Int = 3
+
+  let line: [UInt8]
+
+  func allow(_ limited: SeenRequest, unlimited: SeenRequest) -> Bool {
+    guard line.count <= Self.lineByteCountMax else {
+      guard case .request(let source, _, _, let operation) = limited else {
+        return limited == .dropped(.tooLong(limit: Self.lineByteCountMax))
+      }
+      return operation == .refused(.lineTooLong)
+        && source == NaiveRequest.source(of: line, before: Self.lineByteCountMax)
+    }
+    guard case .request(_, _, _, let operation) = limited else { return limited == unlimited }
+    switch operation {
+    case .refused(.tooManyKeys): return count(in: ["keys", "offsets"]) > Self.keyCountMax
+    case .refused(.tooManyNodes): return count(in: ["node_ids"]) > 1
+    case .poll(let entries), .commitOffsets(let entries), .listCommittedOffsets(let entries):
+      return entries.count <= Self.keyCountMax && limited == unlimited
+    default: return limited == unlimited
+    }
+  }
+
+  /// The number of elements and members in all fields of these names, even in replaced ones.
+  private func count(in fields: [String]) -> Int {
+    let bodies: [NaiveJSON] = (try? NaiveJSON.read(line))?.all("body") ?? []
+    return bodies.flatMap { fields.flatMap($0.all) }.reduce(0) { count, value in
+      switch value.content {
+      case .array(let elements): count + elements.count
+      case .object(let members): count + members.count
+      default: count
+      }
+    }
+  }
+}
+
 extension NaiveJSON {
   /// The bytes of a string, without escapes; nil for any other value.
   fileprivate var string: [UInt8]? {
@@ -351,8 +407,11 @@ extension NaiveJSON {
   }
 
   /// The last member of a name; nil where there is none, and of anything but an object.
-  fileprivate subscript(name: String) -> NaiveJSON? {
-    guard case .object(let members) = content else { return nil }
-    return members.last { $0.name == Array(name.utf8) }?.value
+  fileprivate subscript(name: String) -> NaiveJSON? { all(name).last }
+
+  /// The members of a name, in order.
+  fileprivate func all(_ name: String) -> [NaiveJSON] {
+    guard case .object(let members) = content else { return [] }
+    return members.filter { $0.name == Array(name.utf8) }.map(\.value)
   }
 }

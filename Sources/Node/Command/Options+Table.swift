@@ -16,7 +16,7 @@ extension Options {
     .value(
       "--max-line-bytes", "N", .options,
       """
-      maximum length of an input line; longer lines are dropped (default: 67108864, or less if
+      maximum length of an input line; longer lines are refused (default: 67108864, or less if
       memory is scarce)
       """, .integer(64...lineByteCountLimit, of: "bytes"), \.lineByteCountMax),
     .value(

@@ -7,6 +7,12 @@ import FastJSON
 enum Refusal: Error {
   /// The line is not valid JSON.
   case invalidJSON(JSONError)
+  /// The line has more bytes than `--max-line-bytes`.
+  case lineTooLong(limit: Int)
+  /// A poll, a commit or a list names more keys than `MemoryBudget` allows.
+  case tooManyKeys(limit: Int)
+  /// `init` names more nodes than `MemoryBudget` allows.
+  case tooManyNodes(limit: Int)
   /// A required field is missing.
   case missing(Field)
   /// A field has a value of the wrong type.
@@ -47,6 +53,7 @@ enum Refusal: Error {
     case .invalidJSON, .missing, .wrongType, .notAMember, .lineLimitTooLow, .tooLargeToReplicate,
       .keyTooLongToReplicate:
       .malformedRequest
+    case .lineTooLong, .tooManyKeys, .tooManyNodes: .malformedRequest
     case .unknownType: .notSupported
     case .notInitialized, .memoryLimit, .backlogFull, .noOffsetLeft, .recovering,
       .conflicted:
@@ -85,6 +92,11 @@ extension Refusal {
   private var message: String {
     switch self {
     case .invalidJSON(let error): "the line is not valid JSON: \(error.description)"
+    case .lineTooLong(let limit): "the line is longer than the \(limit) bytes of --max-line-bytes"
+    case .tooManyKeys(let limit):
+      "the request has more than \(limit) keys, the most that the memory limit of the process allows"
+    case .tooManyNodes(let limit):
+      "\"node_ids\" has more than \(limit) names, the most that the memory limit of the process allows"
     case .missing(let field):
       "the field \"\(field.rawValue)\" is missing; expected \(field.expectation)"
     case .wrongType(let field): "the field \"\(field.rawValue)\" must be \(field.expectation)"

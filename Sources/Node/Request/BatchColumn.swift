@@ -54,9 +54,20 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
   @inline(__always)
   mutating func append(_ value: Value) {
     if count == capacity { grow() }
-    // SAFETY: count < capacity now; plain memory needs no initialisation of its own.
-    unsafe base[count] = value
-    count &+= 1
+    store(value)
+  }
+
+  /// Appends a value, unless the capacity would have to grow beyond `capacityMax`.
+  ///
+  /// - Returns: whether the value was appended.
+  @inline(__always)
+  mutating func append(_ value: Value, capacityMax: @autoclosure () -> Int) -> Bool {
+    if count == capacity {
+      guard capacity < capacityMax() else { return false }
+      grow(atMostTo: capacityMax())
+    }
+    store(value)
+    return true
   }
 
   /// Calls `fill` to append values up to the current capacity.
@@ -87,13 +98,21 @@ struct BatchColumn<Value: BitwiseCopyable>: ~Copyable {
     count = 0
   }
 
+  @inline(__always)
+  private mutating func store(_ value: Value) {
+    // SAFETY: both callers have ensured count < capacity; plain memory needs no initialisation.
+    unsafe base[count] = value
+    count &+= 1
+  }
+
+  /// Doubles the capacity, up to a maximum that must exceed it.
   @inline(never)
-  private mutating func grow() {
-    let larger = UnsafeMutablePointer<Value>.allocate(capacity: 2 * capacity)
-    // SAFETY: `count` values are initialised, and the new memory has room for twice as many.
+  private mutating func grow(atMostTo capacityMax: Int = .max) {
+    capacity = min(2 * capacity, capacityMax)
+    let larger = UnsafeMutablePointer<Value>.allocate(capacity: capacity)
+    // SAFETY: `count` values are initialised, and the new memory has room for more.
     unsafe larger.update(from: base, count: count)
     unsafe base.deallocate()
     unsafe base = larger
-    capacity *= 2
   }
 }

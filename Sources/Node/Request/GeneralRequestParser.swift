@@ -42,7 +42,7 @@ enum GeneralRequestParser {
     batch.requests.append(
       Request(
         source: source, destination: destination, messageID: messageID,
-        operation: envelope.operation(text)))
+        operation: envelope.operation(text, keyCountMax: batch.keyCountMax)))
   }
 }
 
@@ -50,6 +50,8 @@ enum GeneralRequestParser {
 enum ParsedField<Value> {
   case missing
   case wrongType
+  /// The batch has no room for the keys of the field.
+  case tooManyKeys(limit: Int)
   case value(Value)
 
   /// The value; throws a refusal if there is none.
@@ -57,6 +59,7 @@ enum ParsedField<Value> {
     switch self {
     case .missing: throw .missing(field)
     case .wrongType: throw .wrongType(field)
+    case .tooManyKeys(let limit): throw .tooManyKeys(limit: limit)
     case .value(let value): return value
     }
   }
@@ -96,7 +99,7 @@ private struct RequestEnvelope {
   }
 
   /// Returns the operation that the message requests.
-  func operation(_ text: RawSpan) -> Request.Operation {
+  func operation(_ text: RawSpan, keyCountMax: Int) -> Request.Operation {
     do throws(Refusal) {
       _ = try destination.required(.dest)
       let bodySlice = try bodySlice.required(.body)
@@ -120,7 +123,10 @@ private struct RequestEnvelope {
       if scanner.matches(type, "init") {
         let nodeID = try body.nodeID.required(.nodeID)
         guard nodeID.count > 0 else { throw .wrongType(.nodeID) }
-        let nodeIDs = try body.nodeIDs.required(.nodeIDs)
+        let (nodeIDs, nodeCount): (JSONSlice, Int) = try body.nodeIDs.required(.nodeIDs)
+        let nodeCountMax: Int = MemoryBudget.nodeCountMax(
+          keyCountMax: keyCountMax, ownNameByteCount: nodeID.count)
+        guard nodeCount <= nodeCountMax else { throw .tooManyNodes(limit: nodeCountMax) }
         guard NodeMembers(nodeIDs, in: text).names.contains(text.unescaped(nodeID)) else {
           throw .notAMember
         }
@@ -145,7 +151,7 @@ private struct RequestBody {
   var offsets: ParsedField<EntryRange> = .missing
   var keys: ParsedField<EntryRange> = .missing
   var nodeID: ParsedField<JSONSlice> = .missing
-  var nodeIDs: ParsedField<JSONSlice> = .missing
+  var nodeIDs: ParsedField<(array: JSONSlice, count: Int)> = .missing
 
   mutating func read(
     _ scanner: inout JSONScanner, into batch: inout RequestBatch
@@ -213,17 +219,21 @@ extension JSONScanner {
     return (number == 0 ? JSONSlice(start: value.end - 1, end: value.end) : value, number)
   }
 
-  /// Checks that a value is an array of strings.
-  fileprivate mutating func stringArrayField() throws(JSONError) -> ParsedField<JSONSlice> {
+  /// Checks that a value is an array of strings, and counts them.
+  fileprivate mutating func stringArrayField() throws(JSONError) -> ParsedField<
+    (array: JSONSlice, count: Int)
+  > {
     guard try peek() == .array else { return try skipWrongType() }
     let start = position
     var areStrings = true
+    var count: Int = 0
     try beginArray()
     while try nextElement() {
+      count += 1
       if try peek() != .string { areStrings = false }
       try skipValue()
     }
-    return areStrings ? .value(JSONSlice(start: start, end: position)) : .wrongType
+    return areStrings ? .value((JSONSlice(start: start, end: position), count)) : .wrongType
   }
 }
 
@@ -251,6 +261,21 @@ extension RequestBatch {
       word: word, slice: JSONSlice(start: start, end: decodedKeys.count), isDecoded: true)
   }
 
+  /// Appends an entry, and returns whether there was room for it.
+  private mutating func appendEntry(
+    named name: JSONString, offset: Int64, in scanner: borrowing JSONScanner
+  ) -> Bool {
+    let entry: KeyAndOffset = KeyAndOffset(
+      key: key(name, in: scanner), name: name.quoted, offset: offset)
+    return entries.append(entry, capacityMax: keyCountMax)
+  }
+
+  /// Discards the entries of a field that has too many.
+  private mutating func discardEntries(from first: Int) -> ParsedField<EntryRange> {
+    entries.truncate(to: first)
+    return .tooManyKeys(limit: keyCountMax)
+  }
+
   /// Reads an object whose members are integers of 64 bits.
   fileprivate mutating func readOffsets(
     _ scanner: inout JSONScanner
@@ -261,14 +286,16 @@ extension RequestBatch {
     var nonIntegerNames: Set<Int> = []
     try scanner.beginObject()
     while let name = try scanner.nextName() {
-      let key = key(name, in: scanner)
       var offset: Int64 = 0
       if case .value(let integer) = try scanner.integerField() {
         offset = integer.number
       } else {
         nonIntegerNames.insert(name.quoted.start)
       }
-      entries.append(KeyAndOffset(key: key, name: name.quoted, offset: offset))
+      guard appendEntry(named: name, offset: offset, in: scanner) else {
+        while try scanner.nextName() != nil { try scanner.skipValue() }
+        return discardEntries(from: first)
+      }
     }
     removeDuplicateKeys(from: first, in: scanner.bytes)
     let range = first..<entries.count
@@ -286,8 +313,10 @@ extension RequestBatch {
     try scanner.beginArray()
     while try scanner.nextElement() {
       if try scanner.peek() == .string {
-        let name = try scanner.string()
-        entries.append(KeyAndOffset(key: key(name, in: scanner), name: name.quoted, offset: 0))
+        guard appendEntry(named: try scanner.string(), offset: 0, in: scanner) else {
+          while try scanner.nextElement() { try scanner.skipValue() }
+          return discardEntries(from: first)
+        }
       } else {
         areStrings = false
         try scanner.skipValue()

@@ -13,10 +13,14 @@ import Platform
 // - Of duplicate names the last counts, as in a valid line, even if it is malformed or has the wrong type.
 // - `msg_id` must be a member of `body`. Names may contain escapes. A truncated line gets no reply.
 //
+// Of a line that exceeds the limit, only the beginning is known. It is read up to the first member
+// that is malformed or incomplete. `src` alone suffices, because a client that waits for a `msg_id`
+// skips a reply without one.
+//
 // Each byte is read at most three times: in the body, in the message, and when it is skipped. Invalid lines
 // are rare, so this code is not optimised.
 
-/// Finds the sender of a line that is not valid JSON, and the `msg_id` of the request.
+/// Finds the sender of a line that is too long or not valid JSON, and the `msg_id` of the request.
 ///
 /// A payload with a bad escape or invalid UTF-8 makes the whole line invalid. Without an error reply, its
 /// sender would wait five seconds.
@@ -25,6 +29,8 @@ struct InvalidLineSender: ~Escapable {
   private var position: Int
   /// Whether a malformed member has been skipped.
   private var isAfterError = false
+  /// Whether the text is only the beginning of a line.
+  private var isBeginning: Bool = false
 
   private var source: JSONSlice?
   private var destination: JSONSlice?
@@ -53,6 +59,19 @@ struct InvalidLineSender: ~Escapable {
       operation: .refuse(.invalidJSON(error)))
   }
 
+  /// Reads the text as the beginning of a line that exceeds `limit`.
+  ///
+  /// - Returns: a request that refuses the line; nil if the sender is not certain.
+  mutating func request(exceeding limit: Int) -> Request? {
+    isBeginning = true
+    guard advance(over: "{") else { return nil }
+    _ = readMembers(depth: 1)
+    guard let source, source.count > 0 else { return nil }
+    return Request(
+      source: source, destination: destination ?? JSONSlice(start: 0, end: 0), messageID: messageID,
+      operation: .refuse(.lineTooLong(limit: limit)))
+  }
+
   /// Reads an object from after its opening brace to after its closing one.
   ///
   /// - Parameter depth: 1 for the message, 2 for its body.
@@ -64,9 +83,10 @@ struct InvalidLineSender: ~Escapable {
       let field = readName(depth: depth)
       forget(field)
       if let field, readValue(of: field, depth: depth), isNext(",") || isNext("}") { continue }
-      forget(field)
+      // The beginning of a body may hold a complete `msg_id`.
+      if !isBeginning || field != .body { forget(field) }
       isAfterError = true
-      guard let end = endOfMember(from: start) else { return false }
+      guard !isBeginning, let end = endOfMember(from: start) else { return false }
       position = end
     } while advance(over: ",")
     return advance(over: "}")

@@ -5,6 +5,11 @@ enum PlainLists {
   /// The entries of a list, without duplicates, and the position after its closing brace or bracket.
   typealias Parsed = (entries: EntryRange, end: Int)
 
+  /// The fast paths leave longer lists to the general parser.
+  ///
+  /// They learn the length of a line only at its end, and one that is too long should cost little.
+  private static var keyCountMax: Int { 1 << 20 }
+
   /// Parses an object whose members are plain, starting after its opening brace.
   @inline(never)
   static func offsets(_ text: RawSpan, from start: Int, into batch: inout RequestBatch) -> Parsed? {
@@ -49,7 +54,9 @@ enum PlainLists {
       repeat {
         guard matcher.advance(overSpacesAnd: "\""), let entry = next(&matcher) else { return nil }
         batch.keyFilter.add(entry.key)
-        batch.entries.append(entry)
+        guard batch.entries.append(entry, capacityMax: min(batch.keyCountMax, keyCountMax)) else {
+          return nil
+        }
       } while matcher.advance(overSpacesAnd: ",")
       guard matcher.advance(overSpacesAnd: close) else { return nil }
     }

@@ -18,7 +18,9 @@ struct RequestBatch: MessageBatch, ~Copyable {
   /// The requests, in order of arrival.
   var requests = BatchColumn<Request>(capacity: initialCapacity)
   /// The entries of polls, commits and lists; an operation holds its range.
-  var entries = BatchColumn<KeyAndOffset>(capacity: initialCapacity)
+  var entries: BatchColumn<KeyAndOffset>
+  /// The most entries, and so the most keys of one request; the capacity never exceeds it.
+  let keyCountMax: Int
   /// Detects duplicates among the keys of the request that is being parsed.
   var keyFilter = KeyFilter()
   /// The hash table of `removeDuplicateKeys`, which is empty between its calls, and the hash.
@@ -36,7 +38,12 @@ struct RequestBatch: MessageBatch, ~Copyable {
   var byteCount = 0
   private let passByAddress = PassByAddress()
 
-  init() {}
+  init() { self.init(keyCountMax: MemoryBudget.ofProcess.keyCountMax) }
+
+  init(keyCountMax: Int) {
+    self.keyCountMax = keyCountMax
+    entries = BatchColumn(capacity: min(Self.initialCapacity, keyCountMax))
+  }
 
   var count: Int { requests.count }
 

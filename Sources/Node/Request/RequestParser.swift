@@ -28,7 +28,10 @@ struct RequestParser: LineParser, ~Copyable {
       {
         position = end
       } else {
-        position = parseOtherForm(lines, from: position, into: &batch, drop)
+        guard let end: Int = parseOtherForm(lines, from: position, into: &batch, drop) else {
+          break
+        }
+        position = end
       }
     } while batch.requests.count < messageCountMax && position < end
     batch.byteCount &+= position &- start
@@ -37,21 +40,27 @@ struct RequestParser: LineParser, ~Copyable {
 
   /// Parses one line that is not in Maelstrom's form, or drops it.
   ///
-  /// - Returns: the position of the next line.
+  /// - Returns: the position of the next line; nil if the line must wait for an empty batch,
+  ///   because its keys do not fit beside those of earlier requests.
   @inline(never)
   private func parseOtherForm(
     _ lines: RawSpan, from start: Int, into batch: inout RequestBatch,
     _ drop: (LineProblem, RawSpan) -> Void
-  ) -> Int {
-    let entryCount: Int = batch.entries.count
+  ) -> Int? {
+    // A fast path that has failed may have left entries that belong to no request.
+    let entryCount: Int = batch.count == 0 ? 0 : batch.entries.count
+    batch.entries.truncate(to: entryCount)
     if let end = UnorderedRequestParser.parse(
       lines, from: start, lineByteCountMax: lineByteCountMax, into: &batch)
     {
       return end
     }
     batch.entries.truncate(to: entryCount)
+    // This fast path decodes a message before its sender is checked, so its size is bounded too.
+    let messageByteCountMax: Int = min(
+      lineByteCountMax, MemoryBudget.decodedMessageByteCountMax(keyCountMax: batch.keyCountMax))
     if let end = ReplicateMessageParser.parse(
-      lines, from: start, lineByteCountMax: lineByteCountMax, into: &batch)
+      lines, from: start, lineByteCountMax: messageByteCountMax, into: &batch)
     {
       return end
     }
@@ -59,14 +68,25 @@ struct RequestParser: LineParser, ~Copyable {
     guard let end = LineFeed.firstPosition(in: lines, from: start) else { return lines.byteCount }
     let line: RawSpan = lines.extracting(start..<end)
     guard line.byteCount <= lineByteCountMax else {
-      drop(.tooLong(limit: lineByteCountMax), line)
+      // No byte beyond the limit counts, so the reply does not depend on how the line arrived.
+      var sender: InvalidLineSender = InvalidLineSender(
+        lines.extracting(0..<start + lineByteCountMax), from: start)
+      if let request: Request = sender.request(exceeding: lineByteCountMax) {
+        batch.requests.append(request)
+      } else {
+        drop(.tooLong(limit: lineByteCountMax), line)
+      }
       return end + 1
     }
     do {
       try GeneralRequestParser.parse(lines.extracting(0..<end), from: start, into: &batch)
     } catch {
       drop(error, line)
+      return end + 1
     }
-    return end + 1
+    guard entryCount > 0, case .refuse(.tooManyKeys) = batch.requests[batch.count - 1].operation
+    else { return end + 1 }
+    batch.requests.truncate(to: batch.count - 1)
+    return nil
   }
 }

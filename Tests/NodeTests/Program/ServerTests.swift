@@ -183,7 +183,12 @@ import Testing
       for (key, space) in [("a\(length)", ""), ("b\(length)", " ")] {
         let bare = (space + Turn.send(letters(0), to: key, at: 0).requestLine()).utf8.count - 1
         let turns = [.send(letters(length - bare), to: key, at: 0), poll]
-        try node.expect(space + turns.requests, length <= 200 ? turns.replies : [turns.replies[1]])
+        let text = "the line is longer than the 200 bytes of --max-line-bytes"
+        var refusal = Turn.refused("", text).replyLine()
+        // The first 200 bytes do not show that the digits of `msg_id` have ended.
+        if length == 202 { refusal = refusal.replacing(#","in_reply_to":2"#, with: "") }
+        try node.expect(
+          space + turns.requests, [length <= 200 ? turns.replies[0] : refusal, turns.replies[1]])
       }
     }
   }

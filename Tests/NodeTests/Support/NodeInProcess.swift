@@ -126,7 +126,11 @@ struct DecodedRequest: Equatable {
 
   init?(_ batch: borrowing RequestBatch, _ text: RawSpan) {
     guard batch.requests.count == 1 else { return nil }
-    let request = batch.requests[0]
+    self.init(at: 0, batch, text)
+  }
+
+  init(at index: Int, _ batch: borrowing RequestBatch, _ text: RawSpan) {
+    let request = batch.requests[index]
     source = text.extracting(request.source).array
     destination = text.extracting(request.destination).array
     messageID = text.extracting(request.messageID).array

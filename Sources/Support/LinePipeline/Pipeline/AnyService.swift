@@ -5,11 +5,12 @@ import Platform
 /// The closures are made in the service's module, so they are specialised for its type. A generic `Worker`
 /// would be compiled without knowing that type, and would look up its metadata for each request.
 ///
-/// A worker may call `parseAll` at any time, and the others only while its block is in `Stages.executing`.
+/// A worker may call `parseAhead` at any time, and the others only while its block is in
+/// `Stages.executing`.
 @usableFromInline
 struct AnyService {
-  /// Calls `BatchProcessor.parse` for all lines before a position.
-  let parseAll: (RawSpan, Int) -> Void
+  /// Calls `BatchProcessor.parse` for a large batch of the lines before a position.
+  let parseAhead: (RawSpan, Int) -> Void
   /// Calls `BatchProcessor.parseAndExecute`.
   let parseAndExecute: (RawSpan, Int, inout Outbox) -> Bool
   let fireTimers: (Instant, inout Outbox) -> Void
@@ -24,7 +25,9 @@ struct AnyService {
     let processor: Shared<BatchProcessor<S>> = Shared(
       BatchProcessor(S.Parser(lineByteCountMax: lineByteCountMax), service, drop: drop))
     self.init(
-      parseAll: { text, end in unsafe processor.value.parse(text, to: end, atMost: .max) },
+      parseAhead: { text, end in
+        unsafe processor.value.parse(text, to: end, atMost: BatchProcessor<S>.aheadCountMax)
+      },
       parseAndExecute: { text, end, outbox in
         unsafe processor.value.parseAndExecute(text, to: end, into: &outbox)
       },
@@ -36,14 +39,14 @@ struct AnyService {
 
   @usableFromInline
   init(
-    parseAll: @escaping (RawSpan, Int) -> Void,
+    parseAhead: @escaping (RawSpan, Int) -> Void,
     parseAndExecute: @escaping (RawSpan, Int, inout Outbox) -> Bool,
     fireTimers: @escaping (Instant, inout Outbox) -> Void,
     nextDeadline: @escaping () -> Instant?,
     isShareable: @escaping () -> Bool,
     end: @escaping () -> ServiceFailure?
   ) {
-    self.parseAll = parseAll
+    self.parseAhead = parseAhead
     self.parseAndExecute = parseAndExecute
     self.fireTimers = fireTimers
     self.nextDeadline = nextDeadline

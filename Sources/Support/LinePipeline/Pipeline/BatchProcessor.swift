@@ -4,6 +4,10 @@ struct BatchProcessor<S: Service & ~Copyable>: ~Copyable {
   /// The size of a batch: large enough to amortise the cost per batch, and small enough for the first-level
   /// cache.
   @inlinable static var messageCountMax: Int { 256 }
+  /// The most messages that are parsed while the other worker executes.
+  ///
+  /// It covers any block of ordinary requests, and bounds the memory for a block of tiny lines.
+  @inlinable static var aheadCountMax: Int { 32 * 1024 }
 
   @usableFromInline var parser: S.Parser
   @usableFromInline let service: Shared<S>

@@ -50,10 +50,12 @@ package protocol LineParser: ~Copyable {
   associatedtype Batch: MessageBatch, ~Copyable
 
   /// Creates a parser for one thread; it drops lines that are longer than the limit.
+  ///
+  /// The pipeline may pass only the beginning of such a line, which still exceeds the limit.
   init(lineByteCountMax: Int)
 
-  /// Parses at least one line between two positions, until the batch has `messageCountMax` messages or no
-  /// line is left.
+  /// Parses at least one line between two positions, until the batch has `messageCountMax`
+  /// messages or is otherwise full, or no line is left.
   ///
   /// - Parameters:
   ///   - text: complete lines, each with its line feed. The pipeline puts at least

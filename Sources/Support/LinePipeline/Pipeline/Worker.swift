@@ -93,8 +93,7 @@ package struct Worker: ~Copyable {
     return .served
   }
 
-  /// The slow path of a turn, which handles a large block, an overlong line, no input, or the end of the
-  /// input.
+  /// The slow path of a turn, which handles a large block, no input, or the end of the input.
   @inline(never)
   private mutating func finishTurnSlowly(
     after outcome: LineFramer.Outcome, hasFiredTimers: Bool
@@ -104,7 +103,6 @@ package struct Worker: ~Copyable {
       // The host may have been woken because the service has pending work.
       updateTimerDeadline()
       return hasFiredTimers ? .served : .idle
-    case .lineTooLong: stages.report(.tooLong(limit: stages.options.lineByteCountMax), line: nil)
     case .filled:
       if hasSecondWorker() {
         processConcurrently()
@@ -142,7 +140,7 @@ package struct Worker: ~Copyable {
     }
     isReading = false
     stages.reading.pass(ticket)
-    service.parseAll(input.text, input.lineByteCount)
+    service.parseAhead(input.text, input.lineByteCount)
     parseAndExecute()
     finishExecuting()
     stages.executing.pass(ticket)

@@ -15,10 +15,12 @@ struct UnfinishedLine {
 ///
 /// Each read appends to the free space at the end. Complete lines are parsed in place as one span; only the
 /// unfinished last line is moved, to the front, before the next read. The buffer grows for a line that does
-/// not fit, up to the limit, and shrinks again afterwards. A line that exceeds the limit is not buffered: its
-/// bytes are discarded as they arrive.
+/// not fit, up to the limit, and shrinks again afterwards.
 ///
-/// Invariant: `0 ≤ start ≤ complete ≤ end ≤ capacity`, and all memory is initialised.
+/// A line that exceeds the limit is not buffered in full. Its first `limit + 1` bytes become a
+/// line, which the parser recognises by its length. The rest is discarded as it arrives.
+///
+/// Invariant: `0 ≤ start ≤ complete ≤ end ≤ readEnd ≤ capacity`, and all memory is initialised.
 @safe
 struct LineFramer: ~Copyable {
   /// The default capacity of a pipe (pipe(7)).
@@ -27,8 +29,6 @@ struct LineFramer: ~Copyable {
   enum Outcome: Equatable {
     /// Bytes were read; there may now be complete lines.
     case filled
-    /// A line has exceeded the limit; it is discarded up to its line feed.
-    case lineTooLong
     /// There is no more input; the last line counts as complete, with or without a line feed.
     case ended
     /// The deadline has passed, or the host does not block.
@@ -42,6 +42,11 @@ struct LineFramer: ~Copyable {
   private var start = 0
   private var complete = 0
   private var end = 0
+  /// Where the next read must stop.
+  ///
+  /// Parsed messages are larger than their lines, so a buffer that has grown for a long line must
+  /// not fill up with short ones.
+  private var readEnd: Int
   private var isDropping = false
   private let lineByteCountMax: Int
   /// The minimum free space for each read; usually twice as much is available.
@@ -56,6 +61,7 @@ struct LineFramer: ~Copyable {
     self.lineByteCountMax = lineByteCountMax
     self.readByteCount = readByteCount
     capacity = 2 * readByteCount
+    readEnd = capacity
     unsafe base = Self.allocate(capacity)
   }
 
@@ -136,11 +142,11 @@ struct LineFramer: ~Copyable {
   @inline(__always)
   mutating func readAndFrame(from host: any Host, before deadline: Instant?) -> Outcome {
     if end > 0 { makeRoom() }
-    // SAFETY: end ≤ capacity, so the room of capacity - end bytes lies within the allocation.
-    let room = unsafe UnsafeMutableRawBufferPointer(start: base + end, count: capacity &- end)
+    // SAFETY: end ≤ readEnd ≤ capacity, so the room lies within the allocation.
+    let room = unsafe UnsafeMutableRawBufferPointer(start: base + end, count: readEnd &- end)
     switch unsafe host.read(into: room, before: deadline) {
     case .bytes(let count):
-      precondition(count > 0 && count <= capacity &- end, "the host returned an invalid byte count")
+      precondition(count > 0 && count <= readEnd &- end, "the host returned an invalid byte count")
       return frame(count)
     case .nothing: return .nothing
     case .ended: return finish()
@@ -181,10 +187,12 @@ struct LineFramer: ~Copyable {
     if let feed = LineFeed.lastPosition(in: allBytes, from: max(new, start)) {
       complete = feed + 1
     }
-    if end - complete > lineByteCountMax {
+    if end - complete - 1 > lineByteCountMax {
       isDropping = true
-      end = complete
-      return .lineTooLong
+      end = complete + lineByteCountMax + 2
+      // SAFETY: by the condition, `end` has not grown, and it is positive.
+      unsafe base.storeBytes(of: LineFeed.byte, toByteOffset: end - 1, as: UInt8.self)
+      complete = end
     }
     return .filled
   }
@@ -227,6 +235,7 @@ struct LineFramer: ~Copyable {
     start = 0
     complete = 0
     end = unfinished
+    readEnd = min(capacity, needed + readByteCount)
   }
 
   /// All bytes up to `end`, so that positions in the span equal positions in the buffer.

@@ -53,7 +53,6 @@ import Testing
       feed.end()
       #expect(feed.lines == text + [LineFeed.byte])
       #expect(feed.outcomes.last == .ended)
-      #expect(!feed.outcomes.contains(.lineTooLong))
     }
   }
 
@@ -69,14 +68,14 @@ import Testing
 
   /// Lines around the limit, in pieces of many sizes.
   @Test(arguments: [1, 7, 100, 1_000, 65_536])
-  func onlyLinesOverTheLimitAreDropped(_ pieceByteCount: Int) {
+  func onlyLinesOverTheLimitAreShortened(_ pieceByteCount: Int) {
     let limit = 500
     var text: [UInt8] = []
     var kept: [[UInt8]] = []
-    for count in [0, 10, 499, 500, 501, 10, 999, 500, 7_000, 0, 500, 2_000, 3] {
+    for count in [0, 10, 499, 500, 501, 502, 503, 10, 999, 500, 7_000, 0, 500, 2_000, 3] {
       let line = [UInt8](repeating: UInt8(ascii: "a") + UInt8(count % 26), count: count)
       text += line + [LineFeed.byte]
-      if count <= limit { kept.append(line) }
+      kept.append(Array(line.prefix(limit + 1)))
     }
     var feed = Feed(lineByteCountMax: limit)
     var rest = text[...]
@@ -85,19 +84,26 @@ import Testing
       rest = rest.dropFirst(pieceByteCount)
     }
     feed.end()
-    // A line over the limit that came in one piece is the server's to drop.
+    // A line over the limit that came in one piece is complete.
     let lines = feed.lines.split(separator: LineFeed.byte, omittingEmptySubsequences: false)
-    #expect(lines.dropLast().filter { $0.count <= limit }.map(Array.init) == kept)
-    if pieceByteCount == 1 { #expect(feed.outcomes.count { $0 == .lineTooLong } == 4) }
+    #expect(lines.dropLast().map { Array($0.prefix(limit + 1)) } == kept)
+    #expect(lines.allSatisfy { $0.count <= limit + pieceByteCount })
   }
 
-  @Test func endWithinALineThatIsDroppedEndsWithNothing() {
+  @Test func endWithinALineOverTheLimitGivesItsBeginningOnce() {
     var feed = Feed(lineByteCountMax: 64)
     feed.feed(Array("kept\n".utf8) + [UInt8](repeating: 0x78, count: 65))
     feed.feed([UInt8](repeating: 0x78, count: 1_000))
     feed.end()
-    #expect(feed.lines == Array("kept\n".utf8))
-    #expect(feed.outcomes == [.lineTooLong, .filled, .ended])
+    #expect(feed.lines == Array("kept\n\(String(repeating: "x", count: 65))\n".utf8))
+  }
+
+  @Test func aBufferThatHasGrownReadsNoMoreThanUsual() {
+    var feed = Feed(lineByteCountMax: 1_000_000, readByteCount: 100)
+    feed.feed([UInt8](repeating: 0x78, count: 50_000))
+    let readCount = feed.outcomes.count
+    feed.feed([UInt8](repeating: LineFeed.byte, count: 2_000))
+    #expect(feed.outcomes.count - readCount == 10)
   }
 
   @Test(arguments: [1_000, LineFramer.defaultReadByteCount, 1 << 20])
