@@ -20,23 +20,19 @@ package struct Circumstances: OptionSet, Sendable {
   package static let nodeMessages: Circumstances = .init(rawValue: 1 << 4)
   /// Nodes wrote to a key-value service.
   package static let services: Circumstances = .init(rawValue: 1 << 5)
-  /// Nodes sent requests to `seq-kv`.
-  package static let sequentialStore: Circumstances = .init(rawValue: 1 << 6)
-  /// Nodes sent requests to `lww-kv`.
-  package static let lastWriteWinsStore: Circumstances = .init(rawValue: 1 << 7)
   /// The bench killed a node.
-  package static let restarts: Circumstances = .init(rawValue: 1 << 8)
+  package static let restarts: Circumstances = .init(rawValue: 1 << 6)
   /// There were several nodes, and none sent a message to another node or to a service.
-  package static let silence: Circumstances = .init(rawValue: 1 << 9)
+  package static let silence: Circumstances = .init(rawValue: 1 << 7)
 
   // Circumstances that only the nodes' output shows.
 
   /// A request timed out, and a node's standard error reports an exception or a panic.
-  package static let uncaughtErrors: Circumstances = .init(rawValue: 1 << 10)
+  package static let uncaughtErrors: Circumstances = .init(rawValue: 1 << 8)
   /// A reply came after its request had timed out.
-  package static let lateReplies: Circumstances = .init(rawValue: 1 << 11)
+  package static let lateReplies: Circumstances = .init(rawValue: 1 << 9)
   /// A reply did not name an outstanding request.
-  package static let unmatchedReplies: Circumstances = .init(rawValue: 1 << 12)
+  package static let unmatchedReplies: Circumstances = .init(rawValue: 1 << 10)
 
   /// What is assumed of a run whose history and network are unknown.
   package static let all: Circumstances = [

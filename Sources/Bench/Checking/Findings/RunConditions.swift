@@ -15,9 +15,9 @@ package struct RunConditions: Sendable {
 }
 
 /// A period of time on one node, in nanoseconds from the start of the run.
-package struct NodePeriod: Sendable {
-  let node: Int
-  let period: ClosedRange<Int64>
+package struct NodePeriod: Equatable, Sendable {
+  package let node: Int
+  package let period: ClosedRange<Int64>
 
   package init(node: Int, period: ClosedRange<Int64>) {
     self.node = node

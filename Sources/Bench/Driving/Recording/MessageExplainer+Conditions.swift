@@ -1,7 +1,6 @@
 import Explaining
 import Checking
 import Cluster
-import NodeServices
 import Platform
 
 extension MessageExplainer {
@@ -49,12 +48,8 @@ extension MessageExplainer {
     var conditions: RunConditions = RunConditions()
     var connectedSince: Int64?
     for entry in log {
-      switch endpoints.endpoint(destination(of: entry)) {
-      case .node where source(of: entry) < endpoints.nodeCount:
+      if max(source(of: entry), destination(of: entry)) < endpoints.nodeCount {
         conditions.circumstances.insert(.nodeMessages)
-      case .service(.sequential): conditions.circumstances.insert(.sequentialStore)
-      case .service(.lastWriteWins): conditions.circumstances.insert(.lastWriteWinsStore)
-      default: break
       }
       let sent: Int64 = Int64(clamping: entry.sentAt.nanoseconds)
       let ended: Int64 = Int64(clamping: entry.endedAt.nanoseconds)

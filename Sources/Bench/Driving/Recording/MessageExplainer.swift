@@ -13,6 +13,7 @@ import Platform
 //    shown, and so is the first one that was lost. If the value never arrived and any message was lost to
 //    a partition, that message is shown. An explanation with one node considers all other nodes.
 // 4. For a value that was stored twice, the two messages that stored it are shown instead.
+// 5. `ServiceEvidence` adds the messages of services that decide the case, and their symptoms.
 //
 // `Subject` decides whether a message carries a value. It does not recognise values that a node has packed
 // into another encoding. The messages are only shown to the user; no verdict depends on them.
@@ -53,9 +54,22 @@ package struct MessageExplainer {
   /// - Parameter faults: the injected faults, which show when the partition of a lost message began.
   func addMessages(to anomalies: inout [Anomaly], faults: [InjectedFault] = []) {
     guard !log.isEmpty else { return }
+    var record: ServiceRecord?
     for anomaly in anomalies.indices {
-      for explanation in anomalies[anomaly].explanations.indices {
-        addMessages(to: &anomalies[anomaly].explanations[explanation], faults)
+      for index in anomalies[anomaly].explanations.indices {
+        var explanation: Explanation = anomalies[anomaly].explanations[index]
+        var notes: [Int: String] = [:]
+        // A hint is not worth reading every message of the services.
+        if anomalies[anomaly].consequence != .none {
+          let services: ServiceRecord = record ?? ServiceRecord(log, between: endpoints, text: text)
+          record = services
+          let evidence: ServiceEvidence = ServiceEvidence(
+            for: explanation, of: anomalies[anomaly].kind, in: services)
+          explanation.symptoms.formUnion(evidence.symptoms)
+          notes = evidence.notes
+        }
+        addMessages(to: &explanation, notes, faults)
+        anomalies[anomaly].explanations[index] = explanation
       }
     }
   }
@@ -72,7 +86,10 @@ package struct MessageExplainer {
     return messages
   }
 
-  private func addMessages(to explanation: inout Explanation, _ faults: [InjectedFault]) {
+  /// - Parameter notes: the messages of services to show, by their index, with a note on each.
+  private func addMessages(
+    to explanation: inout Explanation, _ notes: [Int: String], _ faults: [InjectedFault]
+  ) {
     let nodes = Set(explanation.lines.map(\.node))
     guard let first = explanation.lines.first, let last = explanation.lines.last else { return }
     let time = instant(first.time)...instant(last.time)
@@ -93,14 +110,21 @@ package struct MessageExplainer {
       subjects.append(subject)
     }
     // An anomaly that involves one node, and reached no other, is explained without messages.
-    guard nodes.count > 1 || !shown.isEmpty else { return }
-    let indices = shown.keys.sorted(on: \.self).prefix(Self.shownCountMax)
-    explanation.lines += indices.map {
-      explain(log[$0], shown[$0].map { subjects[$0] }, isRepeat: repeats.contains($0), faults)
+    guard nodes.count > 1 || !shown.isEmpty || !notes.isEmpty else { return }
+    let indices: Set<Int> = Set(shown.keys.sorted(on: \.self).prefix(Self.shownCountMax))
+      .union(notes.keys)
+    // Lines that were read together have the same time, and their tags give their order.
+    for index in indices.sorted(on: { log[$0].tag }) {
+      var line: ExplainedLine = explain(
+        log[index], shown[index].map { subjects[$0] }, isRepeat: repeats.contains(index), faults)
+      if let note: String = notes[index], !note.isEmpty, let text: [UInt8] = text(of: log[index]) {
+        line.annotate(serviceMessage: text, with: note)
+      }
+      explanation.lines.append(line)
     }
     // The sort is stable.
     explanation.lines = explanation.lines.sorted(on: \.time)
-    explanation.surroundings = surroundings(of: Set(indices), among: nodes, in: time)
+    explanation.surroundings = surroundings(of: indices, among: nodes, in: time)
   }
 
   /// The first and last of the remaining messages between the same nodes and services.

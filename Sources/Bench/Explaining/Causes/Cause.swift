@@ -4,6 +4,8 @@ import Checking
 //
 // - *symptoms*, which one of the reported examples must show, such as a sum that is too low;
 // - *circumstances*, which the run must have had, such as lost messages.
+//
+// If the messages of the services prove some causes, the others are not listed.
 
 /// A bug that can produce an anomaly, and the evidence that it requires.
 package struct Cause: Sendable {
@@ -11,19 +13,25 @@ package struct Cause: Sendable {
   package let text: String
   /// The symptoms that an example must show for this to be its cause.
   let symptoms: Set<Symptom>
+  /// The symptoms that each rule this cause out.
+  let contradictions: Set<Symptom>
   /// The circumstances without which this cannot be the cause.
   package let needs: Circumstances
   /// The circumstances that each rule this cause out.
   let exclusions: Circumstances
   /// Whether this cause, where it fits, rules out all that are not conclusive.
   let isConclusive: Bool
+  /// Whether the messages of a service show this cause.
+  var isProven: Bool = false
 
   package init(
-    _ text: String, when symptoms: Set<Symptom> = [], needs: Circumstances = [],
+    _ text: String, when symptoms: Set<Symptom> = [], unless contradictions: Set<Symptom> = [],
+    needs: Circumstances = [],
     without exclusions: Circumstances = [], isConclusive: Bool = false
   ) {
     self.text = text
     self.symptoms = symptoms
+    self.contradictions = contradictions
     self.needs = needs
     self.exclusions = exclusions
     self.isConclusive = isConclusive
@@ -70,8 +78,10 @@ extension [Cause] {
   func fitting(_ symptoms: Set<Symptom>, in circumstances: Circumstances) -> [Cause] {
     let fitting: [Cause] = filter {
       symptoms.isSuperset(of: $0.symptoms) && circumstances.isSuperset(of: $0.needs)
+        && symptoms.isDisjoint(with: $0.contradictions)
         && circumstances.isDisjoint(with: $0.exclusions)
     }
+    if fitting.contains(where: \.isProven) { return fitting.filter(\.isProven) }
     return fitting.first(where: \.isConclusive).map { [$0] } ?? fitting
   }
 }

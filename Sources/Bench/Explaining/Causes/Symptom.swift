@@ -76,6 +76,31 @@ package enum Symptom: Sendable {
   case afterOwnRead
   /// The offending operation is a compare-and-set.
   case compareAndSet
+  /// No read returned the value until the end of the run.
+  case neverReturned
+
+  // What the messages of the services show; see `ServiceEvidence`.
+
+  /// A service stored the value, and kept it.
+  case stored
+  /// A write that was sent before the value's arrived after it, and erased it.
+  case lateWrite
+  /// A later write erased the value.
+  case erasingWrite
+  /// A compare-and-set erased the value.
+  case erasingCompareAndSet
+  /// A service refused the writes of the value.
+  case refusedWrite
+  /// `seq-kv` answered a read from an old state.
+  case staleRead
+  /// The node wrote to `seq-kv` around that read, without changing anything.
+  case idleWrite
+  /// `lww-kv` answered a read from a replica that lacked a write.
+  case staleReplica
+  /// A write replaced a value that its node had not read.
+  case lostUpdate
+  /// Two operations read the same value of a key, and neither wrote it.
+  case missingUpdate
 
   /// A read counts as `soonAfterWrite` for this long: half of Maelstrom's time for recovery.
   static let convergenceNanoseconds: Int64 = 5_000_000_000

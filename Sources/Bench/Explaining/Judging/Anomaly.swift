@@ -68,9 +68,10 @@ package struct Anomaly: Sendable {
     let causes: [Cause] = kind.causes
     let examples: [Set<Symptom>] =
       explanations.isEmpty ? [[]] : explanations.filter { $0.cause == nil }.map(\.symptoms)
+    let fitting: [Cause] = examples.flatMap { causes.fitting($0, in: circumstances) }
+    let hasProof: Bool = fitting.contains(where: \.isProven)
     var texts: [String] = []
-    for cause in examples.flatMap({ causes.fitting($0, in: circumstances) })
-    where !texts.contains(cause.text) {
+    for cause in fitting where cause.isProven == hasProof && !texts.contains(cause.text) {
       texts.append(cause.text)
     }
     return texts

@@ -44,8 +44,16 @@ package struct Explainer {
     var explanation: Explanation = Explanation(
       summary: example.summary, lines: lines.sorted(on: \.time), intervals: example.intervals)
     explanation.symptoms = symptoms(of: example, in: history)
+    explanation.periods = example.evidence.map { period(of: $0.operation, in: history) }
     explanation.cause = example.cause
     return explanation
+  }
+
+  private func period(of number: Int, in history: some ExplainedHistory) -> NodePeriod {
+    let operation = history.operations[number]
+    return NodePeriod(
+      node: Int(operation.node),
+      period: operation.invoked...max(operation.invoked, operation.completed))
   }
 
   /// The example's own symptoms, plus the node and timing symptoms of its operations if it has none.

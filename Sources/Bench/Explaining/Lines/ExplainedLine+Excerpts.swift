@@ -20,6 +20,18 @@ extension ExplainedLine {
     bodies = Self.bodies(of: bytes, around: mark)
   }
 
+  /// Sets the note on a message to or from a service, and marks its value or its error code.
+  ///
+  /// A mark that the line has already is more precise, and stays.
+  package mutating func annotate(serviceMessage bytes: [UInt8], with note: String) {
+    self.note = note
+    guard mark == nil else { return }
+    let marks: [Range<Int>] = ["to", "value", "code"].compactMap {
+      JSONStep.find([.member("body"), .member($0)], in: bytes)
+    }
+    show(bytes, around: marks.first)
+  }
+
   /// The body of a message, with and without its ids; none if the marked bytes lie outside it.
   private static func bodies(of bytes: [UInt8], around mark: Range<Int>?) -> [Excerpt] {
     guard let body: Range<Int> = JSONStep.find([.member("body")], in: bytes),

@@ -91,6 +91,8 @@ package struct Explanation: Equatable, Sendable {
   package var intervals: [ExplainedInterval]
   /// What distinguishes the possible causes of this finding.
   package var symptoms: Set<Symptom> = []
+  /// When and where the operations ran, in the order of the evidence.
+  var periods: [NodePeriod] = []
   /// The cause, in a sentence, if this finding shows it.
   var cause: String?
 

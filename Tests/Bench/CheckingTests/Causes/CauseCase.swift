@@ -42,7 +42,9 @@ struct CauseCase {
       printed.formUnion(causes)
       omitted.formUnion(anomaly.kind.causes.map(\.text).filter { !causes.contains($0) })
     }
+    // `ServiceEvidenceTests` covers the causes that need the messages of a service.
     let untested = Kind.allCases.flatMap(\.causes).filter { cause in
+      if cause.isProven || cause.symptoms.contains(.stored) { return false }
       let isConditional = !cause.symptoms.isEmpty || !cause.needs.isEmpty
       return !printed.contains(cause.text) || isConditional && !omitted.contains(cause.text)
     }

@@ -53,10 +53,7 @@ struct KafkaCauseTests {
         offsets, conflict(by: 1, overlapping: true), [], "without a lock", "not incremented"),
       CauseCase(offsets, conflict(by: 1, overlapping: false), [.services], "not incremented"),
       CauseCase(offsets, conflict(by: 100, overlapping: true), [.silence], "sent no messages"),
-      CauseCase(
-        offsets, conflict(by: 100, overlapping: true), [.services], "compare-and-set", "on its own"),
-      CauseCase(
-        offsets, conflict(by: 100, overlapping: false), [.sequentialStore], "seq-kv", "on its own"),
+      CauseCase(offsets, conflict(by: 100, overlapping: true), [.services], "on its own"),
       CauseCase(offsets, replaced, [.silence, .restarts], "overwritten", "killed"),
       CauseCase("lost-write", lost, [], stored, leftOut),
       CauseCase(
@@ -127,8 +124,9 @@ struct KafkaCauseTests {
         "forgotten-commit", Log().commit(0, "k", 0).commit(0, "l", 0).list(1, "k", nil).judge(), [],
         "not stored", "all keys", "offset 0"),
       CauseCase(
-        "lower-commit", Log().commit(0, "k", 1).list(1, "k", 0).judge(), [.nodeMessages],
-        "earlier commit", "before it reaches"),
+        "lower-commit", Log().commit(0, "k", 1).list(1, "k", 0).judge(),
+        [.nodeMessages, .services, .overlap],
+        "earlier commit", "before it reaches", "in the service"),
     ]
   }
 

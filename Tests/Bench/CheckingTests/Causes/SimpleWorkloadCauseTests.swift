@@ -47,8 +47,6 @@ struct SimpleWorkloadCauseTests {
     CauseCase.check(
       [
         CauseCase(name, ids("1", "1", nodes: [0, 1]), [], "node's name"),
-        CauseCase(
-          name, ids("1", "1", nodes: [0, 1]), [.services], "node's name", "compare-and-set"),
         CauseCase(name, ids("1", "1", "2", nodes: [0, 0, 1]), [.restarts], "clock"),
         CauseCase(name, ids("1", "1", overlapping: true), [], "without a lock", "clock"),
         CauseCase(name, ids("1", "2", "1"), [.restarts], "wraps around", "killed"),
@@ -75,21 +73,20 @@ struct SimpleWorkloadCauseTests {
     )
     let racing = CounterRun().add(0, 1, time: -9...(-5)).add(3, 1, time: -8...(-4))
     let early = CounterRun().add(0, 4).read(0, 4).read(0, 3).judge()
-    let everything: Circumstances = [.services, .nodeMessages, .lostMessages, .sequentialStore]
+    let everything: Circumstances = [.services, .nodeMessages, .lostMessages]
     let open = sums(7, 9, CounterRun().add(0, 2, .info))
     CauseCase.check(
       [
         CauseCase(wrong, sums(6, 6), [], applied, wait),
         CauseCase(
-          wrong, sums(8, 8, racing), [.services], "compare-and-set", "without a lock", applied, wait
+          wrong, sums(8, 8, racing), [.services], "without a lock", applied, wait
         ),
-        CauseCase(wrong, sums(7, 6), everything, "not sent again", "never reach", "seq-kv", wait),
+        CauseCase(wrong, sums(7, 6), everything, "not sent again", "never reach", wait),
         CauseCase(
           wrong, CounterRun().add(0, 4).read(0, 0, isFinal: true).judge(), [.restarts], applied,
           "killed"),
         CauseCase(wrong, sums(4, 3), [.silence], "sent no messages"),
         CauseCase(wrong, sums(4, 3), [], "its own clients"),
-        CauseCase(wrong, sums(4, 3), [.sequentialStore], "seq-kv"),
         CauseCase(wrong, sums(7, 7, CounterRun().add(0, -2)), [], "negative deltas"),
         // A lost negative add makes the sum too high.
         CauseCase(
@@ -104,8 +101,8 @@ struct SimpleWorkloadCauseTests {
         CauseCase(impossible, CounterRun().add(0, 1).read(0, -1).judge(), everything, "subtracts"),
         CauseCase("read-went-back", early, [], "older value"),
         CauseCase(
-          "read-went-back", early, [.nodeMessages, .lostMessages, .lastWriteWinsStore],
-          "writes its sum", "maximum", "cannot reach", "lww-kv"),
+          "read-went-back", early, [.nodeMessages, .lostMessages],
+          "writes its sum", "maximum", "cannot reach"),
         CauseCase("not-converged", open, [], "outcome is unknown"),
       ], cover: CounterAnomaly.self)
     #expect(sums(9, 8).followOns == [wrong: impossible, "not-converged": impossible])
@@ -125,8 +122,7 @@ struct SimpleWorkloadCauseTests {
         CauseCase("lost", remote, [], forwarded, wait),
         CauseCase("lost", remote, [.nodeMessages], forwarded, "acknowledgement also clears", wait),
         CauseCase(
-          "lost", slow.judge(), [.lostMessages, .sequentialStore], forwarded, "not sent again",
-          "seq-kv"),
+          "lost", slow.judge(), [.lostMessages], forwarded, "not sent again"),
         CauseCase("lost", remote, [.silence], "sent no messages"),
         CauseCase("lost", dropped.judge(), [.silence, .lostMessages], "does not store"),
         CauseCase("lost", dropped.judge(), [.overlap], "does not store", "overwrite"),

@@ -55,27 +55,28 @@ struct CounterCheckerTests {
   }
 
   @Test func anExplanationNamesTheNodeWhoseAddsAreMissing() throws {
-    let run = CounterRun().add(0, 4).add(1, 3).add(2, 1).read(0, 5, isFinal: true)
-      .read(1, 3, isFinal: true)
+    let run = CounterRun().add(0, 40).add(1, 30).add(2, 4).read(0, 44, isFinal: true)
+      .read(1, 70, isFinal: true)
     let judgement = run.judge()
-    #expect(judgement.figure("acceptable") == "([8 8])")
-    #expect(judgement.figure("final-reads") == "(5 3)")
+    #expect(judgement.figure("acceptable") == "([74 74])")
+    #expect(judgement.figure("final-reads") == "(44 70)")
     let anomaly = try #require(judgement.anomalies.first)
+    // The second difference equals the sum of n2, but is small enough to do so by chance.
     #expect(
       anomaly.explanations.map(\.summary) == [
-        "The final read by c0 on n0 returned 5, but the acknowledged adds sum to 8. The "
+        "The final read by c0 on n0 returned 44, but the acknowledged adds sum to 74. The "
           + "difference equals the sum of the adds that n1 acknowledged.",
-        "The final read by c1 on n1 returned 3, but the acknowledged adds sum to 8.",
+        "The final read by c1 on n1 returned 70, but the acknowledged adds sum to 74.",
       ])
-    #expect(anomaly.explanations.first?.lines.map(\.marked) == ["1", "", "5"])
+    #expect(anomaly.explanations.first?.lines.map(\.marked) == ["4", "", "44"])
   }
 
-  @Test func ofSeveralNodesWithTheMissingSumTheFirstIsNamed() {
+  @Test func ofSeveralNodesWithTheMissingSumNoneIsNamed() {
     let run = CounterRun()
-    for client in 0..<UInt32(3) { run.add(client, 4) }
-    run.read(2, 8, isFinal: true)
+    for client in 0..<UInt32(3) { run.add(client, 40) }
+    run.read(2, 80, isFinal: true)
     let summary = run.judge().explanation("wrong-final-read")?.summary ?? ""
-    #expect(summary.hasSuffix("the sum of the adds that n0 acknowledged."))
+    #expect(summary.hasSuffix("the acknowledged adds sum to 120."))
   }
 
   @Test func checkerAndNaiveTwinAgree() throws {

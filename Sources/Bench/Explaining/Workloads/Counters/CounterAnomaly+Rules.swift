@@ -39,44 +39,35 @@ extension CounterAnomaly: AnomalyKind {
         Cause(
           "a read leaves out the counts of nodes that it cannot reach",
           needs: [.nodeMessages, .lostMessages]),
-        Cause("the node reads lww-kv, which may return an older value", needs: .lastWriteWinsStore),
-        .restart(),
+        .restart(), .lostUpdate(), .staleReplica(),
       ]
     case .notConverged:
       [
         .silence(when: []), Cause("an add whose outcome is unknown reached only some of the nodes"),
-        Self.staleStore,
-      ]
+      ] + Cause.ofStaleReads(when: [.tooLow])
     }
   }
 
-  private static let staleStore: Cause = Cause(
-    "the read comes from seq-kv, which may return an old value until the node writes to it",
-    when: [.tooLow], needs: [.sequentialStore, .severalNodes])
-
   /// The causes of a sum that lacks some adds.
-  private static let shortfallCauses: [Cause] = [
-    Cause("the node ignores negative deltas", when: [.positiveOnly], isConclusive: true),
-    .silence(when: [.ownUpdatesOnly]),
-    Cause(
-      "\(staleStore.text); or the node counts only the adds of its own clients",
-      when: [.ownUpdatesOnly], needs: .sequentialStore, isConclusive: true),
-    Cause(
-      "the node counts only the adds of its own clients", when: [.ownUpdatesOnly],
-      isConclusive: true),
-    Cause(
-      "two adds read the same value and one overwrites the other, because the write is not a "
-        + "compare-and-set", when: [.tooLow, .notStored], needs: .services),
-    Cause(
-      "concurrent adds update the counter without a lock", when: [.tooLow, .notStored, .concurrent]),
-    Cause("an add is acknowledged but not applied", when: [.tooLow, .notStored]),
-    Cause(
-      "the message that carried an add was lost and not sent again", when: [.tooLow],
-      needs: .lostMessages),
-    Cause(
-      "some adds never reach this node, or its reads ignore them", when: [.tooLow, .notReceived]),
-    staleStore, .shortRecovery(when: [.tooLow]), .restart(when: [.tooLow]),
-  ]
+  private static let shortfallCauses: [Cause] =
+    [
+      Cause("the node ignores negative deltas", when: [.positiveOnly], isConclusive: true),
+      .silence(when: [.ownUpdatesOnly]),
+      Cause(
+        "the node counts only the adds of its own clients", when: [.ownUpdatesOnly],
+        isConclusive: true),
+      .lostUpdate(when: [.tooLow, .notStored]),
+      Cause(
+        "concurrent adds update the counter without a lock",
+        when: [.tooLow, .notStored, .concurrent]),
+      Cause("an add is acknowledged but not applied", when: [.tooLow, .notStored]),
+      Cause(
+        "the message that carried an add was lost and not sent again", when: [.tooLow],
+        needs: .lostMessages),
+      Cause(
+        "some adds never reach this node, or its reads ignore them", when: [.tooLow, .notReceived]),
+      .shortRecovery(when: [.tooLow]), .restart(when: [.tooLow]),
+    ] + Cause.ofStaleReads(when: [.tooLow])
 
   /// The causes of a sum that has some adds more than once.
   private static let excessCauses: [Cause] = [

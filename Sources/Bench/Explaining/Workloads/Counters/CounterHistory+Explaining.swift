@@ -1,6 +1,9 @@
 import Checking
 
 extension CounterHistory: ExplainedHistory {
+  /// A difference of up to four generated deltas often equals a node's sum by chance.
+  private static let coincidenceMax: UInt = 20
+
   package func judgement(by explainer: Explainer) -> Judgement {
     func list<Item>(_ items: [Item], _ text: (Item) -> String) -> String {
       "(\(items.prefix(8).map(text).joined(separator: " "))\(items.count > 8 ? " …" : ""))"
@@ -66,10 +69,11 @@ extension CounterHistory: ExplainedHistory {
     summary += "."
     let symptoms: Set<Symptom> = symptoms(of: read, totals)
     let missing: Int = sum &- Int(read.value)
+    let matches: [UInt32] = totals.nodeSums.filter { $0.value == missing }.map(\.key)
     if symptoms.contains(.ownUpdatesOnly) {
       summary += " The read equals the sum of the adds that n\(read.node) acknowledged."
-    } else if missing != 0, totals.nodeSums.count > 1,
-      let node: UInt32 = totals.nodeSums.filter({ $0.value == missing }).keys.min()
+    } else if missing.magnitude > Self.coincidenceMax, totals.nodeSums.count > 1,
+      matches.count == 1, let node: UInt32 = matches.first
     {
       summary += " The difference equals the sum of the adds that n\(node) acknowledged."
     }

@@ -9,9 +9,9 @@ extension KafkaAnomaly {
     case .unseen:
       [
         Cause("the node stopped answering polls", when: [.unanswered], isConclusive: true),
-        Cause("the record is acknowledged but not stored"),
+        Cause("the record is acknowledged but not stored", unless: [.stored]),
         Cause("polls stop before the end of the log"), .restart(),
-      ]
+      ] + Cause.ofLostWrites + Cause.ofStaleReads()
     case .pollSkip:
       [
         Cause(
@@ -46,7 +46,7 @@ extension KafkaAnomaly {
       [
         Cause("the offsets of a key do not come from one counter that only increases"),
         Cause("concurrent sends write an older value back to the counter", needs: .overlap),
-        .restart(),
+        .restart(), .lostUpdate(),
       ]
     case .abortedRead:
       [
@@ -116,52 +116,55 @@ extension KafkaAnomaly {
       when: [.moved, .oneNode]),
   ]
 
-  private static let conflictCauses: [Cause] = [
-    .silence(when: [.acrossNodes]),
-    Cause(
-      "concurrent sends take the same next offset, because it is read and incremented without a "
-        + "lock", when: [.acknowledged, .concurrent, .oneNode]),
-    Cause(
-      "the next offset is read from a service and written back without a compare-and-set",
-      when: [.acknowledged, .concurrent], needs: .services),
-    Cause(
-      "the next offset is read from seq-kv, which may return an old value",
-      when: [.acknowledged, .acrossNodes], needs: .sequentialStore),
-    Cause("each node assigns offsets on its own", when: [.acrossNodes]),
-    Cause(
-      "the next offset is not incremented after a send, or is set back",
-      when: [.acknowledged, .oneNode]),
-    Cause("a stored record is overwritten", when: [.replaced]), .restart(),
-  ]
+  private static let conflictCauses: [Cause] =
+    [
+      .silence(when: [.acrossNodes]),
+      Cause(
+        "concurrent sends take the same next offset, because it is read and incremented without a "
+          + "lock", when: [.acknowledged, .concurrent, .oneNode]),
+      .lostUpdate(),
+      .proven(
+        "the next offset is not incremented after a send: both sends read it from the service, and "
+          + "neither wrote it back", when: [.acknowledged, .missingUpdate]),
+      Cause("each node assigns offsets on its own", when: [.acrossNodes]),
+      Cause(
+        "the next offset is not incremented after a send, or is set back",
+        when: [.acknowledged, .oneNode]),
+      Cause("a stored record is overwritten", when: [.replaced]), .restart(),
+    ] + Cause.ofLostWrites + Cause.ofStaleReads(when: [.acknowledged])
 
-  private static let lossCauses: [Cause] = [
-    Cause("the record is acknowledged but not stored"),
-    Cause("a concurrent send overwrites the log that held it", when: [.concurrent]),
-    Cause("polls skip the first record of a log", when: [.first]),
-    Cause("polls leave the record out"),
-    Cause(
-      "the message that carried the record was lost and not sent again", needs: .lostMessages),
-    .restart(),
-  ]
+  private static let lossCauses: [Cause] =
+    [
+      Cause("the record is acknowledged but not stored", unless: [.stored]),
+      Cause(
+        "a concurrent send overwrites the log that held it", when: [.concurrent], unless: [.stored]),
+      Cause("polls skip the first record of a log", when: [.first]),
+      Cause("polls leave the record out"),
+      Cause(
+        "the message that carried the record was lost and not sent again", needs: .lostMessages),
+      .restart(),
+    ] + Cause.ofLostWrites
 
   private static let lateCommitCauses: [Cause] = [
     Cause(
       "the commit is acknowledged before it reaches the node that answers the list",
       needs: .nodeMessages),
+    Cause("concurrent commits overwrite each other in the service", needs: [.services, .overlap]),
     .restart(),
   ]
 
   /// The causes of a poll that skips an existing record.
-  private static let gapCauses: [Cause] = [
-    Cause(
-      "a send is assigned an offset below one that a poll has already returned", when: [.late],
-      isConclusive: true),
-    Cause(
-      "a record becomes visible while one with a lower offset is still being stored: end each poll "
-        + "at the first missing offset", when: [.concurrent]),
-    Cause(
-      "the node polls its own copy, which lacks a record of another node: end each poll at the "
-        + "first missing offset", when: [.acrossNodes]),
-    Cause("a record is acknowledged before polls can see it", when: [.sequential]),
-  ]
+  private static let gapCauses: [Cause] =
+    [
+      Cause(
+        "a send is assigned an offset below one that a poll has already returned", when: [.late],
+        isConclusive: true),
+      Cause(
+        "a record becomes visible while one with a lower offset is still being stored: end each poll "
+          + "at the first missing offset", when: [.concurrent]),
+      Cause(
+        "the node polls its own copy, which lacks a record of another node: end each poll at the "
+          + "first missing offset", when: [.acrossNodes]),
+      Cause("a record is acknowledged before polls can see it", when: [.sequential]),
+    ] + Cause.ofLostWrites
 }

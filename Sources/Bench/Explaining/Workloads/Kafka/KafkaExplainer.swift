@@ -67,7 +67,7 @@ struct KafkaExplainer {
           "In \(key(lost.id)), \(name(lost.id)) was acknowledged at offset \(lost.offset), and no "
           + "poll ever returned it\(although).",
         evidence: sending(lost.id, "acknowledged at offset \(lost.offset)"),
-        symptoms: [isConcurrent ? .concurrent : .sequential])
+        symptoms: [.neverReturned, isConcurrent ? .concurrent : .sequential])
       if lost.index == 0 { example.symptoms.insert(.first) }
       if let later, let poll: Int = table.firstPoll(of: later.id) {
         example.evidence.append(
@@ -80,7 +80,7 @@ struct KafkaExplainer {
         summary: "In \(key(id)), \(name(id)) was acknowledged at \(offset(id)), and no poll had "
           + "returned it when the run ended.",
         evidence: sending(id, "acknowledged") + (last.map { [reading($0, note)] } ?? []),
-        symptoms: hasNodeStopped ? [.unanswered] : [])
+        symptoms: hasNodeStopped ? [.unanswered] : [.neverReturned])
     case .sentLaterBelow(let low, let high):
       return Example(
         summary:

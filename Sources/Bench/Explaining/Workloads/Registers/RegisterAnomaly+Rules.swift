@@ -43,7 +43,7 @@ extension RegisterAnomaly: AnomalyKind {
         Cause("a write or cas is refused and applied anyway", when: [.refused]),
         Cause("the node uses the value of another key", when: [.misplaced]),
         .restart(when: [.stale]),
-      ]
+      ] + Cause.ofStaleReads(when: [.stale])
     case .undecided:
       [
         Cause(

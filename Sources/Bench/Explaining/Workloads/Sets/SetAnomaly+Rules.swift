@@ -66,28 +66,30 @@ extension SetAnomaly: AnomalyKind {
   }
 
   /// The causes of a value that a read lacks.
-  private static let absenceCauses: [Cause] = [
-    .silence(when: [.notReceived]),
-    Cause("the node acknowledges the value but does not store it", when: [.notStored]),
-    Cause(
-      "concurrent updates of the set overwrite each other", when: [.notStored], needs: .overlap),
-    Cause(
-      "the value is not forwarded to every node, or its receiver does not store it",
-      when: [.notReceived]),
-    Cause(
-      "the message that carried the value was lost and not sent again", when: [.notReceived],
-      needs: .lostMessages),
-    Cause(
-      "an acknowledgement also clears values that were queued after its batch was sent",
-      when: [.notReceived], needs: .nodeMessages),
-    Cause(
-      "the read comes from seq-kv, which may return an old value until the node writes to it",
-      when: [.notReceived], needs: .sequentialStore),
-    .shortRecovery(when: [.notReceived]),
-    Cause("the node removes values, or a read returns only some of them", when: [.vanished]),
-    Cause(
-      "the node replaces its set with another node's instead of merging them", when: [.vanished],
-      needs: .nodeMessages),
-    .restart(),
-  ]
+  private static let absenceCauses: [Cause] =
+    [
+      .silence(when: [.notReceived]),
+      Cause(
+        "the node acknowledges the value but does not store it", when: [.notStored],
+        unless: [.stored]),
+      Cause("reads do not return what the service has stored", when: [.notStored, .stored]),
+      Cause(
+        "concurrent updates of the set overwrite each other", when: [.notStored], unless: [.stored],
+        needs: .overlap),
+      Cause(
+        "the value is not forwarded to every node, or its receiver does not store it",
+        when: [.notReceived]),
+      Cause(
+        "the message that carried the value was lost and not sent again", when: [.notReceived],
+        needs: .lostMessages),
+      Cause(
+        "an acknowledgement also clears values that were queued after its batch was sent",
+        when: [.notReceived], needs: .nodeMessages),
+      .shortRecovery(when: [.notReceived]),
+      Cause("the node removes values, or a read returns only some of them", when: [.vanished]),
+      Cause(
+        "the node replaces its set with another node's instead of merging them", when: [.vanished],
+        needs: .nodeMessages),
+      .restart(),
+    ] + Cause.ofLostWrites + Cause.ofStaleReads()
 }

@@ -54,6 +54,7 @@ extension TransactionAnomaly {
         .silence(when: [.acrossNodes]),
         Cause("each node appends to its own copy, in its own order", when: [.acrossNodes]),
         Cause("a list is overwritten or reordered instead of appended to", when: [.oneNode]),
+        .lostUpdate(),
       ]
     case .emptyGraph:
       [
@@ -87,14 +88,15 @@ extension TransactionAnomaly {
     "writes are replicated one by one instead of as whole transactions", when: [.acrossNodes])
 
   /// The causes of a read that misses an earlier write.
-  private static let staleReadCauses: [Cause] = [
-    .silence(when: [.acrossNodes]),
-    Cause("a node reads its own copy, which lags behind another node's", when: [.acrossNodes]),
-    Cause(
-      "a read returns an old value, or an acknowledged write is applied late or not at all",
-      when: [.oneNode]),
-    .restart(),
-  ]
+  private static let staleReadCauses: [Cause] =
+    [
+      .silence(when: [.acrossNodes]),
+      Cause("a node reads its own copy, which lags behind another node's", when: [.acrossNodes]),
+      Cause(
+        "a read returns an old value, or an acknowledged write is applied late or not at all",
+        when: [.oneNode]),
+      .restart(), .lostUpdate(),
+    ] + Cause.ofStaleReads()
 
   /// The causes of a read that contradicts its own transaction.
   private static let ownStepCauses: [Cause] = [

@@ -27,9 +27,7 @@ extension UniqueIDsAnomaly: AnomalyKind {
         Cause(
           "each node generates ids on its own, and the node's name is not part of the id",
           when: [.acrossNodes]),
-        Cause(
-          "a shared counter is read and written without a compare-and-set", when: [.acrossNodes],
-          needs: .services),
+        .lostUpdate(),
         Cause("a counter is read and incremented without a lock", when: [.oneNode, .concurrent]),
         Cause(
           "the id does not change between requests, for example because it comes from a clock",

@@ -1,0 +1,234 @@
+import Checking
+import Cluster
+import NodeServices
+import Platform
+
+// What the key-value services did in a run, reconstructed from their messages, so that live runs and
+// Maelstrom's stored runs are explained alike.
+//
+// Each request is paired with its reply. The calls are then applied, in the order of their arrival,
+// to one register for each key. That shows which write replaced which. A reply that fits an earlier
+// value of the register, and not its present one, was served from an old state.
+//
+// The record is read only after a run has failed, and most of that time goes to optimised code that
+// fetches and parses the lines.
+
+/// A request that reached a key-value service.
+struct ServiceCall {
+  enum Kind: String {
+    case read, write
+    case compareAndSet = "cas"
+  }
+
+  let kind: Kind
+  let node: Int
+  let service: Services.Name
+  /// The index of its key in `ServiceRecord.keys`.
+  let key: Int
+  /// Its `msg_id`, if that is an integer.
+  let id: Int64?
+  /// The indices of its messages in the delivery log.
+  let request: Int
+  var reply: Int?
+  /// Hashes of the value that it writes or reads, and of the one that it expects.
+  fileprivate var value: Int?
+  fileprivate var expected: Int?
+  fileprivate var error: StandardErrorCode?
+
+  /// The write whose value the key had when this call arrived.
+  var previous: Int?
+  /// Whether this is a write that took effect, and the next such write of its key.
+  var isStored: Bool = false
+  var next: Int?
+  /// Whether it was answered from an old state.
+  var isStale: Bool = false
+
+  var isRefused: Bool { error != nil }
+}
+
+/// The calls of the key-value services, in the order in which they were served.
+package struct ServiceRecord {
+  /// The record ends after this many bytes of messages.
+  private static let byteCountMax: Int = 256 << 20
+
+  /// The delivery log, sorted by send time.
+  let log: [DeliveryLog.Entry]
+  let text: (DeliveryLog.Entry) -> [UInt8]?
+  private(set) var calls: [ServiceCall] = []
+  /// The keys as JSON; a key that several services have appears once for each.
+  private(set) var keys: [String] = []
+  /// The time until which the record is complete.
+  private(set) var end: Int64 = .max
+  /// The writes that replaced a value which their node had not read, with the read that they follow.
+  private(set) var lostUpdates: [(read: Int, write: Int)] = []
+
+  /// - Parameter text: returns the line of a message, if it was retained.
+  package init(
+    _ log: [DeliveryLog.Entry], between endpoints: EndpointNumbers,
+    text: @escaping (DeliveryLog.Entry) -> [UInt8]?
+  ) {
+    self.log = log
+    self.text = text
+    readCalls(between: endpoints)
+    // A service writes its replies in order, which decides between calls that arrive together.
+    calls = calls.sorted { call in call.reply.map { log[$0].tag } ?? .max }.sorted(on: arrival)
+    applyCalls()
+    findLostUpdates()
+  }
+
+  func sending(of call: ServiceCall) -> Int64 {
+    Int64(clamping: log[call.request].sentAt.nanoseconds)
+  }
+
+  func arrival(of call: ServiceCall) -> Int64 {
+    Int64(clamping: log[call.request].endedAt.nanoseconds)
+  }
+
+  /// Whether a call was issued before another one.
+  ///
+  /// Lines that the bench reads together have the same time, and a held one has that of its release.
+  func isIssued(_ call: ServiceCall, before other: ServiceCall) -> Bool {
+    if call.node == other.node, let id: Int64 = call.id, let otherID: Int64 = other.id {
+      return id < otherID
+    }
+    return sending(of: call) < sending(of: other)
+  }
+
+  /// When the node received the reply; `nil` if it never did.
+  func answer(to call: ServiceCall) -> Int64? {
+    guard let reply: Int = call.reply, log[reply].fate == .arrived else { return nil }
+    return Int64(clamping: log[reply].endedAt.nanoseconds)
+  }
+
+  /// The calls that arrived during a period.
+  func indices(during period: ClosedRange<Int64>) -> Range<Int> {
+    lowerBound(in: calls.indices) {
+      arrival(of: calls[$0]) < period.lowerBound
+    }..<lowerBound(in: calls.indices) { arrival(of: calls[$0]) <= period.upperBound }
+  }
+
+  // MARK: Reading
+
+  private mutating func readCalls(between endpoints: EndpointNumbers) {
+    func hash(_ name: StaticString, of body: [UInt8]) -> Int? {
+      ServiceValue(ObjectMember.value(name, of: body.bytes) ?? Array("null".utf8))?.hashValue
+    }
+    func string(_ name: StaticString, of body: [UInt8]) -> String {
+      String(decoding: ObjectMember.value(name, of: body.bytes) ?? [], as: UTF8.self)
+    }
+    let (count, nodeCount): (Int, Int) = (endpoints.count, endpoints.nodeCount)
+    var keyNumbers: [String: Int] = [:]
+    // By the node, the service and the ID; a node may reuse an ID.
+    var unanswered: [String: [Int]] = [:]
+    var byteCount: Int = 0
+    for index in log.indices {
+      let entry: DeliveryLog.Entry = log[index]
+      let (source, destination): (Int, Int) = Int(entry.link).quotientAndRemainder(
+        dividingBy: count)
+      let (node, party): (Int, Int) = (min(source, destination), max(source, destination))
+      guard party >= nodeCount, case .service(let service) = endpoints.endpoint(party),
+        service != .timestamps, source == party || entry.fate == .arrived
+      else { continue }
+      guard byteCount < Self.byteCountMax, let line: [UInt8] = text(entry) else {
+        end = Int64(clamping: entry.sentAt.nanoseconds)
+        return
+      }
+      byteCount += line.count
+      let body: [UInt8] = ObjectMember.value("body", of: line.bytes) ?? []
+      if source == party {
+        let id: String = "\(node) \(party) \(string("in_reply_to", of: body))"
+        guard let waiting: [Int] = unanswered.removeValue(forKey: id) else { continue }
+        if waiting.count > 1 { unanswered[id] = Array(waiting.dropFirst()) }
+        let call: Int = waiting[0]
+        calls[call].reply = index
+        calls[call].error = StandardErrorCode(Int64(string("code", of: body)))
+        if calls[call].kind == .read, !calls[call].isRefused {
+          calls[call].value = hash("value", of: body)
+        }
+      } else if let kind = ServiceCall.Kind(
+        rawValue: String(string("type", of: body).dropFirst().dropLast()))
+      {
+        let name: String = "\(party) \(hash("key", of: body) ?? 0)"
+        let key: Int = keyNumbers[name] ?? keys.count
+        if key == keys.count {
+          keyNumbers[name] = key
+          keys.append(string("key", of: body))
+        }
+        var call: ServiceCall = ServiceCall(
+          kind: kind, node: node, service: service, key: key, id: Int64(string("msg_id", of: body)),
+          request: index)
+        if kind == .write { call.value = hash("value", of: body) }
+        if kind == .compareAndSet {
+          (call.expected, call.value) = (hash("from", of: body), hash("to", of: body))
+        }
+        unanswered["\(node) \(party) \(string("msg_id", of: body))", default: []].append(
+          calls.count)
+        calls.append(call)
+      }
+    }
+  }
+
+  // MARK: Registers
+
+  private mutating func applyCalls() {
+    var current: [Int?] = Array(repeating: nil, count: keys.count)
+    var formerValues: [Set<Int?>] = Array(repeating: [nil], count: keys.count)
+    for index in calls.indices {
+      let call: ServiceCall = calls[index]
+      let previous: Int? = current[call.key]
+      let value: Int? = previous.flatMap { calls[$0].value }
+      let isAnswered: Bool = call.reply != nil
+      var isStale: Bool = call.error == .keyDoesNotExist && value != nil
+      var isStored: Bool = call.kind == .write
+      if call.kind == .read, isAnswered, call.value != value {
+        // A value that was never written here was written in a part of the run that the log lacks.
+        isStale = formerValues[call.key].contains(call.value)
+      } else if call.kind == .compareAndSet {
+        let isExpected: Bool = value == call.expected
+        let succeeds: Bool = isAnswered ? !call.isRefused : isExpected
+        isStored = succeeds && (value == nil || call.value != call.expected)
+        if value != nil, !isStored, succeeds != isExpected { isStale = true }
+      }
+      calls[index].previous = previous
+      calls[index].isStale = isStale && call.service != .linearizable
+      guard isStored else { continue }
+      calls[index].isStored = true
+      if let previous { calls[previous].next = index }
+      current[call.key] = index
+      formerValues[call.key].insert(call.value)
+    }
+  }
+
+  /// Finds the plain writes whose node had last read an older value than the one that they replaced.
+  ///
+  /// A node that owns a key writes it without reading it, and loses nothing. So a key counts only if
+  /// there is a read for each write, apart from a node's first, which may initialise the key.
+  private mutating func findLostUpdates() {
+    struct Use {
+      var reads: [Int] = []
+      var spareReadCount: Int = 0
+      var hasWritten: Bool = false
+    }
+    var uses: [[Int: Use]] = Array(repeating: [:], count: keys.count)
+    var ownedKeys: Set<Int> = []
+    for (index, call) in calls.enumerated() where call.kind != .compareAndSet {
+      var use: Use = uses[call.key].removeValue(forKey: call.node) ?? Use()
+      defer { uses[call.key][call.node] = use }
+      guard call.kind == .write else {
+        use.reads.append(index)
+        use.spareReadCount += 1
+        continue
+      }
+      if use.spareReadCount == 0, use.hasWritten { ownedKeys.insert(call.key) }
+      use.spareReadCount = max(use.spareReadCount - 1, 0)
+      use.hasWritten = true
+      let sentAt: Int64 = sending(of: call)
+      guard let replaced: Int = call.previous,
+        let read: Int = use.reads.last(where: { answer(to: calls[$0]) ?? .max <= sentAt }),
+        calls[read].value != calls[replaced].value
+      else { continue }
+      lostUpdates.append((read, index))
+    }
+    lostUpdates = lostUpdates.filter { !ownedKeys.contains(calls[$0.write].key) }
+  }
+}
