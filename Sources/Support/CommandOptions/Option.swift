@@ -8,12 +8,14 @@ package struct Option<Options: Equatable & Sendable>: Sendable {
   package let placeholder: String?
   package let section: OptionSection
   /// Its description in the help, which is word-wrapped; line breaks count as spaces.
-  package let help: String
+  package var help: String
   /// Whether the option may be repeated, in which case its values accumulate.
   package let isRepeatable: Bool
   /// Parses and stores a value; a flag ignores the text.
   let set: @Sendable (inout Options, String) throws(UsageError) -> Void
   package let setting: @Sendable (Options) -> OptionSetting
+  /// Whether the help lists it.
+  package var isListed: Bool = true
 
   /// Returns the words that set this option to its value in `options`, or none if that is the
   /// default.

@@ -1,6 +1,7 @@
 extension OptionTable {
   /// The output of `--help`; sections appear in the order of their first options.
   package var help: String {
+    let options: [Option<Options>] = options.filter(\.isListed)
     var sections: [OptionSection] = []
     for option in options where !sections.contains(option.section) {
       sections.append(option.section)
