@@ -136,7 +136,7 @@ extension Bench {
     endNodes()
     return BenchFailure(
       reason.text(
-        node: nodes[node].name, request: request, seconds: seconds,
+        node: nodes[node].name, program: program, request: request, seconds: seconds,
         unterminatedLine: nodes[node].input.unfinishedLine.bytes.copy,
         flood: deferredViolations.first { $0.kind == .flood },
         stderrTail: nodes[node].log.stderrTail))
@@ -153,7 +153,7 @@ extension Bench {
       return .wrongReply(client: client, reply)
     }
     if Interrupt.count > 0 { return .interrupted }
-    if let ending { return .exited(ending, program: program) }
+    if let ending { return .exited(ending) }
     if nodes[node].isGone { return .closedOutput }
     guard isStarved(node) else { return .timedOut(hasWritten: nodes[node].input.position > 0) }
     return .starved(

@@ -7,14 +7,14 @@ package enum StartupError {
   case wrongReply(client: Int, String)
   case interrupted
   case closedOutput
-  case exited(NodeProcess.Ending, program: String)
+  case exited(NodeProcess.Ending)
   /// The node was runnable, but did not get enough processor time.
   case starved(answeredCount: Int, nodeCount: Int)
   case timedOut(hasWritten: Bool)
 
   /// Explains the error, and quotes what the node wrote instead of a reply.
   package func text(
-    node: String, request: String, seconds: UInt64, unterminatedLine: [UInt8],
+    node: String, program: String, request: String, seconds: UInt64, unterminatedLine: [UInt8],
     flood: ProtocolViolation?, stderrTail: [String]
   ) -> String {
     let timeout: String = "\(node) did not answer \(request) within \(seconds) s"
@@ -24,9 +24,7 @@ package enum StartupError {
         "\(node) did not answer \(request) with a valid \(request)_ok to c\(client): \(reply)"
       case .interrupted: "\(node) had not answered \(request) when the bench was interrupted"
       case .closedOutput: "\(node) closed its stdout before it answered \(request)"
-      case .exited(let ending, let program):
-        "\(node) ended before it answered \(request) (\(ending.text))"
-          + (ProgramError.hint(afterExitOf: program).map { "; \($0)" } ?? "")
+      case .exited(let ending): "\(node) ended before it answered \(request) (\(ending.text))"
       case .starved(let answeredCount, let nodeCount):
         "\(timeout), because the machine could not keep up: \(answeredCount) of "
           + "\(Quantity.counted(nodeCount, "node")) answered, on "
@@ -36,6 +34,14 @@ package enum StartupError {
         "\(timeout), and wrote nothing on stdout; most languages buffer output to a pipe, so flush "
           + "stdout after each line"
       }
+    // A shell script works without a shebang line, so a node that has started gets no such hint.
+    switch self {
+    case .exited, .timedOut(hasWritten: false):
+      if request == "init", let defect: String = ProgramError.shebangDefect(of: program) {
+        text += "; \(defect)"
+      }
+    default: break
+    }
     // Reading stops at a wrong reply, so the input after it is not an unterminated line.
     let isUnterminated: Bool =
       if case .wrongReply = self { false } else { !unterminatedLine.isEmpty }

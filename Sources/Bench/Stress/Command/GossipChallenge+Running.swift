@@ -2,7 +2,6 @@ import Checking
 import CommandOptions
 import Driving
 import Explaining
-import Libc
 
 extension GossipChallenge {
   /// The options of the load and the cluster that do not change what a run demands of the node.
@@ -16,37 +15,62 @@ extension GossipChallenge {
   func run(adding added: [String]) throws -> Int32 {
     guard let test: MaelstromTest = try MaelstromTest.parse(command(adding: added), by: table)
     else { return StressCommand.Status.valid }
-    var judgements: [RunJudgement] = try StressCommand.run(test)
-    if judgements.allSatisfy(\.isSuccess), Interrupt.count == 0,
+    for warning in test.warnings { ErrorStream.report(warning) }
+    var judgements: [RunJudgement] = []
+    /// Runs a test as often as it requests, or until it fails, and returns its last run.
+    func repeated(_ test: MaelstromTest) throws -> FinishedRun {
+      let count: Int = judgements.count + test.runCount
+      while true {
+        let run: FinishedRun = try StressCommand.run(test.options, failsFast: !test.runsToEnd)
+        judgements.append(run.judgement)
+        if judgements.count == count || !run.judgement.isSuccess || Interrupt.count > 0 {
+          return run
+        }
+      }
+    }
+    var reported: FinishedRun = try repeated(test)
+    if reported.judgement.isSuccess, Interrupt.count == 0,
       let second: MaelstromTest = partitionRun(after: test)
     {
       if !test.options.isQuiet {
         print("\nchallenge \(name) also requires correctness under partitions; second run:\n")
       }
       // The files of the first run have the figures that the challenge limits.
-      judgements += try StressCommand.run(second, writesFilesOnSuccess: false)
+      let run: FinishedRun = try repeated(second)
+      if !run.judgement.isSuccess { reported = run }
     }
-    let changed: [String] = try changedOptions(in: test.options)
+    let result: ChallengeResult = ChallengeResult(
+      name, judgements, changed: changedOptions(in: test.options),
+      isInterrupted: Interrupt.count > 0)
     var lines: [String] = []
-    if let result: RunResult = judgements.last?.result, result.isStoppedEarly {
-      let seconds: String = Quantity.fixed(result.figures.seconds, digits: 1)
+    if reported.judgement.result.isStoppedEarly {
+      let seconds: String = Quantity.fixed(reported.judgement.result.figures.seconds, digits: 1)
       lines = ["stopped after \(seconds) s: a violation is certain; --no-fail-fast runs to the end"]
     }
     if !test.options.isQuiet {
-      if changed.isEmpty, Interrupt.count == 0, judgements.allSatisfy(\.isSuccess) {
+      if result.outcome == .passed {
         lines = ["to search for bugs that one run can miss: \(huntCommand(test.options))"]
       }
-      lines.append(conclusion(judgements, changed: changed, isInterrupted: Interrupt.count > 0))
+      lines.append(result.text)
     }
     if !lines.isEmpty { print("\n" + lines.joined(separator: "\n")) }
-    return judgements.last?.exitStatus ?? StressCommand.Status.unknown
+    reported.judgement.challenge = result
+    return reported.writeFiles()
+  }
+
+  /// The options that define the challenge.
+  var specifiedOptions: Options {
+    guard let test: MaelstromTest = try? MaelstromTest.parse(command(adding: [])) else {
+      preconditionFailure("the definition of a challenge is a valid command line")
+    }
+    return test.options
   }
 
   /// The options of the challenge, which are those of `stress test` and `--no-fail-fast`.
   var table: OptionTable<MaelstromTest> {
     let definition: String = words + conditions.map { " --assert '\($0)'" }.joined()
     return MaelstromTest.makeTable(
-      failsFast: true,
+      challenge: specifiedOptions,
       introduction: """
         stress \(name): checks whether a node passes challenge \(name)
 
@@ -60,8 +84,8 @@ extension GossipChallenge {
 
         usage: stress \(name) [options] [-- arguments for the node]
 
-        The run stops as soon as a violation is certain. These settings replace the
-        defaults shown below; a run that changes them does not count as a pass:
+        The run stops as soon as a violation is certain. It counts as a pass only with
+        the settings of the challenge:
         \(TerminalColumns.wrapped(definition, head: "", indent: 4))
         """)
   }
@@ -73,7 +97,7 @@ extension GossipChallenge {
       words += ["--bin", program] + (options.programArguments.isEmpty ? [] : ["--"])
       words += options.programArguments
     }
-    return words.map(ShellWord.quoted).joined(separator: " ")
+    return ShellWord.command(words)
   }
 
   /// The second run of a challenge that has one, unless the first run had partitions already.
@@ -90,10 +114,8 @@ extension GossipChallenge {
   }
 
   /// The names of the options that make a run differ from the challenge.
-  func changedOptions(in options: Options) throws(UsageError) -> [String] {
-    guard let specified: Options = try MaelstromTest.parse(command(adding: []))?.options else {
-      return []
-    }
+  func changedOptions(in options: Options) -> [String] {
+    let specified: Options = specifiedOptions
     let sections: Set<OptionSection> = options.workload.sections.union([.load, .cluster])
     return Options.rows.filter { option in
       let isRelevant: Bool =
@@ -102,22 +124,5 @@ extension GossipChallenge {
         || option.name == "--availability" && specified.availability != nil
       return isRelevant && option.setting(options) != option.setting(specified)
     }.map(\.name)
-  }
-
-  /// The last line of the output.
-  ///
-  /// It says "is passed" only if the whole challenge ran as specified.
-  func conclusion(_ judgements: [RunJudgement], changed: [String], isInterrupted: Bool) -> String {
-    if !changed.isEmpty {
-      return
-        "challenge \(name) was not run as specified: \(changed.joined(separator: ", ")) changed"
-    }
-    if judgements.contains(where: { $0.exitStatus == StressCommand.Status.invalid }) {
-      return "challenge \(name) is not passed"
-    }
-    if isInterrupted { return "challenge \(name) was not completed: the run was interrupted" }
-    guard judgements.allSatisfy(\.isSuccess) else { return "challenge \(name) is not passed" }
-    let hasRemark: Bool = judgements.contains { $0.remark != nil }
-    return "challenge \(name) is passed" + (hasRemark ? ", but see the remark above" : "")
   }
 }

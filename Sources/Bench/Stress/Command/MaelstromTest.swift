@@ -57,7 +57,6 @@ struct MaelstromTest: Equatable, Sendable {
   // MARK: The options
 
   static let table: OptionTable<MaelstromTest> = makeTable(
-    failsFast: false,
     introduction: """
       stress test: runs a Maelstrom command line
 
@@ -71,25 +70,39 @@ struct MaelstromTest: Equatable, Sendable {
 
       usage: stress test [options] [arguments for the node]
 
-      As in Maelstrom, the defaults are lin-kv, five nodes, one client per node, five
-      operations per second and 60 seconds. They replace the defaults shown below. The
-      pacing is bursts, or random if --latency is at least the mean gap between
-      operations.
+      The defaults are Maelstrom's. If --latency is at least the mean gap between
+      operations, the default pacing is random.
       """)
 
   /// Returns a table with Maelstrom's defaults and parsing rules.
   ///
-  /// - Parameter failsFast: whether runs stop at a certain violation unless `--no-fail-fast` is given.
-  static func makeTable(failsFast: Bool, introduction: String) -> OptionTable<MaelstromTest> {
-    var defaults: MaelstromTest = MaelstromTest(options: Options(), runsToEnd: !failsFast)
+  /// - Parameter challenge: the settings of a challenge, which stops at a certain violation unless
+  ///   `--no-fail-fast` is given. Its help shows these settings, and only the options that apply.
+  static func makeTable(challenge: Options? = nil, introduction: String) -> OptionTable<
+    MaelstromTest
+  > {
+    var defaults: MaelstromTest = MaelstromTest(options: Options(), runsToEnd: challenge == nil)
     defaults.options.workload = .linKV
     defaults.options.nodeCount = 5
     defaults.options.ratePerSecond = 5
     defaults.options.pacing = .bursts
     defaults.options.timeLimitSeconds = 60
     defaults.options.concurrency = .clientsPerNode(1)
+    var options: [Option<MaelstromTest>] =
+      Options.rows.map { $0.showingDefault(in: challenge ?? defaults.options).part(of: \.options) }
+      + rows
+    if let challenge {
+      let sections: Set<OptionSection> = challenge.workload.sections.union([
+        .node, .load, .cluster, .results,
+      ])
+      for index in options.indices {
+        options[index].isListed =
+          sections.contains(options[index].section) || options[index].name == "--test-count"
+      }
+      options.insert(noFailFast, at: 0)
+    }
     return OptionTable(
-      (failsFast ? [noFailFast] : []) + Options.rows.map { $0.part(of: \.options) } + rows,
+      options,
       defaults: defaults,
       helpText: .init(introduction: introduction, conclusion: Options.helpConclusion),
       takeRest: { $0.options.programArguments += $1 },
@@ -138,6 +151,19 @@ struct MaelstromTest: Equatable, Sendable {
   private subscript(ignores name: String) -> Bool {
     get { ignoredOptions.contains(name) }
     set { if newValue { ignoredOptions.append(name) } }
+  }
+}
+
+extension Option<Options> {
+  /// Returns this option with a help that names its value in `defaults`, if that is not the usual one.
+  fileprivate func showingDefault(in defaults: Options) -> Option {
+    let values: [String] = setting(defaults).words
+    guard !values.isEmpty, setting(defaults) != setting(Options()) else { return self }
+    var option: Option = self
+    option.help =
+      help[..<(help.firstRange(of: "(default")?.lowerBound ?? help.endIndex)]
+      + " (default: \(values.joined(separator: ", ")))"
+    return option
   }
 }
 

@@ -36,13 +36,18 @@ enum StressCommand {
     let rest: [String] = Array(words.dropFirst())
     if words.first == CompareCommand.name { return CompareCommand.run(rest) }
     if words.first == ExplainCommand.name { return try ExplainCommand.run(rest) }
-    try ProgramHint.check(words)
+    try CommandHint.check(words)
     switch words.first {
     case HuntCommand.name: return try HuntCommand.run(rest)
     case "all": return try AllWorkloads(rest)?.run() ?? Status.valid
     case "test":
       guard let test: MaelstromTest = try MaelstromTest.parse(rest) else { return Status.valid }
-      return try run(test).last?.exitStatus ?? Status.unknown
+      for warning in test.warnings { ErrorStream.report(warning) }
+      var status: Int32 = Status.valid
+      for _ in 0..<test.runCount where status == Status.valid && Interrupt.count == 0 {
+        status = try run(test.options).writeFiles()
+      }
+      return status
     case "serve":
       throw UsageError(
         message: "there is no web server; --report page.html writes an HTML page for a run")
@@ -53,38 +58,16 @@ enum StressCommand {
       guard let options: Options = try Options.table.parseOrPrint(words) else {
         return Status.valid
       }
-      return try run(options, commandLine: words).exitStatus
+      return try run(options, commandLine: words).writeFiles()
     }
   }
 
-  /// Runs a Maelstrom command line the requested number of times, or until a run fails.
+  /// Performs one run, and prints its summary.
   ///
-  /// - Parameter writesFilesOnSuccess: whether a successful run replaces the output files too.
-  /// - Returns: the last run, after the first run with a remark if there is one.
+  /// - Parameter failsFast: whether the run stops as soon as a violation is certain.
   static func run(
-    _ test: MaelstromTest, writesFilesOnSuccess: Bool = true
-  ) throws -> [RunJudgement] {
-    for warning in test.warnings { ErrorStream.report(warning) }
-    var options: Options = test.options
-    // Maelstrom starts the target of a symbolic link, which matters to a program that reads its own name.
-    if let program: String = options.program, ProgramError.text(of: program) == nil,
-      let link: stat = Paths.statusOfLink(program), link.st_mode & S_IFMT == S_IFLNK
-    {
-      options.program = Paths.resolved(program) ?? program
-    }
-    var judgements: [RunJudgement] = []
-    for _ in 0..<test.runCount where judgements.allSatisfy(\.isSuccess) && Interrupt.count == 0 {
-      judgements =
-        judgements.filter { $0.remark != nil }.prefix(1)
-        + [try run(options, failsFast: !test.runsToEnd, writesFilesOnSuccess: writesFilesOnSuccess)]
-    }
-    return judgements
-  }
-
-  private static func run(
-    _ options: Options, commandLine: [String]? = nil, failsFast: Bool = false,
-    writesFilesOnSuccess: Bool = true
-  ) throws -> RunJudgement {
+    _ options: Options, commandLine: [String]? = nil, failsFast: Bool = false
+  ) throws -> FinishedRun {
     let options = try options.readingReplay(commandLine: commandLine)
     let program = try options.programPath()
     try checkFiles(options)
@@ -95,7 +78,7 @@ enum StressCommand {
     let run = GuardedRun(
       try Bench(options, workload, program: program, seed: seed, failsFast: failsFast))
     try run.run()
-    return conclude(run.bench.result, run.bench.record, writesFilesOnSuccess: writesFilesOnSuccess)
+    return FinishedRun(concluding: run.bench.result, run.bench.record)
   }
 
   /// Ensures that all processes started from now on are killed when the bench exits.
@@ -115,52 +98,6 @@ enum StressCommand {
       if let path { try OutputFile.check(path) }
     }
     if case .file(let path) = options.standardError { try OutputFile.check(path) }
-  }
-
-  /// Checks a run's history, prints the summary and writes the requested files.
-  private static func conclude(_ result: RunResult, _ record: RunRecord, writesFilesOnSuccess: Bool)
-    -> RunJudgement
-  {
-    var judgement = RunJudgement(of: result, record)
-    let columnCount = TerminalColumns.ofTerminal(1)
-    let options = result.options
-    let isValid = judgement.isSuccess
-    let width = TerminalColumns.available(on: 1)
-    for paragraph in judgement.problems(columnCount: columnCount) { print(paragraph) }
-    if !options.isQuiet || !isValid {
-      print(TerminalSummary(judgement: judgement, columnCount: width).text)
-    }
-    if isValid, !writesFilesOnSuccess { return judgement }
-
-    // A file that cannot be written does not prevent the others from being written.
-    func attempt(_ write: () throws -> Void) {
-      do {
-        try write()
-      } catch {
-        judgement.unwrittenFiles.append("\(error)")
-        ErrorStream.report("\(error)")
-      }
-    }
-    let small = options.shrinks ? Shrinker.run(judgement, record) : nil
-    if let small {
-      print("\n" + small.text(columnCount: width))
-      attempt(small.writeFiles)
-    } else if options.shrinks, !isValid {
-      ErrorStream.report("no smaller run was found that fails in the same way")
-    }
-    if let path = options.historyPath {
-      attempt { try OperationLog.write(record.workload, replies: record.replies, to: path) }
-    }
-    if let path = options.reportPath {
-      let page = HTMLReport(judgement: judgement, small: small).html
-      attempt { try OutputFile.write(page, to: path) }
-    }
-    // The result comes last, so that it can say which files are missing.
-    if let path = options.resultPath {
-      let document = JSONResult.text(of: judgement)
-      attempt { try OutputFile.write(document, to: path) }
-    }
-    return judgement
   }
 }
 

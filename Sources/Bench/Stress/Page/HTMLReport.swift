@@ -18,7 +18,7 @@ struct HTMLReport {
       footer,
     ]
     return HTML.page(
-      title: "\(result.programName): \(judgement.verdict.rawValue)",
+      title: "\(result.programName): \(judgement.challenge?.text ?? judgement.verdict.rawValue)",
       sections.joined(separator: "\n"))
   }
 
@@ -33,7 +33,18 @@ struct HTMLReport {
       title: result.programName, verdict: judgement.verdict,
       badge: judgement.remark == nil ? nil : "violations that Maelstrom tolerates",
       subtitle: "Maelstrom’s \(result.workload.name) workload · \(result.setupText)",
-      judgement.sentences(includingOverload: true) + summary + conditions)
+      challenge + judgement.sentences(includingOverload: true) + summary + conditions)
+  }
+
+  private var challenge: [(text: String, kind: SentenceKind)] {
+    guard let challenge: ChallengeResult = judgement.challenge else { return [] }
+    let kind: SentenceKind =
+      switch challenge.outcome {
+      case .passed: .success
+      case .notPassed: .failure
+      case .changed, .interrupted: .warning
+      }
+    return [("C\(challenge.text.dropFirst()).", kind)]
   }
 
   private var tiles: String {

@@ -58,6 +58,15 @@ extension JSONEmitter {
     member("bench_failure", judgement.benchFailure)
     member("files_not_written", judgement.unwrittenFiles)
     member("exit_status", judgement.exitStatus)
+    guard let challenge: ChallengeResult = judgement.challenge else {
+      return member("challenge", String?.none)
+    }
+    object("challenge") { emitter in
+      emitter.member("name", challenge.name)
+      emitter.member("passed", challenge.outcome == .passed)
+      emitter.member("outcome", challenge.outcome.rawValue)
+      emitter.member("changed_options", challenge.changedOptions)
+    }
   }
 
   fileprivate mutating func append(_ result: RunResult) {

@@ -19,6 +19,8 @@ struct RunJudgement: Sendable {
   let analysisSeconds: Double
   /// The error message for each requested file that could not be written.
   var unwrittenFiles: [String] = []
+  /// The result of the challenge that this run belongs to, if any.
+  var challenge: ChallengeResult?
 
   /// A condition with its measured value.
   struct Condition: Sendable {

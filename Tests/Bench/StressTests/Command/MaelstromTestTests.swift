@@ -82,24 +82,33 @@ import Testing
   ])
   func optionsThatChangeAChallengeAreFound(name: String, line: String, changed: String) throws {
     let challenge = try #require(GossipChallenge.named(name))
-    let found = try challenge.changedOptions(in: test(challenge, line).options)
+    let found = challenge.changedOptions(in: try test(challenge, line).options)
     #expect(found.joined(separator: " ") == changed)
   }
 
   @Test func onlyACompleteAndUnchangedChallengeIsPassed() throws {
-    let challenge = try #require(GossipChallenge.named("3d"))
     let (valid, invalid) = (SampleRun().judgement, try SampleRun.failed().judgement)
     let conclusions = [
-      challenge.conclusion([valid, valid], changed: [], isInterrupted: false),
-      challenge.conclusion([valid, invalid], changed: [], isInterrupted: false),
-      challenge.conclusion([valid], changed: [], isInterrupted: true),
-      challenge.conclusion([valid], changed: ["--rate"], isInterrupted: false),
+      ChallengeResult("3d", [valid, valid], changed: [], isInterrupted: false),
+      ChallengeResult("3d", [valid, invalid], changed: [], isInterrupted: false),
+      ChallengeResult("3d", [valid], changed: [], isInterrupted: true),
+      ChallengeResult("3d", [valid], changed: ["--rate"], isInterrupted: false),
     ]
     #expect(
-      conclusions.map { $0.dropFirst("challenge 3d ".count) } == [
+      conclusions.map { $0.text.dropFirst("challenge 3d ".count) } == [
         "is passed", "is not passed", "was not completed: the run was interrupted",
         "was not run as specified: --rate changed",
       ])
+  }
+
+  @Test func aHelpShowsOnlyTheOptionsAndDefaultsThatApply() throws {
+    func words(_ help: String) -> String {
+      help.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    }
+    let help = words(try #require(GossipChallenge.named("5b")).table.help)
+    #expect(help.contains("--poll-ratio") && help.contains("n1 and so on (default: 2)"))
+    for name in ["--topology", "--max-txn-length", "--no-ssh"] { #expect(!help.contains(name)) }
+    #expect(words(MaelstromTest.table.help).contains("are started (default: 60)"))
   }
 
   @Test func theSuggestedHuntUsesTheSameNode() throws {

@@ -1,6 +1,7 @@
 import CommandOptions
 import Foundation
 import TestSupport
+import Explaining
 import Testing
 
 @testable import Cluster

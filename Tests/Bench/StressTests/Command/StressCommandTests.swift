@@ -45,9 +45,12 @@ import Testing
     (["5b", "--bin", "sh node.py", "--shrink"], 2, "5b --shrink --bin $ -- node.py"),
     (["--bin=./node.py -v", "--", "x"], 2, "--bin ./node.py -- -v x"),
     (["1", "--bin", "sh", "--", "node.py"], 2, "1 --bin $ -- node.py"),
+    (["5A"], 64, "5a"), (["5", "--seed", "1"], 64, "5c --seed 1"), (["echo"], 64, "-w echo"),
+    (["hunt", "3"], 64, "hunt 3e"), (["--bin", "node.py", "4"], 64, "4 --bin node.py"),
   ])
   func aMisplacedProgramGetsTheCorrectedCommand(words: [String], status: Int, line: String) throws {
-    try OutputFile.write("", to: folder.path + "/node.py")
+    try OutputFile.write("#!/bin/sh\n", to: folder.path + "/node.py")
+    chmod(folder.path + "/node.py", 0o755)
     let result = try StressProcess.run(words, in: folder.path)
     #expect(Int(result.status) == status && result.output == "")
     #expect(result.errors.replacing(#/ /\S*/sh /#, with: " $ ").hasSuffix("\n  stress \(line)\n"))
