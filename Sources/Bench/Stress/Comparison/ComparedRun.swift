@@ -37,6 +37,11 @@ struct ComparedRun {
       throw BenchFailure(error.description)
     }
     guard !text.isEmpty else { throw BenchFailure("\(path) is empty") }
+    if (try? JSONDocument(text.bytes).text(of: "trials")) != nil {
+      throw BenchFailure(
+        "\(path) is the result of a hunt, which has no rates or latencies; compare takes the "
+          + "results of two runs, such as stress 5a --json A.json")
+    }
     do {
       let document: JSONDocument = try JSONDocument(text.bytes)
       try self.init(document)
