@@ -38,7 +38,8 @@ package struct CounterTotals {
         if operation.invoked <= lastAcknowledged { haveOverlap = true }
         lastAcknowledged = max(lastAcknowledged, operation.completed)
       case (.add, .info): unknown[operation.delta, default: 0] += 1
-      case (.read, .ok) where operation.isFinalRead: finalReads.append(number)
+      case (.read, .ok) where operation.isFinalRead && number >= history.finalPhaseStart:
+        finalReads.append(number)
       default: break
       }
     }

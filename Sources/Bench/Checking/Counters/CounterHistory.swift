@@ -6,6 +6,8 @@ package struct CounterHistory {
   package private(set) var operations = Operations<CounterDetail>()
   /// Whether a negative delta is among the adds.
   package private(set) var canDecrease = false
+  /// Final reads before this index count as ordinary reads.
+  private(set) var finalPhaseStart: Int = 0
 
   package init() {}
 
@@ -19,6 +21,9 @@ package struct CounterHistory {
     if delta < 0 { canDecrease = true }
     operations.append(ended, .add, CounterDetail(value: delta, isFinal: false))
   }
+
+  /// Lets the final reads so far count as ordinary reads, because another final phase begins.
+  package mutating func supersedeFinalReads() { finalPhaseStart = count }
 
   /// Appends a read; the value of one that was not ok is ignored.
   package mutating func appendRead(_ ended: EndedOperation, value: Int64, isFinal: Bool) {

@@ -126,6 +126,8 @@ protocol Workload: ~Copyable {
   var finalSubjectCount: Int { get }
 
   /// Begins the final phase, and returns how many clients take part.
+  ///
+  /// A trial of a hunt may have several final phases, of which the last one counts.
   mutating func beginFinalPhase(clientCount: Int) -> Int
 
   /// Returns a client's next step in the final phase; `moment` has the client and the time.

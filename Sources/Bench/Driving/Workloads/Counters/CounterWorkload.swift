@@ -97,7 +97,10 @@ struct CounterWorkload: ~Copyable, Workload {
 
   var finalSubjectCount: Int { 1 }
 
-  func beginFinalPhase(clientCount: Int) -> Int { clientCount }
+  mutating func beginFinalPhase(clientCount: Int) -> Int {
+    history.supersedeFinalReads()
+    return clientCount
+  }
 
   func nextFinal(by slot: Int, after event: FinalPhaseEvent, _: EndedOperation)
     -> FinalStep<Operation>
