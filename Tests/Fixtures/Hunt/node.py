@@ -11,6 +11,8 @@ Usage: node.py MISTAKE faulty|corrected
   ack-clears     3c   clears its whole queue on an acknowledgement, including newer values
   gives-up       3c   stops retrying after five attempts
   arrival-order  5b   appends replicated records in arrival order instead of offset order
+  poll-gap       5b   a poll skips an offset whose record is not yet written
+  sends-once     3c   never retries, and needs 0.6 s of processor time to start
 """
 
 import sys
@@ -108,6 +110,8 @@ class AckClears(Broadcast):
 
 
 class GivesUp(Broadcast):
+    attempt_count_max = 5
+
     def broadcast(self, body):
         self.values.add(body["message"])
         for peer in self.peers:
@@ -115,10 +119,19 @@ class GivesUp(Broadcast):
 
     def deliver(self, peer, value):
         attempt_count = 0
-        while not (self.is_faulty and attempt_count == 5):
+        while not (self.is_faulty and attempt_count == self.attempt_count_max):
             if (yield self.call(peer, "gossip", {"values": [value]}, timeout=0.2)):
                 return
             attempt_count += 1
+
+
+class SendsOnce(GivesUp):
+    attempt_count_max = 1
+
+    def __init__(self, is_faulty):
+        super().__init__(is_faulty)
+        while time.process_time() < 0.6:
+            pass
 
 
 class ArrivalOrder(Node):
@@ -161,9 +174,49 @@ class ArrivalOrder(Node):
         return {"offsets": {k: self.committed[k] for k in body["keys"] if k in self.committed}}
 
 
+class PollGap(Node):
+    """A send takes an offset from lin-kv, and then writes its record there."""
+
+    def init(self, body):
+        super().init(body)
+        self.committed = {}
+
+    def get(self, key, default=None):
+        return (yield self.call("lin-kv", "read", {"key": key})).get("value", default)
+
+    def send(self, body):
+        key = body["key"]
+        while True:
+            offset = yield from self.get(key, 0)
+            request = {"key": key, "from": offset, "to": offset + 1, "create_if_not_exists": True}
+            if (yield self.call("lin-kv", "cas", request))["type"] == "cas_ok":
+                break
+        yield self.call("lin-kv", "write", {"key": f"{key}/{offset}", "value": body["msg"]})
+        return {"offset": offset}
+
+    def poll(self, body):
+        records = {}
+        for key, first in body["offsets"].items():
+            for offset in range(first, (yield from self.get(key, 0))):
+                value = yield from self.get(f"{key}/{offset}")
+                if value is not None:
+                    records.setdefault(key, []).append([offset, value])
+                elif not self.is_faulty:
+                    break
+        return {"msgs": records}
+
+    def commit_offsets(self, body):
+        for key, offset in body["offsets"].items():
+            self.committed[key] = max(offset, self.committed.get(key, 0))
+
+    def list_committed_offsets(self, body):
+        return {"offsets": {k: self.committed[k] for k in body["keys"] if k in self.committed}}
+
+
 NODES = {
     "repeated-cas": RepeatedCAS, "no-cas": NoCAS, "stale-read": StaleRead, "clock-ids": ClockIDs,
     "ack-clears": AckClears, "gives-up": GivesUp, "arrival-order": ArrivalOrder,
+    "poll-gap": PollGap, "sends-once": SendsOnce,
 }
 if len(sys.argv) != 3 or sys.argv[1] not in NODES or sys.argv[2] not in ("faulty", "corrected"):
     sys.exit(__doc__)

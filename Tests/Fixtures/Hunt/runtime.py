@@ -54,7 +54,7 @@ class Node:
         members = getattr(self, body["type"])(body)
         if isinstance(members, GeneratorType):
             members = yield from members
-        reply = {**(members or {}), "type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
+        reply = {"type": body["type"] + "_ok", **(members or {}), "in_reply_to": body["msg_id"]}
         self.write_message(source, reply)
 
     def run(self):

@@ -20,9 +20,14 @@ package struct MessageKinds: Sendable {
 
   package init() {}
 
+  /// The number of kinds, including `other`.
+  package var count: Int { types.count }
+
   /// The `type` of each kind, indexed by its number; the first is "other".
-  package var names: [String] {
-    ["other"] + types.dropFirst().map { String(decoding: $0, as: UTF8.self) }
+  package var names: [String] { types.indices.map { name(of: MessageKind(number: $0)) } }
+
+  package func name(of kind: MessageKind) -> String {
+    kind == .other ? "other" : String(decoding: types[kind.number], as: UTF8.self)
   }
 
   /// Returns the kind for the raw bytes of a `type` string, without quotes, and registers it if it is new.

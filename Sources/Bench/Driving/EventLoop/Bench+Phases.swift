@@ -4,8 +4,6 @@ import Platform
 // The phases of a run after `init`: the load, the recovery period and the final phase.
 
 extension Bench {
-  /// How long Maelstrom waits before its final phase; the bench waits only for a `recoveryPurpose`.
-  private static let recoveryNanoseconds: UInt64 = 10_000_000_000
   /// The shortest recovery period whose second half is checked for needless messages.
   private static let idleCheckNanosecondsMin: UInt64 = 2_000_000_000
   /// How long to wait for replies that should come at once: duplicates, and the last ones of a stopped run.
@@ -105,7 +103,7 @@ extension Bench {
       nanoseconds = .nanoseconds(inSeconds: seconds)
     } else if let purpose = recoveryPurpose, !isOver {
       progress.showStatus("waiting 10 s for \(purpose), as Maelstrom does")
-      nanoseconds = Self.recoveryNanoseconds
+      nanoseconds = .nanoseconds(inSeconds: Options.fullRecoverySeconds)
     }
     let start = clock.now()
     while clock.now() < start + nanoseconds / 2, !isOver { turn() }
@@ -128,10 +126,15 @@ extension Bench {
   }
 
   /// Runs the final phase, in which the clients read the nodes' state.
-  mutating func runFinalPhase() {
-    let table: ProcessTable? = options.trial?.waitsForMissing == true ? trackProcesses() : nil
+  mutating func runFinalPhase(loadEnd: Instant) {
+    let recoverySeconds: Double = clock.now().seconds(since: loadEnd)
+    let measuresWaits: Bool =
+      (options.trial?.measuresWaits ?? (options.replay != nil))
+      && recoverySeconds >= Options.fullRecoverySeconds
+    let table: ProcessTable? = measuresWaits ? trackProcesses() : nil
     let waitsBefore: [Double] = table.map { runQueueSeconds(in: $0) } ?? []
     setTime()
+    let firstOperation: Int = load.workload.operationCount()
     load.beginFinalPhase()
     let start = clock.now()
     // The time that the bench spends handling replies does not count against the node.
@@ -144,10 +147,12 @@ extension Bench {
     while timeoutClock.now < deadline, !load.isFinalPhaseOver, !isOver { turn() }
     load.stopBeginning()
     while load.clients.outstandingCount > 0, !isOver { turn() }
+    phaseLimit = nil
     let waitsAfter: [Double] = table.map { runQueueSeconds(in: $0) } ?? []
     final = FinalPhaseFigures(
       seconds: clock.now().seconds(since: start), subjectCount: load.workload.finalSubjectCount(),
       readerCount: load.finalReaderCount, finishedReaderCount: load.finishedReaderCount,
+      recoverySeconds: recoverySeconds, operations: firstOperation..<load.workload.operationCount(),
       runQueueSeconds: zip(waitsAfter, waitsBefore).map { $0 - $1 }.max() ?? 0)
   }
 }

@@ -79,12 +79,21 @@ package struct Bench: ~Copyable {
 
   /// Drives the nodes through all phases, and stops them.
   ///
+  /// - Parameter nextRecovery: called after each final phase. It may return a longer recovery time,
+  ///   in seconds from the end of the load, after which another final phase supersedes that one.
   /// - Throws: `BenchFailure` if a node does not answer `init`.
-  package mutating func run() throws(BenchFailure) {
+  package mutating func run(
+    nextRecovery: (RunResult, RunRecord) -> Double? = { _, _ in nil }
+  ) throws(BenchFailure) {
     try initialize()
     runLoad()
+    let loadEnd: Instant = clock.now()
     waitForRecovery()
-    if !isOver { runFinalPhase() }
+    while !isOver {
+      runFinalPhase(loadEnd: loadEnd)
+      guard !isOver, let seconds: Double = nextRecovery(result, record) else { break }
+      while clock.now() < loadEnd + .nanoseconds(inSeconds: seconds), !isOver { turn() }
+    }
     // Without one of the nodes, even a complete final phase cannot show that a value is missing.
     isCutShort =
       isInterruptedAgain || expiredPhase != nil || isStoppedEarly || load.violations.hasLostNode

@@ -62,9 +62,13 @@ package struct FinalPhaseFigures: Equatable, Sendable {
   package var readerCount = 0
   /// The number of those clients that read everything.
   package var finishedReaderCount = 0
+  /// The time from the end of the load to the start of the phase.
+  package var recoverySeconds: Double = 0
+  /// The indices of its operations in the history.
+  package var operations: Range<Int> = 0..<0
   /// The longest time that the bench or one node waited for a processor.
   ///
-  /// It is measured only in trials that wait for missing values.
+  /// It is measured only in replays and in the trials of a hunt, after the full recovery time.
   package var runQueueSeconds: Double = 0
 }
 

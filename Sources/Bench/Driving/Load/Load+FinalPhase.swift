@@ -6,9 +6,13 @@ import Platform
 extension Load {
   private static let pauseNanoseconds: UInt64 = 200_000_000
 
-  /// Starts the first clients of the final phase.
+  /// Starts the first clients of the final phase, which supersedes any earlier one.
   mutating func beginFinalPhase() {
     phase = .final
+    for slot in 0..<clients.count {
+      clients[slot].finalState = .notParticipating
+      clients[slot].resumesAt = nil
+    }
     finalReaderCount = workload.beginFinalPhase(clients.count)
     for slot in 0..<min(finalReaderCount, workload.description.finalClientsAtOnce) {
       joinFinalPhase(slot)

@@ -104,8 +104,7 @@ extension Load {
       var scanner: JSONScanner = JSONScanner(line.bytes)
       if let slice: JSONSlice = try? scanner.value() { message = line.bytes.extracting(slice) }
     }
-    router.forward(
-      message, reply, position: line.position, to: destination, at: now, (phase, begunCount))
+    router.forward(message, reply, position: line.position, to: destination, at: now, phase)
   }
 
   /// Handles a line after repairing the defects that Maelstrom tolerates.
@@ -164,6 +163,7 @@ extension Load {
       clients[slot].lines.reply = line.position
     }
     if reply.kind == .error {
+      if !phase.isFinal { figures.recordError(request.kind, code: reply.code) }
       let request = failedRequest(slot)
       failures.addError(code: reply.code, text: reply.text, in: line.bytes, request)
       let isDefinite: Bool = StandardErrorCode(reply.code)?.isDefinite ?? false

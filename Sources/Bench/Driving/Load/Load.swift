@@ -110,7 +110,7 @@ package struct Load: ~Copyable {
     self.now = now
     mainPhase = now..<now + .nanoseconds(inSeconds: options.timeLimitSeconds)
     router.holding.randomDelayPeriod = mainPhase
-    options.trial?.control?.beginLoad()
+    options.trial?.control?.stage = .loading
     schedule = options.makeSchedule(of: workload, during: mainPhase, seeds: scheduleSeeds)
     figures = LoadFigures(of: workload.description.kindNames, startedAt: now)
     timeline = Timeline(kindCount: workload.description.kindNames.count, start: now)
@@ -130,6 +130,7 @@ package struct Load: ~Copyable {
   /// Completes the timeline and ends the delays, after the last operation of the load has ended.
   mutating func endMainPhase() {
     router.holding.isRecovering = true
+    options.trial?.control?.stage = .recovering
     timeline.finish(at: figures.endedAt)
   }
 
@@ -188,7 +189,7 @@ package struct Load: ~Copyable {
   ///
   /// - Parameter freedSlot: the client whose operation has just ended, if any.
   mutating func beginDue(freedSlot: Int? = nil) {
-    while mayBegin,
+    while mayBegin, !router.holding.isBlocking,
       let step: ScheduleStep = schedule.next(for: clients, freedSlot: freedSlot, at: now)
     {
       switch step {
@@ -276,6 +277,9 @@ package struct Load: ~Copyable {
     if !phase.isFinal {
       figures.requestCount += 1
       figures.requestByteCount += byteCount
+      if router.holding.isActive {
+        router.holding.recordRequest(request, by: slot, to: sender.node)
+      }
     }
   }
 
@@ -294,6 +298,7 @@ package struct Load: ~Copyable {
       let latency = now.since(clients[slot].dueAt)
       figures.record(kind, outcome: outcome, nanoseconds: latency, at: now)
       timeline.record(kind, outcome: outcome, nanoseconds: latency)
+      if router.holding.isActive { router.holding.causes.end(by: slot) }
     }
     if outcome == .info, !workload.description.reusesClients { clients[slot].isGone = true }
     if outcome != .ok, phase.isFinal { pauseFinal(slot) }
@@ -326,6 +331,9 @@ package struct Load: ~Copyable {
     for slot in clients.slots(of: node) {
       guard isOverdue(slot, drainedAt: drainedAt) else { continue }
       figures.timeoutCount += 1
+      if !phase.isFinal, let request: ClientRequest = clients[slot].request {
+        figures.recordTimeout(request.kind)
+      }
       failures.addUnanswered(failedRequest(slot))
       clients.timedOutRequests.insert(
         RequestID(client: clients[slot].name, messageID: Int64(clients[slot].messageID)))

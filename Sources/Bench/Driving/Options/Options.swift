@@ -7,6 +7,8 @@ package struct Options: Equatable, Sendable {
   ///
   /// The network has a link for each pair of nodes.
   package static let nodeCountMax: Int = 1000
+  /// How long Maelstrom lets the nodes recover before its final phase.
+  package static let fullRecoverySeconds: Double = 10
 
   /// The node's program; `nil` selects the workload's built-in node, next to the bench's executable.
   package var program: String?
@@ -58,7 +60,7 @@ package struct Options: Equatable, Sendable {
   /// The path of the replay file, and its parsed contents.
   package var replayPath: String?
   package var replay: Replay?
-  /// The messages of nodes and services that are held back.
+  /// The messages of nodes and services that are held back, besides those that the replay names.
   package var held: HeldMessages?
   /// Whether to search for a smaller run with the same failure, and for how many seconds.
   package var shrinks = false

@@ -26,12 +26,17 @@ package struct Replay: Equatable, Sendable {
     package var overlap: Int
     /// How many milliseconds it waits once nothing else blocks it.
     package var pause: Int
+    /// The messages that it causes and that are held back.
+    package var held: [HeldMessage]
 
-    package init(client: Int, body: ReplayBody, overlap: Int = 0, pause: Int = 0) {
+    package init(
+      client: Int, body: ReplayBody, overlap: Int = 0, pause: Int = 0, held: [HeldMessage] = []
+    ) {
       self.client = client
       self.body = body
       self.overlap = overlap
       self.pause = pause
+      self.held = held
     }
   }
 
@@ -39,6 +44,9 @@ package struct Replay: Equatable, Sendable {
   package var faults: [ReplayFault] = []
 
   package init(operations: [Operation] = []) { self.operations = operations }
+
+  /// Whether a step follows the last operation: trailing faults, or the wait of an empty replay.
+  package var hasTrailingStep: Bool { hasTrailingFaults || operations.isEmpty }
 
   /// The number of clients, which is at least the number of nodes.
   package func clientCount(nodeCount: Int) -> Int {
@@ -50,6 +58,7 @@ package struct Replay: Equatable, Sendable {
 package struct RecordedOperation {
   package let client: UInt32
   package let node: UInt16
+  package let outcome: Outcome
   package let invoked: Int64
   package let completed: Int64
   /// Its first request, and the reply; `nil` if it made none.

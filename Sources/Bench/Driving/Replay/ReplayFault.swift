@@ -45,7 +45,7 @@ extension Replay {
   package typealias FaultStep = (fault: ReplayFault, isBeginning: Bool)
 
   /// Whether a fault begins after the last operation.
-  package var hasTrailingFaults: Bool {
+  var hasTrailingFaults: Bool {
     faults.contains { $0.operations.lowerBound == operations.count }
   }
 

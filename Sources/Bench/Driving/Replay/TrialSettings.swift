@@ -12,32 +12,49 @@ package struct TrialSettings: Equatable, Sendable {
   package var replyTimeoutNanoseconds: UInt64?
   /// Whether the final phase continues while values are missing, or ends once no request is outstanding.
   package var waitsForMissing: Bool
+  /// Whether the wait for a processor is measured during final reads after the full recovery time.
+  package var measuresWaits: Bool
   package var control: TrialControl?
 
   package init(
     replyTimeoutNanoseconds: UInt64? = nil, waitsForMissing: Bool = true,
-    control: TrialControl? = nil
+    measuresWaits: Bool = false
   ) {
     self.replyTimeoutNanoseconds = replyTimeoutNanoseconds
     self.waitsForMissing = waitsForMissing
-    self.control = control
+    self.measuresWaits = measuresWaits
   }
 }
 
-/// Lets another thread observe and cancel trials.
+/// Lets another thread observe and cancel a trial.
 package final class TrialControl: Equatable, Sendable {
+  /// How far a trial has come.
+  package enum Stage: Int, AtomicRepresentable, Sendable {
+    /// The nodes are being started and initialised.
+    case starting
+    case loading
+    /// The load has ended.
+    case recovering
+    /// Values were missing, and the nodes get more time.
+    case extended
+    /// Values were missing from slow replies, so the nodes are read again on a quieter machine.
+    case rereading
+  }
+
   private let cancelled: Atomic<Bool> = Atomic(false)
-  private let loadBegun: Atomic<Bool> = Atomic(false)
+  private let currentStage: Atomic<Stage> = Atomic(.starting)
 
   package init() {}
 
   package var isCancelled: Bool { cancelled.load(ordering: .relaxed) }
-  /// Whether the nodes have been started and initialised.
-  package var hasLoadBegun: Bool { loadBegun.load(ordering: .relaxed) }
 
-  /// Ends the trials at their next turn; their results mean nothing.
+  package var stage: Stage {
+    get { currentStage.load(ordering: .relaxed) }
+    set { currentStage.store(newValue, ordering: .relaxed) }
+  }
+
+  /// Ends the trial at its next turn; its result means nothing.
   package func cancel() { cancelled.store(true, ordering: .relaxed) }
-  func beginLoad() { loadBegun.store(true, ordering: .relaxed) }
 
   package static func == (left: TrialControl, right: TrialControl) -> Bool { left === right }
 }

@@ -163,8 +163,9 @@ extension WorkloadSession where W: ~Copyable {
     let operations: Operations<W.History.Detail> = workload.history.operations
     let operation: Operation<W.History.Detail> = operations[index]
     return RecordedOperation(
-      client: operation.client, node: operation.node, invoked: operation.invoked,
-      completed: operation.completed, lines: operations.exchanges(of: operation).first)
+      client: operation.client, node: operation.node, outcome: operation.outcome,
+      invoked: operation.invoked, completed: operation.completed,
+      lines: operations.exchanges(of: operation).first)
   }
 
   func judge(_ requests: any RecordedLines, _ replies: any RecordedLines, _ isCutShort: Bool)

@@ -2,53 +2,56 @@ import Checking
 import Cluster
 import Driving
 import Explaining
-import Libc
 import Platform
 
-// Each trial runs on a thread of its own. Starting nodes costs processor time, whereas a running trial mostly
-// waits, so only as many trials start at once as there are processors, and many more run side by side.
+// A hunt has three steps:
 //
-// Trials begin with a short recovery time. If one then misses a value, an `Investigation` finds out whether the
-// value is lost. Meanwhile the hunt continues with a longer recovery time, because the node may just be slow
-// to converge.
+// 1. It plays trials side by side until one fails or the time is up. A trial that misses values
+//    keeps its nodes running and reads them again, so a failed trial needs no confirmation.
+// 2. If none has failed, it repeats alone the trials that could not be judged.
+// 3. It shrinks the failed trial.
 
 /// Plays many short trials until one shows a violation or the time is up.
 struct Hunt {
-  /// The recovery times that trials use in turn, in seconds.
-  private static let recoveryTimes: [Double] = [0.3, 1, 3, Trial.fullRecoverySeconds]
+  /// The recovery time before a trial's first final reads, in seconds.
+  private static let firstRecoverySeconds: Double = 0.3
   /// The times that trials allow in turn for the nodes to begin serving requests, in seconds.
   private static let warmUpTimes: [Double] = [0, 1.5, 4, 7]
-  /// The limits on the trials that run at once, and on their nodes.
-  private static let trialCountMax: Int = 48
-  private static let nodeCountMax: Int = 150
+  /// How many trials with late values are repeated with a single reading after the full recovery.
+  ///
+  /// A read may make a node fetch what it lacks, and Maelstrom would not read it a second time.
+  private static let singleReadingCountMax: Int = 3
+  /// How many trials that could not be judged are repeated alone.
+  private static let repeatCountMax: Int = 4
 
-  /// A trial that is running, with the settings that the hunt had reached when it began.
-  private struct Running {
+  /// A trial's number and options, and the warm-up that the hunt had reached when it drew them.
+  private struct Plan {
     let number: Int
-    let recoveryLevel: Int
+    var options: Options
     let warmUpLevel: Int
-    let control: TrialControl
-    let task: BackgroundTask<Result<Trial, BenchFailure>>
+    /// Whether an earlier play of it missed values.
+    var isSuspect: Bool = false
   }
 
   private let schedule: HuntSchedule
-  private let program: String
+  private let pool: TrialPool
   private let clock: MonotonicClock = MonotonicClock()
   private var progress: Progress
-  private var running: [Running] = []
-  private var investigations: [Investigation] = []
-  private var nextIndex: Int = 0
-  private var recoveryLevel: Int = 0
+  private var running: [(plan: Plan, ticket: TrialPool.Ticket)] = []
+  /// The trials to repeat with a single reading, and how many there have been.
+  private var singleReadings: [Plan] = []
+  private var singleReadingCount: Int = 0
+  private var unjudged: [(plan: Plan, doubt: Ruling.Doubt)] = []
+  private var failure: (trial: Trial, violation: Ruling.Violation, number: Int)?
+  private var drawnCount: Int = 0
   private var warmUpLevel: Int = 0
-  private var nodeCountLimit: Int = Hunt.nodeCountMax
   private var result: HuntResult
 
   init(_ schedule: HuntSchedule, program: String) {
     self.schedule = schedule
-    self.program = program
+    pool = TrialPool(program: program)
     progress = Progress(isQuiet: schedule.base.isQuiet)
-    result = HuntResult(seed: schedule.seed)
-    _ = OpenDescriptors.raiseLimit(to: 32 * Self.nodeCountMax)
+    result = HuntResult(seed: schedule.seed, workload: schedule.base.workload)
   }
 
   private var seconds: Double { clock.now().seconds(since: 0) }
@@ -57,89 +60,108 @@ struct Hunt {
   ///
   /// - Throws: `BenchFailure` if the nodes do not start, or keep data from one trial to the next.
   consuming func run() throws(BenchFailure) -> HuntResult {
-    let searched: Result<Void, BenchFailure> = Result { () throws(BenchFailure) in try search() }
-    cancelTrials()
-    result.seconds = seconds
-    result.unconfirmedCount = investigations.count
-    if let confirmed: Investigation = investigations.first(where: \.isConfirmed) {
-      progress.showStatus(
-        "found \(confirmed.violation.name) in trial \(confirmed.trialNumber); shrinking it")
-      progress.finish()
-      for other in investigations where other !== confirmed { other.cancel() }
-      result.finding = confirmed.finding()
+    let searched: Result<Void, BenchFailure> = Result { () throws(BenchFailure) in
+      try search()
+      cancel { _ in true }
+      try repeatUnjudged()
     }
-    for investigation in investigations { investigation.cancel() }
+    cancel { _ in true }
     progress.finish()
     try searched.get()
+    result.seconds = seconds
+    result.unjudged = unjudged.map { ($0.doubt, $0.plan.isSuspect) }
+    if let (trial, violation, number) = failure {
+      progress.showStatus("found \(violation.name) in trial \(number)")
+      progress.finish()
+      let small: SmallRun = Shrinker.run(
+        trial, violation, pool: pool, isQuiet: schedule.base.isQuiet)
+      result.finding = HuntFinding(small: small, trialNumber: number)
+    }
     result.isInterrupted = Interrupt.count > 0
     return result
   }
 
   private mutating func search() throws(BenchFailure) {
     var shownSeconds: Int = 0
-    while Interrupt.count == 0 {
-      if let ended: Running = running.first(where: \.task.isDone) { try collect(ended) }
-      if investigations.contains(where: \.isConfirmed) { return }
-      if let index: Int = investigations.firstIndex(where: \.isDismissed), Interrupt.count == 0 {
-        investigations.remove(at: index).cancel()
-        result.dismissedCount += 1
+    while Interrupt.count == 0, failure == nil {
+      if let index: Int = running.firstIndex(where: \.ticket.isDone) {
+        let (plan, ticket) = running.remove(at: index)
+        try collect(plan, ticket)
+        continue
       }
-      // The time limit spares the first trial and the confirmations.
-      let isTimeUp: Bool = seconds >= schedule.base.timeLimitSeconds && result.trialCount > 0
-      if isTimeUp {
-        cancelTrials()
-        if investigations.isEmpty { return }
-      } else if mayStartTrial {
-        startTrial()
+      // The time limit spares the trials that may be missing values. It spares all that are running
+      // until one has ended and each kind of operation has succeeded.
+      let isTimeUp: Bool = seconds >= schedule.base.timeLimitSeconds && drawnCount > 0
+      if isTimeUp, result.trialCount > 0, result.untestedKinds.isEmpty {
+        cancel { !$0.plan.isSuspect && [.starting, .loading].contains($0.ticket.control.stage) }
+      }
+      if isTimeUp, running.isEmpty, singleReadings.isEmpty { return }
+      if pool.hasRoom(nodeCount: schedule.base.nodeCount),
+        let plan: Plan = singleReadings.popLast() ?? (isTimeUp ? nil : drawPlan())
+      {
+        running.append((plan, pool.start(plan.options, extendsRecovery: true)))
       }
       if Int(seconds) > shownSeconds {
         shownSeconds = Int(seconds)
+        let isWaiting: Bool = running.contains { Self.isSuspect($0.plan, $0.ticket) }
         progress.showStatus(
           "\(String(shownSeconds).leftPadded(to: 4)) s  \(result.totals)"
-            + (investigations.isEmpty ? "" : "; repeating one with 10 s of recovery"))
+            + (isWaiting ? "; waiting for missing values" : ""))
       }
-      usleep(2000)
+      pool.sleep()
+    }
+    guard failure == nil else { return }
+    for (var plan, ticket) in running where Self.isSuspect(plan, ticket) {
+      plan.isSuspect = true
+      unjudged.append((plan, .cutShort))
     }
   }
 
-  private var mayStartTrial: Bool {
-    if investigations.contains(where: \.isPromising) { return false }
-    return running.isEmpty
-      || running.count < min(Self.trialCountMax, nodeCountLimit / schedule.base.nodeCount)
-        && running.count { !$0.control.hasLoadBegun }
-          < (investigations.isEmpty ? System.availableProcessorCount : 1)
+  private static func isSuspect(_ plan: Plan, _ ticket: TrialPool.Ticket) -> Bool {
+    plan.isSuspect || [.extended, .rereading].contains(ticket.control.stage)
   }
 
-  private mutating func startTrial() {
-    let control: TrialControl = TrialControl()
-    let drawn: Options = schedule.options(
-      ofTrial: nextIndex, warmUpSeconds: Self.warmUpTimes[warmUpLevel])
-    // The longer a fault lasts, the longer a node may back off.
-    let backOff: Double = drawn.faults.kinds.isEmpty ? 0 : drawn.timeLimitSeconds / 2
-    let options: Options = drawn.recovering(
-      seconds: max(Self.recoveryTimes[recoveryLevel], backOff), control)
-    nextIndex += 1
-    let task: BackgroundTask<Result<Trial, BenchFailure>> = BackgroundTask { [program] in
-      Result { () throws(BenchFailure) in try Trial(options, program: program) }
+  /// Repeats alone the suspect trials that were not judged, and then those that suggest overload.
+  private mutating func repeatUnjudged() throws(BenchFailure) {
+    for _ in 0..<Self.repeatCountMax {
+      guard failure == nil, Interrupt.count == 0, result.untestedKinds.isEmpty,
+        let index: Int = unjudged.firstIndex(where: \.plan.isSuspect)
+          ?? unjudged.firstIndex(where: \.doubt.suggestsOverload)
+      else { return }
+      let plan: Plan = unjudged.remove(at: index).plan
+      let count: Int = unjudged.count
+      progress.showStatus("repeating trial \(plan.number) alone, because it could not be judged")
+      try collect(plan, pool.start(plan.options, extendsRecovery: true))
+      // If running alone does not help this trial, it will not help the others.
+      if unjudged.count > count { return }
     }
-    running.append(
-      Running(
-        number: nextIndex, recoveryLevel: recoveryLevel, warmUpLevel: warmUpLevel, control: control,
-        task: task))
   }
 
-  private mutating func collect(_ ended: Running) throws(BenchFailure) {
-    running.removeAll { $0.number == ended.number }
+  private mutating func drawPlan() -> Plan {
+    var options: Options = schedule.options(
+      ofTrial: drawnCount, warmUpSeconds: Self.warmUpTimes[warmUpLevel])
+    options.recoverySeconds = Self.firstRecoverySeconds
+    options.trial = TrialSettings(measuresWaits: true)
+    drawnCount += 1
+    return Plan(number: drawnCount, options: options, warmUpLevel: warmUpLevel)
+  }
+
+  /// Waits for a trial to end, and records its outcome.
+  private mutating func collect(_ plan: Plan, _ ticket: TrialPool.Ticket) throws(BenchFailure) {
     let trial: Trial
     do {
-      trial = try ended.task.wait().get()
+      trial = try pool.collect(ticket)
     } catch {
       // If the first trial has started, the program works, and a later failure to start is overload.
-      if ended.number == 1, Interrupt.count == 0 { throw error }
-      result.unstartedCount += 1
+      if plan.number == 1, result.trialCount == 0, Interrupt.count == 0 { throw error }
+      return unjudged.append((plan, .notStarted))
+    }
+    var plan: Plan = plan
+    plan.isSuspect = plan.isSuspect || trial.hasReadAgain || trial.ruling.doubt == .missingEcho
+    guard !trial.isAborted else {
+      if plan.isSuspect { unjudged.append((plan, .cutShort)) }
       return
     }
-    guard !trial.isAborted else { return }
     if trial.judgement.check.anomalies.contains(where: {
       $0.kind as? KafkaAnomaly == .earlierRecords
     }) {
@@ -147,31 +169,28 @@ struct Hunt {
         "the node has records from an earlier run, but each trial must start empty")
     }
     result.count(trial)
-    adapt(to: trial, ended)
-    guard let violation: HuntViolation = HuntViolation.all(in: trial).first else { return }
-    if violation.isMissingValue, trial.options.trial?.waitsForMissing == false {
-      // One investigation is enough for all trials that had the same recovery time.
-      guard ended.recoveryLevel == recoveryLevel else { return }
-      recoveryLevel += 1
-    }
-    investigations.append(
-      Investigation(violation, in: trial, number: ended.number, seconds: seconds))
-  }
-
-  /// Adjusts later trials to the nodes' memory use and warm-up time.
-  private mutating func adapt(to trial: Trial, _ ended: Running) {
-    if let byteCount: Int = trial.result.usage.peakMemoryByteCount, byteCount > 0 {
-      nodeCountLimit = min(nodeCountLimit, MemoryLimit.byteCount / 4 / byteCount)
-    }
     let figures: LoadFigures = trial.result.figures
     if figures.counts.ok == 0, figures.operationCount > 0, trial.result.injectedFaults.isEmpty {
-      warmUpLevel = max(warmUpLevel, min(ended.warmUpLevel + 1, Self.warmUpTimes.count - 1))
+      warmUpLevel = max(warmUpLevel, min(plan.warmUpLevel + 1, Self.warmUpTimes.count - 1))
+    }
+    switch trial.ruling {
+    case .failed(let violations): failure = (trial, violations[0], plan.number)
+    case .notJudged(let doubt): unjudged.append((plan, doubt))
+    case .passed:
+      guard trial.hasReadAgain, trial.result.workload.hasSingleFinalRead,
+        singleReadingCount < Self.singleReadingCountMax
+      else { return }
+      singleReadingCount += 1
+      plan.options.recoverySeconds = Options.fullRecoverySeconds
+      singleReadings.append(plan)
     }
   }
 
-  private mutating func cancelTrials() {
-    for trial in running { trial.control.cancel() }
-    for trial in running { _ = trial.task.wait() }
-    running = []
+  /// Ends some of the running trials, and waits until their nodes have exited.
+  private mutating func cancel(where isEnded: ((plan: Plan, ticket: TrialPool.Ticket)) -> Bool) {
+    let ended: [TrialPool.Ticket] = running.filter(isEnded).map(\.ticket)
+    for ticket in ended { ticket.control.cancel() }
+    for ticket in ended { _ = try? pool.collect(ticket) }
+    running.removeAll(where: \.ticket.control.isCancelled)
   }
 }

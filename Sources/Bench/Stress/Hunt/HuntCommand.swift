@@ -12,7 +12,7 @@ enum HuntCommand {
   /// A trial has at most the operations that its challenge sends in this time, within `operationCounts`.
   ///
   /// A node that keeps up with the challenge can then catch up with any trial in half the recovery time.
-  private static let backlogSecondsMax: Double = Trial.fullRecoverySeconds / 2
+  private static let backlogSecondsMax: Double = Options.fullRecoverySeconds / 2
   private static let operationCounts: ClosedRange<Int> = 50...5000
 
   /// Runs the arguments after `hunt`, and returns the exit status.
@@ -66,7 +66,7 @@ enum HuntCommand {
     let specified: Options? = challenge.flatMap(specification)
     var defaults: Options = Options()
     defaults.timeLimitSeconds = 30
-    defaults.shrinkSeconds = 20
+    defaults.shrinkSeconds = 60
     if let specified {
       defaults.workload = specified.workload
       defaults.nodeCount = specified.nodeCount
@@ -104,7 +104,7 @@ enum HuntCommand {
         "--time-limit", "SECONDS", section, "how long to search (default: 30)",
         .number(0.001...86_400, of: "seconds"), \.timeLimitSeconds),
       .value(
-        "--shrink-time", "SECONDS", section, "how long to shrink a violation (default: 20)",
+        "--shrink-time", "SECONDS", section, "the limit for shrinking (default: 60)",
         .number(1...86_400, of: "seconds"), \.shrinkSeconds),
       .value(
         "--seed", "N", section, "draw the same schedules again (default: random, and printed)",
@@ -145,7 +145,7 @@ enum HuntCommand {
       The first violation is shrunk and written to \(SmallRun.replayName).
       """,
     conclusion: """
-      Exit status: 0 nothing found, 1 violation found, 2 the hunt could not run,
+      Exit status: 0 nothing found, 1 violation found, 2 inconclusive or not tested,
       64 invalid command line.
       """)
 }

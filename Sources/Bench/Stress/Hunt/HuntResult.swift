@@ -2,72 +2,97 @@ import Checking
 import Driving
 import Explaining
 import FastJSON
+import NodeServices
 import Platform
 
 /// A confirmed violation.
 struct HuntFinding {
   let small: SmallRun
   let trialNumber: Int
-  /// When the violation first showed, from the start of the hunt.
-  let seconds: Double
 }
 
 /// What a hunt tried and what it found.
 struct HuntResult {
-  /// A kind of operation that never succeeded makes a hunt meaningless once it has been tried this often.
-  private static let attemptCountMin: Int = 100
-
   let seed: UInt64
+  private let workload: WorkloadName
   var finding: HuntFinding?
-  /// How long the search took, including the confirmation but not the rest of the shrinking.
+  /// How long the search took, without the shrinking.
   var seconds: Double = 0
   var isInterrupted: Bool = false
-  /// The trials whose nodes did not start.
-  var unstartedCount: Int = 0
-  /// The missing values whose trials were not repeated to the end.
-  var unconfirmedCount: Int = 0
-  /// The missing values that no repetition with the full recovery time confirmed.
-  var dismissedCount: Int = 0
+  /// The trials that were not judged in the end; a suspect one may show a violation.
+  var unjudged: [(doubt: Ruling.Doubt, isSuspect: Bool)] = []
+  /// The trials that ran to their end, and those of them that passed.
   private(set) var trialCount: Int = 0
-  private var timeoutCount: Int = 0
-  /// The number of operations and of successes, by kind of operation.
-  private var operationCounts: [String: (all: Int, ok: Int)] = [:]
+  private var passedCount: Int = 0
+  /// The trials that passed once their nodes had more time.
+  private var lateCount: Int = 0
+  /// The kinds of operation that were tried, by name.
+  private var kinds: [String: OperationTotals] = [:]
   /// The number of trials, by kind of schedule.
   private var scheduleCounts: [String: Int] = [:]
-  /// The names of the violations that Maelstrom tolerates.
-  private var tolerated: Set<String> = []
+  /// The violations that count only with `--strict`: for each name, a sentence that explains it.
+  private var tolerated: [String: String] = [:]
+  /// What a node wrote to its standard error when requests timed out, preferably an exception.
+  private var stderrExcerpt: StderrExcerpt?
 
-  init(seed: UInt64) { self.seed = seed }
+  init(seed: UInt64, workload: WorkloadName) {
+    self.seed = seed
+    self.workload = workload
+  }
 
   /// Adds a completed trial to the totals.
   mutating func count(_ trial: Trial) {
     trialCount += 1
-    timeoutCount += trial.result.figures.timeoutCount
+    if trial.ruling == .passed {
+      passedCount += 1
+      if trial.hasReadAgain { lateCount += 1 }
+    }
     for tally in trial.result.figures.occurred {
-      operationCounts[tally.name, default: (0, 0)].all += tally.counts.count
-      operationCounts[tally.name, default: (0, 0)].ok += tally.counts.ok
+      kinds[tally.name, default: OperationTotals(name: tally.name)].add(tally)
     }
     for kind in trial.scheduleKinds { scheduleCounts[kind, default: 0] += 1 }
-    tolerated.formUnion(
-      trial.judgement.check.beyond.filter { !$0.kind.needsFinalRead }.map { $0.kind.rawValue }
-        + trial.result.violations.kinds.filter(\.isToleratedViolation).map(\.name))
+    for anomaly in trial.judgement.check.anomalies
+    where anomaly.isTolerated && !anomaly.isMissingValue {
+      tolerated[anomaly.kind.rawValue] = RunVerdict.Tolerated(anomaly).meaning
+    }
+    for kind in trial.judgement.toleratedProtocolViolations {
+      tolerated[kind.name] = RunVerdict.Tolerated(kind, count: 1).meaning
+    }
+    if stderrExcerpt?.reportsError != true {
+      stderrExcerpt = trial.judgement.stderrExcerpts.first ?? stderrExcerpt
+    }
   }
 
-  private var operationCount: Int { operationCounts.values.reduce(0) { $0 + $1.all } }
+  /// The excerpt, if it may explain the outcome; a correct node also times out in a partition.
+  private var shownExcerpt: StderrExcerpt? {
+    finding == nil && (obstacle != nil || stderrExcerpt?.reportsError == true) ? stderrExcerpt : nil
+  }
+
+  private var sortedKinds: [OperationTotals] { kinds.values.sorted { $0.name < $1.name } }
+  private var operationCount: Int { kinds.values.reduce(0) { $0 + $1.count } }
+
+  /// The kinds of operation that were tried and never succeeded.
+  var untestedKinds: [String] { sortedKinds.filter { $0.okCount == 0 }.map(\.name) }
 
   var totals: String {
     "\(Quantity.counted(trialCount, "trial")), \(Quantity.counted(operationCount, "operation"))"
   }
 
-  /// Why a hunt without a finding has not tested the node; `nil` if it has.
+  /// Why a hunt without a finding says nothing about the node, in sentences; `nil` if it does.
   private var obstacle: String? {
-    if trialCount == 0 { return "no trial was completed" }
-    let failed: [String] = operationCounts.filter { $1.ok == 0 && $1.all >= Self.attemptCountMin }
-      .keys.sorted()
-    guard !failed.isEmpty || operationCounts.values.allSatisfy({ $0.ok == 0 }) else { return nil }
-    return
-      "no \(failed.first ?? "operation") succeeded. A run without `hunt` shows why; nodes that are slow "
-      + "to elect a leader need a longer --time-limit"
+    let untested: String = "The node could not be tested: "
+    if trialCount == 0 { return untested + "no trial was completed." }
+    if kinds.isEmpty || !untestedKinds.isEmpty {
+      let names: String = kinds.isEmpty ? "operation" : untestedKinds.joined(separator: " and no ")
+      return untested
+        + "no \(names) succeeded. A run without `hunt` shows why; nodes that are slow to elect a "
+        + "leader need a longer --time-limit."
+    }
+    if let doubt: Ruling.Doubt = unjudged.first(where: \.isSuspect)?.doubt {
+      return "The result is inconclusive: a suspicion could be neither confirmed nor cleared, "
+        + "because \(doubt.rawValue)."
+    }
+    return passedCount == 0 ? "The result is inconclusive: no trial could be judged." : nil
   }
 
   var exitStatus: Int32 {
@@ -78,13 +103,12 @@ struct HuntResult {
   // MARK: Reports
 
   private var headline: String {
-    let time: String = "\(Quantity.fixed(finding?.seconds ?? seconds, digits: 1)) s"
+    let time: String = "\(Quantity.fixed(seconds, digits: 1)) s"
     if let finding {
       return
         "Found \(finding.small.violationName) after \(time), in trial \(finding.trialNumber) of seed \(seed)."
     }
-    let outcome: String =
-      obstacle.map { "The node could not be tested: \($0)." } ?? "No violation found."
+    let outcome: String = obstacle ?? "No violation found."
     return
       "\(outcome) \(isInterrupted ? "Interrupted after" : "Tried") \(totals) in \(time), with seed \(seed)."
   }
@@ -95,32 +119,36 @@ struct HuntResult {
 
   /// What qualifies a hunt without a finding.
   private var remarks: [String] {
-    let remarks: [(text: String, applies: Bool)] = [
-      (
-        "\(Quantity.counted(timeoutCount, "request")) timed out, which is no violation.",
-        timeoutCount > 0
-      ),
-      (
-        "The nodes did not start in \(Quantity.counted(unstartedCount, "trial")).",
-        unstartedCount > 0
-      ),
-      (
-        "Values were missing after a short recovery time, and the hunt was interrupted before it could "
-          + "tell whether they were lost or only late.", unconfirmedCount > 0
-      ),
-      (
-        "Values were missing after a short recovery time in \(Quantity.counted(dismissedCount, "trial")). "
-          + "Repetitions with 10 s of recovery did not confirm a loss.", dismissedCount > 0
-      ),
-      (
-        "Maelstrom tolerates what some trials showed: \(tolerated.sorted().joined(separator: ", ")). "
-          + "With --strict it counts.", !tolerated.isEmpty
-      ),
-      (
-        "This does not prove the node correct: another seed tries other schedules.", obstacle == nil
-      ),
-    ]
-    return remarks.filter(\.applies).map(\.text)
+    let ordinaryErrors: [StandardErrorCode] =
+      workload == .linKV ? [.keyDoesNotExist, .preconditionFailed] : []
+    var remarks: [String] = sortedKinds.compactMap { $0.remark(ordinaryErrors: ordinaryErrors) }
+    remarks += unjudged.map(\.doubt.rawValue).distinct.map { reason in
+      let count: Int = unjudged.count { $0.doubt.rawValue == reason }
+      return "\(Quantity.counted(count, "trial")) could not be judged, because \(reason)."
+    }
+    if lateCount > 0 {
+      remarks.append(
+        "In \(Quantity.counted(lateCount, "trial")), values were missing at first and arrived within "
+          + "Maelstrom's recovery time.")
+    }
+    remarks += tolerated.values.sorted().map {
+      "Some trials showed a violation that counts only with --strict. \($0)"
+    }
+    if obstacle == nil {
+      remarks.append("This does not prove the node correct: another seed tries other schedules.")
+    }
+    return remarks
+  }
+
+  /// The outcomes of each kind of operation, as a table for a terminal.
+  private func operationTable(columnCount: Int) -> String {
+    ([OperationTotals.columnNames] + sortedKinds.map(\.row)).map { row in
+      let head: String =
+        row[0].leftPadded(to: 10) + row[1...3].map { $0.leftPadded(to: 9) }.joined() + "  "
+      return TerminalColumns.wrapped(
+        row[4], head: head, indent: head.count, columnCount: columnCount)
+        + "\n"
+    }.joined()
   }
 
   /// The report for a terminal.
@@ -133,19 +161,23 @@ struct HuntResult {
       return wrapped(headline) + (stderrTail ?? "") + "\n" + small.text(columnCount: columnCount)
     }
     let rows: [String] = scheduleRows.map { "\($0[1].leftPadded(to: 7))  \($0[0])\n" }
-    return wrapped(headline) + (rows.isEmpty ? "" : "\n trials  schedule\n" + rows.joined())
+    return wrapped(headline) + (shownExcerpt.map { "\n" + $0.text } ?? "")
+      + (kinds.isEmpty ? "" : "\n" + operationTable(columnCount: columnCount))
+      + (rows.isEmpty ? "" : "\n trials  schedule\n" + rows.joined())
       + (remarks.isEmpty ? "" : "\n" + remarks.map(wrapped).joined())
   }
 
   /// The report as a page: that of the smallest run, or else the summary.
   var html: String {
     if let small: SmallRun = finding?.small {
-      return HTMLReport(judgement: small.trial.judgement, small: small).html
+      return HTMLReport(judgement: small.trial.judgement, small: small, huntText: headline).html
     }
     return HTML.page(
       title: "stress hunt",
       """
       <header><h1>stress hunt</h1><p class="sub">\(HTML.escape(headline))</p></header>
+      <section>\(shownExcerpt.map(HTML.stderr) ?? "")
+      \(HTML.table(OperationTotals.columnNames, sortedKinds.map(\.row)))</section>
       <section>\(HTML.table(["schedule", "trials"], scheduleRows))
       \(remarks.map { "<p>\(HTML.escape($0))</p>" }.joined())</section>
       """)
@@ -162,7 +194,11 @@ struct HuntResult {
     emitter.member("seconds", seconds)
     emitter.member("interrupted", isInterrupted)
     emitter.member("trials", trialCount)
+    emitter.member("unjudged_trials", unjudged.count)
     emitter.member("operations", operationCount)
+    emitter.object("operation_kinds") { emitter in
+      for kind in sortedKinds { kind.append(to: &emitter) }
+    }
     emitter.object("schedules") { emitter in
       for kind in scheduleCounts.keys.sorted() {
         emitter.name(kind)
@@ -170,12 +206,13 @@ struct HuntResult {
       }
     }
     emitter.member("remarks", finding == nil ? remarks : [])
+    emitter.member("stderr", shownExcerpt?.lines ?? [])
     if let finding {
       let small: SmallRun = finding.small
       emitter.object("finding") { emitter in
         emitter.member("name", small.violationName)
         emitter.member("trial", finding.trialNumber)
-        emitter.member("seconds", finding.seconds)
+        emitter.member("seconds", seconds)
         emitter.member("schedule", small.schedule)
         emitter.member("operations", small.counts.last)
         emitter.member("replays", small.failures.of)

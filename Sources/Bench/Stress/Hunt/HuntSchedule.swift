@@ -15,6 +15,8 @@ struct HuntSchedule {
     case contention
     /// A few messages are held for longer than a node's likely timeout.
     case heldMessages
+    /// Many messages of one type are late, so that one step of an operation is often overtaken.
+    case slowType
     /// Every message has a latency from a heavy-tailed distribution.
     case latency
     /// Some messages are overtaken.
@@ -31,6 +33,7 @@ struct HuntSchedule {
       switch self {
       case .contention: [1]
       case .heldMessages: [0.25, 1.3, 0.6, 2.5, 0.05, 3.3]
+      case .slowType: [3]
       case .latency: [0.4, 1.3, 0.2, 3]
       case .reordering: [0.1, 0.6, 0.05, 2]
       case .longFault: [1.6, 4, 0.5, 8]
@@ -51,8 +54,8 @@ struct HuntSchedule {
   func options(ofTrial index: Int, warmUpSeconds: Double = 0) -> Options {
     let foci: [Focus] =
       base.faults.kinds.isEmpty
-      ? [.contention, .heldMessages, .latency, .reordering]
-      : [.contention, .longFault, .heldMessages, .latency, .shortFaults, .reordering]
+      ? [.contention, .slowType, .heldMessages, .latency, .slowType, .reordering]
+      : [.contention, .longFault, .heldMessages, .latency, .shortFaults, .reordering, .slowType]
     let focus: Focus = foci[index % foci.count]
     let round: Int = index / foci.count
     var seeds: SplitMix64 = SplitMix64(seed: seed)
@@ -63,7 +66,7 @@ struct HuntSchedule {
     var options: Options = base
     options.seed = random.next() >> 32
     options.isQuiet = true
-    drawClients(&options, round: round, &random)
+    drawClients(&options, focus, round: round, &random)
     options.staleness = index == 0 || random.choice([true, false]) ? .worst : .maelstrom
     options.faults.kinds = []
     options.timeLimitSeconds = seconds
@@ -75,9 +78,19 @@ struct HuntSchedule {
       delays.holdMilliseconds = Int(seconds * 1000)
       delays.holdShare = random.choice([0.05, 0.15, 0.4])
       delays.holdCountMax = random.choice([2, 6, 20])
+      delays.heldTypeIndex = random.choice([nil, round])
       // A load that outlasts the delay overlaps the arrival of the held messages.
       options.timeLimitSeconds = seconds * random.choice([0.5, 1.5]) + 0.1
       isClosedLoop = random.choice([true, false, false])
+    case .slowType:
+      delays.holdMilliseconds = Int(random.logUniform(50...200))
+      delays.holdShare = random.choice([0.15, 0.3])
+      delays.holdCountMax = .max
+      // The types take turns.
+      let turn: Int =
+        round * foci.count { $0 == focus } + foci[..<(index % foci.count)].count { $0 == focus }
+      delays.heldTypeIndex = turn
+      isClosedLoop = true
     case .latency: delays.latencyMilliseconds = random.logUniform(3...60)
     case .reordering:
       delays.reorderShare = random.choice([0.1, 0.3, 0.5])
@@ -88,12 +101,14 @@ struct HuntSchedule {
       delays.latencyMilliseconds = random.choice([10, 30])
     }
     options.held = .delayed(delays)
+    // A closed loop ends with its last operation, which a busy machine may be slow to reach.
+    if isClosedLoop { options.timeLimitSeconds = max(options.timeLimitSeconds, 1) }
     options.timeLimitSeconds += warmUpSeconds
 
-    // The first rounds are small, so that they are cheap and their failures easy to shrink.
-    let growth: Int = 50 << min(round, 10)
+    // The first rounds are small, so that their failures are easy to shrink.
+    let growth: Int = (focus == .slowType ? 200 : 50) << min(round, 10)
     let countMax: Int = min(operationCountMax, focus == .contention ? growth : min(growth, 300))
-    let count: Double = random.logUniform(min(30, Double(countMax) / 3)...Double(countMax))
+    let count: Double = random.logUniform(min(100, Double(countMax) / 3)...Double(countMax))
     if isClosedLoop, warmUpSeconds == 0 {
       options.operationCount = Int(count)
     } else {
@@ -105,14 +120,17 @@ struct HuntSchedule {
   }
 
   /// Draws the number of clients, their keys, and their mix of operations.
-  private func drawClients(_ options: inout Options, round: Int, _ random: inout SplitMix64) {
-    let perNode: Int = random.choice(round == 0 ? [2, 4] : [1, 2, 4, 8])
+  private func drawClients(
+    _ options: inout Options, _ focus: Focus, round: Int, _ random: inout SplitMix64
+  ) {
+    let perNode: Int =
+      random.choice(focus == .slowType ? [2, 2, 3] : round == 0 ? [2, 4] : [1, 2, 4, 8])
     options.concurrency = .clientsPerNode(min(perNode, max(32 / options.nodeCount, 2)))
     // A replay file may have only the options of its own workload.
     let groups: [WorkloadDescription.OptionGroup] = Array(options.workload.description.optionGroups)
     if groups.contains(.keys) {
-      options.keys.count = random.choice([1, 2, 2, 4, 10])
-      options.keys.writesPerKeyMax = random.choice([16, 64, 256])
+      options.keys.count = random.choice(focus == .slowType ? [1, 2] : [1, 2, 2, 4, 10])
+      options.keys.writesPerKeyMax = focus == .slowType ? 256 : random.choice([16, 64, 256])
     }
     if groups.contains(.sets) { options.sets.readRatio = random.choice([0.1, 0.5]) }
     if groups.contains(.kafka) {

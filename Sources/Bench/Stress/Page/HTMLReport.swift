@@ -9,6 +9,8 @@ struct HTMLReport {
   let judgement: RunJudgement
   /// The smallest run that fails in the same way, if shrinking found one.
   var small: SmallRun?
+  /// How a hunt found the run, with the hunt's seed; it replaces the setup of the replay.
+  var huntText: String?
 
   var result: RunResult { judgement.result }
 
@@ -32,7 +34,7 @@ struct HTMLReport {
     return HTML.header(
       title: result.programName, verdict: judgement.verdict,
       badge: judgement.remark == nil ? nil : "violations that Maelstrom tolerates",
-      subtitle: "Maelstrom’s \(result.workload.name) workload · \(result.setupText)",
+      subtitle: "Maelstrom’s \(result.workload.name) workload · \(huntText ?? result.setupText)",
       challenge + judgement.sentences(includingOverload: true) + summary + conditions)
   }
 
@@ -79,11 +81,12 @@ struct HTMLReport {
   }
 
   private var footer: String {
-    """
-    <footer>
-    <p>To repeat the requests: <code>\(HTML.escape(result.command))</code></p>
-    <p>In this run, \(result.latencyOriginText). Rates and latencies exclude the final phase.</p>
-    </footer>
-    """
+    let command: String = (huntText == nil ? nil : small?.commands.first) ?? result.command
+    return """
+      <footer>
+      <p>To repeat the requests: <code>\(HTML.escape(command))</code></p>
+      <p>In this run, \(result.latencyOriginText). Rates and latencies exclude the final phase.</p>
+      </footer>
+      """
   }
 }

@@ -9,6 +9,7 @@ import Platform
 struct ReplayReader {
   /// A limit is needed because the load scans all clients for each request.
   private static let clientCountMax: Int = 10_000
+  private static let messageNumberMax: Int = 1_000_000
   private static let overlapMax: Int = 1_000_000
   private static let pauseMillisecondsMax: Int = 1_000_000
 
@@ -46,8 +47,7 @@ struct ReplayReader {
   /// Returns the run.
   ///
   /// Faults that have not ended last until its end.
-  consuming func finish() throws(ReplayError) -> Replay {
-    guard !run.operations.isEmpty else { throw ReplayError("there is no request") }
+  consuming func finish() -> Replay {
     for index in openFaults.values { endFault(at: index) }
     return run
   }
@@ -56,7 +56,7 @@ struct ReplayReader {
 
   private mutating func readRequest(_ line: JSONDocument) throws(ReplayError) {
     try line.checkNames(
-      of: "a request", allowed: ["src", "dest", "body", "meanwhile", "wait", "id"])
+      of: "a request", allowed: ["src", "dest", "body", "meanwhile", "wait", "held", "id"])
     let source: String = (try? line["src"].string()) ?? ""
     guard source.first == "c", let client: Int = Int(source.dropFirst()), client >= 0 else {
       throw line.mismatch("src", "a client, such as \"c1\"")
@@ -83,7 +83,58 @@ struct ReplayReader {
         client: slots.slot(of: client, node: node), body: body,
         overlap: try Self.count("meanwhile", in: line, upTo: Self.overlapMax, unit: "requests"),
         pause: try Self.count(
-          "wait", in: line, upTo: Self.pauseMillisecondsMax, unit: "milliseconds")))
+          "wait", in: line, upTo: Self.pauseMillisecondsMax, unit: "milliseconds"),
+        held: try heldMessages(in: line)))
+  }
+
+  private func heldMessages(in line: JSONDocument) throws(ReplayError) -> [HeldMessage] {
+    guard let text: [UInt8] = line.text(of: "held") else { return [] }
+    guard text.first == UInt8(ascii: "["),
+      let entries: [[UInt8]] = try? line["held"].map({ line.bytes.extracting($1.slice).copy }),
+      entries.allSatisfy({ $0.first == UInt8(ascii: "{") })
+    else {
+      throw line.mismatch(
+        "held", "an array of objects")
+    }
+    var identities: Set<HeldMessage> = []
+    return try entries.map { entry throws(ReplayError) in
+      let message: HeldMessage = try heldMessage(JSONDocument(replayLine: entry.bytes))
+      guard identities.insert(message.identity).inserted else {
+        throw ReplayError(
+          "held names a message twice: \(PrintableText.of(entry, byteCountMax: 80))")
+      }
+      return message
+    }
+  }
+
+  private func heldMessage(_ entry: JSONDocument) throws(ReplayError) -> HeldMessage {
+    try entry.checkNames(
+      of: "a held message", allowed: ["src", "dest", "type", "number", "delay", "blocks"])
+    guard let source: String = try? entry["src"].string(),
+      let destination: String = try? entry["dest"].string(),
+      let link: MessageLink = MessageLink(from: source, to: destination, between: nodes)
+    else {
+      throw ReplayError(
+        "src and dest of a held message must be two nodes, or a node and a service, within "
+          + "--node-count \(options.nodeCount)")
+    }
+    guard let type: String = try? entry["type"].string() else {
+      throw entry.mismatch("type", "the type of the held message")
+    }
+    guard
+      let blocks: Bool = entry.text(of: "blocks") == nil ? false : try? entry["blocks"].boolean()
+    else { throw entry.mismatch("blocks", "true or false") }
+    func positive(_ name: String, upTo limit: Int) throws(ReplayError) -> Int? {
+      guard entry.text(of: name) != nil else { return nil }
+      guard let number: Int = try? Int(exactly: entry[name].double()), 1...limit ~= number else {
+        throw entry.mismatch(name, "a whole number from 1 to \(Quantity.grouped(limit))")
+      }
+      return number
+    }
+    return HeldMessage(
+      link: link, type: type, index: try (positive("number", upTo: Self.messageNumberMax) ?? 1) - 1,
+      delayMilliseconds: try positive("delay", upTo: HeldMessage.delayMillisecondsMax),
+      blocks: blocks)
   }
 
   private mutating func check(_ body: ReplayBody) throws(ReplayError) {

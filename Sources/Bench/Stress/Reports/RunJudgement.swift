@@ -31,7 +31,10 @@ struct RunJudgement: Sendable {
     var holds: Bool { value.map(assertion.holds) ?? false }
   }
 
-  init(_ check: Judgement, of result: RunResult, operationCount: Int, analysisSeconds: Double) {
+  init(
+    _ check: Judgement, of result: RunResult, operationCount: Int, analysisSeconds: Double,
+    ruling: Ruling? = nil
+  ) {
     self.result = result
     self.check = check
     self.operationCount = operationCount
@@ -40,7 +43,7 @@ struct RunJudgement: Sendable {
     var evidence: RunVerdict.Evidence = RunVerdict.Evidence(
       violations: result.violations, availability: result.options.availability,
       kindsWithoutSuccess: result.figures.occurred.filter { $0.counts.ok == 0 }.map(\.name),
-      isStrict: result.options.isStrict)
+      isStrict: result.options.isStrict, ruling: ruling)
     if let limit: PhaseLimit = result.expiredPhase {
       evidence.gaps = [
         "\(limit.name) was stopped at its limit of \(Quantity.duration(limit.nanoseconds))."
@@ -53,8 +56,12 @@ struct RunJudgement: Sendable {
   init(of result: RunResult, _ record: RunRecord) {
     let clock = MonotonicClock()
     var check = record.workload.judge(record.requests, record.replies, result.isCutShort)
-    // In a short run, a correct node may refuse all operations of a kind.
-    if result.options.replay != nil { check.allowFailedKinds() }
+    let isReplay: Bool = result.options.replay != nil
+    // In a short run, a correct node may refuse all operations of a kind, or give little to check.
+    if isReplay {
+      check.allowFailedKinds()
+      check.anomalies.removeAll(where: \.isOfShortHistory)
+    }
     func explainer() -> MessageExplainer {
       MessageExplainer(
         record.messages, between: result.network.endpoints, requests: record.requests,
@@ -72,7 +79,8 @@ struct RunJudgement: Sendable {
     }
     self.init(
       check, of: result, operationCount: record.workload.operationCount(),
-      analysisSeconds: clock.now().seconds(since: 0))
+      analysisSeconds: clock.now().seconds(since: 0),
+      ruling: isReplay ? Ruling(check, of: result, record) : nil)
     failures = result.failures.reports(
       requests: record.requests, replies: record.replies, timeoutCount: result.figures.timeoutCount,
       explainer())

@@ -10,7 +10,8 @@ import Explaining
 /// 1. *Unknown* if a protocol violation makes Maelstrom's checker fail.
 /// 2. *Invalid* if the availability is too low, if Maelstrom would stop reading a node, or if a node exited.
 /// 3. *Unknown* instead of valid if the record of the run is incomplete or in doubt.
-/// 4. *Invalid* in a strict run if it has a violation that Maelstrom tolerates.
+/// 4. In a replay, the `Ruling` that a hunt would give, if it judges the run.
+/// 5. *Invalid* in a strict run if it has a violation that Maelstrom tolerates.
 ///
 /// The loss of a node is the first reason, and replaces the reasons that follow from it.
 struct RunVerdict: Sendable {
@@ -29,6 +30,8 @@ struct RunVerdict: Sendable {
     var kindsWithoutSuccess: [String] = []
     /// Whether the violations that Maelstrom tolerates make the run invalid.
     var isStrict: Bool = false
+    /// The outcome of a replay; `nil` for any other run.
+    var ruling: Ruling?
   }
 
   /// A kind of violation that Maelstrom tolerates, although no correct node commits it.
@@ -40,7 +43,7 @@ struct RunVerdict: Sendable {
   }
 
   let verdict: Verdict
-  /// The verdict without the last rule.
+  /// The verdict without the last two rules.
   let verdictOfMaelstrom: Verdict
   /// Why the verdict is not `valid`, one sentence each.
   let reasons: [String]
@@ -72,6 +75,9 @@ struct RunVerdict: Sendable {
       }
     let description: String? = tolerated.isEmpty ? nil : evidence.describe(tolerated)
     verdictOfMaelstrom = verdict
+    if let ruling: Ruling = evidence.ruling, losses.isEmpty, shortfall == nil {
+      ruling.revise(&verdict, &reasons, isStrict: evidence.isStrict)
+    }
     if evidence.isStrict, let description {
       verdict = .invalid
       reasons.append(description)
@@ -83,14 +89,14 @@ struct RunVerdict: Sendable {
 }
 
 extension RunVerdict.Tolerated {
-  fileprivate init(_ anomaly: Anomaly) {
+  init(_ anomaly: Anomaly) {
     let name: String = anomaly.kind.rawValue
     self.init(
       name: name, count: anomaly.count,
       meaning: "\(name) breaks this rule: \(Self.firstSentence(of: anomaly.kind.rule))")
   }
 
-  fileprivate init(_ kind: ProtocolViolationKind, count: Int) {
+  init(_ kind: ProtocolViolationKind, count: Int) {
     self.init(
       name: kind.name, count: count, meaning: "\(kind.name): \(Self.firstSentence(of: kind.rule))")
   }

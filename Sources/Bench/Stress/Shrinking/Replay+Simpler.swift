@@ -4,8 +4,46 @@ import Driving
 // The simplifications of a replay: fewer operations, weaker faults, one key, simpler requests.
 
 extension Replay {
+  /// A held message, with the index of the operation that causes it.
+  struct Hold: Equatable {
+    let operation: Int
+    var message: HeldMessage
+  }
+
   /// Up to this many pauses are removed one by one.
   private static let singlePauseCountMax = 10
+
+  /// The held messages of all operations.
+  var holds: [Hold] {
+    get {
+      operations.indices.flatMap { index in
+        operations[index].held.map { Hold(operation: index, message: $0) }
+      }
+    }
+    set {
+      for index in operations.indices { operations[index].held = [] }
+      for hold in newValue where hold.operation < operations.count {
+        operations[hold.operation].held.append(hold.message)
+      }
+    }
+  }
+
+  /// Returns the operations one at a time, with one client on each node, and nothing else.
+  func sequential(nodeCount: Int) -> Replay {
+    Replay(operations: operations.map { Operation(client: $0.client % nodeCount, body: $0.body) })
+  }
+
+  /// The replay in which each poll reads all keys from offset 0, whichever client sends it.
+  var withPollsFromStart: Replay {
+    let offsets: [String] = operations.compactMap { $0.body["key"] }
+      .map { String(decoding: $0, as: UTF8.self) + ":0" }.distinct
+    let text: String = #"{"type":"poll","offsets":{\#(offsets.joined(separator: ","))}}"#
+    var run: Replay = self
+    for index in operations.indices where operations[index].body.type == "poll" {
+      run.operations[index].body = ReplayBody(Array(text.utf8)) ?? operations[index].body
+    }
+    return run
+  }
 
   /// Returns the replay with only the selected operations, and without the clients that become idle.
   func filtered(nodeCount: Int, _ isIncluded: (Int, Operation) -> Bool) -> Replay {
@@ -92,6 +130,9 @@ extension Options {
 }
 
 extension Replay.Operation {
+  /// Whether it writes no value.
+  var isRead: Bool { ["read", "poll", "list_committed_offsets"].contains(body.type) }
+
   /// The properties that it may share with other operations.
   func traits(nodeCount: Int) -> [String] {
     let key = body["key"].map { "key " + String(decoding: $0, as: UTF8.self) }

@@ -9,7 +9,7 @@ import Platform
 // A replay file has one JSON object on each line. The first has the options that the run needs. The others
 // are requests and faults, which `ReplayReader` reads; docs/replay.md describes them.
 //
-//     {"options":["--workload","kafka","--node-count","2"],"held":["n0 n1 3"]}
+//     {"options":["--workload","kafka","--node-count","2"]}
 //     {"src":"c2","dest":"n0","body":{"type":"send","key":"k1","msg":"hello"},"meanwhile":1}
 //     {"begin":"partition","of":["n0 n1","n1 n0"]}
 //     {"src":"c3","dest":"n1","body":{"type":"poll","offsets":{"k1":0}},"wait":200}
@@ -47,7 +47,7 @@ extension Options {
       while let line: ArraySlice<UInt8> = try file.nextNonblankLine() {
         try reader.read(line.bytes)
       }
-      let run: Replay = try reader.finish()
+      let run: Replay = reader.finish()
       if !isQuiet, run.operations.count >= Self.largeOperationCount {
         ErrorStream.report("preparing \(Quantity.counted(run.operations.count, "request"))")
       }
@@ -76,9 +76,9 @@ extension Options {
       throw ReplayError(error.message)
     }
     let nodes: NodeNames = NodeNames(count: options.nodeCount)
-    var held: [HeldMessage] = []
+    var held: [NumberedMessage] = []
     for text in try Self.words("held", in: line) {
-      guard let message: HeldMessage = HeldMessage(text, between: nodes) else {
+      guard let message: NumberedMessage = NumberedMessage(text, between: nodes) else {
         throw ReplayError(
           "held has \"\(PrintableText.of(text, byteCountMax: 60))\", and must name a sender, a "
             + "receiver, a number from 1 and optionally a delay of up to 5000ms, such as "
@@ -86,7 +86,7 @@ extension Options {
       }
       held.append(message)
     }
-    options.held = .listed(held)
+    options.held = held.isEmpty ? nil : .numbered(held)
     return options
   }
 
@@ -131,8 +131,7 @@ extension Options {
   func playing(_ run: Replay) -> Options {
     var options = self
     options.replay = run
-    // Trailing faults take one more turn.
-    options.operationCount = run.operations.count + (run.hasTrailingFaults ? 1 : 0)
+    options.operationCount = run.operations.count + (run.hasTrailingStep ? 1 : 0)
     options.ratePerSecond = 0
     options.timeLimitSeconds = trial == nil ? 86_400 : 30
     options.kafka.crashSeconds = 0
@@ -162,7 +161,7 @@ extension Options {
     var emitter = JSONEmitter(capacity: 4096)
     emitter.line { emitter in
       emitter.member("options", head.words)
-      if case .listed(let messages)? = held, !messages.isEmpty {
+      if case .numbered(let messages)? = held {
         emitter.member("held", messages.map(\.text))
       }
     }
@@ -184,6 +183,9 @@ extension Options {
         emitter.raw(operation.body.text.bytes)
         if operation.overlap > 0 { emitter.member("meanwhile", operation.overlap) }
         if operation.pause > 0 { emitter.member("wait", operation.pause) }
+        if !operation.held.isEmpty {
+          emitter.objects("held", operation.held) { $0.members(of: $1) }
+        }
       }
     }
     return emitter.text
@@ -191,6 +193,15 @@ extension Options {
 }
 
 extension JSONEmitter {
+  fileprivate mutating func members(of message: HeldMessage) {
+    member("src", message.link.source.name)
+    member("dest", message.link.destination.name)
+    member("type", message.type)
+    if message.index > 0 { member("number", message.index + 1) }
+    if let delay: Int = message.delayMilliseconds { member("delay", delay) }
+    if message.blocks { member("blocks", true) }
+  }
+
   /// Appends an object and a newline.
   fileprivate mutating func line(_ members: (inout JSONEmitter) -> Void) {
     beginObject()

@@ -20,7 +20,7 @@ extension Shrinker {
     options.assertions = []
     options.availability = nil
     options.recoverySeconds = options.nodeCount > 1 ? recoverySeconds : 0
-    options.held = hasMessages ? .listed([]) : nil
+    options.held = nil
     options.faults.kinds = []
     options.trial = TrialSettings(
       replyTimeoutNanoseconds: original.trialTimeout / 5, waitsForMissing: false)
@@ -44,7 +44,10 @@ extension Shrinker {
     if let run: Replay = original.options.replay {
       var options: Options = trialOptions.playing(run)
       options.held = original.options.held
-      return [0.3, 0].contains { !isOver && acceptFirst(of: [options], rateMin: $0) != nil }
+      guard [0.3, 0].contains(where: { !isOver && acceptFirst(of: [options], rateMin: $0) != nil })
+      else { return false }
+      identifyNumberedMessages()
+      return true
     }
     let originalCount = original.figures.operationCount
     var seed = original.seed
@@ -57,15 +60,10 @@ extension Shrinker {
             return options(count: count, conditions, seed: seed)
           }
           guard acceptFirst(of: candidates) != nil, let trial = smallest else { continue }
-          smallest?.options.faults.kinds = []
-          let run = Replay(
-            of: trial.record, trial.result.figures, nodeCount: trial.options.nodeCount,
-            trial.result.injectedFaults)
-          guard acceptFirst(of: [options(run)], rateMin: rateMin) != nil else { continue }
+          let replay: Options = trial.replayOptions(keepsPauses: false)
+          guard acceptFirst(of: [replay], rateMin: rateMin) != nil else { continue }
           // Most failures do not depend on a held message.
-          var free = options(self.run)
-          free.held = hasMessages ? .listed([]) : nil
-          if conditions == .held { _ = acceptFirst(of: [free]) }
+          if conditions == .held { _ = acceptFirst(of: [options(holding: [])]) }
           return true
         }
       }
@@ -78,6 +76,15 @@ extension Shrinker {
       }
     }
     return false
+  }
+
+  /// Tries to identify held messages by their operations, since their numbers on a link change as
+  /// operations are removed.
+  private mutating func identifyNumberedMessages() {
+    guard let smallest, smallest.options.held != nil else { return }
+    var options: Options = options(holding: smallest.heldMessages)
+    options.held = nil
+    _ = acceptFirst(of: [options])
   }
 
   /// Whether these conditions can differ from calm.
@@ -119,7 +126,7 @@ extension Shrinker {
     guard nodeCount > 1, mayBeLate, original.workload.finalSubject != nil else { return true }
     var remainingCount = 3
     var probe = run.filtered(nodeCount: nodeCount) { _, operation in
-      if ["read", "poll", "list_committed_offsets"].contains(operation.body.type) { return false }
+      if operation.isRead { return false }
       remainingCount -= 1
       return remainingCount >= 0
     }
@@ -128,11 +135,11 @@ extension Shrinker {
     var probeOptions: Options = isOfHunt ? calmOptions(playing: probe) : options(probe)
     while !isOver {
       probeOptions.recoverySeconds = recoverySeconds
-      guard let failed = failingTrials(of: probeOptions, count: isOfHunt ? 2 : width).first else {
-        break
-      }
+      let count: Int = isOfHunt ? min(width / 2, 2) : width
+      guard let failed: Trial = sample(probeOptions, count: count).failed.first else { break }
       if recoverySeconds > 2 {
         accept(failed)
+        markVerified(failed)
         _ = acceptFirst(
           of: run.operations.indices.map { index in options { number, _ in number == index } })
         return false

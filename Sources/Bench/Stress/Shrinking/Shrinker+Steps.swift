@@ -19,8 +19,8 @@ extension Shrinker {
   private static let gainMin = 0.2
   /// Delayed messages are removed in this many groups.
   private static let delayGroupCount: Int = 4
-  /// A shorter delay than this is lost in the noise of a busy machine.
-  private static let delayMillisecondsMin: Int = 20
+  /// The preferred delay, during which a few operations complete even on a busy machine.
+  static let delayMilliseconds: Int = 300
 
   /// Accepts each candidate in turn that still fails.
   ///
@@ -46,28 +46,31 @@ extension Shrinker {
   }
 
   /// The messages that the smallest run delays for a fixed time.
-  private var delayedMessages: [HeldMessage] {
-    guard case .listed(let messages)? = smallest?.options.held else { return [] }
-    return messages.filter { $0.delayMilliseconds != nil }
+  private var delayedMessages: [Replay.Hold] {
+    run.holds.filter { $0.message.delayMilliseconds != nil }
+  }
+
+  /// The options of the smallest run so far, with other held messages.
+  func options(holding holds: [Replay.Hold]) -> Options {
+    var run: Replay = run
+    run.holds = holds
+    return options(run)
   }
 
   /// The options of the smallest run so far, with other delayed messages.
-  private func options(delaying messages: some Sequence<HeldMessage>) -> Options {
-    var options: Options = options(run)
-    guard case .listed(let held)? = options.held else { return options }
-    options.held = .listed(held.filter { $0.delayMilliseconds == nil } + messages)
-    return options
+  private func options(delaying holds: [Replay.Hold]) -> Options {
+    options(holding: run.holds.filter { $0.message.delayMilliseconds == nil } + holds)
   }
 
   /// Tries no delays, only some of them, and all but some.
   mutating func removeDelays() {
-    var messages: [HeldMessage] = delayedMessages
+    var messages: [Replay.Hold] = delayedMessages
     while !messages.isEmpty {
       let size: Int = (messages.count + Self.delayGroupCount - 1) / Self.delayGroupCount
       let groups: [Range<Int>] = stride(from: 0, to: messages.count, by: size).map {
         $0..<min($0 + size, messages.count)
       }
-      var subsets: [[HeldMessage]] = [[]]
+      var subsets: [[Replay.Hold]] = [[]]
       if groups.count > 1 { subsets += groups.map { Array(messages[$0]) } }
       if groups.count > 2 {
         subsets += groups.map { Array(messages[..<$0.lowerBound] + messages[$0.upperBound...]) }
@@ -79,19 +82,24 @@ extension Shrinker {
     }
   }
 
-  /// Shortens the delays, unless the run then fails less often.
-  mutating func shortenDelays() {
-    let messages: [HeldMessage] = delayedMessages
-    let longest: Int = messages.compactMap(\.delayMilliseconds).max() ?? 0
-    let candidates: [Options] = [16, 8, 4, 2].filter { longest / $0 >= Self.delayMillisecondsMin }
-      .map { divisor in
-        options(
-          delaying: messages.map { message in
-            var message: HeldMessage = message
-            message.delayMilliseconds = message.delayMilliseconds.map { max($0 / divisor, 1) }
-            return message
-          })
-      }
+  /// Scales the delays so that the longest is near the preferred one, unless the run then fails
+  /// less often.
+  mutating func adjustDelays() {
+    let holds: [Replay.Hold] = delayedMessages
+    guard let longest: Int = holds.compactMap(\.message.delayMilliseconds).max() else { return }
+    let targets: [Int] = [1, 2, 4].map { $0 * Self.delayMilliseconds }.filter { target in
+      target < longest * 2 / 3 || target == Self.delayMilliseconds && longest < target
+    }
+    let candidates: [Options] = targets.map { target in
+      options(
+        delaying: holds.map { hold in
+          var hold: Replay.Hold = hold
+          hold.message.delayMilliseconds = hold.message.delayMilliseconds.map {
+            max($0 * target / longest, 1)
+          }
+          return hold
+        })
+    }
     _ = acceptFirst(of: candidates, rateMin: 0.9 * failureRate)
   }
 
@@ -190,26 +198,27 @@ extension Shrinker {
 
   /// Releases messages that need not be held, or holds more if the run then fails more often.
   mutating func adjustHeldMessages() {
-    guard hasMessages, case .listed(let messages)? = smallest?.options.held else { return }
-    func options(holding messages: [HeldMessage]) -> Options {
-      var options = self.options(run)
+    guard hasMessages else { return }
+    func calmOptions(holding holds: [Replay.Hold]) -> Options {
+      var options: Options = options(holding: holds)
       options.network = options.network.calm
-      options.held = .listed(messages)
       return options
     }
     if failures.count == failures.of {
-      for message in messages where message.delayMilliseconds == nil && !isOver {
-        guard case .listed(let rest)? = smallest?.options.held else { return }
-        _ = acceptFirst(of: [options(holding: rest.filter { $0 != message })])
+      for hold in run.holds where hold.message.delayMilliseconds == nil && !isOver {
+        _ = acceptFirst(of: [calmOptions(holding: run.holds.filter { $0 != hold })])
       }
       return
     }
     lengthenPauses()
-    for message in (smallest?.holding.messagesOfNodes ?? []).prefix(Self.triedMessageCountMax)
-    where !isOver {
-      guard case .listed(let messages)? = smallest?.options.held, !messages.contains(message)
-      else { continue }
-      if acceptIfMoreReliable(options(holding: messages + [message])), failureRate == 1 { return }
+    // A hunt searches for interleavings instead, since its nodes may never be idle.
+    guard !isOfHunt else { return }
+    let candidates: [Replay.Hold] = (smallest?.holding.sent ?? []).compactMap { sent in
+      guard !sent.isHeld, case .node = sent.message.link.source else { return nil }
+      return Replay.Hold(operation: sent.operation, message: sent.message)
+    }
+    for hold in candidates.prefix(Self.triedMessageCountMax) where !isOver {
+      if acceptIfMoreReliable(calmOptions(holding: run.holds + [hold])), failureRate == 1 { return }
     }
   }
 
@@ -224,12 +233,13 @@ extension Shrinker {
 
   /// Accepts a run if it fails clearly more often than the smallest so far.
   private mutating func acceptIfMoreReliable(_ candidate: Options) -> Bool {
-    let trials = failingTrials(of: candidate, count: sampleCount)
-    guard Double(trials.count) / Double(sampleCount) > failureRate + Self.gainMin else {
+    let (failed, judgedCount) = sample(candidate, count: sampleCount)
+    guard Double(failed.count) / Double(max(judgedCount, 1)) > failureRate + Self.gainMin else {
       return false
     }
-    failures = (trials.count, sampleCount)
-    accept(trials[0])
+    failures = (failed.count, judgedCount)
+    accept(failed[0])
+    markVerified(failed[0])
     return true
   }
 

@@ -7,7 +7,8 @@ import Platform
 // Failure-Inducing Input", 2002), applied to runs of real processes:
 //
 // 1. It starts from any smaller run with the same failure: a new one with few operations and clients, without
-//    faults and latency if possible, or else the original run (Shrinker+Start.swift).
+//    faults and latency if possible, or else the original run (Shrinker+Start.swift). A hunt starts
+//    from its trial instead (Shrinker+Hunt.swift).
 // 2. That run is converted to a replay and simplified: one client, one node, one key, one request at a time,
 //    fewer and shorter faults (Shrinker+Steps.swift).
 // 3. Operations are removed while that helps: all of one kind, then halves, quarters, and so on down to
@@ -21,36 +22,43 @@ import Platform
 
 /// Searches for the smallest run that fails in the same way as the original.
 struct Shrinker {
+  /// How many plays of a run failed, and how many were judged.
+  typealias Failures = (count: Int, of: Int)
+
   /// The lengths of the new runs that are tried first.
   static let startCounts = [30, 100, 300, 1000, 3000]
   /// The maximum number of trials to find out whether a run fails.
   private static let trialCountMax = 60
-  /// How often the result is replayed, depending on its length.
-  private static let confirmationCount = (short: 10, long: 3)
   /// The maximum number of accepted steps before they are verified.
   private static let unverifiedCountMax = 5
   /// The failure rate that this verification requires.
-  private static let steadyRate = 0.75
+  static let steadyRate = 0.85
+  /// A run of this length is short enough to read at a glance.
+  static let readableCountMax: Int = 10
+  /// The replays of the result start at intervals, so that they do not compete for processors.
+  private static let confirmationSpacingSeconds: Double = 0.1
+  /// How many runs of one batch are repeated alone because they could not be judged.
+  private static let repeatCountMax: Int = 2
 
   let original: RunResult
+  let pool: TrialPool
   /// Whether a trial shows the anomaly or protocol violation to reproduce.
   private let showsViolation: (Trial) -> Bool
-  /// Cancels the shrinking of a hunt's trial; `nil` for any other run.
-  private let huntControl: TrialControl?
+  /// Whether the original run is a trial of a hunt.
+  let isOfHunt: Bool
   /// Whether the violation is that something is missing or late, which more time might cure.
   ///
   /// A wrong reply stays wrong.
   let mayBeLate: Bool
   private let deadline: Instant
-  let width: Int
+  /// When a hunt settles for a run that is readable and fails steadily, once it has one.
+  private var earlyDeadline: Instant?
   var progress: Progress
   /// The operation counts of the successively smaller runs, starting with the original.
   private(set) var counts: [Int]
   var smallest: Trial?
-  /// All runs that have been the smallest, in order.
-  private(set) var accepted: [Options] = []
   /// The number of failures of the smallest run, and the number of its trials.
-  var failures = (count: 1, of: 1)
+  var failures: Failures = (1, 1)
   /// The latest run that failed repeatedly, and the number of steps taken since.
   private var verified: Trial?
   private var unverifiedCount = 0
@@ -63,11 +71,12 @@ struct Shrinker {
   /// Creates a shrinker that may take until `shrinkSeconds` after `start`, including the confirmation.
   init(
     _ result: RunResult, mayBeLate: Bool, start: Instant, isQuiet: Bool,
-    huntControl: TrialControl? = nil, showsViolation: @escaping (Trial) -> Bool
+    pool: TrialPool, isOfHunt: Bool = false, showsViolation: @escaping (Trial) -> Bool
   ) {
     original = result
     self.mayBeLate = mayBeLate
-    self.huntControl = huntControl
+    self.pool = pool
+    self.isOfHunt = isOfHunt
     self.showsViolation = showsViolation
     counts = [result.figures.operationCount]
     let options: Options = result.options
@@ -79,12 +88,6 @@ struct Shrinker {
     deadline = start.advanced(
       bySeconds: options.shrinkSeconds - min(options.shrinkSeconds / 2, reservedSeconds))
     random = SplitMix64(seed: result.seed)
-    let processors: Int = System.availableProcessorCount
-    // While one node starts, another one answers. A hunt's trials also wait for delayed messages.
-    width =
-      huntControl == nil
-      ? max(1, min(2 * processors, Options.nodeCountMax / options.nodeCount))
-      : max(2, min(8, 12 * processors / options.nodeCount))
     progress = Progress(isQuiet: isQuiet)
   }
 
@@ -94,30 +97,35 @@ struct Shrinker {
   ) -> SmallRun? {
     let result: RunResult = judgement.result
     guard result.crash == nil, !result.isInterrupted else { return nil }
+    let pool: TrialPool = TrialPool(program: result.program)
     // If one violation appears only by luck, another may be reproducible.
     for name in judgement.complaints {
       let anomaly: Anomaly? = judgement.check.anomalies.first { $0.kind.rawValue == name }
       var shrinker: Shrinker = Shrinker(
         result, mayBeLate: anomaly?.kind.needsFinalRead ?? true, start: start,
-        isQuiet: result.options.isQuiet
+        isQuiet: result.options.isQuiet, pool: pool
       ) { $0.judgement.complaints.contains(name) }
-      if let small: SmallRun = shrinker.search(for: name, record) { return small }
+      let trial: Trial? = shrinker.search { shrinker in
+        guard shrinker.begin(with: record) else { return false }
+        if shrinker.findRecoveryTime() { shrinker.reduce() }
+        return true
+      }
+      shrinker.progress.finish()
+      if let trial { return shrinker.smallRun(trial, violationName: name) }
     }
     return nil
   }
 
-  private mutating func search(for violationName: String, _ record: RunRecord) -> SmallRun? {
-    defer { progress.finish() }
+  /// Returns a failed play of the smallest run; `nil` if no run fails with the full waiting times.
+  ///
+  /// - Parameter shrink: finds and reduces a failing run, and returns whether there is one.
+  mutating func search(_ shrink: (inout Shrinker) -> Bool) -> Trial? {
     progress.showStatus("looking for a smaller run that fails in the same way")
-    while !isOver {
-      guard begin(with: record) else { return nil }
-      if findRecoveryTime() { reduce() }
-      if let small: SmallRun = confirm(violationName) { return small }
+    while !isOver, shrink(&self) {
+      if let trial: Trial = confirm() { return trial }
       // The failure was spurious, because the nodes had too little time to converge.
-      recoverySeconds *= 10
-      smallest = nil
-      verified = nil
-      failures = (1, 1)
+      recoverySeconds = min(10 * recoverySeconds, Options.fullRecoverySeconds)
+      (smallest, verified, earlyDeadline, failures) = (nil, nil, nil, (1, 1))
     }
     return nil
   }
@@ -133,7 +141,7 @@ struct Shrinker {
       removeKinds()
       shorten()
       weakenFaults()
-      shortenDelays()
+      adjustDelays()
       shortenTransactions()
       adjustHeldMessages()
       if run.operations.count == count { removeAnyGroup() }
@@ -145,11 +153,24 @@ struct Shrinker {
   // MARK: Trying
 
   var isOver: Bool {
-    Interrupt.count > 0 || MonotonicClock.now > deadline || huntControl?.isCancelled == true
+    let now: Instant = MonotonicClock.now
+    return Interrupt.count > 0 || now > deadline || isGood && now > earlyDeadline ?? deadline
   }
 
-  /// Whether the original run is a trial of a hunt.
-  var isOfHunt: Bool { huntControl != nil }
+  /// Whether the smallest run is readable, and has failed steadily.
+  var isGood: Bool {
+    failures.of > 1 && failureRate >= Self.steadyRate
+      && run.operations.count <= Self.readableCountMax
+  }
+
+  /// How many candidates are played in one batch.
+  ///
+  /// While one node starts, another one answers. A hunt's trials also wait for delayed messages.
+  var width: Int {
+    let nodeCount: Int = original.options.nodeCount
+    let countMax: Int = isOfHunt ? 8 : 2 * System.availableProcessorCount
+    return min(max(pool.startCount(nodeCount: nodeCount, inSeconds: 0.5), 2), countMax)
+  }
 
   /// The smallest run so far.
   var run: Replay { smallest?.options.replay ?? Replay() }
@@ -160,28 +181,49 @@ struct Shrinker {
     return showsViolation(trial)
   }
 
-  /// Plays a run several times at once, and returns the trials that fail.
-  func failingTrials(of options: Options, count: Int) -> [Trial] {
-    Trial.playAll(Array(repeating: options, count: count), program: original.program)
-      .filter(fails).compactMap(\.self)
+  /// Plays runs side by side, and repeats alone those that may have suffered from the others.
+  ///
+  /// - Returns: the trials; `nil` for a run that could not be judged.
+  func play(_ runs: [Options], spacingSeconds: Double = 0) -> [Trial?] {
+    func doubt(_ trial: Trial?) -> Ruling.Doubt? {
+      guard let trial else { return .notStarted }
+      return trial.isAborted ? .cutShort : isOfHunt ? trial.ruling.doubt : nil
+    }
+    var trials: [Trial?] = pool.playAll(runs, spacingSeconds: spacingSeconds)
+    let overloaded: [Int] = runs.indices.filter { doubt(trials[$0])?.suggestsOverload == true }
+    for index in overloaded.prefix(Self.repeatCountMax) {
+      trials[index] = pool.playAll([runs[index]])[0]
+      if doubt(trials[index]) != nil { break }
+    }
+    return trials.map { doubt($0) == nil ? $0 : nil }
+  }
+
+  /// Plays a run several times, and returns the trials that fail and the number that were judged.
+  func sample(_ options: Options, count: Int, spacingSeconds: Double = 0) -> (
+    failed: [Trial], judgedCount: Int
+  ) {
+    let runs: [Options] = Array(repeating: options, count: count)
+    let trials: [Trial] = play(runs, spacingSeconds: spacingSeconds).compactMap(\.self)
+    return (trials.filter(fails), trials.count)
   }
 
   /// How many times a run is played to estimate how often it fails.
   var sampleCount: Int { max(width, 4) }
 
   /// The failure rate of the smallest run, from 0 to 1.
-  var failureRate: Double { Double(failures.count) / Double(failures.of) }
+  var failureRate: Double { Double(failures.count) / Double(max(failures.of, 1)) }
 
   /// Tries the candidates, and accepts the first that fails about as often as the smallest run so far.
   ///
   /// - Parameter rateMin: the required failure rate; if given, it is checked at once.
   /// - Returns: the index of the accepted candidate, if any.
   mutating func acceptFirst(of candidates: [Options], rateMin: Double? = nil) -> Int? {
-    let trialCount: Int = failureRate > 0.9 ? 1 : min(Int(2 / failureRate), Self.trialCountMax)
+    let expectedRate: Double = max(failureRate, rateMin ?? 0, 2 / Double(Self.trialCountMax))
+    let trialCount: Int = expectedRate >= Self.steadyRate ? 1 : Int(2 / expectedRate)
     var pending: [Int] = candidates.indices.flatMap { repeatElement($0, count: trialCount) }
     while !pending.isEmpty, !isOver {
       let batch: [Int] = Array(pending.prefix(width))
-      let trials: [Trial?] = Trial.playAll(batch.map { candidates[$0] }, program: original.program)
+      let trials: [Trial?] = play(batch.map { candidates[$0] })
       pending.removeFirst(batch.count)
       var rejected: Set<Int> = []
       for (index, trial) in zip(batch, trials) where !rejected.contains(index) && fails(trial) {
@@ -207,7 +249,9 @@ struct Shrinker {
       unverifiedCount += 1
       return true
     }
-    guard failsRepeatedly(trial, rateMin ?? failureRate / 2) else {
+    // A hunt's command is to fail reliably, which matters more than one operation less.
+    let keepsRate: Bool = isOfHunt && failureRate >= Self.steadyRate
+    guard failsRepeatedly(trial, rateMin ?? (keepsRate ? Self.steadyRate : failureRate / 2)) else {
       verifyPendingSteps()
       return false
     }
@@ -219,13 +263,15 @@ struct Shrinker {
   mutating func markVerified(_ trial: Trial) {
     verified = trial
     unverifiedCount = 0
+    guard isOfHunt, isGood, earlyDeadline == nil else { return }
+    earlyDeadline = MonotonicClock.now.advanced(bySeconds: original.options.shrinkSeconds / 5)
   }
 
   /// Repeats a run, and records its failure rate if that is at least `rateMin`.
   private mutating func failsRepeatedly(_ trial: Trial, _ rateMin: Double) -> Bool {
-    let count = failingTrials(of: trial.options, count: sampleCount).count
-    guard Double(count) >= rateMin * Double(sampleCount) else { return false }
-    failures = (count + 1, sampleCount + 1)
+    let (failed, judgedCount) = sample(trial.options, count: sampleCount)
+    guard Double(failed.count) >= rateMin * Double(max(judgedCount, 1)) else { return false }
+    failures = (failed.count + 1, judgedCount + 1)
     return true
   }
 
@@ -240,16 +286,12 @@ struct Shrinker {
   private mutating func revert(to verified: Trial) {
     smallest = verified
     unverifiedCount = 0
-    accepted.append(verified.options)
     let count = run.operations.count
     counts.removeAll { $0 < count }
   }
 
   mutating func accept(_ trial: Trial) {
     smallest = trial
-    // Turn the randomly held messages into a fixed list, so that they are held again.
-    if case .random? = trial.options.held { trial.options = trial.repeatingOptions }
-    accepted.append(trial.options)
     let count = trial.options.replay?.operations.count ?? trial.result.figures.operationCount
     guard count < counts.last ?? 0 else { return }
     counts.append(count)
@@ -263,14 +305,7 @@ struct Shrinker {
 
   /// The options of the smallest run so far, with a subset of its operations.
   func options(keeping isKept: (Int, Replay.Operation) -> Bool) -> Options {
-    let nodeCount = smallest?.options.nodeCount ?? 1
-    var options = options(run.filtered(nodeCount: nodeCount, isKept))
-    if let smallest, case .listed(let messages)? = smallest.options.held, !messages.isEmpty {
-      let operations = run.operations
-      options.held = .listed(
-        smallest.holding.messages { $0 < operations.count && isKept($0, operations[$0]) })
-    }
-    return options
+    options(run.filtered(nodeCount: smallest?.options.nodeCount ?? 1, isKept))
   }
 
   /// Whether the nodes sent any messages to each other or to services.
@@ -278,37 +313,73 @@ struct Shrinker {
 
   // MARK: The result
 
-  /// Replays the smallest run with longer timeouts, and measures how often it fails.
-  private mutating func confirm(_ violationName: String) -> SmallRun? {
+  /// Replays the smallest run with the full waiting times, and measures how often it fails.
+  ///
+  /// If the latest steps were accepted by chance, the last verified run takes its place.
+  ///
+  /// - Returns: the failed play to report; `nil` if there is none.
+  mutating func confirm() -> Trial? {
     guard let smallest else { return nil }
-    var shown = smallest
-    if Interrupt.count == 0 {
-      let isShort = run.operations.count <= Self.startCounts[2]
-      let count = min(
-        isShort ? Self.confirmationCount.short : Self.confirmationCount.long,
-        Options.nodeCountMax / smallest.options.nodeCount)
-      progress.showStatus("\(SmallRun.path(counts)); replaying it \(count) times")
-      var options = smallest.options
-      if mayBeLate {
-        options.trial = TrialSettings(replyTimeoutNanoseconds: original.trialTimeout)
-        options.recoverySeconds =
-          original.options.recoverySeconds
-          ?? (options.nodeCount == 1 ? Double(original.trialTimeout) / 1e9 : nil)
-      }
-      let trials = failingTrials(of: options, count: count)
-      if Interrupt.count > 0 { return confirm(violationName) }
-      failures = (trials.count, count)
-      guard let trial = trials.first else {
-        // The latest steps were accepted by chance.
-        guard unverifiedCount > 0, let verified else { return nil }
-        hasFailedVerification = true
-        revert(to: verified)
-        return confirm(violationName)
-      }
-      shown = trial
-    } else if unverifiedCount > 0 {
-      failures = (1, 1)
+    guard Interrupt.count == 0 else {
+      if unverifiedCount > 0 { failures = (1, 1) }
+      // A hunt reports no value as lost that may only be late.
+      return isOfHunt && (mayBeLate || verified == nil) ? nil : smallest
     }
-    return SmallRun(trial: shown, violationName: violationName, counts: counts, failures: failures)
+    let count: Int = confirmationCount
+    progress.showStatus("\(SmallRun.path(counts)); replaying it \(count) times")
+    let (failed, judgedCount) = sample(
+      withFullWaits(smallest.options), count: count, spacingSeconds: Self.confirmationSpacingSeconds
+    )
+    if Interrupt.count > 0 { return confirm() }
+    failures = (failed.count, judgedCount)
+    let shown: Trial? =
+      failed.first { $0.judgement.outcome.verdictOfMaelstrom == .invalid } ?? failed.first
+    guard shown == nil || isOfHunt && failureRate < 0.8, let verified, verified !== smallest else {
+      return shown
+    }
+    let first: Failures = failures
+    hasFailedVerification = true
+    revert(to: verified)
+    let second: Trial? = confirm()
+    if second != nil, failures.count * max(first.of, 1) > first.count * failures.of {
+      return second
+    }
+    failures = first
+    return shown
+  }
+
+  /// How often the result is replayed: less often if it is long, or if its nodes are slow to start.
+  private var confirmationCount: Int {
+    let nodeCount: Int = smallest?.options.nodeCount ?? 1
+    let countMax: Int = run.operations.count <= Self.startCounts[2] ? 10 : 3
+    return min(max(pool.startCount(nodeCount: nodeCount, inSeconds: 5), 3), countMax)
+  }
+
+  /// Returns the options of a replay without the shrinker's shorter waits.
+  ///
+  /// A hunt's replay is then played exactly as `stress --replay` plays it.
+  private func withFullWaits(_ options: Options) -> Options {
+    var options: Options = options
+    if isOfHunt {
+      options.trial = TrialSettings(measuresWaits: true)
+      options.recoverySeconds = nil
+    } else if mayBeLate {
+      options.trial = TrialSettings(replyTimeoutNanoseconds: original.trialTimeout)
+      options.recoverySeconds =
+        original.options.recoverySeconds
+        ?? (options.nodeCount == 1 ? Double(original.trialTimeout) / 1e9 : nil)
+    }
+    return options
+  }
+
+  /// The report of a trial that `confirm` has returned.
+  func smallRun(_ trial: Trial, violationName: String) -> SmallRun {
+    let count: Int = trial.options.replay?.operations.count ?? 0
+    // If the violation only follows from another, the report shows that one.
+    let shown: Anomaly? = trial.judgement.check.anomaly(explaining: violationName)
+    return SmallRun(
+      trial: trial, violationName: shown?.kind.rawValue ?? violationName,
+      counts: counts.filter { $0 > count } + [count],
+      failures: failures)
   }
 }

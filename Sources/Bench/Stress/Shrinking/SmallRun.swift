@@ -11,16 +11,16 @@ struct SmallRun {
   let violationName: String
   /// The operation counts of the successively smaller runs, starting with the original.
   let counts: [Int]
-  /// The number of failures, and the number of trials.
-  let failures: (count: Int, of: Int)
+  /// How often its replay failed.
+  let failures: Shrinker.Failures
   /// The delays, faults and concurrency in a sentence, if a hunt found the run.
   var schedule: String?
-  /// Whether `failures` counts plays of the replay, rather than repetitions of a hunt's trial.
-  var isReplayed: Bool = true
 
   /// The minimum number of lines to omit; a shorter excess is shown in full.
   private static let omittedCountMin = 4
   private static let shownCountMax = 12
+  /// Up to this many held messages are listed with their operations.
+  private static let heldCountMax: Int = 4
   private static let arrow = "  ⇒  "
 
   /// Formats `1,248 operations → 96 → 11 → 4`; each count but the last is at most half of the one before.
@@ -57,11 +57,12 @@ struct SmallRun {
 
   private var title: String {
     if schedule == nil { return "The smallest run that fails like this" }
-    return counts.count > 1 ? "The smallest run" : "The trial"
+    return counts.count > 1 || counts == [0] ? "The smallest run" : "The trial"
   }
 
   private var heading: String {
-    "\(Self.path(counts)); fails in \(failures.count) of \(failures.of) runs"
+    Self.path(counts)
+      + (failures.of == 0 ? "" : "; fails in \(failures.count) of \(failures.of) runs")
   }
 
   /// A one-screen summary: the operations, the failure, and the commands that reproduce it.
@@ -92,7 +93,9 @@ struct SmallRun {
 
   /// Why the replay may pass.
   private var caveat: String? {
-    if !isReplayed { return "The replay only approximates the trial's timing, so it may pass." }
+    if failures.count == 0 {
+      return "The replay only approximates the trial's timing, so it may pass."
+    }
     return failures.count < failures.of
       ? "It does not fail every time, so replay it several times." : nil
   }
@@ -121,9 +124,11 @@ struct SmallRun {
     let isRandom: Bool =
       trial.uses(.lastWriteWins) || options.staleness == .maelstrom && trial.uses(.sequential)
     let seed: [String] = isRandom ? ["--seed", String(trial.result.seed)] : []
+    // Only `--strict` makes a replay fail for `empty-list`.
+    let isStrict: Bool = options.isStrict || trial.judgement.verdict == .valid
     let replay =
       ["stress", "--replay", Self.replayName, "--bin", trial.result.program]
-      + (options.isStrict ? ["--strict"] : []) + seed + arguments
+      + (isStrict ? ["--strict"] : []) + seed + arguments
     let alone = [trial.result.program] + options.nodeArguments
     func text(_ words: [String]) -> String { words.map(ShellWord.quoted).joined(separator: " ") }
     return [text(replay)] + (isOfOneNode ? ["\(text(alone)) < \(Self.requestsName)"] : [])
@@ -150,12 +155,15 @@ struct SmallRun {
     let record = trial.record
     let run = trial.options.replay ?? Replay()
     let recorded = record.operations(until: trial.result.figures.endedAt)
+    let heldCount: Int = run.holds.count
     var lines = recorded.enumerated().flatMap { number, operation in
       let isAlone = recorded[..<number].allSatisfy { $0.completed <= operation.invoked }
+      let isListed: Bool = heldCount <= Self.heldCountMax && number < run.operations.count
+      let held: [String] = isListed ? run.operations[number].held.map { "  " + $0.text } : []
       return run.events(before: number) + [
         (isAlone ? "" : "meanwhile  ")
           + text(Int(operation.client), Int(operation.node), operation.lines ?? Exchange())
-      ]
+      ] + held
     }
     lines += run.events(before: run.operations.count)
     // A node may stop answering during the final phase.
@@ -164,9 +172,10 @@ struct SmallRun {
     {
       lines.append(text(last.client, last.node, last.lines))
     }
-    var held: [String] = []
-    if case .listed(let messages)? = trial.options.held {
-      held = messages.filter { $0.delayMilliseconds == nil }.map {
+    if recorded.isEmpty { lines.append("no request after init") }
+    var held: [String] = heldCount > Self.heldCountMax ? ["\(heldCount) messages are held"] : []
+    if case .numbered(let messages)? = trial.options.held {
+      held += messages.filter { $0.delayMilliseconds == nil }.map {
         "message \($0.index + 1) from \($0.link.source.name) to \($0.link.destination.name) is "
           + "held until the cluster is idle"
       }
@@ -199,34 +208,5 @@ struct SmallRun {
     }
     return ([type] + (members.isEmpty ? [] : [members.joined(separator: ",")]))
       .joined(separator: " ")
-  }
-}
-
-extension ReplayFault {
-  /// Such as `kill of n1`, `partition between n0 and n1, n2`, or `one-way of n0 → n1`.
-  var text: String {
-    let links: [[Substring]] = targets.map { $0.split(separator: " ") }
-    // If the partition separates two groups, the first link leads from one to the other.
-    if kind == .partition, let first: [Substring] = links.first, first.count == 2 {
-      let near: [Substring] = links.filter { $0.last == first[1] }.map { $0[0] }
-      let far: [Substring] = links.filter { $0.first == first[0] }.compactMap(\.last)
-      if Set(links) == Set(near.flatMap { one in far.flatMap { [[one, $0], [$0, one]] } }) {
-        return
-          "partition between \(near.joined(separator: ", ")) and \(far.joined(separator: ", "))"
-      }
-    }
-    return "\(kind.rawValue) of "
-      + links.map { $0.joined(separator: " → ") }.joined(separator: ", ")
-  }
-}
-
-extension Replay {
-  /// Describes the faults and the pause before an operation.
-  func events(before number: Int) -> [String] {
-    let pause = operations.indices.contains(number) ? operations[number].pause : 0
-    return (faultSteps[number] ?? []).map { fault, isBeginning in
-      isBeginning ? fault.text : "end of \(fault.kind.rawValue)"
-    }
-      + (pause > 0 ? ["\(pause) ms pass"] : [])
   }
 }

@@ -19,10 +19,11 @@ extension Trial {
       ("stalest seq-kv", isSequentialStoreStalest),
       ("a partition began while a message was in flight", hasPartitionDuringFlight),
     ]
-    if case .delayed(let delays)? = options.held, !holding.held.isEmpty {
+    if case .delayed(let delays)? = options.held, holding.sent.contains(where: \.isHeld) {
       kinds += [
         ("heavy-tailed latency", delays.latencyMilliseconds > 0),
         ("held messages", delays.holdShare > 0), ("reordering", delays.reorderShare > 0),
+        ("one slow type of message", delays.heldTypeIndex != nil),
       ]
     }
     return kinds.filter(\.applies).map(\.name)
@@ -55,21 +56,19 @@ extension Trial {
       }
   }
 
+  /// Describes the delays that the replay file lists.
   private var delayClauses: [String] {
-    let delayed: [(message: HeldMessage, kind: MessageKind)] = holding.held.filter {
-      $0.message.delayMilliseconds != nil
-    }.map { ($0.message, $0.kind) }
+    let delayed: [HeldMessage] = (options.replay?.holds ?? []).map(\.message)
+      .filter { $0.delayMilliseconds != nil }
     guard delayed.count <= Self.listedCountMax else {
-      let longest: Int = delayed.compactMap(\.message.delayMilliseconds).max() ?? 0
+      let longest: Int = delayed.compactMap(\.delayMilliseconds).max() ?? 0
       return ["\(delayed.count) messages were delayed by up to \(Quantity.grouped(longest)) ms"]
     }
-    return delayed.map { message, kind in
+    return delayed.map { message in
       let (source, destination): (String, String) = (
         message.link.source.name, message.link.destination.name
       )
-      let type: String =
-        kind == .other
-        ? "message" : PrintableText.of(result.messageKinds[kind.number], byteCountMax: 40)
+      let type: String = message.printableType
       let delay: String = "after \(Quantity.grouped(message.delayMilliseconds ?? 0)) ms"
       if type.hasSuffix("_ok") {
         return "\(source) answered one \(type.dropLast(3)) of \(destination) \(delay)"

@@ -2,19 +2,23 @@ import Explaining
 import Checking
 import Cluster
 import Driving
-import Libc
 import NodeServices
 import Platform
 
 /// A run that the shrinker or a hunt has played, with its outcome.
 final class Trial {
-  /// Maelstrom's recovery time before the final phase.
-  static let fullRecoverySeconds: Double = 10
+  /// The recovery times after which a trial reads again while values are missing, in seconds.
+  private static let recoveryTimes: [Double] = [1, 3, Options.fullRecoverySeconds]
+  /// How often it repeats final reads that were too slow to prove a loss.
+  private static let rereadCountMax: Int = 2
 
   var options: Options
   let record: RunRecord
   let holding: Holding
   let judgement: RunJudgement
+  let ruling: Ruling
+  /// Whether values were missing in a final phase that a later one has superseded.
+  let hasReadAgain: Bool
   /// Whether the run was interrupted or cancelled, so that its outcome means nothing.
   let isAborted: Bool
 
@@ -22,8 +26,11 @@ final class Trial {
 
   /// Plays a run.
   ///
+  /// - Parameter extendsRecovery: whether the nodes get more time if values are missing, up to
+  ///   Maelstrom's full recovery time. This tells lost values from late ones in the very run that
+  ///   misses them, whereas a repetition might not meet the same race.
   /// - Throws: `BenchFailure` if a node does not start.
-  init(_ options: Options, program: String) throws(BenchFailure) {
+  init(_ options: Options, program: String, extendsRecovery: Bool = false) throws(BenchFailure) {
     let seed: UInt64 = options.seed ?? 0
     var bench: Bench = try Bench(
       options, options.makeWorkload(seed: seed), program: program, seed: seed)
@@ -31,52 +38,70 @@ final class Trial {
     if options.nodeCount == 1, let timeout = options.trial?.replyTimeoutNanoseconds {
       bench.finalPhaseNanoseconds = min(bench.finalPhaseNanoseconds, 2 * timeout)
     }
-    try bench.run()
+    var extensions: [TrialControl.Stage] = []
+    try bench.run { result, record in
+      guard extendsRecovery,
+        let next = Self.nextRecovery(
+          result, record, rereadCount: extensions.count { $0 == .rereading })
+      else { return nil }
+      extensions.append(next.stage)
+      options.trial?.control?.stage = next.stage
+      return next.seconds
+    }
     let result: RunResult = bench.result
     self.options = options
     record = bench.record
     holding = bench.load.router.holding
+    hasReadAgain = !extensions.isEmpty
     isAborted = result.isInterrupted || options.trial?.control?.isCancelled == true
     judgement = RunJudgement(of: result, record)
+    ruling = Ruling(judgement.check, of: result, record)
   }
 
   /// Creates a copy of a trial with other options.
   init(_ trial: Trial, options: Options) {
     self.options = options
-    (record, holding, judgement) = (trial.record, trial.holding, trial.judgement)
-    isAborted = trial.isAborted
+    (record, holding, judgement, ruling) = (
+      trial.record, trial.holding, trial.judgement, trial.ruling
+    )
+    (hasReadAgain, isAborted) = (trial.hasReadAgain, trial.isAborted)
   }
 
-  /// Plays a run; `nil` if a node did not start.
-  static func play(_ options: Options, program: String) -> Trial? {
-    try? Trial(options, program: program)
+  /// Returns when to read again, from the end of the load; `nil` if the last reads decide the run.
+  private static func nextRecovery(_ result: RunResult, _ record: RunRecord, rereadCount: Int)
+    -> (seconds: Double, stage: TrialControl.Stage)?
+  {
+    guard result.workload.finalSubject != nil else { return nil }
+    let ruling: Ruling = Ruling(RunJudgement(of: result, record).check, of: result, record)
+    guard ruling.lacksOnlyValues else { return nil }
+    let elapsed: Double = result.final.recoverySeconds + result.final.seconds
+    if result.final.recoverySeconds < Options.fullRecoverySeconds {
+      return (recoveryTimes.first { $0 > elapsed } ?? elapsed, .extended)
+    }
+    // A node that lets requests time out is unlikely to be prompt a second later.
+    guard ruling.doubt != nil, rereadCount < rereadCountMax, result.figures.timeoutCount == 0 else {
+      return nil
+    }
+    return (elapsed + 1, .rereading)
   }
 
-  /// Plays several runs at once.
+  /// The messages that were held back, by the operations that caused them.
+  var heldMessages: [Replay.Hold] {
+    holding.sent.filter(\.isHeld).map { Replay.Hold(operation: $0.operation, message: $0.message) }
+  }
+
+  /// The options of a replay with the trial's requests, faults and held messages.
   ///
-  /// Runs with the full recovery time start at intervals, so that their final reads do not compete for processors.
-  static func playAll(_ runs: [Options], program: String) -> [Trial?] {
-    runs.map { options in
-      if options.recoverySeconds == fullRecoverySeconds { usleep(80_000) }
-      return BackgroundTask { play(options, program: program) }
-    }.map { $0.wait() }
-  }
-
-  /// The trial's options, with a list of the messages that it held in place of a random choice.
-  var repeatingOptions: Options {
+  /// - Parameter keepsPauses: whether the pauses are copied even if there were no faults.
+  func replayOptions(keepsPauses: Bool = true) -> Options {
+    var run: Replay = Replay(
+      of: record, result.figures, nodeCount: options.nodeCount, result.injectedFaults,
+      keepsPauses: keepsPauses)
+    run.holds = heldMessages
     var options: Options = options
-    options.held = .listed(holding.held.map(\.message))
-    return options
-  }
-
-  /// The options of a replay with the trial's requests, pauses, faults and held messages.
-  var replayOptions: Options {
-    var options: Options = repeatingOptions
     options.faults.kinds = []
-    return options.playing(
-      Replay(
-        of: record, result.figures, nodeCount: options.nodeCount, result.injectedFaults,
-        keepsPauses: true))
+    options.held = nil
+    return options.playing(run)
   }
 
   /// Whether any node sent a message to a service.
@@ -87,24 +112,6 @@ final class Trial {
   }
 }
 
-extension [Trial] {
-  /// The trial to report: one that Maelstrom would call invalid, if there is any.
-  var bestExample: Trial? { first { $0.judgement.outcome.verdictOfMaelstrom == .invalid } ?? first }
-}
-
-extension Options {
-  /// Returns these options for a trial that keeps Maelstrom's reply timeouts.
-  ///
-  /// With less than the full recovery time, the final phase does not wait for missing values either.
-  func recovering(seconds: Double, _ control: TrialControl) -> Options {
-    var options: Options = self
-    options.recoverySeconds = seconds
-    options.trial = TrialSettings(
-      waitsForMissing: seconds >= Trial.fullRecoverySeconds, control: control)
-    return options
-  }
-}
-
 extension RunJudgement {
   /// The names of the violations and anomalies that keep the run from being valid, fatal ones first.
   var complaints: [String] {
@@ -112,10 +119,9 @@ extension RunJudgement {
       result.violations.kinds.filter { consequences.contains($0.consequence) }.map(\.name)
     }
     func anomalies(_ isIncluded: (AnomalyConsequence) -> Bool) -> [String] {
-      // A run in which nothing was added has no stable element either.
-      check.anomalies
-        .filter { isIncluded($0.consequence) && $0.kind as? SetAnomaly != .nothingStable }
-        .map { $0.kind.rawValue }
+      check.anomalies.filter { isIncluded($0.consequence) && !$0.isOfShortHistory }.map {
+        $0.kind.rawValue
+      }
     }
     return protocolViolations([.mutesNode, .failsTest]) + anomalies { $0 == .invalid }
       + (result.options.isStrict

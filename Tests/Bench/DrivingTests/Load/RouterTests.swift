@@ -59,8 +59,8 @@ import Testing
   }
 
   @Test func aDelayedReplyOfAServiceIsOvertakenAndArrivesAfterItsDelay() throws {
-    let held = try #require(HeldMessage("lin-tso n0 1 130ms", between: NodeNames(count: 1)))
-    var load = try Load { $0.held = .listed([held]) }
+    let held = try #require(NumberedMessage("lin-tso n0 1 130ms", between: NodeNames(count: 1)))
+    var load = try Load { $0.held = .numbered([held]) }
     var counts: [Int] = []
     for id in 1...2 {
       _ = load.receive(#"{"src":"n0","dest":"lin-tso","body":{"type":"ts","msg_id":\#(id)}}"#)
@@ -87,7 +87,7 @@ import Testing
 
   @Test(arguments: ["n0 n1 1 0ms", "n0 n1 1 5001ms", "n0 n1 1 130", "lin-kv seq-kv 1", "c1 n0 1"])
   func anInvalidHeldMessageIsRefused(text: String) {
-    #expect(HeldMessage(text, between: NodeNames(count: 2)) == nil)
+    #expect(NumberedMessage(text, between: NodeNames(count: 2)) == nil)
   }
 
   @Test func aNodeMaySendToItself() throws {

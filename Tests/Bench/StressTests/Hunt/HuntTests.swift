@@ -6,6 +6,7 @@ import Testing
 @testable import Checking
 @testable import Driving
 @testable import Explaining
+@testable import Platform
 @testable import Stress
 
 /// Whole hunts; scripts/hunt-table runs all nodes of Tests/Fixtures/Hunt with many seeds.
@@ -20,7 +21,8 @@ import Testing
     _ command: String, node: [String] = [],
     signals: [(number: Int32, moment: StressProcess.Moment)] = []
   ) throws -> (run: StressProcess.Result, json: [String: Any]) {
-    let words = "hunt \(command) --seed 1 --shrink-time 1 --json hunt.json --report hunt.html"
+    let shrinking = command.contains("--shrink-time") ? "" : " --shrink-time 1"
+    let words = "hunt \(command)\(shrinking) --seed 1 --json hunt.json --report hunt.html"
     let run = try StressProcess.run(
       words.split(separator: " ").map(String.init) + node, in: folder.path, signals: signals)
     let data = FileManager.default.contents(atPath: folder.path + "/hunt.json") ?? Data("{}".utf8)
@@ -28,7 +30,17 @@ import Testing
   }
 
   private func fixture(_ mistake: String, _ variant: String) -> [String] {
-    ["--bin", StressProcess.fixture("Hunt/node.py"), "--", mistake, variant]
+    ["--bin", python, "--", "-S", StressProcess.fixture("Hunt/node.py"), mistake, variant]
+  }
+
+  private func quirk(_ name: String) -> [String] {
+    ["--bin", python, "--", "-S", StressProcess.fixture("Hunt/quirks.py"), name]
+  }
+
+  /// The exit status of the replay file that the last hunt wrote.
+  private func replay(_ node: [String], options: [String] = []) throws -> Int32 {
+    try StressProcess.run(["--replay", SmallRun.replayName] + options + node, in: folder.path)
+      .status
   }
 
   private func faultyNode(_ fault: String, _ workload: String) -> [String] {
@@ -44,11 +56,11 @@ import Testing
     #expect(run.status == 1 && parts.allSatisfy { run.output.contains($0) }, "\(run)")
     #expect(run.output.split(separator: "\n", omittingEmptySubsequences: false).count < 50)
     #expect((json["finding"] as? [String: Any])?["name"] as? String == "duplicated")
-    #expect(
-      try String(contentsOfFile: folder.path + "/hunt.html", encoding: .utf8).contains("Schedule: ")
-    )
-    let replay = try StressProcess.run(["--replay", SmallRun.replayName] + node, in: folder.path)
-    #expect(replay.status == 1)
+    let page = try String(contentsOfFile: folder.path + "/hunt.html", encoding: .utf8)
+    #expect(page.contains("Schedule: ") && page.matches(of: /seed \d+/).map(\.0) == ["seed 1"])
+    #expect(try replay(node) == 1 && replay(faultyNode("correct", "unique-ids")) == 0)
+    let compared = try StressProcess.run(["compare", "hunt.json", "hunt.json"], in: folder.path)
+    #expect(compared.status == 2 && compared.errors.contains("is the result of a hunt"))
   }
 
   @Test(.enabled(if: hasPython)) func reorderedReplicationIsFoundAndItsTwinIsNotAccused() throws {
@@ -61,9 +73,118 @@ import Testing
   @Test func aMissingValueIsReportedOnlyAfterTheFullRecoveryTime() throws {
     let (run, json) = try hunt(
       "-w broadcast --node-count 2 --time-limit 600", node: faultyNode("lose-value", "broadcast"))
-    let result = (json["finding"] as? [String: Any])?["result"] as? [String: Any]
+    #expect(run.status == 1 && json["seconds"] as? Double ?? 0 >= 10, "\(run)")
+  }
+
+  @Test(.enabled(if: hasPython && Effort.isFull)) func aNodeThatStartsSlowlyDoesNotEscape() throws {
+    let run = try hunt(
+      "-w broadcast --node-count 2 --nemesis partition --time-limit 600",
+      node: fixture("sends-once", "faulty")
+    ).run
+    #expect(run.status == 1, "\(run)")
+  }
+
+  /// Its second final reads are complete, but Maelstrom would read only once.
+  @Test(.enabled(if: hasPython && Effort.isFull)) func aNodeThatAReadRepairsDoesNotEscape() throws {
+    let run = try hunt("-w broadcast --node-count 2 --time-limit 600", node: quirk("lazy")).run
+    #expect(run.status == 1, "\(run)")
+  }
+
+  @Test(.enabled(if: hasPython && Effort.isFull))
+  func aRaceShrinksToAHeldMessageAndItsReplayPassesAfterTheFix() throws {
+    let (run, json) = try hunt(
+      "5b --time-limit 600 --shrink-time 600", node: fixture("poll-gap", "faulty"))
+    let finding = try #require(json["finding"] as? [String: Any], "\(run)")
     #expect(
-      run.status == 1 && (result?["run"] as? [String: Any])?["recovery"] as? Double == 10, "\(run)")
+      finding["operations"] as? Int ?? .max <= 10 && run.output.contains(" is held "), "\(run)")
+    #expect(try (0..<5).contains { _ in try replay(fixture("poll-gap", "faulty")) == 1 })
+    #expect(try replay(fixture("poll-gap", "corrected")) == 0)
+  }
+
+  @Test(.enabled(if: hasPython)) func aViolationBeforeAnyRequestReplays() throws {
+    let run = try hunt("1 --time-limit 600 --shrink-time 600", node: quirk("second-init")).run
+    #expect(
+      run.output.contains("Found second-init-ok") && run.output.contains("no request"), "\(run)")
+    #expect(try replay(quirk("second-init")) == 1 && replay(quirk("plain-echo")) == 0)
+  }
+
+  @Test(.enabled(if: hasPython)) func aHuntAndAReplayBothCountAnEmptyListOnlyIfStrict() throws {
+    let run = try hunt("5a --time-limit 600 --strict", node: quirk("empty-list")).run
+    #expect(run.status == 1 && run.output.contains("Found empty-list"), "\(run)")
+    #expect(try replay(quirk("empty-list"), options: ["--strict"]) == 1)
+    #expect(try replay(quirk("empty-list")) == 0)
+    var result = HuntResult(seed: 1, workload: .kafka)
+    let options = try Options.table.parsed(
+      ["--replay", folder.path + "/" + SmallRun.replayName, "--quiet"] + quirk("empty-list"))
+    result.count(try Trial(options.readingReplay(), program: python))
+    #expect(
+      result.text(columnCount: 200).contains("only with --strict. empty-list breaks this rule"))
+  }
+
+  @Test(.enabled(if: hasPython)) func errorsAreCountedByKindAndCode() throws {
+    let (run, json) = try hunt("5a --time-limit 1", node: quirk("one-record"))
+    let sends = (json["operation_kinds"] as? [String: [String: Any]])?["send"] ?? [:]
+    let (count, okCount) = (sends["count"] as? Int ?? 0, sends["ok"] as? Int ?? 0)
+    #expect(sends["errors"] as? [String: Int] == ["22": count - okCount], "\(run)")
+    #expect(run.status == 0 && run.output.contains("with code 22"), "\(run)")
+  }
+
+  @Test func aKindThatMostlyFailsIsCalledLittleTested() {
+    var tally = LoadFigures.Tally(name: "cas")
+    (tally.counts.ok, tally.counts.fail, tally.errorCounts) = (7, 93, [22: 90, 11: 3])
+    var totals = OperationTotals(name: "cas")
+    totals.add(tally)
+    #expect(
+      totals.remark(ordinaryErrors: [])
+        == "90 % of the cas operations failed with error 22, so little was tested.")
+    #expect(totals.remark(ordinaryErrors: [.preconditionFailed]) == nil)
+  }
+
+  @Test(.enabled(if: hasPython)) func aKindThatNeverSucceedsGivesStatus2HoweverRare() throws {
+    let (run, json) = try hunt("3a --time-limit 0.001", node: quirk("dead-read"))
+    #expect(run.status == 2 && (json["summary"] as? String ?? "").contains("no read"), "\(run)")
+    #expect(json["operations"] as? Int ?? .max < 100 && run.output.contains("TypeError"), "\(run)")
+  }
+
+  @Test(.enabled(if: hasPython)) func aSuspicionThatRemainsMakesTheHuntInconclusive() throws {
+    let run = try hunt("1 --time-limit 0.001", node: quirk("refuses-echo")).run
+    #expect(run.status == 2 && run.output.contains("inconclusive"), "\(run)")
+    #expect(run.errors.contains("alone"), "\(run)")
+  }
+
+  /// Of the replays that start side by side, all but one fail to start.
+  @Test(.enabled(if: hasPython)) func aRunThatIsNotJudgedDoesNotCountAsPassed() throws {
+    let (run, json) = try hunt("1 --time-limit 600", node: quirk("exclusive"))
+    let finding = try #require(json["finding"] as? [String: Any], "\(run)")
+    #expect(finding["replays"] as? Int ?? 0 >= 3, "\(run)")
+    #expect(finding["failed_replays"] as? Int == finding["replays"] as? Int, "\(run)")
+  }
+
+  @Test(.enabled(if: hasPython)) func clustersStartOneAtATimeUntilTheirCostIsKnown() throws {
+    var options = try Options.table.parsed(
+      ["-w", "echo", "--count", "1", "--concurrency", "1", "--quiet"] + quirk("plain-echo"))
+    options.trial = TrialSettings()
+    let pool = TrialPool(program: python)
+    let ticket = pool.start(options)
+    #expect(!pool.hasRoom(nodeCount: 1) || ticket.control.stage != .starting)
+    let usage = try pool.collect(ticket).result.usage
+    let seconds = 12.5 * (usage.userSeconds + usage.systemSeconds)
+    let count = pool.startCount(nodeCount: System.availableProcessorCount, inSeconds: seconds)
+    #expect(count == 12)
+  }
+
+  @Test func aScheduleDescribesTheDelaysOfItsFile() throws {
+    let held = (1...3).map {
+      #"{"src":"n0","dest":"lin-kv","type":"x","number":\#($0),"delay":\#($0)}"#
+    }
+    var options = try Options().replaying(
+      """
+      {"options":[]}
+      {"src":"c1","dest":"n0","body":{"type":"poll"},"held":[\(held.joined(separator: ","))]}
+      """)
+    options.isQuiet = true
+    let trial = try Trial(options, program: StressProcess.product("maelstrom-kafka"))
+    #expect(trial.scheduleSentence == "3 messages were delayed by up to 3 ms.")
   }
 
   /// The hub sends its batches every three seconds, so the first trial misses values.
@@ -71,6 +192,21 @@ import Testing
     let (run, json) = try hunt(
       "-w broadcast --node-count 2 --time-limit 0.1", node: ["--", "--window", "3000"])
     #expect(run.status == 0 && json["found"] as? Bool == false, "\(run)")
+  }
+
+  /// The first final reads of a counter come too early, and must not count once it has converged.
+  @Test func laterFinalReadsSupersedeEarlierOnes() throws {
+    var options = try Options.table.parsed([
+      "-w", "g-counter", "--node-count", "2", "--count", "30", "--latency", "1500", "--recovery",
+      "0",
+      "--rate", "1000", "--quiet",
+    ])
+    (options.program, options.trial) = ("node", TrialSettings())
+    options.programArguments = ["g-counter"]
+    let trial = try Trial(
+      options, program: StressProcess.product("maelstrom-challenges"), extendsRecovery: true)
+    #expect(trial.ruling == .passed, "\(trial.ruling)")
+    #expect(trial.result.final.recoverySeconds >= 1 || !trial.hasReadAgain)
   }
 
   /// The nodes do not replicate, and take 0.1 s for a read.
@@ -95,19 +231,20 @@ import Testing
     (options.isQuiet, options.recoverySeconds) = (true, 0)
     options.trial = TrialSettings(waitsForMissing: true)
     let trial = try Trial(options, program: "/usr/bin/env")
-    let anomalies = trial.judgement.check.anomalies.filter { $0.kind.needsFinalRead }
-    let areProven = [0, 0.1].map { seconds in
+    let rulings = [0, 0.1].map { seconds in
       var result = trial.result
       result.final.runQueueSeconds = seconds
-      return HuntViolation.finalReads(of: result, trial.record, prove: anomalies)
+      return Ruling(trial.judgement.check, of: result, trial.record)
     }
-    #expect(!anomalies.isEmpty && areProven == [true, false])
+    #expect(rulings[0].violations.first?.isMissingValue == true)
+    #expect(rulings[1] == .notJudged(.slowFinalReads))
   }
 
   /// The fifth trial has short faults; it is lengthened so that a busy machine does not change the outcome.
   @Test func partitionsBeginBetweenARequestAndItsReplication() throws {
     let schedule = try #require(try HuntCommand.parse(["3c", "--seed", "1"]))
-    var options = schedule.options(ofTrial: 4).recovering(seconds: 0, TrialControl())
+    var options = schedule.options(ofTrial: 4)
+    (options.recoverySeconds, options.trial) = (0, TrialSettings(waitsForMissing: false))
     (options.ratePerSecond, options.operationCount, options.timeLimitSeconds) = (200, nil, 2)
     let trial = try Trial(options, program: StressProcess.product("maelstrom-challenges"))
     #expect(trial.hasPartitionDuringFlight)
@@ -129,5 +266,15 @@ import Testing
   }
 }
 
-private let hasPython = (ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin")
-  .split(separator: ":").contains { FileManager.default.isExecutableFile(atPath: "\($0)/python3") }
+/// The path of Python itself; a version manager's wrapper would take most of a trial's time.
+private let python: String = {
+  let (process, output) = (Process(), Pipe())
+  process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
+  process.arguments = ["python3", "-c", "import sys; print(sys.executable, end='')"]
+  process.standardOutput = output
+  guard (try? process.run()) != nil else { return "" }
+  defer { process.waitUntilExit() }
+  return String(decoding: (try? output.fileHandleForReading.readToEnd()) ?? Data(), as: UTF8.self)
+}()
+
+private let hasPython = !python.isEmpty

@@ -130,6 +130,21 @@ struct ReplayFileTests {
     #"{"src":"c1","dest":"n0","body":{\#(body)}\#(rest)}"#
   }
 
+  private static let message = #""src":"n0","dest":"lin-kv","type":"cas""#
+
+  private static func held(_ entries: String) -> String {
+    file(request(#""type":"poll""#, #","held":[\#(entries)]"#))
+  }
+
+  @Test func heldMessagesStayWithTheirOperationsInAFileAndInASubset() throws {
+    let entries = #"{\#(Self.message)},{\#(Self.message),"number":2,"delay":130,"blocks":true}"#
+    let text = Self.file(Self.send, Self.request(#""type":"poll""#, #","held":[\#(entries)]"#))
+    let options = try Options().replaying(text)
+    #expect(options.replayFile == text + "\n")
+    let holds = try #require(options.replay).filtered(nodeCount: 1) { index, _ in index == 1 }.holds
+    #expect(holds.map(\.operation) == [0, 0] && holds.map(\.message.index) == [0, 1])
+  }
+
   @Test func blankLinesNumbersAndMessageIDsAreAccepted() throws {
     let line = Self.request(#""type":"poll","msg_id":4"#, #","id":9,"wait":20.0"#)
     let options = try Options().replaying(
@@ -153,7 +168,17 @@ struct ReplayFileTests {
     (#"{"options":[],"held":"n0 n0 1"}"#, #"line 1: held is "n0 n0 1", and must be an array"#),
     (#"{"options":[],"held":["n0 n5 1"]}"#, #"line 1: held has "n0 n5 1""#),
     (#"{"options":[],"Held":[]}"#, #"line 1: the first line has no member "Held""#),
-    (#"{"options":[]}"#, "line 1: there is no request"),
+    (held(#""n0 lin-kv 1""#), #"line 2: held is ["n0 lin-kv 1"], and must be an array of objects"#),
+    (held(#"{"src":"n0","dest":"c1","type":"x"}"#), "must be two nodes, or a node and a service"),
+    (held(#"{"src":"n0","dest":"n0"}"#), "line 2: type is missing"),
+    (held("{\(message),\"number\":0}"), "number is 0, and must be a whole number from 1"),
+    (
+      held("{\(message),\"delay\":5001}"),
+      "delay is 5001, and must be a whole number from 1 to 5,000"
+    ),
+    (held("{\(message),\"blocks\":1}"), "blocks is 1, and must be true or false"),
+    (held("{\(message),\"wait\":1}"), #"a held message has no member "wait""#),
+    (held("{\(message)},{\(message),\"delay\":9}"), "held names a message twice"),
     (file("", "{"), "line 3: each line must be one JSON object"),
     (file(#"{"src":"n1"}"#), #"line 2: src is "n1", and must be a client"#),
     (file(#"{"src":"c1","dest":"n1"}"#), #"line 2: dest is "n1", and must be a node"#),

@@ -1,4 +1,5 @@
 @testable import Explaining
+import Foundation
 import TestSupport
 import Testing
 
@@ -23,8 +24,7 @@ import Testing
     options.recoverySeconds = 0.3
     options.isQuiet = true
     options.trial = TrialSettings()
-    let trial = try #require(
-      Trial.play(options, program: StressProcess.product("FaultyNode")), "it did not start")
+    let trial = try Trial(options, program: StressProcess.product("FaultyNode"))
     let run = Replay(
       of: trial.record, trial.result.figures, nodeCount: options.nodeCount)
     #expect(run.operations.count == 40)
@@ -44,7 +44,7 @@ import Testing
     options.recoverySeconds = 0
     options = try options.replaying(text)
     options.trial = TrialSettings()
-    return try #require(Trial.play(options, program: StressProcess.product("FaultyNode")))
+    return try Trial(options, program: StressProcess.product("FaultyNode"))
   }
 
   /// These nodes replicate a transaction only after it has committed, so one late message loses an update.
@@ -56,6 +56,45 @@ import Testing
       {"src":"c3","dest":"n1","body":{"type":"txn","txn":[["r",0,null],["w",0,2]]}}
       """, "txn-rw-register")
     #expect(trial.judgement.complaints.contains("lost-update"))
+  }
+
+  /// Release 1.0.0 wrote these files, in which held messages have numbers on their links.
+  @Test(arguments: [
+    ("held", "correct g-counter", "wrong-final-read"),
+    ("partition", "correct broadcast", "lost"),
+    ("delayed", "repeated-cas faulty", "impossible-read"),
+    ("delayed", "repeated-cas corrected", nil),
+  ])
+  func aFileOfAnEarlierReleasePlaysAsBefore(name: String, node: String, violation: String?) throws {
+    let path = StressProcess.fixture("Replays/\(name).ndjson")
+    let text = try String(contentsOfFile: path, encoding: .utf8)
+    var options = try Options().replaying(text)
+    #expect(options.replayFile == text)
+    let program =
+      name == "delayed"
+      ? StressProcess.fixture("Hunt/node.py") : StressProcess.product("FaultyNode")
+    (options.program, options.programArguments) = (
+      program, node.split(separator: " ").map(String.init)
+    )
+    (options.isQuiet, options.recoverySeconds) = (true, 0.3)
+    // A busy machine may let a node's timeout pass unnoticed, or release a message too early.
+    let showsViolation = try (0..<10).contains { _ in
+      let trial = try Trial(options, program: program)
+      #expect(trial.holding.sent.count(where: \.isHeld) == (name == "partition" ? 0 : 1))
+      return trial.ruling.violations.first?.name == violation
+        && trial.judgement.verdict == (violation == nil ? .valid : .invalid)
+    }
+    #expect(showsViolation)
+  }
+
+  /// One transaction depends on no other, for which Maelstrom calls a whole test invalid.
+  @Test func aReplayIsNotInvalidForBeingShort() throws {
+    let trial = try play(
+      """
+      {"options":["--workload","txn-rw-register"]}
+      {"src":"c1","dest":"n0","body":{"type":"txn","txn":[["w",0,1]]}}
+      """, "txn-rw-register")
+    #expect(trial.ruling == .passed && trial.judgement.verdict == .valid)
   }
 
   @Test func aPartitionLastsFromOneOperationToAnother() throws {
@@ -104,7 +143,7 @@ import Testing
     options.isQuiet = true
     options.isStrict = true
     options = try options.replaying(([#"{"options":[]}"#] + lines).joined(separator: "\n"))
-    let trial = try #require(Trial.play(options, program: StressProcess.product("maelstrom-kafka")))
+    let trial = try Trial(options, program: StressProcess.product("maelstrom-kafka"))
     #expect(trial.judgement.complaints == [] && trial.judgement.verdict == .valid)
     var position: Int64 = 0
     for body in [#""type":"init""#] + bodies {
@@ -120,7 +159,7 @@ import Testing
     for _ in 0..<Effort.rounds(1) {
       let lists = try lists(workload, &random)
       var okCount = 0
-      for trial in Trial.playAll(lists, program: StressProcess.product("FaultyNode")) {
+      for trial in TrialPool(program: StressProcess.product("FaultyNode")).playAll(lists) {
         let trial = try #require(trial)
         #expect(trial.judgement.complaints == [])
         #expect(trial.judgement.verdict != .invalid, "\(trial.judgement.reasons)")

@@ -66,7 +66,7 @@ import Testing
     // if no seed gives a short run, or if a run that does not depend on timing is not minimal.
     for seed in 7..<27 as Range<UInt64> {
       options.seed = seed
-      let trial = try #require(Trial.play(options, program: program))
+      let trial = try Trial(options, program: program)
       guard let small = Shrinker.run(trial.judgement, trial.record) else { continue }
       let run = small.trial.options
       let isShort = (1...fault.minimum + 2).contains(run.replay?.operations.count ?? 0)
@@ -74,7 +74,7 @@ import Testing
       let alwaysFails = fault.needsPartition || small.failures.count == small.failures.of
       if isShort, alwaysFails, run.network.isInstant { return small }
       // On a busy machine a held message may be released before it is overtaken, so that search is repeated.
-      let dependsOnTime = !run.network.isInstant || run.held ?? .listed([]) != .listed([])
+      let dependsOnTime = !run.network.isInstant || run.replay?.holds != []
       try #require(dependsOnTime, "\(small.text(columnCount: 79))")
     }
     throw BenchFailure("no seed leads to a short run that always fails")
@@ -166,7 +166,7 @@ import Testing
     ])
     options.trial = TrialSettings()
     options.isQuiet = true
-    let trial = try #require(Trial.play(options, program: node))
+    let trial = try Trial(options, program: node)
     #expect(!trial.judgement.complaints.isEmpty)
     #expect(Shrinker.run(trial.judgement, trial.record, start: 0)?.counts == nil)
   }

@@ -48,7 +48,7 @@ package struct Router: ~Copyable {
     outboxes = PerNode(capacity: nodes.count)
     for _ in 0..<nodes.count { outboxes.append(ByteBuffer()) }
     network = ClusterNetwork(options.network, seed: seeds.next())
-    holding = Holding(options.held)
+    holding = Holding(options.held, options.replay)
     services = Services(staleness: options.staleness, seed: seeds.next())
     writer = RequestWriter(to: nodes)
     staleBefore = Array(repeating: 0, count: nodes.count)
@@ -118,21 +118,23 @@ package struct Router: ~Copyable {
   /// - Parameters:
   ///   - parsed: the members of `message` that the reader found.
   ///   - position: the message's position in the spool of replies.
-  ///   - progress: how far the load has come, which decides whether the message is held back.
+  ///   - phase: the phase of the load, which decides whether the message is held back.
   mutating func forward(
     _ message: RawSpan, _ parsed: borrowing ReadReply, position: Int64, to destination: Endpoint,
-    at now: Instant, _ progress: Holding.Progress
+    at now: Instant, _ phase: Load.Phase
   ) {
     guard let source: Endpoint = parsed.source.endpoint else { return }
     var kind: MessageKind = .other
     if let type = parsed.type { kind = messageKinds.kind(ofType: message.extracting(type)) }
     let tag: UInt64 = UInt64(position)
-    holding.progress = progress
-    let held: HeldMessage? = holding.select(kind, from: source, to: destination)
-    if case .node(let receiver) = destination, isInstant, held == nil {
+    let link: MessageLink = MessageLink(source: source, destination: destination)
+    holding.phase = phase
+    let hold: Holding.Hold? = hold(of: kind, on: link, tag: tag)
+    if case .node(let receiver) = destination, isInstant, hold == nil {
       guard network.pass(from: source, to: destination, at: now, kind: kind, tag: tag) else {
         return
       }
+      if holding.isActive { holding.causes.recordDelivery(on: link, tag: tag) }
       trace.received(message)
       writer.append(
         message, hasStandardEnvelope: parsed.hasStandardEnvelope, to: &outboxes[receiver])
@@ -140,29 +142,37 @@ package struct Router: ~Copyable {
     }
     scratch.removeAll()
     writer.append(message, hasStandardEnvelope: parsed.hasStandardEnvelope, to: &scratch)
-    sendScratch(from: source, to: destination, at: now, kind: kind, tag: tag, heldAs: held)
+    sendScratch(on: link, at: now, kind: kind, tag: tag, hold)
+  }
+
+  private mutating func hold(of kind: MessageKind, on link: MessageLink, tag: UInt64)
+    -> Holding.Hold?
+  {
+    holding.isActive ? holding.select(kind, of: messageKinds, on: link, tag: tag) : nil
   }
 
   /// Sends the line in `scratch` through the network, or holds it until the cluster is idle.
   private mutating func sendScratch(
-    from source: Endpoint, to destination: Endpoint, at now: Instant, kind: MessageKind,
-    tag: UInt64, heldAs held: HeldMessage?
+    on link: MessageLink, at now: Instant, kind: MessageKind, tag: UInt64, _ hold: Holding.Hold?
   ) {
-    if let held, held.delayMilliseconds == nil {
-      holding.append(Holding.Waiting(message: held, line: scratch.bytes.copy, kind: kind, tag: tag))
-    } else {
-      network.send(
-        &scratch, from: source, to: destination, at: now, kind: kind, tag: tag,
-        heldBack: held?.delayNanoseconds ?? 0)
+    var delay: UInt64 = 0
+    switch hold {
+    case .untilIdle:
+      let line: [UInt8] = scratch.bytes.copy
+      return holding.append(Holding.Waiting(link: link, line: line, kind: kind, tag: tag))
+    case .delay(let nanoseconds): delay = nanoseconds
+    case nil: break
     }
+    network.send(
+      &scratch, from: link.source, to: link.destination, at: now, kind: kind, tag: tag,
+      heldBack: delay)
   }
 
   /// Sends the message that has been held longest.
   mutating func releaseHeldMessage(at now: Instant) {
     let first: Holding.Waiting = holding.removeFirst()
     network.send(
-      first.line.bytes, from: first.message.link.source, to: first.message.link.destination,
-      at: now,
+      first.line.bytes, from: first.link.source, to: first.link.destination, at: now,
       kind: first.kind, tag: first.tag)
   }
 
@@ -171,7 +181,7 @@ package struct Router: ~Copyable {
   /// Delivers the messages that are due to nodes' outboxes, and to services, which reply through the network.
   mutating func deliverDue(at now: Instant) {
     while let request = network.deliver(
-      until: now, to: &outboxes, ignoringRequestsBefore: staleBefore, trace)
+      until: now, to: &outboxes, ignoringRequestsBefore: staleBefore, trace, &holding)
     {
       guard case .node(let sender) = request.source,
         outboxes[sender].pendingCount < Self.unreadByteCountMax,
@@ -198,10 +208,9 @@ package struct Router: ~Copyable {
     // Strip the quotes.
     let type = (ObjectMember.value("type", of: body.bytes) ?? []).dropFirst().dropLast()
     let kind = messageKinds.kind(ofType: Array(type).bytes)
-    let held: HeldMessage? = holding.select(kind, from: .service(service), to: .node(node))
-    sendScratch(
-      from: .service(service), to: .node(node), at: now, kind: kind, tag: UInt64(position),
-      heldAs: held)
+    let link: MessageLink = MessageLink(source: .service(service), destination: .node(node))
+    let tag: UInt64 = UInt64(position)
+    sendScratch(on: link, at: now, kind: kind, tag: tag, hold(of: kind, on: link, tag: tag))
   }
 }
 
@@ -230,9 +239,14 @@ extension ClusterNetwork {
   /// - Returns: the first message that has arrived at a service; `nil` once all due messages are delivered.
   fileprivate mutating func deliver(
     until now: Instant, to outboxes: inout PerNode<ByteBuffer>,
-    ignoringRequestsBefore staleBefore: [UInt64], _ trace: MessageTrace
+    ignoringRequestsBefore staleBefore: [UInt64], _ trace: MessageTrace, _ holding: inout Holding
   ) -> ServiceRequest? {
     while let delivery = nextDelivery(until: now) {
+      if holding.isActive {
+        let link: MessageLink = MessageLink(
+          source: delivery.source, destination: delivery.destination)
+        holding.causes.recordDelivery(on: link, tag: delivery.tag)
+      }
       switch delivery.destination {
       case .node(let node):
         if case .client = delivery.source, delivery.tag < staleBefore[node] { continue }

@@ -3,6 +3,9 @@ import Platform
 
 /// The schedule of a replay: its operations and faults in the order of the list.
 struct ReplaySchedule: Schedule {
+  /// How long a replay without operations observes what the nodes write after `init`.
+  private static let observationMilliseconds: Int = 500
+
   private let operations: [Replay.Operation]
   private let faultSteps: [Int: [Replay.FaultStep]]
   private let nodes: NodeNames
@@ -68,7 +71,8 @@ struct ReplaySchedule: Schedule {
       let event: FaultEvent? = step.fault.event(between: nodes)
       return step.isBeginning ? event : event?.ending
     }
-    let milliseconds: Int = index < operations.count ? operations[index].pause : 0
+    let trailing: Int = operations.isEmpty ? Self.observationMilliseconds : 0
+    let milliseconds: Int = index < operations.count ? operations[index].pause : trailing
     let end: Instant = now + UInt64(milliseconds) * 1_000_000
     pauseEnd = end
     return end

@@ -1,0 +1,210 @@
+import Checking
+import Cluster
+import Driving
+import Explaining
+import Libc
+import Platform
+
+// A replay or a hunt's trial is short and harsh, so much of what makes an ordinary run invalid
+// proves nothing here. These rules keep both from accusing a correct node:
+//
+// 1. Timeouts, errors, late replies and slow starts are never violations, and neither is a history
+//    that is too short for its checker.
+// 2. A wrong reply is a violation, because no delay excuses it.
+// 3. A missing value is a violation only if the final reads were answered promptly, since a node
+//    that is working off a backlog may still get the value.
+// 4. A slow final read proves nothing if the nodes had to wait for a processor. The wait may have
+//    made one of a node's own timeouts fire, so that it answered with what it had.
+//
+// A run that shows no violation has passed only if it could have shown one.
+
+/// The outcome of a replay or of a hunt's trial.
+enum Ruling: Equatable {
+  /// The violations, with the missing values last.
+  case failed([Violation])
+  case passed
+  case notJudged(Doubt)
+
+  struct Violation: Equatable {
+    /// The name of the anomaly or protocol violation.
+    let name: String
+    /// Whether a value is missing at the end, which a longer recovery time might cure.
+    let isMissingValue: Bool
+    fileprivate let count: Int
+    /// Whether Maelstrom does not look for it.
+    fileprivate let isBeyondMaelstrom: Bool
+  }
+
+  /// Why a run has neither failed nor passed; the raw value completes "not judged, because".
+  enum Doubt: String {
+    case notStarted = "the nodes did not start"
+    case cutShort = "the run ended before everything had been read"
+    case lateReply = "a reply came after its client had timed out, which ends a run"
+    case slowFinalReads = "values were missing from final reads that were too slow to prove a loss"
+    case failedFinalReads = "a node answered none of its final reads"
+    case missingEcho = "an echo request failed or timed out"
+    case noReply = "no request was answered"
+    case undecided = "the checker could not decide"
+
+    /// Whether the same run may well be judged on a machine with less to do.
+    var suggestsOverload: Bool { [.notStarted, .cutShort, .slowFinalReads].contains(self) }
+  }
+
+  /// A node that takes longer to answer a final read is considered overloaded.
+  private static let finalLatencyNanosecondsMax: Int64 = 2_000_000_000
+  /// A final read that takes less time than this ended before any likely timeout of a node.
+  private static let promptNanosecondsMax: Int64 = 50_000_000
+  /// A shorter wait for a processor does not make such a timeout fire.
+  private static let runQueueSecondsMax: Double = 0.02
+
+  init(_ check: Judgement, of result: RunResult, _ record: RunRecord) {
+    let kinds: [ProtocolViolationKind] = result.violations.kinds.filter {
+      Self.counts($0, in: result)
+    }
+    let anomalies: [Anomaly] = check.anomalies.filter { Self.counts($0, in: result) }
+    let missing: [Anomaly] = anomalies.filter(\.isMissingValue)
+    let doubt: Doubt? = Self.doubt(about: missing, check, result, record)
+    let proven: [Anomaly] = anomalies.filter { !$0.isMissingValue } + (doubt == nil ? missing : [])
+    let violations: [Violation] =
+      kinds.map { kind in
+        Violation(
+          name: kind.name, isMissingValue: false, count: result.violations.count(of: kind),
+          isBeyondMaelstrom: kind.isToleratedViolation)
+      }
+      + proven.map { anomaly in
+        Violation(
+          name: anomaly.kind.rawValue, isMissingValue: anomaly.isMissingValue, count: anomaly.count,
+          isBeyondMaelstrom: anomaly.consequence == .beyond)
+      }
+    self = violations.isEmpty ? doubt.map(Self.notJudged) ?? .passed : .failed(violations)
+  }
+
+  var violations: [Violation] { if case .failed(let violations) = self { violations } else { [] } }
+  var doubt: Doubt? { if case .notJudged(let doubt) = self { doubt } else { nil } }
+
+  /// Whether missing values are all that keeps the run from passing.
+  var lacksOnlyValues: Bool { doubt == .slowFinalReads || violations.first?.isMissingValue == true }
+
+  /// Turns Maelstrom's verdict on a replay, and its reasons, into those of this ruling.
+  ///
+  /// A run that is not judged stays invalid if Maelstrom would call it so.
+  ///
+  /// - Parameter isStrict: whether the caller adds the violations that Maelstrom tolerates.
+  func revise(_ verdict: inout Verdict, _ reasons: inout [String], isStrict: Bool) {
+    if let doubt {
+      if verdict == .valid { verdict = .unknown }
+      return reasons.append("A hunt would not judge this run, because \(doubt.rawValue).")
+    }
+    let broken: [String] = violations.filter { !(isStrict && $0.isBeyondMaelstrom) }
+      .map { "\($0.name) (\($0.count))" }
+    verdict = broken.isEmpty ? .valid : .invalid
+    reasons = broken.isEmpty ? [] : ["Rules were broken: \(broken.joined(separator: ", "))."]
+  }
+
+  private static func counts(_ kind: ProtocolViolationKind, in result: RunResult) -> Bool {
+    switch kind {
+    case .clientGone, .notInitialized: return false
+    // The kernel kills processes when the machine is out of memory.
+    case .exited: return result.nodes.contains { $0.ending.cause != .signal(SIGKILL) }
+    default:
+      if kind.isToleratedViolation { return result.options.isStrict }
+      return !kind.isAdvisory
+    }
+  }
+
+  private static func counts(_ anomaly: Anomaly, in result: RunResult) -> Bool {
+    if anomaly.isTolerated, !result.options.isStrict { return false }
+    if anomaly.kind as? EchoAnomaly == .noEcho { return result.figures.errorCount == 0 }
+    // Without a final phase, nothing shows that the nodes have had enough time.
+    if anomaly.kind.needsFinalRead, result.workload.finalSubject == nil { return false }
+    switch anomaly.consequence {
+    case .invalid, .beyond: return true
+    case .unknown(_, let endsAnalysis):
+      return endsAnalysis && anomaly.kind as? KafkaAnomaly != .earlierRecords
+    case .none: return false
+    }
+  }
+
+  /// Why the run can neither pass nor prove that values are missing; `nil` if it can.
+  private static func doubt(
+    about missing: [Anomaly], _ check: Judgement, _ result: RunResult, _ record: RunRecord
+  ) -> Doubt? {
+    if result.violations.count(of: .clientGone) > 0 { return .lateReply }
+    if result.isCutShort || result.violations.contains(.mutesNode)
+      || result.violations.contains(.failsTest)
+    {
+      return .cutShort
+    }
+    let reads: [RecordedOperation] = result.final.operations.map(record.workload.recorded)
+    if !missing.isEmpty { return prove(reads, missing, in: result) ? nil : .slowFinalReads }
+    let answering: Set<UInt16> = Set(reads.filter { $0.outcome == .ok }.map(\.node))
+    if result.workload.hasSingleFinalRead, !reads.allSatisfy({ answering.contains($0.node) }) {
+      return .failedFinalReads
+    }
+    let figures: LoadFigures = result.figures
+    if figures.operationCount > 0, figures.timeoutCount >= figures.operationCount,
+      result.injectedFaults.isEmpty
+    {
+      return .noReply
+    }
+    if check.anomalies.contains(where: { $0.kind as? EchoAnomaly == .noEcho }) {
+      return .missingEcho
+    }
+    let isUndecided: Bool = check.anomalies.contains { anomaly in
+      if case .unknown = anomaly.consequence { !anomaly.kind.needsFinalRead } else { false }
+    }
+    return isUndecided ? .undecided : nil
+  }
+
+  /// Whether the values are missing from prompt replies.
+  private static func prove(
+    _ reads: [RecordedOperation], _ missing: [Anomaly], in result: RunResult
+  ) -> Bool {
+    guard reads.allSatisfy({ $0.completed - $0.invoked < finalLatencyNanosecondsMax }) else {
+      return false
+    }
+    // Kafka's clients poll again until nothing is missing, so one delayed reply does not matter.
+    guard result.workload.hasSingleFinalRead, result.final.runQueueSeconds > runQueueSecondsMax
+    else { return true }
+    let delayed: [RecordedOperation] = reads.filter {
+      $0.completed - $0.invoked >= promptNanosecondsMax
+    }
+    return missing.flatMap(\.explanations).contains { explanation in
+      !delayed.contains(where: explanation.shows)
+    }
+  }
+}
+
+extension Anomaly {
+  /// Whether a replay or a hunt counts it only with `--strict`.
+  ///
+  /// Maelstrom misses `not-converged` and `impossible-read` only if the final reads happen not to
+  /// show them, so these always count. `empty-list` stops its checker only if some key never has a
+  /// record, which is common in a short run and rare in a challenge.
+  var isTolerated: Bool {
+    if kind as? KafkaAnomaly == .emptyList { return true }
+    return consequence == .beyond && kind as? SetAnomaly != .notConverged
+      && kind as? CounterAnomaly != .impossibleRead
+  }
+
+  /// Whether it only means that the run has too few operations for its checker.
+  var isOfShortHistory: Bool {
+    kind as? SetAnomaly == .nothingStable || kind as? TransactionAnomaly == .emptyGraph
+  }
+
+  /// Whether it means that a value is missing at the end, which more time might cure.
+  var isMissingValue: Bool {
+    kind as? KafkaAnomaly == .lostWrite
+      || kind.needsFinalRead && !(kind is EchoAnomaly) && kind as? KafkaAnomaly != .emptyList
+  }
+}
+
+extension Explanation {
+  /// Whether one of its lines is the request or a reply of an operation.
+  func shows(_ operation: RecordedOperation) -> Bool {
+    lines.contains { line in
+      line.route == nil && line.client == operation.client && operation.invoked <= line.time
+        && line.time <= operation.completed
+    }
+  }
+}
