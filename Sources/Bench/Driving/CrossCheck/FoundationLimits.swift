@@ -49,8 +49,7 @@ enum FoundationLimits {
   }
 
   private static func sanitizeNumber(_ bytes: inout [UInt8], from start: Int) -> Int {
-    let end =
-      bytes[start...].firstIndex { !"0123456789+-.eE".utf8.contains($0) } ?? bytes.count
+    let end = bytes[start...].firstIndex { !LongNumber.isPartOfNumber($0) } ?? bytes.count
     let number = Double(String(decoding: bytes[start..<end], as: UTF8.self))
     if let number, !number.isFinite { replace(start..<end, in: &bytes) }
     return end
