@@ -174,6 +174,16 @@ class ReplicaCounter(UncheckedCounter):
     service = "lww-kv"
 
 
+class CopiedCounter(UncheckedCounter):
+    """Counts in memory, and copies each sum to a service without waiting for the previous copy."""
+
+    total = 0
+
+    def add(self, body):
+        self.total += body["delta"]
+        yield from self.store(None, self.total)
+
+
 class OffByOne(StaleCounter):
     def read(self, body):
         return {"value": max((yield from self.load()) - 1, 0)}

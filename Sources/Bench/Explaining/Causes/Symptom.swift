@@ -83,7 +83,7 @@ package enum Symptom: Sendable {
 
   /// A service stored the value, and kept it.
   case stored
-  /// A write that was sent before the value's arrived after it, and erased it.
+  /// A write replaced one that had been issued after it.
   case lateWrite
   /// A later write erased the value.
   case erasingWrite

@@ -12,9 +12,7 @@ extension Cause {
 
   /// The causes of a value that a service does not hold, although the node wrote it.
   static let ofLostWrites: [Cause] = [
-    proven(
-      "an older write to the service overwrites a newer one, because it arrives later: wait for "
-        + "each write of a key before the next, or use compare-and-set", when: [.lateWrite]),
+    lateWrite(),
     proven(
       "a write that was computed from an old copy overwrites a newer value in the service: use "
         + "compare-and-set", when: [.erasingWrite]),
@@ -25,6 +23,14 @@ extension Cause {
       "the service refused the write, and the node acknowledged the request without a successful "
         + "retry", when: [.refusedWrite]),
   ]
+
+  /// Two writes of a key arrive in the wrong order.
+  static func lateWrite(when symptoms: Set<Symptom> = []) -> Cause {
+    proven(
+      "an older write to the service overwrites a newer one, because it arrives later: wait for "
+        + "each write of a key before the next, or use compare-and-set",
+      when: symptoms.union([.lateWrite]))
+  }
 
   /// The causes of a reply that rests on an old state of a service.
   static func ofStaleReads(when symptoms: Set<Symptom> = []) -> [Cause] {
@@ -37,15 +43,10 @@ extension Cause {
         "the node read an old value from seq-kv, and a write or compare-and-set that changes "
           + "nothing does not refresh its view: first write a value that is new each time",
         when: symptoms.union([.staleRead, .idleWrite])),
-      staleReplica(when: symptoms),
+      proven(
+        "the node read an old value from lww-kv, which may serve one at any time",
+        when: symptoms.union([.staleReplica])),
     ]
-  }
-
-  /// The only kind of stale read that can be older than what its node has read before.
-  static func staleReplica(when symptoms: Set<Symptom> = []) -> Cause {
-    proven(
-      "the node read an old value from lww-kv, which may serve one at any time",
-      when: symptoms.union([.staleReplica]))
   }
 
   /// A read and a write of a service's key are not atomic.

@@ -2,11 +2,12 @@ import Checking
 import NodeServices
 import Platform
 
-// The messages of the services that decide one example of an anomaly. There are five kinds:
+// The messages of the services that decide one example of an anomaly. There are six kinds:
 //
 //     erasure       a write stored the example's value, and a later one replaced it without it
 //     refusal       the only writes of the value were refused
 //     stale read    the last read of a key, before the wrong reply, was served from an old state
+//     late write    that read returned the value of a write that had been overtaken by a newer one
 //     lost update   a write replaced a value that its node had not read
 //     no update     two operations read the same value of a key, and neither changed it
 //
@@ -25,7 +26,9 @@ package struct ServiceEvidence {
     guard !record.calls.isEmpty, let search = EvidenceSearch(explanation, record) else { return }
     var isProven: Bool = false
     let found: [ServiceEvidence?] =
-      search.fates() + [search.staleRead(), search.lostUpdate(), search.missingUpdate()]
+      search.fates() + [
+        search.staleRead(), search.lateWrite(), search.lostUpdate(), search.missingUpdate(),
+      ]
     for case let evidence? in found {
       let all: Set<Symptom> = explanation.symptoms.union(evidence.symptoms)
       // The erasure of a value shows a lost update already.
@@ -51,8 +54,8 @@ package struct ServiceEvidence {
 private struct EvidenceSearch {
   /// How many calls are searched for a value's first write, or for a node's earlier reads.
   private static let distanceMax: Int = 4_000
-  /// How many calls after a value's first write are searched for writes of it to other keys.
-  private static let copyDistanceMax: Int = 200
+  /// How many calls around a write are searched for its copies, or for writes that overtook it.
+  private static let neighbourCountMax: Int = 200
   /// Messages without a conclusion are shown only if there are at most this many.
   private static let contextCountMax: Int = 8
 
@@ -94,7 +97,7 @@ private struct EvidenceSearch {
   private func value(_ subject: Subject, since start: Int64) -> Value {
     var value: Value = Value(subject: subject)
     for index in record.indices(during: start...span.upperBound).prefix(Self.distanceMax) {
-      if let first: Int = value.writes.first, index > first + Self.copyDistanceMax { break }
+      if let first: Int = value.writes.first, index > first + Self.neighbourCountMax { break }
       let call: ServiceCall = calls[index]
       guard call.kind != .read, !value.writes.contains(where: { calls[$0].key == call.key }),
         holds(call, subject), call.kind == .write || subject.find(in: line(of: call)) != nil
@@ -251,6 +254,27 @@ private struct EvidenceSearch {
 
   // MARK: Updates
 
+  /// Finds a late write where the example has no value whose erasure would show it, as in a sum.
+  func lateWrite() -> ServiceEvidence? {
+    guard values.isEmpty else { return nil }
+    for case let index? in decidingReads.filter({ !calls[$0].isStale }).map({ calls[$0].previous })
+    {
+      let late: ServiceCall = calls[index]
+      let replaced: [ServiceCall] = Array(
+        sequence(first: late) { $0.previous.map { calls[$0] } }.prefix(Self.neighbourCountMax))
+      guard late.kind == .write,
+        let newer: ServiceCall = replaced.first(where: {
+          $0.node == late.node && record.isIssued(late, before: $0) && $0.value != late.value
+        })
+      else { continue }
+      let time: String = ExplainedLine.label(ofTime: record.arrival(of: late))
+      return ServiceEvidence(
+        [.lateWrite],
+        [newer.request: "the newer value", late.request: "arrives at \(time), and replaces it"])
+    }
+    return nil
+  }
+
   func lostUpdate() -> ServiceEvidence? {
     // A sum still lacks an update that was lost long before it was read.
     let during: Range<Int> = record.indices(
@@ -259,8 +283,14 @@ private struct EvidenceSearch {
     let candidates: [(read: Int, write: Int)] = record.lostUpdates.filter {
       during.contains($0.write)
     }
+    // A value that was never returned is explained if its own write was replaced. That matters only
+    // if the value's encoding hides it from the search for erasures.
+    let isMissing: Bool = symptoms.contains(.neverReturned)
+    if isMissing, values.contains(where: { !$0.writes.isEmpty }) { return nil }
     let update: (read: Int, write: Int)? =
-      candidates.first { own.contains($0.write) || own.contains(calls[$0.write].previous ?? -1) }
+      candidates.first {
+        !isMissing && own.contains($0.write) || own.contains(calls[$0.write].previous ?? -1)
+      }
       ?? (values.isEmpty ? candidates.first : nil)
     guard let update, let replaced: Int = calls[update.write].previous else { return nil }
     let node: String = "n\(calls[update.write].node)"

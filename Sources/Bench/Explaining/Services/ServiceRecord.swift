@@ -31,7 +31,7 @@ struct ServiceCall {
   let request: Int
   var reply: Int?
   /// Hashes of the value that it writes or reads, and of the one that it expects.
-  fileprivate var value: Int?
+  fileprivate(set) var value: Int?
   fileprivate var expected: Int?
   fileprivate var error: StandardErrorCode?
 
@@ -211,6 +211,8 @@ package struct ServiceRecord {
     }
     var uses: [[Int: Use]] = Array(repeating: [:], count: keys.count)
     var ownedKeys: Set<Int> = []
+    // A missing key counts as 0.
+    let zero: Int? = ServiceValue(Array("0".utf8))?.hashValue
     for (index, call) in calls.enumerated() where call.kind != .compareAndSet {
       var use: Use = uses[call.key].removeValue(forKey: call.node) ?? Use()
       defer { uses[call.key][call.node] = use }
@@ -225,7 +227,7 @@ package struct ServiceRecord {
       let sentAt: Int64 = sending(of: call)
       guard let replaced: Int = call.previous,
         let read: Int = use.reads.last(where: { answer(to: calls[$0]) ?? .max <= sentAt }),
-        calls[read].value != calls[replaced].value
+        (calls[read].value ?? zero) != calls[replaced].value
       else { continue }
       lostUpdates.append((read, index))
     }

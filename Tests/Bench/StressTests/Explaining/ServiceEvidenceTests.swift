@@ -100,13 +100,20 @@ import Testing
     for phrase in one.shown { #expect(run.output.contains(phrase), "\(run.output)") }
   }
 
-  @Test func aLateWriteThatErasesARecordIsShown() throws {
+  @Test(arguments: [
+    ("StoredLog", "kafka", "unseen", "and erases the value"),
+    ("CopiedCounter", "g-counter", "wrong-final-read", "and replaces it"),
+  ])
+  func aLateWriteIsShown(mistake: String, workload: String, anomaly: String, note: String) throws {
+    let options = ["--workload", workload, "--delivery", "ideal"]
+    let requests =
+      workload == "kafka"
+      ? Self.sends(to: [0, 0], isRacing: true) : Self.adds("delta", to: [0, 0], isRacing: true)
     let run = try MistakenRun(
-      "StoredLog", "--recovery 0",
-      replay: [#"{"options":["--delivery","ideal"],"held":["n0 lin-kv 1 2000ms"]}"#]
-        + Self.sends(to: [0, 0], isRacing: true))
-    #expect(try cause(of: "unseen", in: run).hasPrefix("An older write to the service overwrites"))
-    #expect(run.output.contains("and erases the value") && run.page.contains("erases the value"))
+      mistake, "--recovery 0",
+      replay: [#"{"options":\#(options),"held":["n0 lin-kv 1 2000ms"]}"#] + requests)
+    #expect(try cause(of: anomaly, in: run).hasPrefix("An older write to the service overwrites"))
+    #expect(run.output.contains(note) && run.page.contains(note))
   }
 
   @Test(arguments: [

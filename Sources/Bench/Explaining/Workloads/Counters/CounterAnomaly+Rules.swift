@@ -39,8 +39,8 @@ extension CounterAnomaly: AnomalyKind {
         Cause(
           "a read leaves out the counts of nodes that it cannot reach",
           needs: [.nodeMessages, .lostMessages]),
-        .restart(), .lostUpdate(), .staleReplica(),
-      ]
+        .restart(), .lostUpdate(), .lateWrite(),
+      ] + Cause.ofStaleReads()
     case .notConverged:
       [
         .silence(when: []), Cause("an add whose outcome is unknown reached only some of the nodes"),
@@ -56,7 +56,7 @@ extension CounterAnomaly: AnomalyKind {
       Cause(
         "the node counts only the adds of its own clients", when: [.ownUpdatesOnly],
         isConclusive: true),
-      .lostUpdate(when: [.tooLow, .notStored]),
+      .lostUpdate(when: [.tooLow, .notStored]), .lateWrite(when: [.tooLow]),
       Cause(
         "concurrent adds update the counter without a lock",
         when: [.tooLow, .notStored, .concurrent]),

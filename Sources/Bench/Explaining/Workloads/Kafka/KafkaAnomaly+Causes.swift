@@ -11,6 +11,7 @@ extension KafkaAnomaly {
         Cause("the node stopped answering polls", when: [.unanswered], isConclusive: true),
         Cause("the record is acknowledged but not stored", unless: [.stored]),
         Cause("polls stop before the end of the log"), .restart(),
+        .lostUpdate(when: [.neverReturned]),
       ] + Cause.ofLostWrites + Cause.ofStaleReads()
     case .pollSkip:
       [
@@ -142,7 +143,7 @@ extension KafkaAnomaly {
       Cause("polls leave the record out"),
       Cause(
         "the message that carried the record was lost and not sent again", needs: .lostMessages),
-      .restart(),
+      .restart(), .lostUpdate(),
     ] + Cause.ofLostWrites
 
   private static let lateCommitCauses: [Cause] = [
