@@ -129,7 +129,9 @@ struct SmallRun {
     let replay =
       ["stress", "--replay", Self.replayName, "--bin", trial.result.program]
       + (isStrict ? ["--strict"] : []) + seed + arguments
-    let alone = [trial.result.program] + options.nodeArguments
+    // A shell looks for a name without a slash only in its PATH.
+    let path: String = (trial.result.program.contains("/") ? "" : "./") + trial.result.program
+    let alone = [path] + options.nodeArguments
     func text(_ words: [String]) -> String { words.map(ShellWord.quoted).joined(separator: " ") }
     return [text(replay)] + (isOfOneNode ? ["\(text(alone)) < \(Self.requestsName)"] : [])
   }

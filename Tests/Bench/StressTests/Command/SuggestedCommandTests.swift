@@ -86,6 +86,14 @@ import Testing
     #expect(try shell("\(command) --count 1").status == 0 && result()["challenge"] is NSNull)
   }
 
+  @Test func theCommandsAfterShrinkingWork() throws {
+    try write(script.replacing(#"body["echo"]"#, with: #""wrong""#).utf8, to: "my node")
+    let output = try shell("stress -w echo --count 2 --shrink --bin 'my node'").output
+    let commands = output.split(separator: "\n").filter { $0.contains(" smallest-") }
+    let runs = try commands.map { try shell(String($0)) }
+    #expect(runs.map(\.status) == [1, 0] && runs.allSatisfy { $0.output.contains("wrong") })
+  }
+
   @Test func aChangedChallengeIsNotPassedInTheResult() throws {
     #expect(try shell("stress 1 --count 1 --json r.json").status == 0)
     let challenge = try #require(try result()["challenge"] as? [String: Any])
