@@ -280,7 +280,7 @@ import Testing
   }
 
   @Test func aNodeThatExitedIsNamedFromTheLog() throws {
-    let writer = try StoreWriter(.echo(1))
+    let writer = try StoreWriter(.echo(1), .echo(2, type: "info", error: ":net-timeout"))
     defer { withExtendedLifetime(writer) {} }
     let log = """
        :nodes ["n0"]
@@ -293,6 +293,7 @@ import Testing
     #expect(first.explanations.first?.summary == "n0 exited with status 3.")
     #expect(run.suspectNodes == ["n0"])
     #expect(run.lastLines(of: "n0", countMax: 1) == ["Fatal error"])
+    #expect(run.judge().anomalies.isEmpty)
     #expect(VerdictComparison(run.judge(), run).verdict == .invalid)
   }
 

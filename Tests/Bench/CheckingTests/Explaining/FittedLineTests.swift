@@ -23,6 +23,12 @@ struct FittedLineTests {
     #expect(line.text().split(separator: "\n")[0].hasSuffix(text))
   }
 
+  @Test func aLineFromBeforeTheLoadHasNoNegativeTime() {
+    var line = line("{}", marking: nil, note: "")
+    line.time = -43_239_000
+    #expect(line.text() == "     at startup  c4 <-  {}\n")
+  }
+
   @Test func aNarrowTerminalGetsTheBodyWithoutTheEnvelope() {
     func text(_ body: String, marking path: [JSONStep] = []) -> String {
       let bytes = Array(#"{"id":23, "src":"n0", "dest":"c4", "body": \#(body)}"#.utf8)

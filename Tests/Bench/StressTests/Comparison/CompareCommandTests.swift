@@ -15,6 +15,15 @@ import Testing
     return path
   }
 
+  @Test func theTimePerOperationIsThatOfTheSummary() throws {
+    let folder = try TemporaryFolder()
+    let summary = try StressProcess.run(["--count", "300", "--json", "r.json"], in: folder.path)
+    let compared = try StressProcess.run(["compare", "r.json", "r.json"], in: folder.path)
+    let time = try #require(summary.output.firstMatch(of: #/([0-9.]+)\s+µs\s+per\s+operation/#)).1
+    let other = try #require(compared.output.firstMatch(of: #/time/op +([0-9.]+) µs/#)).1
+    #expect(abs(try #require(Double(time)) - #require(Double(other))) < 0.011)
+  }
+
   @Test func differencesBetweenTwoRunsAreListed() throws {
     let folder = try TemporaryFolder()
     let good = try result(folder, "good.json", [])
