@@ -6,9 +6,11 @@ import Platform
 extension Network {
   /// Sends each line of a node's output to its destination.
   func route(_ output: [UInt8], of sender: String) {
-    for line in output.split(separator: LineFeed.byte) {
-      let line = Array(line) + [LineFeed.byte]
+    var start: Int = 0
+    while let end: Int = LineFeed.firstPosition(in: output.bytes, from: start) {
+      let line: [UInt8] = Array(output[start...end])
       send(line, from: sender, to: Envelope(line).destination)
+      start = end + 1
     }
   }
 
