@@ -219,3 +219,15 @@ if Context.environment["BENCH"] != nil {
         "Node",
       ] + simulations.map { .target(name: $0) }))
 }
+
+// scripts/simulate and scripts/mutations optimise the simulation of kafka clusters without the
+// other tests.
+let simulation: Target = tests(
+  "Tests/NodeTests/Replication/Simulation", use: ["Node", "Maelstrom", "TestSupport"])
+if Context.environment["ONLY_SIMULATION"] != nil {
+  package.products = []
+  package.targets = (core + libraries + support).filter {
+    !$0.isTest && $0.name != "FastJSONFoundation"
+  }
+  package.targets.append(simulation)
+}

@@ -175,7 +175,8 @@ private func seen(_ refusal: Refusal, _ bytes: [UInt8]) -> SeenRefusal {
   case .lineTooLong: .lineTooLong
   case .tooManyKeys: .tooManyKeys
   case .tooManyNodes: .tooManyNodes
-  case .notInitialized, .lineLimitTooLow, .memoryLimit, .backlogFull, .tooLargeToReplicate,
+  case .notInitialized, .lineLimitTooLow, .memoryLimit, .allowanceUsedUp, .backlogFull,
+    .tooLargeToReplicate,
     .keyTooLongToReplicate, .noOffsetLeft, .recovering, .conflicted:
     preconditionFailure("a parser gave \(refusal), which depends on the state of the node")
   }

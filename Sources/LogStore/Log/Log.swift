@@ -83,19 +83,19 @@ struct Log: ~Copyable {
     let opening = RecordForm.opening(of: offset)
     let byteCount = opening.byteCount + payload.byteCount + RecordForm.closingByteCount
     let touchedByteCount = max(byteCount, opening.storedByteCount)
-    let allocated = makingRoom(for: byteCount, touching: touchedByteCount, at: offset) {
+    let allocated = makingRoom(for: byteCount, touching: touchedByteCount, at: offset, .fast) {
       $0.append(opening, payload, at: offset)
     }
     return (byteCount, allocated)
   }
 
-  /// Appends a record that is already in wire form, `[5,"a"]`.
+  /// Appends a replicated record, which is already in wire form: `[5,"a"]`.
   ///
   /// - Precondition: `offset` is the record's, and at or after `endOffset`.
   /// - Returns: the number of newly allocated bytes.
   mutating func append(form: RawSpan, at offset: Offset) -> Int {
     let byteCount = form.byteCount + 1
-    return makingRoom(for: byteCount, touching: byteCount, at: offset) {
+    return makingRoom(for: byteCount, touching: byteCount, at: offset, .tight) {
       $0.append(form: form, at: offset)
     }
   }
@@ -119,7 +119,7 @@ struct Log: ~Copyable {
   /// - Returns: the number of newly allocated bytes.
   @inline(__always)
   private mutating func makingRoom(
-    for byteCount: Int, touching touchedByteCount: Int, at offset: Offset,
+    for byteCount: Int, touching touchedByteCount: Int, at offset: Offset, _ growth: Segment.Growth,
     store: (inout Segment) -> Void
   ) -> Int {
     let sealedCount = sealed.count
@@ -131,10 +131,10 @@ struct Log: ~Copyable {
       store(&open)
       seal(nextCapacity: 0, at: Offset(offset.rawValue + 1))
     } else {
-      if !open.makeRoom(for: touchedByteCount, at: offset) {
+      if !open.makeRoom(for: touchedByteCount, at: offset, growth) {
         let isFull = open.block.byteCount == Segment.largestByteCount
-        seal(nextCapacity: isFull ? Segment.largestByteCount : 0, at: offset)
-        let hasRoom = open.makeRoom(for: touchedByteCount, at: offset)
+        seal(nextCapacity: isFull && growth == .fast ? Segment.largestByteCount : 0, at: offset)
+        let hasRoom = open.makeRoom(for: touchedByteCount, at: offset, growth)
         precondition(hasRoom, "a small record always fits into an empty segment")
       }
       store(&open)

@@ -18,16 +18,13 @@ extension Segment {
     guard staysDense || last.rawValue - base.rawValue <= Int64(UInt16.max) else { return nil }
     let slotByteCount = staysDense ? Segment.denseSlotByteCount : Segment.sparseSlotByteCount
     let needed = position + byteCount + slotByteCount * (recordCount + records.count)
-    guard byteCount <= Segment.largestSharedByteCount, needed <= Segment.largestByteCount else {
-      return nil
-    }
+    let isShared: Bool = records.count > 1 || byteCount <= Segment.largestSharedByteCount
+    guard isShared, needed <= Segment.largestByteCount else { return nil }
     self.base = base
     if needed > block.byteCount || slotByteCount != Int(self.slotByteCount) {
-      // Records arrive a few at a time, so leave space for more.
-      let desired = needed < 512 ? 2 * needed : needed
       let capacity =
         needed <= block.byteCount
-        ? block.byteCount : Segment.capacity(growingFrom: block.byteCount, for: desired)
+        ? block.byteCount : Segment.capacity(growingFrom: block.byteCount, for: needed, .tight)
       rearrange(toCapacity: capacity, slotByteCount: slotByteCount)
     }
 

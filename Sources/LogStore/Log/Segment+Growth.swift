@@ -2,12 +2,27 @@ extension Segment {
   /// The size of the first allocation; with malloc's 8 bytes of overhead it is one cache line.
   static var smallestByteCount: Int { 56 }
 
-  /// The next size that holds `needed` bytes: 1.5 times the current one, rounded so that with malloc's
-  /// 8 bytes it is a multiple of 32.
+  /// An upper bound for rounding, padding, malloc's overhead and the array that holds one segment.
+  static var overheadByteCountMax: Int { 128 }
+
+  /// How much free space a segment gets when it grows.
+  enum Growth {
+    /// It grows by half, and the segment after a full one has the full size from the start.
+    case fast
+    /// It gets a fifth more than it needs, so that its size follows from its records.
+    ///
+    /// Replicated logs rely on this (`ReplicatedLogs+Charge.swift`).
+    case tight
+  }
+
+  /// The next size that holds `needed` bytes, rounded so that with malloc's 8 bytes it is a
+  /// multiple of 32.
   ///
-  /// 56, 88, 152, 248, …: 16 small records, which is what Maelstrom writes to a key, take 149 bytes.
-  static func capacity(growingFrom current: Int, for needed: Int) -> Int {
-    let desired = max(needed, current + current / 2, smallestByteCount)
+  /// Fast growth gives 56, 88, 152, 248, …: 16 small records, which is what Maelstrom writes to a
+  /// key, take 149 bytes.
+  static func capacity(growingFrom current: Int, for needed: Int, _ growth: Growth = .fast) -> Int {
+    let grown: Int = growth == .fast ? current + current / 2 : needed + needed / 5
+    let desired: Int = max(needed, grown, smallestByteCount)
     return min(((desired + 8 + 31) & ~31) - 8, largestByteCount)
   }
 
@@ -16,7 +31,9 @@ extension Segment {
   ///
   /// The segment changes to the sparse layout if `offset` is not the next one. `touchedByteCount`
   /// is the number of bytes that storing the record writes, which may include padding.
-  mutating func makeRoom(for touchedByteCount: Int, at offset: Offset) -> Bool {
+  mutating func makeRoom(for touchedByteCount: Int, at offset: Offset, _ growth: Growth = .fast)
+    -> Bool
+  {
     if count == 0 { base = offset }
     let isNext = isDense && offset == endOffset
     guard isNext || offset.rawValue - base.rawValue <= Int64(UInt16.max) else { return false }
@@ -26,7 +43,7 @@ extension Segment {
     if needed > block.byteCount || slotByteCount != Int(self.slotByteCount) {
       let capacity =
         needed <= block.byteCount
-        ? block.byteCount : Segment.capacity(growingFrom: block.byteCount, for: needed)
+        ? block.byteCount : Segment.capacity(growingFrom: block.byteCount, for: needed, growth)
       rearrange(toCapacity: capacity, slotByteCount: slotByteCount)
     }
     return true

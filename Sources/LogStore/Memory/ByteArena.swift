@@ -9,6 +9,8 @@ struct ByteArena: ~Copyable {
   private var open: (chunk: Int, usedByteCount: Int)?
   /// Bytes allocated for the strings.
   private var chunkFootprint = 0
+  /// The total size of the strings.
+  private(set) var byteCount: Int = 0
 
   static var chunkByteCount: Int { (1 << 16) - 8 }
 
@@ -38,6 +40,7 @@ struct ByteArena: ~Copyable {
   /// Copies `bytes` into the arena and returns their location.
   mutating func append(_ bytes: RawSpan) -> UInt64 {
     let byteCount = bytes.byteCount
+    self.byteCount += byteCount
     guard byteCount <= Self.largestSharedByteCount else {
       return store(bytes, in: newChunk(byteCount), at: 0)
     }

@@ -1,6 +1,5 @@
 // A restart rebuilds the state by replaying the journal in order; there are no snapshots. The
-// node's own floors are not stored: each lies just above all records that the node has written or
-// received.
+// node's own floors are not stored, because the replay raises them as the original changes did.
 
 extension ReplicatedLogs {
   /// The number of known logs; they are numbered from 0.
@@ -12,18 +11,25 @@ extension ReplicatedLogs {
   public mutating func restore(
     _ payload: RawSpan, at offset: Offset, of log: LogIndex, of table: inout LogTable
   ) -> Bool {
+    replay(payload, at: offset, raisingOwnFloor: true, of: log, of: &table)
+  }
+
+  /// Replays a record of any node.
+  ///
+  /// - Parameter raisingOwnFloor: whether a record of another node raises this node's floor.
+  /// - Returns: whether it is consistent with the earlier entries.
+  package mutating func replay(
+    _ payload: RawSpan, at offset: Offset, raisingOwnFloor: Bool, of log: LogIndex,
+    of table: inout LogTable
+  ) -> Bool {
     guard offset >= .first, offset <= .last else { return false }
     prepare(log)
     let node = Int(offset.rawValue % Int64(own.nodeCount))
     let index = progressIndex(log, node)
     guard offset >= progress[index].floor else { return false }
-    changeQueue(at: index) { $0.append(payload, at: offset, using: &$1) }
-    if node == own.node {
-      progress[index].floor = own.next(above: offset)
-    } else {
-      progress[index].floor = Offset(offset.rawValue + 1)
-      raiseOwnFloor(above: offset, in: log)
-    }
+    enqueue(at: index) { $0.append(payload, at: offset) }
+    if node != own.node { raiseFloor(of: node, to: Offset(offset.rawValue + 1), in: log) }
+    if node == own.node || raisingOwnFloor { raiseOwnFloor(above: offset, in: log) }
     raiseHighWatermark(of: log, of: &table)
     return true
   }

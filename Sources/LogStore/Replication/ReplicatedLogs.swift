@@ -1,7 +1,8 @@
 // All nodes append to each log without coordination, by three rules:
 //
-// 1. A node assigns every n-th offset, always above every offset of the log that it has assigned or
-//    received. The lowest offset that it may still assign is its floor, which only rises.
+// 1. A node assigns every n-th offset. The lowest offset that it may still assign is its floor,
+//    which only rises. A node raises it above each record that it receives, so that the record can
+//    appear.
 // 2. A node that has all of a peer's records up to the peer's floor will never receive another
 //    record of that peer below the floor.
 // 3. The lowest of all floors that a node knows, including its own, is the high watermark. Below it
@@ -25,13 +26,14 @@ public struct ReplicatedLogs: ~Copyable {
   var progress = Pages<NodeProgress>()
   /// The state of each log.
   var states = Pages<LogState>()
-  var spares = SpareSegments()
+  /// For each node, the sum of its floors.
+  private var floorSums: [Int64]
+  /// The charge of all records, visible or waiting.
+  private(set) var recordCharge: Int = 0
   /// The size of the waiting records in wire form.
   public internal(set) var waitingByteCount = 0
   /// Bytes allocated for the waiting records.
-  package private(set) var waitingFootprint: Int = 0
-  /// How many queues, one for each log and node, have waiting records.
-  package private(set) var waitingQueueCount: Int = 0
+  private(set) var waitingFootprint: Int = 0
 
   struct NodeProgress: ~Copyable {
     /// The node will never again assign a lower offset, and all of its lower records have arrived.
@@ -50,15 +52,17 @@ public struct ReplicatedLogs: ~Copyable {
   /// Creates the initial replication state of the node that assigns the offsets in `own`.
   public init(own: NodeShare) {
     self.own = own
+    floorSums = Array(repeating: 0, count: own.nodeCount)
   }
 
   /// Creates the state of a log, unless it exists.
-  mutating func prepare(_ log: LogIndex) {
+  package mutating func prepare(_ log: LogIndex) {
     while states.count <= log.index {
       states.append(LogState())
       for node in 0..<own.nodeCount {
         progress.append(NodeProgress(floor: node == own.node ? own.first : .first))
       }
+      floorSums[own.node] += own.first.floorSumTerm
     }
   }
 
@@ -66,19 +70,38 @@ public struct ReplicatedLogs: ~Copyable {
     log.index * own.nodeCount + node
   }
 
-  /// Changes a queue of waiting records and updates the totals.
-  ///
-  /// - Parameter change: returns by how many bytes the waiting records have grown.
-  @inline(__always)
-  mutating func changeQueue(
-    at index: Int, _ change: (inout WaitingRecords, inout SpareSegments) -> Int
-  ) {
-    let before: Int = progress[index].waiting.footprint
-    waitingByteCount += change(&progress[index].waiting, &spares)
-    let after: Int = progress[index].waiting.footprint
-    waitingFootprint += after - before
-    waitingQueueCount += after.signum() - before.signum()
+  /// Raises a node's floor, unless it is higher already.
+  mutating func raiseFloor(of node: Int, to floor: Offset, in log: LogIndex) {
+    let index: Int = progressIndex(log, node)
+    guard floor > progress[index].floor else { return }
+    floorSums[node] += floor.floorSumTerm - progress[index].floor.floorSumTerm
+    progress[index].floor = floor
   }
+
+  /// Appends one record to a queue and updates the totals.
+  ///
+  /// - Parameter append: returns the size of the record.
+  @inline(__always)
+  mutating func enqueue(at index: Int, _ append: (inout WaitingRecords) -> Int) {
+    let byteCount: Int = changeQueue(at: index, append)
+    waitingByteCount += byteCount
+    recordCharge += Self.charge(ofRecordBytes: byteCount)
+  }
+
+  /// Changes a queue of waiting records and updates `waitingFootprint`.
+  @inline(__always)
+  private mutating func changeQueue<Result>(
+    at index: Int, _ change: (inout WaitingRecords) -> Result
+  ) -> Result {
+    waitingFootprint -= progress[index].waiting.footprint
+    defer { waitingFootprint += progress[index].waiting.footprint }
+    return change(&progress[index].waiting)
+  }
+}
+
+extension Offset {
+  /// What a floor adds to a sum of floors; it is capped, so that no sum can overflow.
+  package var floorSumTerm: Int64 { min(rawValue, 1 << 32) }
 }
 
 // MARK: Queries
@@ -126,10 +149,12 @@ extension ReplicatedLogs {
   /// The number of bytes allocated for the replication state, excluding the table.
   ///
   /// - Complexity: O(1).
-  public var allocatedByteCount: Int { stateFootprint + spares.footprint + waitingFootprint }
+  public var allocatedByteCount: Int { progress.footprint + states.footprint + waitingFootprint }
 
-  /// Bytes allocated for the floors and commits of all logs.
-  package var stateFootprint: Int { progress.footprint + states.footprint }
+  /// Returns the sum of a node's floors over all logs, which falls only if data is lost.
+  ///
+  /// - Complexity: O(1).
+  package func floorSum(of node: Int) -> Int64 { floorSums[node] }
 
   /// Returns the highest commit of a log that this node knows, whether or not it is listed yet.
   package func highestCommit(of log: LogIndex, of table: borrowing LogTable) -> Offset? {
@@ -156,8 +181,8 @@ extension ReplicatedLogs {
     let index = progressIndex(log, own.node)
     let offset = progress[index].floor
     guard offset <= .last else { return nil }
-    changeQueue(at: index) { $0.append(payload, at: offset, using: &$1) }
-    progress[index].floor = Offset(offset.rawValue + Int64(own.nodeCount))
+    enqueue(at: index) { $0.append(payload, at: offset) }
+    raiseFloor(of: own.node, to: Offset(offset.rawValue + Int64(own.nodeCount)), in: log)
     raiseHighWatermark(of: log, of: &table)
     return Appended(offset: offset, digits: OffsetDigits(of: offset))
   }
@@ -213,21 +238,39 @@ extension ReplicatedLogs {
     by node: Int,
     of log: LogIndex, of table: inout LogTable
   ) -> Bool {
+    guard segment.from <= floor(of: node, in: log) else { return false }
+    apply(segment, with: records, in: text, by: node, raisingOwnFloor: true, of: log, of: &table)
+    return true
+  }
+
+  /// Applies a segment before which no record is missing.
+  ///
+  /// - Parameter raisingOwnFloor: whether this node's floor rises above the records. It must not
+  ///   while this node may lack records of its own, because the floor would deny that they exist.
+  package mutating func apply(
+    _ segment: ReceivedSegment, with records: ArraySlice<ReceivedRecord>, in text: RawSpan,
+    by node: Int, raisingOwnFloor: Bool, of log: LogIndex, of table: inout LogTable
+  ) {
     prepare(log)
     let index = progressIndex(log, node)
     let known = progress[index].floor
-    guard segment.from <= known else { return false }
-    changeQueue(at: index) { queue, spares in
-      var byteCount: Int = 0
-      for record in records where record.offset >= known {
-        let form: RawSpan = text.extracting(record.start..<record.end)
-        byteCount += queue.append(form: form, at: record.offset, using: &spares)
-      }
-      return byteCount
+    for record in records where record.offset >= known {
+      let form: RawSpan = text.extracting(record.start..<record.end)
+      enqueue(at: index) { $0.append(form: form, at: record.offset) }
     }
-    if let last = records.last { raiseOwnFloor(above: last.offset, in: log) }
+    if raisingOwnFloor, let last = records.last { raiseOwnFloor(above: last.offset, in: log) }
     raise(floor: segment.floor, commit: segment.commit, of: node, in: log, of: &table)
-    return true
+  }
+
+  /// Raises this node's floor in a log to the highest floor of any node, and returns whether it
+  /// rose.
+  package mutating func raiseOwnFloorToPeers(in log: LogIndex, of table: inout LogTable) -> Bool {
+    let before: Offset = ownFloor(in: log)
+    var highest: Offset = before
+    for node in 0..<own.nodeCount { highest = max(highest, floor(of: node, in: log)) }
+    guard highest > before else { return false }
+    raise(floor: highest, commit: nil, of: own.node, in: log, of: &table)
+    return ownFloor(in: log) > before
   }
 
   /// Raises a node's floor and commit to the given ones, and with them the high watermark.
@@ -235,10 +278,9 @@ extension ReplicatedLogs {
     floor: Offset, commit: Offset?, of node: Int, in log: LogIndex, of table: inout LogTable
   ) {
     if node != own.node {
-      progress[progressIndex(log, node)].floor = max(
-        progress[progressIndex(log, node)].floor, floor)
+      raiseFloor(of: node, to: floor, in: log)
     } else {
-      raiseOwnFloor(above: Offset(floor.rawValue - 1), in: log)
+      raiseOwnFloor(above: min(Offset(floor.rawValue - 1), .last), in: log)
       // A returned commit may not have reached all other nodes, so this node passes it on.
       if let commit { states[log.index].ownCommit = max(commit, ownCommit(of: log) ?? commit) }
     }
@@ -256,8 +298,9 @@ extension ReplicatedLogs {
 
   /// Raises this node's floor, so that it never assigns an offset at or below `offset`.
   mutating func raiseOwnFloor(above offset: Offset, in log: LogIndex) {
-    let index = progressIndex(log, own.node)
-    if progress[index].floor <= offset { progress[index].floor = own.next(above: offset) }
+    if ownFloor(in: log) <= offset {
+      raiseFloor(of: own.node, to: own.next(above: offset), in: log)
+    }
   }
 }
 
@@ -272,6 +315,7 @@ extension ReplicatedLogs {
     guard end > states[log.index].highWatermark else { return }
     states[log.index].highWatermark = end
     merge(log, below: end, into: &table)
+    for node in 0..<own.nodeCount { changeQueue(at: progressIndex(log, node)) { $0.compact() } }
     if let held = states[log.index].heldCommit, held < end {
       table.commit(held, of: log)
       states[log.index].heldCommit = nil
@@ -301,8 +345,8 @@ extension ReplicatedLogs {
         }
       }
       guard let first else { return }
-      changeQueue(at: progressIndex(log, first.node)) {
-        -$0.move(below: end, to: log, of: &table, using: &$1)
+      waitingByteCount -= changeQueue(at: progressIndex(log, first.node)) {
+        $0.move(below: end, to: log, of: &table)
       }
     }
   }

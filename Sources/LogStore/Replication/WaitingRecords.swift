@@ -3,7 +3,6 @@ import Platform
 // The queue consists of the same segments as a log, and is drained from the front:
 //
 //     segments ─▶ empty, empty, …, segment `head`, …, the segment that is appended to
-//                                  └─ from record `first` on
 //
 // A segment whose records all become visible at once moves into the log without copying. After a
 // long partition, the backlog therefore costs one pointer move per 64 KiB.
@@ -14,7 +13,7 @@ struct WaitingRecords: ~Copyable {
   private var segments = OwnedArray<Segment>()
   /// The segment with the first record.
   private var head: UInt32 = 0
-  /// The index of the first record in that segment.
+  /// The index of the first record in that segment; it is 0 except between `move` and `compact`.
   private var first: UInt32 = 0
   /// Bytes allocated for the blocks of all segments.
   private var blockFootprint: Int = 0
@@ -35,49 +34,52 @@ struct WaitingRecords: ~Copyable {
   /// Bytes allocated; 0 if and only if the queue is empty.
   var footprint: Int { segments.byteCount + blockFootprint }
 
+  /// The size of the records in wire form.
+  ///
+  /// - Complexity: O(segments).
+  var recordByteCount: Int {
+    var byteCount: Int = 0
+    for index in Int(head)..<segments.count { byteCount += Int(segments[index].recordByteCount) }
+    return byteCount
+  }
+
   /// Appends a record, and returns its size in wire form.
-  mutating func append(
-    _ payload: RawSpan, at offset: Offset, using spares: inout SpareSegments
-  ) -> Int {
+  mutating func append(_ payload: RawSpan, at offset: Offset) -> Int {
     let opening = RecordForm.opening(of: offset)
     let byteCount = opening.byteCount + payload.byteCount + RecordForm.closingByteCount
-    makeRoom(for: max(byteCount, opening.storedByteCount), at: offset, using: &spares)
+    makeRoom(for: max(byteCount, opening.storedByteCount), at: offset)
     segments[segments.count - 1].append(opening, payload, at: offset)
     return byteCount
   }
 
   /// Appends a record that is already in wire form, `[5,"a"]`, and returns its size with the comma.
-  mutating func append(
-    form: RawSpan, at offset: Offset, using spares: inout SpareSegments
-  ) -> Int {
-    makeRoom(for: form.byteCount + 1, at: offset, using: &spares)
+  mutating func append(form: RawSpan, at offset: Offset) -> Int {
+    makeRoom(for: form.byteCount + 1, at: offset)
     segments[segments.count - 1].append(form: form, at: offset)
     return form.byteCount + 1
   }
 
   /// Makes room for a record in the last segment, or appends a new segment.
-  private mutating func makeRoom(
-    for byteCount: Int, at offset: Offset, using spares: inout SpareSegments
-  ) {
+  private mutating func makeRoom(for byteCount: Int, at offset: Offset) {
     let last = segments.count - 1
     // Only the last segment grows, and at most one is added.
     let changed: Int = max(last, 0)
     blockFootprint -= footprintOfBlocks(from: changed)
     defer { blockFootprint += footprintOfBlocks(from: changed) }
-    let isShared = byteCount <= Segment.largestSharedByteCount
-    if last >= 0, isShared, segments[last].makeRoom(for: byteCount, at: offset) { return }
-    let isFull = last >= 0 && segments[last].block.byteCount == Segment.largestByteCount
     if segments.capacity == 0 { segments = OwnedArray(capacity: 1) }
-    if isShared, !isFull {
-      segments.append(spares.makeSegment(at: offset))
-    } else {
-      let capacity =
-        isShared ? Segment.largestByteCount : byteCount + Segment.denseSlotByteCount
-      segments.append(Segment(base: offset, capacity: capacity))
+    guard byteCount <= Segment.largestSharedByteCount else {
+      return segments.append(
+        Segment(base: offset, capacity: byteCount + Segment.denseSlotByteCount))
     }
-    guard isShared else { return }
-    let hasRoom = segments[last + 1].makeRoom(for: byteCount, at: offset)
+    if last >= 0, segments[last].makeRoom(for: byteCount, at: offset, .tight) {
+      return
+    }
+    var segment: Segment = Segment(base: offset)
+    // One node's records never have consecutive offsets.
+    segment.slotByteCount = UInt8(Segment.sparseSlotByteCount)
+    let hasRoom: Bool = segment.makeRoom(for: byteCount, at: offset, .tight)
     precondition(hasRoom, "a small record always fits into an empty segment")
+    segments.append(segment)
   }
 
   private func footprintOfBlocks(from start: Int) -> Int {
@@ -91,10 +93,7 @@ struct WaitingRecords: ~Copyable {
   /// - Returns: the size of the moved records.
   /// - Complexity: O(1) for a segment that moves entirely and is at least half full; otherwise O(n)
   ///   in the bytes.
-  mutating func move(
-    below limit: Offset, to log: LogIndex, of table: inout LogTable,
-    using spares: inout SpareSegments
-  ) -> Int {
+  mutating func move(below limit: Offset, to log: LogIndex, of table: inout LogTable) -> Int {
     var movedByteCount = 0
     while let offset = firstOffset, offset < limit {
       let index = Int(head)
@@ -123,31 +122,42 @@ struct WaitingRecords: ~Copyable {
         }
         first = UInt32(end)
       }
-      if Int(first) == recordCount { dropHead(to: &spares) }
+      if Int(first) == recordCount { dropHead() }
     }
     return movedByteCount
   }
 
-  /// Recycles the first segment, all of whose records have been moved.
-  private mutating func dropHead(to spares: inout SpareSegments) {
+  /// Frees the space of the records that have moved out of the first segment.
+  ///
+  /// - Complexity: O(n) in the remaining bytes of that segment, at most 64 KiB.
+  mutating func compact() {
+    guard first > 0 else { return }
+    let index: Int = Int(head)
+    let records: Range<Int> = Int(first)..<segments[index].recordCount
+    var rest: Segment = Segment(base: .first)
+    let isCopied: Bool = rest.append(records, of: segments[index]) != nil
+    precondition(isCopied, "a part of a segment always fits into an empty one")
+    blockFootprint += rest.block.footprint - segments[index].block.footprint
+    segments[index] = rest
+    first = 0
+  }
+
+  /// Frees the first segment, all of whose records have been moved.
+  private mutating func dropHead() {
     blockFootprint -= segments[Int(head)].block.footprint
-    spares.recycle(&segments[Int(head)])
+    segments[Int(head)] = Segment(base: .first)
     head += 1
     first = 0
-    if Int(head) == segments.count {
-      segments = OwnedArray()
-      head = 0
-    } else if head >= 16, Int(head) * 2 >= segments.count {
-      // At least as many segments were dropped as are moved here, so the amortised cost is O(1).
-      var rest = OwnedArray<Segment>(capacity: segments.count - Int(head))
-      for index in Int(head)..<segments.count {
-        var segment = Segment(base: 0)
-        swap(&segment, &segments[index])
-        rest.append(segment)
-      }
-      segments = rest
-      head = 0
+    guard Int(head) * 2 >= segments.count else { return }
+    // At least as many segments were dropped as are moved here, so the amortised cost is O(1).
+    var rest = OwnedArray<Segment>(capacity: segments.count - Int(head))
+    for index in Int(head)..<segments.count {
+      var segment = Segment(base: 0)
+      swap(&segment, &segments[index])
+      rest.append(segment)
     }
+    segments = rest
+    head = 0
   }
 
   /// Passes the records from `offset` on to `body` until the byte limit is reached; each range ends
@@ -160,8 +170,7 @@ struct WaitingRecords: ~Copyable {
     let upperBound = lowerBound(in: live) { segments[$0].base <= offset }
     var index = max(upperBound - 1, live.lowerBound)
     while index < segments.count, !reading.isTruncated {
-      let start = max(
-        index == Int(head) ? Int(first) : 0, segments[index].lowerBound(of: offset))
+      let start = segments[index].lowerBound(of: offset)
       let range = segments[index].range(
         from: start, byteLimit: reading.byteLimit - reading.byteCount,
         atLeast: reading.recordCount == 0 ? 1 : 0)

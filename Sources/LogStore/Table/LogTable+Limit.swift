@@ -12,6 +12,9 @@ extension LogTable {
   @inlinable
   package var chargedByteCount: Int { segmentFootprint &+ keyFootprint }
 
+  /// The number of logs.
+  package var logCount: Int { logs.count }
+
   /// Recomputes `keyFootprint` after a log was added.
   mutating func updateKeyFootprint() {
     keyFootprint =

@@ -27,13 +27,16 @@ extension KafkaNode {
     let owner = String(decoding: name, as: UTF8.self)
     var recovery = NodeRecovery(members: members)
     swap(&recovery.replica, &replica)
+    var opening: JournalBatch = JournalBatch()
     let result = logs.write { table in
       swap(&table, &recovery.table)
       defer { swap(&table, &recovery.table) }
-      return Result { () throws(JournalError) in
-        try Journal.open(
+      return Result { () throws(JournalError) -> Journal in
+        let journal: Journal = try Journal.open(
           in: options.directory, owner: owner,
           options: Journal.Options(syncPolicy: options.syncPolicy), replayingInto: &recovery)
+        opening = recovery.finish(syncPolicy: options.syncPolicy, bootID: System.bootID)
+        return journal
       }
     }
     swap(&recovery.replica, &replica)
@@ -44,18 +47,6 @@ extension KafkaNode {
     let journal: Journal
     do throws(JournalError) { journal = try result.get() } catch { throw refusal(error) }
     if let tail: TornTail = journal.recovery.tornTail { outbox.errors.append(tail.report) }
-    let bootID: [UInt8] = System.bootID
-    guard recovery.unsyncedBoot.isEmpty || recovery.unsyncedBoot == bootID else {
-      throw refusal(
-        "the machine was restarted while \(owner) had unsynced entries, so \(owner) may have lost data "
-          + "that the other nodes rely on; empty its directory, and they will return its records")
-    }
-    var opening = recovery.opening
-    if replica != nil {
-      let unsynced: [UInt8] = options.syncPolicy == .always ? [] : bootID
-      if unsynced != recovery.unsyncedBoot { opening.add(.unsyncedBoot, unsynced.bytes) }
-      replica?.finishReplay(addingTo: &opening)
-    }
     do throws(JournalError) {
       // This is synced under any policy, so the boot ID is durable before a shutdown can lose anything.
       try journal.makeDurable(through: journal.write(&opening))

@@ -12,7 +12,7 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
   /// Whether the first entry, which lists the members, has been read.
   private(set) var hasMembers: Bool = false
   /// The last entry of the kind `unsyncedBoot`.
-  private(set) var unsyncedBoot: [UInt8] = []
+  private var unsyncedBoot: [UInt8] = []
   /// Why an intact journal cannot be used; nil if it can.
   private(set) var problem: String?
 
@@ -27,7 +27,7 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
       return false
     }
     let isConsistent: Bool =
-      replica?.logs.restore(payload, at: offset, of: table.logIndex(creating: key), of: &table)
+      replica?.replay(payload, at: offset, of: key, of: &table)
       ?? table.takeRecord(payload, of: key, at: offset)
     return isConsistent && requireRoom()
   }
@@ -57,10 +57,15 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
     return true
   }
 
-  /// The first entry of a new journal; empty if the journal has one.
-  var opening: JournalBatch {
+  /// Ends the replay, and returns the entries that must be durable before the node serves.
+  mutating func finish(syncPolicy: Journal.SyncPolicy, bootID: [UInt8]) -> JournalBatch {
     var batch: JournalBatch = JournalBatch()
     if !hasMembers { batch.add(.members, members.bytes.bytes) }
+    guard replica != nil else { return batch }
+    let unsynced: [UInt8] = syncPolicy == .always ? [] : bootID
+    if unsynced != unsyncedBoot { batch.add(.unsyncedBoot, unsynced.bytes) }
+    let isIntact: Bool = unsyncedBoot.isEmpty || unsyncedBoot == bootID
+    replica?.finishReplay(isIntact: isIntact, of: table, addingTo: &batch)
     return batch
   }
 
@@ -85,8 +90,9 @@ extension JournalEntryKind {
 
   /// The boot ID of the machine while the node does not sync each batch.
   ///
-  /// A node in a cluster must not forget what it has sent to its peers. A kill loses nothing that was written,
-  /// but a shutdown or a power failure may lose unsynced data. So a node that finds another boot ID refuses to
-  /// start. The last such entry counts; an empty one means that everything is durable.
+  /// A node in a cluster must not forget what it has sent to its peers. A kill loses nothing that
+  /// was written, but a shutdown or a power failure may lose unsynced data. So a node that finds
+  /// another boot ID starts a recovery. The last such entry counts; an empty one means that
+  /// everything is durable.
   static var unsyncedBoot: JournalEntryKind { JournalEntryKind(21) }
 }

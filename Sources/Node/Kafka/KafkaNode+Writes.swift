@@ -97,10 +97,10 @@ extension KafkaNode {
     }
     guard newCount > 0 else { return nil }
     switch replica {
-    case .some(let replica)
-    where !replica.hasRoomForClients(longKeyByteCount, newLogCount: newCount, in: table):
-      return .memoryLimit
-    default:
+    case .some(let replica):
+      let added: Int = replica.charge(ofLogCount: newCount, longKeyByteCount: longKeyByteCount)
+      return replica.refusal(ofCharge: added, in: table)
+    case .none:
       return table.hasRoom(forLogCount: newCount, longKeyByteCount: longKeyByteCount)
         ? nil : .memoryLimit
     }

@@ -27,6 +27,8 @@ enum Refusal: Error {
   case lineLimitTooLow(minimum: Int)
   /// A record or a new key does not fit within `--max-log-bytes`.
   case memoryLimit
+  /// The node has accepted as much as it may before its peers acknowledge it.
+  case allowanceUsedUp
   /// Too many records wait above the high watermark.
   case backlogFull
   /// A record would not fit into a message to another node.
@@ -34,7 +36,7 @@ enum Refusal: Error {
   /// The key of a commit would not fit into a message to another node.
   case keyTooLongToReplicate
   case noOffsetLeft
-  /// The node is getting its own records back from its peers.
+  /// The node has lost data and is fetching it from its peers.
   case recovering
   /// The node has contradicted an earlier incarnation.
   case conflicted
@@ -55,7 +57,7 @@ enum Refusal: Error {
       .malformedRequest
     case .lineTooLong, .tooManyKeys, .tooManyNodes: .malformedRequest
     case .unknownType: .notSupported
-    case .notInitialized, .memoryLimit, .backlogFull, .noOffsetLeft, .recovering,
+    case .notInitialized, .memoryLimit, .allowanceUsedUp, .backlogFull, .noOffsetLeft, .recovering,
       .conflicted:
       .temporarilyUnavailable
     }
@@ -105,6 +107,8 @@ extension Refusal {
     case .notAMember: "\"node_id\" must be one of \"node_ids\""
     case .lineLimitTooLow(let minimum): "these nodes need a --max-line-bytes of at least \(minimum)"
     case .memoryLimit: "the logs have reached their memory limit, --max-log-bytes"
+    case .allowanceUsedUp:
+      "the data that other nodes have not acknowledged has reached its share of --max-log-bytes"
     case .keyTooLongToReplicate: "a key is too long to be passed on to other nodes"
     case .recovering: "the node has lost its data and is fetching its records from the other nodes"
     case .conflicted:

@@ -41,6 +41,7 @@ extension KafkaNode {
         let parsed: ReplicateMessage? = batch.replicateMessages.first { $0.request == index }?
           .message
         try receive(text.extracting(body.slice), parsed: parsed, from: peer)
+      case .refuse(.lineTooLong(let limit)) where peer != nil: throw .tooLong(limit: limit)
       case .refuse(let refusal) where peer != nil:
         // Two nodes that answered each other's errors would never stop.
         throw .refused(code: refusal.code.rawValue)

@@ -1,45 +1,44 @@
 import LogStore
 
-// A node that starts without data cannot know whether it is new or has lost its data. It draws a new
-// incarnation, greets all peers, and learns the answer from them:
+// A node that may have lost data takes a new incarnation, and exchanges everything with each peer.
 //
-//     joining ─── every peer has nothing to return ──────────────────────▶ member
-//        └─────── a peer knows another incarnation ──▶ recovering ───────────┘
+//                   no peer has anything to return
+//     joining ──────────────────────────────────────────────▶ member
+//        │                                                     ▲  │
+//        │ a peer knows           all barriers are passed      │  │ a power failure, or
+//        │ another incarnation   ┌─────────────────────────────┘  │ a peer shows a loss
+//        └────────────────▶ recovering ◀──────────────────────────┘
 //
-// A peer that sees the incarnation change returns all records, floors and commits that it has of that node.
-// Each peer has a prefix of the node's records, so together they restore the longest one.
-//
-// A joining node accepts sends, because no request may wait for a peer. If it has lost its data, such a send
-// may get an offset that is in use. Whoever receives a statement that contradicts its own records notices
-// this conflict and reports it to the other side, and the node that assigned the offset stops serving.
+// 1. A peer that sees a new incarnation of a node returns the records that it has of that node.
+//    Each peer has a prefix of them, so together they restore the longest one.
+// 2. The peer then sends its own records again. When it has its own records back from all nodes,
+//    and the node has acknowledged them (`Barrier`), it confirms that the exchange is complete.
+// 3. Only a member raises its floors above the records of others, because a floor denies that there
+//    are further own records below it. A new member raises its floors to those of its peers. No
+//    poll can have returned an offset at or above the floor of any node.
+// 4. A joining node accepts sends, because no request may wait for a peer. If it has lost its data,
+//    such a send may get an offset that is in use. That is a conflict (`Replica+Conflicts.swift`).
 
-/// Whether a node has all of its own records.
+/// Whether a node has all of its data; the raw value is stored in the journal.
 enum Membership: UInt8 {
-  /// It has applied nothing from its peers, and does not know yet whether they have records of it.
+  /// It has started without data, and does not know yet whether its peers have records of it.
   case joining = 0
   /// It has all of its own records that any peer has.
   case member = 1
-  /// It is getting its own records back, and refuses sends.
+  /// It has lost data and is fetching it from its peers. It refuses sends.
   case recovering = 2
   /// It has contradicted an earlier incarnation, and refuses all requests.
   case conflicted = 3
 }
 
 extension Replica {
-  /// Returns whether the updates in a message may be applied now.
-  ///
-  /// Only a member applies the records of its peers. They raise its floor, and with that floor it states that
-  /// it has no other records below it.
-  func acceptsUpdates(of message: ReplicateMessage, from index: Int) -> Bool {
-    guard !peers[index].isHalted else { return false }
-    return message.isReturning || membership == .member && peers[index].mode == .replicating
-  }
+  /// Whether every peer has shown, in this process, that it has nothing (more) to return.
+  var hasOwnRecords: Bool { peers.indices.allSatisfy { peers[$0].hasNothingToReturn } }
 
   mutating func adoptIncarnation(of message: ReplicateMessage, from index: Int) {
     guard peers[index].incarnation != message.incarnation else { return }
     if peers[index].incarnation != nil {
-      logLines.append(
-        "\(peers[index].displayName) has restarted without its data; returning its records")
+      logLines.append("\(peers[index].displayName) has lost data; returning its records")
     }
     peers[index].adopt(message.incarnation, logCount: logs.logCount)
     journal.add(
@@ -49,69 +48,88 @@ extension Replica {
     }
   }
 
-  /// Updates the membership from what a message reports about this node's incarnation.
-  mutating func updateMembership(after message: ReplicateMessage, from index: Int) {
-    if let conflict: Int64 = message.conflict {
-      if conflict == local.incarnation || conflict == message.incarnation {
-        halt(conflict: conflict, with: index, key: nil)
-      }
-      return
-    }
-    guard membership != .conflicted, !peers[index].hasNothingToReturn else { return }
-    if message.isReturning || message.receiverIncarnation ?? local.incarnation != local.incarnation
-    {
-      guard membership != .recovering else { return }
-      setMembership(.recovering)
-      logLines.append(
-        "\(peers[index].displayName) knows another incarnation of this node, so this node has lost its "
-          + "data; sends are refused until all nodes have returned its records")
-      return
-    }
-    peers[index].hasNothingToReturn = true
-    guard peers.allSatisfy(\.hasNothingToReturn) else { return }
-    if membership == .recovering {
-      setMembership(.member)
-      logLines.append("all nodes have returned the records of this node; sends are accepted again")
-    }
-    // The end of `joining` needs no entry of its own: the first update from a peer implies it.
-    membership = .member
-  }
+  // MARK: The start of a recovery
 
-  /// Stops the exchange of updates with an incarnation whose records contradict earlier ones.
+  /// Starts a recovery if the first answer of a peer shows that this node has lost data.
   ///
-  /// - Parameters:
-  ///   - conflict: that incarnation: this node's own, or that of the peer at `index`.
-  ///   - key: the key in which this node has found the conflict; nil if the peer has reported it.
-  mutating func halt(conflict: Int64, with index: Int, key: String?) {
-    let (name, location): (String, String) = (
-      peers[index].displayName, key.map { " in key \($0)" } ?? ""
-    )
-    if conflict == local.incarnation {
-      guard membership != .conflicted else { return }
-      setMembership(.conflicted)
-      haltAllPeers()
-      errors.append("conflict with \(name)\(location): \(Self.conflictDescription)")
-    } else if !peers[index].isHalted {
-      peers[index].begin(.halted(conflict: conflict), logCount: 0)
-      errors.append(
-        "conflict with \(name)\(location): \(name) has lost data and assigned offsets twice, so it "
-          + "stops serving; new records stay invisible until it is restarted with other data")
+  /// A running process loses nothing, so a later message of that kind is only delayed.
+  mutating func detectLoss(from message: ReplicateMessage, of index: Int) {
+    guard membership == .joining || membership == .member, !peers[index].hasNothingToReturn,
+      let receiver: Int64 = message.receiverIncarnation
+    else { return }
+    if message.isReturning || receiver != local.incarnation {
+      beginRecovery()
+      logLines.append(
+        "\(peers[index].displayName) knows another incarnation of this node, so this node has lost "
+          + "data; " + Self.recoveryDescription)
+    } else if message.floorSum ?? 0 > peers[index].floorSumAtStart {
+      recoverFromOutdatedJournal(shownBy: index)
     }
   }
 
-  mutating func haltAllPeers() {
-    for index in peers.indices {
-      peers[index].begin(.halted(conflict: local.incarnation), logCount: 0)
+  /// Starts a recovery because a peer has shown that the journal lacks entries.
+  mutating func recoverFromOutdatedJournal(shownBy index: Int) {
+    guard local.incarnation != newIncarnation else { return }
+    beginRecovery()
+    errors.append(
+      "the journal lacks records that this node has exchanged with \(peers[index].displayName), as "
+        + "if it had been restored from a backup; " + Self.recoveryDescription)
+  }
+
+  /// Takes the incarnation of this process, so that all peers send everything again.
+  mutating func beginRecovery() {
+    setMembership(.recovering)
+    if local.incarnation != newIncarnation {
+      local.incarnation = newIncarnation
+      journal.add(ReplicationEntry(.ownIncarnation, node: logs.own.node, value: newIncarnation))
     }
+    for index in peers.indices { peers[index].beginRecovery() }
   }
 
-  /// What the operator of a conflicted node needs to know.
-  static var conflictDescription: String {
-    "this node has lost data and assigned offsets twice, so it refuses all requests; restart it with its "
-      + "original data directory or an empty one, which discards the records it has acknowledged since"
+  /// What a recovery means for clients.
+  static var recoveryDescription: String {
+    "sends are refused until it has fetched its data from all other nodes"
   }
 
-  private mutating func setMembership(_ newMembership: Membership) {
+  // MARK: The end of a recovery
+
+  /// Records what a message to the current incarnation says about the progress of a recovery.
+  mutating func trackRecovery(in message: ReplicateMessage, byteCount: Int, from index: Int) {
+    guard message.conflict == nil else { return }
+    if message.floorSum == nil {
+      trackRecovery(inOlder: message, byteCount: byteCount, from: index)
+    }
+    guard !message.isReturning else { return }
+    peers[index].hasNothingToReturn = true
+    if message.isComplete { peers[index].hasConfirmed = true }
+  }
+
+  /// Makes this node a member if it has everything that its state requires.
+  mutating func finishJoiningOrRecovery(of table: inout LogTable) {
+    switch membership {
+    case .joining where hasOwnRecords: break
+    case .recovering where peers.allSatisfy(\.isExchangeComplete):
+      logLines.append(
+        "this node has fetched its data from all other nodes; sends are accepted again")
+    default: return
+    }
+    if raiseOwnFloors(of: &table) { journal.addRaiseOfOwnFloors() }
+    setMembership(.member)
+  }
+
+  /// Raises this node's floor in each log to those of its peers, and returns whether any rose.
+  mutating func raiseOwnFloors(of table: inout LogTable) -> Bool {
+    var hasRisen: Bool = false
+    for number in 0..<logs.logCount {
+      let log: LogIndex = LogIndex(number: number)
+      guard logs.raiseOwnFloorToPeers(in: log, of: &table) else { continue }
+      markDirty(log)
+      hasRisen = true
+    }
+    return hasRisen
+  }
+
+  mutating func setMembership(_ newMembership: Membership) {
     membership = newMembership
     journal.add(newMembership)
   }

@@ -1,38 +1,92 @@
 import LogStore
 
-// Every node stores every record, and needs room for the records that its peers have acknowledged. So the
-// memory limit of the table is divided:
+// Every node stores every record, so a node may accept only what fits on all of them, without
+// asking. The nodes count data by its charge, which is the same everywhere and bounds the memory in
+// any layout (`ReplicatedLogs+Charge.swift`). With n nodes and equal limits:
 //
-// - Clients may fill three quarters of it. Waiting records count once for each node, because during a
-//   partition every node may accept as many.
-// - Records of peers may fill seven eighths. Beyond that they are not acknowledged, and the peers keep them.
-// - The rest is a reserve for replaying the journal, which may lay out the same records differently.
+// - Each node has an allowance of a 4n-th of the capacity. What it has accepted, and some peer may
+//   not have, never exceeds that.
+// - A node accepts data only if the allowances of all its peers still fit afterwards.
+//
+// The last node to accept anything has all data except what its peers' allowances cover, so the
+// total fits. That does not hold for a node that has lost data, which is why a recovering node
+// accepts nothing that needs memory.
 
 extension Replica {
   /// Returns the memory that the table and the state of replication use.
   func byteCount(with table: borrowing LogTable) -> Int {
-    table.chargedByteCount + logs.allocatedByteCount + progressByteCount
+    peers.indices.reduce(table.chargedByteCount + logs.allocatedByteCount) {
+      $0 + peers[$1].allocatedByteCount
+    }
   }
 
-  /// Returns whether clients may add this many bytes of records and keys, and this many logs.
-  func hasRoomForClients(_ byteCount: Int, newLogCount: Int, in table: borrowing LogTable) -> Bool {
-    // The average for existing logs; the pages of the first few are not representative.
-    let perLog: Int =
-      (table.keyFootprint + logs.stateFootprint + progressByteCount) / max(logs.logCount, 1_024)
-    let added: Int = byteCount + newLogCount * perLog
-    // A log with waiting records may be new to the other nodes.
-    let waiting: Int = logs.waitingFootprint + logs.waitingQueueCount * perLog + added
-    return self.byteCount(with: table) + pageReserve + added + peers.count * waiting <= table
-      .byteCountMax / 4 * 3
+  /// Returns the charge of all keys and records that this node has.
+  func charge(with table: borrowing LogTable) -> Int {
+    logs.charge(with: table) + table.logCount * peers.count * Peer.chargePerLog
   }
 
-  /// Returns whether peers may add this many bytes of records and keys.
-  func hasRoomForPeers(_ byteCount: Int, in table: borrowing LogTable) -> Bool {
-    self.byteCount(with: table) + pageReserve + byteCount <= table.byteCountMax / 8 * 7
+  /// Returns the charge of logs without records, given the total size of their keys over 8 bytes.
+  func charge(ofLogCount count: Int, longKeyByteCount: Int) -> Int {
+    logs.charge(ofLogCount: count, longKeyByteCount: longKeyByteCount)
+      + count * peers.count * Peer.chargePerLog
   }
 
-  /// An upper bound for the pages and segments that one more log or record can allocate.
-  private var pageReserve: Int { 256 << 10 + logs.own.nodeCount * 96 << 10 }
+  /// Returns the charge of a log without records.
+  func charge(ofKeyBytes byteCount: Int) -> Int {
+    charge(ofLogCount: 1, longKeyByteCount: byteCount > 8 ? byteCount : 0)
+  }
 
-  private var progressByteCount: Int { peers.count * logs.logCount * PeerProgress.byteCountPerLog }
+  /// The memory that is not charged: the cache of keys, the last pages, and copies during a merge.
+  var fixedByteCount: Int { 256 << 10 + logs.own.nodeCount * 96 << 10 }
+
+  /// Returns the charge that a node may accept before its peers have acknowledged it.
+  func allowance(in table: borrowing LogTable) -> Int {
+    max(table.byteCountMax - fixedByteCount, 0) / (4 * logs.own.nodeCount)
+  }
+
+  /// Returns why clients may not add data of this charge; nil if they may.
+  func refusal(ofCharge added: Int, in table: borrowing LogTable) -> Refusal? {
+    guard membership != .recovering else { return .recovering }
+    let allowance: Int = allowance(in: table)
+    guard added <= allowance, hasRoom(forCharge: added + peers.count * allowance, in: table) else {
+      return .memoryLimit
+    }
+    let isUsedUp: Bool = peers.indices.contains { peers[$0].unreplicatedCharge + added > allowance }
+    return isUsedUp ? .allowanceUsedUp : nil
+  }
+
+  /// Returns whether data of this charge fits on this node.
+  ///
+  /// It always does if it comes from a peer with the same limit.
+  func hasRoom(forCharge added: Int, in table: borrowing LogTable) -> Bool {
+    fixedByteCount + charge(with: table) + added <= table.byteCountMax
+  }
+
+  /// Counts data that the peers may not have against the allowance.
+  mutating func addUnreplicated(charge: Int) {
+    for index in peers.indices { peers[index].unreplicatedCharge += charge }
+  }
+
+  /// Counts everything against the allowance that the journal does not record as acknowledged.
+  ///
+  /// - Complexity: O(n) in the logs and in the records that are not acknowledged, for each peer.
+  mutating func measureUnreplicated(in table: borrowing LogTable) {
+    var key: [UInt8] = []
+    for index in peers.indices {
+      for number in 0..<logs.logCount {
+        let log: LogIndex = LogIndex(number: number)
+        let known: LogProgress = peers[index].progress[log]
+        guard !known.hasAcknowledged(logs.ownPart(of: log)) else { continue }
+        let records: OwnRecords = logs.forEachOwnRange(
+          of: log, from: known.acknowledgedFloor, byteLimit: .max, of: table
+        ) { _ in }
+        peers[index].unreplicatedCharge += ReplicatedLogs.charge(
+          ofRecordBytes: records.byteCount, recordCount: records.recordCount)
+        guard known.acknowledgedFloor == .first, known.acknowledgedCommit == nil else { continue }
+        key.removeAll(keepingCapacity: true)
+        table.appendKey(of: log, to: &key)
+        peers[index].unreplicatedCharge += charge(ofKeyBytes: key.count)
+      }
+    }
+  }
 }

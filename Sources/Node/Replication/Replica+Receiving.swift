@@ -19,25 +19,42 @@ extension Replica {
     needsTick = true
     adoptIncarnation(of: message, from: index)
     peers[index].receiveHeader(of: message, byteCount: body.byteCount)
+    receiveConflict(of: message, from: index)
+    detectLoss(from: message, of: index)
     if message.receiverIncarnation == local.incarnation {
       receiveAcknowledgements(message.acknowledgements, from: index, of: table)
-    }
-    let wasMember: Bool = membership == .member
-    updateMembership(after: message, from: index)
-
-    // A sender that addresses another incarnation, or does not know of a conflict, learns it from the answer.
-    let isMisaddressed: Bool = message.receiverIncarnation ?? local.incarnation != local.incarnation
-    if isMisaddressed || peers[index].isHalted && message.conflict == nil {
+      trackRecovery(in: message, byteCount: body.byteCount, from: index)
+      // A joining node can become a member before it applies the updates.
+      finishJoiningOrRecovery(of: &table)
+      receiveUpdates(of: message, in: body, from: index, of: &table)
+    } else if message.receiverIncarnation == nil, message.parts.isEmpty,
+      let number: Int64 = message.number
+    {
+      // A greeting of a peer that has not received anything from this node yet.
+      peers[index].acknowledge(number, byteCount: body.byteCount)
+    } else {
+      // The message may be older than this incarnation, and its sender may have lost its updates
+      // since. If the sender is current, it learns the incarnation from the answer and sends them
+      // again.
       peers[index].needsResponse = true
-    } else if message.number != nil {
-      var message: ReplicateMessage = message
-      if !apply(&message, in: body, from: index, of: &table) {
-        peers[index].hold(HeldMessage(message: message, body: body.copy))
-      }
     }
-    for other in peers.indices where other == index || !wasMember {
-      applyHeldMessages(from: other, of: &table)
+    if peers[index].isHalted, message.conflict == nil { peers[index].needsResponse = true }
+    let (hasOwnRecords, chargeMax): (Bool, Int) = (hasOwnRecords, allowance(in: table) / 16)
+    for other in peers.indices {
+      peers[other].advanceBarrier(of: logs, hasOwnRecords: hasOwnRecords, chargeMax: chargeMax)
     }
+    finishJoiningOrRecovery(of: &table)
+  }
+
+  /// Applies the updates of a message and of the held messages, and holds those that must wait.
+  private mutating func receiveUpdates(
+    of message: ReplicateMessage, in body: RawSpan, from index: Int, of table: inout LogTable
+  ) {
+    var message: ReplicateMessage = message
+    if message.number != nil, !apply(&message, in: body, from: index, of: &table) {
+      peers[index].hold(HeldMessage(message: message, body: body.copy))
+    }
+    applyHeldMessages(from: index, of: &table)
   }
 
   /// Returns the node whose records a message carries.
@@ -78,7 +95,7 @@ extension Replica {
     var remaining: [ReplicateMessage.Part] = []
     for part in message.parts {
       let isApplied: Bool =
-        acceptsUpdates(of: message, from: index)
+        peers[index].acceptsUpdates(of: message)
         && apply(part, of: message, in: body, from: index, of: &table)
       if !isApplied { remaining.append(part) }
     }
@@ -100,28 +117,36 @@ extension Replica {
     let records: ArraySlice<ReceivedRecord> = message.records[part.records]
     let existing: LogIndex? = table.logIndex(of: key)
     let known: Offset = existing.map { logs.floor(of: author, in: $0) } ?? .first
-    let unknown: ArraySlice<ReceivedRecord> = records.drop { $0.offset < known }
-    // A floor needs no memory, and may let waiting records move into their log.
-    if existing == nil || !unknown.isEmpty {
-      let byteCount: Int = (unknown.last?.end ?? 0) - (unknown.first?.start ?? 0) + key.byteCount
-      guard hasRoomForPeers(byteCount, in: table) else {
-        reportMemoryLimit(from: index)
-        return false
-      }
+    guard part.segment.from <= known else {
+      if part.startsAtAcknowledgedFloor { recoverFromOutdatedJournal(shownBy: index) }
+      return false
     }
-    let log: LogIndex = existing ?? table.logIndex(creating: key)
-    guard !logs.contradicts(part.segment, with: records, in: body, by: author, of: log, of: table)
-    else {
+    if let log: LogIndex = existing,
+      logs.contradicts(part.segment, with: records, in: body, by: author, of: log, of: table)
+    {
       let incarnation: Int64 = message.isReturning ? local.incarnation : message.incarnation
       halt(conflict: incarnation, with: index, key: table.quotedKey(of: log))
       return false
     }
-    let ownFloor: Offset = logs.ownFloor(in: log)
-    guard logs.apply(part.segment, with: records, in: body, by: author, of: log, of: &table) else {
+    let unknown: ArraySlice<ReceivedRecord> = records.drop { $0.offset < known }
+    let added: Int = unknown.reduce(existing == nil ? charge(ofKeyBytes: key.byteCount) : 0) {
+      $0 + ReplicatedLogs.charge(ofRecordBytes: $1.end - $1.start + 1)
+    }
+    guard added == 0 || hasRoom(forCharge: added, in: table) else {
+      reportMemoryLimit(from: index)
       return false
     }
+    // The node that accepted this data may have lost it, so it counts as this node's.
+    if message.isReturning || existing == nil && membership == .recovering {
+      addUnreplicated(charge: added)
+    }
+    let log: LogIndex = existing ?? table.logIndex(creating: key)
+    let ownFloor: Offset = logs.ownFloor(in: log)
+    logs.apply(
+      part.segment, with: records, in: body, by: author, raisingOwnFloor: membership == .member,
+      of: log, of: &table)
     let floor: Offset = logs.floor(of: author, in: log)
-    if floor > known || part.segment.commit != nil {
+    if existing == nil || floor > known || part.segment.commit != nil {
       journal.addUpdate(
         unknown, in: body, floor: floor, commit: part.segment.commit, by: author, of: key)
     }

@@ -3,11 +3,14 @@ import LogStore
 import Platform
 
 extension Replica {
-  /// Returns the statistics of replication: the bytes of waiting records, and each peer's lag and traffic.
+  /// Returns the statistics of replication: the node's state and memory, and each peer's lag and
+  /// traffic.
   ///
   /// - Complexity: O(logs × nodes).
   func report(of table: borrowing LogTable) -> String {
-    var text: String = " waiting_bytes=\(logs.waitingByteCount)"
+    var text: String =
+      " state=\(membership) waiting_bytes=\(logs.waitingByteCount) "
+      + "charged_bytes=\(fixedByteCount + charge(with: table))"
     for peer in peers {
       let counts: PeerCounts = peer.counts
       let state: String = peer.nextProbe == nil ? "answers" : "silent"

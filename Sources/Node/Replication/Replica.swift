@@ -11,7 +11,7 @@ import Platform
 //   acknowledged in time is sent again in a new message, from where the peer is known to be.
 // - A new record or a higher commit makes a log dirty for every peer. So does a received record, because it
 //   raises this node's floor. A received floor does not, so every exchange ends and an idle cluster is silent.
-// - A node that has lost its data gets its own records back from its peers (`Membership`).
+// - A node that has lost data fetches it from its peers (`Membership`).
 //
 // `Replica` holds the state of the whole node and applies what arrives. `Peer` decides what to send to one
 // other node. Neither reads a clock or does input or output: `tick` is given the time and an emitter.
@@ -23,11 +23,19 @@ struct Replica: ~Copyable {
   var local: LocalNode
   /// The other nodes, in the order of `node_ids`.
   var peers: [Peer]
-  var membership: Membership = .joining
+  var membership: Membership {
+    get { local.membership }
+    set { local.membership = newValue }
+  }
+  /// The incarnation that this process takes if it starts without data, or finds that it has lost
+  /// some.
+  let newIncarnation: Int64
   let options: ReplicationOptions
   var journal: ReplicaJournal = ReplicaJournal()
   /// How many earlier starts of this incarnation the journal records.
   var startCount: Int = 0
+  /// Whether the replayed entries have included a `Membership`.
+  var hasReplayedMembership: Bool = false
   /// Lines for standard error, which the node moves to the outbox; `errors` are printed even with `--quiet`.
   var logLines: [String] = []
   var errors: [String] = []
@@ -49,10 +57,13 @@ struct Replica: ~Copyable {
   init(names: [[UInt8]], own: Int, incarnation: Int64, options: ReplicationOptions) {
     logs = ReplicatedLogs(own: NodeShare(of: own, among: names.count))
     local = LocalNode(name: names[own], incarnation: incarnation)
+    let limits: MessageLimits = MessageLimits(
+      lineByteCountMax: options.lineByteCountMax, names: names)
     peers = names.indices.filter { $0 != own }.map {
-      Peer(node: $0, among: names, options: options)
+      Peer(node: $0, among: names, limits: limits, options: options)
     }
     self.options = options
+    newIncarnation = incarnation
   }
 
   /// Returns the index in `peers` of the node with this name; nil for an unknown name and for this node.
@@ -69,32 +80,43 @@ struct Replica: ~Copyable {
 // MARK: Requests of clients
 
 extension Replica {
+  /// What the wire form adds to a payload: an offset of up to 19 digits, two brackets and two
+  /// commas.
+  private static var recordOverheadByteCountMax: Int { 23 }
+
   /// Appends a client's record.
   ///
   /// - Throws: the reason for a refusal; no record has been added then.
   mutating func send(
     _ payload: RawSpan, to key: RawSpan, in table: inout LogTable
   ) throws(Refusal) -> Appended {
-    guard membership != .recovering else { throw .recovering }
-    guard logs.waitingByteCount < options.waitingByteCountMax else { throw .backlogFull }
     guard canReplicate(payloadByteCount: payload.byteCount, key: key), Self.canNest(payload) else {
       throw .tooLargeToReplicate
     }
-    guard hasRoomForClients(payload.byteCount + key.byteCount, newLogCount: 1, in: table) else {
-      throw .memoryLimit
-    }
-    let log: LogIndex = table.logIndex(creating: key)
+    let existing: LogIndex? = table.logIndex(of: key)
+    let added: Int =
+      ReplicatedLogs.charge(ofRecordBytes: payload.byteCount + Self.recordOverheadByteCountMax)
+      + (existing == nil ? charge(ofKeyBytes: key.byteCount) : 0)
+    if let refusal: Refusal = refusal(ofCharge: added, in: table) { throw refusal }
+    guard logs.waitingByteCount < options.waitingByteCountMax else { throw .backlogFull }
+    let before: Int = charge(with: table)
+    let log: LogIndex = existing ?? table.logIndex(creating: key)
     guard let appended: Appended = logs.send(payload, to: log, of: &table) else {
       throw .noOffsetLeft
     }
+    addUnreplicated(charge: charge(with: table) - before)
     markDirty(log)
     journal.addRecord(payload, at: appended.offset, of: key)
     return appended
   }
 
   /// Raises the committed offset of a key for a client.
+  ///
+  /// - Precondition: the key has a log, or `refusal(ofCharge:in:)` admits one.
   mutating func commit(_ offset: Offset, of key: RawSpan, in table: inout LogTable) {
-    let log: LogIndex = table.logIndex(creating: key)
+    let existing: LogIndex? = table.logIndex(of: key)
+    if existing == nil { addUnreplicated(charge: charge(ofKeyBytes: key.byteCount)) }
+    let log: LogIndex = existing ?? table.logIndex(creating: key)
     guard table.isRaised(byCommitting: offset, of: log) else { return }
     journal.addCommit(offset, of: key)
     if logs.commit(offset, of: log, of: &table) { markDirty(log) }
@@ -131,8 +153,12 @@ extension Replica {
   var nextDeadline: Instant? {
     if needsTick { return Instant(nanoseconds: .min) }
     guard isStarted else { return startupEnd }
-    let local: LocalNode = local
-    return peers.lazy.compactMap { $0.nextDeadline(for: local) }.min()
+    var earliest: Instant?
+    for index in peers.indices {
+      guard let due: Instant = peers[index].nextDeadline(for: local) else { continue }
+      earliest = min(earliest ?? due, due)
+    }
+    return earliest
   }
 
   /// Handles the timeouts and emits the messages that are due at `now`.

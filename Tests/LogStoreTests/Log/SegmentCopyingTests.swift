@@ -82,14 +82,14 @@ import Testing
     }
   }
 
-  /// A bulk append is limited to a quarter of a segment, like a single record.
-  @Test func aBulkAppendOfMoreThanAQuarterSegmentIsRefused() {
+  /// A single large record needs a segment of its own, but many small ones do not.
+  @Test func aBulkAppendRefusesOneLargeRecordButNotManySmallOnes() {
     var segment = Segment(base: 0)
-    let others: [Record] = (0..<17).map { ($0, Array(repeating: 0x61, count: 1_000)) }
-    let other = Segment(others)
-    #expect(segment.append(0..<17, of: other) == nil)
+    let large = Segment([(0, Array(repeating: 0x61, count: 17_000))])
+    #expect(segment.append(0..<1, of: large) == nil)
     #expect(segment.recordCount == 0)
-    #expect(segment.append(0..<16, of: other) != nil)
-    segment.expect(Array(others.prefix(16)))
+    let others: [Record] = (0..<17).map { ($0, Array(repeating: 0x61, count: 1_000)) }
+    #expect(segment.append(0..<17, of: Segment(others)) != nil)
+    segment.expect(others)
   }
 }

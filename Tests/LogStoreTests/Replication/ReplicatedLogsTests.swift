@@ -57,6 +57,7 @@ import Testing
         twin.receive(from: from, floor: sent.end, commit: commit, of: node, at: receiver)
       }
       for node in 0..<nodeCount {
+        try nodes[node].logs.checkInvariants(of: nodes[node].table)
         #expect(nodes[node].logs.highWatermark(of: log).rawValue == twin.highWatermark(node))
         #expect(nodes[node].logs.ownFloor(in: log).rawValue == twin.floors[node][node])
         #expect(nodes[node].table.committedOffset(of: log)?.rawValue == twin.committed[node])
@@ -68,6 +69,30 @@ import Testing
         }
       }
     }
+  }
+
+  /// The invariants include the bound on the memory, and the peer's floor rises in any steps.
+  @Test(arguments: [1, 60, 3_000, 20_000, 70_000])
+  func noLayoutTakesMoreMemoryThanItsCharge(payloadByteCountMax: Int) throws {
+    var random = SeededGenerator("noLayoutTakesMoreMemoryThanItsCharge \(payloadByteCountMax)")
+    var node = ClusterNode(0, of: 2)
+    var (floor, end): (Int64, Int64) = (0, 0)
+    let burstMax = max(100_000 / (payloadByteCountMax + 30), 4)
+    for _ in 0..<Effort.rounds(40) {
+      for _ in 0..<Int.random(in: 0...burstMax, using: &random) {
+        let size = random.oneIn(4) ? 1 : Int.random(in: 1...payloadByteCountMax, using: &random)
+        end = (node.send(Array(repeating: 0x31, count: size)) ?? 0) + 1
+        try node.logs.checkInvariants(of: node.table)
+      }
+      let next = random.pick([floor + 2, end - 2, Int64.random(in: floor...end, using: &random)])
+      let sent = SentSegment(text: [], from: floor, end: min(max(next, floor), end))
+      #expect(node.receive(sent, commit: nil, of: 1) == true)
+      floor = sent.end
+      try node.logs.checkInvariants(of: node.table)
+    }
+    let restored = try node.restored()
+    try restored.logs.checkInvariants(of: restored.table)
+    #expect(restored.logs.charge(with: restored.table) == node.logs.charge(with: node.table))
   }
 
   /// Expects that the waiting records are exactly those that the node has but does not show.

@@ -5,10 +5,11 @@ import Testing
 /// Journals of earlier releases open completely.
 ///
 /// Each folder of `Tests/Fixtures/Journals` is a `--data-dir` with the files of n0. It also holds
-/// requests that poll all keys and list all commits, and that release's replies. 2c4cd55 wrote
+/// requests that poll all keys and list all commits, and that release's replies. 153aaa55 wrote
+/// `recovered`, in which n0 has recovered from a wipe under `--sync 0.1`. 2c4cd55 wrote
 /// `restarted-peer`, in which n1 changes its incarnation, and 8194428 wrote the others.
 @Suite(.waiting) struct OlderJournalTests {
-  @Test(arguments: ["alone", "cluster", "restarted-peer"])
+  @Test(arguments: ["alone", "cluster", "restarted-peer", "recovered"])
   func everyRecordAndCommitIsRecovered(folder: String) throws {
     let written = URL(filePath: #filePath).deletingLastPathComponent()
       .appending(path: "../../Fixtures/Journals/\(folder)").standardizedFileURL

@@ -8,7 +8,7 @@ import Testing
 
 /// After a power failure, a cluster node may have lost data that its peers rely on.
 ///
-/// It refuses to start unless it had synced everything.
+/// It keeps its journal and starts a recovery, unless it had synced everything.
 ///
 /// Method: the real binary is stopped in each way. A reboot is simulated by writing another boot ID
 /// into the journal.
@@ -53,19 +53,25 @@ import Testing
   }
 
   @Test(arguments: ["never", "0.01"])
-  func aNodeWithUnsyncedEntriesRestartsOnlyInTheSameBoot(sync: String) throws {
+  func aNodeWithUnsyncedEntriesRecoversInAnotherBoot(sync: String) throws {
     let current = System.bootID.text
     try #require(!current.isEmpty)
     for _ in 0..<2 { try run(sync: sync, killing: true) }
     #expect(try bootIDs() == [current])
     _ = try bootIDs(appending: "another boot")
-    for sync in [sync, "always"] {
+    // The recovery continues after a clean exit.
+    for (sync, reason) in [(sync, "the machine was restarted"), ("always", "has not finished")] {
       let node = try NodeProcess(["--data-dir", directory.path, "--sync", sync])
-      #expect(
-        try node.failureAtInit(peers: ["n1"]).contains(
-          "cannot be used: the machine was restarted while n0 had unsynced entries"))
+      try node.initialized(peers: ["n1"]).write(Turn.send("1", at: 0).requestLine())
+      var reply = ""
+      while !reply.contains(#""dest":"c1""#) { reply = try node.readLine() }
+      #expect(reply.contains("is fetching its records from the other nodes"))
+      node.closeInput()
+      _ = try node.readLines()
+      let errors = try node.end()
+      #expect(errors.contains("n0 recovered 2 records") && errors.contains(reason))
     }
-    #expect(try bootIDs() == [current, "another boot"])
+    #expect(try bootIDs() == [current, "another boot", current, ""])
   }
 
   @Test func aNodeThatShutDownCleanlyRestartsInAnyBoot() throws {

@@ -26,13 +26,13 @@ import Testing
     var messageCount = 0
     var requestCount = 0
     for seed in seeds {
-      let plan = ClusterSimulation.Plan(
+      let plan = ClusterPlan(
         nodeCount: nodeCount, keyCount: 10, latency: latency, partitionInterval: partitionInterval,
         duration: .seconds(8), rate: rate)
       let simulation = try ClusterSimulation(plan, seed: seed)
       try simulation.run()
       try simulation.network.require(
-        simulation.checker.failures.isEmpty, "\(simulation.checker.failures)")
+        simulation.failures.isEmpty, "\(simulation.failures)")
       messageCount += simulation.network.serverMessageCount
       requestCount += simulation.requestCount
       let time = try #require(simulation.convergenceTime, "seed \(seed)")

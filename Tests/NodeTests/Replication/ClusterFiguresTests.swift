@@ -23,12 +23,12 @@ import Testing
     nodeCount: Int, rate: Int, interval: Int64 = 45, latency: Latency = .constant(.zero),
     seconds: Int = 20
   ) throws -> Figures {
-    var plan = ClusterSimulation.Plan(
+    var plan = ClusterPlan(
       nodeCount: nodeCount, keyCount: 10, latency: latency, rate: rate)
     plan.duration = .seconds(min(seconds, 20_000 / rate + 2))
     plan.options.interval = interval * 1_000_000
     let simulation = try ClusterSimulation(plan, seed: 1)
-    var waiting: (key: String, offset: Int64, since: Duration)?
+    var waiting: (key: Int, offset: Int64, since: Duration)?
     var sampled = 0
     var times: [Double] = []
     simulation.watch = { simulation in
@@ -40,7 +40,7 @@ import Testing
         times.append((simulation.network.time - record.since) / .milliseconds(1))
         waiting = nil
       } else if simulation.requestCount >= sampled + 20,
-        let last = simulation.checker.lastAcknowledged
+        let last = simulation.lastAcknowledged
       {
         sampled = simulation.requestCount
         waiting = (last.key, last.offset, simulation.network.time)
@@ -48,7 +48,7 @@ import Testing
     }
     try simulation.run()
     try simulation.network.require(
-      simulation.checker.failures.isEmpty, "\(simulation.checker.failures)")
+      simulation.failures.isEmpty, "\(simulation.failures)")
     var figures = Figures()
     figures.messagesPerOperation =
       Double(simulation.network.serverMessageCount) / Double(simulation.requestCount)
@@ -70,5 +70,10 @@ import Testing
     // Offsets stay as dense as the traffic allows.
     #expect(figures.offsetsPerRecord <= 2)
     if nodeCount == 2 { #expect(figures.p99 <= 100) }
+  }
+
+  /// Its interval is so long that a request for acknowledgements could follow each update.
+  @Test func aLargeClusterUnderLightLoadSendsLittleButUpdates() throws {
+    #expect(try Self.measure(nodeCount: 5, rate: 100, seconds: 10).messagesPerOperation <= 0.6)
   }
 }

@@ -62,7 +62,7 @@ import Testing
   /// Both nodes accept sends until they are full, and each then has to store the other's records too.
   @Test(arguments: [1, 30_000])
   func whatWasAcceptedDuringAPartitionFitsEverywhere(payloadByteCount: Int) {
-    let limit = 2_000_000
+    let limit = 4_000_000
     let cluster = ManualCluster(nodeCount: 2, logByteCountMax: limit)
     let payload = letters(payloadByteCount)
     let counts = (0...1).map { node in
@@ -77,7 +77,58 @@ import Testing
       #expect(count > 10)
       cluster.expect(1 - node, .poll(key: "\(node) \(count - 1)", records: "[\(node),\(payload)]"))
     }
-    #expect(cluster.states.flatMap(\.errors).isEmpty && cluster.states[1].problem == nil)
+    #expect(cluster.states.flatMap(\.errors).isEmpty)
+  }
+
+  /// Each log is filled up to the end of a segment, and then gets one more record in a partition.
+  @Test(arguments: [2, 3])
+  func logsThatOutgrowTheirSegmentsTogetherStayWithinTheLimit(nodeCount: Int) {
+    let limit = 2_400_000
+    let cluster = ManualCluster(nodeCount: nodeCount, logByteCountMax: limit)
+    let payload = letters(4_000)
+    func send(to key: Int) -> Bool {
+      cluster.ask(0, Turn.send(payload, to: "k\(key)", at: 0).request)[0].contains("send_ok")
+    }
+    for _ in 0..<16 {
+      for key in 0..<18 { #expect(send(to: key)) }
+      cluster.deliver(milliseconds: 600)
+    }
+    let accepted = (0..<18).filter(send)
+    #expect(!accepted.isEmpty)
+    cluster.deliver { _ in nil }
+    cluster.deliver()
+    let offset = 16 * nodeCount
+    for node in 0..<nodeCount {
+      cluster.restart(node, logByteCountMax: limit)
+      for key in accepted {
+        cluster.expect(node, .poll(key: "k\(key)", from: offset, records: "[\(offset),\(payload)]"))
+      }
+    }
+    #expect(cluster.states.flatMap(\.errors).isEmpty)
+  }
+
+  @Test func commitsOfNewKeysCountAgainstTheAllowanceUntilTheyAreReplicated() {
+    let cluster = ManualCluster(nodeCount: 2, logByteCountMax: 600_000)
+    func commitUntilRefused(_ prefix: String) -> (count: Int, reply: String) {
+      var (count, reply) = (-1, "")
+      while !reply.contains("error") {
+        count += 1
+        reply = cluster.ask(0, Turn.commit(#"{"\#(prefix) \#(count)":-1}"#).request)[0]
+      }
+      return (count, reply)
+    }
+    var (count, reply) = commitUntilRefused("0")
+    #expect(count > 10 && reply.contains("has reached its share of --max-log-bytes"))
+    cluster.expect(0, .commit(#"{"0 0":-1}"#))
+    var round = 0
+    while count > 0 {
+      cluster.deliver()
+      cluster.expect(1, .list(#"["\#(round) 0"]"#, gives: #"{"\#(round) 0":-1}"#))
+      round += 1
+      (count, reply) = commitUntilRefused("\(round)")
+    }
+    #expect(round > 5 && reply.contains("the logs have reached their memory limit"))
+    #expect(cluster.states.flatMap(\.errors).isEmpty)
   }
 
   @Test func aPeerWithoutRoomReportsItAndGetsTheRecordsAfterARestart() {

@@ -27,7 +27,9 @@ import Testing
       cluster.expect(1, .refused(turn.request, code: 11, text))
     }
     for state in cluster.states {
-      #expect(state.errors.first?.hasPrefix("conflict with n") == true)
+      #expect(
+        state.errors.last?.contains("assigned offsets twice") == true
+          && state.errors.contains { $0.hasPrefix("conflict with n") })
     }
     #expect(cluster.deliver(milliseconds: 10_000).isEmpty)
   }
@@ -67,15 +69,151 @@ import Testing
     cluster.expect(0, .list(#"["k"]"#, gives: #"{"k":1}"#))
   }
 
-  @Test func aFloorWithoutRecordsIsNotAssignedAgain() {
+  /// The records take hundreds of round trips, and each node is wiped as soon as the manual allows.
+  @Test func wipingAllNodesInTurnLosesNothing() {
+    let cluster = ManualCluster(nodeCount: 3) {
+      $0.replication.messageByteCountMax = 400
+      $0.replication.windowByteCountMax = 1
+    }
+    for value in 0..<200 { cluster.expect(2, .send("\(value)", at: 2 + 3 * value)) }
+    cluster.deliver(milliseconds: 20_000)
+    for node in 0..<3 {
+      cluster.states[node].wipe()
+      cluster.restart(node)
+      cluster.deliver(untilMember: node)
+      #expect(cluster.nodes[node].host.logLines.last?.hasSuffix("sends are accepted again") == true)
+    }
+    cluster.deliver(milliseconds: 20_000)
+    let records = (0..<200).map { "[\(2 + 3 * $0),\($0)]" }.joined(separator: ",")
+    for node in 0..<3 { cluster.expect(node, .poll(records: records)) }
+  }
+
+  @Test func aRecoveredNodeAssignsOffsetsAboveThoseThatItHasShown() {
     let cluster = ManualCluster(nodeCount: 2)
-    for value in 0..<3 { cluster.expect(0, .send("1", at: 2 * value)) }
+    cluster.expect(0, .send("0", at: 0))
     cluster.deliver()
+    for value in 1...2 { cluster.expect(0, .send("\(value)", at: 2 * value)) }
+    cluster.deliver { $0.contains(#""src":"n1""#) ? nil : $0 }
+    cluster.expect(1, .poll(records: "[0,0],[2,1],[4,2]"))
     wipe(cluster)
-    // n0's own records are lost on their way, so only the returned floor can raise that of n1.
-    cluster.deliver { $0.contains("[0,1]") ? nil : $0 }
+    cluster.deliver(untilMember: 1)
+    cluster.expect(1, .send("3", at: 7))
+  }
+
+  @Test func theOffsetOfALostRecordThatWasShownIsNotAssignedAgain() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.expect(0, .send("0", at: 0))
+    cluster.deliver()
+    cluster.expect(1, .send("1", at: 1))
+    cluster.expect(1, .poll(records: "[0,0],[1,1]"))
+    wipe(cluster)
+    cluster.deliver()
     cluster.restart(1)
-    cluster.expect(1, .send("2", at: 5))
+    cluster.expect(1, .send("2", at: 3))
+  }
+
+  @Test func anOldMessageWithoutAReceiverDoesNotEndARecovery() {
+    let cluster = cluster()
+    cluster.expect(0, .send("7", at: 0))
+    let old = cluster.deliver().filter { $0.contains(#""src":"n0""#) && !$0.contains(#""to""#) }
+    #expect(!old.isEmpty)
+    wipe(cluster)
+    // Releases before 1.1.0 also put updates into such a message.
+    let update = #""logs":[{"key":"k","from":0,"records":[[0,7]],"floor":4}]"#
+    for line in old + old.map({ $0.replacing(#""logs":[]"#, with: update) }) {
+      _ = cluster.receive(line, to: 1)
+    }
+    #expect(cluster.states[1].membership == .joining)
+    cluster.deliver()
+    cluster.expect(1, .poll(records: "[0,7]," + Self.oldRecords))
+    #expect(cluster.states.flatMap(\.errors).isEmpty)
+  }
+
+  @Test func nodesExchangeTheirRecordsAndFallSilentWhileAnotherHasNeverStarted() {
+    let cluster = ManualCluster(nodeCount: 3)
+    cluster.expect(0, .send("7", at: 0))
+    func deliver() -> [String] {
+      cluster.deliver(milliseconds: 4_000) { $0.contains("n2") ? nil : $0 }
+        .filter { !$0.contains("n2") }
+    }
+    #expect(deliver().contains { $0.contains("[[0,7]]") })
+    #expect(deliver().isEmpty)
+    cluster.restart(1)
+    cluster.deliver()
+    for node in 0..<3 { cluster.expect(node, .poll(records: "[0,7]")) }
+  }
+
+  @Test func afterAPowerFailureAllNodesKeepTheirJournalsAndExchangeTheRest() {
+    let cluster = ManualCluster(nodeCount: 3, syncPolicy: .never)
+    for node in 0..<3 { cluster.expect(node, .send("\(node)", at: node)) }
+    let early = (0..<3).map { cluster.states[$0].backUp() }
+    cluster.expect(0, .send("3", at: 3))
+    cluster.deliver()
+    // Only n2 has synced the last record.
+    for node in 0..<2 { early[node]() }
+    for node in 0..<3 {
+      cluster.states[node].bootCount += 1
+      cluster.restart(node)
+      #expect(cluster.states[node].membership == .recovering)
+    }
+    cluster.deliver(milliseconds: 4_000)
+    for node in 0..<3 {
+      #expect(cluster.states[node].membership == .member)
+      cluster.expect(node, .poll(records: "[0,0],[1,1],[2,2],[3,3]"))
+    }
+    #expect(cluster.states.flatMap(\.errors).isEmpty)
+  }
+
+  /// Without the fields that 1.1.0 has added, the messages of n0 are those of 1.0.0.
+  @Test func aRecoveryBesideAnOlderPeerIsReportedAndWaitsForItsBacklog() {
+    let cluster = ManualCluster(nodeCount: 2) {
+      $0.replication.messageByteCountMax = 800
+      $0.replication.windowByteCountMax = 1
+    }
+    for value in 0..<300 { cluster.expect(0, .send("\(value)", at: 2 * value)) }
+    cluster.deliver(milliseconds: 10_000)
+    wipe(cluster)
+    cluster.deliver(untilMember: 1) {
+      $0.contains(#""src":"n0""#) ? $0.replacing(/,"floors":\d+|,"complete":true/, with: "") : $0
+    }
+    cluster.expect(1, .poll(from: 598, records: "[598,299]"))
+    #expect(cluster.states[1].errors.map { $0.hasPrefix("n0 runs a release before") } == [true])
+  }
+
+  @Test(arguments: [0, 1])
+  func aNodeThatIsRestoredFromABackupReportsItAndRecovers(author: Int) {
+    let cluster = cluster()
+    cluster.deliver()
+    let restore = cluster.states[1].backUp()
+    cluster.expect(author, .send("5", at: 4 + author))
+    cluster.deliver()
+    restore()
+    cluster.restart(1)
+    cluster.deliver()
+    cluster.expect(1, .poll(records: Self.oldRecords + ",[\(4 + author),5]"))
+    #expect(cluster.states[1].errors.map { $0.contains("restored from a backup") } == [true])
+    cluster.restart(1)
+    cluster.expect(1, .send("7", at: 7))
+  }
+
+  /// In the backup, a long log that the peer lacks outweighs what the peer has acknowledged since.
+  @Test func aRestoredNodeRecoversAtTheLatestWhenALogWouldStall() {
+    let cluster = cluster()
+    cluster.deliver()
+    func deliverWithoutTheLongLog() { cluster.deliver { $0.contains("long") ? nil : $0 } }
+    for value in 0..<10 { cluster.expect(1, .send("1", to: "long", at: 1 + 2 * value)) }
+    deliverWithoutTheLongLog()
+    let restore = cluster.states[1].backUp()
+    cluster.expect(0, .send("4", at: 4))
+    deliverWithoutTheLongLog()
+    restore()
+    cluster.restart(1)
+    cluster.deliver()
+    #expect(cluster.states[1].errors.isEmpty)
+    cluster.expect(0, .send("6", at: 6))
+    cluster.deliver(milliseconds: 4_000)
+    cluster.expect(1, .poll(records: Self.oldRecords + ",[4,4],[6,6]"))
+    #expect(cluster.states[1].errors.map { $0.contains("restored from a backup") } == [true])
   }
 
   @Test(arguments: [#""new1""#, #""old1 ""#])

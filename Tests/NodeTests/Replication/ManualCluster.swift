@@ -1,3 +1,4 @@
+import LogStore
 import Maelstrom
 import Platform
 import TestSupport
@@ -16,26 +17,30 @@ final class ManualCluster {
 
   /// Nodes n0, n1 and so on, whose incarnations are numbered from 100 on.
   init(
-    nodeCount: Int, logByteCountMax: Int = .max,
+    nodeCount: Int, logByteCountMax: Int = .max, syncPolicy: Journal.SyncPolicy = .always,
     _ configure: (inout ClusterOptions) -> Void = { _ in }
   ) {
     configure(&options)
-    states = (0..<nodeCount).map { _ in NodeState(hasJournal: true) }
+    states = (0..<nodeCount).map { _ in NodeState(syncPolicy: syncPolicy) }
     for index in states.indices { restart(index, logByteCountMax: logByteCountMax) }
   }
 
-  /// Starts a node from its journal; each wipe adds 100 to the node's incarnation.
+  /// Starts a node from its journal; each start offers it an incarnation that is 100 higher.
   func restart(
     _ index: Int, logByteCountMax: Int = .max,
     _ configure: (inout ClusterOptions) -> Void = { _ in }
   ) {
     var options = options
-    options.incarnation = Int64(100 + index + 100 * states[index].wipeCount)
+    options.incarnation = Int64(100 + index + 100 * states[index].startCount)
     configure(&options)
     let node = SimulatedNode(on: clock, options, states[index], logByteCountMax: logByteCountMax)
     if index < nodes.count { nodes[index] = node } else { nodes.append(node) }
     let names = states.indices.map { "\"n\($0)\"" }.joined(separator: ",")
     _ = ask(index, #""type":"init","node_id":"n\#(index)","node_ids":[\#(names)]"#)
+  }
+
+  deinit {
+    #expect(states.flatMap(\.failures).isEmpty)
   }
 
   /// Sends the members of a body to a node as a client, and returns the replies.
@@ -89,5 +94,13 @@ final class ManualCluster {
       wait(milliseconds: 10)
     }
     return passed
+  }
+
+  /// Delivers messages until a node has become a member, and no longer.
+  func deliver(untilMember node: Int, through network: (String) -> String? = { $0 }) {
+    for _ in 0..<10_000 where states[node].membership != .member {
+      deliver(milliseconds: 10, through: network)
+    }
+    #expect(states[node].membership == .member)
   }
 }

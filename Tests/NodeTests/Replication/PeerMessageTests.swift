@@ -14,16 +14,18 @@ import Testing
     let first = cluster.deliver(milliseconds: 1_500)
     #expect(
       first == [
-        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"batch":1,"logs":[{"key":"k1","from":0,"records":[[0,"hello"]],"floor":2}]}}"#,
-        #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"acks":[1],"batch":1,"logs":[{"key":"k1","from":0,"records":[],"floor":1}]}}"#,
-        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"acks":[1]}}"#,
+        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"prompt":true,"batch":1,"logs":[]}}"#,
+        #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"floors":0,"acks":[1],"prompt":true,"batch":1,"logs":[]}}"#,
+        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"floors":0,"acks":[1],"batch":2,"logs":[{"key":"k1","from":0,"records":[[0,"hello"]],"floor":2}]}}"#,
+        #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"floors":2,"acks":[2],"batch":2,"logs":[{"key":"k1","from":0,"records":[],"floor":1}]}}"#,
+        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"floors":3,"acks":[2]}}"#,
       ])
     _ = cluster.ask(1, #""type":"commit_offsets","offsets":{"k1":0}"#)
     let second = cluster.deliver(milliseconds: 1_500)
     #expect(
       second == [
-        #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"batch":2,"logs":[{"key":"k1","from":1,"records":[],"floor":1,"commit":0}]}}"#,
-        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"acks":[2]}}"#,
+        #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"floors":3,"batch":3,"logs":[{"key":"k1","from":1,"records":[],"floor":1,"commit":0}]}}"#,
+        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"floors":3,"acks":[3]}}"#,
       ])
     #expect(cluster.deliver(milliseconds: 60_000).isEmpty)
   }
@@ -31,7 +33,7 @@ import Testing
   private static func body(_ fields: String) -> String { #""type":"replicate",\#(fields)"# }
 
   private static func log(_ fields: String) -> String {
-    body(#""session":9,"batch":1,"logs":[{\#(fields)}]"#)
+    body(#""session":9,"to":101,"floors":0,"batch":1,"logs":[{\#(fields)}]"#)
   }
 
   @Test(arguments: [
@@ -89,7 +91,7 @@ import Testing
   @Test func fieldsMayComeInAnyOrderWithEscapesAndSpace() {
     let line = #"""
       {"body": { "logs" : [ {"floor":2 , "x":[{}], "records":[ [0,"a ]" ] ], "k\u0065y":"k" , "from":0}],
-      "batch":1,"session":9,"type":"replic\u0061te"},"dest":"n1","src":"n\u0030"}
+      "batch":1,"floors":0,"to":101,"session":9,"type":"replic\u0061te"},"dest":"n1","src":"n\u0030"}
       """#.split(separator: "\n").joined().replacing(#""a ]" ]"#, with: #""a ]"]"#)
     _ = cluster.receive(line, to: 1)
     #expect(cluster.nodes[1].host.logLines.isEmpty)
@@ -113,7 +115,7 @@ import Testing
   @Test func aNodeSurvivesCorruptionOfAnyByteOfAMessage() throws {
     var random = SeededGenerator()
     let line = Array(
-      #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":9,"to":101,"acks":[1,2],"batch":3,"logs":[{"key":"k","from":0,"records":[[0,{"a":[1,2]}],[2,"é"]],"floor":4,"commit":2}]}}"#
+      #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":9,"to":101,"floors":0,"recovering":true,"acks":[1,2],"batch":3,"logs":[{"key":"k","from":0,"records":[[0,{"a":[1,2]}],[2,"é"]],"floor":4,"commit":2}]}}"#
         .utf8)
     for index in line.indices {
       let cluster = ManualCluster(nodeCount: 2)

@@ -15,7 +15,8 @@ import Testing
       _ = try replica.send([0x31].bytes, to: Array(key.utf8).bytes, in: &table)
     }
     let nothing = replica.report(of: table)
-    #expect(nothing.hasPrefix(" waiting_bytes=0 n1=answers lag_logs=0 lag_offsets=0 lacks_logs=0"))
+    #expect(nothing.hasPrefix(" state=joining waiting_bytes=0 charged_bytes=557056 n1=answers "))
+    #expect(nothing.contains(" n1=answers lag_logs=0 lag_offsets=0 lacks_logs=0"))
     try send("k", &replica)
     for _ in 0..<3 { try send("a \n", &replica) }
     let waiting = replica.report(of: table)
@@ -24,7 +25,8 @@ import Testing
 
     // n1 raises its floor; n2 does not.
     let text = Array(
-      #"{"session":1,"batch":1,"logs":[{"key":"a \n","from":0,"records":[],"floor":10}]}"#.utf8)
+      #"{"session":1,"to":7,"batch":1,"logs":[{"key":"a \n","from":0,"records":[],"floor":10}]}"#
+        .utf8)
     replica.membership = .member
     try replica.receive(ReplicateMessage(body: text.bytes), in: text.bytes, from: 0, of: &table)
     let received = replica.report(of: table)

@@ -13,10 +13,10 @@ import Testing
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"batch":1,"#
       + #""logs":[{"key":"k1","from":0,"records":[[0,"hello"]],"floor":2}]}}"#,
     #"{"id":77,"src":"n0","dest":"n1","body":{"type":"replicate","session":9007199254740991,"#
-      + #""to":1234567890123456,"line_limit":2000,"acks":[4294967297,2,-3],"prompt":true,"batch":3,"logs":["#
+      + #""to":1234567890123456,"line_limit":2000,"floors":12,"acks":[4294967297,2,-3],"prompt":true,"batch":3,"logs":["#
       + #"{"key":"a long key","from":0,"records":[],"floor":4,"commit":2},"#
       + #"{"key":"","from":2,"records":[[2,17],[4,-1.5e3],[6,{"a":[1, null]}],[8,"é\n"],"#
-      + #"[10,123456789012345678],[12,[]],[14,true]],"floor":16}]}}"#,
+      + #"[10,123456789012345678],[12,[]],[14,true]],"floor":16,"acked":true}]}}"#,
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"acks":[1]}}"#,
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"prompt":true,"batch":1,"logs":[]}}"#,
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100}}"#,
@@ -78,6 +78,7 @@ private struct ParsedMessage: Equatable {
   var acknowledgements: [Int64]
   var keys: [[UInt8]] = []
   var segments: [ReceivedSegment] = []
+  var acknowledgedStarts: [Bool] = []
   var recordRanges: [Range<Int>] = []
   var records: [ReceivedRecord] = []
 
@@ -114,6 +115,7 @@ private struct ParsedMessage: Equatable {
     let bytes = text.span.bytes
     numbers = [
       message.incarnation, message.receiverIncarnation, message.lineByteCountMax, message.number,
+      message.floorSum,
     ]
     isPrompt = message.isPrompt
     acknowledgements = message.acknowledgements
@@ -124,6 +126,7 @@ private struct ParsedMessage: Equatable {
       keys.append(message.key(of: part, in: bytes.extracting(body.slice)).array)
       segments.append(part.segment)
       recordRanges.append(part.records)
+      acknowledgedStarts.append(part.startsAtAcknowledgedFloor)
     }
     records = message.records
   }

@@ -11,11 +11,11 @@ import Platform
 /// The sizes of the messages to a node.
 struct MessageLimits {
   /// An upper bound for the fields of a message and the network's `id`, without names and array elements.
-  private static let fieldsByteCount: Int = 256
+  private static let fieldsByteCount: Int = 288
   /// An upper bound for the update of one log, without its key and its records.
   private static let partByteCount: Int = 128
   /// The allowance for a record's offset and brackets, and for whitespace that a network adds.
-  private static let recordAllowance: Int = 128
+  private static let recordAllowance: Int = 96
   /// An upper bound for one acknowledged number and its comma.
   static let acknowledgementByteCount: Int = 21
 

@@ -12,6 +12,14 @@ struct ReplicateMessage {
   var receiverIncarnation: Int64?
   /// The longest line that the sender reads.
   var lineByteCountMax: Int64 = Int64(ReplicationOptions.defaultLineByteCountMax)
+  /// The sum of the floors that the receiver has sent to the sender or acknowledged to it.
+  ///
+  /// It is `floors` on the wire, which releases before 1.1.0 omit.
+  var floorSum: Int64?
+  /// Whether the sender is recovering, and waits for the receiver's `complete`.
+  var isRecovering: Bool = false
+  /// Whether the receiver has acknowledged all records that the sender had when it was asked.
+  var isComplete: Bool = false
   /// Whether the sender is returning the receiver's records; the parts then describe those.
   var isReturning: Bool = false
   /// The incarnation, of the sender or of the receiver, whose records conflict with earlier ones.
@@ -32,6 +40,8 @@ struct ReplicateMessage {
     var segment: ReceivedSegment = ReceivedSegment(from: .first, floor: .first, commit: nil)
     /// The indices of this log's records in the message's `records`.
     var records: Range<Int> = 0..<0
+    /// Whether the receiver has acknowledged everything below `from`; `acked` on the wire.
+    var startsAtAcknowledgedFloor: Bool = false
     fileprivate var key: JSONSlice = JSONSlice(start: 0, end: 0)
     fileprivate var isKeyDecoded: Bool = false
     fileprivate var hasKey: Bool = false
@@ -41,7 +51,11 @@ struct ReplicateMessage {
     fileprivate init() {}
 
     /// Creates a part whose key has no escapes.
-    init(key: JSONSlice, _ segment: ReceivedSegment, records: Range<Int>) {
+    init(
+      key: JSONSlice, _ segment: ReceivedSegment, records: Range<Int>,
+      startsAtAcknowledgedFloor: Bool
+    ) {
+      self.startsAtAcknowledgedFloor = startsAtAcknowledgedFloor
       self.key = key
       self.segment = segment
       self.records = records
@@ -76,6 +90,12 @@ extension ReplicateMessage {
           receiverIncarnation = try scanner.integer() as Int64
         } else if scanner.matches(name, "line_limit") {
           lineByteCountMax = try scanner.integer()
+        } else if scanner.matches(name, "floors") {
+          floorSum = try scanner.integer() as Int64
+        } else if scanner.matches(name, "recovering") {
+          isRecovering = try scanner.boolean()
+        } else if scanner.matches(name, "complete") {
+          isComplete = try scanner.boolean()
         } else if scanner.matches(name, "returning") {
           isReturning = try scanner.boolean()
         } else if scanner.matches(name, "conflict") {
@@ -134,6 +154,8 @@ extension ReplicateMessage {
         part.hasFloor = true
       } else if scanner.matches(name, "commit") {
         part.segment.commit = Offset(try scanner.integer())
+      } else if scanner.matches(name, "acked") {
+        part.startsAtAcknowledgedFloor = try scanner.boolean()
       } else if scanner.matches(name, "records") {
         let first = records.count
         part.hasInexactRecord = false
@@ -230,6 +252,8 @@ enum ReplicateError: Error, CustomStringConvertible {
   case unknownSender
   /// The offsets do not rise, lie outside the stated range, or belong to another node.
   case invalidOffsets
+  /// The line exceeds `--max-line-bytes`.
+  case tooLong(limit: Int)
   /// A client would get an error reply for it.
   case refused(code: Int64)
 
@@ -240,6 +264,7 @@ enum ReplicateError: Error, CustomStringConvertible {
     case .inexactRecord: "a record is not of the form [offset,payload]"
     case .unknownSender: "its sender is not in \"node_ids\""
     case .invalidOffsets: "invalid offsets for this sender"
+    case .tooLong(let limit): "it is longer than the \(limit) bytes of --max-line-bytes"
     case .refused(let code): "it is refused with error \(code)"
     }
   }

@@ -4,12 +4,13 @@ import LinePipeline
 
 /// The fast path for messages of other nodes, in the exact form in which nodes write them.
 ///
-///     {"src":"n1","dest":"n0","body":{"type":"replicate","session":5,"to":6,"acks":[3],"batch":4,
-///     "logs":[{"key":"k1","from":0,"records":[[0,17],[2,"x"]],"floor":4,"commit":0}]}}
+///     {"src":"n1","dest":"n0","body":{"type":"replicate","session":5,"to":6,"floors":9,
+///     "acks":[3],"batch":4,"logs":[{"key":"k1","from":0,"records":[[0,17],[2,"x"]],"floor":4,
+///     "commit":0}]}}
 ///
 /// The message is one line, and the network may add an `id` before `src`. Each byte is read once and checked,
 /// so this accepts no more than `GeneralRequestParser` and `ReplicateMessage.init(body:)`, which read all other
-/// forms, and the rare fields `returning` and `conflict`.
+/// forms, and the rare fields of recoveries and conflicts.
 enum ReplicateMessageParser {
   /// Parses the message that begins at `start` and its line feed.
   ///
@@ -70,6 +71,10 @@ extension ReplicateMessage {
       guard let limit: Int64 = matcher.integer() else { return nil }
       lineByteCountMax = limit
     }
+    if matcher.advance(over: ",\"floors\":") {
+      guard let sum: Int64 = matcher.integer() else { return nil }
+      floorSum = sum
+    }
     if matcher.advance(over: ",\"acks\":[") {
       repeat {
         guard let number = matcher.integer() else { return nil }
@@ -108,13 +113,14 @@ extension ReplicateMessage {
       guard let offset = matcher.integer() else { return false }
       commit = offset
     }
+    let isAcknowledged: Bool = matcher.advance(over: ",\"acked\":true")
     guard matcher.advance(over: "}") else { return false }
     parts.append(
       Part(
         key: JSONSlice(start: key.start - body, end: key.end - body),
         ReceivedSegment(
           from: Offset(from), floor: Offset(floor), commit: commit.map { Offset($0) }),
-        records: first..<records.count))
+        records: first..<records.count, startsAtAcknowledgedFloor: isAcknowledged))
     return true
   }
 }

@@ -13,9 +13,12 @@ extension Peer {
     guard let index: Int = sent.firstIndex(where: { $0.number == number }) else { return [] }
     let message: SentMessage = sent.remove(at: index)
     if !message.isLost { byteCountInFlight -= message.byteCount }
-    for part in message.parts { progress[part.log].markAcknowledged(part) }
+    for part in message.parts {
+      progress.markAcknowledged(part)
+      if mode == .returning { progress.markDirty(part.log) }
+    }
     newlyAcknowledged.append(message)
-    isGreeted = true
+    updateGreeting(acknowledged: number)
     return message.parts
   }
 
@@ -23,6 +26,9 @@ extension Peer {
   mutating func updateTimers(at now: Instant) {
     for message in newlyAcknowledged { measure(message, acknowledgedAt: now) }
     newlyAcknowledged.removeAll()
+    sent.removeAll {
+      $0.isLost && $0.time.advanced(byNanoseconds: ReplicationOptions.lostMessageLifetime) <= now
+    }
     resumeAfterLoss(at: now)
     expireOverdueMessages(at: now)
     guard !acknowledgements.isEmpty else { return }
@@ -58,7 +64,9 @@ extension Peer {
   /// Updates the round trips, the window and the probes for an acknowledged message.
   private mutating func measure(_ message: SentMessage, acknowledgedAt now: Instant) {
     let time: Int64 = Int64(clamping: now.since(message.time))
-    let isMeasured: Bool = message.number >= firstMeasuredNumber
+    // A greeting would shorten `acknowledgementRequestDue` from the start, which doubles the
+    // messages of a large cluster under light load.
+    let isMeasured: Bool = message.number >= firstMeasuredNumber && !message.parts.isEmpty
     switch (message.isLost, message.isPrompt) {
     case (true, false): roundTrip.extendTimeout(toCover: time)
     case (true, true): promptRoundTrip.extendTimeout(toCover: time)
@@ -121,9 +129,6 @@ extension Peer {
       lossRecoveryEnd = now.advanced(byNanoseconds: ReplicationOptions.lossRecoveryTime)
     }
     firstMeasuredNumber = nextNumber
-    sent.removeAll {
-      $0.isLost && $0.time.advanced(byNanoseconds: ReplicationOptions.lostMessageLifetime) <= now
-    }
   }
 
   /// Counts the messages that were sent before a time as lost, and has their updates sent again at once.

@@ -5,8 +5,10 @@ import Platform
 /// What a `Peer` needs to know about this node in order to send.
 struct LocalNode {
   let name: [UInt8]
-  /// Identifies the node's data: it is drawn at a start without data, and persisted in the journal.
+  /// Identifies the node's data: it changes when the node loses any, and is persisted in the
+  /// journal.
   var incarnation: Int64
+  var membership: Membership = .joining
   /// How many requests of clients the node has served.
   var requestCount: Int = 0
 }
@@ -15,7 +17,12 @@ struct LocalNode {
 
 extension Peer {
   /// Whether a numbered message may be due: there is a dirty log, or the peer has yet to be greeted.
-  var hasUpdates: Bool { progress.dirtyCount > 0 || needsGreeting }
+  var hasUpdates: Bool { progress.dirtyCount > 0 && !awaitsFirstAnswer || needsGreeting }
+
+  /// Whether this node's updates wait until the peer has shown that it has nothing to return.
+  ///
+  /// The peer would not apply them before that.
+  private var awaitsFirstAnswer: Bool { mode == .replicating && !hasNothingToReturn }
 
   private var needsGreeting: Bool { !isGreeted && byteCountInFlight == 0 }
 
@@ -59,7 +66,8 @@ extension Peer {
         probeCount += 1
       }
     } else if hasUpdates, updatesDue(for: local) <= now {
-      let isPrompt: Bool = mode != .replicating || lossRecoveryEnd.map { now < $0 } ?? false
+      let isPrompt: Bool =
+        mode != .replicating || awaitsFirstAnswer || lossRecoveryEnd.map { now < $0 } ?? false
       while hasUpdates, byteCountInFlight < windowByteCount {
         emitNumbered(
           at: now, options.messageByteCountMax, isPrompt: isPrompt, from: local, logs, table,
@@ -68,11 +76,11 @@ extension Peer {
       isBacklogged = hasUpdates
     }
     if let due: Instant = acknowledgementRequestDue, due <= now {
-      emitUnnumbered(isPrompt: true, from: local, into: &lines)
+      emitUnnumbered(isPrompt: true, from: local, logs, into: &lines)
       acknowledgementRequestTime = now
     }
     while let due: Instant = acknowledgementDue, due <= now {
-      emitUnnumbered(isPrompt: false, from: local, into: &lines)
+      emitUnnumbered(isPrompt: false, from: local, logs, into: &lines)
     }
   }
 }
@@ -99,7 +107,7 @@ extension Peer {
     _ logs: borrowing ReplicatedLogs, _ table: borrowing LogTable
   ) -> Update? {
     let author: Int = author(in: logs)
-    while let log: LogIndex = progress.firstDirty {
+    while !awaitsFirstAnswer, let log: LogIndex = progress.firstDirty {
       let known: LogProgress = progress[log]
       var commit: Offset? =
         mode == .returning ? logs.highestCommit(of: log, of: table) : logs.ownCommit(of: log)
@@ -124,7 +132,7 @@ extension Peer {
   }
 
   /// Returns the node whose records are sent to the peer.
-  private func author(in logs: borrowing ReplicatedLogs) -> Int {
+  func author(in logs: borrowing ReplicatedLogs) -> Int {
     mode == .returning ? node : logs.own.node
   }
 
@@ -143,16 +151,18 @@ extension Peer {
     let byteLimit: Int = limits.combinedByteCountMax(preferring: preferredByteCount ?? 0)
     emitHeader(
       acknowledgementRoom: byteLimit - limits.envelopeByteCount - (update?.leastByteCount ?? 0),
-      isPrompt: isPrompt, from: local, into: &lines)
+      isPrompt: isPrompt, from: local, logs, into: &lines)
     lines.name("batch")
     lines.integer(nextNumber)
     lines.name("logs")
     lines.beginArray()
+    let followsLoss: Bool = sent.contains(where: \.isLost)
     var parts: [SentMessage.Part] = []
     while let next: Update = update {
       let room: Int = byteLimit - (lines.count - start)
       guard parts.isEmpty || next.leastByteCount <= room else { break }
-      parts.append(emitPart(next, byteLimit: room, logs, table, into: &lines))
+      parts.append(
+        emitPart(next, byteLimit: room, followsLoss: followsLoss, logs, table, into: &lines))
       update = nextUpdate(logs, table)
     }
     lines.endArray()
@@ -171,9 +181,12 @@ extension Peer {
 
   /// Emits the update of the first dirty log: `{"key":"k1","from":0,"records":[[0,17],[2,"x"]],"floor":4}`.
   ///
-  /// If not all of its records fit, the log goes to the end of the queue.
+  /// If not all of its records fit, the log goes to the end of the queue. Returned records continue
+  /// only after the acknowledgement. The peer must compare all of them with its own, but it could
+  /// acknowledge later ones although earlier ones were lost.
   private mutating func emitPart(
-    _ update: Update, byteLimit: Int, _ logs: borrowing ReplicatedLogs, _ table: borrowing LogTable,
+    _ update: Update, byteLimit: Int, followsLoss: Bool, _ logs: borrowing ReplicatedLogs,
+    _ table: borrowing LogTable,
     into lines: inout JSONEmitter
   ) -> SentMessage.Part {
     let author: Int = author(in: logs)
@@ -199,19 +212,25 @@ extension Peer {
       lines.name("commit")
       lines.integer(commit.rawValue)
     }
+    // If the peer lacks what it has acknowledged, the update is sent again and again.
+    let acknowledged: Offset = progress[update.log].acknowledgedFloor
+    lines.flag("acked", followsLoss && acknowledged > .first && update.from == acknowledged)
     lines.endObject()
 
     let part: SentMessage.Part = SentMessage.Part(
       log: update.log, floor: floor, commit: update.commit)
     progress.removeFirstDirty()
     progress[part.log].markSent(part, in: nextNumber)
-    if floor < logs.floor(of: author, in: part.log) { progress.markDirty(part.log) }
+    if floor < logs.floor(of: author, in: part.log), mode != .returning {
+      progress.markDirty(part.log)
+    }
     return part
   }
 
   /// Emits a message that needs no acknowledgement; it carries at least one if any is outstanding.
   private mutating func emitUnnumbered(
-    isPrompt: Bool, from local: LocalNode, into lines: inout JSONEmitter
+    isPrompt: Bool, from local: LocalNode, _ logs: borrowing ReplicatedLogs,
+    into lines: inout JSONEmitter
   ) {
     let start: Int = lines.count
     let room: Int =
@@ -220,13 +239,15 @@ extension Peer {
     // `MessageLimits.lineByteCountMin` leaves room for these.
     let leastRoom: Int = 8 * MessageLimits.acknowledgementByteCount
     emitHeader(
-      acknowledgementRoom: max(room, leastRoom), isPrompt: isPrompt, from: local, into: &lines)
+      acknowledgementRoom: max(room, leastRoom), isPrompt: isPrompt, from: local, logs, into: &lines
+    )
     endMessage(startedAt: start, in: &lines)
   }
 
   /// Emits the beginning of a message, with as many acknowledgements as fit into the given number of bytes.
   private mutating func emitHeader(
-    acknowledgementRoom: Int, isPrompt: Bool, from local: LocalNode, into lines: inout JSONEmitter
+    acknowledgementRoom: Int, isPrompt: Bool, from local: LocalNode,
+    _ logs: borrowing ReplicatedLogs, into lines: inout JSONEmitter
   ) {
     lines.beginObject()
     lines.name("src")
@@ -247,15 +268,7 @@ extension Peer {
       lines.name("line_limit")
       lines.integer(options.lineByteCountMax)
     }
-    switch mode {
-    case .replicating: break
-    case .returning:
-      lines.name("returning")
-      lines.boolean(true)
-    case .halted(let conflict):
-      lines.name("conflict")
-      lines.integer(conflict)
-    }
+    emitState(of: local, logs, into: &lines)
     let count: Int = min(
       acknowledgements.count, acknowledgementRoom / MessageLimits.acknowledgementByteCount)
     if count > 0 {
@@ -269,10 +282,25 @@ extension Peer {
       unacknowledgedByteCount = 0
       acknowledgementDue = nil
     }
-    if isPrompt {
-      lines.name("prompt")
-      lines.boolean(true)
+    lines.flag("prompt", isPrompt)
+  }
+
+  /// Emits the fields with which the nodes detect and repair a loss of data.
+  private func emitState(
+    of local: LocalNode, _ logs: borrowing ReplicatedLogs, into lines: inout JSONEmitter
+  ) {
+    if case .halted(let conflict) = mode {
+      lines.name("conflict")
+      lines.integer(conflict)
+      return
     }
+    if incarnation != nil {
+      lines.name("floors")
+      lines.integer(logs.floorSum(of: node) + progress.acknowledgedFloorSum)
+    }
+    lines.flag("returning", mode == .returning)
+    lines.flag("recovering", local.membership == .recovering && !hasConfirmed)
+    lines.flag("complete", confirmation == .due)
   }
 
   /// Closes a message and returns its size.
@@ -284,5 +312,14 @@ extension Peer {
     counts.sentMessages += 1
     counts.sentBytes += lines.count - start
     return lines.count - start
+  }
+}
+
+extension JSONEmitter {
+  /// Emits a member with the value `true` if the flag is set, and nothing otherwise.
+  fileprivate mutating func flag(_ flagName: StaticString, _ isSet: Bool) {
+    guard isSet else { return }
+    name(flagName)
+    boolean(true)
   }
 }

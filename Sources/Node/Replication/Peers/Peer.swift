@@ -26,15 +26,30 @@ struct Peer {
   var progress: PeerProgress = PeerProgress()
   /// The logs whose next update does not fit into a line of the peer.
   var oversizedLogs: Set<LogIndex> = []
-  /// Whether the peer has acknowledged a message since this process started and since `mode` last changed.
+  /// Whether the peer has acknowledged a message since `greet`, and so knows this node's state.
   ///
   /// Until then it is sent a message even if there are no updates.
-  var isGreeted: Bool = false
-  /// Whether the peer has shown, since this process started, that it has nothing (more) to return.
-  var hasNothingToReturn: Bool = false
+  private(set) var isGreeted: Bool = false
+  /// The number of the first message since `greet`.
+  private var firstGreetingNumber: Int64 = 0
   var counts: PeerCounts = PeerCounts()
   /// The key of the log that is being emitted.
   var key: [UInt8] = []
+
+  // MARK: Recovery and memory
+
+  /// Whether the peer has shown, since this process started, that it has nothing (more) to return.
+  var hasNothingToReturn: Bool = false
+  /// The sum of the floors of both nodes in the journal, which the peer's `floors` cannot exceed.
+  var floorSumAtStart: Int64 = 0
+  /// Whether the peer has confirmed that this incarnation has all its records.
+  var hasConfirmed: Bool = false
+  /// Whether it has been reported that the peer runs an older release.
+  var isReportedAsOlder: Bool = false
+  var confirmation: Confirmation = .none
+  var barrier: Barrier?
+  /// An upper bound for the charge of the data that this node has accepted and the peer may lack.
+  var unreplicatedCharge: Int = 0
 
   // MARK: Messages in flight
 
@@ -91,15 +106,15 @@ struct Peer {
   /// When to acknowledge, if no other message is sent before.
   var acknowledgementDue: Instant?
   /// The messages that cannot be applied yet.
-  private var held: [HeldMessage] = []
+  private(set) var held: [HeldMessage] = []
   private(set) var heldByteCount: Int = 0
 
-  init(node: Int, among names: [[UInt8]], options: ReplicationOptions) {
+  init(node: Int, among names: [[UInt8]], limits: MessageLimits, options: ReplicationOptions) {
     name = names[node]
     self.node = node
     nodeCount = names.count
     self.options = options
-    limits = MessageLimits(lineByteCountMax: options.lineByteCountMax, names: names)
+    self.limits = limits
     windowByteCount = options.windowByteCountMax
     roundTrip = RoundTrip(
       acknowledgementDelay: options.acknowledgementDelay(nodeCount: names.count))
@@ -109,6 +124,17 @@ struct Peer {
 
   var isHalted: Bool {
     if case .halted = mode { true } else { false }
+  }
+
+  /// The memory that grows with the number of logs.
+  var allocatedByteCount: Int {
+    progress.allocatedByteCount + (barrier?.parts.capacity ?? 0)
+      * MemoryLayout<SentMessage.Part>.stride
+  }
+
+  /// An upper bound for what each log adds to `allocatedByteCount`, apart from the last page.
+  static var chargePerLog: Int {
+    PeerProgress.byteCountPerLog + MemoryLayout<SentMessage.Part>.stride
   }
 
   /// Marks a log in which this node's records, floor or commit have changed.
@@ -136,13 +162,33 @@ extension Peer {
   /// Changes the mode, and forgets what the peer was sent in the previous one.
   mutating func begin(_ newMode: Mode, logCount: Int) {
     mode = newMode
-    isGreeted = false
+    greet()
+    barrier = nil
+    if confirmation != .none { confirmation = .requested }
     isBacklogged = true
     sent.removeAll()
     byteCountInFlight = 0
     oversizedLogs.removeAll()
     progress = PeerProgress()
     if !isHalted { progress.markAllDirty(logCount: logCount) }
+  }
+
+  /// Makes sure that the peer gets a message with this node's current state.
+  mutating func greet() {
+    isGreeted = false
+    firstGreetingNumber = nextNumber
+  }
+
+  /// Records that the peer has acknowledged the message with this number.
+  mutating func updateGreeting(acknowledged number: Int64) {
+    if number >= firstGreetingNumber { isGreeted = true }
+  }
+
+  /// Returns whether the updates in a message of the peer may be applied now.
+  ///
+  /// An incarnation that has not acknowledged the return of its records may be a former one.
+  func acceptsUpdates(of message: ReplicateMessage) -> Bool {
+    mode == .replicating || mode == .returning && message.isReturning
   }
 
   /// Whether the peer has acknowledged everything that this node has to return to it.
@@ -161,6 +207,7 @@ extension Peer {
     counts.receivedBytes += byteCount
     hasReceived = true
     if message.isPrompt { needsResponse = true }
+    if message.isRecovering, confirmation == .none { confirmation = .requested }
     let limit: Int = min(
       max(Int(clamping: message.lineByteCountMax), limits.lineByteCountMin),
       options.lineByteCountMax)

@@ -12,6 +12,8 @@ struct PeerProgress {
   /// The dirty logs, the oldest first, from `dirtyStart` on.
   private var dirty: [LogIndex] = []
   private var dirtyStart: Int = 0
+  /// The sum of the acknowledged floors of all logs.
+  private(set) var acknowledgedFloorSum: Int64 = 0
 
   /// The progress of a log; initially the peer has nothing.
   subscript(log: LogIndex) -> LogProgress {
@@ -28,6 +30,19 @@ struct PeerProgress {
       }
       yield &pages[page][log.number & (Self.pageCount - 1)]
     }
+  }
+
+  /// Records that the peer has a part, and therefore everything before it.
+  mutating func markAcknowledged(_ part: SentMessage.Part) {
+    acknowledgedFloorSum -= self[part.log].acknowledgedFloor.floorSumTerm
+    self[part.log].markAcknowledged(part)
+    acknowledgedFloorSum += self[part.log].acknowledgedFloor.floorSumTerm
+  }
+
+  /// The memory of the entries and of the queue, at most.
+  var allocatedByteCount: Int {
+    pages.count * Self.pageCount * MemoryLayout<LogProgress>.stride
+      + dirty.capacity * MemoryLayout<LogIndex>.stride
   }
 
   /// An upper bound for the memory of each log: its entry, and its share of the queue of dirty logs.
@@ -63,6 +78,21 @@ struct PeerProgress {
       dirtyStart = 0
     }
   }
+
+  /// Checks the queue of dirty logs and the sum of the floors.
+  func checkInvariants(logCount: Int) throws(BrokenInvariant) {
+    var (markedCount, sum): (Int, Int64) = (0, 0)
+    for number in 0..<logCount {
+      let known: LogProgress = self[LogIndex(number: number)]
+      if known.isDirty { markedCount += 1 }
+      sum += known.acknowledgedFloor.floorSumTerm
+    }
+    try BrokenInvariant.require(
+      markedCount == dirtyCount && dirty[dirtyStart...].allSatisfy { self[$0].isDirty },
+      "a log is marked dirty exactly if it is in the queue")
+    try BrokenInvariant.require(
+      sum == acknowledgedFloorSum, "the sum of the acknowledged floors is up to date")
+  }
 }
 
 /// How much of one log a peer has been sent, and how much it has acknowledged.
@@ -70,7 +100,7 @@ struct LogProgress: Equatable {
   /// The end of the sent records; it moves back when a message is lost.
   var sentFloor: Offset = .first
   /// The end of the acknowledged records.
-  var acknowledgedFloor: Offset = .first
+  private(set) var acknowledgedFloor: Offset = .first
   /// The last message that started at the acknowledged floor; later ones build on it.
   private var chainStart: Int64 = 0
   // Optional offsets would take 16 bytes each.
@@ -104,8 +134,14 @@ struct LogProgress: Equatable {
     if let commit = part.commit { sentCommit = commit }
   }
 
-  /// Records that the peer has the part, and therefore everything before it.
-  mutating func markAcknowledged(_ part: SentMessage.Part) {
+  /// Returns whether the peer has acknowledged a part's floor and commit, or higher ones.
+  func hasAcknowledged(_ part: SentMessage.Part) -> Bool {
+    guard part.floor <= acknowledgedFloor else { return false }
+    guard let commit: Offset = part.commit else { return true }
+    return hasAcknowledgedCommit && commit <= lastAcknowledgedCommit
+  }
+
+  fileprivate mutating func markAcknowledged(_ part: SentMessage.Part) {
     acknowledgedFloor = max(acknowledgedFloor, part.floor)
     sentFloor = max(sentFloor, acknowledgedFloor)
     if let commit = part.commit {

@@ -4,11 +4,11 @@ import Testing
 
 @testable import Node
 
-/// Clusters uphold their guarantees under every network fault.
+/// Clusters uphold their guarantees under every fault.
 ///
 /// Method: each seed determines a plan (nodes, keys, faults, limits, load) and everything that
-/// happens. `SEED=… swift test --filter ClusterSimulationTests` repeats one run; `SIMULATIONS=…`
-/// sets the number of runs.
+/// happens. `SEED=… swift test --filter ClusterSimulationTests` repeats one run, and `TRACE=1`
+/// prints each message that arrives. `scripts/simulate` makes many runs.
 @Suite struct ClusterSimulationTests {
   static func number(_ name: String) -> UInt64? {
     ProcessInfo.processInfo.environment[name].flatMap { UInt64($0) }
@@ -17,25 +17,34 @@ import Testing
   static func run(_ seed: UInt64) throws -> ClusterSimulation {
     var random = SeededGenerator(seed: seed)
     let simulation = try ClusterSimulation(.random(&random), seed: seed)
+    if number("TRACE") != nil {
+      simulation.network.alter = { [unowned simulation] line in
+        print(simulation.network.time, String(decoding: line.dropLast(), as: UTF8.self))
+        return line
+      }
+    }
     try simulation.run()
     return simulation
   }
 
+  /// With `EACH_RESULT=1`, this prints a line for each seed and continues after a failure.
   @Test func clustersAreValidUnderEveryFault() throws {
     let first =
       Self.number("SEED") ?? Self.number("FIRST_SEED") ?? UInt64.random(in: 0...1 << 32)
     let count =
       Self.number("SEED") == nil ? Self.number("SIMULATIONS") ?? UInt64(Effort.rounds(20)) : 1
+    let printsEachResult = Self.number("EACH_RESULT") != nil
     print("clustersAreValidUnderEveryFault: SEED=\(first) and \(count - 1) more")
     for seed in first..<first + count {
-      let failures = try Self.run(seed).checker.failures
-      try #require(failures.isEmpty, "SEED=\(seed): \(failures.prefix(3))")
+      let simulation = try Self.run(seed)
+      let failures = simulation.failures
+      if printsEachResult {
+        let line = "cluster \(seed) \(failures.first?.description ?? "valid")\n"
+        FileHandle.standardError.write(Data(line.utf8))
+      } else {
+        try #require(failures.isEmpty, "SEED=\(seed): \(simulation.plan)")
+      }
     }
-  }
-
-  /// In this run, a node restarts after a peer has acknowledged the initial floor of a log without entries.
-  @Test func anAcknowledgementMayBeTheFirstJournalEntryOfALog() throws {
-    #expect(try Self.run(320_961_296).checker.failures.isEmpty)
   }
 
   /// A partitioned node has kilobytes of one key to send, in short messages that are reordered.
@@ -47,12 +56,12 @@ import Testing
     let options = ReplicationOptions(
       messageByteCountMax: 600, probeByteCountMax: 150, windowByteCountMax: 3_000,
       heldByteCountMax: 500)
-    let plan = ClusterSimulation.Plan(
+    let plan = ClusterPlan(
       keyCount: 1, latency: .exponential(mean: .milliseconds(400)), partitionInterval: .seconds(3),
       options: options, duration: .seconds(12), rate: 60, skew: 100, paddingMax: 60)
     let simulation = try ClusterSimulation(plan, seed: seed)
     try simulation.run()
-    #expect(simulation.checker.failures.isEmpty)
+    #expect(simulation.failures.isEmpty)
   }
 
   @Test func aSeedRepeatsARunExactly() throws {

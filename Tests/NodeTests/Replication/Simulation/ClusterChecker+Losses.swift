@@ -1,0 +1,146 @@
+import Platform
+
+@testable import Node
+
+// The checker makes exactly the exceptions that docs/node.md lists under "What is not guaranteed":
+//
+// - A record or a commit may be lost if every node that had it has lost it. Polls that have
+//   returned such a record still count.
+// - A node that has lost data may list a lower commit until it has recovered.
+// - If all nodes lose data before one has recovered, polls count only up to the last moment that
+//   one of the nodes remembers, and a commit may lie beyond the end of its log.
+// - A write to a wiped node that does not know of its loss, and a restored backup, are hazards.
+
+extension ClusterChecker {
+  /// Something against which the manual warns.
+  enum Hazard {
+    case earlyWrite
+    case restore
+  }
+
+  /// A node's last loss of data.
+  struct Loss {
+    let time: Instant
+    /// The node remembers what happened before this time.
+    let rememberedEnd: Instant
+    /// What the other nodes had when the node went down, and have not all lost since.
+    var required: Holdings
+    /// When the node became a member again.
+    var recoveryTime: Instant?
+  }
+
+  struct Losses {
+    var last: [Loss?]
+    /// What has reached two nodes, unless faults other than wipes in turn have removed it.
+    var replicated: Holdings
+    var haveAllNodesLostData = false
+    /// Once it is set, the simulation causes no further loss, which could remove the evidence.
+    var hazard: Hazard?
+    /// The node that was restored from a backup, until it has recovered.
+    var unnoticedRestore: Int?
+    /// What has failed since the hazard; it counts only after an early write without a conflict.
+    var failuresAfterHazard: [ClusterFailure] = []
+
+    init(keyCount: Int, nodeCount: Int) {
+      last = Array(repeating: nil, count: nodeCount)
+      replicated = Holdings(keyCount: keyCount, nodeCount: nodeCount)
+    }
+  }
+
+  /// Whether a node has lost data and has not recovered yet.
+  func isImpaired(_ node: Int) -> Bool {
+    losses.last[node].map { $0.recoveryTime == nil } ?? false
+  }
+
+  /// Records that some nodes have lost data at the same time.
+  ///
+  /// - Parameters:
+  ///   - lostFrom: for each of these nodes, the time of the first change that it has lost.
+  ///   - before: what each node had.
+  ///   - after: what each node still has.
+  ///   - isInTurn: whether this is a wipe that the manual allows.
+  mutating func recordLoss(
+    lostFrom: [(node: Int, time: Instant)], before: [Holdings], after: [Holdings], isInTurn: Bool,
+    at now: Instant
+  ) {
+    let surviving = Holdings.shared(byAtLeast: 1, of: after)
+    losses.replicated = losses.replicated.union(.shared(byAtLeast: 2, of: before))
+    if isInTurn, let lost = surviving.missing(from: losses.replicated) {
+      fail(.replicatedDataSurvives, "the wipe of n\(lostFrom[0].node) removes \(lost)")
+    }
+    losses.replicated = losses.replicated.intersection(surviving)
+    for node in 0..<nodeCount {
+      losses.last[node] = losses.last[node].map {
+        var loss = $0
+        loss.required = loss.required.intersection(surviving)
+        return loss
+      }
+    }
+    for (node, time) in lostFrom {
+      // A node that falls back into an earlier recovery remembers no more than it did then.
+      let earlier = losses.last[node].flatMap { time <= $0.recoveryTime ?? time ? $0 : nil }
+      losses.last[node] = Loss(
+        time: now, rememberedEnd: min(time, earlier?.rememberedEnd ?? time), required: surviving)
+      for key in logs.indices { logs[key].highestListed[node] = nil }
+    }
+    exemptEverything(outside: surviving)
+    guard (0..<nodeCount).allSatisfy(isImpaired) else { return }
+    losses.haveAllNodesLostData = true
+    let end = losses.last.compactMap { $0?.rememberedEnd }.max() ?? now
+    for key in logs.indices { removePolls(of: key) { $0.time >= end } }
+  }
+
+  /// Checks that a node still has what it acknowledged before `time` and since its last loss.
+  mutating func expectSynced(before time: Instant, in holdings: Holdings, of node: Int) {
+    for send in sends where send.isAcknowledged && send.time < time {
+      guard let offset = send.offset, Int(offset) % nodeCount == node,
+        losses.last[node].map({ $0.time < send.time }) ?? true,
+        !holdings.hasRecord(at: offset, of: send.key)
+      else { continue }
+      return fail(.syncedDataSurvives, "n\(node) has lost offset \(offset) of k\(send.key)")
+    }
+  }
+
+  /// Checks a node that has become a member.
+  ///
+  /// - Parameter previous: the state that it has left.
+  mutating func recordMember(
+    _ node: Int, was previous: Membership, holding holdings: Holdings, at now: Instant
+  ) {
+    if previous == .recovering, losses.unnoticedRestore == node { losses.unnoticedRestore = nil }
+    guard isImpaired(node), let required = losses.last[node]?.required else { return }
+    losses.last[node]?.recoveryTime = now
+    if previous == .recovering, let lost = holdings.missing(from: required) {
+      failUnlessExempt(.recoveryIsComplete, "n\(node) has recovered without \(lost)")
+    } else if let lost = holdings.missing(from: required, by: node) {
+      fail(.lossIsNoticed, "n\(node) has joined without \(lost)")
+    }
+  }
+
+  /// Records a write to a wiped node that does not know of its loss.
+  mutating func recordEarlyWrite(to key: Int, at node: Int) {
+    if losses.hazard == nil { losses.hazard = .earlyWrite }
+    removePolls(of: key) { _ in true }
+  }
+
+  private mutating func exemptEverything(outside surviving: Holdings) {
+    for key in logs.indices {
+      logs[key].highestAssigned = Array(repeating: -1, count: nodeCount)
+      logs[key].highestCommit = logs[key].highestCommit.flatMap { commit in
+        surviving.commit(of: key).map { min($0, commit) }
+      }
+    }
+    for (value, send) in sends.enumerated() where !send.mayBeLost {
+      guard let offset = send.offset else { continue }
+      sends[value].mayBeLost = !surviving.hasRecord(at: offset, of: send.key)
+      guard !sends[value].mayBeLost else { continue }
+      let author = Int(offset) % nodeCount
+      logs[send.key].highestAssigned[author] = max(logs[send.key].highestAssigned[author], offset)
+    }
+  }
+
+  private mutating func removePolls(of key: Int, where isExempt: (Poll) -> Bool) {
+    logs[key].polls.removeAll(where: isExempt)
+    logs[key].highestPolled = logs[key].polls.compactMap { $0.records.last?.offset }.max() ?? -1
+  }
+}

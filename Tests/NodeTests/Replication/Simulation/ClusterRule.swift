@@ -1,0 +1,105 @@
+/// A promise about clusters, which the simulation checks.
+///
+/// `ClusterRuleTests` verifies that the rules cover every sentence of the manual's sections on
+/// guarantees, recovery and sync policies.
+enum ClusterRule: String, CaseIterable {
+  // Guarantees
+  case recordsBecomeVisible
+  case nodesAgreeOnOneOrder
+  case nothingAppearsBehindAPoll
+  case offsetsIncrease
+  case commitsSucceed
+  case commitsAreListedAtOnce
+  case commitsFollowTheirRecords
+  case requestsAreAnswered
+  case idleNodesAreSilent
+  case memoryStaysWithinTheLimit
+  case everythingFitsEverywhere
+  case journalsReplay
+
+  // Recovery from data loss
+  case recoveryEnds
+  case lossIsNoticed
+  case nodesContactTheirPeers
+  case recoveringNodesRefuseSends
+  case recoveryIsComplete
+  case recoveryIsReported
+  case replicatedDataSurvives
+  case conflictsHaveACause
+  case conflictsAreReported
+  case conflictsStopTheNode
+  case otherNodesKeepServing
+  case conflictsCanBeResolved
+  case restoredNodesDoNotStall
+
+  // Sync policies
+  case restartsLoseNothing
+  case syncedDataSurvives
+
+  // Rules that the manual states elsewhere, or that concern only the implementation
+  case refusalsAreJustified
+  case messagesFitIntoLines
+  case invariantsHold
+
+  /// The beginnings of the sentences and table rows of docs/node.md that the rule checks.
+  var sentences: [String] {
+    switch self {
+    case .recordsBecomeVisible: ["Every acknowledged record can be polled at every node"]
+    case .nodesAgreeOnOneOrder: ["Every node returns each record once"]
+    case .nothingAppearsBehindAPoll:
+      [
+        "No record ever appears before a record that a poll has returned",
+        "A client can therefore continue from its offset", "At worst it waits",
+      ]
+    case .offsetsIncrease: ["The sends that one node accepts for a key get increasing offsets"]
+    case .commitsSucceed: ["A commit for a key that the node already has succeeds"]
+    case .commitsAreListedAtOnce: ["The node that accepts it lists it at once"]
+    case .commitsFollowTheirRecords: ["Another node lists it once its own log has reached"]
+    case .requestsAreAnswered: ["A node answers every request without waiting"]
+    case .idleNodesAreSilent: ["Two nodes that have nothing new for each other exchange no"]
+    case .memoryStaysWithinTheLimit: ["The logs of a node never take more memory"]
+    case .everythingFitsEverywhere: ["If all nodes have the same limit"]
+    case .journalsReplay: ["A node can always restart from its own journal"]
+    case .recoveryEnds:
+      ["A node that has lost data fetches it", "It needs no operator, even if all nodes"]
+    case .lossIsNoticed:
+      ["It does so after a start without data", "After a power failure it knows at once"]
+    case .nodesContactTheirPeers: ["The node contacts its peers"]
+    case .recoveringNodesRefuseSends: ["As soon as it knows of the loss, it refuses"]
+    case .recoveryIsComplete: ["The recovery ends when the node holds everything"]
+    case .recoveryIsReported: ["The node then prints"]
+    case .replicatedDataSurvives:
+      [
+        "Only records and commits that no other node had are lost",
+        "To replace the disks of several nodes", "Everything that has reached two nodes",
+      ]
+    case .conflictsHaveACause:
+      ["Keep clients away from a node that starts", "Before step 2", "This is a conflict"]
+    case .conflictsAreReported: ["The nodes detect a conflict", "Both sides report it"]
+    case .conflictsStopTheNode:
+      ["The restarted node answers every request with error 11", "Further restarts"]
+    case .otherNodesKeepServing: ["The other nodes continue", "New records stay invisible"]
+    case .conflictsCanBeResolved:
+      [
+        "To resolve a conflict", "The node then recovers without the records",
+        "If the conflict returns", "In that case",
+      ]
+    case .restoredNodesDoNotStall:
+      [
+        "Prefer a start without data to a backup", "A restored node reports",
+        "It may end in a conflict instead",
+      ]
+    case .restartsLoseNothing: ["--sync selects when", "The table applies to", "always", "never"]
+    case .syncedDataSurvives: ["an interval in seconds", "In a cluster, a node keeps its journal"]
+    case .refusalsAreJustified, .messagesFitIntoLines, .invariantsHold: []
+    }
+  }
+}
+
+/// A broken rule.
+struct ClusterFailure: Equatable, CustomStringConvertible {
+  let rule: ClusterRule
+  let detail: String
+
+  var description: String { "\(rule.rawValue): \(detail)" }
+}
