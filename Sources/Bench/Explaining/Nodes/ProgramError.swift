@@ -29,7 +29,7 @@ package enum ProgramError {
     }
   }
 
-  /// Describes why the system cannot use the first line of a script; `nil` if it can, or for a binary.
+  /// Describes why the system cannot use a script's first line; `nil` if it can, or for a binary.
   package static func shebangDefect(of path: String) -> String? {
     let line: [UInt8] = firstLine(of: path)
     let name: String = PrintableText.of(path)

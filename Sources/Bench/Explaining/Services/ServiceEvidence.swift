@@ -329,7 +329,7 @@ private struct EvidenceSearch {
     return nil
   }
 
-  /// The calls of the example's operations, or the writes that made a sum too high, if they are few.
+  /// The calls of the example's operations, or the writes behind a sum that is too high, if few.
   func context() -> [Int: String] {
     let shown: [Int] =
       symptoms.contains(.tooHigh)

@@ -3,8 +3,8 @@ import Cluster
 import NodeServices
 import Platform
 
-// What the key-value services did in a run, reconstructed from their messages, so that live runs and
-// Maelstrom's stored runs are explained alike.
+// What the key-value services did in a run, reconstructed from their messages, so that live runs
+// and Maelstrom's stored runs are explained alike.
 //
 // Each request is paired with its reply. The calls are then applied, in the order of their arrival,
 // to one register for each key. That shows which write replaced which. A reply that fits an earlier
@@ -59,7 +59,7 @@ package struct ServiceRecord {
   private(set) var keys: [String] = []
   /// The time until which the record is complete.
   private(set) var end: Int64 = .max
-  /// The writes that replaced a value which their node had not read, with the read that they follow.
+  /// The writes that replaced a value which their node had not read, each with its node's read.
   private(set) var lostUpdates: [(read: Int, write: Int)] = []
 
   /// - Parameter text: returns the line of a message, if it was retained.
@@ -86,7 +86,7 @@ package struct ServiceRecord {
 
   /// Whether a call was issued before another one.
   ///
-  /// Lines that the bench reads together have the same time, and a held one has that of its release.
+  /// Lines that are read together have the same time, and a held one has that of its release.
   func isIssued(_ call: ServiceCall, before other: ServiceCall) -> Bool {
     if call.node == other.node, let id: Int64 = call.id, let otherID: Int64 = other.id {
       return id < otherID
@@ -199,10 +199,10 @@ package struct ServiceRecord {
     }
   }
 
-  /// Finds the plain writes whose node had last read an older value than the one that they replaced.
+  /// Finds the plain writes whose node had last read an older value than the one they replaced.
   ///
-  /// A node that owns a key writes it without reading it, and loses nothing. So a key counts only if
-  /// there is a read for each write, apart from a node's first, which may initialise the key.
+  /// A node that owns a key writes it without reading it, and loses nothing. So a key counts only
+  /// if there is a read for each write, apart from a node's first, which may initialise the key.
   private mutating func findLostUpdates() {
     struct Use {
       var reads: [Int] = []

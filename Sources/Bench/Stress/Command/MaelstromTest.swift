@@ -155,7 +155,7 @@ struct MaelstromTest: Equatable, Sendable {
 }
 
 extension Option<Options> {
-  /// Returns this option with a help that names its value in `defaults`, if that is not the usual one.
+  /// Returns this option with a help that names its value in `defaults`, if that is unusual.
   fileprivate func showingDefault(in defaults: Options) -> Option {
     let values: [String] = setting(defaults).words
     guard !values.isEmpty, setting(defaults) != setting(Options()) else { return self }

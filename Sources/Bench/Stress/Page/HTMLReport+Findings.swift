@@ -4,7 +4,7 @@ import Driving
 import Explaining
 
 extension HTMLReport {
-  /// What went wrong: the violations that end a test, the nodes' stderr, the anomalies, and the rest.
+  /// What went wrong: the violations that end a test, stderr, the anomalies, and the rest.
   var violations: String {
     let kinds: [ProtocolViolationKind] = result.violations.kinds.filter(Self.isViolation)
     let anomalies: [Anomaly] = judgement.check.anomalies.filter { $0.consequence != .none }

@@ -16,7 +16,7 @@ import Testing
       contentsOfFile: StressProcess.fixture("../../Examples/Python/echo.py"), encoding: .utf8)
   }
 
-  /// Runs a command with the bench in its PATH, and returns its status and everything that it printed.
+  /// Runs a command with the bench in its PATH, and returns its status and all its output.
   private func shell(_ command: String) throws -> (status: Int32, output: String) {
     let (process, output) = (Process(), Pipe())
     process.executableURL = URL(fileURLWithPath: "/bin/bash")

@@ -13,7 +13,7 @@ import Checking
 // 3. If all clients together would read more than 8 million records, or 2 GB, fewer clients read, but at
 //    least two. One complete read decides which values are unseen.
 // 4. Maelstrom's clients pause between polls. Here they pause only after an empty poll.
-// 5. The last client to finish lists the committed offsets, so that even a run without assigns checks them.
+// 5. The last client to finish lists the committed offsets, so that every run checks them.
 
 /// A client's progress in the final phase.
 struct FinalReading {
