@@ -1,4 +1,5 @@
-// Support for `RawJSON` with other coders, which have no access to raw bytes.
+// Support for `RawJSON` with other coders, which have no access to raw bytes, and for merging a
+// raw value into a container.
 
 /// Copies the JSON value at a decoder's position to any encoder.
 ///
@@ -8,6 +9,11 @@ struct TranscodedValue: Encodable {
   let decoder: any Decoder
 
   func encode(to encoder: any Encoder) throws {
+    if let encoder = encoder as? ValueEncoder, decoder is ValueDecoder,
+      encoder.encode(verbatim: try RawJSON(from: decoder))
+    {
+      return
+    }
     if let object = try? decoder.container(keyedBy: PlainKey.self) {
       var container = encoder.container(keyedBy: PlainKey.self)
       for key in object.allKeys {

@@ -82,10 +82,7 @@ extension RawJSON: Codable {
 
   /// Writes the bytes verbatim to this module's encoder, or encodes the parsed value with any other encoder.
   public func encode(to encoder: any Encoder) throws {
-    if let encoder = encoder as? ValueEncoder {
-      bytes.withBytes { encoder.encode(raw: $0) }
-    } else {
-      try TranscodedValue(decoder: FastJSONDecoder().decoder(for: bytes)).encode(to: encoder)
-    }
+    if let encoder = encoder as? ValueEncoder, encoder.encode(verbatim: self) { return }
+    try TranscodedValue(decoder: FastJSONDecoder().decoder(for: bytes)).encode(to: encoder)
   }
 }

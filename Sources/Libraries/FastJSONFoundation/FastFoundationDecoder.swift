@@ -18,18 +18,12 @@ import Synchronization
 /// `Date`, `Data`, `URL`, `Decimal` and `UUID` have Foundation's formats. The input may have a byte-order mark, and may be
 /// UTF-16 or UTF-32.
 ///
-/// Input that only Foundation reads is passed on to it, and is then no faster: JSON5, `assumesTopLevelDictionary`, a
-/// comma before a closing bracket, and documents longer than `FastJSONDecoder.maximumByteCount`.
+/// Input that only Foundation reads is passed on to it, and is then no faster: JSON5,
+/// `assumesTopLevelDictionary`, and documents longer than `FastJSONDecoder.maximumByteCount`.
 ///
-/// ## Differences from JSONDecoder
-///
-/// - Invalid numbers and strings are refused even in values that the type does not ask for.
-/// - An unpaired surrogate (`"\ud800"`) becomes U+FFFD, and a number too small for its floating-point type becomes
-///   zero. Foundation refuses both.
-/// - An integer with a fraction or an exponent is computed exactly: `1.0000000000000001` is refused.
-/// - Names are equal if their bytes are; for Foundation, if they are canonically equivalent.
-/// - A null instead of a `Bool` throws `valueNotFound`; Foundation throws `typeMismatch`.
-/// - Errors have other descriptions, and those about numbers and dates have the full coding path.
+/// Any `Decodable` type gets the same result as with `JSONDecoder`, except in the cases that
+/// docs/json.md lists. Above all, invalid numbers and strings are refused even in values that the
+/// type does not ask for, and errors have other descriptions.
 open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
   /// The current options, translated; nil after one has changed.
   ///
@@ -92,8 +86,11 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
   ///
   /// - Throws: `DecodingError`, or what the type throws.
   open override func decode<T: Decodable>(_ type: T.Type, from data: Data) throws -> T {
-    guard let decoder = try decoder(for: data) else { return try super.decode(type, from: data) }
-    return try decoder.decode(type)
+    try decode(data) {
+      try $0.decode(type)
+    } byFoundation: {
+      try super.decode(type, from: data)
+    }
   }
 
   /// Decodes a value that needs a configuration from a JSON document.
@@ -102,30 +99,23 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
   open override func decode<T: DecodableWithConfiguration>(
     _ type: T.Type, from data: Data, configuration: T.DecodingConfiguration
   ) throws -> T {
-    guard let decoder = try decoder(for: data) else {
-      return try super.decode(type, from: data, configuration: configuration)
+    try decode(data) {
+      try type.init(from: $0, configuration: configuration)
+    } byFoundation: {
+      try super.decode(type, from: data, configuration: configuration)
     }
-    return try T(from: decoder, configuration: configuration)
   }
 
-  /// Validates a document and returns the decoder of its value, or nil if it is left to Foundation.
-  private func decoder(for data: Data) throws -> ValueDecoder? {
+  /// Decodes a document with the first function, or leaves it to Foundation with the second.
+  private func decode<T>(
+    _ data: Data, by decode: (ValueDecoder) throws -> T, byFoundation: () throws -> T
+  ) throws -> T {
     let configuration: Configuration = configuration
-    guard !configuration.needsFoundation else { return nil }
-    let text: [UInt8] = try data.transcodedToUTF8()
-    guard text.count <= FastJSONDecoder.maximumByteCount else { return nil }
-    do {
-      return try configuration.decoder.decoder(for: text)
-    } catch let error as DecodingError where Self.isTrailingComma(error, in: text) {
-      return nil
+    guard !configuration.needsFoundation else { return try byFoundation() }
+    return try data.withUTF8 { text in
+      guard text.byteCount <= FastJSONDecoder.maximumByteCount else { return try byFoundation() }
+      return try configuration.decoder.decode(
+        borrowing: text, repair: [UInt8].init(removingTrailingCommasFrom:), by: decode)
     }
-  }
-
-  /// Whether a syntax error is a closing bracket after a comma.
-  private static func isTrailingComma(_ error: DecodingError, in text: [UInt8]) -> Bool {
-    guard let cause = error.context?.underlyingError as? JSONError, cause.offset < text.count
-    else { return false }
-    return "]}".utf8.contains(text[cause.offset])
-      && text[..<cause.offset].last { $0 > UInt8(ascii: " ") } == UInt8(ascii: ",")
   }
 }

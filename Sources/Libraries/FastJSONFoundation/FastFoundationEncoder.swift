@@ -16,14 +16,9 @@ import Synchronization
 /// It is a subclass, so it has all of Foundation's options and can be passed to any API that takes a `JSONEncoder`.
 /// `Date`, `Data`, `URL`, `Decimal` and `UUID` have Foundation's formats, and with `sortedKeys` both write the same bytes.
 ///
-/// ## Differences from JSONEncoder
-///
-/// - Without `sortedKeys`, members are written in the order in which the type encodes them; Foundation's is random.
-/// - `Decimal.nan` throws `invalidValue`; Foundation writes `NaN`, which is not JSON.
-/// - Asking for a nested container under a name that already has a value replaces the value; Foundation continues with
-///   it or traps.
-/// - `prettyPrinted` and `sortedKeys` are limited to documents of `FastJSONDecoder.maximumByteCount` bytes.
-/// - Errors have other descriptions.
+/// Any `Encodable` type gets the same result as with `JSONEncoder`, except in the cases that
+/// docs/json.md lists. Above all, members are written in the order in which the type encodes them
+/// unless `sortedKeys` is set, and errors have other descriptions.
 open class FastFoundationEncoder: JSONEncoder, @unchecked Sendable {
   /// The current options, translated; nil after one has changed.
   ///

@@ -11,6 +11,7 @@ extension FastJSONDecoder {
   /// Creates a decoder with the options of Foundation's, and with its formats of `Date`, `Data`, `URL` and `Decimal`.
   init(_ options: JSONDecoder) {
     self.init()
+    mirrorsFoundation = true
     userInfo = options.userInfo
     switch options.keyDecodingStrategy {
     case .useDefaultKeys: break
@@ -27,12 +28,7 @@ extension FastJSONDecoder {
     decodeNonNull(Date.self, with: Self.function(for: options.dateDecodingStrategy))
     decodeNonNull(Data.self, with: Self.function(for: options.dataDecodingStrategy))
     decodeNonNull(URL.self) { decoder in try decoder.parse("a URL") { URL(string: $0) } }
-    decodeNonNull(Decimal.self) { decoder in
-      guard let decimal = Decimal(string: try decoder.numberText(for: Decimal.self)) else {
-        throw decoder.invalidValue("the number is out of range for Decimal")
-      }
-      return decimal
-    }
+    decodeNonNull(Decimal.self) { decoder in try decoder.number { Decimal(string: $0) } }
   }
 
   private typealias Function<Value> = @Sendable (ValueDecoder) throws -> Value
@@ -66,7 +62,12 @@ extension FastJSONDecoder {
   private static func function(for strategy: JSONDecoder.DataDecodingStrategy) -> Function<Data> {
     switch strategy {
     case .deferredToData: return { try Data(from: $0) }
-    case .base64: return { decoder in try decoder.parse("Base64") { Data(base64Encoded: $0) } }
+    case .base64:
+      return { decoder in
+        // For a short text, a copy costs less than a `Data` that borrows it.
+        try decoder.withVerbatimString { $0.byteCount > 1024 ? Data(base64Encoded: $0) : nil }
+          ?? decoder.parse("Base64") { Data(base64Encoded: $0) }
+      }
     case .custom(let decode): return { try decode($0) }
     @unknown default: return { throw $0.invalidValue("the data strategy is not supported") }
     }

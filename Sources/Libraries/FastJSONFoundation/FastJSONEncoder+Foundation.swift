@@ -10,6 +10,7 @@ extension FastJSONEncoder {
   /// Creates an encoder with the options of Foundation's, and with its formats of `Date`, `Data`, `URL` and `Decimal`.
   init(_ options: JSONEncoder) {
     self.init()
+    mirrorsFoundation = true
     userInfo = options.userInfo
     let formatting: JSONEncoder.OutputFormatting = options.outputFormatting
     if formatting.contains(.prettyPrinted) { outputFormatting.insert(.prettyPrinted) }
@@ -29,7 +30,7 @@ extension FastJSONEncoder {
     }
     setFunction(for: Date.self, Self.function(for: options.dateEncodingStrategy))
     setFunction(for: Data.self, Self.function(for: options.dataEncodingStrategy))
-    setFunction(for: URL.self) { try $1.encode($0.absoluteString) }
+    setFunction(for: URL.self) { try $0.absoluteString.encode(to: $1) }
     setFunction(for: Decimal.self) { decimal, encoder in
       guard !decimal.isNaN else { throw encoder.invalid(decimal, "JSON cannot represent NaN") }
       encoder.encode(numberText: decimal.description)
@@ -38,25 +39,35 @@ extension FastJSONEncoder {
 
   private typealias Function<Value> = @Sendable (Value, ValueEncoder) throws -> Void
 
+  /// Returns a function that may use the encoder in any way, as a type's own method does.
+  private static func custom<Value>(
+    _ encode: @escaping @Sendable (Value, any Encoder) throws -> Void
+  ) -> Function<Value> {
+    { value, encoder in
+      try encode(value, encoder)
+      encoder.endSingleValue()
+    }
+  }
+
   private static func function(for strategy: JSONEncoder.DateEncodingStrategy) -> Function<Date> {
     switch strategy {
-    case .deferredToDate: return { try $0.encode(to: $1) }
+    case .deferredToDate: return custom { try $0.encode(to: $1) }
     case .secondsSince1970: return { try $1.encode(finite: $0.timeIntervalSince1970) }
     case .millisecondsSince1970: return { try $1.encode(finite: 1000 * $0.timeIntervalSince1970) }
-    case .iso8601: return { try $1.encode(ISO8601.text(of: $0)) }
+    case .iso8601: return { try ISO8601.text(of: $0).encode(to: $1) }
     #if canImport(Darwin)
-      case .formatted(let formatter): return { try $1.encode(formatter.string(from: $0)) }
+      case .formatted(let formatter): return { try formatter.string(from: $0).encode(to: $1) }
     #endif
-    case .custom(let encode): return { try encode($0, $1) }
+    case .custom(let encode): return custom(encode)
     @unknown default: return { throw $1.invalid($0, "the date strategy is not supported") }
     }
   }
 
   private static func function(for strategy: JSONEncoder.DataEncodingStrategy) -> Function<Data> {
     switch strategy {
-    case .deferredToData: return { try $0.encode(to: $1) }
-    case .base64: return { try $1.encode($0.base64EncodedString()) }
-    case .custom(let encode): return { try encode($0, $1) }
+    case .deferredToData: return custom { try $0.encode(to: $1) }
+    case .base64: return { try $0.base64EncodedString().encode(to: $1) }
+    case .custom(let encode): return custom(encode)
     @unknown default: return { throw $1.invalid($0, "the data strategy is not supported") }
     }
   }
@@ -66,7 +77,7 @@ extension ValueEncoder {
   /// Encodes a timestamp, to which the strategy for infinity and NaN does not apply.
   fileprivate func encode(finite value: Double) throws {
     guard value.isFinite else { throw invalid(value, "JSON cannot represent \(value)") }
-    try encode(value)
+    try value.encode(to: self)
   }
 
   fileprivate func invalid(_ value: Any, _ message: String) -> EncodingError {

@@ -134,7 +134,7 @@ import Testing
     let kept = try decoder.decode([String: [Kept]].self, from: #"{"a":[{"name":1}]}"#)
     let decoder = try #require(kept["a"]?.first).decoder
     #expect(throws: DecodingError.self) { try Node(from: decoder) }
-    #expect(decoder.codingPath.count <= 2)
+    #expect(decoder.codingPath.map(\.stringValue) == ["a", "Index 0"])
   }
 
   @Test func userInfoReachesEveryDecoder() throws {

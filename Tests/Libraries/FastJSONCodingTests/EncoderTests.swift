@@ -7,13 +7,6 @@ import Testing
 @Suite struct EncoderTests {
   let encoder = FastJSONEncoder()
 
-  /// A value that encodes itself by a function.
-  private struct By: Encodable {
-    let function: (any Encoder) throws -> Void
-    init(_ function: @escaping (any Encoder) throws -> Void) { self.function = function }
-    func encode(to encoder: any Encoder) throws { try function(encoder) }
-  }
-
   /// Both encoders write what the function encodes, members sorted.
   private func expect(
     _ text: String, sourceLocation: SourceLocation = #_sourceLocation,
@@ -69,16 +62,13 @@ import Testing
       var members = keyed.container(keyedBy: Name.self)
       try members.encode(1, forKey: "x")
     }
-    // In an array only ours keep the order in which they were begun, whenever they are used.
-    let bytes = try encoder.encode(
-      By { encoder in
-        var array = encoder.unkeyedContainer()
-        let first = array.superEncoder()
-        try array.encode(2)
-        try 1.encode(to: first)
-        _ = array.superEncoder()
-      })
-    #expect(bytes.text == "[1,2,{}]")
+    try expect("[1,2,{}]") { encoder in
+      var array = encoder.unkeyedContainer()
+      let first = array.superEncoder()
+      try array.encode(2)
+      _ = array.superEncoder()
+      try 1.encode(to: first)
+    }
   }
 
   @Test func ofANameThatIsUsedTwiceTheLastCounts() throws {
@@ -157,7 +147,7 @@ import Testing
 
   @Test func aValueThatEncodesNothingIsRefusedAtTheTop() throws {
     #expect(throws: EncodingError.self) { try encoder.encode(Nothing()) }
-    #expect(throws: EncodingError.self) { try encoder.encode(Wrapped(Nothing())) }
+    #expect(try encoder.encode(Wrapped(Nothing())).text == "{}")
     #expect(try encoder.encode([Nothing()]) == Array("[{}]".utf8))
   }
 
@@ -180,6 +170,39 @@ import Testing
     #expect(throws: EncodingError.self) {
       try encoder.encode(manual(FastJSONEncoder.maximumDepth + 1))
     }
+    // In the tree, and through the sessions of superclass encoders.
+    func late(_ depth: Int) -> By {
+      By { encoder in
+        var outermost = encoder.unkeyedContainer()
+        var container = outermost.nestedUnkeyedContainer()
+        try outermost.encode(1)
+        for _ in 2..<depth { container = container.nestedUnkeyedContainer() }
+      }
+    }
+    func inherited(_ depth: Int) -> By {
+      By { encoder in
+        var container = encoder.unkeyedContainer()
+        if depth > 1 { try inherited(depth - 1).encode(to: container.superEncoder()) }
+      }
+    }
+    for value in [late, inherited] {
+      _ = try encoder.encode(value(FastJSONEncoder.maximumDepth))
+      #expect(throws: EncodingError.self) {
+        try encoder.encode(value(FastJSONEncoder.maximumDepth + 1))
+      }
+    }
+    // A stream that is too deep to be read back, and a raw value that becomes so when it is sorted.
+    let deep = By { encoder in
+      try manual(5_000).encode(to: encoder)
+      var outermost = encoder.unkeyedContainer()
+      try outermost.encode([Double.nan])
+    }
+    #expect(throws: EncodingError.self) { try encoder.encode(deep) }
+    var sorting = encoder
+    sorting.outputFormatting = .sortedKeys
+    let brackets = String(repeating: "[", count: 1_024) + String(repeating: "]", count: 1_024)
+    let raw = try RawJSON(Array(brackets.utf8))
+    #expect(throws: EncodingError.self) { try sorting.encode([raw]) }
   }
 
   @Test func aValueIsAppendedToAnEmitter() throws {
@@ -228,26 +251,12 @@ import Testing
     #expect(try FastJSONEncoder().encode([1]) == Array("[1]".utf8))
   }
 
-  @Test func faultsOfAProgramTrap() async {
-    await #expect(processExitsWith: .failure) {
-      // Two values for one.
-      struct Twice: Encodable {
-        func encode(to encoder: any Encoder) throws {
-          var container = encoder.singleValueContainer()
-          try container.encode(1)
-          try container.encode(2)
-        }
-      }
-      _ = try FastJSONEncoder().encode(Twice())
+  @Test func aRawValueIsMergedWithoutChangingItsMembers() throws {
+    let value = By { encoder in
+      var object = encoder.container(keyedBy: Name.self)
+      try object.encode(1, forKey: "a")
+      try RawJSON(Array(#"{ "b": [1.0, 2], "\u0061": 3.0 }"#.utf8)).encode(to: encoder)
     }
-    await #expect(processExitsWith: .failure) {
-      // A container that outlives its value.
-      struct Leaky: Encodable {
-        nonisolated(unsafe) static var kept: (any UnkeyedEncodingContainer)?
-        func encode(to encoder: any Encoder) throws { Self.kept = encoder.unkeyedContainer() }
-      }
-      _ = try FastJSONEncoder().encode([Leaky()])
-      try Leaky.kept?.encode(1)
-    }
+    #expect(try encoder.encode(value).text == #"{"b":[1.0, 2],"a":3.0}"#)
   }
 }

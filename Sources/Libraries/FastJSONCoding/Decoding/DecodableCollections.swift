@@ -21,9 +21,10 @@ extension Array: DecodableArray where Element: Decodable {
     // The limit keeps a long array of invalid elements from reserving much memory.
     elements.reserveCapacity(Swift.min(count, 1024))
     var index: UInt32 = decoder.index + 1
+    let path: CodingPath = session.paths.arrayPath(decoder.path)
     for position in 0..<count {
-      let key: ElementKey = ElementKey(index: position)
-      elements.append(try session.decode(Element.self, at: index, key: key, node: decoder.node))
+      elements.append(
+        try session.decode(Element.self, at: index, path: path.appending(index: position)))
       index = session[index].next
     }
     return identity(elements, as: type)
@@ -45,9 +46,14 @@ extension Dictionary: DecodableDictionary where Key == String, Value: Decodable 
     var index: UInt32 = decoder.index + 1
     while index < session[decoder.index].next {
       let name: String = session.text.text(of: session[index].string)
-      if members.index(forKey: name) == nil {
-        let key: PlainKey = PlainKey(stringValue: name)
-        members[name] = try session.decode(Value.self, at: index + 1, key: key, node: decoder.node)
+      // The first of duplicate names wins. Foundation decodes dictionaries itself if it converts
+      // keys: it then checks the other values too, and its keys have no `intValue`.
+      let isNew: Bool = members.index(forKey: name) == nil
+      if isNew || session.convertsNames {
+        let key: PlainKey = PlainKey(name, mayBeInteger: !session.convertsNames)
+        let value: Value = try session.decode(
+          Value.self, at: index + 1, key: key, after: decoder.path)
+        if isNew { members[name] = value }
       }
       index = session[index + 1].next
     }

@@ -58,7 +58,24 @@ extension DecodingSession {
   /// - Complexity: O(1), expected, after a few passes over a large object.
   @inline(__always)
   func member(_ name: String, of object: UInt32) -> UInt32? {
-    name.withBytes { member($0, of: object) }
+    name.withBytes { member($0, of: object) } ?? equivalentMember(name, of: object)
+  }
+
+  /// Finds a member whose name is canonically equivalent to one that is not ASCII, as Foundation
+  /// does.
+  @inline(never)
+  private func equivalentMember(_ name: String, of object: UInt32) -> UInt32? {
+    guard mirrorsFoundation, !name.utf8Span.isKnownASCII else { return nil }
+    if let values = equivalentNames[object] { return values[name] }
+    var values: [String: UInt32] = [:]
+    var index: UInt32 = object + 1
+    while index < self[object].next {
+      let name: String = self.name(decodedName(at: index))
+      if let first = values.updateValue(index + 1, forKey: name) { values[name] = first }
+      index = self[index + 1].next
+    }
+    if self[object].count > Self.smallCountMax { equivalentNames[object] = values }
+    return values[name]
   }
 
   private func member(_ name: RawSpan, of object: UInt32) -> UInt32? {
@@ -87,7 +104,10 @@ extension DecodingSession {
       if !self[index].isDuplicate { names.append(name(decodedName(at: index))) }
       index = self[index + 1].next
     }
-    return names
+    // For Foundation, names that are canonically equivalent are duplicates too.
+    guard mirrorsFoundation, !names.allSatisfy(\.isNormalized) else { return names }
+    var seen: Set<String> = Set(minimumCapacity: names.count)
+    return names.filter { seen.insert($0).inserted }
   }
 
   // MARK: Tables
@@ -157,11 +177,19 @@ extension DecodingSession {
     let name: IndexEntry = self[index]
     guard _fastPath(name.isVerbatim) else { return isRewrittenName(at: index, equalTo: other) }
     return Int(name.end &- name.start) == other.byteCount
-      && text.bytes.withBytes { $0.matches(other, at: Int(name.start)) }
+      && text.withBytes { $0.matches(other, at: Int(name.start)) }
   }
 
   @inline(never)
   private func isRewrittenName(at index: UInt32, equalTo other: RawSpan) -> Bool {
     withName(decodedName(at: index)) { bytes, name in bytes.matches(other, in: name) }
+  }
+}
+
+extension String {
+  /// Whether a quick check shows that no other normalized string is canonically equivalent.
+  fileprivate var isNormalized: Bool {
+    var text: UTF8Span = utf8Span
+    return text.checkForNFC(quickCheck: true)
   }
 }

@@ -27,14 +27,13 @@ extension IndexEntry {
 extension DecodingSession {
   /// Applies the key strategy to the names of an object, unless that has been done.
   ///
-  /// - Parameters:
-  ///   - depth, node: the path of the object, which a custom key strategy receives.
-  func open(_ object: UInt32, depth: UInt32, node: PathNode) {
+  /// - Parameter path: the path of the object, which a custom key strategy receives.
+  func open(_ object: UInt32, path: CodingPath) {
     let first: UInt32 = object &+ 1
     guard convertsNames, self[object].count > 0, self[first].info & IndexEntry.isConvertedFlag == 0
     else { return }
     entries[Int(first)].info |= IndexEntry.isConvertedFlag
-    convertNames(of: object, depth: depth, node: node)
+    convertNames(of: object, path: path)
   }
 
   /// Calls `body` with the bytes that contain a name, and the name's slice in them.
@@ -43,7 +42,7 @@ extension DecodingSession {
   @inline(__always)
   func withName<Result>(_ name: IndexEntry, _ body: (RawSpan, JSONSlice) -> Result) -> Result {
     guard name.rewrittenNumber > 0 else {
-      return text.bytes.withBytes { body($0, name.string.slice) }
+      return text.withBytes { body($0, name.string.slice) }
     }
     let slice: JSONSlice = rewrittenNames.slice(of: name.rewrittenNumber)
     return rewrittenNames.bytes.withBytes { body($0, slice) }
@@ -57,12 +56,12 @@ extension DecodingSession {
   // MARK: Rewriting
 
   @inline(never)
-  private func convertNames(of object: UInt32, depth: UInt32, node: PathNode) {
+  private func convertNames(of object: UInt32, path: CodingPath) {
     switch options.keyDecodingStrategy {
     case .useDefaultKeys:
       return
     case .convertFromSnakeCase:
-      text.bytes.withBytes { bytes in
+      text.withBytes { bytes in
         rewriteNames(of: object) { name in
           if !name.hasEscapes {
             guard bytes.firstPosition(of: UInt8(ascii: "_"), in: name.slice) != nil else {
@@ -74,10 +73,12 @@ extension DecodingSession {
         }
       }
     case .custom(let convert):
-      let path: [any CodingKey] = path.path(depth: depth, node: node)
+      var keys: [any CodingKey] = self.keys(of: path)
       rewriteNames(of: object) { name in
-        let key: any CodingKey = convert(path + [PlainKey(stringValue: text.text(of: name))])
-        return rewrittenNames.add(key.stringValue)
+        keys.append(PlainKey(stringValue: text.text(of: name)))
+        defer { keys.removeLast() }
+        let converted: String = convert(keys).stringValue
+        return rewrittenNames.add(converted)
       }
     }
   }

@@ -41,11 +41,21 @@ extension DecodingSession {
       if entry.kind == .string, let value = nonConforming(entry) { return value }
       throw mismatch(of: entry)
     }
+    let value: Double
     do throws(JSONError) {
-      return try text.double(in: entry.slice)
+      value = try text.double(in: JSONSlice(start: Int(entry.start), end: Int(entry.end)))
     } catch {
       throw .number(error)
     }
+    if value == 0 { try checkUnderflow(of: entry) }
+    return value
+  }
+
+  /// Refuses a number that was rounded to zero if the decoder mirrors Foundation.
+  @inline(never)
+  private func checkUnderflow(of entry: IndexEntry) throws(Mismatch) {
+    guard mirrorsFoundation, !text.isZero(entry.slice) else { return }
+    throw .number(JSONError(.numberOutOfRange, at: Int(entry.start)))
   }
 
   /// Returns the `Float` nearest to the written number, which may differ from the one nearest to its
@@ -57,10 +67,13 @@ extension DecodingSession {
     // range of normal floats.
     let isHalfway = double.bitPattern & 0x1FFF_FFFF == 0x1000_0000
     guard double.isFinite, isHalfway || !float.isNormal, double != 0 else { return float }
-    let digits = text.text(of: self[index].slice)
-    guard let exact = Float(digits), exact.isFinite else {
-      throw .number(JSONError(.numberOutOfRange, at: Int(self[index].start)))
+    let exact: Float
+    do throws(JSONError) {
+      exact = try text.nearest(to: self[index].slice)
+    } catch {
+      throw .number(error)
     }
+    if exact == 0 { try checkUnderflow(of: self[index]) }
     return exact
   }
 

@@ -5,68 +5,87 @@ import FastJSON
 /// It is a class because containers are copied by value but share look-up state, and because they may outlive
 /// the call that created them.
 final class DecodingSession {
-  let text: TextBytes
   private let decoder: FastJSONDecoder
   /// The options that each value needs, copied out of `options`.
   private let customTypes: CustomTypes
   let convertsNames: Bool
+  let mirrorsFoundation: Bool
   /// The index of a null entry that represents missing members.
   let missingEntry: UInt32
 
   // SAFETY: accesses do not overlap, for the reasons that `EncodingSession` gives.
 
+  /// The document, which is replaced by a copy if the session outlives bytes that it borrows.
+  @safe @exclusivity(unchecked) var storedText: TextBytes
   /// The values and names of the document.
   @safe @exclusivity(unchecked) var entries: UniqueBuffer<IndexEntry>
-  @safe @exclusivity(unchecked) var path: CodingPathStack = CodingPathStack()
+  @safe @exclusivity(unchecked) var paths: CodingPathTree = CodingPathTree()
+  /// The path that was resolved last; a type that tries one kind after another repeats it.
+  @safe @exclusivity(unchecked) private var resolved: (path: CodingPath, keys: [any CodingKey]) = (
+    .root, []
+  )
+  /// The buffer in which errors are described.
+  @safe @exclusivity(unchecked) var message: JSONEmitter?
   /// The hash tables of the large objects, back to back; a slot holds the entry of a name, or 0 if it is empty.
   @safe @exclusivity(unchecked) var slots: UniqueBuffer<UInt32> = UniqueBuffer()
   /// The names that have escapes or that the key strategy has changed.
   @safe @exclusivity(unchecked) var rewrittenNames: RewrittenNames = RewrittenNames()
+  /// The values of members by canonically equivalent names, for objects that have needed that.
+  @safe @exclusivity(unchecked) var equivalentNames: [UInt32: [String: UInt32]] = [:]
 
   init(
     _ text: TextBytes, _ entries: consuming UniqueBuffer<IndexEntry>,
     _ decoder: FastJSONDecoder
   ) {
-    self.text = text
+    storedText = text
     self.decoder = decoder
     customTypes = decoder.storage?.options.customTypes ?? CustomTypes()
     convertsNames = decoder.storage?.convertsNames ?? false
+    mirrorsFoundation = decoder.storage?.options.mirrorsFoundation ?? false
     missingEntry = UInt32(truncatingIfNeeded: entries.count)
-    let end: Int = text.bytes.count
+    let end: Int = text.count
     entries.append(
       IndexEntry(
         start: end, end: end, next: entries.count + 1, info: UInt32(JSONKind.null.rawValue)))
     self.entries = entries
   }
 
+  /// The document; reading it retains nothing.
+  ///
+  /// SAFETY: it is used only within methods of the session, during which `storedText` stays.
+  @inline(__always)
+  var text: TextBytes { unsafe storedText.borrowed }
+
   var options: FastJSONDecoder.Options { decoder.options }
 
   /// The decoder of the outermost value.
-  var root: ValueDecoder { ValueDecoder(session: self, node: .none, index: 0, depth: 0) }
+  var root: ValueDecoder { ValueDecoder(session: self, path: .root, index: 0) }
 
   @inline(__always)
   subscript(index: UInt32) -> IndexEntry { entries[Int(index)] }
 
-  /// Decodes a value of any type, with `key` appended to the coding path.
-  ///
-  /// - Parameter node: the path node of the container that the key belongs to.
+  func keys(of path: CodingPath) -> [any CodingKey] {
+    if path != resolved.path { resolved = (path, paths.keys(of: path)) }
+    return resolved.keys
+  }
+
+  /// Decodes the value of a member of the object at `path`.
   func decode<Value: Decodable>(
-    _ type: Value.Type, at index: UInt32, key: some CodingKey, node: PathNode
+    _ type: Value.Type, at index: UInt32, key: some CodingKey, after path: CodingPath
   ) throws -> Value {
     try plain(type, at: index) {
-      let mark = path.mark
-      path.push(node, key)
-      defer { path.pop(to: mark) }
-      return try general(
-        type,
-        ValueDecoder(
-          session: self, node: .none, index: index, depth: UInt32(truncatingIfNeeded: path.count)))
+      try general(
+        type, ValueDecoder(session: self, path: paths.appending(key, to: path), index: index))
     }
   }
 
-  /// Decodes a value of any type at the decoder's position.
-  func decode<Value: Decodable>(_ type: Value.Type, by decoder: ValueDecoder) throws -> Value {
-    try plain(type, at: decoder.index) { try general(type, decoder) }
+  /// Decodes a value of any type.
+  func decode<Value: Decodable>(_ type: Value.Type, at index: UInt32, path: CodingPath) throws
+    -> Value
+  {
+    try plain(type, at: index) {
+      try general(type, ValueDecoder(session: self, path: path, index: index))
+    }
   }
 
   /// Reads the types that `CustomTypes.plainTypes` lists directly.
@@ -116,11 +135,14 @@ final class DecodingSession {
     if kind == .array, let array = type as? any DecodableArray.Type {
       return try array.decode(as: type, by: decoder)
     }
-    if kind == .object, convertsNames,
+    // The cast is slow, and the size rules out most types that are not dictionaries.
+    if kind == .object, MemoryLayout<Value>.size == MemoryLayout<[String: Int]>.size,
+      !(type is AnyClass),
       let dictionary = type as? any DecodableDictionary.Type
     {
       return try dictionary.decode(as: type, by: decoder)
     }
-    return try Value(from: decoder)
+    // The type may be a subclass of `Value`.
+    return try type.init(from: decoder)
   }
 }

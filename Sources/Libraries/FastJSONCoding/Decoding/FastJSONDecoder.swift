@@ -23,6 +23,9 @@ import FastJSON
 /// - If a `Bool` is null, the error is `valueNotFound`, as for every other type; Foundation throws
 ///   `typeMismatch`.
 /// - A number too small for a `Double` becomes zero; Foundation rejects it.
+/// - A number that does not fit its type is a `DecodingError` at once. Foundation throws another
+///   error within `init(from:)`, and converts it at the end.
+/// - A decoder that a type keeps always reads its own value; Foundation's moves on.
 /// - The input must be UTF-8 without a byte-order mark.
 /// - JSON5 and `assumesTopLevelDictionary` are not supported.
 /// - `Date`, `Data`, `URL` and `Decimal` are decoded by their own `init(from:)`, since this module does not
@@ -65,6 +68,7 @@ public struct FastJSONDecoder: Sendable {
     var nonConformingFloatDecodingStrategy = NonConformingFloatDecodingStrategy.throw
     var userInfo: [CodingUserInfoKey: any Sendable] = [:]
     var customTypes: CustomTypes = CustomTypes()
+    var mirrorsFoundation: Bool = false
   }
 
   /// Options behind one reference, so that each call retains one object instead of copying them all.
@@ -107,6 +111,12 @@ public struct FastJSONDecoder: Sendable {
     set { options.userInfo = newValue }
   }
 
+  /// Whether the decoder follows Foundation where docs/json.md lists a difference for this type.
+  package var mirrorsFoundation: Bool {
+    get { options.mirrorsFoundation }
+    set { options.mirrorsFoundation = newValue }
+  }
+
   /// Sets a function that decodes values of a type instead of its `init(from:)`.
   ///
   ///     decoder.decode(Date.self) { decoder in
@@ -145,7 +155,7 @@ public struct FastJSONDecoder: Sendable {
   public func decode<Value: Decodable>(_ type: Value.Type, from text: [UInt8]) throws -> Value {
     let text = TextBytes(bytes: text)
     if storage?.options.customTypes.includesPlainType != true,
-      text.bytes.count <= Self.maximumByteCount
+      text.count <= Self.maximumByteCount
     {
       // These types need no index. On a mismatch, the session below reports the error.
       if Value.self == String.self, let string = text.string {
@@ -158,12 +168,35 @@ public struct FastJSONDecoder: Sendable {
         return identity(rows, as: Value.self)
       }
     }
-    return try session(for: text).root.decode(type)
+    return try session(for: text).root.decodeOutermost { try $0.decode(type) }
   }
 
   /// Validates a document and returns the decoder of its outermost value.
-  package func decoder(for text: [UInt8]) throws -> ValueDecoder {
+  func decoder(for text: [UInt8]) throws -> ValueDecoder {
     try session(for: TextBytes(bytes: text)).root
+  }
+
+  /// Calls `decode` with the decoder of a document, which is copied only if a type keeps a decoder.
+  ///
+  /// - Parameter repair: returns other bytes to decode in place of an invalid document, or nil.
+  package func decode<Value>(
+    borrowing text: RawSpan, repair: (RawSpan) -> [UInt8]?,
+    by decode: (ValueDecoder) throws -> Value
+  ) throws -> Value {
+    var session: DecodingSession
+    do {
+      // SAFETY: only the session holds the text. If it outlives this call, it gets a copy below.
+      session = try self.session(for: unsafe TextBytes(borrowing: text))
+    } catch {
+      guard let repaired = repair(text) else { throw error }
+      return try decoder(for: repaired).decodeOutermost(decode)
+    }
+    defer {
+      if !isKnownUniquelyReferenced(&session) {
+        session.storedText = TextBytes(bytes: [UInt8](copying: text))
+      }
+    }
+    return try session.root.decodeOutermost(decode)
   }
 
   private func session(for text: TextBytes) throws -> DecodingSession {

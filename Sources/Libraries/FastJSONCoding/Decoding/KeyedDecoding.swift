@@ -3,16 +3,20 @@ import FastJSON
 /// The keyed decoding container for an object.
 struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   let session: DecodingSession
-  /// The end of the coding path that is not on the key stack.
-  let node: PathNode
+  let path: CodingPath
   /// The object's entry.
   let object: UInt32
-  /// The depth of the key stack.
-  let depth: UInt32
 
-  var codingPath: [any CodingKey] { session.path.path(depth: depth, node: node) }
+  var codingPath: [any CodingKey] { session.keys(of: path) }
 
-  var allKeys: [Key] { session.names(of: object).compactMap { Key(stringValue: $0) } }
+  var allKeys: [Key] {
+    var keys: [Key] = []
+    keys.reserveCapacity(session[object].count)
+    for name in session.names(of: object) {
+      if let key = Key(stringValue: name) { keys.append(key) }
+    }
+    return keys
+  }
 
   func contains(_ key: Key) -> Bool { index(of: key) != nil }
 
@@ -21,12 +25,12 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   }
 
   func decode<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value {
-    try session.decode(type, at: try existing(key), key: key, node: node)
+    try session.decode(type, at: try existing(key), key: key, after: path)
   }
 
   func decodeIfPresent<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value? {
     guard let index = present(key) else { return nil }
-    return try session.decode(type, at: index, key: key, node: node)
+    return try session.decode(type, at: index, key: key, after: path)
   }
 
   // MARK: Containers
@@ -51,9 +55,8 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
     decoder(at: index(of: key) ?? session.missingEntry, key)
   }
 
-  private func decoder(at index: UInt32, _ key: any CodingKey) -> ValueDecoder {
-    ValueDecoder(
-      session: session, node: session.path.addNode(after: node, key), index: index, depth: depth)
+  private func decoder(at index: UInt32, _ key: some CodingKey) -> ValueDecoder {
+    ValueDecoder(session: session, path: session.paths.appending(key, to: path), index: index)
   }
 
   // MARK: Members
@@ -82,7 +85,9 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   @inline(never)
   func error(
     _ mismatch: Mismatch, at index: UInt32, expecting type: any Any.Type, _ key: Key
-  ) -> DecodingError {
-    session.error(mismatch, at: index, expecting: type, path: codingPath + [key])
+  ) -> any Error {
+    var keys: [any CodingKey] = codingPath
+    keys.append(key)
+    return session.error(mismatch, at: index, expecting: type, path: keys)
   }
 }

@@ -6,8 +6,7 @@ import FastJSON
 /// the element as something else.
 struct UnkeyedDecoding: UnkeyedDecodingContainer {
   let session: DecodingSession
-  private let node: PathNode
-  private let depth: UInt32
+  private let path: CodingPath
   /// The entry of the next element.
   private var next: UInt32
   /// The entry after the array.
@@ -19,14 +18,13 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   /// Creates a container for the array at a decoder's position.
   init(_ decoder: ValueDecoder) {
     session = decoder.session
-    node = decoder.node
-    depth = decoder.depth
+    path = session.paths.arrayPath(decoder.path)
     next = decoder.index + 1
     array = decoder.index
     end = session[array].next
   }
 
-  var codingPath: [any CodingKey] { session.path.path(depth: depth, node: node) }
+  var codingPath: [any CodingKey] { session.keys(of: path) }
   var count: Int? { session[array].count }
   var isAtEnd: Bool { next >= end }
 
@@ -39,8 +37,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
 
   mutating func decode<Value: Decodable>(_ type: Value.Type) throws -> Value {
     let index = try element(type)
-    let value = try session.decode(
-      type, at: index, key: ElementKey(index: currentIndex), node: node)
+    let value = try session.decode(type, at: index, path: elementPath)
     advance()
     return value
   }
@@ -61,6 +58,54 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   mutating func decode(_ type: UInt32.Type) throws -> UInt32 { try integer(type) }
   mutating func decode(_ type: UInt64.Type) throws -> UInt64 { try integer(type) }
   mutating func decode(_ type: UInt128.Type) throws -> UInt128 { try integer(type) }
+
+  mutating func decodeIfPresent<Value: Decodable>(_ type: Value.Type) throws -> Value? {
+    hasValue() ? try decode(type) : nil
+  }
+
+  // Foundation leaves the 128-bit integers to the standard library, which stops at the end.
+  mutating func decodeIfPresent(_ type: Bool.Type) throws -> Bool? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: String.Type) throws -> String? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: Double.Type) throws -> Double? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: Float.Type) throws -> Float? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: Int.Type) throws -> Int? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: Int8.Type) throws -> Int8? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: Int16.Type) throws -> Int16? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: Int32.Type) throws -> Int32? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: Int64.Type) throws -> Int64? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: UInt.Type) throws -> UInt? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: UInt8.Type) throws -> UInt8? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: UInt16.Type) throws -> UInt16? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: UInt32.Type) throws -> UInt32? {
+    hasValue() ? try decode(type) : nil
+  }
+  mutating func decodeIfPresent(_ type: UInt64.Type) throws -> UInt64? {
+    hasValue() ? try decode(type) : nil
+  }
 
   mutating func nestedContainer<NestedKey: CodingKey>(
     keyedBy type: NestedKey.Type
@@ -84,6 +129,22 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
 
   // MARK: Elements
 
+  private var elementPath: CodingPath { path.appending(index: currentIndex) }
+
+  /// Skips null or the end of the array, and returns whether a value is next instead.
+  ///
+  /// As in Foundation, `currentIndex` advances even at the end.
+  private mutating func hasValue() -> Bool {
+    if isAtEnd {
+      currentIndex += 1
+    } else if session[next].kind == .null {
+      advance()
+    } else {
+      return true
+    }
+    return false
+  }
+
   /// Returns the entry of the next element, or throws at the end of the array.
   @inline(__always)
   private func element(_ type: any Any.Type) throws -> UInt32 {
@@ -97,10 +158,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   }
 
   private func decoder(_ type: any Any.Type) throws -> ValueDecoder {
-    let key = ElementKey(index: currentIndex)
-    return ValueDecoder(
-      session: session, node: session.path.addNode(after: node, key), index: try element(type),
-      depth: depth)
+    ValueDecoder(session: session, path: elementPath, index: try element(type))
   }
 
   @inline(__always)
@@ -120,7 +178,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
       return value
     } catch {
       throw session.error(
-        error, at: index, expecting: type, path: codingPath + [ElementKey(index: currentIndex)])
+        error, at: index, expecting: type, path: session.keys(of: elementPath))
     }
   }
 
@@ -130,8 +188,8 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
     return .valueNotFound(
       type,
       DecodingError.Context(
-        codingPath: codingPath + [ElementKey(index: currentIndex)],
-        debugDescription: "expected \(type), but the array ends at byte \(last)",
+        codingPath: session.keys(of: elementPath),
+        debugDescription: "expected \(ExpectedType(type).name), but the array ends at byte \(last)",
         underlyingError: InvalidValue(offset: last)))
   }
 }

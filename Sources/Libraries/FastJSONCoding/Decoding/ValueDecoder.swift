@@ -5,23 +5,19 @@ import FastJSON
 /// It fits in an existential's three-word inline buffer, so passing it to a type allocates nothing.
 package struct ValueDecoder: Decoder {
   let session: DecodingSession
-  /// The end of the coding path that is not on the key stack.
-  let node: PathNode
+  let path: CodingPath
   /// The value's entry.
   let index: UInt32
-  /// The depth of the key stack.
-  let depth: UInt32
 
-  package var codingPath: [any CodingKey] { session.path.path(depth: depth, node: node) }
+  package var codingPath: [any CodingKey] { session.keys(of: path) }
   package var userInfo: [CodingUserInfoKey: Any] { session.options.userInfo }
 
   package func container<Key: CodingKey>(keyedBy type: Key.Type) throws -> KeyedDecodingContainer<
     Key
   > {
     try expect(.object, [String: Any].self)
-    session.open(index, depth: depth, node: node)
-    return KeyedDecodingContainer(
-      KeyedDecoding<Key>(session: session, node: node, object: index, depth: depth))
+    session.open(index, path: path)
+    return KeyedDecodingContainer(KeyedDecoding<Key>(session: session, path: path, object: index))
   }
 
   package func unkeyedContainer() throws -> any UnkeyedDecodingContainer {
@@ -31,19 +27,35 @@ package struct ValueDecoder: Decoder {
 
   package func singleValueContainer() throws -> any SingleValueDecodingContainer { self }
 
+  /// Calls the function that decodes the outermost value, and converts its `NumberMismatch`.
+  @inline(__always)
+  func decodeOutermost<Value>(_ decode: (ValueDecoder) throws -> Value) throws -> Value {
+    do { return try decode(self) } catch let error as NumberMismatch { throw error.decodingError }
+  }
+
   @inline(__always)
   private func expect(_ kind: JSONKind, _ type: any Any.Type) throws {
     guard session[index].kind == kind else { throw mismatch(expecting: type) }
   }
 
-  /// Returns this number as it is written.
-  package func numberText(for type: any Any.Type) throws -> String {
-    try expect(.number, type)
-    return session.text.text(of: session[index].slice)
+  /// Converts this number as it is written; `parse` returns nil if it is out of range.
+  package func number<Value>(_ parse: (String) -> Value?) throws -> Value {
+    try expect(.number, Value.self)
+    let slice: JSONSlice = session[index].slice
+    if let value = parse(session.text.text(of: slice)) { return value }
+    let cause: JSONError = JSONError(.numberOutOfRange, at: slice.start)
+    throw session.error(.number(cause), at: index, expecting: Value.self, path: codingPath)
+  }
+
+  /// Calls `body` with the bytes of this value; returns nil unless it is a string without escapes.
+  package func withVerbatimString<Value>(_ body: (RawSpan) -> Value?) -> Value? {
+    let entry: IndexEntry = session[index]
+    guard entry.kind == .string, !entry.isFlagged else { return nil }
+    return session.text.withBytes { body($0.extracting(entry.string.slice)) }
   }
 
   /// Returns the error for this value if it is null or of the wrong kind.
-  package func mismatch(expecting type: any Any.Type) -> DecodingError {
+  package func mismatch(expecting type: any Any.Type) -> any Error {
     session.error(decodeNil() ? .null : .otherKind, at: index, expecting: type, path: codingPath)
   }
 
@@ -61,7 +73,7 @@ extension ValueDecoder: SingleValueDecodingContainer {
   package func decodeNil() -> Bool { session[index].kind == .null }
 
   package func decode<Value: Decodable>(_ type: Value.Type) throws -> Value {
-    try session.decode(type, by: self)
+    try session.decode(type, at: index, path: path)
   }
 
   package func decode(_ type: Bool.Type) throws -> Bool { try read(type, session.boolean) }

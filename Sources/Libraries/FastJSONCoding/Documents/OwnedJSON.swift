@@ -143,7 +143,7 @@ public struct OwnedJSON: Sendable {
     _ type: Value.Type, by decoder: FastJSONDecoder = FastJSONDecoder()
   ) throws -> Value {
     try DecodingSession(document.text, document.entries.copy(ofValueAt: index), decoder)
-      .root.decode(type)
+      .root.decodeOutermost { try $0.decode(type) }
   }
 
   // MARK: Errors

@@ -3,36 +3,26 @@
 import FastJSON
 
 extension EncodingSession {
-  /// Encodes the value of a member or an element.
-  ///
-  /// - Parameter node: the path node of the container that the key belongs to.
-  func encode<Value: Encodable>(_ value: Value, key: some CodingKey, node: PathNode) throws {
-    if try plain(value) { return }
-    guard depth < FastJSONEncoder.maximumDepth else {
-      throw EncodingError(
-        value, at: path.path(depth: UInt32(path.count), node: node) + [key],
-        "nested deeper than \(FastJSONEncoder.maximumDepth)")
-    }
-    let mark = path.mark
-    path.push(node, key)
-    defer { path.pop(to: mark) }
-    let handle = beginValue(preservesNames: preservesNames(Value.self))
-    try encode(value, by: ValueEncoder(session: self, node: .none, handle: handle))
-    end(handle)
-  }
-
   /// Encodes a value of any type with the given encoder.
-  func encode<Value: Encodable>(_ value: Value, by encoder: ValueEncoder) throws {
+  ///
+  /// - Parameter isNew: whether the encoder is new, as opposed to a single-value container.
+  /// - Returns: false if a function or `EncodableDictionary` has replaced the value's own method.
+  @discardableResult
+  func encode<Value: Encodable>(_ value: Value, by encoder: ValueEncoder, isNew: Bool) throws
+    -> Bool
+  {
     if let custom = options.customTypes.function(for: Value.self) {
       try CustomEncoding<Value>.from(custom).encode(value, encoder)
-    } else {
-      try value.encode(to: encoder)
+      return false
     }
-  }
-
-  /// Whether the names that a type encodes are data, which no strategy converts.
-  func preservesNames(_ type: any Any.Type) -> Bool {
-    !options.keyEncodingStrategy.isDefault && type is any StringKeyedDictionary.Type
+    if !options.keyEncodingStrategy.isDefault,
+      let dictionary = Value.self as? any EncodableDictionary.Type,
+      try dictionary.encode(value, by: encoder, isNew: isNew)
+    {
+      return false
+    }
+    try value.encode(to: encoder)
+    return true
   }
 
   // MARK: Types that need no encoder
@@ -41,26 +31,19 @@ extension EncodingSession {
   ///
   /// - Returns: whether it was written.
   @inline(__always)
-  func plain<Value>(_ value: Value) throws -> Bool {
+  func plain<Value>(_ value: Value) -> Bool {
     guard !options.customTypes.includesPlainType else { return false }
     if Value.self == String.self {
       string(identity(value, as: String.self))
     } else if Value.self == Int.self {
       emitter.integer(identity(value, as: Int.self))
     } else if Value.self == [Int].self {
-      emitter.beginArray()
-      for element in identity(value, as: [Int].self) { emitter.integer(element) }
-      emitter.endArray()
+      array(identity(value, as: [Int].self)) { emitter.integer($0) }
     } else if Value.self == [String].self {
-      emitter.beginArray()
-      for element in identity(value, as: [String].self) { string(element) }
-      emitter.endArray()
-    } else if Value.self == [Double].self {
-      let elements = identity(value, as: [Double].self)
-      guard elements.allSatisfy(\.isFinite) else { return false }
-      emitter.beginArray()
-      for element in elements { number(element) }
-      emitter.endArray()
+      array(identity(value, as: [String].self), string)
+    } else if Value.self == [Double].self, identity(value, as: [Double].self).allSatisfy(\.isFinite)
+    {
+      array(identity(value, as: [Double].self), number)
     } else if Value.self == [String: Int].self {
       emitter.beginObject()
       for (key, element) in identity(value, as: [String: Int].self) {
@@ -71,19 +54,24 @@ extension EncodingSession {
     } else if Value.self == RawJSON.self {
       raw(identity(value, as: RawJSON.self))
     } else if Value.self == [RawJSON].self {
-      emitter.beginArray()
-      for element in identity(value, as: [RawJSON].self) { raw(element) }
-      emitter.endArray()
+      array(identity(value, as: [RawJSON].self), raw)
     } else {
       return false
     }
     return true
   }
 
+  @inline(__always)
+  private func array<Element>(_ elements: [Element], _ write: (Element) -> Void) {
+    emitter.beginArray()
+    for element in elements { write(element) }
+    emitter.endArray()
+  }
+
   // MARK: Tokens
 
   /// Writes a raw value verbatim.
-  private func raw(_ value: RawJSON) { value.bytes.withBytes { emitter.raw($0) } }
+  func raw(_ value: RawJSON) { value.bytes.withBytes { emitter.raw($0) } }
 
   /// Writes a string.
   @inline(__always)
@@ -164,36 +152,15 @@ extension EncodingSession {
 
   /// Returns the strategy's string for infinity or NaN, which JSON cannot represent.
   ///
-  /// - Returns: nil if the number is finite.
   /// - Throws: `EncodingError.invalidValue` if the strategy has no string.
-  @inline(__always)
-  func replacement<Number: BinaryFloatingPoint>(
-    _ value: Number, _ path: () -> [any CodingKey]
-  ) throws -> String? {
-    guard !value.isFinite else { return nil }
+  func replacement(_ value: some BinaryFloatingPoint, at path: CodingPath) throws -> String {
     guard
       case .convertToString(let positive, let negative, let nan) =
         options.nonConformingFloatEncodingStrategy
     else {
-      throw EncodingError(value, at: path(), "JSON cannot represent \(value)")
+      let name: String = value.isNaN ? "nan" : value.sign == .minus ? "-inf" : "inf"
+      throw EncodingError(value, at: keys(of: path), "JSON cannot represent " + name)
     }
     return value.isNaN ? nan : value.sign == .minus ? negative : positive
   }
-
-  /// Writes a `Double`, or its replacement string if it has one.
-  @inline(__always)
-  func number(_ value: Double, or replacement: String?) {
-    if let replacement { string(replacement) } else { number(value) }
-  }
-
-  /// Writes a `Float`, or its replacement string if it has one.
-  @inline(__always)
-  func number(_ value: Float, or replacement: String?) {
-    if let replacement { string(replacement) } else { number(value) }
-  }
 }
-
-/// A dictionary whose keys are data, and not names that a program chose: no strategy converts them.
-private protocol StringKeyedDictionary {}
-
-extension Dictionary: StringKeyedDictionary where Key == String {}

@@ -1,23 +1,38 @@
-// Encoding without a tree.
+// Encoding: a stream for the ordinary order of calls, and a tree for every other.
 //
-// Types encode one member completely before the next, so everything is appended to one buffer. A container
-// writes its opening bracket when it begins. It ends when its parent is written to again, or when its value
-// has been encoded. `records` holds the open containers, the outermost first:
+// Most types encode one member completely before the next, so their text is appended to one buffer
+// (`EncodingSession+Stream.swift`).
 //
-//     {"name":"x","tags":["a",          records   value  object  array
+// `Encoder` allows more: a type may repeat a name, return to an earlier container, reopen a
+// value, or catch an error and go on. At the first call that the stream cannot serve, every
+// unfinished value moves to an `EncodingTree`, and the call is applied there. The leaves of the
+// tree are slices of the buffer. Each new value begins as a stream again, and becomes such a leaf.
+// Sorting and indenting use the tree too.
 //
-// A type may also hold two containers and write to one that has ended. That is legal but rare: see
-// `EncodingSession+Patches.swift`.
+// An encoder or a container is only a number, so it stays valid when its value moves. What it
+// writes after its value is complete goes nowhere, as in Foundation.
 //
-// If a name is used twice in one object, the last value wins, as in Foundation. Names are compared by their
-// hashes (`NameHash`), and only a document with duplicates needs a second pass (`Layout`).
+// A superclass encoder has a session of its own. As in Foundation, it adds its value to the
+// container when it is released.
 
 import FastJSON
 
+/// Identifies an encoder or a container within its session; 0 identifies none.
+typealias WriterID = UInt32
+
 /// The state that all encoders and containers of one value share.
 final class EncodingSession {
+  /// The place of a superclass encoder's value: a member's name, or else an element's index.
+  typealias Destination = (
+    session: EncodingSession, container: WriterID, path: CodingPath, name: String?, index: Int
+  )
+
+  /// The encoder of the outermost value.
+  static var rootID: WriterID { 1 }
+
   let options: FastJSONEncoder.Options
-  private let hash = NameHash.shared
+  let hash: NameHash = NameHash.shared
+  private let destination: Destination?
 
   // The runtime's exclusivity checks would take a large share of the encoding time.
   //
@@ -25,36 +40,55 @@ final class EncodingSession {
   // that hold it are not `Sendable`. The caller's code (`encode(to:)`, `init(from:)`, a strategy's
   // function) runs between changes, never within one.
 
-  /// Holds the main output, or the patch during a late write.
-  @safe @exclusivity(unchecked) var emitter = JSONEmitter(capacity: 1000)
-  @safe @exclusivity(unchecked) var path: CodingPathStack = CodingPathStack()
-  /// The values that are being encoded and their containers, the outermost first.
-  @safe @exclusivity(unchecked) var records: UniqueBuffer<EncodingRecord> = UniqueBuffer(
-    capacity: 8)
-  /// The innermost record that has not ended.
-  @safe @exclusivity(unchecked) var current = EncodingHandle(index: -1, serial: 0)
-  @safe @exclusivity(unchecked) private var lastSerial: UInt32 = 0
-  /// How many containers are open.
-  @safe @exclusivity(unchecked) var depth = 0
-  /// The hashes of the names in all open objects, the outermost object's first.
-  @safe @exclusivity(unchecked) var hashes: UniqueBuffer<UInt64> = UniqueBuffer(capacity: 32)
-  /// The hashes of the names in large objects, by the index of their record.
-  @safe @exclusivity(unchecked) private var largeObjectHashes: [Int32: Set<UInt64>] = [:]
-  @safe @exclusivity(unchecked) private var nestedValues: [NestedValue] = []
-  /// Whether a name may have been used twice in an object.
-  @safe @exclusivity(unchecked) var mayHaveDuplicateNames = false
-  /// Whether a method that cannot throw has exceeded the depth limit.
-  @safe @exclusivity(unchecked) var isTooDeep = false
-  @safe @exclusivity(unchecked) var patches: [EncodingPatch] = []
-  /// The index of the patch that the emitter writes; -1 for the main output.
-  @safe @exclusivity(unchecked) var buffer = -1
+  @safe @exclusivity(unchecked) var emitter: JSONEmitter = JSONEmitter(capacity: 1000)
+  @safe @exclusivity(unchecked) var paths: CodingPathTree = CodingPathTree()
+  @safe @exclusivity(unchecked) private var lastID: WriterID = 0
+  /// How many containers enclose the next write.
+  @safe @exclusivity(unchecked) var depth: Int = 0
+
+  /// The unfinished values of the stream and their nested containers, in the order of the text.
+  @safe @exclusivity(unchecked) var records: UniqueBuffer<StreamRecord> = UniqueBuffer(capacity: 8)
+  /// The index of the innermost record that has not ended, or -1.
+  @safe @exclusivity(unchecked) var top: Int = -1
+  /// The `writer` of that record.
+  @safe @exclusivity(unchecked) var current: WriterID = 0
+  /// The hashes of the names in all open objects of the stream, the outermost object's first.
+  @safe @exclusivity(unchecked) var hashes: UniqueBuffer<UInt64> = UniqueBuffer()
+  /// The hashes of the names in large objects of the stream, by their container.
+  @safe @exclusivity(unchecked) var largeObjectHashes: [WriterID: Set<UInt64>] = [:]
+
+  @safe @exclusivity(unchecked) var tree: EncodingTree = EncodingTree()
   /// The bytes of a string while its slashes are being escaped.
   @safe @exclusivity(unchecked) var unescaped: JSONEmitter?
   /// The names in snake case that `SnakeCase.asciiSnake` does not convert, by the original name.
   @safe @exclusivity(unchecked) private var convertedNames: [String: String] = [:]
 
-  init(_ options: FastJSONEncoder.Options) {
+  /// Creates a session and begins its outermost value.
+  init(_ options: FastJSONEncoder.Options, depth: Int = 0, destination: Destination? = nil) {
     self.options = options
+    self.destination = destination
+    self.depth = depth
+    _ = beginRecord(mark: 0, isNested: false)
+  }
+
+  deinit {
+    guard let destination else { return }
+    withOutput(formatting: []) { destination.session.insert($0, at: destination) }
+    if let reason = tree.failure { destination.session.tree.failure = reason }
+  }
+
+  /// The encoder of the outermost value.
+  var root: ValueEncoder { ValueEncoder(session: self, path: .root, id: Self.rootID) }
+
+  @inline(__always)
+  func newID() -> WriterID {
+    lastID += 1
+    return lastID
+  }
+
+  func keys(of path: CodingPath) -> [any CodingKey] {
+    guard let destination else { return paths.keys(of: path) }
+    return destination.session.keys(of: destination.path) + paths.keys(of: path)
   }
 
   /// Returns a name in snake case.
@@ -66,180 +100,179 @@ final class EncodingSession {
     return snake
   }
 
-  // MARK: Records
-
-  /// Begins a value whose kind is not yet known.
-  func beginValue(preservesNames: Bool = false) -> EncodingHandle {
-    lastSerial &+= 1
-    let handle = EncodingHandle(index: Int32(truncatingIfNeeded: records.count), serial: lastSerial)
-    records.append(
-      EncodingRecord(
-        serial: lastSerial, outer: current.index, pathDepth: UInt32(truncatingIfNeeded: path.count),
-        buffer: buffer, preservesNames: preservesNames))
-    current = handle
-    return handle
-  }
-
-  /// Makes the current value an object or an array.
-  @inline(__always)
-  func beginContainer(_ kind: EncodingRecord.Kind) {
-    if kind == .object { emitter.beginObject() } else { emitter.beginArray() }
-    records[Int(current.index)].kind = kind
-    records[Int(current.index)].firstHash = Int32(truncatingIfNeeded: hashes.count)
-    depth += 1
-    if depth > FastJSONEncoder.maximumDepth { isTooDeep = true }
-  }
-
-  /// Ends the current record; one that has encoded nothing becomes `{}`.
-  func endCurrent() {
-    let index = Int(current.index)
-    switch records[index].kind {
-    case .nothing:
-      emitter.beginObject()
-      emitter.endObject()
-    case .object:
-      emitter.endObject()
-      hashes.truncate(to: Int(records[index].firstHash))
-      if !largeObjectHashes.isEmpty { largeObjectHashes[current.index] = nil }
-      depth -= 1
-    case .array:
-      emitter.endArray()
-      depth -= 1
-    case .single: break
-    }
-    records[index].end = emitter.count - 1
-    records[index].hasEnded = true
-    let outer = records[index].outer
-    current = EncodingHandle(
-      index: outer, serial: outer < 0 ? 0 : records[Int(outer)].serial)
-  }
-
-  /// Ends a value and everything nested in it, and removes their records.
-  @inline(__always)
-  func end(_ value: EncodingHandle) {
-    while current.index >= value.index { endCurrent() }
-    records.truncate(to: Int(value.index))
-    while let last = nestedValues.last, last.handle.index >= value.index {
-      nestedValues.removeLast()
-    }
-  }
-
-  /// Makes a container current by ending those within it.
+  /// Ends the outermost value, and calls `body` with its text.
   ///
-  /// - Returns: false if the container has already ended, so that writing to it needs a patch.
-  /// - Precondition: the value that it belongs to is being encoded.
-  @inline(never)
-  func enter(_ handle: EncodingHandle) -> Bool {
-    guard !record(of: handle).hasEnded else { return false }
-    while current.index > handle.index { endCurrent() }
-    return true
+  /// - Parameter formatting: `sortedKeys`, `prettyPrinted`, both or neither.
+  func withOutput<Result>(
+    formatting: FastJSONEncoder.OutputFormatting, _ body: (RawSpan) throws -> Result
+  ) rethrows -> Result {
+    let isStreamed: Bool = enter(encoder: Self.rootID)
+    if isStreamed { endValue() }
+    if isStreamed, formatting.isEmpty { return try emitter.withBytes(body) }
+    return try text(of: isStreamed ? leaf(from: 0) : takeValue(of: Self.rootID), formatting)
+      .withBytes(body)
   }
 
-  /// The record of a container or an encoder.
-  ///
-  /// - Precondition: the value that it belongs to is being encoded.
-  func record(of handle: EncodingHandle) -> EncodingRecord {
-    precondition(
-      handle.index < records.count && records[Int(handle.index)].serial == handle.serial,
-      "a container is used after the value that it belongs to was encoded")
-    return records[Int(handle.index)]
+  // MARK: Writing to a container
+
+  /// Adds a member, or an element if `name` is nil, whose text `write` emits.
+  @inline(__always)
+  func add(_ name: String?, to container: WriterID, _ write: () -> Void) {
+    let isStreamed: Bool = enter(container: container) && beginItem(name)
+    let start: Int = isStreamed ? 0 : beginLeaf(in: container)
+    write()
+    if isStreamed { endItem(name) } else { addToTree(leaf(from: start), name, in: container) }
   }
 
-  /// Removes a member or an element whose encoding has failed, since the type may catch the error.
-  func rollBack(to mark: EncodingMark, from handle: EncodingHandle) {
-    while current.index > handle.index { endCurrent() }
-    records.truncate(to: mark.recordCount)
-    hashes.truncate(to: mark.hashCount)
-    records[Int(handle.index)].count = mark.memberCount
-    // The emitter derives its comma state from the last write, so write a token that restores it, then
-    // truncate.
-    if mark.memberCount == 0 { emitter.beginArray() } else { emitter.null() }
-    emitter.truncate(to: mark.byteCount)
-    discardPatches(from: mark.byteCount)
-  }
-
-  // MARK: Members and elements
-
-  /// Writes a name into the current object.
-  func beginMember(_ name: String) {
-    let index: Int = Int(current.index)
-    let isWritten: Bool = name.withBytes { bytes in
-      var special: UInt64 = 0
-      let hash: UInt64 = hash(bytes, start: 0, count: bytes.byteCount) { word in
-        special |= Word.specialInString(word) | Word.equal(to: UInt8(ascii: "/"), in: word)
+  /// Adds a member or an element of any type.
+  @inline(__always)
+  func add<Value: Encodable>(
+    _ value: Value, _ name: String?, to container: WriterID, path: () -> CodingPath
+  ) throws {
+    let isEntered: Bool = enter(container: container)
+    var mark: Int = emitter.count
+    let isStreamed: Bool = isEntered && beginItem(name)
+    if !isStreamed { mark = beginLeaf(in: container) }
+    if !plain(value) {
+      let encoder: ValueEncoder = ValueEncoder(
+        session: self, path: path(), id: beginRecord(mark: mark, isNested: false))
+      do {
+        guard depth < FastJSONEncoder.maximumDepth else {
+          throw EncodingError(value, at: encoder.codingPath, FastJSONEncoder.tooDeep)
+        }
+        try encode(value, by: encoder, isNew: true)
+      } catch {
+        // The type may catch the error and go on without this value.
+        _ = takeValue(of: encoder.id)
+        throw error
       }
-      let (filter, count): (UInt64, Int32) = (records[index].filter, records[index].count)
-      if filter & Self.bit(of: hash) != 0 || count >= Self.linearSearchCountMax {
-        compare(hash, index)
-      }
-      (records[index].filter, records[index].count) = (filter | Self.bit(of: hash), count &+ 1)
-      hashes.append(hash)
-      if special == 0 { emitter.name(unchecked: bytes) }
-      return special == 0
+      guard top >= 0 else { return addToTree(takeValue(of: encoder.id), name, in: container) }
+      endValue()
     }
-    if !isWritten { self.name(name) }
+    if isStreamed { endItem(name) } else { addToTree(leaf(from: mark), name, in: container) }
   }
 
-  /// The number of names up to which hashes are searched linearly.
-  private static var linearSearchCountMax: Int32 { 64 }
-
-  @inline(__always)
-  private func hash(_ name: String) -> UInt64 {
-    name.withBytes { hash($0, start: 0, count: $0.byteCount) }
+  /// Returns the nested container of a member, or of a new element if `name` is nil.
+  func nestedContainer(_ kind: ContainerKind, _ name: String?, in container: WriterID) -> WriterID {
+    if enter(container: container), beginItem(name) {
+      endItem(name)
+      _ = beginRecord(mark: emitter.count, isNested: true)
+      return beginContainer(kind)
+    }
+    let parent: Int = treeIndex(of: container)
+    let existing: EncodingTree.Value? = name.flatMap { tree.containers[parent].value(named: $0) }
+    let depth: Int = tree.containers[parent].depth + 1
+    guard depth <= FastJSONEncoder.maximumDepth else { return refuse(FastJSONEncoder.tooDeep) }
+    guard let index = open(existing, as: kind, depth: depth) else {
+      return refuse("a container was requested for a key that has a value of another kind")
+    }
+    if existing != .container(index) { tree.containers[parent].add(name, .container(index)) }
+    return tree.containers[index].writer
   }
 
-  @inline(__always)
-  private static func bit(of hash: UInt64) -> UInt64 { 1 &<< (hash &>> 58) }
+  /// Returns the path of a nested container, given that of its member or element.
+  func nestedPath(_ path: CodingPath) -> CodingPath {
+    options.mirrorsFoundation ? paths.omittingLastKey(of: path) : paths.arrayPath(path)
+  }
 
-  /// Sets `mayHaveDuplicateNames` if an earlier name of the object has this hash.
+  /// The number of elements in an array.
+  @inline(__always)
+  func count(of container: WriterID) -> Int {
+    enter(container: container)
+      ? records[top].count : tree.containers[treeIndex(of: container)].items.count
+  }
+
+  /// Returns an encoder whose value becomes a member or an element when it is released.
+  func superEncoder(_ name: String?, in container: WriterID, path: CodingPath) -> ValueEncoder {
+    let destination: Destination = (self, container, path, name, count(of: container))
+    // For a container in the tree, this sets `depth`.
+    if !enter(container: container) { _ = beginLeaf(in: container) }
+    return EncodingSession(options, depth: depth, destination: destination).root
+  }
+
+  private func insert(_ text: RawSpan, at place: Destination) {
+    if place.name != nil || place.index >= count(of: place.container) {
+      return add(place.name, to: place.container) { emitter.raw(text) }
+    }
+    let start: Int = beginLeaf(in: place.container)
+    emitter.raw(text)
+    tree.containers[treeIndex(of: place.container)].items.insert(
+      ("", leaf(from: start)), at: place.index)
+  }
+
+  // MARK: Writing to an encoder
+
+  /// Returns the container of an encoder's value, which may exist already.
+  @inline(__always)
+  func container(_ kind: ContainerKind, of encoder: WriterID) -> WriterID {
+    current == encoder ? beginContainer(kind) : reopen(kind, of: encoder)
+  }
+
   @inline(never)
-  private func compare(_ hash: UInt64, _ index: Int) {
-    let earlier: Range<Int> = Int(records[index].firstHash)..<hashes.count
-    if records[index].count < Self.linearSearchCountMax {
-      if earlier.contains(where: { hashes[$0] == hash }) { mayHaveDuplicateNames = true }
-      return
+  private func reopen(_ kind: ContainerKind, of encoder: WriterID) -> WriterID {
+    if enter(encoder: encoder), records[top].kind == kind { return current }
+    let state: EncodingTree.Encoder = treeEncoder(encoder)
+    guard let index = open(state.value, as: kind, depth: state.depth + 1) else {
+      return refuse("a container was requested for a value of another kind")
     }
-    if records[index].count == Self.linearSearchCountMax {
-      largeObjectHashes[current.index] = Set(earlier.lazy.map { self.hashes[$0] })
-    }
-    if !largeObjectHashes[current.index, default: []].insert(hash).inserted {
-      mayHaveDuplicateNames = true
-    }
+    setTreeValue(.container(index), of: encoder)
+    return tree.containers[index].writer
   }
 
-  /// The nested container or superclass encoder that this member has already, or nil.
+  /// Sets the value of an encoder to the text that `write` emits.
   ///
-  /// Types that share an object (a class and its superclass) may each ask for the same container in it.
-  func nestedValue(_ name: String, in container: EncodingHandle) -> EncodingHandle? {
-    guard !nestedValues.isEmpty else { return nil }
-    let record = record(of: container)
-    guard record.hasEnded || record.filter & Self.bit(of: hash(name)) != 0 else { return nil }
-    return nestedValues.last { $0.container == container && $0.name == name }?.handle
+  /// As in Foundation, an encoder that has a container ignores it. Types rely on this when they
+  /// merge an optional value that is nil.
+  @inline(__always)
+  func setValue(of encoder: WriterID, _ write: () -> Void) {
+    guard current == encoder else { return setLateValue(of: encoder, write) }
+    write()
+    completeValue()
   }
 
-  /// Begins the value of a member of `container`, to be written at any time.
-  func beginValue(named name: String, in container: EncodingHandle) -> EncodingHandle {
-    let handle = beginValue()
-    nestedValues.append(NestedValue(container: container, name: name, handle: handle))
-    return handle
+  @inline(never)
+  private func setLateValue(of encoder: WriterID, _ write: () -> Void) {
+    guard !hasContainer(encoder) else { return }
+    if treeEncoder(encoder).value != nil { tree.failure = "two values were encoded for one" }
+    let start: Int = beginLeaf()
+    write()
+    setTreeValue(leaf(from: start), of: encoder)
   }
 
-  /// Counts an element of the current array.
-  @inline(__always)
-  func beginElement() { records[Int(current.index)].count &+= 1 }
-
-  /// Ends the single value that has been written to the encoder `handle`.
-  @inline(__always)
-  func endSingle(_ handle: EncodingHandle) {
-    records[Int(handle.index)].kind = .single
-    endCurrent()
+  /// Sets the value of an encoder to an object that `fill` writes, unless it has a container.
+  func setObject(of encoder: WriterID, _ fill: (WriterID) throws -> Void) rethrows {
+    let depth: Int = treeEncoder(encoder).depth + 1
+    guard let index = open(nil, as: .object, depth: depth) else { return }
+    try fill(tree.containers[index].writer)
+    tree.close(.container(index))
+    if !hasContainer(encoder) { setTreeValue(.container(index), of: encoder) }
   }
 
-  /// The state before the next member or element of the current container.
+  /// Whether an encoder has no value yet.
   @inline(__always)
-  var mark: EncodingMark {
-    EncodingMark(
-      byteCount: emitter.count, recordCount: records.count, hashCount: hashes.count,
-      memberCount: records[Int(current.index)].count)
+  func isEmpty(_ encoder: WriterID) -> Bool {
+    current == encoder || (!enter(encoder: encoder) && treeEncoder(encoder).value == nil)
+  }
+
+  private func hasContainer(_ encoder: WriterID) -> Bool {
+    if enter(encoder: encoder) { return records[top].kind != nil }
+    guard case .container(let index) = treeEncoder(encoder).value else { return false }
+    return tree.containers[index].writer != 0
+  }
+
+  /// Ends a value that was written to a single-value container; if it wrote nothing, it is `{}`.
+  ///
+  /// Foundation also closes the encoder's container, and loses what is written to it afterwards.
+  func endSingleValue(of encoder: WriterID) {
+    if isEmpty(encoder) { _ = container(.object, of: encoder) }
+    guard options.mirrorsFoundation else { return }
+    if enter(encoder: encoder) { return closeContainer() }
+    tree.close(treeEncoder(encoder).value)
+  }
+
+  /// Records a failure, and returns a container whose contents go nowhere.
+  private func refuse(_ reason: String) -> WriterID {
+    tree.failure = reason
+    return newID()
   }
 }

@@ -7,7 +7,7 @@ import FastJSON
 ///     try encoder.encode(message, into: &emitter)  // after what the emitter holds
 ///
 /// It is used like Foundation's `JSONEncoder` and produces the same values. It is faster because it writes
-/// members directly and builds no tree.
+/// members directly, and builds a tree only for an unusual order of calls, to sort or to indent.
 ///
 /// An encoder is a value: it may be copied, sent to another thread, and used by several at once.
 ///
@@ -16,8 +16,9 @@ import FastJSON
 /// - Members appear in the order in which the type encodes them, unless `sortedKeys` is set; Foundation's
 ///   order is random.
 /// - Slashes are escaped only with `escapingSlashes`.
-/// - Encoding a value under a name and then requesting a nested container of that name replaces the value;
-///   Foundation continues the existing container, or traps.
+/// - Coding paths are complete; Foundation omits the keys of nested containers above a value.
+/// - Nothing is lost when a value is merged through a single-value container, and a value that
+///   throws leaves nothing behind.
 /// - `Date`, `Data`, `URL` and `Decimal` are encoded by their own `encode(to:)`, since this module does not
 ///   import Foundation. For Foundation's formats, use `FastFoundationEncoder` of FastJSONFoundation, or
 ///   `encode(_:with:)`.
@@ -25,8 +26,8 @@ import FastJSON
 /// ## Errors
 ///
 /// The encoder throws the standard library's `EncodingError.invalidValue` with the value's coding path, and
-/// propagates errors from a type's own `encode(to:)`. Writing two values to one single-value container, or
-/// using a container after its value has been encoded, is a programming error and traps.
+/// propagates errors from a type's own `encode(to:)`. It also throws if a type writes two values,
+/// or containers of two kinds, in one place.
 public struct FastJSONEncoder: Sendable {
   /// Options for the formatting of the output.
   public struct OutputFormatting: OptionSet, Sendable {
@@ -76,6 +77,7 @@ public struct FastJSONEncoder: Sendable {
     var nonConformingFloatEncodingStrategy = NonConformingFloatEncodingStrategy.throw
     var userInfo: [CodingUserInfoKey: any Sendable] = [:]
     var customTypes: CustomTypes = CustomTypes()
+    var mirrorsFoundation: Bool = false
   }
 
   private var options = Options()
@@ -107,6 +109,12 @@ public struct FastJSONEncoder: Sendable {
     set { options.userInfo = newValue }
   }
 
+  /// Whether the encoder follows Foundation where docs/json.md lists a difference for this type.
+  package var mirrorsFoundation: Bool {
+    get { options.mirrorsFoundation }
+    set { options.mirrorsFoundation = newValue }
+  }
+
   /// Sets a function that encodes values of a type instead of its `encode(to:)`.
   ///
   ///     encoder.encode(Date.self) { date, encoder in
@@ -128,8 +136,10 @@ public struct FastJSONEncoder: Sendable {
     options.customTypes.set(CustomEncoding(function), for: type)
   }
 
-  /// The maximum number of nested containers, which equals the limit of `FastJSONDecoder` and Foundation.
+  /// The maximum number of nested containers, which equals the limit of `FastJSONDecoder`.
   public static var maximumDepth: Int { 512 }
+
+  static var tooDeep: String { "nested deeper than \(maximumDepth)" }
 
   // MARK: Encoding
 
@@ -139,18 +149,7 @@ public struct FastJSONEncoder: Sendable {
   ///   deeper than `maximumDepth`, or if the value encodes nothing; otherwise what the type throws.
   /// - Complexity: O(n) in the bytes; sorting or indenting takes a second pass.
   public func encode<Value: Encodable>(_ value: Value) throws -> [UInt8] {
-    let session = try session(value)
-    guard session.isDone else { return try laidOut(session, value) }
-    return [UInt8](copying: session.emitter.bytes)
-  }
-
-  /// Encodes a value and returns the result of calling `copy` with the output.
-  package func encode<Value: Encodable, Output>(
-    _ value: Value, copy: (RawSpan) -> Output
-  ) throws -> Output {
-    let session: EncodingSession = try session(value)
-    guard session.isDone else { return try laidOut(session, value).withBytes(copy) }
-    return copy(session.emitter.bytes)
+    try encode(value) { [UInt8](copying: $0) }
   }
 
   /// Encodes a value and appends it to an emitter's output.
@@ -161,55 +160,33 @@ public struct FastJSONEncoder: Sendable {
   public func encode<Value: Encodable>(
     _ value: Value, into emitter: inout JSONEmitter
   ) throws {
-    let session = try session(value)
-    guard session.isDone else {
-      return try laidOut(session, value).withBytes { emitter.raw($0) }
-    }
-    emitter.raw(session.emitter.bytes)
+    try encode(value) { emitter.raw($0) }
   }
 
-  /// Encodes a value in a new session, and returns the session.
-  private func session<Value: Encodable>(_ value: Value) throws -> EncodingSession {
-    let session = EncodingSession(options)
-    let handle = session.beginValue(preservesNames: session.preservesNames(Value.self))
-    let encoder = ValueEncoder(session: session, node: .none, handle: handle)
-    try encoder.encode(value)
-    guard session.record(of: handle).kind != .nothing else {
+  /// Encodes a value and returns the result of calling `copy` with the output.
+  package func encode<Value: Encodable, Output>(
+    _ value: Value, copy: (RawSpan) -> Output
+  ) throws -> Output {
+    let session: EncodingSession = EncodingSession(options)
+    if session.plain(value) {
+      session.completeValue()
+    } else {
+      try session.encode(value, by: session.root, isNew: true)
+    }
+    guard !session.isEmpty(EncodingSession.rootID) else {
       throw EncodingError(value, "the value encoded nothing")
     }
-    session.end(handle)
-    guard !session.isTooDeep else {
-      throw EncodingError(value, "nested deeper than \(Self.maximumDepth)")
-    }
-    return session
-  }
-
-  /// Returns a session's output after applying its patches and, if needed, the layout pass.
-  private func laidOut(_ session: EncodingSession, _ value: Any) throws -> [UInt8] {
-    let text = session.patched()
-    guard session.needsLayout else { return text }
-    do throws(JSONError) {
-      return try Layout.layout(text, options.outputFormatting)
-    } catch {
-      throw EncodingError(value, "\(error)", cause: error)
+    return try session.withOutput(
+      formatting: outputFormatting.intersection([.sortedKeys, .prettyPrinted])
+    ) { text in
+      if let failure = session.tree.failure { throw EncodingError(value, failure) }
+      return copy(text)
     }
   }
 }
 
 extension EncodingError {
-  init(_ value: Any, at path: [any CodingKey] = [], _ message: String, cause: JSONError? = nil) {
-    let context = Context(codingPath: path, debugDescription: message, underlyingError: cause)
-    self = .invalidValue(value, context)
+  init(_ value: Any, at path: [any CodingKey] = [], _ message: String) {
+    self = .invalidValue(value, Context(codingPath: path, debugDescription: message))
   }
-}
-
-extension EncodingSession {
-  /// Whether the output needs the `Layout` pass.
-  var needsLayout: Bool {
-    mayHaveDuplicateNames
-      || !options.outputFormatting.isDisjoint(with: [.prettyPrinted, .sortedKeys])
-  }
-
-  /// Whether the emitter holds the final output.
-  var isDone: Bool { patches.isEmpty && !needsLayout }
 }

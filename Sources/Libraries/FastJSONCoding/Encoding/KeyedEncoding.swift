@@ -3,30 +3,13 @@ import FastJSON
 /// The keyed encoding container for an object.
 struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
   let session: EncodingSession
-  /// The end of the coding path that is not on the key stack.
-  let node: PathNode
-  let handle: EncodingHandle
+  let path: CodingPath
+  let id: WriterID
 
-  var codingPath: [any CodingKey] {
-    session.path.path(depth: session.record(of: handle).pathDepth, node: node)
-  }
+  var codingPath: [any CodingKey] { session.keys(of: path) }
 
   mutating func encode<Value: Encodable>(_ value: Value, forKey key: Key) throws {
-    let name = name(of: key)
-    guard session.current == handle || session.enter(handle) else {
-      return try session.writeLate(handle) {
-        session.name(name)
-        try session.encode(value, key: key, node: node)
-      }
-    }
-    let mark = session.mark
-    session.beginMember(name)
-    do {
-      try session.encode(value, key: key, node: node)
-    } catch {
-      session.rollBack(to: mark, from: handle)
-      throw error
-    }
+    try session.add(value, name(of: key), to: id) { path(of: key) }
   }
 
   // MARK: Containers
@@ -34,75 +17,52 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
   mutating func nestedContainer<NestedKey: CodingKey>(
     keyedBy type: NestedKey.Type, forKey key: Key
   ) -> KeyedEncodingContainer<NestedKey> {
-    value(forKey: key).container(keyedBy: type)
+    KeyedEncodingContainer(
+      KeyedEncoding<NestedKey>(
+        session: session, path: session.nestedPath(path(of: key)),
+        id: session.nestedContainer(.object, name(of: key), in: id)))
   }
 
   mutating func nestedUnkeyedContainer(forKey key: Key) -> any UnkeyedEncodingContainer {
-    value(forKey: key).unkeyedContainer()
+    UnkeyedEncoding(
+      session: session, path: session.nestedPath(path(of: key)),
+      id: session.nestedContainer(.array, name(of: key), in: id))
   }
 
-  mutating func superEncoder() -> any Encoder {
-    value(named: PlainKey.superclass.stringValue, PlainKey.superclass)
-  }
+  mutating func superEncoder() -> any Encoder { superEncoder(PlainKey.superclass) }
 
-  mutating func superEncoder(forKey key: Key) -> any Encoder { value(forKey: key) }
+  mutating func superEncoder(forKey key: Key) -> any Encoder { superEncoder(key) }
 
-  private func value(forKey key: Key) -> ValueEncoder { value(named: name(of: key), key) }
-
-  /// An encoder for a member's value, to be used at any time; the same one for the same name.
-  private func value(named name: String, _ key: any CodingKey) -> ValueEncoder {
-    let node = session.path.addNode(after: node, key)
-    let isCurrent = session.current == handle || session.enter(handle)
-    if let existing = session.nestedValue(name, in: handle) {
-      return ValueEncoder(session: session, node: node, handle: existing)
-    }
-    var value = handle
-    if isCurrent {
-      session.beginMember(name)
-      value = session.beginValue(named: name, in: handle)
-    } else {
-      session.writeLate(handle) {
-        session.name(name)
-        value = session.beginValue(named: name, in: handle)
-      }
-    }
-    return ValueEncoder(session: session, node: node, handle: value)
+  private func superEncoder(_ key: some CodingKey) -> ValueEncoder {
+    session.superEncoder(name(of: key), in: id, path: path(of: key))
   }
 
   // MARK: Members
 
+  @inline(__always)
+  private func path(of key: some CodingKey) -> CodingPath { session.paths.appending(key, to: path) }
+
   /// Returns the member name for a key, after key conversion.
   @inline(__always)
-  func name(of key: Key) -> String {
-    let name = key.stringValue
-    guard !session.options.keyEncodingStrategy.isDefault else { return name }
-    return converted(key)
+  private func name(of key: some CodingKey) -> String {
+    session.options.keyEncodingStrategy.isDefault ? key.stringValue : converted(key)
   }
 
   @inline(never)
-  private func converted(_ key: Key) -> String {
-    guard !session.record(of: handle).preservesNames else { return key.stringValue }
+  private func converted(_ key: some CodingKey) -> String {
     switch session.options.keyEncodingStrategy {
     case .useDefaultKeys: return key.stringValue
     case .convertToSnakeCase: return session.snakeCased(key.stringValue)
-    case .custom(let convert): return convert(codingPath + [key]).stringValue
+    case .custom(let convert):
+      var keys: [any CodingKey] = codingPath
+      keys.append(key)
+      return convert(keys).stringValue
     }
   }
 
   /// Writes a member whose value is one token.
   @inline(__always)
-  func member(_ key: Key, _ write: () -> Void) {
-    let name = name(of: key)
-    if session.current == handle || session.enter(handle) {
-      session.beginMember(name)
-      write()
-    } else {
-      session.writeLate(handle) {
-        session.name(name)
-        write()
-      }
-    }
-  }
+  private func member(_ key: Key, _ write: () -> Void) { session.add(name(of: key), to: id, write) }
 }
 
 extension KeyedEncoding {
@@ -114,12 +74,16 @@ extension KeyedEncoding {
     member(key) { session.string(value) }
   }
   mutating func encode(_ value: Double, forKey key: Key) throws {
-    let replacement = try session.replacement(value) { codingPath + [key] }
-    member(key) { session.number(value, or: replacement) }
+    guard value.isFinite else {
+      return try encode(session.replacement(value, at: path(of: key)), forKey: key)
+    }
+    member(key) { session.number(value) }
   }
   mutating func encode(_ value: Float, forKey key: Key) throws {
-    let replacement = try session.replacement(value) { codingPath + [key] }
-    member(key) { session.number(value, or: replacement) }
+    guard value.isFinite else {
+      return try encode(session.replacement(value, at: path(of: key)), forKey: key)
+    }
+    member(key) { session.number(value) }
   }
   mutating func encode(_ value: Int, forKey key: Key) throws { integer(value, key) }
   mutating func encode(_ value: Int8, forKey key: Key) throws { integer(value, key) }

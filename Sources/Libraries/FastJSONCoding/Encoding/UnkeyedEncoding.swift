@@ -1,31 +1,19 @@
 import FastJSON
 
 /// The unkeyed encoding container for an array.
-struct UnkeyedEncoding: UnkeyedEncodingContainer {
+struct UnkeyedEncoding: UnkeyedEncodingContainer, ScalarEncoding {
   let session: EncodingSession
-  /// The end of the coding path that is not on the key stack.
-  let node: PathNode
-  let handle: EncodingHandle
+  /// A path to which an index can be appended.
+  let path: CodingPath
+  let id: WriterID
 
-  var codingPath: [any CodingKey] {
-    session.path.path(depth: session.record(of: handle).pathDepth, node: node)
-  }
+  var codingPath: [any CodingKey] { session.keys(of: path) }
 
-  var count: Int { Int(session.record(of: handle).count) }
+  var count: Int { session.count(of: id) }
 
   mutating func encode<Value: Encodable>(_ value: Value) throws {
-    let key = ElementKey(index: count)
-    guard session.current == handle || session.enter(handle) else {
-      return try session.writeLate(handle) { try session.encode(value, key: key, node: node) }
-    }
-    let mark = session.mark
-    do {
-      try session.encode(value, key: key, node: node)
-      session.beginElement()
-    } catch {
-      session.rollBack(to: mark, from: handle)
-      throw error
-    }
+    let path: CodingPath = nextPath
+    try session.add(value, nil, to: id) { path }
   }
 
   // MARK: Containers
@@ -33,55 +21,29 @@ struct UnkeyedEncoding: UnkeyedEncodingContainer {
   mutating func nestedContainer<NestedKey: CodingKey>(
     keyedBy type: NestedKey.Type
   ) -> KeyedEncodingContainer<NestedKey> {
-    value().container(keyedBy: type)
+    KeyedEncodingContainer(
+      KeyedEncoding<NestedKey>(
+        session: session, path: session.nestedPath(nextPath),
+        id: session.nestedContainer(.object, nil, in: id)))
   }
 
   mutating func nestedUnkeyedContainer() -> any UnkeyedEncodingContainer {
-    value().unkeyedContainer()
+    UnkeyedEncoding(
+      session: session, path: session.nestedPath(nextPath),
+      id: session.nestedContainer(.array, nil, in: id))
   }
 
-  mutating func superEncoder() -> any Encoder { value() }
+  mutating func superEncoder() -> any Encoder { session.superEncoder(nil, in: id, path: nextPath) }
 
-  /// An encoder for the next element, to be used at any time.
-  private func value() -> ValueEncoder {
-    let node = session.path.addNode(after: node, ElementKey(index: count))
-    var value = handle
-    element { value = session.beginValue() }
-    return ValueEncoder(session: session, node: node, handle: value)
-  }
+  // MARK: Elements
 
-  /// Adds an element, which `write` writes or begins.
   @inline(__always)
-  private func element(_ write: () -> Void) {
-    if session.current == handle || session.enter(handle) {
-      session.beginElement()
-      write()
-    } else {
-      session.writeLate(handle, write)
-    }
-  }
+  var nextPath: CodingPath { path.appending(index: count) }
 
-  mutating func encodeNil() throws { element { session.emitter.null() } }
-  mutating func encode(_ value: Bool) throws { element { session.emitter.boolean(value) } }
-  mutating func encode(_ value: String) throws { element { session.string(value) } }
-  mutating func encode(_ value: Double) throws {
-    let replacement = try session.replacement(value) { codingPath + [ElementKey(index: count)] }
-    element { session.number(value, or: replacement) }
-  }
-  mutating func encode(_ value: Float) throws {
-    let replacement = try session.replacement(value) { codingPath + [ElementKey(index: count)] }
-    element { session.number(value, or: replacement) }
-  }
-  mutating func encode(_ value: Int) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: Int8) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: Int16) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: Int32) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: Int64) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: Int128) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: UInt) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: UInt8) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: UInt16) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: UInt32) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: UInt64) throws { element { session.emitter.integer(value) } }
-  mutating func encode(_ value: UInt128) throws { element { session.emitter.integer(value) } }
+  // The standard library's defaults for these two would compete with those of `ScalarEncoding`.
+  func encode(_ value: Int128) throws { write { session.emitter.integer(value) } }
+  func encode(_ value: UInt128) throws { write { session.emitter.integer(value) } }
+
+  @inline(__always)
+  func write(_ token: () -> Void) { session.add(nil, to: id, token) }
 }

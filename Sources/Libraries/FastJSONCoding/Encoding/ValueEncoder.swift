@@ -5,105 +5,74 @@ import FastJSON
 /// It fits in an existential's three-word inline buffer, so passing it to a type allocates nothing.
 package struct ValueEncoder: Encoder {
   let session: EncodingSession
-  /// The end of the coding path that is not on the key stack.
-  let node: PathNode
-  let handle: EncodingHandle
+  let path: CodingPath
+  let id: WriterID
 
-  package var codingPath: [any CodingKey] {
-    session.path.path(depth: session.record(of: handle).pathDepth, node: node)
-  }
+  package var codingPath: [any CodingKey] { session.keys(of: path) }
   package var userInfo: [CodingUserInfoKey: Any] { session.options.userInfo }
 
   package func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedEncodingContainer<Key> {
-    begin(.object)
-    return KeyedEncodingContainer(
-      KeyedEncoding<Key>(session: session, node: node, handle: handle))
+    KeyedEncodingContainer(
+      KeyedEncoding<Key>(session: session, path: path, id: session.container(.object, of: id)))
   }
 
   package func unkeyedContainer() -> any UnkeyedEncodingContainer {
-    begin(.array)
-    return UnkeyedEncoding(session: session, node: node, handle: handle)
+    UnkeyedEncoding(
+      session: session, path: session.paths.arrayPath(path), id: session.container(.array, of: id))
   }
 
   package func singleValueContainer() -> any SingleValueEncodingContainer { self }
-
-  /// Makes the value a container, if it is not one of this kind already.
-  private func begin(_ kind: EncodingRecord.Kind) {
-    let record = session.record(of: handle)
-    guard record.kind != kind else { return }
-    precondition(record.kind == .nothing, "a value has already been encoded")
-    if session.enter(handle) {
-      session.beginContainer(kind)
-    } else {
-      session.beginLateContainer(kind, handle)
-    }
-  }
 }
 
-extension ValueEncoder: SingleValueEncodingContainer {
+extension ValueEncoder: SingleValueEncodingContainer, ScalarEncoding {
+  var nextPath: CodingPath { path }
+
   package func encode<Value: Encodable>(_ value: Value) throws {
-    if session.current == handle, session.record(of: handle).kind == .nothing,
-      try session.plain(value)
-    {
-      session.endSingle(handle)
-      return
+    if session.current == id, session.plain(value) { return session.completeValue() }
+    let wasEmpty: Bool = session.isEmpty(id)
+    if !wasEmpty, let wrapped = (value as? any OptionalValue)?.wrapped {
+      return try encode(wrapped)
     }
-    if session.preservesNames(Value.self) {
-      session.records[Int(handle.index)].preservesNames = true
+    do {
+      // Foundation leaves the container open after a value that it converts itself, even if that
+      // value is in an optional.
+      if try session.encode(value, by: self, isNew: false) { endSingleValue() }
+    } catch {
+      // The type may catch the error and encode something else.
+      if wasEmpty { session.setTreeValue(nil, of: id) }
+      throw error
     }
-    try session.encode(value, by: self)
   }
 
-  package func encodeNil() throws { single { session.emitter.null() } }
-  package func encode(_ value: Bool) throws { single { session.emitter.boolean(value) } }
-  package func encode(_ value: String) throws { single { session.string(value) } }
-  package func encode(_ value: Double) throws {
-    let replacement = try session.replacement(value) { codingPath }
-    single { session.number(value, or: replacement) }
-  }
-  package func encode(_ value: Float) throws {
-    let replacement = try session.replacement(value) { codingPath }
-    single { session.number(value, or: replacement) }
-  }
-  package func encode(_ value: Int) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: Int8) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: Int16) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: Int32) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: Int64) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: Int128) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: UInt) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: UInt8) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: UInt16) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: UInt32) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: UInt64) throws { single { session.emitter.integer(value) } }
-  package func encode(_ value: UInt128) throws { single { session.emitter.integer(value) } }
+  /// Ends a value that a function has written, as `encode(_:)` does for a type's own method.
+  package func endSingleValue() { session.endSingleValue(of: id) }
 
   /// Writes a string that the caller guarantees to be a valid JSON number.
-  package func encode(numberText: String) { numberText.withBytes { encode(raw: $0) } }
-
-  /// Writes the bytes of a valid JSON value verbatim.
-  func encode(raw bytes: RawSpan) {
-    // A closure cannot capture a span.
-    if session.current == handle, session.record(of: handle).kind == .nothing {
-      session.emitter.raw(bytes)
-      session.endSingle(handle)
-    } else {
-      let copy = [UInt8](copying: bytes)
-      single { copy.withBytes { session.emitter.raw($0) } }
-    }
+  package func encode(numberText: String) {
+    write { numberText.withBytes { session.emitter.raw($0) } }
   }
 
-  /// Writes the value.
+  /// Writes a raw value verbatim, unless it has to be merged with what the encoder holds.
   ///
-  /// - Precondition: none has been written.
-  @inline(__always)
-  private func single(_ write: () -> Void) {
-    precondition(session.record(of: handle).kind == .nothing, "a value has already been encoded")
-    if session.enter(handle) {
-      write()
-      session.endSingle(handle)
-    } else {
-      session.writeLateSingle(handle, write)
-    }
+  /// - Returns: whether it was written.
+  func encode(verbatim value: RawJSON) -> Bool {
+    guard session.isEmpty(id) else { return false }
+    write { session.raw(value) }
+    return true
   }
+
+  // The standard library's defaults for these two would compete with those of `ScalarEncoding`.
+  package func encode(_ value: Int128) throws { write { session.emitter.integer(value) } }
+  package func encode(_ value: UInt128) throws { write { session.emitter.integer(value) } }
+
+  @inline(__always)
+  func write(_ token: () -> Void) { session.setValue(of: id, token) }
+}
+
+private protocol OptionalValue {
+  var wrapped: (any Encodable)? { get }
+}
+
+extension Optional: OptionalValue where Wrapped: Encodable {
+  fileprivate var wrapped: (any Encodable)? { map { $0 } }
 }

@@ -1,97 +1,108 @@
-// Coding paths: the keys from the root to the current value.
+// Coding paths: the keys from the root to a value.
 //
-// Values are nested, so their keys form a stack, and each coder stores only its depth. Nested containers and
-// superclass coders do not follow that order: a type may use them at any time until it returns. Their keys
-// are stored outside the stack, in linked nodes.
+// A type may keep a coder or a container and read its path at any later time. The paths of a
+// session therefore form a tree that only grows, and each coder holds the index of a node in it.
+// The index of an array element is stored in the coder itself, so a long array adds no nodes.
 
 import FastJSON
 
-/// The keys that lead from the top of the key stack to a nested container or a superclass coder.
+/// The coding path of a coder or a container, which `CodingPathTree` resolves.
 ///
-/// An index, not a reference: the standard library copies a container at each call, and would retain and
-/// release a reference each time.
-struct PathNode {
-  /// The one-based index of the last key's node; 0 if there is none.
-  fileprivate let index: UInt32
+/// It holds no reference: the standard library copies a container at each call, and would retain
+/// and release a reference each time.
+struct CodingPath: Equatable {
+  /// The one-based index of a node; 0 for the root.
+  fileprivate let node: UInt32
+  /// One more than the index of an array element that follows the node; 0 if none does.
+  fileprivate let element: UInt32
 
-  static let none = PathNode(index: 0)
+  static var root: CodingPath { CodingPath(node: 0, element: 0) }
+
+  /// Returns the path of an element of this array.
+  ///
+  /// - Precondition: `CodingPathTree.arrayPath` has returned this path.
+  @inline(__always)
+  func appending(index: Int) -> CodingPath {
+    CodingPath(node: node, element: UInt32(truncatingIfNeeded: index &+ 1))
+  }
 }
 
-/// The coding path of the current value.
-struct CodingPathStack: ~Copyable {
-  private var keys: UniqueBuffer<any CodingKey> = UniqueBuffer()
-  /// The keys outside the stack, each with its parent node.
-  private var nodes: UniqueBuffer<(parent: PathNode, key: any CodingKey)> = UniqueBuffer()
-
-  /// A saved depth of the stack.
-  struct Mark {
-    fileprivate let keyCount: Int
-    fileprivate let nodeCount: Int
+/// The coding paths of a session.
+struct CodingPathTree: ~Copyable {
+  struct Node {
+    let key: any CodingKey
+    let parent: CodingPath
+    /// Whether the key is left out of the paths of the values below it; see `omittingLastKey`.
+    var isOmitted: Bool = false
   }
 
-  var count: Int { keys.count }
+  private var nodes: UniqueBuffer<Node> = UniqueBuffer()
 
+  /// Returns a path that is longer by one key.
   @inline(__always)
-  var mark: Mark { Mark(keyCount: keys.count, nodeCount: nodes.count) }
-
-  /// Returns the path of a coder or container that was created when the stack had `depth` keys.
-  func path(depth: UInt32, node: PathNode) -> [any CodingKey] {
-    (0..<min(Int(depth), keys.count)).map { keys[$0] } + self.keys(of: node)
+  mutating func appending(_ key: some CodingKey, to path: CodingPath) -> CodingPath {
+    nodes.append(Node(key: key, parent: path))
+    return CodingPath(node: UInt32(nodes.count), element: 0)
   }
 
-  /// Adds a node that extends `parent` by one key.
-  mutating func addNode(after parent: PathNode, _ key: any CodingKey) -> PathNode {
-    nodes.append((parent, key))
-    return PathNode(index: UInt32(truncatingIfNeeded: nodes.count))
-  }
-
-  /// Pushes the keys of `node`, which lead to a container, and then `key`.
+  /// Returns the same path in a form to which the index of an element can be appended.
   @inline(__always)
-  mutating func push(_ node: PathNode, _ key: some CodingKey) {
-    if node.index != 0 { push(node) }
-    keys.append(key)
+  mutating func arrayPath(_ path: CodingPath) -> CodingPath {
+    guard path.element > 0 else { return path }
+    let key: ElementKey = ElementKey(index: Int(path.element) &- 1)
+    return appending(key, to: CodingPath(node: path.node, element: 0))
   }
 
-  @inline(never)
-  private mutating func push(_ node: PathNode) {
-    for key in keys(of: node) { keys.append(key) }
+  /// Marks the last key of a new path as one that the paths of the values below it leave out.
+  ///
+  /// Foundation's encoder does this with the keys of nested containers and of some dictionaries.
+  mutating func omittingLastKey(of path: CodingPath) -> CodingPath {
+    let path: CodingPath = arrayPath(path)
+    if path.node > 0 { nodes[Int(path.node) - 1].isOmitted = true }
+    return path
   }
 
-  /// Restores the stack to a mark, and removes the nodes added since.
-  @inline(__always)
-  mutating func pop(to mark: Mark) {
-    keys.truncate(to: mark.keyCount)
-    nodes.truncate(to: mark.nodeCount)
+  /// Whether the last key of a path has this type.
+  func endsWith(_ keyType: any CodingKey.Type, _ path: CodingPath) -> Bool {
+    path.element == 0 && path.node > 0 && type(of: nodes[Int(path.node) - 1].key) == keyType
   }
 
-  /// The keys of a node and its ancestors; none if its coder has outlived it.
-  private func keys(of node: PathNode) -> [any CodingKey] {
+  /// Returns the keys of a path.
+  func keys(of path: CodingPath) -> [any CodingKey] {
     var keys: [any CodingKey] = []
-    var index = node.index
-    while index > 0, index <= nodes.count {
-      let (parent, key) = nodes[Int(index) - 1]
-      keys.append(key)
-      // A parent precedes its child, unless the node is stale.
-      index = parent.index < index ? parent.index : 0
+    if path.node > 0 { keys.reserveCapacity(8) }
+    appendKeys(of: path, to: &keys, isOfValueBelow: false)
+    return keys
+  }
+
+  private func appendKeys(
+    of path: CodingPath, to keys: inout [any CodingKey], isOfValueBelow: Bool
+  ) {
+    if path.node > 0 {
+      let index: Int = Int(path.node) - 1
+      let (isOmitted, omits): (Bool, Bool) = (
+        nodes[index].isOmitted, isOfValueBelow || path.element > 0
+      )
+      appendKeys(of: nodes[index].parent, to: &keys, isOfValueBelow: omits || !isOmitted)
+      // The optimizer makes `append` unpack the key, and allocate a new box for a large one.
+      if !(isOmitted && omits) { keys += CollectionOfOne(nodes[index].key) }
     }
-    return keys.reversed()
+    if path.element > 0 { keys.append(ElementKey(index: Int(path.element) - 1)) }
   }
 }
 
 /// A key that the coders create: `super`, or a member name.
 struct PlainKey: CodingKey {
   let stringValue: String
-  let intValue: Int?
+  private let mayBeInteger: Bool
 
-  init(stringValue: String) {
-    self.stringValue = stringValue
-    intValue = nil
-  }
+  var intValue: Int? { mayBeInteger ? Int(stringValue) : nil }
 
-  init(intValue: Int) {
-    stringValue = "\(intValue)"
-    self.intValue = intValue
+  init(_ name: String, mayBeInteger: Bool) {
+    (stringValue, self.mayBeInteger) = (name, mayBeInteger)
   }
+  init(stringValue: String) { self.init(stringValue, mayBeInteger: false) }
+  init(intValue: Int) { self.init("\(intValue)", mayBeInteger: true) }
 
   static let superclass = PlainKey(stringValue: "super")
 }

@@ -16,7 +16,7 @@ extension TextBytes {
   /// An array of arrays of any values.
   var rows: [[RawJSON]]? {
     // Each level of nesting takes two bytes, so a document this short cannot exceed the depth limit.
-    guard bytes.count <= 2 * FastJSONDecoder.maximumDepth else { return nil }
+    guard count <= 2 * FastJSONDecoder.maximumDepth else { return nil }
     return readDocument { (scanner) throws(JSONError) in
       try Self.array(&scanner) { (scanner) throws(JSONError) in
         try Self.array(&scanner) { (scanner) throws(JSONError) in

@@ -60,21 +60,31 @@ extension TextBytes {
     _ type: T.Type, in slice: JSONSlice
   ) throws(JSONError) -> T {
     var scanner = JSONScanner(span, from: slice.start)
-    do throws(JSONError) {
-      return try scanner.integer(as: T.self)
-    } catch {
-      // Even a number that the scanner finds too large may fit once its exponent is applied.
-      guard let number = ExactInteger(text(of: slice)) else { throw error }
-      guard let value = number.value(as: type) else {
-        throw JSONError(.numberOutOfRange, at: slice.start)
-      }
-      return value
-    }
+    // The scanner is the faster for the usual integers of up to 64 bits.
+    if slice.count <= 20, let value = try? scanner.integer(as: T.self) { return value }
+    return try DecimalNumber(slice, in: span).integer(as: type, in: span)
   }
+
+  /// Whether a slice that holds a valid number is exactly zero.
+  func isZero(_ slice: JSONSlice) -> Bool { DecimalNumber(slice, in: span).isZero }
 
   /// Converts a slice that holds a valid number to the nearest `Double`.
   func double(in slice: JSONSlice) throws(JSONError) -> Double {
+    if _slowPath(slice.count > DecimalNumber.digitCountMax) { return try nearest(to: slice) }
     var scanner = JSONScanner(span, from: slice.start)
     return try scanner.double()
+  }
+
+  /// Converts a slice that holds a valid number of any length with the standard library.
+  @inline(never)
+  func nearest<Number: BinaryFloatingPoint & LosslessStringConvertible>(to slice: JSONSlice)
+    throws(JSONError) -> Number
+  {
+    let isLong: Bool = slice.count > DecimalNumber.digitCountMax
+    let text: String = isLong ? DecimalNumber(slice, in: span).shortText(in: span) : text(of: slice)
+    guard let value = Number(text), value.isFinite else {
+      throw JSONError(.numberOutOfRange, at: slice.start)
+    }
+    return value
   }
 }

@@ -4,19 +4,44 @@ import FastJSON
 
 /// The bytes of a document that is being decoded.
 @safe
-struct TextBytes: Sendable {
-  let bytes: [UInt8]
+struct TextBytes: @unchecked Sendable {
+  /// The storage of `buffer`, unless that is borrowed.
+  private var owner: [UInt8]?
+  private let buffer: UnsafeRawBufferPointer
+
+  init(bytes: [UInt8]) {
+    owner = bytes
+    // SAFETY: an array's storage stays in place while `owner` retains it and nothing changes it.
+    unsafe buffer = bytes.withUnsafeBytes { unsafe $0 }
+  }
+
+  /// Refers to bytes without a copy; the caller must not use the result after their lifetime.
+  @unsafe
+  @inline(__always)
+  init(borrowing bytes: RawSpan) {
+    unsafe buffer = bytes.withUnsafeBytes { unsafe $0 }
+  }
+
+  /// The same bytes without their owner, which the caller must retain while it uses them.
+  @unsafe
+  @inline(__always)
+  var borrowed: TextBytes { unsafe TextBytes(borrowing: span) }
+
+  var count: Int { unsafe buffer.count }
 
   /// The bytes, for as long as the document is borrowed.
   @inline(__always)
   var span: RawSpan {
     @_lifetime(borrow self)
     get {
-      // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
-      let span = unsafe bytes.span.bytes
+      // SAFETY: the initializers keep the buffer valid.
+      let span = unsafe RawSpan(_unsafeBytes: buffer)
       return unsafe _overrideLifetime(span, borrowing: self)
     }
   }
+
+  @inline(__always)
+  func withBytes<Result>(_ body: (RawSpan) throws -> Result) rethrows -> Result { try body(span) }
 }
 
 extension [UInt8] {
@@ -32,6 +57,14 @@ extension [UInt8] {
     // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
     try body(unsafe span.bytes)
   }
+}
+
+extension JSONEmitter {
+  /// Calls `body` with the borrowed output.
+  @inline(__always)
+  func withBytes<Result>(_ body: (RawSpan) throws -> Result) rethrows -> Result { try body(bytes) }
+
+  func byte(at position: Int) -> UInt8 { bytes.byte(at: position) }
 }
 
 extension Span<UInt8> {

@@ -171,7 +171,7 @@ import Testing
     #expect(try FastFoundationDecoder().decode([Int].self, from: data) == numbers)
   }
 
-  @Test func whatOnlyFoundationReadsIsPassedOn() {
+  @Test func whatOnlyFoundationAcceptsIsRead() {
     let texts = [#"{"a":[1, ] ,}"#, #"{"a":[,]}"#, "{a:[0x10]} // c", #""a":[1]"#].map {
       Data($0.utf8)
     }
@@ -203,13 +203,65 @@ import Testing
     #expect(try encoder.encode(six, configuration: 2).text == "13")
   }
 
-  @Test func theDocumentedDifferencesHold() throws {
-    let decoder = FastFoundationDecoder()
-    #expect(try decoder.decode(String.self, from: Data(#""\ud800""#.utf8)) == "\u{FFFD}")
-    #expect(try decoder.decode(Double.self, from: Data("1e-400".utf8)) == 0)
-    #expect(throws: DecodingError.self) {
-      try decoder.decode(Nothing.self, from: Data("[01]".utf8))
+  @Test func aTrailingCommaChangesNoRawValue() throws {
+    let text = Data(#"[1.0,12345678901234567890123,",]\",}",[2.0,],]"#.utf8)
+    #expect(
+      try FastFoundationDecoder().decode([RawJSON].self, from: text).map(\.description)
+        == ["1.0", "12345678901234567890123", #"",]\",}""#, "[2.0 ]"])
+    let invalid = ["[,]", "[1,,]", "[1,],", #"{"a":,}"#, "[1,}", #"[1,]"\"#]
+    expectAgreement(Tree.self, invalid.map { Data($0.utf8) })
+  }
+
+  @Test func aDecoderThatIsKeptDoesNotDependOnTheInput() throws {
+    struct Kept: Decodable {
+      let decoder: any Decoder
+      init(from decoder: any Decoder) { self.decoder = decoder }
     }
-    #expect(throws: EncodingError.self) { try FastFoundationEncoder().encode([Decimal.nan]) }
+    var bytes = Array(#"["a string that is not stored inline"]"#.utf8)
+    let kept = try bytes.withUnsafeMutableBytes { buffer in
+      let start = try #require(buffer.baseAddress)
+      defer { buffer.initializeMemory(as: UInt8.self, repeating: 0) }
+      let data = Data(bytesNoCopy: start, count: buffer.count, deallocator: .none)
+      return try FastFoundationDecoder().decode([Kept].self, from: data)
+    }
+    #expect(try String(from: kept[0].decoder) == "a string that is not stored inline")
+  }
+
+  @Test func canonicallyEquivalentNamesAreEqual() {
+    struct Place: Decodable, Equatable { let café: Int? }
+    let others = (0..<20).map { "\"k\($0)\":0," }.joined()
+    let texts = ["", others].flatMap { others in
+      ["{\(others)\"cafe\u{301}\":1}", "{\(others)\"caf\u{E9}\":1}", "{\(others)\"é\":1}"]
+    }
+    expectAgreement(Place.self, texts.map { Data($0.utf8) })
+    struct Count: Decodable, Equatable {
+      let keys: Int
+      init(from decoder: any Decoder) throws {
+        keys = try decoder.container(keyedBy: Name.self).allKeys.count
+      }
+    }
+    let both = [Data("{\"\u{E9}\":1,\"e\u{301}\":2}".utf8)]
+    expectAgreement(Count.self, both)
+    expectAgreement([String: Int].self, both)
+  }
+
+  /// Numbers around the length from which they are shortened, and near the middle of two doubles.
+  @Test func longNumbersAreThoseOfFoundation() {
+    var random = SeededGenerator()
+    let heads = ["9007199254740993.", "-16777217.", "0.", "0.000", "1", "-0.", "1.5"]
+    let texts = (0..<Effort.rounds(400)).map { _ in
+      let count = random.pick([1, 30, 780, 2_000]) + Int.random(in: 0..<30, using: &random)
+      let digits = String(repeating: random.pick(["0", "0", "9", "3"]), count: count)
+      let exponent = random.pick(["", "", "e-\(count)", "E+\(count)", "e-330", "e-50"])
+      return Data((random.pick(heads) + digits + random.pick(["", "0", "1"]) + exponent).utf8)
+    }
+    expectAgreement(Double.self, texts)
+    expectAgreement(Float.self, texts)
+  }
+
+  @Test func longBase64IsThatOfFoundation() {
+    let long = String(repeating: "AQID", count: 300)
+    let ends = ["", "AQ==", "AQ=", "A", "A Q==", #"A\/8="#, "é"]
+    expectAgreement(Data.self, ends.map { Data("\"\(long)\($0)\"".utf8) })
   }
 }

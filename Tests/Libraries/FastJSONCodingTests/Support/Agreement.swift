@@ -42,6 +42,13 @@ struct Name: CodingKey, ExpressibleByStringInterpolation {
   init?(intValue: Int) { nil }
 }
 
+/// A value that encodes itself by a function.
+struct By: Encodable {
+  let function: (any Encoder) throws -> Void
+  init(_ function: @escaping (any Encoder) throws -> Void) { self.function = function }
+  func encode(to encoder: any Encoder) throws { try function(encoder) }
+}
+
 extension Collection<UInt8> {
   var text: String { String(decoding: self, as: UTF8.self) }
 }

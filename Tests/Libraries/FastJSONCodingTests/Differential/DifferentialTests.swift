@@ -1,0 +1,44 @@
+import TestSupport
+import Testing
+
+/// Random programs give the same results with Foundation's coders and with ours.
+///
+/// This runs a million programs in each direction:
+///
+///     EFFORT=125 scripts/test --release DifferentialTests
+@Suite struct DifferentialTests {
+  @Test(arguments: [false, true])
+  func randomProgramsHaveTheResultsOfFoundation(decodes: Bool) {
+    var random = SeededGenerator()
+    let rounds = Effort.rounds(8_000)
+    var (dropInCount, plainCount) = (0, 0)
+    for _ in 0..<rounds {
+      let comparison = Comparison(seed: random.next(), decodes: decodes)
+      if let difference = comparison.difference {
+        Issue.record("\(difference)")
+        return
+      }
+      if comparison.coversDropIn { dropInCount += 1 }
+      if comparison.coversPlain { plainCount += 1 }
+    }
+    // The listed differences must not exempt most programs.
+    #expect(dropInCount > rounds * 9 / 10)
+    #expect(plainCount > rounds / 3)
+  }
+
+  @Test func shrinkingLeavesOnlyWhatMakesAProgramFail() throws {
+    func throwsItself(_ step: Step) -> Bool {
+      step.action == .fail || step.body.contains(where: throwsItself)
+    }
+    var random = SeededGenerator()
+    let programs = (0..<500).lazy.map { _ in
+      var generator = ProgramGenerator(seed: random.next(), decodes: true)
+      return generator.program()
+    }
+    let program = try #require(Array(programs).first { throwsItself($0.root) })
+    let shrunk = program.shrunk { throwsItself($0.root) }
+    #expect(shrunk.root.body.map(\.action) == [.fail])
+    #expect(shrunk.lateSteps.isEmpty && shrunk.options == ProgramOptions())
+    #expect(shrunk.document.text == "0")
+  }
+}
