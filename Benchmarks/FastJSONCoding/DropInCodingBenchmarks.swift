@@ -71,6 +71,37 @@ final class DropInCodingBenchmarks: CodingBenchmark {
     }
   }
 
+  func testUntypedStatuses() throws {
+    let text = Self.statuses[0]
+    try compare("decode  statuses, untyped", itemCount: 1, byteCount: text.count, isRecorded: true)
+    {
+      decoder, _ in
+      _ = try decoder.decode(UntypedValue.self, from: text)
+      return text.count
+    }
+  }
+
+  /// Each case at two sizes; the time for an item must not grow with the size.
+  func testGrowth() throws {
+    for growth in GrowthCase.all {
+      for size in Self.isFull ? [growth.size, 10 * growth.size] : [growth.size / 100] {
+        let job = growth.job(size)
+        let byteCount = try job(FastFoundationDecoder(), FastFoundationEncoder())
+        try compare(growth.name, itemCount: size, byteCount: byteCount, isRecorded: false, job)
+      }
+    }
+  }
+
+  private func compare(
+    _ name: String, itemCount: Int, byteCount: Int, isRecorded: Bool,
+    _ job: @escaping GrowthCase.Job
+  ) throws {
+    try alternate(
+      name, itemCount: itemCount, byteCount: byteCount, isRecorded: isRecorded,
+      Contender("drop-in") { try job(FastFoundationDecoder(), FastFoundationEncoder()) },
+      Contender("Foundation") { try job(JSONDecoder(), JSONEncoder()) })
+  }
+
   /// Encodes the values of the texts, and decodes the texts.
   private func compare<Value: Codable>(
     _ name: String, _ type: Value.Type, _ texts: [Data],
