@@ -17,13 +17,24 @@ public final class Logs: Sendable {
     unsafe table = LogTable(seed: seed)
   }
 
-  /// The table, with the lock held for as long as it is read or changed.
+  /// The table, with the read lock held for as long as it is accessed.
   @inlinable
-  package var lockedTable: LogTable {
+  package var readLockedTable: LogTable {
     _read {
       lock.lockShared()
       defer { lock.unlockShared() }
       // SAFETY: the lock is held in shared mode, so all concurrent accesses are reads.
+      yield unsafe table
+    }
+  }
+
+  /// The table, with the write lock held for as long as it is accessed.
+  @inlinable
+  package var writeLockedTable: LogTable {
+    _read {
+      lock.lock()
+      defer { lock.unlock() }
+      // SAFETY: the lock is held, so this is the only access.
       yield unsafe table
     }
     _modify {
@@ -41,7 +52,7 @@ public final class Logs: Sendable {
   public func write<Result: ~Copyable, Failure: Error>(
     _ body: (inout LogTable) throws(Failure) -> Result
   ) throws(Failure) -> Result {
-    try body(&lockedTable)
+    try body(&writeLockedTable)
   }
 
   /// Runs `body` with shared, read-only access to the table.
@@ -49,7 +60,7 @@ public final class Logs: Sendable {
   public func read<Result: ~Copyable, Failure: Error>(
     _ body: (borrowing LogTable) throws(Failure) -> Result
   ) throws(Failure) -> Result {
-    try body(lockedTable)
+    try body(readLockedTable)
   }
 }
 

@@ -37,7 +37,7 @@ struct Options: Equatable, Sendable {
   /// Returns empty logs with the memory limit that these options imply.
   func makeLogs() -> Logs {
     let logs: Logs = Logs()
-    logs.lockedTable.byteCountMax =
+    logs.writeLockedTable.byteCountMax =
       logByteCountMax
       ?? MemoryBudget.ofProcess.logByteCountMax(
         lineByteCountMax: lineByteCountMax, pollByteCountMax: pollByteCountMax)

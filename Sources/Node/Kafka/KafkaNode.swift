@@ -152,9 +152,9 @@ struct KafkaNode: ~Copyable {
       repeat {
         if context.request(at: index).isWrite {
           executeWrites(
-            from: &index, to: end, context, storage, in: &logs.lockedTable, into: &outbox)
+            from: &index, to: end, context, storage, in: &logs.writeLockedTable, into: &outbox)
         } else {
-          executeReads(from: &index, to: end, context, in: logs.lockedTable, into: &outbox)
+          executeReads(from: &index, to: end, context, in: logs.readLockedTable, into: &outbox)
         }
       } while index < end && !outbox.isFull
       return index

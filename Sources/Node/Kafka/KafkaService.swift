@@ -70,7 +70,7 @@ struct KafkaService: Service, ~Copyable {
     guard let due = schedule?.due, due <= now else { return }
     schedule?.advance(past: now)
     let line: String = statistics.line(
-      node.counts, node.logs.statistics, logByteCountMax: node.logs.lockedTable.byteCountMax)
+      node.counts, node.logs.statistics, logByteCountMax: node.logs.readLockedTable.byteCountMax)
     outbox.logLines.append(line + node.replicaReport)
   }
 

@@ -67,7 +67,7 @@ extension KafkaNode {
       let compact: [UInt8] = ReplicateMessage.withoutWhitespace(body)
       return try receive(compact.bytes, parsed: ReplicateMessage(body: compact.bytes), from: peer)
     }
-    try replica?.receive(message, in: body, from: peer, of: &logs.lockedTable)
+    try replica?.receive(message, in: body, from: peer, of: &logs.writeLockedTable)
   }
 
   /// Moves the replica's lines for standard error into the outbox.

@@ -13,7 +13,7 @@ extension SimulatedNode {
     logByteCountMax: Int = .max, pollByteCountMax: Int = 16 << 20
   ) {
     let logs = state.start()
-    logs.lockedTable.byteCountMax = logByteCountMax
+    logs.writeLockedTable.byteCountMax = logByteCountMax
     let node = KafkaNode(logs: logs, pollByteCountMax: pollByteCountMax, cluster: cluster)
     let host = SimulatedHost(clock: clock)
     let service = KafkaService(node, unreadByteCount: { host.unreadByteCount })
