@@ -7,7 +7,7 @@
 /// initialised.
 @safe
 @usableFromInline
-package struct UniqueBuffer<Element>: ~Copyable {
+package struct UniqueBuffer<Element: ~Copyable>: ~Copyable {
   @usableFromInline var base: UnsafeMutablePointer<Element>
   @usableFromInline var capacity: Int
   @usableFromInline var storedCount: Int = 0
@@ -34,6 +34,19 @@ package struct UniqueBuffer<Element>: ~Copyable {
 
   @inlinable
   package var count: Int { storedCount }
+
+  /// All elements.
+  @inlinable
+  package var span: Span<Element> {
+    @inline(__always)
+    @_lifetime(borrow self)
+    get {
+      // SAFETY: the first `count` elements are initialised, and do not move while the span borrows
+      // them.
+      let span: Span<Element> = unsafe Span(_unsafeStart: base, count: storedCount)
+      return unsafe _overrideLifetime(span, borrowing: self)
+    }
+  }
 
   /// The element at an index in `0..<count`.
   @inlinable
@@ -64,14 +77,46 @@ package struct UniqueBuffer<Element>: ~Copyable {
     storedCount &+= 1
   }
 
-  /// Adds `count` copies of an element at the end.
+  /// Adds an element at the end, unless the capacity would have to grow beyond `capacityMax`.
+  ///
+  /// - Returns: whether the element was added.
   @inlinable
-  package mutating func append(repeating element: Element, count: Int) {
-    precondition(count >= 0, "the count must not be negative")
-    if count > capacity &- storedCount { grow(by: count) }
-    // SAFETY: there is room for `count` more elements.
-    unsafe (base + storedCount).initialize(repeating: element, count: count)
-    storedCount &+= count
+  @inline(__always)
+  package mutating func append(_ element: consuming Element, capacityMax: @autoclosure () -> Int)
+    -> Bool
+  {
+    if _slowPath(storedCount == capacity) {
+      guard capacity < capacityMax() else { return false }
+      grow(by: 1, capacityMax: capacityMax())
+    }
+    // SAFETY: count < capacity.
+    unsafe (base + storedCount).initialize(to: element)
+    storedCount &+= 1
+    return true
+  }
+
+  /// Calls `fill` to append elements up to the current capacity.
+  ///
+  /// Unlike a series of `append(_:)`, this keeps the count in a register.
+  @inlinable
+  @inline(__always)
+  package mutating func append<Result>(with fill: (inout OutputSpan<Element>) -> Result) -> Result {
+    // SAFETY: by the invariant, this is the buffer's memory, whose first `count` elements are
+    // initialised.
+    let memory: UnsafeMutableBufferPointer<Element> = unsafe .init(start: base, count: capacity)
+    var elements: OutputSpan<Element> = unsafe OutputSpan(
+      buffer: memory, initializedCount: storedCount)
+    let result: Result = fill(&elements)
+    storedCount = unsafe elements.finalize(for: memory)
+    return result
+  }
+
+  /// Removes all elements, and retains memory for at most `capacityMax` of them.
+  @inlinable
+  @inline(__always)
+  package mutating func removeAll(capacityMax: Int) {
+    if capacity > capacityMax { self = UniqueBuffer(capacity: capacityMax) }
+    truncate(to: 0)
   }
 
   /// Keeps only the first `count` elements, or all if there are fewer.
@@ -85,12 +130,12 @@ package struct UniqueBuffer<Element>: ~Copyable {
     storedCount = count
   }
 
-  /// Makes room for at least `additional` more elements, and at least doubles the capacity.
+  /// Makes room for at least `additional` more elements, and doubles the capacity if it may.
   @inlinable
   @inline(__always)
-  mutating func grow(by additional: Int) {
+  mutating func grow(by additional: Int, capacityMax: Int = .max) {
     let smallest: Int = 256 / MemoryLayout<Element>.stride
-    let larger: Int = max(max(2 * capacity, smallest), storedCount + additional)
+    let larger: Int = max(min(max(2 * capacity, smallest), capacityMax), storedCount + additional)
     // SAFETY: the arguments describe this buffer, and `base` is replaced at once.
     unsafe base = Self.move(base, count: storedCount, isAllocated: capacity > 0, toCapacity: larger)
     capacity = larger
@@ -114,8 +159,20 @@ package struct UniqueBuffer<Element>: ~Copyable {
   }
 }
 
+extension UniqueBuffer {
+  /// Adds `count` copies of an element at the end.
+  @inlinable
+  package mutating func append(repeating element: Element, count: Int) {
+    precondition(count >= 0, "the count must not be negative")
+    if count > capacity &- storedCount { grow(by: count) }
+    // SAFETY: there is room for `count` more elements.
+    unsafe (base + storedCount).initialize(repeating: element, count: count)
+    storedCount &+= count
+  }
+}
+
 // The buffer owns its elements, and only its mutating members change them.
-extension UniqueBuffer: @unchecked Sendable where Element: Sendable {}
+extension UniqueBuffer: @unchecked Sendable where Element: Sendable & ~Copyable {}
 
 extension UniqueBuffer<UInt8> {
   /// Calls `body` with the bytes.

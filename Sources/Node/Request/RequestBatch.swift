@@ -16,15 +16,15 @@ struct RequestBatch: MessageBatch, ~Copyable {
   private static let retainedKeyByteCountMax = 256 * 1024
 
   /// The requests, in order of arrival.
-  var requests = BatchColumn<Request>(capacity: initialCapacity)
+  var requests = UniqueBuffer<Request>(capacity: initialCapacity)
   /// The entries of polls, commits and lists; an operation holds its range.
-  var entries: BatchColumn<KeyAndOffset>
+  var entries: UniqueBuffer<KeyAndOffset>
   /// The most entries, and so the most keys of one request; the capacity never exceeds it.
   let keyCountMax: Int
   /// Detects duplicates among the keys of the request that is being parsed.
   var keyFilter = KeyFilter()
   /// The hash table of `removeDuplicateKeys`, which is empty between its calls, and the hash.
-  var keySlots: BatchColumn<UInt32> = BatchColumn(capacity: initialCapacity)
+  var keySlots: UniqueBuffer<UInt32> = UniqueBuffer(capacity: initialCapacity)
   let keyHash: KeyHash = KeyHash(seed: .random(in: .min ... .max))
   /// The bytes of keys that held escapes.
   var decodedKeys: [UInt8] = [] { didSet { hasRareContents = true } }
@@ -42,7 +42,7 @@ struct RequestBatch: MessageBatch, ~Copyable {
 
   init(keyCountMax: Int) {
     self.keyCountMax = keyCountMax
-    entries = BatchColumn(capacity: min(Self.initialCapacity, keyCountMax))
+    entries = UniqueBuffer(capacity: min(Self.initialCapacity, keyCountMax))
   }
 
   var count: Int { requests.count }

@@ -1,3 +1,4 @@
+import FastJSON
 import Explaining
 import Cluster
 import Libc
@@ -32,7 +33,7 @@ extension Bench {
   /// Starts all nodes; if one cannot be started, those already running are killed.
   static func startNodes(
     _ names: NodeNames, _ options: Options, program: String
-  ) throws(BenchFailure) -> PerNode<NodeUnderTest> {
+  ) throws(BenchFailure) -> UniqueBuffer<NodeUnderTest> {
     let forward: (@Sendable (String) -> Void)? =
       if options.standardError == .forwarded { { ErrorStream.forward($0) } } else { nil }
     if case .file(let path) = options.standardError {
@@ -42,7 +43,7 @@ extension Bench {
     }
     var progress: Progress = Progress(isQuiet: options.isQuiet)
     defer { progress.finish() }
-    var nodes: PerNode<NodeUnderTest> = PerNode(capacity: names.count)
+    var nodes: UniqueBuffer<NodeUnderTest> = UniqueBuffer(capacity: names.count)
     for name in names.all {
       if names.count > quickNodeCountMax, nodes.count % quickNodeCountMax == 0 {
         progress.showStatus("starting nodes: \(nodes.count) of \(Quantity.grouped(names.count))")

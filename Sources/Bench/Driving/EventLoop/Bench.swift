@@ -1,3 +1,4 @@
+import FastJSON
 import Cluster
 import Libc
 import Platform
@@ -18,7 +19,7 @@ package struct Bench: ~Copyable {
   let program: String
   let seed: UInt64
   let clock = MonotonicClock()
-  var nodes: PerNode<NodeUnderTest>
+  var nodes: UniqueBuffer<NodeUnderTest>
   package var load: Load
   var progress: Progress
   var sleeper = Sleeper()
@@ -67,7 +68,7 @@ package struct Bench: ~Copyable {
 
   private init(
     _ options: Options, _ program: String, _ seed: UInt64,
-    _ nodes: consuming PerNode<NodeUnderTest>, _ load: consuming Load
+    _ nodes: consuming UniqueBuffer<NodeUnderTest>, _ load: consuming Load
   ) {
     self.options = options
     self.program = program

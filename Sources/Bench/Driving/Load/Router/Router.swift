@@ -1,3 +1,4 @@
+import FastJSON
 import Checking
 import Cluster
 import Explaining
@@ -24,7 +25,7 @@ package struct Router: ~Copyable {
   /// Every line that clients and services sent to nodes, for explanations.
   let requestSpool: Spool
   /// The pending output for each node.
-  var outboxes: PerNode<ByteBuffer>
+  var outboxes: UniqueBuffer<ByteBuffer>
   /// The messages in flight between nodes and services.
   var network: ClusterNetwork
   /// The messages that are held back.
@@ -45,7 +46,7 @@ package struct Router: ~Copyable {
     isInstant = options.network.isInstant
     delaysClients = options.network.delaysClients
     self.requestSpool = requestSpool
-    outboxes = PerNode(capacity: nodes.count)
+    outboxes = UniqueBuffer(capacity: nodes.count)
     for _ in 0..<nodes.count { outboxes.append(ByteBuffer()) }
     network = ClusterNetwork(options.network, seed: seeds.next())
     holding = Holding(options.held, options.replay)
@@ -238,7 +239,7 @@ extension ClusterNetwork {
   ///   dropped. The node was killed before they arrived, and its next incarnation must not answer them.
   /// - Returns: the first message that has arrived at a service; `nil` once all due messages are delivered.
   fileprivate mutating func deliver(
-    until now: Instant, to outboxes: inout PerNode<ByteBuffer>,
+    until now: Instant, to outboxes: inout UniqueBuffer<ByteBuffer>,
     ignoringRequestsBefore staleBefore: [UInt64], _ trace: MessageTrace, _ holding: inout Holding
   ) -> ServiceRequest? {
     while let delivery = nextDelivery(until: now) {
