@@ -80,12 +80,8 @@ extension LogTable {
   @inlinable
   @inline(__always)
   package mutating func appendWithinLimit(_ payload: RawSpan, to log: LogIndex) -> Appended? {
-    guard let (byteCount, appended) = logs[log.index].appendNext(payload) else {
-      return hasRoom(forPayload: payload.byteCount, in: log) ? appendSlowly(payload, to: log) : nil
-    }
-    recordCount &+= 1
-    recordByteCount &+= byteCount
-    return appended
+    appendIntoFreeSpace(payload, to: log)
+      ?? (hasRoom(forPayload: payload.byteCount, in: log) ? appendSlowly(payload, to: log) : nil)
   }
 
   @usableFromInline

@@ -146,9 +146,14 @@ extension LogTable {
   @inlinable
   @inline(__always)
   public mutating func append(_ payload: RawSpan, to log: LogIndex) -> Appended {
-    guard let (byteCount, appended) = logs[log.index].appendNext(payload) else {
-      return appendSlowly(payload, to: log)
-    }
+    appendIntoFreeSpace(payload, to: log) ?? appendSlowly(payload, to: log)
+  }
+
+  /// The fast path of an append; it returns nil, with nothing changed, if it does not apply.
+  @inlinable
+  @inline(__always)
+  mutating func appendIntoFreeSpace(_ payload: RawSpan, to log: LogIndex) -> Appended? {
+    guard let (byteCount, appended) = logs[log.index].appendNext(payload) else { return nil }
     recordCount &+= 1
     recordByteCount &+= byteCount
     return appended
