@@ -258,6 +258,6 @@ func checked<Value>(_ read: () throws(JSONError) -> Value) -> Value {
   do {
     return try read()
   } catch {
-    preconditionFailure("a validated document is invalid:  \(error)")
+    preconditionFailure("a validated document is invalid: \(error)")
   }
 }

@@ -1,6 +1,7 @@
 /// A stack of the containers that enclose a scanner's position, two bits each.
 ///
-/// The bits are the `State` state that follows a value in the container. An empty stack yields `State.end`.
+/// The bits are the `State` that follows a value in the container. An empty stack yields
+/// `State.end`.
 ///
 /// Up to 32 of the innermost containers are held in a register. Deeper nesting spills to a heap array.
 @usableFromInline

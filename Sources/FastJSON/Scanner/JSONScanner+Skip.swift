@@ -21,7 +21,8 @@ extension JSONScanner {
   ///
   /// - Throws: `misplacedCall` if no value comes next.
   /// - Precondition: `end` is in `position...bytes.byteCount`.
-  /// - Note: This method exists for `stress` and is not part of the documented API.
+  /// - Note: This method exists for the programs of this package and is not part of the documented
+  ///   API.
   @inlinable
   public mutating func skipValue(endingAt end: Int) throws(JSONError) {
     precondition(end >= cursor && end <= bytes.byteCount, "the end is out of range")

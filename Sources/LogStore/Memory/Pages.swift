@@ -18,7 +18,7 @@ struct Pages<Element: ~Copyable>: ~Copyable {
   static var pageShift: Int { 10 }
 
   @inlinable
-  static var pageCount: Int { 1 &<< pageShift }
+  static var elementsPerPage: Int { 1 &<< pageShift }
 
   @usableFromInline
   init() {}
@@ -49,15 +49,15 @@ struct Pages<Element: ~Copyable>: ~Copyable {
     // SAFETY: elements fill the pages in order, none is ever removed, and `count` is their total.
     // Every index below `count` therefore refers to an initialised element of an existing page.
     let page = unsafe directory.address(unchecked: index &>> Self.pageShift)
-    return unsafe page.pointee.address(unchecked: index & (Self.pageCount &- 1))
+    return unsafe page.pointee.address(unchecked: index & (Self.elementsPerPage &- 1))
   }
 
   /// Adds an element at index `count`.
   ///
   /// - Complexity: amortised O(1); only the directory is ever copied.
   mutating func append(_ element: consuming Element) {
-    if count & (Self.pageCount - 1) == 0 {
-      directory.append(OwnedArray(capacity: Self.pageCount))
+    if count & (Self.elementsPerPage - 1) == 0 {
+      directory.append(OwnedArray(capacity: Self.elementsPerPage))
     }
     directory[count >> Self.pageShift].append(element)
     count += 1
@@ -68,9 +68,10 @@ struct Pages<Element: ~Copyable>: ~Copyable {
 
   /// Returns an upper bound for how much `footprint` grows if this many elements are appended.
   func growthByteCountMax(appending added: Int) -> Int {
-    let newPageCount: Int = (count + added + Self.pageCount - 1) >> Self.pageShift - directory.count
+    let newPageCount: Int =
+      (count + added + Self.elementsPerPage - 1) >> Self.pageShift - directory.count
     return newPageCount * Self.pageFootprint + directory.growthByteCountMax(appending: newPageCount)
   }
 
-  private static var pageFootprint: Int { pageCount * MemoryLayout<Element>.stride + 64 }
+  private static var pageFootprint: Int { elementsPerPage * MemoryLayout<Element>.stride + 64 }
 }

@@ -1,6 +1,8 @@
 /// The header of a peer's records for one log: the accompanying records are all that it wrote in
 /// `from..<floor`.
 ///
+/// Despite its name, it is not a `Segment`. The node calls it an update, or a part of a message.
+///
 /// This type exists for `maelstrom-kafka` and is not part of the documented API.
 public struct ReceivedSegment: Equatable, Sendable {
   /// The first offset that the segment covers.

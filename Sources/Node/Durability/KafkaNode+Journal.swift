@@ -75,7 +75,11 @@ extension KafkaNode {
   }
 
   private mutating func exchangeEntries(with batch: inout JournalBatch) {
-    if isAlone { swap(&entries, &batch) } else { replica?.journal.exchangeEntries(with: &batch) }
+    if isAlone {
+      swap(&journalBatch, &batch)
+    } else {
+      replica?.journal.exchangeEntries(with: &batch)
+    }
   }
 
   // MARK: Closing

@@ -35,7 +35,7 @@ struct NodeRecovery: JournalVisitor, ~Copyable {
   mutating func takeCommit(_ offset: Offset, of key: RawSpan) -> Bool {
     guard requireMembers() else { return false }
     let log: LogIndex = table.logIndex(creating: key)
-    if replica?.logs.commit(offset, of: log, of: &table) == nil { table.commit(offset, of: log) }
+    if replica?.state.commit(offset, of: log, of: &table) == nil { table.commit(offset, of: log) }
     return requireRoom()
   }
 

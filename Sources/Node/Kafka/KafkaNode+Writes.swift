@@ -67,9 +67,10 @@ extension KafkaNode {
     else { throw .memoryLimit }
     if case .journaled = storage {
       if key.byteCount <= 8 {
-        entries.addRecord(payload, toWord: key.word, byteCount: key.byteCount, at: appended.offset)
+        journalBatch.addRecord(
+          payload, toWord: key.word, byteCount: key.byteCount, at: appended.offset)
       } else {
-        entries.addRecord(payload, to: context.bytes(of: key), at: appended.offset)
+        journalBatch.addRecord(payload, to: context.bytes(of: key), at: appended.offset)
       }
     }
     return appended
@@ -121,7 +122,7 @@ extension KafkaNode {
     }
     let log: LogIndex = table.logIndex(creating: key, context)
     if case .journaled = storage, table.isRaised(byCommitting: offset, of: log) {
-      entries.addCommit(offset, of: context.bytes(of: key))
+      journalBatch.addCommit(offset, of: context.bytes(of: key))
     }
     table.commit(offset, of: log)
   }

@@ -66,7 +66,7 @@ struct KafkaNode: ~Copyable {
   /// Nil before `init`, and if the logs are only in memory.
   var journal: Journal?
   /// Journal entries that have not been moved to an outbox yet.
-  var entries = JournalBatch()
+  var journalBatch: JournalBatch = JournalBatch()
   /// Nil if the logs are only in memory.
   private let journalOptions: JournalOptions?
   /// The node's part in a cluster; nil before `init`, and if there is no other node.

@@ -5,19 +5,19 @@ extension Replica {
   ///
   /// - Complexity: O(logs × nodes + messages in flight).
   func checkInvariants(of table: borrowing LogTable) throws(BrokenInvariant) {
-    try logs.checkInvariants(of: table)
+    try state.checkInvariants(of: table)
     try BrokenInvariant.require(
       byteCount(with: table) <= fixedByteCount + charge(with: table),
       "the charge bounds the memory")
     try BrokenInvariant.require(
       membership != .conflicted || peers.allSatisfy(\.isHalted),
       "a conflicted node exchanges no updates")
-    for number in 0..<logs.logCount where membership == .member {
+    for number in 0..<state.logCount where membership == .member {
       try BrokenInvariant.require(
-        logs.lag(behind: logs.own.node, in: LogIndex(number: number)) == 0,
+        state.lag(behind: state.own.node, in: LogIndex(number: number)) == 0,
         "no record waits for the floor of the member that has it")
     }
-    for index in peers.indices { try peers[index].checkInvariants(of: logs) }
+    for index in peers.indices { try peers[index].checkInvariants(of: state) }
   }
 }
 

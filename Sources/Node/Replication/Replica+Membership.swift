@@ -40,7 +40,7 @@ extension Replica {
     if peers[index].incarnation != nil {
       logLines.append("\(peers[index].displayName) has lost data; returning its records")
     }
-    peers[index].adopt(message.incarnation, logCount: logs.logCount)
+    peers[index].adopt(message.incarnation, logCount: state.logCount)
     journal.add(
       ReplicationEntry(.peerIncarnation, node: peers[index].node, value: message.incarnation))
     if membership == .conflicted {
@@ -81,7 +81,7 @@ extension Replica {
     setMembership(.recovering)
     if local.incarnation != newIncarnation {
       local.incarnation = newIncarnation
-      journal.add(ReplicationEntry(.ownIncarnation, node: logs.own.node, value: newIncarnation))
+      journal.add(ReplicationEntry(.ownIncarnation, node: state.own.node, value: newIncarnation))
     }
     for index in peers.indices { peers[index].beginRecovery() }
   }
@@ -120,9 +120,9 @@ extension Replica {
   /// Raises this node's floor in each log to those of its peers, and returns whether any rose.
   mutating func raiseOwnFloors(of table: inout LogTable) -> Bool {
     var hasRisen: Bool = false
-    for number in 0..<logs.logCount {
+    for number in 0..<state.logCount {
       let log: LogIndex = LogIndex(number: number)
-      guard logs.raiseOwnFloorToPeers(in: log, of: &table) else { continue }
+      guard state.raiseOwnFloorToPeers(in: log, of: &table) else { continue }
       markDirty(log)
       hasRisen = true
     }

@@ -15,19 +15,19 @@ import LogStore
 extension Replica {
   /// Returns the memory that the table and the state of replication use.
   func byteCount(with table: borrowing LogTable) -> Int {
-    peers.indices.reduce(table.chargedByteCount + logs.allocatedByteCount) {
+    peers.indices.reduce(table.chargedByteCount + state.allocatedByteCount) {
       $0 + peers[$1].allocatedByteCount
     }
   }
 
   /// Returns the charge of all keys and records that this node has.
   func charge(with table: borrowing LogTable) -> Int {
-    logs.charge(with: table) + table.logCount * peers.count * Peer.chargePerLog
+    state.charge(with: table) + table.logCount * peers.count * Peer.chargePerLog
   }
 
   /// Returns the charge of logs without records, given the total size of their keys over 8 bytes.
   func charge(ofLogCount count: Int, longKeyByteCount: Int) -> Int {
-    logs.charge(ofLogCount: count, longKeyByteCount: longKeyByteCount)
+    state.charge(ofLogCount: count, longKeyByteCount: longKeyByteCount)
       + count * peers.count * Peer.chargePerLog
   }
 
@@ -37,11 +37,11 @@ extension Replica {
   }
 
   /// The memory that is not charged: the cache of keys, the last pages, and copies during a merge.
-  var fixedByteCount: Int { 256 << 10 + logs.own.nodeCount * 96 << 10 }
+  var fixedByteCount: Int { 256 << 10 + state.own.nodeCount * 96 << 10 }
 
   /// Returns the charge that a node may accept before its peers have acknowledged it.
   func allowance(in table: borrowing LogTable) -> Int {
-    max(table.byteCountMax - fixedByteCount, 0) / (4 * logs.own.nodeCount)
+    max(table.byteCountMax - fixedByteCount, 0) / (4 * state.own.nodeCount)
   }
 
   /// Returns why clients may not add data of this charge; nil if they may.
@@ -73,11 +73,11 @@ extension Replica {
   mutating func measureUnreplicated(in table: borrowing LogTable) {
     var key: [UInt8] = []
     for index in peers.indices {
-      for number in 0..<logs.logCount {
+      for number in 0..<state.logCount {
         let log: LogIndex = LogIndex(number: number)
         let known: LogProgress = peers[index].progress[log]
-        guard !known.hasAcknowledged(logs.ownPart(of: log)) else { continue }
-        let records: OwnRecords = logs.forEachOwnRange(
+        guard !known.hasAcknowledged(state.ownPart(of: log)) else { continue }
+        let records: OwnRecords = state.forEachOwnRange(
           of: log, from: known.acknowledgedFloor, byteLimit: .max, of: table
         ) { _ in }
         peers[index].unreplicatedCharge += ReplicatedLogs.charge(

@@ -12,7 +12,7 @@ extension Replica {
   ) throws(ReplicateError) {
     let author: Int = author(of: message, from: index)
     for part in message.parts
-    where !logs.isValid(part.segment, with: message.records[part.records], by: author) {
+    where !state.isValid(part.segment, with: message.records[part.records], by: author) {
       throw .invalidOffsets
     }
     isStarted = true
@@ -41,7 +41,7 @@ extension Replica {
     if peers[index].isHalted, message.conflict == nil { peers[index].needsResponse = true }
     let (hasOwnRecords, chargeMax): (Bool, Int) = (hasOwnRecords, allowance(in: table) / 16)
     for other in peers.indices {
-      peers[other].advanceBarrier(of: logs, hasOwnRecords: hasOwnRecords, chargeMax: chargeMax)
+      peers[other].advanceBarrier(of: state, hasOwnRecords: hasOwnRecords, chargeMax: chargeMax)
     }
     finishJoiningOrRecovery(of: &table)
   }
@@ -52,14 +52,14 @@ extension Replica {
   ) {
     var message: ReplicateMessage = message
     if message.number != nil, !apply(&message, in: body, from: index, of: &table) {
-      peers[index].hold(HeldMessage(message: message, body: body.copy))
+      peers[index].hold(HeldPeerMessage(message: message, body: body.copy))
     }
     applyHeldMessages(from: index, of: &table)
   }
 
   /// Returns the node whose records a message carries.
   private func author(of message: ReplicateMessage, from index: Int) -> Int {
-    message.isReturning ? logs.own.node : peers[index].node
+    message.isReturning ? state.own.node : peers[index].node
   }
 
   private mutating func receiveAcknowledgements(
@@ -116,13 +116,13 @@ extension Replica {
     let key: RawSpan = message.key(of: part, in: body)
     let records: ArraySlice<ReceivedRecord> = message.records[part.records]
     let existing: LogIndex? = table.logIndex(of: key)
-    let known: Offset = existing.map { logs.floor(of: author, in: $0) } ?? .first
+    let known: Offset = existing.map { state.floor(of: author, in: $0) } ?? .first
     guard part.segment.from <= known else {
       if part.startsAtAcknowledgedFloor { recoverFromOutdatedJournal(shownBy: index) }
       return false
     }
     if let log: LogIndex = existing,
-      logs.contradicts(part.segment, with: records, in: body, by: author, of: log, of: table)
+      state.contradicts(part.segment, with: records, in: body, by: author, of: log, of: table)
     {
       let incarnation: Int64 = message.isReturning ? local.incarnation : message.incarnation
       halt(conflict: incarnation, with: index, key: table.quotedKey(of: log))
@@ -141,11 +141,11 @@ extension Replica {
       addUnreplicated(charge: added)
     }
     let log: LogIndex = existing ?? table.logIndex(creating: key)
-    let ownFloor: Offset = logs.ownFloor(in: log)
-    logs.apply(
+    let ownFloor: Offset = state.ownFloor(in: log)
+    state.apply(
       part.segment, with: records, in: body, by: author, raisingOwnFloor: membership == .member,
       of: log, of: &table)
-    let floor: Offset = logs.floor(of: author, in: log)
+    let floor: Offset = state.floor(of: author, in: log)
     if existing == nil || floor > known || part.segment.commit != nil {
       journal.addUpdate(
         unknown, in: body, floor: floor, commit: part.segment.commit, by: author, of: key)
@@ -153,7 +153,7 @@ extension Replica {
     // The log is dirty even if this node's floor has not risen: the peers may not know that floor yet.
     if !records.isEmpty || message.isReturning { markDirty(log) }
     // After a loss, all other nodes are waiting for this node's new floor.
-    if message.isPrompt, logs.ownFloor(in: log) > ownFloor {
+    if message.isPrompt, state.ownFloor(in: log) > ownFloor {
       for other in peers.indices { peers[other].isUrgent = true }
     }
     return true

@@ -20,7 +20,7 @@ extension Replica {
   mutating func replay(
     _ payload: RawSpan, at offset: Offset, of key: RawSpan, of table: inout LogTable
   ) -> Bool {
-    logs.replay(
+    state.replay(
       payload, at: offset, raisingOwnFloor: membership == .member || !hasReplayedMembership,
       of: table.logIndex(creating: key), of: &table)
   }
@@ -45,7 +45,7 @@ extension Replica {
     if let index: Int = peers.firstIndex(where: { $0.node == entry.node }) {
       return replay(entry, of: key, aboutPeer: index, of: &table)
     }
-    guard entry.node == logs.own.node else { return false }
+    guard entry.node == state.own.node else { return false }
     switch entry.subject {
     case .ownIncarnation:
       guard startCount == 0 || local.incarnation == entry.value || membership == .recovering else {
@@ -79,9 +79,9 @@ extension Replica {
     }
     let log: LogIndex = table.logIndex(creating: key)
     let floor: Offset = Offset(entry.value)
-    guard floor <= logs.ownFloor(in: log) else { return false }
+    guard floor <= state.ownFloor(in: log) else { return false }
     // In journals of releases before 1.1.0, this can be the first entry of a log.
-    logs.prepare(log)
+    state.prepare(log)
     peers[index].progress.markAcknowledged(
       SentMessage.Part(log: log, floor: floor, commit: entry.commit))
     return true
@@ -90,7 +90,7 @@ extension Replica {
   private mutating func replayFloor(
     _ entry: ReplicationEntry, of key: RawSpan, of table: inout LogTable
   ) -> Bool {
-    logs.replay(
+    state.replay(
       floor: Offset(entry.value), commit: entry.commit, of: entry.node,
       in: table.logIndex(creating: key), of: &table)
   }
@@ -107,14 +107,14 @@ extension Replica {
     journal.isEnabled = true
     journal.exchangeEntries(with: &batch)
     defer { journal.exchangeEntries(with: &batch) }
-    journal.add(ReplicationEntry(.ownIncarnation, node: logs.own.node, value: local.incarnation))
+    journal.add(ReplicationEntry(.ownIncarnation, node: state.own.node, value: local.incarnation))
     measureUnreplicated(in: table)
     for index in peers.indices {
       // Logs without an update are skipped when the next message is built.
-      peers[index].progress.markAllDirty(logCount: logs.logCount)
+      peers[index].progress.markAllDirty(logCount: state.logCount)
       peers[index].nextNumber = firstMessageNumber
       peers[index].floorSumAtStart =
-        logs.floorSum(of: logs.own.node) + logs.floorSum(of: peers[index].node)
+        state.floorSum(of: state.own.node) + state.floorSum(of: peers[index].node)
     }
     switch membership {
     case .conflicted:

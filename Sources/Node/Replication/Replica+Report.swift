@@ -9,13 +9,13 @@ extension Replica {
   /// - Complexity: O(logs × nodes).
   func report(of table: borrowing LogTable) -> String {
     var text: String =
-      " state=\(membership) waiting_bytes=\(logs.waitingByteCount) "
+      " state=\(membership) waiting_bytes=\(state.waitingByteCount) "
       + "charged_bytes=\(fixedByteCount + charge(with: table))"
     for peer in peers {
       let counts: PeerCounts = peer.counts
-      let state: String = peer.nextProbe == nil ? "answers" : "silent"
+      let reachability: String = peer.nextProbe == nil ? "answers" : "silent"
       text += """
-         \(peer.displayName)=\(state) \(lag(behind: peer.node, of: table)) \
+         \(peer.displayName)=\(reachability) \(lag(behind: peer.node, of: table)) \
         lacks_logs=\(peer.progress.dirtyCount + peer.oversizedLogs.count) \
         unacknowledged_bytes=\(peer.byteCountInFlight) sent_messages=\(counts.sentMessages) \
         sent_bytes=\(counts.sentBytes) heard_messages=\(counts.receivedMessages) \
@@ -30,9 +30,9 @@ extension Replica {
   private func lag(behind node: Int, of table: borrowing LogTable) -> String {
     var logCount: Int = 0
     var worst: (log: LogIndex, offsetCount: Int64)?
-    for number in 0..<logs.logCount {
+    for number in 0..<state.logCount {
       let log: LogIndex = LogIndex(number: number)
-      let offsetCount: Int64 = logs.lag(behind: node, in: log)
+      let offsetCount: Int64 = state.lag(behind: node, in: log)
       if offsetCount > 0 { logCount += 1 }
       if offsetCount > worst?.offsetCount ?? 0 { worst = (log, offsetCount) }
     }

@@ -19,7 +19,7 @@ import Platform
 /// One node's part in a cluster.
 struct Replica: ~Copyable {
   /// The floors of all nodes, and the records above the high watermarks.
-  var logs: ReplicatedLogs
+  var state: ReplicatedLogs
   var local: LocalNode
   /// The other nodes, in the order of `node_ids`.
   var peers: [Peer]
@@ -55,7 +55,7 @@ struct Replica: ~Copyable {
   ///   - names: all nodes, in an order that all of them share.
   ///   - own: this node's index in `names`.
   init(names: [[UInt8]], own: Int, incarnation: Int64, options: ReplicationOptions) {
-    logs = ReplicatedLogs(own: NodeShare(of: own, among: names.count))
+    state = ReplicatedLogs(own: NodeShare(of: own, among: names.count))
     local = LocalNode(name: names[own], incarnation: incarnation)
     let limits: MessageLimits = MessageLimits(
       lineByteCountMax: options.lineByteCountMax, names: names)
@@ -98,10 +98,10 @@ extension Replica {
       ReplicatedLogs.charge(ofRecordBytes: payload.byteCount + Self.recordOverheadByteCountMax)
       + (existing == nil ? charge(ofKeyBytes: key.byteCount) : 0)
     if let refusal: Refusal = refusal(ofCharge: added, in: table) { throw refusal }
-    guard logs.waitingByteCount < options.waitingByteCountMax else { throw .backlogFull }
+    guard state.waitingByteCount < options.waitingByteCountMax else { throw .backlogFull }
     let before: Int = charge(with: table)
     let log: LogIndex = existing ?? table.logIndex(creating: key)
-    guard let appended: Appended = logs.send(payload, to: log, of: &table) else {
+    guard let appended: Appended = state.send(payload, to: log, of: &table) else {
       throw .noOffsetLeft
     }
     addUnreplicated(charge: charge(with: table) - before)
@@ -119,7 +119,7 @@ extension Replica {
     let log: LogIndex = existing ?? table.logIndex(creating: key)
     guard table.isRaised(byCommitting: offset, of: log) else { return }
     journal.addCommit(offset, of: key)
-    if logs.commit(offset, of: log, of: &table) { markDirty(log) }
+    if state.commit(offset, of: log, of: &table) { markDirty(log) }
   }
 
   mutating func countRequests(_ count: Int) {
@@ -171,9 +171,9 @@ extension Replica {
     for index in peers.indices {
       let hadOversizedLogs: Bool = !peers[index].oversizedLogs.isEmpty
       peers[index].updateTimers(at: now)
-      peers[index].send(at: now, from: local, logs, table, into: &lines)
+      peers[index].send(at: now, from: local, state, table, into: &lines)
       if peers[index].isReturnComplete {
-        peers[index].begin(.replicating, logCount: logs.logCount)
+        peers[index].begin(.replicating, logCount: state.logCount)
       }
       if !hadOversizedLogs, let log: LogIndex = peers[index].oversizedLogs.first {
         errors.append(

@@ -29,6 +29,8 @@ struct ReplicationOptions: Equatable, Sendable {
   static let requestCountPerMessage: Int = 12
   /// After this many requests, the cost of one more message is negligible.
   static let requestCountPerQuickMessage: Int = 100
+  /// Shortens the interval of a busy node, from the default of 45 ms to 1 ms.
+  static let quickIntervalDivisor: Int64 = 45
   /// The longest time between two messages to one peer, unless `interval` is longer.
   static let longestInterval: Int64 = 2_000_000_000
   /// How long after `init` a node waits before it sends the first message, unless it receives one.
@@ -53,7 +55,7 @@ struct ReplicationOptions: Equatable, Sendable {
     switch requestCount / (nodeCount - 1) {
     case ..<Self.requestCountPerMessage: longInterval(nodeCount: nodeCount)
     case ..<Self.requestCountPerQuickMessage: interval
-    default: interval / 45
+    default: interval / Self.quickIntervalDivisor
     }
   }
 

@@ -4,8 +4,8 @@
 /// megabytes. The bench measures latencies while it fills these arrays, so it must not stall.
 package struct Chunks<Element>: RandomAccessCollection {
   /// Elements in one chunk: a power of two, so that an index splits by a shift and a mask.
-  private static var chunkCountLog2: Int { 14 }
-  private static var chunkCount: Int { 1 << chunkCountLog2 }
+  private static var elementsPerChunkLog2: Int { 14 }
+  private static var elementsPerChunk: Int { 1 << elementsPerChunkLog2 }
 
   private var chunks: [[Element]] = []
   package private(set) var endIndex = 0
@@ -13,9 +13,9 @@ package struct Chunks<Element>: RandomAccessCollection {
 
   /// Appends one element in O(1), with at most one allocation of a chunk.
   package mutating func append(_ element: Element) {
-    if endIndex & (Self.chunkCount - 1) == 0 {
+    if endIndex & (Self.elementsPerChunk - 1) == 0 {
       var chunk: [Element] = []
-      chunk.reserveCapacity(Self.chunkCount)
+      chunk.reserveCapacity(Self.elementsPerChunk)
       chunks.append(chunk)
     }
     chunks[chunks.count - 1].append(element)
@@ -29,6 +29,6 @@ package struct Chunks<Element>: RandomAccessCollection {
 
   /// - Precondition: `index` lies in `0 ..< count`.
   package subscript(index: Int) -> Element {
-    chunks[index >> Self.chunkCountLog2][index & (Self.chunkCount - 1)]
+    chunks[index >> Self.elementsPerChunkLog2][index & (Self.elementsPerChunk - 1)]
   }
 }

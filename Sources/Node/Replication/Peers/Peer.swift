@@ -106,7 +106,7 @@ struct Peer {
   /// When to acknowledge, if no other message is sent before.
   var acknowledgementDue: Instant?
   /// The messages that cannot be applied yet.
-  private(set) var held: [HeldMessage] = []
+  private(set) var held: [HeldPeerMessage] = []
   private(set) var heldByteCount: Int = 0
 
   init(node: Int, among names: [[UInt8]], limits: MessageLimits, options: ReplicationOptions) {
@@ -227,7 +227,7 @@ extension Peer {
   /// Holds a message that cannot be applied yet.
   ///
   /// Without room it is dropped, and the peer sends it again.
-  mutating func hold(_ message: HeldMessage) {
+  mutating func hold(_ message: HeldPeerMessage) {
     guard heldByteCount + message.body.count <= options.heldByteCountMax,
       !held.contains(where: { $0.message.number == message.message.number })
     else { return }
@@ -235,13 +235,13 @@ extension Peer {
   }
 
   /// Holds a message that `removeHeldMessages` has returned; unlike `hold`, this takes constant time.
-  mutating func holdAgain(_ message: HeldMessage) {
+  mutating func holdAgain(_ message: HeldPeerMessage) {
     held.append(message)
     heldByteCount += message.body.count
   }
 
   /// Removes the held messages and returns them in the order in which they were sent.
-  mutating func removeHeldMessages() -> [HeldMessage] {
+  mutating func removeHeldMessages() -> [HeldPeerMessage] {
     defer { (held, heldByteCount) = ([], 0) }
     return held.sorted { $0.message.number ?? 0 < $1.message.number ?? 0 }
   }
@@ -266,7 +266,7 @@ struct SentMessage {
 }
 
 /// A received message with the parts that have not been applied yet.
-struct HeldMessage {
+struct HeldPeerMessage {
   var message: ReplicateMessage
   /// The bytes that the message's positions refer to.
   let body: [UInt8]

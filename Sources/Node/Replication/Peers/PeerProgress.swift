@@ -6,7 +6,7 @@ import LogStore
 /// entries of the others.
 struct PeerProgress {
   private static let pageShift: Int = 10
-  private static let pageCount: Int = 1 << pageShift
+  private static let elementsPerPage: Int = 1 << pageShift
 
   private var pages: [[LogProgress]] = []
   /// The dirty logs, the oldest first, from `dirtyStart` on.
@@ -20,15 +20,15 @@ struct PeerProgress {
     get {
       let page: Int = log.number >> Self.pageShift
       guard page < pages.count, !pages[page].isEmpty else { return LogProgress() }
-      return pages[page][log.number & (Self.pageCount - 1)]
+      return pages[page][log.number & (Self.elementsPerPage - 1)]
     }
     _modify {
       let page: Int = log.number >> Self.pageShift
       while pages.count <= page { pages.append([]) }
       if pages[page].isEmpty {
-        pages[page] = Array(repeating: LogProgress(), count: Self.pageCount)
+        pages[page] = Array(repeating: LogProgress(), count: Self.elementsPerPage)
       }
-      yield &pages[page][log.number & (Self.pageCount - 1)]
+      yield &pages[page][log.number & (Self.elementsPerPage - 1)]
     }
   }
 
@@ -41,7 +41,7 @@ struct PeerProgress {
 
   /// The memory of the entries and of the queue, at most.
   var allocatedByteCount: Int {
-    pages.count * Self.pageCount * MemoryLayout<LogProgress>.stride
+    pages.count * Self.elementsPerPage * MemoryLayout<LogProgress>.stride
       + dirty.capacity * MemoryLayout<LogIndex>.stride
   }
 

@@ -1,6 +1,6 @@
 import Platform
 
-/// One worker's handle on a service of any type: the only type-erased call between `read` and `write`.
+/// One worker's handle on a service of any type, whose closures are called once for each block.
 ///
 /// The closures are made in the service's module, so they are specialised for its type. A generic `Worker`
 /// would be compiled without knowing that type, and would look up its metadata for each request.

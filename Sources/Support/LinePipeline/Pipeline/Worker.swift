@@ -86,7 +86,7 @@ package struct Worker: ~Copyable {
     let hasFiredTimers: Bool = timerDeadline != nil && fireDueTimers()
     let outcome: LineFramer.Outcome = input.readAndFrame(from: host, before: timerDeadline)
     startReplyDeadline()
-    guard case .filled = outcome, input.lineByteCount < Self.sharedByteCountMin else {
+    guard case .filled = outcome, input.completeByteCount < Self.sharedByteCountMin else {
       return finishTurnSlowly(after: outcome, hasFiredTimers: hasFiredTimers)
     }
     processAlone()
@@ -140,7 +140,7 @@ package struct Worker: ~Copyable {
     }
     isReading = false
     stages.reading.pass(ticket)
-    service.parseAhead(input.text, input.lineByteCount)
+    service.parseAhead(input.text, input.completeByteCount)
     parseAndExecute()
     finishExecuting()
     stages.executing.pass(ticket)
@@ -161,7 +161,7 @@ package struct Worker: ~Copyable {
   @inline(__always)
   private mutating func parseAndExecute() {
     stages.executing.enter(ticket)
-    while !service.parseAndExecute(input.text, input.lineByteCount, &outbox) {
+    while !service.parseAndExecute(input.text, input.completeByteCount, &outbox) {
       needsPersisting = true
       persistAndWrite()
     }

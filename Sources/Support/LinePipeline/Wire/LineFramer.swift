@@ -79,7 +79,7 @@ struct LineFramer: ~Copyable {
   }
 
   /// The total size of the complete lines, including their line feeds.
-  var lineByteCount: Int { complete &- start }
+  var completeByteCount: Int { complete &- start }
 
   /// The complete lines, followed by any unfinished line and the padding.
   var text: RawSpan {

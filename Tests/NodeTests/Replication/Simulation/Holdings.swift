@@ -17,15 +17,15 @@ struct Holdings: Equatable {
   }
 
   init(of replica: borrowing Replica, _ table: borrowing LogTable, keys: [[UInt8]]) {
-    self.init(keyCount: keys.count, nodeCount: replica.logs.own.nodeCount)
+    self.init(keyCount: keys.count, nodeCount: replica.state.own.nodeCount)
     for (key, name) in keys.enumerated() {
       guard let log = table.logIndex(of: name.bytes) else { continue }
       for author in 0..<nodeCount {
-        let floor = replica.logs.floor(of: author, in: log).rawValue
+        let floor = replica.state.floor(of: author, in: log).rawValue
         values[index(key, author)] = max(floor - Int64(author), 0)
       }
       values[index(key, nodeCount)] =
-        replica.logs.highestCommit(of: log, of: table)?.rawValue ?? .min
+        replica.state.highestCommit(of: log, of: table)?.rawValue ?? .min
     }
   }
 

@@ -199,6 +199,6 @@ import Testing
 extension LineFramer {
   /// A copy of the complete lines.
   fileprivate var lines: [UInt8] {
-    lineByteCount > 0 ? text.extracting(0..<lineByteCount).array : []
+    completeByteCount > 0 ? text.extracting(0..<completeByteCount).array : []
   }
 }
