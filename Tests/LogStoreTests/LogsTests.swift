@@ -9,13 +9,13 @@ import Testing
   static let keys = (0..<5).map { Array("k\($0)".utf8) }
 
   @Test(arguments: [(1, 1), (2, 2), (4, 2)])
-  func offsetsAreAssignedOnceAndPollsSeeNoGaps(appenders: Int, pollers: Int) {
+  func offsetsAreAssignedOnceAndPollsSeeNoGaps(appenders: Int, pollers: Int) throws {
     let logs = Logs(seed: 1)
     let perAppender = 3_000
     let assigned = Mutex<[[Int64]]>(Array(repeating: [], count: Self.keys.count))
     let isAppending = Atomic<Int>(appenders)
     let gaps = Atomic<Int>(0)
-    ReaderWriterLockTests.onThreads(appenders + pollers) { thread in
+    try ReaderWriterLockTests.onThreads(appenders + pollers) { thread, _ in
       if thread < appenders {
         var offsets: [[Int64]] = Array(repeating: [], count: Self.keys.count)
         for round in 0..<perAppender {
@@ -60,11 +60,11 @@ import Testing
     #expect(logs.statistics.recordCount == appenders * perAppender)
   }
 
-  @Test func committedOffsetsFromManyThreadsEndAtTheHighest() {
+  @Test func committedOffsetsFromManyThreadsEndAtTheHighest() throws {
     let logs = Logs(seed: 1)
     let key: [UInt8] = Array("k".utf8)
     #expect(logs.committedOffset(of: key.span.bytes) == nil)
-    ReaderWriterLockTests.onThreads(4) { thread in
+    try ReaderWriterLockTests.onThreads(4) { thread, _ in
       let key: [UInt8] = Array("k".utf8)
       for round in 0..<1_000 {
         let offset = Int64((round * 37 + thread) % 997)

@@ -13,25 +13,37 @@ import Testing
     var second = 0
     let readersInside = Atomic<Int>(0)
     let violations = Atomic<Int>(0)
+
+    /// Repeats a step until it returns true; reaching the deadline first is a violation.
+    func repeating(until deadline: Date, _ step: () -> Bool) {
+      while Date.now < deadline {
+        if step() { return }
+      }
+      violations.add(1, ordering: .relaxed)
+    }
   }
 
-  /// Runs `body` on `count` threads and waits for all.
-  static func onThreads(_ count: Int, _ body: @escaping @Sendable (Int) -> Void) {
+  /// Runs `body` on `count` threads, and fails unless all of them finish.
+  ///
+  /// A thread that loops must stop at the deadline, which `body` receives with the thread's index.
+  static func onThreads(_ count: Int, _ body: @escaping @Sendable (Int, Date) -> Void) throws {
     let done = DispatchSemaphore(value: 0)
+    let deadline = Date.now + 60
     for index in 0..<count {
       Thread.detachNewThread {
-        body(index)
+        body(index, deadline)
         done.signal()
       }
     }
-    for _ in 0..<count { done.wait() }
+    let end = DispatchTime.now() + 120
+    for _ in 0..<count { try #require(done.wait(timeout: end) == .success, "a thread is blocked") }
   }
 
   @Test(arguments: [(1, 1), (1, 3), (3, 1), (4, 4), (0, 4), (4, 0)])
-  func readersNeverSeeAPartialWrite(writers: Int, readers: Int) {
+  func readersNeverSeeAPartialWrite(writers: Int, readers: Int) throws {
     let protected = Protected()
     let rounds = 20_000
-    Self.onThreads(writers + readers) { index in
+    try Self.onThreads(writers + readers) { index, _ in
       for round in 0..<rounds {
         if index < writers {
           protected.lock.lock()
@@ -59,44 +71,46 @@ import Testing
     #expect(protected.lock.state.load(ordering: .relaxed) == 0)
   }
 
-  @Test func readersHoldTheLockConcurrently() {
+  @Test func readersHoldTheLockConcurrently() throws {
     let protected = Protected()
-    let inside = Atomic<Int>(0)
-    Self.onThreads(3) { _ in
+    try Self.onThreads(3) { _, deadline in
       protected.lock.lockShared()
-      inside.add(1, ordering: .sequentiallyConsistent)
-      // Each reader waits for the others while holding the lock, so exclusion would deadlock.
-      while inside.load(ordering: .sequentiallyConsistent) < 3 { usleep(50) }
+      protected.readersInside.add(1, ordering: .sequentiallyConsistent)
+      // Each reader waits for the others while it holds the lock.
+      protected.repeating(until: deadline) {
+        usleep(50)
+        return protected.readersInside.load(ordering: .sequentiallyConsistent) == 3
+      }
       protected.lock.unlockShared()
     }
+    #expect(protected.violations.load(ordering: .relaxed) == 0)
     #expect(protected.lock.state.load(ordering: .relaxed) == 0)
   }
 
-  @Test func overlappingReadersDoNotStarveAWriter() {
+  @Test func overlappingReadersDoNotStarveAWriter() throws {
     let protected = Protected()
-    let isWritten = Atomic<Bool>(false)
     // The two readers overlap, so the lock is rarely free unless a writer is queued.
-    Self.onThreads(3) { index in
+    try Self.onThreads(3) { index, deadline in
       if index == 2 {
         usleep(2_000)
         protected.lock.lock()
-        isWritten.store(true, ordering: .sequentiallyConsistent)
-        protected.lock.unlock()
-        return
+        protected.first = 1
+        return protected.lock.unlock()
       }
-      while !isWritten.load(ordering: .sequentiallyConsistent) {
+      protected.repeating(until: deadline) {
         protected.lock.lockShared()
+        defer { protected.lock.unlockShared() }
         usleep(300)
-        protected.lock.unlockShared()
+        return protected.first == 1
       }
     }
-    #expect(isWritten.load(ordering: .relaxed) == true)
+    #expect(protected.violations.load(ordering: .relaxed) == 0)
   }
 
-  @Test func writersDoNotStarveAReader() {
+  @Test func writersDoNotStarveAReader() throws {
     let protected = Protected()
     let reads = Atomic<Int>(0)
-    Self.onThreads(3) { index in
+    try Self.onThreads(3) { index, deadline in
       if index == 2 {
         for _ in 0..<20 {
           protected.lock.lockShared()
@@ -105,12 +119,13 @@ import Testing
         }
         return
       }
-      while reads.load(ordering: .sequentiallyConsistent) < 20 {
+      protected.repeating(until: deadline) {
         protected.lock.lock()
+        defer { protected.lock.unlock() }
         usleep(100)
-        protected.lock.unlock()
+        return reads.load(ordering: .sequentiallyConsistent) == 20
       }
     }
-    #expect(reads.load(ordering: .relaxed) == 20)
+    #expect(protected.violations.load(ordering: .relaxed) == 0)
   }
 }

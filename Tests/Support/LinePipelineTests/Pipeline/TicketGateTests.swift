@@ -50,13 +50,18 @@ import Testing
     }
   }
 
-  @Test func whoseTurnItIsDoesNotWait() {
-    let gate = TicketGate()
-    for number in 0..<10 {
-      gate.wait(for: number)
-      gate.wait(for: number)
-      gate.pass()
+  @Test func theHolderOfTheCurrentTicketDoesNotWait() {
+    let done = DispatchSemaphore(value: 0)
+    Thread.detachNewThread {
+      let gate = TicketGate()
+      for number in 0..<10 {
+        gate.wait(for: number)
+        gate.wait(for: number)
+        gate.pass()
+      }
+      gate.wait(for: 10)
+      done.signal()
     }
-    gate.wait(for: 10)
+    #expect(done.wait(timeout: .now() + 60) == .success)
   }
 }
