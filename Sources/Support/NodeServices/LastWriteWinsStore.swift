@@ -24,6 +24,8 @@ package struct LastWriteWinsStore: Sendable {
 
   private var random: SplitMix64
   private var replicas = [Replica(), Replica()]
+  /// How many keys the merges have visited, which the tests compare with the number of writes.
+  private(set) var mergedKeyCount: Int = 0
 
   package init(seed: UInt64) {
     random = SplitMix64(seed: seed)
@@ -53,6 +55,7 @@ package struct LastWriteWinsStore: Sendable {
   private mutating func merge(_ source: Int, into target: Int) {
     replicas[target].clock = max(replicas[target].clock, replicas[source].clock)
     while let key: ServiceValue = replicas[source].dirtyKeys.popLast() {
+      mergedKeyCount += 1
       guard let entry: Entry = replicas[source].entries[key],
         entry.time >= replicas[target].entries[key]?.time ?? 0
       else { continue }

@@ -78,6 +78,15 @@ import Testing
   func slowReaderGetsEverything(
     _ output: NodeProcess.End, _ arguments: [String], _ byteCount: Int, _ isBusy: Bool
   ) throws {
+    #expect(try (0..<50).contains { _ in try readSlowly(output, arguments, byteCount, isBusy) })
+  }
+
+  /// Checks one node with a slow reader, and returns false if the machine has stalled that reader.
+  ///
+  /// The node is then right to give up, so the attempt shows nothing.
+  private func readSlowly(
+    _ output: NodeProcess.End, _ arguments: [String], _ byteCount: Int, _ isBusy: Bool
+  ) throws -> Bool {
     let node = try NodeProcess(["--quiet"] + arguments, output: output).initialized()
     let record = letters(isBusy ? 300 : 10_000)
     try node.expect([.send(record, at: 0)])
@@ -90,11 +99,21 @@ import Testing
     }
     #expect(node.isReadable(within: NodeProcess.timeLimit))
     usleep(50_000)
+    var times = [Date.now]
     node.send(SIGTERM)
-    node.readSlowly(byteCount: byteCount, pauseMicroseconds: 100_000, until: .now + 1.3)
+    node.readSlowly(byteCount: byteCount, pauseMicroseconds: 100_000, until: .now + 1.3) {
+      times.append(.now)
+    }
+    node.readSlowly(byteCount: 1 << 16, pauseMicroseconds: 0, until: .now + NodeProcess.timeLimit) {
+      times.append(.now)
+    }
+    guard zip(times, times.dropFirst()).allSatisfy({ $1.timeIntervalSince($0) < 0.5 }) else {
+      return false
+    }
     let replies = try node.readLines()
     try node.expectExit(0)
     expectSame(replies, isBusy ? Array(polls.replies.prefix(max(replies.count, 1))) : polls.replies)
+    return true
   }
 
   /// The node also gives up on a reader that stalls after making some progress.

@@ -192,12 +192,17 @@ final class NodeProcess {
   }
 
   /// Reads so many bytes at a time, each after a pause, until a moment or the end of the output.
-  func readSlowly(byteCount: Int, pauseMicroseconds: UInt32, until end: Date) {
+  ///
+  /// - Parameter didRead: is called after each read.
+  func readSlowly(
+    byteCount: Int, pauseMicroseconds: UInt32, until end: Date, didRead: () -> Void = {}
+  ) {
     var block = [UInt8](repeating: 0, count: byteCount)
     while Date.now < end, wait(for: output, POLLIN, until: end) {
       let count = max(Glibc.read(output, &block, byteCount), 0)
       guard count > 0 else { return }
       unread += block[..<count]
+      didRead()
       usleep(pauseMicroseconds)
     }
   }

@@ -1,24 +1,42 @@
-import Platform
 import Testing
 
 @testable import NodeServices
 
+/// A write does not get slower with the number of keys, because it neither copies nor visits them.
 @Suite struct ServicesGrowthTests {
-  /// The processor time of this thread for so many writes, with one key or with a new key for each.
-  private func seconds(_ service: Services.Name, count: Int, keyCount: Int) -> Double {
-    var services = Services()
-    let start = ProcessorClock.secondsOfThisThread ?? 0
-    for number in 0..<count {
-      let body = #"{"type":"write","key":\#(number % keyCount),"value":\#(number),"msg_id":1}"#
-      _ = services.answer(Array(body.utf8), to: service, from: "n0")
+  /// Returns the address of the storage of each large dictionary in a value.
+  private func dictionaryAddresses(in value: Any) -> [UInt] {
+    let mirror = Mirror(reflecting: value)
+    guard mirror.displayStyle == .dictionary else {
+      return mirror.children.flatMap { dictionaryAddresses(in: $0.value) }
     }
-    return (ProcessorClock.secondsOfThisThread ?? 0) - start
+    // A dictionary is one pointer, which an existential stores in its first word.
+    return mirror.children.count < 50 ? [] : [withUnsafeBytes(of: value) { $0.load(as: UInt.self) }]
   }
 
-  /// Both times are processor times of one thread, so their ratio does not depend on the machine's load.
+  /// A copy is made while the original exists, so it always has another address.
   @Test(arguments: [Services.Name.linearizable, .sequential, .lastWriteWins])
-  func aWriteDoesNotGetSlowerWithTheNumberOfKeys(service: Services.Name) {
-    let one = seconds(service, count: 1000, keyCount: 1) * 10
-    #expect(seconds(service, count: 10_000, keyCount: 10_000) < 4 * one)
+  func aWriteDoesNotCopyTheKeys(service: Services.Name) {
+    var services = Services()
+    func write(_ number: Int) {
+      let body = #"{"type":"write","key":\#(number % 100),"value":\#(number),"msg_id":1}"#
+      _ = services.answer(Array(body.utf8), to: service, from: "n0")
+    }
+    for number in 0..<300 { write(number) }
+    let addresses = dictionaryAddresses(in: services)
+    #expect(!addresses.isEmpty)
+    for number in 300..<400 {
+      write(number)
+      #expect(dictionaryAddresses(in: services) == addresses)
+    }
+  }
+
+  @Test func aMergeVisitsOnlyTheKeysThatWereWritten() throws {
+    var store = LastWriteWinsStore(seed: 1)
+    for number in 0..<1_000 {
+      let value = try #require(ServiceValue(Array("\(number)".utf8)))
+      _ = store.answer(.write(value, value))
+    }
+    #expect((1...1_000).contains(store.mergedKeyCount))
   }
 }
