@@ -2,11 +2,11 @@ import Testing
 
 @testable import Node
 
-/// A warm node serves requests without allocating, except for the records that it stores.
+/// A warm node does not grow its heap, except for the records that it stores.
 ///
 /// Method: the C library's account of its heap before and after thousands of requests, in a process
 /// of their own, since other tests would disturb the account. What is allocated and freed again in
-/// between is not seen by it; `scripts/allocations` counts that.
+/// between is not seen by it; `scripts/allocations` limits that.
 @Suite struct AllocationTests {
   /// How far two accounts may lie apart: they are off by a byte or two.
   ///
@@ -59,7 +59,7 @@ import Testing
     }
   }
 
-  @Test func warmPollsCommitsAndListsDoNotAllocate() async {
+  @Test func warmPollsCommitsAndListsDoNotGrowTheHeap() async {
     await #expect(processExitsWith: .success) {
       var node = AllocationTests.warmNode()
       let all = AllocationTests.keys.map { #""\#($0)":4890"# }.joined(separator: ",")
@@ -80,7 +80,7 @@ import Testing
     }
   }
 
-  @Test func warmSendsAllocateOnlySegments() async {
+  @Test func warmSendsGrowTheHeapOnlyBySegments() async {
     await #expect(processExitsWith: .success) {
       var node = AllocationTests.warmNode()
       let sends = AllocationTests.sends()
