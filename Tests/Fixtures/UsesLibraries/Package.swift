@@ -19,6 +19,7 @@ let programs = [
 
 let package = Package(
   name: "uses-libraries",
+  platforms: [.macOS(.v26)],
   dependencies: [.package(name: "maelstrom-kafka", path: "../../..")],
   targets: programs.map { name, libraries in
     .executableTarget(
