@@ -3,7 +3,7 @@ import Foundation
 @testable import ChallengesTests
 
 /// The trade-off between messages and latency in challenges 3d and 3e, in virtual time.
-final class BroadcastBenchmarks: NodeBenchmark {
+final class BroadcastBenchmarks: Benchmark {
   func testWindows() throws {
     for window in Self.sizes(50, 100, 150, 200, 300, 500, 800, 1_200, 1_500) {
       let load = try BroadcastLoad(window: window, seconds: Self.isFull ? 20 : 1)

@@ -3,21 +3,22 @@ import Foundation
 
 /// Eight kinds of documents, read value by value, each by the method for its kind.
 ///
-/// With `TEXTS=DIRECTORY` the documents are also written there, a file for each kind, to be given to other
-/// libraries.
+/// With `TEXTS=DIRECTORY` the documents are also written there, a file for each kind, for
+/// scripts/documents.
 final class DocumentBenchmarks: FastJSONBenchmark {
   func testReadingEveryValue() throws {
     let directory = ProcessInfo.processInfo.environment["TEXTS"]
     let documents = BenchmarkText.documents(
       byteCount: Self.documentByteCount, lineCount: Self.itemCount)
-    var jobs: [() -> Void] = []
+    var jobs: [Job] = []
     for (kind, texts) in documents {
       let datas = texts.map { Data($0) }
       if let directory {
-        let path = "\(directory)/\(kind.replacingOccurrences(of: " ", with: "-")).json"
+        let name: String = kind.replacingOccurrences(of: " ", with: "-")
+        let path: String = "\(directory)/\(name).\(texts.count == 1 ? "json" : "ndjson")"
         try Data(texts.joined(separator: [0x0A])).write(to: URL(fileURLWithPath: path))
       }
-      let job = try time(
+      let job = Job(
         "read  \(kind)", itemCount: texts.count, byteCount: texts.reduce(0) { $0 + $1.count },
         [
           Contender("FastJSON") {
@@ -36,7 +37,7 @@ final class DocumentBenchmarks: FastJSONBenchmark {
         ])
       jobs.append(job)
     }
-    measure { for job in jobs { job() } }
+    try measure(jobs)
   }
 
   /// Reads a value and all in it.

@@ -64,11 +64,7 @@ final class EmitterBenchmarks: FastJSONBenchmark {
       }
       return emitter.count
     }
-    let byteCount = try byMethods.work()
-    try compare(
-      "emit  send_ok", itemCount: count, byteCount: byteCount, [byMethods] + foundation)
-
-    let byRuns = Self.time {
+    let byRuns = Contender("FastJSON by runs") {
       emitter.removeAll()
       for index in 0..<count {
         emitter.run(atMost: 120) { run in
@@ -81,11 +77,10 @@ final class EmitterBenchmarks: FastJSONBenchmark {
       }
       return emitter.count
     }
-    XCTAssertEqual(byRuns.checksum, byteCount)
-    print(
-      "emit  send_ok by a run", "items \(count)", "bytes \(byteCount)",
-      "FastJSON \(String(format: "%.1f", byRuns.nanoseconds / Double(count))) ns",
-      "checksum \(byRuns.checksum)", separator: "  ")
+    try measure(
+      Job(
+        "emit  send_ok", itemCount: count, byteCount: try byMethods.run().checksum,
+        [byMethods, byRuns] + foundation))
   }
 
   func testIntegers() throws {
@@ -121,16 +116,17 @@ final class EmitterBenchmarks: FastJSONBenchmark {
       return emitter.count
     }
     func checksum(_ byteCount: Int) -> Int { countsBytes ? byteCount : values.count }
-    try compare(
-      "emit  \(job)", itemCount: values.count, byteCount: emitArray(),
-      [
-        Contender("FastJSON") { checksum(emitArray()) },
-        Contender("JSONSerialization") {
-          let options = JSONSerialization.WritingOptions.withoutEscapingSlashes
-          return checksum(
-            try JSONSerialization.data(withJSONObject: values, options: options).count)
-        },
-        Contender("JSONEncoder") { checksum(try encoder.encode(values).count) },
-      ])
+    try measure(
+      Job(
+        "emit  \(job)", itemCount: values.count, byteCount: emitArray(),
+        [
+          Contender("FastJSON") { checksum(emitArray()) },
+          Contender("JSONSerialization") {
+            let options = JSONSerialization.WritingOptions.withoutEscapingSlashes
+            return checksum(
+              try JSONSerialization.data(withJSONObject: values, options: options).count)
+          },
+          Contender("JSONEncoder") { checksum(try encoder.encode(values).count) },
+        ]))
   }
 }

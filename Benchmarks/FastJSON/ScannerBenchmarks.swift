@@ -7,25 +7,27 @@ final class ScannerBenchmarks: FastJSONBenchmark {
     let lines = BenchmarkText.maelstromLines(Self.itemCount)
     let datas = lines.map { Data($0) }
     let decoder = JSONDecoder()
-    try compare(
-      "scan  maelstrom lines", itemCount: lines.count, byteCount: lines.reduce(0) { $0 + $1.count },
-      [
-        Contender("FastJSON") {
-          var sum = 0
-          for line in lines { sum += try Self.messageNumber(line.span.bytes) }
-          return sum
-        },
-        Contender("JSONSerialization") {
-          try datas.reduce(0) { try $0 + Self.messageNumber(serialized: $1) }
-        },
-        Contender("JSONDecoder") {
-          try datas.reduce(0) { sum, line in
-            let body = try decoder.decode(Message.self, from: line).body
-            return sum + body.msg_id + (body.key?.utf8.count ?? 0)
-              + (body.offsets?.values.reduce(0, +) ?? 0)
-          }
-        },
-      ])
+    try measure(
+      Job(
+        "scan  maelstrom lines", itemCount: lines.count,
+        byteCount: lines.reduce(0) { $0 + $1.count },
+        [
+          Contender("FastJSON") {
+            var sum = 0
+            for line in lines { sum += try Self.messageNumber(line.span.bytes) }
+            return sum
+          },
+          Contender("JSONSerialization") {
+            try datas.reduce(0) { try $0 + Self.messageNumber(serialized: $1) }
+          },
+          Contender("JSONDecoder") {
+            try datas.reduce(0) { sum, line in
+              let body = try decoder.decode(Message.self, from: line).body
+              return sum + body.msg_id + (body.key?.utf8.count ?? 0)
+                + (body.offsets?.values.reduce(0, +) ?? 0)
+            }
+          },
+        ]))
   }
 
   /// The checksum of a line: its number, the length of its key, and its offsets.

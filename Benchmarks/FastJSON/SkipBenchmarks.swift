@@ -6,8 +6,7 @@ final class SkipBenchmarks: FastJSONBenchmark {
   func testDocuments() throws {
     let documents = BenchmarkText.documents(
       byteCount: Self.documentByteCount, lineCount: Self.itemCount)
-    let jobs = try documents.map { try timeSkipping($0.kind, $0.texts) }
-    measure { for job in jobs { job() } }
+    try measure(documents.map { skipping($0.kind, $0.texts) })
   }
 
   /// JSONDecoder is asked for nothing, but reads the whole text before it is asked.
@@ -15,10 +14,10 @@ final class SkipBenchmarks: FastJSONBenchmark {
     init(from decoder: any Decoder) {}
   }
 
-  private func timeSkipping(_ job: String, _ texts: [[UInt8]]) throws -> () -> Void {
+  private func skipping(_ job: String, _ texts: [[UInt8]]) -> Job {
     let datas = texts.map { Data($0) }
     let decoder = JSONDecoder()
-    return try time(
+    return Job(
       "skip  \(job)", itemCount: texts.count, byteCount: texts.reduce(0) { $0 + $1.count },
       [
         Contender("FastJSON") {

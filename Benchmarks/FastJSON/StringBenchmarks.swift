@@ -24,29 +24,30 @@ final class StringBenchmarks: FastJSONBenchmark {
     let text = BenchmarkText.kilobyteStrings(count, of: pieces)
     let data = Data(text)
     let decoder = JSONDecoder()
-    try compare(
-      "string  \(job)", itemCount: count, byteCount: text.count,
-      [
-        Contender("FastJSON") {
-          var decoded: [UInt8] = []
-          var byteCount = 0
-          var scanner = JSONScanner(text.span.bytes)
-          try scanner.beginArray()
-          while try scanner.nextElement() {
-            decoded.removeAll(keepingCapacity: true)
-            scanner.decode(try scanner.string(), into: &decoded)
-            byteCount += decoded.count
-          }
-          try scanner.end()
-          return byteCount
-        },
-        Contender("JSONSerialization") {
-          let strings = try JSONSerialization.jsonObject(with: data) as? [String] ?? []
-          return strings.reduce(0) { $0 + $1.utf8.count }
-        },
-        Contender("JSONDecoder") {
-          try decoder.decode([String].self, from: data).reduce(0) { $0 + $1.utf8.count }
-        },
-      ])
+    try measure(
+      Job(
+        "string  \(job)", itemCount: count, byteCount: text.count,
+        [
+          Contender("FastJSON") {
+            var decoded: [UInt8] = []
+            var byteCount = 0
+            var scanner = JSONScanner(text.span.bytes)
+            try scanner.beginArray()
+            while try scanner.nextElement() {
+              decoded.removeAll(keepingCapacity: true)
+              scanner.decode(try scanner.string(), into: &decoded)
+              byteCount += decoded.count
+            }
+            try scanner.end()
+            return byteCount
+          },
+          Contender("JSONSerialization") {
+            let strings = try JSONSerialization.jsonObject(with: data) as? [String] ?? []
+            return strings.reduce(0) { $0 + $1.utf8.count }
+          },
+          Contender("JSONDecoder") {
+            try decoder.decode([String].self, from: data).reduce(0) { $0 + $1.utf8.count }
+          },
+        ]))
   }
 }

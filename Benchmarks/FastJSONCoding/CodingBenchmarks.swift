@@ -1,13 +1,12 @@
 import FastJSON
 import FastJSONCoding
 import Foundation
-import XCTest
 
 /// FastJSONCoding beside JSONDecoder and JSONEncoder: the same types, the same texts, in turn.
 ///
 /// The contenders' checksums must be equal: of what is decoded, a sum over the members; of what is
 /// encoded, the count of bytes, since the order of Foundation's members is random.
-final class CodingBenchmarks: CodingBenchmark {
+final class CodingBenchmarks: FastJSONBenchmark {
   // MARK: Maelstrom's requests, one by one
 
   private let lines = BenchmarkText.maelstromLines(CodingBenchmarks.itemCount)
@@ -16,40 +15,50 @@ final class CodingBenchmarks: CodingBenchmark {
     let decoder = FastJSONDecoder()
     let theirs = JSONDecoder()
     let data = lines.map { Data($0) }
-    try alternate(
-      "decode  Maelstrom's lines", itemCount: lines.count, byteCount: lines.joined().count,
-      Contender("FastJSONDecoder") { [lines] in
-        try lines.reduce(0) { try $0 &+ decoder.decode(KafkaRequest.self, from: $1).checksum }
-      },
-      Contender("JSONDecoder") {
-        try data.reduce(0) { try $0 &+ theirs.decode(KafkaRequest.self, from: $1).checksum }
-      })
+    try measure(
+      Job(
+        "decode  Maelstrom's lines", itemCount: lines.count, byteCount: lines.joined().count,
+        [
+          Contender("FastJSONDecoder") { [lines] in
+            try lines.reduce(0) { try $0 &+ decoder.decode(KafkaRequest.self, from: $1).checksum }
+          },
+          Contender("JSONDecoder") {
+            try data.reduce(0) { try $0 &+ theirs.decode(KafkaRequest.self, from: $1).checksum }
+          },
+        ]))
   }
 
   func testEncodeMaelstromLines() throws {
     let requests = try requests()
     let encoder = FastJSONEncoder()
-    try alternate(
-      "encode  Maelstrom's lines", itemCount: lines.count, byteCount: lines.joined().count,
-      Contender("FastJSONEncoder") {
-        try requests.reduce(0) { try $0 + encoder.encode($1).count }
-      }, Self.foundation(requests))
+    try measure(
+      Job(
+        "encode  Maelstrom's lines", itemCount: lines.count, byteCount: lines.joined().count,
+        [
+          Contender("FastJSONEncoder") {
+            try requests.reduce(0) { try $0 + encoder.encode($1).count }
+          }, Self.foundation(requests),
+        ]))
   }
 
   func testEncodeMaelstromLinesIntoAnEmitter() throws {
     let requests = try requests()
     let encoder = FastJSONEncoder()
     var emitter = JSONEmitter()
-    try alternate(
-      "encode  Maelstrom's lines, emitter", itemCount: lines.count, byteCount: lines.joined().count,
-      Contender("FastJSONEncoder") {
-        emitter.removeAll()
-        for request in requests {
-          try encoder.encode(request, into: &emitter)
-          emitter.newline()
-        }
-        return emitter.count - requests.count
-      }, Self.foundation(requests))
+    try measure(
+      Job(
+        "encode  Maelstrom's lines, emitter", itemCount: lines.count,
+        byteCount: lines.joined().count,
+        [
+          Contender("FastJSONEncoder") {
+            emitter.removeAll()
+            for request in requests {
+              try encoder.encode(request, into: &emitter)
+              emitter.newline()
+            }
+            return emitter.count - requests.count
+          }, Self.foundation(requests),
+        ]))
   }
 
   private func requests() throws -> [KafkaRequest] {
@@ -132,10 +141,13 @@ final class CodingBenchmarks: CodingBenchmark {
     checksum: @escaping (Value) -> Int
   ) throws {
     let data = Data(text)
-    try alternate(
-      "decode  \(name)", itemCount: 1, byteCount: text.count,
-      Contender("FastJSONDecoder") { checksum(try decoder.decode(type, from: text)) },
-      Contender("JSONDecoder") { checksum(try theirs.decode(type, from: data)) })
+    try measure(
+      Job(
+        "decode  \(name)", itemCount: 1, byteCount: text.count,
+        [
+          Contender("FastJSONDecoder") { checksum(try decoder.decode(type, from: text)) },
+          Contender("JSONDecoder") { checksum(try theirs.decode(type, from: data)) },
+        ]))
   }
 
   private func encode<Value: Codable>(
@@ -145,9 +157,12 @@ final class CodingBenchmarks: CodingBenchmark {
   ) throws {
     let value = try decoder.decode(type, from: text)
     theirs.outputFormatting.insert(.withoutEscapingSlashes)
-    try alternate(
-      "encode  \(name)", itemCount: 1, byteCount: try encoder.encode(value).count,
-      Contender("FastJSONEncoder") { try encoder.encode(value).count },
-      Contender("JSONEncoder") { try theirs.encode(value).count })
+    try measure(
+      Job(
+        "encode  \(name)", itemCount: 1, byteCount: try encoder.encode(value).count,
+        [
+          Contender("FastJSONEncoder") { try encoder.encode(value).count },
+          Contender("JSONEncoder") { try theirs.encode(value).count },
+        ]))
   }
 }

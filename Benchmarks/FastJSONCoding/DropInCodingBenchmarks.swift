@@ -5,7 +5,7 @@ import XCTest
 /// The drop-in coders beside Foundation's, both with `Data` and with the same options.
 ///
 ///     scripts/bench DropIn
-final class DropInCodingBenchmarks: CodingBenchmark {
+final class DropInCodingBenchmarks: FastJSONBenchmark {
   private struct Order: Codable {
     let id: UUID
     let placed: Date
@@ -73,33 +73,35 @@ final class DropInCodingBenchmarks: CodingBenchmark {
 
   func testUntypedStatuses() throws {
     let text = Self.statuses[0]
-    try compare("decode  statuses, untyped", itemCount: 1, byteCount: text.count, isRecorded: true)
-    {
-      decoder, _ in
-      _ = try decoder.decode(UntypedValue.self, from: text)
-      return text.count
-    }
+    try measure(
+      job("decode  statuses, untyped", itemCount: 1, byteCount: text.count) { decoder, _ in
+        _ = try decoder.decode(UntypedValue.self, from: text)
+        return text.count
+      })
   }
 
   /// Each case at two sizes; the time for an item must not grow with the size.
   func testGrowth() throws {
+    var jobs: [Job] = []
     for growth in GrowthCase.all {
       for size in Self.isFull ? [growth.size, 10 * growth.size] : [growth.size / 100] {
-        let job = growth.job(size)
-        let byteCount = try job(FastFoundationDecoder(), FastFoundationEncoder())
-        try compare(growth.name, itemCount: size, byteCount: byteCount, isRecorded: false, job)
+        let work = growth.job(size)
+        let byteCount = try work(FastFoundationDecoder(), FastFoundationEncoder())
+        jobs.append(job(growth.name, itemCount: size, byteCount: byteCount, work))
       }
     }
+    try measure(jobs)
   }
 
-  private func compare(
-    _ name: String, itemCount: Int, byteCount: Int, isRecorded: Bool,
-    _ job: @escaping GrowthCase.Job
-  ) throws {
-    try alternate(
-      name, itemCount: itemCount, byteCount: byteCount, isRecorded: isRecorded,
-      Contender("drop-in") { try job(FastFoundationDecoder(), FastFoundationEncoder()) },
-      Contender("Foundation") { try job(JSONDecoder(), JSONEncoder()) })
+  private func job(
+    _ name: String, itemCount: Int, byteCount: Int, _ work: @escaping GrowthCase.Job
+  ) -> Job {
+    Job(
+      name, itemCount: itemCount, byteCount: byteCount,
+      [
+        Contender("drop-in") { try work(FastFoundationDecoder(), FastFoundationEncoder()) },
+        Contender("Foundation") { try work(JSONDecoder(), JSONEncoder()) },
+      ])
   }
 
   /// Encodes the values of the texts, and decodes the texts.
@@ -122,11 +124,17 @@ final class DropInCodingBenchmarks: CodingBenchmark {
     func encoding(_ name: String, _ encoder: JSONEncoder) -> Contender {
       Contender(name) { try values.reduce(0) { try $0 + encoder.encode($1).count } }
     }
-    try alternate(
-      "decode  \(name)", itemCount: texts.count, byteCount: texts.joined().count,
-      decoding("FastFoundationDecoder", decoder), decoding("JSONDecoder", theirDecoder))
-    try alternate(
-      "encode  \(name)", itemCount: texts.count, byteCount: byteCount, isRecorded: false,
-      encoding("FastFoundationEncoder", encoder), encoding("JSONEncoder", theirEncoder))
+    try measure([
+      Job(
+        "decode  \(name)", itemCount: texts.count, byteCount: texts.joined().count,
+        [
+          decoding("FastFoundationDecoder", decoder), decoding("JSONDecoder", theirDecoder),
+        ]),
+      Job(
+        "encode  \(name)", itemCount: texts.count, byteCount: byteCount,
+        [
+          encoding("FastFoundationEncoder", encoder), encoding("JSONEncoder", theirEncoder),
+        ]),
+    ])
   }
 }

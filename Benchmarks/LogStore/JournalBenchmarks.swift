@@ -9,19 +9,12 @@ import XCTest
 /// made: the disk is measured as well, and beside it.
 final class JournalBenchmarks: LogStoreBenchmark {
   /// A directory that is removed when the closure returns.
-  private func withDirectory(_ body: (String) throws -> Void) throws {
+  private static func withDirectory<Result>(_ body: (String) throws -> Result) throws -> Result {
     let parent = ProcessInfo.processInfo.environment["JOURNAL_DIR"] ?? NSTemporaryDirectory()
     let path = parent + "/journal-benchmark-" + UUID().uuidString
     try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(atPath: path) }
-    try body(path)
-  }
-
-  /// Seconds that went by: the disk's time counts here.
-  private func seconds(_ body: () throws -> Void) rethrows -> Double {
-    let start = DispatchTime.now().uptimeNanoseconds
-    try body()
-    return Double(DispatchTime.now().uptimeNanoseconds - start) / 1e9
+    return try body(path)
   }
 
   private static let payload = Array("\"a payload of thirty bytes ...\"".utf8)
@@ -38,24 +31,24 @@ final class JournalBenchmarks: LogStoreBenchmark {
     }
   }
 
-  func testChecksum() {
-    for byteCount in Self.sizes(64, 1_000, 64 << 10, 1 << 20) {
+  func testChecksum() throws {
+    let jobs: [Job] = Self.sizes(64, 1_000, 64 << 10, 1 << 20).map { byteCount in
       let bytes = (0..<byteCount).map { UInt8(truncatingIfNeeded: $0 &* 131) }
       let rounds = max(1, (Self.isFull ? 1 << 28 : 1 << 12) / byteCount)
-      let (nanoseconds, checksum) = Self.time(rounds) {
+      let checksums: Contender = Contender("CRC32C") {
         (0..<rounds).reduce(0) { sum, _ in sum &+ Int(CRC32C.checksum(bytes.span.bytes)) }
       }
-      print(
-        "checksum  \(byteCount) bytes",
-        Self.format(Double(byteCount) / nanoseconds) + " bytes a nanosecond",
-        "checksum \(checksum)", separator: "  ")
+      return Job(
+        "checksum  \(byteCount) bytes", itemCount: rounds, byteCount: rounds * byteCount,
+        [checksums])
     }
+    try measure(jobs)
   }
 
-  func testFillingABatch() {
+  func testFillingABatch() throws {
     let keys = Self.keys(10)
     let count = Self.isFull ? 1_000_000 : 1_000
-    let (nanoseconds, checksum) = Self.time(count) {
+    let filling: Contender = Contender("Journal") {
       var batch = JournalBatch()
       var sum = 0
       for first in stride(from: 0, to: count, by: 500) {
@@ -65,98 +58,101 @@ final class JournalBenchmarks: LogStoreBenchmark {
       }
       return sum
     }
-    print(
-      "fill  500 records a batch", Self.format(nanoseconds) + " ns a record",
-      "checksum \(checksum)", separator: "  ")
+    try measure(Job("fill  500 records a batch", itemCount: count, [filling]))
   }
 
-  /// Batches of several sizes, without syncs and with one each, and beside that the same bytes written
-  /// and synced with bare system calls, in turns.
+  /// Batches of several sizes, without syncs and with one each, beside the same bytes written and
+  /// synced with bare system calls.
+  ///
+  /// An item is a batch.
   func testAppends() throws {
     let keys = Self.keys(10)
+    var jobs: [Job] = []
     for recordCount in Self.isFull ? [1, 500, 5_000] : [1, 50] {
       for policy in [Journal.SyncPolicy.never, .always] {
         let batchCount =
-          !Self.isFull ? 5 : policy == .never ? 4_000_000 / (recordCount + 20) : 1_000
-        var ours: [Double] = []
-        var bare: [Double] = []
-        for _ in 0..<(Self.isFull ? 3 : 1) {
-          try withDirectory { path in
+          !Self.isFull ? 2 : policy == .never ? 4_000_000 / (recordCount + 20) : 300
+        let ours: Contender = .sampling("Journal") {
+          try Self.withDirectory { path in
             var found = LogTable(seed: 1)
             let journal = try Journal.open(
               in: path, owner: "n0", options: Journal.Options(syncPolicy: policy),
               replayingInto: &found)
             var batch = JournalBatch()
-            ours.append(
-              try seconds {
-                for number in 0..<batchCount {
-                  Self.fill(&batch, recordCount, from: number * recordCount, keys: keys)
-                  try journal.append(&batch)
-                }
-              })
+            let sample: Sample = try Sample(.wall) {
+              for number in 0..<batchCount {
+                Self.fill(&batch, recordCount, from: number * recordCount, keys: keys)
+                try journal.append(&batch)
+              }
+              return batchCount
+            }
             try journal.close()
+            return sample
           }
-          try withDirectory { path in
+        }
+        let bare: Contender = .sampling("bare calls") {
+          try Self.withDirectory { path in
             var batch = JournalBatch()
             Self.fill(&batch, recordCount, from: 0, keys: keys)
             let byteCount = batch.seal(number: 1, durableNumber: 0, marker: 1)
             let files = SystemFiles()
             let file = try files.open(path + "/bare", .creating)
-            bare.append(
-              try seconds {
-                for number in 0..<batchCount {
-                  let bytes = batch.block.bytes(from: 0, to: byteCount)
-                  _ = try files.write(bytes, to: file, at: number * byteCount)
-                  if policy == .always { try files.sync(file) }
-                }
-              })
-            files.close(file)
+            defer { files.close(file) }
+            return try Sample(.wall) {
+              for number in 0..<batchCount {
+                let bytes = batch.block.bytes(from: 0, to: byteCount)
+                _ = try files.write(bytes, to: file, at: number * byteCount)
+                if policy == .always { try files.sync(file) }
+              }
+              return batchCount
+            }
           }
         }
-        let best = ours.min() ?? 0
-        print(
-          "append  \(recordCount) records a batch, \(policy)",
-          "\(Int(Double(batchCount) / best)) batches a second",
-          "\(Int(Double(batchCount * recordCount) / best)) records a second",
-          "bare calls \(Int(Double(batchCount) / (bare.min() ?? 0))) a second", separator: "  ")
+        jobs.append(
+          Job(
+            "append  \(recordCount) records a batch, \(policy)", itemCount: batchCount,
+            [ours, bare]))
       }
     }
+    try measure(jobs)
   }
 
-  /// Recovery of ten million records into a table.
-  func testRecovery() throws {
+  func testRecoveryOfFewKeys() throws { try measureRecovery(keyCount: 10) }
+  func testRecoveryOfManyKeys() throws {
+    try measureRecovery(keyCount: Self.isFull ? 100_000 : 100)
+  }
+
+  /// Recovers ten million records into a table, and reads them without a table.
+  private func measureRecovery(keyCount: Int) throws {
     let recordCount = Self.isFull ? 10_000_000 : 1_000
     let batchRecordCount = 500
-    for keyCount in Self.isFull ? [10, 100_000] : [10] {
-      let keys = Self.keys(keyCount)
-      try withDirectory { path in
-        var found = LogTable(seed: 1)
-        let journal = try Journal.open(
-          in: path, owner: "n0", options: Journal.Options(syncPolicy: .never),
-          replayingInto: &found)
-        var batch = JournalBatch()
-        for first in stride(from: 0, to: recordCount, by: batchRecordCount) {
-          Self.fill(&batch, batchRecordCount, from: first, keys: keys)
-          try journal.append(&batch)
-        }
-        try journal.close()
-        for _ in 0..<(Self.isFull ? 3 : 1) {
-          var table = LogTable(seed: 1)
-          var recovery = JournalRecovery()
-          let recoverySeconds = try seconds {
-            let journal = try Journal.open(in: path, owner: "n0", replayingInto: &table)
-            recovery = journal.recovery
-            try journal.close()
-          }
-          XCTAssertEqual(table.statistics.recordCount, recordCount)
-          let readSeconds = try seconds { _ = try Journal.inspect(in: path, owner: "n0") }
-          print(
-            "recovery  \(recordCount) records, \(keyCount) keys",
-            "\(recovery.byteCount) bytes in \(recovery.fileCount) files",
-            String(format: "%.2f s, reading alone %.2f s", recoverySeconds, readSeconds),
-            separator: "  ")
-        }
+    let keys = Self.keys(keyCount)
+    try Self.withDirectory { path in
+      var found = LogTable(seed: 1)
+      let journal = try Journal.open(
+        in: path, owner: "n0", options: Journal.Options(syncPolicy: .never), replayingInto: &found)
+      var batch = JournalBatch()
+      for first in stride(from: 0, to: recordCount, by: batchRecordCount) {
+        Self.fill(&batch, batchRecordCount, from: first, keys: keys)
+        try journal.append(&batch)
       }
+      try journal.close()
+
+      let recovering: Contender = .sampling("recovery") {
+        var table = LogTable(seed: 1)
+        let sample: Sample = try Sample(.wall) {
+          let journal = try Journal.open(in: path, owner: "n0", replayingInto: &table)
+          let byteCount: Int = journal.recovery.byteCount
+          try journal.close()
+          return byteCount
+        }
+        XCTAssertEqual(table.statistics.recordCount, recordCount)
+        return sample
+      }
+      let reading: Contender = Contender("reading alone", clock: .wall) {
+        try Journal.inspect(in: path, owner: "n0").byteCount
+      }
+      try measure(Job("recovery  \(keyCount) keys", itemCount: recordCount, [recovering, reading]))
     }
   }
 }

@@ -1,22 +1,7 @@
-import Foundation
-import Libc
 import LogStore
-import XCTest
 
-/// What the benchmarks of LogStore share: sizes, keys, the naive twin, timing and the table printed.
-///
-/// Sizes are tiny unless the environment has `BENCH=full`, so that .ci/run can try all suites.
-/// Figures are meaningful in release builds only:
-///
-///     BENCH=full swift test -c release -Xswiftc -enable-testing --filter AppendBenchmarks
-class LogStoreBenchmark: XCTestCase {
-  static let isFull = ProcessInfo.processInfo.environment["BENCH"] == "full"
-
-  /// The sizes to measure: all of them, or those below a thousand and one.
-  static func sizes(_ all: Int...) -> [Int] {
-    isFull ? all : all.filter { $0 <= 1_000 }
-  }
-
+/// What the benchmarks of LogStore share: sizes, keys and the comparison with the naive twin.
+class LogStoreBenchmark: Benchmark {
   /// How many operations a figure is taken over.
   static var operationCount: Int { isFull ? 1_000_000 : 1_000 }
 
@@ -39,40 +24,11 @@ class LogStoreBenchmark: XCTestCase {
     }
   }
 
-  /// Nanoseconds that this thread has run, its system calls included: what others do on the machine
-  /// meanwhile does not count.
-  static func threadNanoseconds() -> Int {
-    var time = timespec()
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
-    return time.tv_sec * 1_000_000_000 + time.tv_nsec
-  }
-
-  /// Nanoseconds for one of `operations`, the best of three runs, and what the last one returned.
-  static func time(_ operations: Int, _ body: () -> Int) -> (nanoseconds: Double, checksum: Int) {
-    var best = Int.max
-    var checksum = 0
-    for _ in 0..<(isFull ? 3 : 1) {
-      let start = threadNanoseconds()
-      checksum = body()
-      best = min(best, threadNanoseconds() - start)
-    }
-    return (Double(best) / Double(operations), checksum)
-  }
-
-  /// Times both on the same work, checks that both did it, and prints a line of the table.
-  func compare(_ shape: String, _ operations: Int, ours: () -> Int, naive: () -> Int) {
-    let ours = Self.time(operations, ours)
-    let naive = Self.time(operations, naive)
-    XCTAssertEqual(ours.checksum, naive.checksum, shape)
-    let ratio = naive.nanoseconds / ours.nanoseconds
-    print(
-      shape, "operations \(operations)", Self.format(ours.nanoseconds) + " ns each",
-      "naive \(Self.format(naive.nanoseconds)) ns", "ratio \(Self.format(ratio))",
-      "checksum \(ours.checksum)", separator: "  ")
-  }
-
-  static func format(_ value: Double) -> String {
-    String(format: "%.1f", value)
+  /// Returns a job that LogStore and its naive twin both do, each returning a checksum.
+  func job(
+    _ name: String, _ operationCount: Int, ours: @escaping () -> Int, naive: @escaping () -> Int
+  ) -> Job {
+    Job(name, itemCount: operationCount, [Contender("LogStore", ours), Contender("naive", naive)])
   }
 }
 

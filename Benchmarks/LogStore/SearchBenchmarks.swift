@@ -31,7 +31,8 @@ final class SearchBenchmarks: LogStoreBenchmark {
   }
 
   /// Polls one record from random offsets, and reads a byte of it.
-  func testByLengthOfTheLog() {
+  func testByLengthOfTheLog() throws {
+    var jobs: [Job] = []
     let payload: [UInt8] = [0x31]
     for count in Self.sizes(1_000, 10_000, 100_000, 1_000_000, 10_000_000) {
       for stepMax in [1, 5] {
@@ -44,55 +45,33 @@ final class SearchBenchmarks: LogStoreBenchmark {
           XCTAssertTrue(boxed.table.append(payload.span.bytes, to: logs[0], at: Offset(last)))
           flat.append(at: last)
         }
-        compare(
-          "search  records \(count), \(stepMax == 1 ? "consecutive" : "random gaps")",
-          Self.operationCount,
-          ours: {
-            var walk = Walk(Int(last) + 1)
-            var sum = 0
-            for _ in 0..<Self.operationCount {
-              // A limit of one byte returns exactly one record.
-              _ = boxed.table.forEachRange(
-                of: logs[0], from: Offset(Int64(walk.next())), byteLimit: 1
-              ) {
-                sum &+=
-                  $0.byteCount
-                  + Int($0.unsafeLoad(fromByteOffset: $0.byteCount - 4, as: UInt8.self))
+        jobs.append(
+          job(
+            "search  records \(count), \(stepMax == 1 ? "consecutive" : "random gaps")",
+            Self.operationCount,
+            ours: {
+              var walk = Walk(Int(last) + 1)
+              var sum = 0
+              for _ in 0..<Self.operationCount {
+                // A limit of one byte returns exactly one record.
+                _ = boxed.table.forEachRange(
+                  of: logs[0], from: Offset(Int64(walk.next())), byteLimit: 1
+                ) {
+                  sum &+=
+                    $0.byteCount
+                    + Int($0.unsafeLoad(fromByteOffset: $0.byteCount - 4, as: UInt8.self))
+                }
               }
-            }
-            return sum
-          },
-          naive: {
-            var walk = Walk(Int(last) + 1)
-            var sum = 0
-            for _ in 0..<Self.operationCount { sum &+= flat.poll(from: Int64(walk.next())) }
-            return sum
-          })
+              return sum
+            },
+            naive: {
+              var walk = Walk(Int(last) + 1)
+              var sum = 0
+              for _ in 0..<Self.operationCount { sum &+= flat.poll(from: Int64(walk.next())) }
+              return sum
+            }))
       }
     }
-  }
-
-  func testInALogWithHoles() {
-    let payload: [UInt8] = [0x31]
-    let count = Self.isFull ? 1_000_000 : 1_000
-    let (boxed, logs) = LogTable.withLogs([[0x6B]])
-    for index in 0..<count {
-      let isAdded = boxed.table.append(
-        payload.span.bytes, to: logs[0], at: Offset(Int64(index) * 3))
-      XCTAssertTrue(isAdded)
-    }
-    // Few enough that the noise of a busy machine stays below what `measure` takes for a failure.
-    let searchCount = Self.operationCount / 10
-    measure {
-      var walk = Walk(count * 3)
-      var records = 0
-      for _ in 0..<searchCount {
-        records +=
-          boxed.table.forEachRange(
-            of: logs[0], from: Offset(Int64(walk.next())), byteLimit: 1
-          ) { _ in }.recordCount
-      }
-      XCTAssertGreaterThan(records, searchCount / 2)
-    }
+    try measure(jobs)
   }
 }

@@ -1,4 +1,5 @@
 import FastJSON
+import Foundation
 import LogStore
 
 @testable import LinePipeline
@@ -19,6 +20,20 @@ extension Contestant where Self: ~Copyable {
     var replies: [UInt8] = []
     try serve(text) { span in span.withUnsafeBytes { replies.append(contentsOf: $0) } }
     return replies
+  }
+
+  /// Serves lines, discards the replies, and returns the number of their bytes.
+  mutating func replyByteCount(for text: [UInt8]) throws -> Int {
+    var byteCount: Int = 0
+    try serve(text) { byteCount += $0.byteCount }
+    return byteCount
+  }
+}
+
+extension BaselineNode: Contestant {
+  mutating func serve(_ text: [UInt8], _ deliver: (RawSpan) throws -> Void) throws {
+    let output: [UInt8] = Array(try replies(toBlock: Data(text)))
+    try deliver(output.span.bytes)
   }
 }
 

@@ -1,6 +1,5 @@
 import FastJSON
 import Foundation
-import XCTest
 
 @testable import LinePipeline
 @testable import Node
@@ -39,42 +38,11 @@ final class DecodeBenchmarks: NodeBenchmark {
   private let slack = [UInt8](repeating: 0, count: LineFeed.slackByteCount)
 
   func testEachKindOfLine() throws {
-    let count = Self.isFull ? 200_000 : 200
-    for (name, line) in Self.lines {
-      let text = Array("\(line)\n".utf8)
-      let padded = text + slack
-      let data = Data(line.utf8)
-      var parser = CanonicalRequestParser()
-      var batch = RequestBatch()
-      var decodedCount = 0
-      let fast = Self.time(count) {
-        for _ in 0..<count {
-          batch.removeAll()
-          let end = parser.parse(
-            padded.span.bytes, from: 0, lineByteCountMax: .max, into: &batch)
-          if end == text.count { decodedCount += batch.requests.count }
-        }
-      }
-      let read = try Self.time(count) {
-        for _ in 0..<count {
-          batch.removeAll()
-          try GeneralRequestParser.parse(
-            text.span.bytes.extracting(0..<text.count - 1), from: 0, into: &batch)
-          decodedCount += batch.requests.count
-        }
-      }
-      let parsed = try Self.time(count / 10, runs: 1) {
-        for _ in 0..<count / 10 {
-          let value = try JSONSerialization.jsonObject(with: data)
-          if value is [String: Any] { decodedCount += 1 }
-        }
-      }
-      let runs = Self.isFull ? 3 : 1
-      XCTAssertEqual(decodedCount, 2 * runs * count + count / 10)
-      Self.report(
-        name, "lines \(count)  bytes \(text.count)  decoded \(decodedCount)", ours: fast,
-        others: [("general", read), ("JSONSerialization", parsed)])
-    }
+    let count: Int = Self.isFull ? 20_000 : 20
+    try measure(
+      Self.lines.map { name, line in
+        job(name, Array(repeatElement(Array("\(line)\n".utf8), count: count).joined()))
+      })
   }
 
   func testMaelstrom() throws { try compare("maelstrom") }
@@ -84,20 +52,23 @@ final class DecodeBenchmarks: NodeBenchmark {
   func testDeep() throws { try compare("deep") }
 
   private func compare(_ profile: String) throws {
-    let text = try Self.traffic(profile, count: Self.isFull ? 200_000 : 200)
-    let padded = text + slack
-    let lines = text.split(separator: LineFeed.byte)
-    var requestCount = 0
-    let fast = Self.time(lines.count) {
+    let text: [UInt8] = try Self.traffic(profile, count: Self.isFull ? 20_000 : 50)
+    // The first line is the init, which has no fast path.
+    try measure(job(profile, Array(text.drop { $0 != LineFeed.byte }.dropFirst())))
+  }
+
+  /// Returns the job of decoding lines, whose checksum is the number of requests.
+  private func job(_ name: String, _ text: [UInt8]) -> Job {
+    let padded: [UInt8] = text + slack
+    let lines: [Data] = text.split(separator: LineFeed.byte).map { Data($0) }
+    let fast: Contender = Contender("fast path") {
       var parser = CanonicalRequestParser()
-      requestCount = Self.decode(text) { start, batch in
+      return Self.decode(text) { start, batch in
         parser.parse(padded.span.bytes, from: start, lineByteCountMax: .max, into: &batch)
       }
     }
-    // All but the first, which is the init.
-    XCTAssertEqual(requestCount, lines.count - 1)
-    let read = Self.time(lines.count) {
-      requestCount = Self.decode(text) { start, batch in
+    let general: Contender = Contender("general") {
+      Self.decode(text) { start, batch in
         guard let end = LineFeed.firstPosition(in: text.span.bytes, from: start) else { return nil }
         let line = text.span.bytes.extracting(0..<end)
         guard (try? GeneralRequestParser.parse(line, from: start, into: &batch)) != nil else {
@@ -106,19 +77,11 @@ final class DecodeBenchmarks: NodeBenchmark {
         return end + 1
       }
     }
-    XCTAssertEqual(requestCount, lines.count)
-    let some = lines.prefix(Self.isFull ? 20_000 : 200).map { Data($0) }
-    var objectCount = 0
-    let parsed = try Self.time(some.count, runs: 1) {
-      for line in some {
-        let value = try JSONSerialization.jsonObject(with: line)
-        if value is [String: Any] { objectCount += 1 }
-      }
+    let foundation: Contender = Contender("JSONSerialization") {
+      try lines.count { try JSONSerialization.jsonObject(with: $0) is [String: Any] }
     }
-    XCTAssertEqual(objectCount, some.count)
-    Self.report(
-      "decode \(profile)", "lines \(lines.count)  bytes \(text.count)  decoded \(requestCount)",
-      ours: fast, others: [("general", read), ("JSONSerialization", parsed)])
+    return Job(
+      "decode  \(name)", itemCount: lines.count, byteCount: text.count, [fast, general, foundation])
   }
 
   /// Decodes all lines in batches, and leaves out those for which `decode` returns nil.

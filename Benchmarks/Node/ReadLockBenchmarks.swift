@@ -5,8 +5,8 @@ import XCTest
 
 /// Nodes on several threads that share their logs: two readers beside one, and readers beside a writer.
 ///
-/// Each reader answers the same polls, so the wall time stays the same if readers do not wait for each other.
-/// That needs an idle processor for each thread.
+/// An item is a poll. Each reader answers the same polls, so the wall time stays the same if
+/// readers do not wait for each other. That needs an idle processor for each thread.
 final class ReadLockBenchmarks: NodeBenchmark {
   private static let roundCount = isFull ? 500 : 2
   private static let batchCount = 256
@@ -23,8 +23,7 @@ final class ReadLockBenchmarks: NodeBenchmark {
   func testTwoReadersBesideAWriter() throws { try compare(readerCount: 2, writerCount: 1) }
 
   private func compare(readerCount: Int, writerCount: Int) throws {
-    var best = Double.infinity
-    measure {
+    let threads: Contender = .sampling("ours") {
       let logs = Logs(seed: 1)
       var node = ServedNode(logs: logs)
       let records = Self.requests(count: 2_000) { #""key":"\#($0 % 100)","msg":1,"type":"send""# }
@@ -37,21 +36,21 @@ final class ReadLockBenchmarks: NodeBenchmark {
         polledByteCount.add(Self.answer(Self.polls, on: logs), ordering: .relaxed)
       }
       let writer: @Sendable () -> Void = { _ = Self.answer(Self.sends, on: logs) }
-      best = min(
-        best,
+      let sample: Sample = Sample(.wall) {
         LockBenchmarks.onThreads(
           Array(repeating: reader, count: readerCount)
-            + Array(repeating: writer, count: writerCount)))
-      XCTAssertEqual(
-        polledByteCount.load(ordering: .relaxed), readerCount * Self.roundCount * expected)
+            + Array(repeating: writer, count: writerCount))
+        return polledByteCount.load(ordering: .relaxed)
+      }
+      XCTAssertEqual(sample.checksum, readerCount * Self.roundCount * expected)
       XCTAssertEqual(
         logs.statistics.recordCount, 2_000 + writerCount * Self.roundCount * Self.batchCount)
+      return sample
     }
-    let pollCount = readerCount * Self.roundCount * Self.batchCount
-    print(
-      "read lock", "readers \(readerCount)", "writers \(writerCount)", "polls \(pollCount)",
-      "wall time \(Self.format(best / 1e6)) ms",
-      "\(Self.format(1_000 * Double(pollCount) / best)) million polls a second", separator: "  ")
+    try measure(
+      Job(
+        "read lock  readers \(readerCount), writers \(writerCount)",
+        itemCount: readerCount * Self.roundCount * Self.batchCount, [threads]))
   }
 
   /// Answers a batch again and again on a node of its own, and returns the bytes of the replies.

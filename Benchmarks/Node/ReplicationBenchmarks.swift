@@ -6,7 +6,7 @@ import Maelstrom
 /// Simulated clusters: how many messages they need, and how soon records are visible at every node.
 ///
 /// Time is virtual, so the figures are the same on every machine.
-final class ReplicationBenchmarks: NodeBenchmark {
+final class ReplicationBenchmarks: Benchmark {
   func testMessagesAndVisibility() throws {
     func report(nodes: Int, rate: Int, interval: Int64 = 45, latency: Int = 0) throws {
       let figures = try ClusterFiguresTests.measure(

@@ -1,7 +1,7 @@
 import Foundation
 import XCTest
 
-/// The whole node in this process, on each kind of traffic, beside three others.
+/// The whole node beside its naive twin and the two baseline nodes, all on the same requests.
 ///
 /// The replies of all are compared before anything is timed: those of the naive twin byte for byte,
 /// those of the nodes on Foundation, which order members as they like, as values.
@@ -14,42 +14,29 @@ final class ServeBenchmarks: NodeBenchmark {
   func testDeep() throws { try compare("deep") }
 
   private func compare(_ profile: String) throws {
-    let text = try Self.traffic(profile, count: Self.isFull ? 200_000 : 200)
-    // Foundation is slow: it gets less to do.
-    let some = Self.prefix(text, lineCount: Self.isFull ? 10_000 : 200)
-    try checkReplies(to: Self.prefix(text, lineCount: 2_000))
-
-    var ours = ServedNode()
-    let replies = try ours.replies(to: text)
-    let lineCount = text.count { $0 == 0x0A }
-    XCTAssertEqual(replies.count { $0 == 0x0A }, lineCount)
-    let someLineCount = some.count { $0 == 0x0A }
-    Self.report(
-      profile,
-      "requests \(lineCount)  bytes in \(text.count) out \(replies.count)  "
-        + "checksum \(Self.checksum(replies))",
-      ours: try time(ServedNode.self, text, lineCount),
-      others: [
-        ("naive twin", try time(NaiveTwinNode.self, text, lineCount)),
-        ("JSONSerialization", try time(SerializationNode.self, some, someLineCount, runs: 1)),
-        ("JSONDecoder", try time(CodableNode.self, some, someLineCount, runs: 1)),
-      ])
-    measure {
-      var node = ServedNode()
-      let count = try? node.replies(to: text).count
-      XCTAssertEqual(count, replies.count)
-    }
+    let count: Int = Self.isFull ? 10_000 : 50
+    let text: [UInt8] = try Self.traffic(profile, count: count)
+    try checkReplies(to: text)
+    try measure(
+      Job(
+        "serve  \(profile)", itemCount: count, byteCount: text.count,
+        [
+          Self.contender("ours", ServedNode.self, text),
+          Self.contender("naive twin", NaiveTwinNode.self, text),
+          Self.contender("JSONSerialization", BaselineNode<SerializationCoder>.self, text),
+          Self.contender("JSONDecoder", BaselineNode<CodableCoder>.self, text),
+        ]))
   }
 
-  /// Nanoseconds a request; the replies are counted and discarded.
-  private func time<Node: Contestant & ~Copyable>(
-    _: Node.Type, _ text: [UInt8], _ lineCount: Int, runs: Int = isFull ? 3 : 1
-  ) throws -> Double {
-    try Self.time(lineCount, runs: runs) {
-      var node = Node()
-      var byteCount = 0
-      try node.serve(text) { byteCount += $0.byteCount }
-      XCTAssertGreaterThan(byteCount, lineCount)
+  /// Returns a contender that serves the text on a new node.
+  ///
+  /// The nodes format their replies differently, so the checksum says only that there were replies.
+  private static func contender<Node: Contestant & ~Copyable>(
+    _ name: String, _: Node.Type, _ text: [UInt8]
+  ) -> Contender {
+    Contender(name) {
+      var node: Node = Node()
+      return try node.replyByteCount(for: text).signum()
     }
   }
 
@@ -60,10 +47,10 @@ final class ServeBenchmarks: NodeBenchmark {
     XCTAssertEqual(
       String(decoding: try twin.replies(to: text), as: UTF8.self),
       String(decoding: expected, as: UTF8.self))
-    var serialization = SerializationNode()
+    var serialization = BaselineNode<SerializationCoder>()
     XCTAssertEqual(
       try Self.values(try serialization.replies(to: text)), try Self.values(expected))
-    var codable = CodableNode()
+    var codable = BaselineNode<CodableCoder>()
     XCTAssertEqual(try Self.values(try codable.replies(to: text)), try Self.values(expected))
   }
 
@@ -72,15 +59,5 @@ final class ServeBenchmarks: NodeBenchmark {
     try Data(lines).split(separator: UInt8(ascii: "\n")).map {
       try JSONSerialization.jsonObject(with: $0) as? NSDictionary
     }
-  }
-
-  private static func prefix(_ text: [UInt8], lineCount: Int) -> [UInt8] {
-    var left = lineCount
-    return Array(
-      text.prefix { byte in
-        guard left > 0 else { return false }
-        if byte == 0x0A { left -= 1 }
-        return true
-      })
   }
 }
