@@ -130,7 +130,9 @@ class SendsOnce(GivesUp):
 
     def __init__(self, is_faulty):
         super().__init__(is_faulty)
-        while time.process_time() < 0.6:
+        # The deadline lets even a very busy machine start the node in time.
+        deadline = time.monotonic() + 3
+        while time.process_time() < 0.6 and time.monotonic() < deadline:
             pass
 
 

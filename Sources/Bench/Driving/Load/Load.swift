@@ -375,7 +375,10 @@ package struct Load: ~Copyable {
   // MARK: Held messages
 
   /// How long nothing but held messages has been pending; 0 if there are none.
+  ///
+  /// An overdue message counts as having waited for any time.
   var quietNanoseconds: UInt64 {
+    if router.holding.isOverdue { return .max }
     guard router.holding.isAwaitingIdleness, router.network.inFlightCount == 0 else { return 0 }
     let stamped: Instant = Instant(nanoseconds: UInt64(clamping: latestStamp))
     return now.since(max(router.holding.latestAt, stamped))

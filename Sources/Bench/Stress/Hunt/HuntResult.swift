@@ -65,7 +65,9 @@ struct HuntResult {
 
   /// The excerpt, if it may explain the outcome; a correct node also times out in a partition.
   private var shownExcerpt: StderrExcerpt? {
-    finding == nil && (obstacle != nil || stderrExcerpt?.reportsError == true) ? stderrExcerpt : nil
+    let isRelevant: Bool =
+      obstacle != nil || !littleTestedRemarks.isEmpty || stderrExcerpt?.reportsError == true
+    return finding == nil && isRelevant ? stderrExcerpt : nil
   }
 
   private var sortedKinds: [OperationTotals] { kinds.values.sorted { $0.name < $1.name } }
@@ -117,11 +119,16 @@ struct HuntResult {
     scheduleCounts.keys.sorted().map { [$0, Quantity.grouped(scheduleCounts[$0] ?? 0)] }
   }
 
-  /// What qualifies a hunt without a finding.
-  private var remarks: [String] {
+  /// A sentence for each kind of operation that mostly failed or timed out.
+  private var littleTestedRemarks: [String] {
     let ordinaryErrors: [StandardErrorCode] =
       workload == .linKV ? [.keyDoesNotExist, .preconditionFailed] : []
-    var remarks: [String] = sortedKinds.compactMap { $0.remark(ordinaryErrors: ordinaryErrors) }
+    return sortedKinds.compactMap { $0.remark(ordinaryErrors: ordinaryErrors) }
+  }
+
+  /// What qualifies a hunt without a finding.
+  private var remarks: [String] {
+    var remarks: [String] = littleTestedRemarks
     remarks += unjudged.map(\.doubt.rawValue).distinct.map { reason in
       let count: Int = unjudged.count { $0.doubt.rawValue == reason }
       return "\(Quantity.counted(count, "trial")) could not be judged, because \(reason)."

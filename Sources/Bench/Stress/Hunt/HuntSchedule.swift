@@ -83,7 +83,7 @@ struct HuntSchedule {
       options.timeLimitSeconds = seconds * random.choice([0.5, 1.5]) + 0.1
       isClosedLoop = random.choice([true, false, false])
     case .slowType:
-      delays.holdMilliseconds = Int(random.logUniform(50...200))
+      delays.holdMilliseconds = Int(random.logUniform(100...400))
       delays.holdShare = random.choice([0.15, 0.3])
       delays.holdCountMax = .max
       // The types take turns.

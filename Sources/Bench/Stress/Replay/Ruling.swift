@@ -13,8 +13,9 @@ import Platform
 // 2. A wrong reply is a violation, because no delay excuses it.
 // 3. A missing value is a violation only if the final reads were answered promptly, since a node
 //    that is working off a backlog may still get the value.
-// 4. A slow final read proves nothing if the nodes had to wait for a processor. The wait may have
-//    made one of a node's own timeouts fire, so that it answered with what it had.
+// 4. A slow final read proves nothing if its node sent a message meanwhile, and the nodes had to
+//    wait for a processor. The wait may have made the node's own timeout for that message fire, so
+//    that it answered with what it had.
 //
 // A run that shows no violation has passed only if it could have shown one.
 
@@ -136,14 +137,14 @@ enum Ruling: Equatable {
       return .cutShort
     }
     let reads: [RecordedOperation] = result.final.operations.map(record.workload.recorded)
-    if !missing.isEmpty { return prove(reads, missing, in: result) ? nil : .slowFinalReads }
+    if !missing.isEmpty { return prove(reads, missing, result, record) ? nil : .slowFinalReads }
     let answering: Set<UInt16> = Set(reads.filter { $0.outcome == .ok }.map(\.node))
     if result.workload.hasSingleFinalRead, !reads.allSatisfy({ answering.contains($0.node) }) {
       return .failedFinalReads
     }
     let figures: LoadFigures = result.figures
     if figures.operationCount > 0, figures.timeoutCount >= figures.operationCount,
-      result.injectedFaults.isEmpty
+      result.injectedFaults.isEmpty || reads.isEmpty
     {
       return .noReply
     }
@@ -158,7 +159,7 @@ enum Ruling: Equatable {
 
   /// Whether the values are missing from prompt replies.
   private static func prove(
-    _ reads: [RecordedOperation], _ missing: [Anomaly], in result: RunResult
+    _ reads: [RecordedOperation], _ missing: [Anomaly], _ result: RunResult, _ record: RunRecord
   ) -> Bool {
     guard reads.allSatisfy({ $0.completed - $0.invoked < finalLatencyNanosecondsMax }) else {
       return false
@@ -166,8 +167,15 @@ enum Ruling: Equatable {
     // Kafka's clients poll again until nothing is missing, so one delayed reply does not matter.
     guard result.workload.hasSingleFinalRead, result.final.runQueueSeconds > runQueueSecondsMax
     else { return true }
-    let delayed: [RecordedOperation] = reads.filter {
-      $0.completed - $0.invoked >= promptNanosecondsMax
+    let messages: [DeliveryLog.Entry] = record.messages.entries
+    let delayed: [RecordedOperation] = reads.filter { read in
+      // The times of a history may be a few nanoseconds ahead of the clock.
+      let times: ClosedRange<Int64> = read.invoked - 1000...read.completed
+      return read.completed - read.invoked >= promptNanosecondsMax
+        && messages.contains { message in
+          Int(message.link) / result.network.endpoints.count == read.node
+            && times.contains(Int64(clamping: message.sentAt.nanoseconds))
+        }
     }
     return missing.flatMap(\.explanations).contains { explanation in
       !delayed.contains(where: explanation.shows)

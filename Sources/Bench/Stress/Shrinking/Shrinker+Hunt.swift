@@ -46,13 +46,14 @@ extension Shrinker {
 
   /// Finds a failing replay and reduces it; returns whether there is one.
   private mutating func shrink(_ trial: Trial, _ violation: Ruling.Violation) -> Bool {
-    var drawn: Options = trial.options
-    drawn.trial = TrialSettings(waitsForMissing: false)
+    var replay: Options = trial.replayOptions()
+    replay.trial = TrialSettings(waitsForMissing: false)
     // `stress --replay` does not wait before kafka's final phase either.
-    drawn.recoverySeconds = mayBeLate || original.workload.hasSingleFinalRead ? recoverySeconds : 0
-    accept(Trial(trial, options: Trial(trial, options: drawn).replayOptions()))
+    replay.recoverySeconds = mayBeLate || original.workload.hasSingleFinalRead ? recoverySeconds : 0
+    accept(Trial(trial, options: replay))
     guard findRecoveryTime() else { return true }
-    drawn.recoverySeconds = smallest?.options.recoverySeconds
+    var drawn: Options = trial.options
+    (drawn.trial, drawn.recoverySeconds) = (replay.trial, smallest?.options.recoverySeconds)
     let hasFaults: Bool = !run.faults.isEmpty
     guard
       begin(withEvidenceOf: trial, violation) || !hasFaults && searchInterleavings()

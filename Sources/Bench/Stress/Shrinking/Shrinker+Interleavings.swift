@@ -16,8 +16,6 @@ import Platform
 
 extension Shrinker {
   private static let roundCountMax: Int = 9
-  /// A delay that ends before the shortest likely timeout of a node.
-  private static let shortDelayMilliseconds: Int = 60
   /// The numbers of writes, and of the reads after them, in most rounds.
   private static let sketchCounts: (writes: Int, reads: Int) = (4, 2)
 
@@ -32,15 +30,13 @@ extension Shrinker {
       guard !sketch.operations.isEmpty, let calm: Trial = play([options(sketch)])[0] else {
         continue
       }
-      // The trial's longest delay may have made one of the node's timeouts fire.
-      let delays: [Int] =
-        round % 2 == 1 && longest > Self.delayMilliseconds
-        ? [longest] : [Self.delayMilliseconds, Self.delayMilliseconds, Self.shortDelayMilliseconds]
+      // Waiting for idleness works at any speed, but a delay may have made a node's timeout fire.
+      let delay: Int? = round % 2 == 1 && longest > 0 ? max(longest, Self.delayMilliseconds) : nil
       let choices: [[HeldMessage]] = Self.messages(of: sketch, calm, or: source)
       let candidates: [Options] =
         (fails(calm) ? [calm.options] : [])
         + (0..<sampleCount).map { _ in
-          options(interleaved(sketch, choices, preferring: Set(held.map(\.type)), delays))
+          options(interleaved(sketch, choices, preferring: Set(held.map(\.type)), delay))
         }
       guard acceptFirst(of: candidates, rateMin: Self.steadyRate) != nil else { continue }
       adjustDelays()
@@ -92,9 +88,11 @@ extension Shrinker {
 
   /// Returns a sketch in which one or two operations pause at a message while the next ones run.
   ///
-  /// - Parameter types: the types of the messages that were held in the trial.
+  /// - Parameters:
+  ///   - types: the types of the messages that were held in the trial.
+  ///   - delay: the pause in milliseconds; `nil` until the cluster is idle.
   private mutating func interleaved(
-    _ sketch: Replay, _ choices: [[HeldMessage]], preferring types: Set<String>, _ delays: [Int]
+    _ sketch: Replay, _ choices: [[HeldMessage]], preferring types: Set<String>, _ delay: Int?
   ) -> Replay {
     func isUsualCase() -> Bool { Int.random(in: 0..<4, using: &random) > 0 }
     var run: Replay = sketch
@@ -104,7 +102,6 @@ extension Shrinker {
     let writes: [Int] = indices.filter { !run.operations[$0].isRead }.dropLast()
     if !writes.isEmpty, isUsualCase() { indices = writes }
     let paused: [Int] = indices.shuffled(using: &random).prefix(isUsualCase() ? 1 : 2).sorted()
-    let delay: Int? = delays.randomElement(using: &random)
     for (number, index) in paused.enumerated() {
       let likely: [HeldMessage] = choices[index].filter { types.contains($0.type) }
       let messages: [HeldMessage] = !likely.isEmpty && isUsualCase() ? likely : choices[index]
@@ -117,7 +114,7 @@ extension Shrinker {
       run.operations[index].client += (number + 1) * nodeCount
     }
     // The race may be within the node, or the node may let no other request pass the paused one.
-    if let last: Int = paused.last, isUsualCase() {
+    if let last: Int = paused.last {
       let node: Int =
         (sketch.operations[last].client + .random(in: 0...1, using: &random)) % nodeCount
       for index in run.operations.indices[(last + 1)...] { run.operations[index].client = node }

@@ -82,24 +82,27 @@ extension Shrinker {
     }
   }
 
-  /// Scales the delays so that the longest is near the preferred one, unless the run then fails
-  /// less often.
+  /// Makes the delays depend less on the machine's speed, unless the run then fails less often.
+  ///
+  /// It tries to hold a few messages until the cluster is idle instead, and then to scale the delays
+  /// so that the longest is near the preferred one.
   mutating func adjustDelays() {
     let holds: [Replay.Hold] = delayedMessages
     guard let longest: Int = holds.compactMap(\.message.delayMilliseconds).max() else { return }
-    let targets: [Int] = [1, 2, 4].map { $0 * Self.delayMilliseconds }.filter { target in
-      target < longest * 2 / 3 || target == Self.delayMilliseconds && longest < target
-    }
-    let candidates: [Options] = targets.map { target in
-      options(
+    func options(_ change: (Int) -> Int?) -> Options {
+      self.options(
         delaying: holds.map { hold in
           var hold: Replay.Hold = hold
-          hold.message.delayMilliseconds = hold.message.delayMilliseconds.map {
-            max($0 * target / longest, 1)
-          }
+          hold.message.delayMilliseconds = hold.message.delayMilliseconds.flatMap(change)
           return hold
         })
     }
+    let targets: [Int] = [1, 2, 4].map { $0 * Self.delayMilliseconds }.filter { target in
+      target < longest * 2 / 3 || target == Self.delayMilliseconds && longest < target
+    }
+    let candidates: [Options] =
+      (holds.count <= Self.delayGroupCount ? [options { _ in nil }] : [])
+      + targets.map { target in options { max($0 * target / longest, 1) } }
     _ = acceptFirst(of: candidates, rateMin: 0.9 * failureRate)
   }
 
@@ -211,7 +214,7 @@ extension Shrinker {
       return
     }
     lengthenPauses()
-    // A hunt searches for interleavings instead, since its nodes may never be idle.
+    // A hunt searches for interleavings instead, which takes fewer trials.
     guard !isOfHunt else { return }
     let candidates: [Replay.Hold] = (smallest?.holding.sent ?? []).compactMap { sent in
       guard !sent.isHeld, case .node = sent.message.link.source else { return nil }

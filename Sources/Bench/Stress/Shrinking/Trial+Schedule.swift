@@ -56,12 +56,14 @@ extension Trial {
       }
   }
 
-  /// Describes the delays that the replay file lists.
+  /// Describes the held messages that the replay file lists.
   private var delayClauses: [String] {
     let delayed: [HeldMessage] = (options.replay?.holds ?? []).map(\.message)
-      .filter { $0.delayMilliseconds != nil }
     guard delayed.count <= Self.listedCountMax else {
-      let longest: Int = delayed.compactMap(\.delayMilliseconds).max() ?? 0
+      let delays: [Int] = delayed.compactMap(\.delayMilliseconds)
+      guard delays.count == delayed.count, let longest: Int = delays.max() else {
+        return ["\(delayed.count) messages were held back"]
+      }
       return ["\(delayed.count) messages were delayed by up to \(Quantity.grouped(longest)) ms"]
     }
     return delayed.map { message in
@@ -69,7 +71,8 @@ extension Trial {
         message.link.source.name, message.link.destination.name
       )
       let type: String = message.printableType
-      let delay: String = "after \(Quantity.grouped(message.delayMilliseconds ?? 0)) ms"
+      let delay: String =
+        message.delayMilliseconds.map { "after \(Quantity.grouped($0)) ms" } ?? "after all else"
       if type.hasSuffix("_ok") {
         return "\(source) answered one \(type.dropLast(3)) of \(destination) \(delay)"
       }

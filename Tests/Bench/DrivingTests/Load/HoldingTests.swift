@@ -80,6 +80,19 @@ import Testing
     #expect(load.begunCount == 2)
   }
 
+  @Test func aMessageIsReleasedEvenIfTheNodesAreNeverIdle() throws {
+    var load = try load(held: [[HeldMessage(link: Self.toPeer, type: "copy", index: 0)]])
+    beginNext(&load)
+    send("copy", from: "n0", to: "n1", &load)
+    let areHeld = [2_900_000_000, 3_100_000_000].map { (time: Instant) in
+      load.advance(to: time)
+      send("ping", from: "n1", to: "n0", &load)
+      load.releaseHeld()
+      return load.router.holding.isAwaitingIdleness
+    }
+    #expect(areHeld == [true, false])
+  }
+
   @Test func oneTypeOfMessageCanBeSlow() throws {
     var delays = RandomDelays(seed: 1)
     (delays.holdShare, delays.holdMilliseconds, delays.holdCountMax) = (1, 50, .max)

@@ -209,16 +209,21 @@ import Testing
     #expect(trial.result.final.recoverySeconds >= 1 || !trial.hasReadAgain)
   }
 
-  /// The nodes do not replicate, and take 0.1 s for a read.
-  @Test(.enabled(if: hasPython)) func aSlowFinalReadProvesALossOnlyOnAnIdleMachine() throws {
+  /// The nodes do not replicate, and take 0.1 s for a read, in which they may ask a peer in vain.
+  @Test(.enabled(if: hasPython), arguments: [true, false])
+  func aSlowFinalReadThatAsksAPeerProvesALossOnlyOnAnIdleMachine(asksPeer: Bool) throws {
     let script = """
       import json, sys, time
       total = 0
       for message in map(json.loads, sys.stdin):
           body, name = message["body"], message["dest"]
+          if body["type"] == "ask":
+              continue
           reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
           total += body.get("delta", 0)
           if body["type"] == "read":
+              if \(asksPeer ? "True" : "False"):
+                  print(json.dumps({"src": name, "dest": "n0", "body": {"type": "ask"}}), flush=True)
               time.sleep(0.1)
               reply["value"] = total
           print(json.dumps({"src": name, "dest": message["src"], "body": reply}), flush=True)
@@ -227,17 +232,17 @@ import Testing
     let add = try #require(ReplayBody(inLine: Array(#"{"body":{"type":"add","delta":1}}"#.utf8)))
     run.operations = [Replay.Operation(client: 0, body: add)]
     var options = try Options.table.parsed(["-w", "g-counter", "--node-count", "2"]).playing(run)
-    (options.program, options.programArguments) = ("/usr/bin/env", ["python3", "-c", script])
+    (options.program, options.programArguments) = (python, ["-c", script])
     (options.isQuiet, options.recoverySeconds) = (true, 0)
     options.trial = TrialSettings(waitsForMissing: true)
-    let trial = try Trial(options, program: "/usr/bin/env")
+    let trial = try Trial(options, program: python)
     let rulings = [0, 0.1].map { seconds in
       var result = trial.result
       result.final.runQueueSeconds = seconds
       return Ruling(trial.judgement.check, of: result, trial.record)
     }
     #expect(rulings[0].violations.first?.isMissingValue == true)
-    #expect(rulings[1] == .notJudged(.slowFinalReads))
+    #expect(rulings[1] == (asksPeer ? .notJudged(.slowFinalReads) : rulings[0]))
   }
 
   /// The fifth trial has short faults; it is lengthened so that a busy machine does not change the outcome.

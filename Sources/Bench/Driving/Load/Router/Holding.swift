@@ -15,6 +15,7 @@ package struct Holding {
     let line: [UInt8]
     let kind: MessageKind
     let tag: UInt64
+    let sentAt: Instant
   }
 
   /// The messages of one operation that have the same link and type.
@@ -28,6 +29,8 @@ package struct Holding {
   static let quietNanoseconds: UInt64 = 30_000_000
   /// How long the cluster must be quiet if a node is running or runnable; some nodes never sleep.
   static let busyNanoseconds: UInt64 = 500_000_000
+  /// How long a message waits for idleness, unless it is numbered; some nodes are never idle.
+  private static let waitNanosecondsMax: UInt64 = 3_000_000_000
   /// How long a message blocks the next operation; a corrected node may never send it.
   private static let blockNanosecondsMax: UInt64 = 1_000_000_000
   /// No more messages are recorded than this, since a node may flood the network.
@@ -80,6 +83,12 @@ package struct Holding {
 
   /// Whether a message waits for the cluster to be idle.
   var isAwaitingIdleness: Bool { !waiting.isEmpty }
+
+  /// Whether such a message has waited so long that it is released anyway.
+  var isOverdue: Bool {
+    guard numbered.isEmpty, let first: Waiting = waiting.first else { return false }
+    return now.since(first.sentAt) > Self.waitNanosecondsMax
+  }
 
   /// Whether the next operation waits for a message of the last one to be sent.
   var isBlocking: Bool { blocking.count > 0 && now < blocking.until }

@@ -160,7 +160,8 @@ package struct Router: ~Copyable {
     switch hold {
     case .untilIdle:
       let line: [UInt8] = scratch.bytes.copy
-      return holding.append(Holding.Waiting(link: link, line: line, kind: kind, tag: tag))
+      return holding.append(
+        Holding.Waiting(link: link, line: line, kind: kind, tag: tag, sentAt: now))
     case .delay(let nanoseconds): delay = nanoseconds
     case nil: break
     }
