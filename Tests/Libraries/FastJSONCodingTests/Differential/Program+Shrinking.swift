@@ -51,6 +51,9 @@ extension Step {
       return step
     }
     var steps = body.simplifications(\.simplifications).map { body in changed { $0.body = body } }
+    for index in body.indices where !body[index].body.isEmpty {
+      steps.append(changed { $0.body.replaceSubrange(index...index, with: body[index].body) })
+    }
     for age in 0..<age { steps.append(changed { $0.age = age }) }
     if key > 0 { steps.append(changed { $0.key = 0 }) }
     if variant > 0 { steps.append(changed { $0.variant = 0 }) }
