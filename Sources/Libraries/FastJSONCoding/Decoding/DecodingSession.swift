@@ -20,10 +20,7 @@ final class DecodingSession {
   /// The values and names of the document.
   @safe @exclusivity(unchecked) var entries: UniqueBuffer<IndexEntry>
   @safe @exclusivity(unchecked) var paths: CodingPathTree = CodingPathTree()
-  /// The path that was resolved last; a type that tries one kind after another repeats it.
-  @safe @exclusivity(unchecked) private var resolved: (path: CodingPath, keys: [any CodingKey]) = (
-    .root, []
-  )
+  @safe @exclusivity(unchecked) private var resolvedPath: ResolvedPath = ResolvedPath()
   /// The buffer in which errors are described.
   @safe @exclusivity(unchecked) var message: JSONEmitter?
   /// The hash tables of the large objects, back to back; a slot holds the entry of a name, or 0 if it is empty.
@@ -65,8 +62,8 @@ final class DecodingSession {
   subscript(index: UInt32) -> IndexEntry { entries[Int(index)] }
 
   func keys(of path: CodingPath) -> [any CodingKey] {
-    if path != resolved.path { resolved = (path, paths.keys(of: path)) }
-    return resolved.keys
+    resolvedPath.move(to: path, in: paths)
+    return resolvedPath.keys
   }
 
   /// Decodes the value of a member of the object at `path`.

@@ -36,7 +36,7 @@ struct CodingPathTree: ~Copyable {
     var isOmitted: Bool = false
   }
 
-  private var nodes: UniqueBuffer<Node> = UniqueBuffer()
+  fileprivate var nodes: UniqueBuffer<Node> = UniqueBuffer()
 
   /// Returns a path that is longer by one key.
   @inline(__always)
@@ -88,6 +88,33 @@ struct CodingPathTree: ~Copyable {
       if !(isOmitted && omits) { keys += CollectionOfOne(nodes[index].key) }
     }
     if path.element > 0 { keys.append(ElementKey(index: Int(path.element) - 1)) }
+  }
+}
+
+/// The keys of the path that was asked for last, in a tree that omits none.
+///
+/// A type that tries one kind of value after another needs a path for each error. The next path is
+/// the same or a near one, so changing only the keys that differ makes the cost independent of the
+/// depth.
+struct ResolvedPath {
+  private(set) var keys: [any CodingKey] = []
+  /// The path that ends with each key, in ascending order, since a parent precedes its children.
+  private var prefixes: [CodingPath] = []
+
+  mutating func move(to path: CodingPath, in tree: borrowing CodingPathTree) {
+    while let last = prefixes.last, (last.node, last.element) > (path.node, path.element) {
+      prefixes.removeLast()
+      keys.removeLast()
+    }
+    guard path != prefixes.last ?? .root else { return }
+    if path.element > 0 {
+      move(to: CodingPath(node: path.node, element: 0), in: tree)
+      keys.append(ElementKey(index: Int(path.element) - 1))
+    } else {
+      move(to: tree.nodes[Int(path.node) - 1].parent, in: tree)
+      keys += CollectionOfOne(tree.nodes[Int(path.node) - 1].key)
+    }
+    prefixes.append(path)
   }
 }
 
