@@ -58,17 +58,19 @@ extension ClusterChecker {
   ///   - lostFrom: for each of these nodes, the time of the first change that it has lost.
   ///   - before: what each node had.
   ///   - after: what each node still has.
-  ///   - isInTurn: whether this is a wipe that the manual allows.
   mutating func recordLoss(
-    lostFrom: [(node: Int, time: Instant)], before: [Holdings], after: [Holdings], isInTurn: Bool,
+    lostFrom: [(node: Int, time: Instant)], before: [Holdings], after: [Holdings],
+    by outage: ClusterPlan.Outage,
     at now: Instant
   ) {
     let surviving = Holdings.shared(byAtLeast: 1, of: after)
     losses.replicated = losses.replicated.union(.shared(byAtLeast: 2, of: before))
-    if isInTurn, let lost = surviving.missing(from: losses.replicated) {
+    if outage == .wipe, let lost = surviving.missing(from: losses.replicated) {
       fail(.replicatedDataSurvives, "the wipe of n\(lostFrom[0].node) removes \(lost)")
     }
-    losses.replicated = losses.replicated.intersection(surviving)
+    // After a wipe out of turn, a node can join without learning that it has lost anything.
+    losses.replicated = losses.replicated.intersection(
+      outage == .wipeOutOfTurn ? .shared(byAtLeast: 2, of: after) : surviving)
     for node in 0..<nodeCount {
       losses.last[node] = losses.last[node].map {
         var loss = $0

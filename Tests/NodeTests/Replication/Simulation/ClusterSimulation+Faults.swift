@@ -149,7 +149,7 @@ extension ClusterSimulation {
     guard !lostFrom.isEmpty else { return }
     checker.recordLoss(
       lostFrom: lostFrom, before: before, after: states.map(\.safeHoldings),
-      isInTurn: outage == .wipe, at: now)
+      by: outage, at: now)
   }
 
   /// Restarts a node's machine, and returns the time of the first change that the node has lost.

@@ -47,6 +47,11 @@ import Testing
     }
   }
 
+  /// In this run, a client repeats a commit between two wipes that remove all earlier copies.
+  @Test func aCommitAfterAWipeOutOfTurnDoesNotCountAsReplicated() throws {
+    #expect(try Self.run(637_031_203_481).failures.isEmpty)
+  }
+
   /// A partitioned node has kilobytes of one key to send, in short messages that are reordered.
   ///
   /// Its peer buffers only half a kilobyte of early messages, so most are dropped and
