@@ -115,7 +115,7 @@ final class NodeProcess {
     var written = 0
     while written < bytes.count, wait(for: input, POLLOUT, until: end) {
       let count = bytes.withUnsafeBytes {
-        Glibc.write(input, $0.baseAddress.map { $0 + written }, min(bytes.count - written, 65_536))
+        Foundation.write(input, $0.baseAddress.map { $0 + written }, min(bytes.count - written, 65_536))
       }
       guard count >= 0 || errno == EAGAIN else { throw Failure.systemCall("write", errno) }
       written += max(count, 0)
@@ -147,7 +147,7 @@ final class NodeProcess {
   /// Stops reading replies, for good.
   func closeOutput() {
     guard output >= 0 else { return }
-    let writer = Glibc.open("/proc/self/fd/\(output)", O_WRONLY | O_CLOEXEC)
+    let writer = Foundation.open("/proc/self/fd/\(output)", O_WRONLY | O_CLOEXEC)
     close(output)
     output = -1
     guard writer >= 0 else { return }
@@ -199,7 +199,7 @@ final class NodeProcess {
   ) {
     var block = [UInt8](repeating: 0, count: byteCount)
     while Date.now < end, wait(for: output, POLLIN, until: end) {
-      let count = max(Glibc.read(output, &block, byteCount), 0)
+      let count = max(Foundation.read(output, &block, byteCount), 0)
       guard count > 0 else { return }
       unread += block[..<count]
       didRead()
@@ -265,17 +265,17 @@ final class NodeProcess {
 
   /// Fills the node's stderr, as somebody does who shares it, so that nothing more can be written.
   func fillErrors() {
-    let shared = Glibc.open("/proc/\(id)/fd/2", O_WRONLY | O_NONBLOCK | O_CLOEXEC)
+    let shared = Foundation.open("/proc/\(id)/fd/2", O_WRONLY | O_NONBLOCK | O_CLOEXEC)
     defer { close(shared) }
     let page = [UInt8](repeating: UInt8(ascii: "\n"), count: 4_096)
-    while Glibc.write(shared, page, page.count) > 0 {}
+    while Foundation.write(shared, page, page.count) > 0 {}
   }
 
   /// What can be read at once; empty at the end, nil if nothing comes in time.
   private func readBlock(_ descriptor: Int32, until end: Date) -> [UInt8]? {
     guard wait(for: descriptor, POLLIN, until: end) else { return nil }
     return [UInt8](unsafeUninitializedCapacity: 65_536) { buffer, count in
-      count = max(Glibc.read(descriptor, buffer.baseAddress, buffer.count), 0)
+      count = max(Foundation.read(descriptor, buffer.baseAddress, buffer.count), 0)
     }
   }
 
@@ -369,13 +369,17 @@ final class NodeProcess {
     if case .closed = end { return (-1, -1) }
     if case .file(let path) = end {
       let flags = isInput ? O_RDONLY : O_WRONLY | O_CREAT | O_TRUNC
-      let file = Glibc.open(path, flags | O_CLOEXEC, 0o600)
+      let file = Foundation.open(path, flags | O_CLOEXEC, 0o600)
       guard file >= 0 else { throw Failure.systemCall("open", errno) }
       return (file, -1)
     }
     var ends: [Int32] = [0, 0]
     if case .socket = end {
-      let stream = Int32(SOCK_STREAM.rawValue)
+      #if os(Linux)
+        let stream = Int32(SOCK_STREAM.rawValue)
+      #else
+        let stream = SOCK_STREAM
+      #endif
       guard socketpair(AF_UNIX, stream, 0, &ends) == 0 else {
         throw Failure.systemCall("socketpair", errno)
       }

@@ -19,7 +19,7 @@ import Testing
     var bytes = [UInt8](repeating: 0, count: 4096)
     var count = 0
     let hasRead = eventually {
-      count = Glibc.read(descriptor, &bytes, bytes.count)
+      count = Foundation.read(descriptor, &bytes, bytes.count)
       return count >= 0
     }
     return hasRead ? String(decoding: bytes[..<count], as: UTF8.self) : "nothing came"

@@ -59,7 +59,7 @@ import Testing
     defer { close(reader) }
     try OutputFile.write("text", to: path)
     var bytes = [UInt8](repeating: 0, count: 10)
-    #expect(Glibc.read(reader, &bytes, 10) == 4 && names == ["pipe"])
+    #expect(Foundation.read(reader, &bytes, 10) == 4 && names == ["pipe"])
   }
 
   @Test func aDeviceIsWrittenTo() throws {
