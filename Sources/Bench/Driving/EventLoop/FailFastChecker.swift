@@ -84,7 +84,7 @@ extension Judgement {
       switch anomaly.consequence {
       case .invalid: true
       case .unknown(_, let endsAnalysis): endsAnalysis
-      case .beyond: isStrict
+      case .tolerated: isStrict
       case .none: false
       }
     }

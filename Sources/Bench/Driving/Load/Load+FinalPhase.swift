@@ -13,7 +13,7 @@ extension Load {
       clients[slot].finalState = .notParticipating
       clients[slot].resumesAt = nil
     }
-    finalReaderCount = workload.beginFinalPhase(clients.count)
+    finalReaderCount = workload.beginFinalPhase(clientCount: clients.count)
     for slot in 0..<min(finalReaderCount, workload.description.finalClientsAtOnce) {
       joinFinalPhase(slot)
     }
@@ -51,7 +51,7 @@ extension Load {
   private mutating func beginFinalStep(_ slot: Int, isAfterPause: Bool) {
     replaceIfGone(slot)
     let moment = clients[slot].moment(.ok, at: stamp())
-    switch workload.nextFinal(slot, moment, isAfterPause) {
+    switch workload.nextFinal(slot, at: moment, isAfterPause: isAfterPause) {
     case .operation(let request): begin(request, slot, dueAt: now, at: stamp())
     case .pause: pauseFinal(slot)
     case .done:

@@ -167,7 +167,7 @@ extension Load {
       let request = failedRequest(slot)
       failures.addError(code: reply.code, text: reply.text, in: line.bytes, request)
       let isDefinite: Bool = StandardErrorCode(reply.code)?.isDefinite ?? false
-      endOperation(slot, outcome: workload.outcome(slot, isDefinite))
+      endOperation(slot, outcome: workload.outcome(of: slot, isDefinite: isDefinite))
       becomeIdle(slot)
       return nil
     }
@@ -180,7 +180,7 @@ extension Load {
       return add(.malformedReply, reason, line, of: node)
     }
     let time = stamp()
-    let next = workload.receive(slot, line, time, &replyViolations)
+    let next = workload.receive(slot, line: line, at: time, violations: &replyViolations)
     let violation = replyViolations.isEmpty ? nil : addReplyViolations(line, of: node)
     if let next {
       clients.endRequest(by: slot)

@@ -211,11 +211,11 @@ package struct Load: ~Copyable {
   private mutating func beginGenerated(_ slot: Int) {
     replaceIfGone(slot)
     var time = stamp()
-    var request = workload.beginNext(slot, time)
+    var request = workload.beginNext(slot, at: time)
     while request == nil {
       crash(slot)
       time = stamp()
-      request = workload.beginNext(slot, time)
+      request = workload.beginNext(slot, at: time)
     }
     if let request { begin(request, slot, dueAt: now, at: time) }
   }
@@ -224,14 +224,15 @@ package struct Load: ~Copyable {
     replaceIfGone(slot)
     for _ in 0..<operation.crashCount { crash(slot) }
     let time: Int64 = stamp()
-    begin(workload.beginDrawn(slot, time), slot, dueAt: operation.dueAt, at: time)
+    begin(workload.beginDrawn(slot, at: time), slot, dueAt: operation.dueAt, at: time)
   }
 
   private mutating func beginReplayed(_ index: Int) {
     guard let operation: Replay.Operation = options.replay?.operations[index] else { return }
     replaceIfGone(operation.client)
     let moment: EndedOperation = clients[operation.client].moment(.ok, at: stamp())
-    guard let request = workload.beginReplayed(operation.client, moment, operation.body) else {
+    guard let request = workload.beginReplayed(operation.client, at: moment, body: operation.body)
+    else {
       preconditionFailure("ReplayReader has validated the request")
     }
     begin(request, operation.client, dueAt: now, at: stamp())
@@ -272,7 +273,7 @@ package struct Load: ~Copyable {
     let sender: RequestSender = clients.beginRequest(
       request, by: slot, position: Int64(router.requestSpool.byteCount), at: timeoutTime)
     let byteCount: Int = router.sendRequest(request.type, sender, at: now) { [workload] in
-      workload.write(slot, &$0)
+      workload.write(slot, to: &$0)
     }
     if !phase.isFinal {
       figures.requestCount += 1
@@ -292,7 +293,7 @@ package struct Load: ~Copyable {
     guard let request = clients[slot].request else { return }
     clients.endRequest(by: slot)
     let ended = clients[slot].ended(outcome, at: stamp())
-    workload.end(slot, ended)
+    workload.end(slot, as: ended)
     if !phase.isFinal {
       let kind = request.kind
       let latency = now.since(clients[slot].dueAt)
@@ -337,7 +338,7 @@ package struct Load: ~Copyable {
       failures.addUnanswered(failedRequest(slot))
       clients.timedOutRequests.insert(
         RequestID(client: clients[slot].name, messageID: Int64(clients[slot].messageID)))
-      endOperation(slot, outcome: workload.outcome(slot, false))
+      endOperation(slot, outcome: workload.outcome(of: slot, isDefinite: false))
       becomeIdle(slot)
     }
   }
@@ -354,7 +355,7 @@ package struct Load: ~Copyable {
     router.dropRequests(to: node)
     for slot in clients.slots(of: node) {
       guard clients[slot].request != nil else { continue }
-      endOperation(slot, outcome: workload.outcome(slot, false))
+      endOperation(slot, outcome: workload.outcome(of: slot, isDefinite: false))
     }
   }
 

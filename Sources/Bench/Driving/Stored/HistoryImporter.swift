@@ -125,7 +125,8 @@ private struct HistoryImporter: ~Copyable {
   }
 
   func judge(isCutShort: Bool) -> Judgement {
-    var judgement: Judgement = workload.judge(journal, journal, isCutShort)
+    var judgement: Judgement = workload.judge(
+      requests: journal, replies: journal, isCutShort: isCutShort)
     if let first: EndedOperation = firstWithOtherKeys {
       StoredTransactionAnomaly.report(first, journal, in: &judgement)
     }

@@ -18,34 +18,34 @@ package protocol RunningWorkload: AnyObject {
   func setup(_ nodes: NodeNames) -> SetupRequest?
 
   /// Generates and begins a client's next operation; returns `nil` if the client crashes first.
-  func beginNext(_ slot: Int, _ time: Int64) -> ClientRequest?
+  func beginNext(_ slot: Int, at time: Int64) -> ClientRequest?
   /// Generates and queues an operation that is due at `time`; returns false if the client crashes instead.
-  func draw(_ slot: Int, _ time: Int64) -> Bool
+  func draw(_ slot: Int, at time: Int64) -> Bool
   /// Begins a client's oldest queued operation.
-  func beginDrawn(_ slot: Int, _ time: Int64) -> ClientRequest
+  func beginDrawn(_ slot: Int, at time: Int64) -> ClientRequest
   /// Begins an operation from a replay; returns `nil` if it is not a request of this workload.
-  func beginReplayed(_ slot: Int, _ moment: EndedOperation, _ body: ReplayBody) -> ClientRequest?
+  func beginReplayed(_ slot: Int, at moment: EndedOperation, body: ReplayBody) -> ClientRequest?
   /// Appends the members of a client's current request, except `type` and `msg_id`.
-  func write(_ slot: Int, _ buffer: inout ByteBuffer)
+  func write(_ slot: Int, to buffer: inout ByteBuffer)
 
-  func readMember(_ role: MemberRole, _ scanner: inout JSONScanner, _ isFastPath: Bool)
+  func readMember(_ role: MemberRole, from scanner: inout JSONScanner, isFastPath: Bool)
     throws(JSONError) -> Bool
-  func bodyDiffers(_ role: MemberRole, _ other: Any?, _ line: [UInt8]) -> Bool
+  func bodyDiffers(_ role: MemberRole, from other: Any?, in line: [UInt8]) -> Bool
   /// Passes the reply that was read last to a client, and returns the next request of its operation, if any.
   func receive(
-    _ slot: Int, _ line: InputBuffer.Line, _ time: Int64,
-    _ violations: inout [ProtocolViolationKind]
+    _ slot: Int, line: InputBuffer.Line, at time: Int64,
+    violations: inout [ProtocolViolationKind]
   ) -> ClientRequest?
-  func outcome(_ slot: Int, _ isDefinite: Bool) -> Outcome
-  func end(_ slot: Int, _ ended: EndedOperation)
+  func outcome(of slot: Int, isDefinite: Bool) -> Outcome
+  func end(_ slot: Int, as ended: EndedOperation)
   func recordCrash(_ ended: EndedOperation)
   func replaceClient(_ slot: Int)
 
-  func beginFinalPhase(_ clientCount: Int) -> Int
+  func beginFinalPhase(clientCount: Int) -> Int
   /// Makes a client take part in the final phase.
   func joinFinalPhase(_ slot: Int)
   /// Begins a client's next step in the final phase.
-  func nextFinal(_ slot: Int, _ moment: EndedOperation, _ isAfterPause: Bool)
+  func nextFinal(_ slot: Int, at moment: EndedOperation, isAfterPause: Bool)
     -> FinalStep<ClientRequest>
   func finalSubjectCount() -> Int
 
@@ -54,19 +54,19 @@ package protocol RunningWorkload: AnyObject {
   /// Returns the history's record of the operation at an index.
   func recorded(_ index: Int) -> RecordedOperation
   /// Checks the history, and explains its anomalies with the recorded lines.
-  func judge(_ requests: any RecordedLines, _ replies: any RecordedLines, _ isCutShort: Bool)
+  func judge(requests: any RecordedLines, replies: any RecordedLines, isCutShort: Bool)
     -> Judgement
   /// Copies the history, ends the open operations in the copy, and returns a function that judges it.
   ///
   /// The function may be called on another thread while the run continues.
   func snapshot(abandoning open: [(slot: Int, ended: EndedOperation)]) -> () -> Judgement
   /// Appends the members of an operation's line in the operation log.
-  func appendOperation(_ index: Int, _ replies: any RecordedLines, _ emitter: inout JSONEmitter)
+  func appendOperation(_ index: Int, replies: any RecordedLines, to emitter: inout JSONEmitter)
 
   /// The simpler forms of a request of the replay.
   func simplerForms(of body: ReplayBody) -> [ReplayBody]
   /// Returns a request of the replay with 0 as its only key; see `WorkloadOperation.withOneKey`.
-  func withOneKey(_ body: ReplayBody, _ valueCount: inout Int) -> ReplayBody?
+  func withOneKey(_ body: ReplayBody, valueCount: inout Int) -> ReplayBody?
 
   /// Reads an invocation in Maelstrom's history, or throws if the workload has no such operation.
   func importInvocation(_ operation: StoredOperation) throws

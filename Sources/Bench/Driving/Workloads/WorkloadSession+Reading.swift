@@ -10,7 +10,7 @@ import Platform
 extension WorkloadSession where W: ~Copyable {
   // MARK: Replays
 
-  func beginReplayed(_ slot: Int, _ moment: EndedOperation, _ body: ReplayBody) -> ClientRequest? {
+  func beginReplayed(_ slot: Int, at moment: EndedOperation, body: ReplayBody) -> ClientRequest? {
     guard let operation: W.Operation = operation(in: body) else { return nil }
     workload.prepare(toReplay: operation, by: slot, moment)
     return begin(operation, slot, at: moment.completed)
@@ -22,7 +22,7 @@ extension WorkloadSession where W: ~Copyable {
     }
   }
 
-  func withOneKey(_ body: ReplayBody, _ valueCount: inout Int) -> ReplayBody? {
+  func withOneKey(_ body: ReplayBody, valueCount: inout Int) -> ReplayBody? {
     guard let operation: W.Operation = operation(in: body)?.withOneKey(&valueCount) else {
       return nil
     }

@@ -56,17 +56,17 @@ extension WorkloadSession where W: ~Copyable {
 
   // MARK: Requests
 
-  func beginNext(_ slot: Int, _ time: Int64) -> ClientRequest? {
+  func beginNext(_ slot: Int, at time: Int64) -> ClientRequest? {
     workload.crashesClient(at: time) ? nil : begin(workload.generate(), slot, at: time)
   }
 
-  func draw(_ slot: Int, _ time: Int64) -> Bool {
+  func draw(_ slot: Int, at time: Int64) -> Bool {
     if workload.crashesClient(at: time) { return false }
     clients[slot].waiting.append(workload.generate())
     return true
   }
 
-  func beginDrawn(_ slot: Int, _ time: Int64) -> ClientRequest {
+  func beginDrawn(_ slot: Int, at time: Int64) -> ClientRequest {
     guard let operation: W.Operation = clients[slot].waiting.removeFirst() else {
       preconditionFailure("the client has no queued operation")
     }
@@ -80,7 +80,7 @@ extension WorkloadSession where W: ~Copyable {
     return request
   }
 
-  func write(_ slot: Int, _ buffer: inout ByteBuffer) {
+  func write(_ slot: Int, to buffer: inout ByteBuffer) {
     guard aliases == nil else {
       let members: [UInt8] = clients[slot].operation.map { self.members(of: $0) } ?? []
       return buffer.append(members.bytes)
@@ -90,20 +90,20 @@ extension WorkloadSession where W: ~Copyable {
 
   // MARK: Replies
 
-  func readMember(_ role: MemberRole, _ scanner: inout JSONScanner, _ isFastPath: Bool)
+  func readMember(_ role: MemberRole, from scanner: inout JSONScanner, isFastPath: Bool)
     throws(JSONError) -> Bool
   {
     resultPosition = scanner.position
     return try reply.read(role, &scanner, isFastPath: isFastPath)
   }
 
-  func bodyDiffers(_ role: MemberRole, _ other: Any?, _ line: [UInt8]) -> Bool {
+  func bodyDiffers(_ role: MemberRole, from other: Any?, in line: [UInt8]) -> Bool {
     reply.differs(role, from: other, in: line)
   }
 
   func receive(
-    _ slot: Int, _ line: InputBuffer.Line, _ time: Int64,
-    _ violations: inout [ProtocolViolationKind]
+    _ slot: Int, line: InputBuffer.Line, at time: Int64,
+    violations: inout [ProtocolViolationKind]
   ) -> ClientRequest? {
     guard var operation: W.Operation = clients[slot].operation.take() else { return nil }
     var context: ReplyContext = ReplyContext(slot: slot, time: time)
@@ -123,11 +123,11 @@ extension WorkloadSession where W: ~Copyable {
 
   func rpc(of operation: W.Operation) -> RPC { description.rpcs[Int(operation.kind.rawValue)] }
 
-  func outcome(_ slot: Int, _ isDefinite: Bool) -> Outcome {
+  func outcome(of slot: Int, isDefinite: Bool) -> Outcome {
     clients[slot].operation.map { workload.outcome(of: $0.kind, isDefinite: isDefinite) } ?? .info
   }
 
-  func end(_ slot: Int, _ ended: EndedOperation) {
+  func end(_ slot: Int, as ended: EndedOperation) {
     guard let operation: W.Operation = clients[slot].operation.take() else { return }
     W.append(operation, ended, to: &workload.history)
     workload.end(operation, by: slot, ended.outcome)
@@ -138,11 +138,13 @@ extension WorkloadSession where W: ~Copyable {
 
   // MARK: The final phase
 
-  func beginFinalPhase(_ count: Int) -> Int { workload.beginFinalPhase(clientCount: count) }
+  func beginFinalPhase(clientCount count: Int) -> Int {
+    workload.beginFinalPhase(clientCount: count)
+  }
   func joinFinalPhase(_ slot: Int) { clients[slot].hasJustJoined = true }
   func finalSubjectCount() -> Int { workload.finalSubjectCount }
 
-  func nextFinal(_ slot: Int, _ moment: EndedOperation, _ isAfterPause: Bool)
+  func nextFinal(_ slot: Int, at moment: EndedOperation, isAfterPause: Bool)
     -> FinalStep<ClientRequest>
   {
     let event: FinalPhaseEvent =
@@ -168,7 +170,7 @@ extension WorkloadSession where W: ~Copyable {
       lines: operations.exchanges(of: operation).first)
   }
 
-  func judge(_ requests: any RecordedLines, _ replies: any RecordedLines, _ isCutShort: Bool)
+  func judge(requests: any RecordedLines, replies: any RecordedLines, isCutShort: Bool)
     -> Judgement
   {
     let judgement: Judgement = workload.history.judge(
@@ -186,7 +188,7 @@ extension WorkloadSession where W: ~Copyable {
     return { [history] in history.judge(requests: nil, replies: nil, isCutShort: true) }
   }
 
-  func appendOperation(_ index: Int, _ replies: any RecordedLines, _ emitter: inout JSONEmitter) {
+  func appendOperation(_ index: Int, replies: any RecordedLines, to emitter: inout JSONEmitter) {
     let operation: Operation<W.History.Detail> = workload.history.operations[index]
     emitter.member("client", "c\(operation.client)")
     emitter.member("f", workload.history.name(of: operation.kind))

@@ -31,7 +31,7 @@ package enum AnomalyConsequence: Equatable, Sendable {
   /// Maelstrom tolerates the anomaly, although no correct node has it.
   ///
   /// A strict judgement counts it as a violation.
-  case beyond
+  case tolerated
   /// No effect: the anomaly is a hint, not a violation.
   case none
 
@@ -39,7 +39,7 @@ package enum AnomalyConsequence: Equatable, Sendable {
   package var remark: String {
     switch self {
     case .invalid, .unknown: ""
-    case .beyond: "; Maelstrom tolerates this"
+    case .tolerated: "; Maelstrom tolerates this"
     case .none: "; not a violation"
     }
   }

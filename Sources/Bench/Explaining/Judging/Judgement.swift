@@ -46,7 +46,7 @@ package struct Judgement: Sendable {
   }
 
   /// The anomalies that Maelstrom tolerates, although no correct node has them.
-  package var beyond: [Anomaly] { anomalies.filter { $0.consequence == .beyond } }
+  package var tolerated: [Anomaly] { anomalies.filter { $0.consequence == .tolerated } }
 
   /// Derives the verdict from the anomalies and the operation counts.
   ///
@@ -139,7 +139,9 @@ package struct Judgement: Sendable {
   ///
   /// Maelstrom's verdict does not change: only anomalies beyond its checks are withdrawn.
   package mutating func account(for conditions: RunConditions) {
-    anomalies.removeAll { $0.consequence == .beyond && $0.excuse?.holds(under: conditions) == true }
+    anomalies.removeAll {
+      $0.consequence == .tolerated && $0.excuse?.holds(under: conditions) == true
+    }
     for index in anomalies.indices {
       anomalies[index].circumstances.subtract([.lostMessages, .nodeMessages])
       anomalies[index].circumstances.formUnion(conditions.circumstances)

@@ -42,7 +42,7 @@ struct StoreExplanation {
     return diagnostics
       + comparison.anomalies.filter {
         $0.consequence != .none
-          && !(hasDiagnostics && $0.consequence == .beyond
+          && !(hasDiagnostics && $0.consequence == .tolerated
             && $0.kind.rawValue == EchoAnomaly.noEcho.rawValue)
       }
   }

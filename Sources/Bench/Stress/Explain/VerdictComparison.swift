@@ -20,18 +20,20 @@ struct VerdictComparison: Sendable {
   var reasons: [String] { outcome.reasons }
 
   init(_ judgement: Judgement, _ run: StoredRun) {
-    var evidence: RunVerdict.Evidence = RunVerdict.Evidence(
+    var observations: RunVerdict.Observations = RunVerdict.Observations(
       gaps: (run.hasBegun ? [] : ["The test did not begin."]) + run.damage.sentences,
       doubt: Self.doubt(about: run))
     for (node, _) in run.log?.exits ?? [] {
-      evidence.violations.add(.exited, of: PrintableText.of(node), time: 0)
+      observations.violations.add(.exited, of: PrintableText.of(node), time: 0)
     }
     if run.damage.isEmpty, !run.isUnfinished {
-      evidence.availability = run.log?.availability
-      evidence.hasFailedAvailability = run.verdict?.failedCheckers.contains("availability") ?? false
+      observations.availability = run.log?.availability
+      observations.hasFailedAvailability =
+        run.verdict?.failedCheckers.contains("availability") ?? false
     }
-    let check: Judgement = evidence.gaps.isEmpty ? judgement : Self.certainPart(of: judgement, run)
-    outcome = RunVerdict(check, evidence)
+    let check: Judgement =
+      observations.gaps.isEmpty ? judgement : Self.certainPart(of: judgement, run)
+    outcome = RunVerdict(check, observations)
     anomalies = check.anomalies
     modelRemark = run.inferredModel.map { Self.remark(on: $0, run) }
     maelstrom = compare(with: run)

@@ -75,7 +75,7 @@ enum Ruling: Equatable {
       + proven.map { anomaly in
         Violation(
           name: anomaly.kind.rawValue, isMissingValue: anomaly.isMissingValue, count: anomaly.count,
-          isBeyondMaelstrom: anomaly.consequence == .beyond)
+          isBeyondMaelstrom: anomaly.consequence == .tolerated)
       }
     self = violations.isEmpty ? doubt.map(Self.notJudged) ?? .passed : .failed(violations)
   }
@@ -119,7 +119,7 @@ enum Ruling: Equatable {
     // Without a final phase, nothing shows that the nodes have had enough time.
     if anomaly.kind.needsFinalRead, result.workload.finalSubject == nil { return false }
     switch anomaly.consequence {
-    case .invalid, .beyond: return true
+    case .invalid, .tolerated: return true
     case .unknown(_, let endsAnalysis):
       return endsAnalysis && anomaly.kind as? KafkaAnomaly != .earlierRecords
     case .none: return false
@@ -191,7 +191,7 @@ extension Anomaly {
   /// record, which is common in a short run and rare in a challenge.
   var isTolerated: Bool {
     if kind as? KafkaAnomaly == .emptyList { return true }
-    return consequence == .beyond && kind as? SetAnomaly != .notConverged
+    return consequence == .tolerated && kind as? SetAnomaly != .notConverged
       && kind as? CounterAnomaly != .impossibleRead
   }
 

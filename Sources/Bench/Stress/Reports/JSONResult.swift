@@ -260,7 +260,7 @@ extension AnomalyConsequence {
     switch self {
     case .invalid: "invalid"
     case .unknown: "unknown"
-    case .beyond: "beyond"
+    case .tolerated: "beyond"
     case .none: "none"
     }
   }

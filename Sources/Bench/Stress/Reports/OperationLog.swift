@@ -23,7 +23,7 @@ enum OperationLog {
       var emitter = JSONEmitter(capacity: bufferByteCount)
       for number in 0..<workload.operationCount() {
         emitter.beginObject()
-        workload.appendOperation(number, replies, &emitter)
+        workload.appendOperation(number, replies: replies, to: &emitter)
         emitter.endObject()
         emitter.newline()
         guard emitter.count >= bufferByteCount else { continue }

@@ -40,22 +40,23 @@ struct RunJudgement: Sendable {
     self.operationCount = operationCount
     self.analysisSeconds = analysisSeconds
     disagreement = result.crossCheck.disagreement
-    var evidence: RunVerdict.Evidence = RunVerdict.Evidence(
+    var observations: RunVerdict.Observations = RunVerdict.Observations(
       violations: result.violations, availability: result.options.availability,
       kindsWithoutSuccess: result.figures.occurred.filter { $0.counts.ok == 0 }.map(\.name),
       isStrict: result.options.isStrict, ruling: ruling)
     if let limit: PhaseLimit = result.expiredPhase {
-      evidence.gaps = [
+      observations.gaps = [
         "\(limit.name) was stopped at its limit of \(Quantity.duration(limit.nanoseconds))."
       ]
     }
-    outcome = RunVerdict(check, evidence)
+    outcome = RunVerdict(check, observations)
   }
 
   /// Checks a run's history, and adds the relevant messages between nodes to each explanation.
   init(of result: RunResult, _ record: RunRecord) {
     let clock = MonotonicClock()
-    var check = record.workload.judge(record.requests, record.replies, result.isCutShort)
+    var check = record.workload.judge(
+      requests: record.requests, replies: record.replies, isCutShort: result.isCutShort)
     let isReplay: Bool = result.options.replay != nil
     // In a short run, a correct node may refuse all operations of a kind, or give little to check.
     if isReplay {

@@ -16,7 +16,7 @@ import Explaining
 /// The loss of a node is the first reason, and replaces the reasons that follow from it.
 struct RunVerdict: Sendable {
   /// What is known about a run besides the checker's judgement.
-  struct Evidence {
+  struct Observations {
     var violations: ProtocolViolations = ProtocolViolations()
     /// The required availability, if there is one and it is known.
     var availability: Availability?
@@ -51,40 +51,40 @@ struct RunVerdict: Sendable {
   /// A description of those violations; `nil` if there are none, or if they are among the reasons.
   let remark: String?
 
-  init(_ check: Judgement, _ evidence: Evidence) {
-    let violations: ProtocolViolations = evidence.violations
+  init(_ check: Judgement, _ observations: Observations) {
+    let violations: ProtocolViolations = observations.violations
     var check: Judgement = check
     for kind in violations.kinds where kind.consequence == .leavesVerdictOpen {
       check.endAnalysis(because: kind.rule)
     }
     let losses: [String] = [violations.exitedNodes, violations.mutedNodes].compactMap(\.self)
-    let shortfall: String? = losses.isEmpty ? evidence.lowAvailability(check.okFraction) : nil
+    let shortfall: String? = losses.isEmpty ? observations.lowAvailability(check.okFraction) : nil
     var verdict: Verdict = losses.isEmpty && shortfall == nil ? check.verdict : .invalid
     var reasons: [String] =
       losses + check.reasons.filter { losses.isEmpty || $0 != Judgement.cutShortReason }
-    reasons += [shortfall].compactMap(\.self) + evidence.gaps
-    if verdict == .valid, !evidence.gaps.isEmpty { verdict = .unknown }
-    if verdict == .valid, let doubt: String = evidence.doubt {
+    reasons += [shortfall].compactMap(\.self) + observations.gaps
+    if verdict == .valid, !observations.gaps.isEmpty { verdict = .unknown }
+    if verdict == .valid, let doubt: String = observations.doubt {
       verdict = .unknown
       reasons.append(doubt)
     }
     tolerated =
-      check.beyond.map(Tolerated.init)
+      check.tolerated.map(Tolerated.init)
       + violations.kinds.filter(\.isToleratedViolation).map {
         Tolerated($0, count: violations.count(of: $0))
       }
-    let description: String? = tolerated.isEmpty ? nil : evidence.describe(tolerated)
+    let description: String? = tolerated.isEmpty ? nil : observations.describe(tolerated)
     verdictOfMaelstrom = verdict
-    if let ruling: Ruling = evidence.ruling, losses.isEmpty, shortfall == nil {
-      ruling.revise(&verdict, &reasons, isStrict: evidence.isStrict)
+    if let ruling: Ruling = observations.ruling, losses.isEmpty, shortfall == nil {
+      ruling.revise(&verdict, &reasons, isStrict: observations.isStrict)
     }
-    if evidence.isStrict, let description {
+    if observations.isStrict, let description {
       verdict = .invalid
       reasons.append(description)
     }
     self.verdict = verdict
     self.reasons = reasons
-    remark = evidence.isStrict ? nil : description
+    remark = observations.isStrict ? nil : description
   }
 }
 
@@ -106,7 +106,7 @@ extension RunVerdict.Tolerated {
   }
 }
 
-extension RunVerdict.Evidence {
+extension RunVerdict.Observations {
   /// Returns a reason if the share of successful operations is below the requirement.
   fileprivate func lowAvailability(_ share: Double) -> String? {
     guard availability.map({ !$0.holds(share) }) ?? hasFailedAvailability else { return nil }

@@ -115,7 +115,8 @@ extension Options {
     let workload: AnyWorkload = makeWorkload(seed: 0)
     var valueCount: Int = 0
     for (index, operation) in run.operations.enumerated() {
-      guard let body: ReplayBody = workload.withOneKey(operation.body, &valueCount) else {
+      guard let body: ReplayBody = workload.withOneKey(operation.body, valueCount: &valueCount)
+      else {
         return nil
       }
       run.operations[index].body = body

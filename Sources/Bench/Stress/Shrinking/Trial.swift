@@ -125,7 +125,7 @@ extension RunJudgement {
     }
     return protocolViolations([.mutesNode, .failsTest]) + anomalies { $0 == .invalid }
       + (result.options.isStrict
-        ? anomalies { $0 == .beyond } + toleratedProtocolViolations.map(\.name) : [])
+        ? anomalies { $0 == .tolerated } + toleratedProtocolViolations.map(\.name) : [])
       + anomalies { if case .unknown = $0 { true } else { false } }
       + protocolViolations([.leavesVerdictOpen])
   }

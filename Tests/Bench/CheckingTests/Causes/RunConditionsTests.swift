@@ -23,7 +23,7 @@ struct RunConditionsTests {
     conditions.circumstances = isSilent ? .silence : .nodeMessages
     var judgement = isolatedNodes(seconds: seconds)
     judgement.account(for: conditions)
-    #expect(judgement.beyond.isEmpty != isBlamed)
+    #expect(judgement.tolerated.isEmpty != isBlamed)
   }
 
   @Test(arguments: [(1, 15, false), (0, 15, true), (1, 25, true)] as [(Int, Int64, Bool)])
@@ -32,7 +32,7 @@ struct RunConditionsTests {
     conditions.downtimes = [NodePeriod(node: downNode, period: downSince...30)]
     var judgement = EchoRun().echo(1).echo(2, .info, time: 10...20).judge()
     judgement.account(for: conditions)
-    #expect(judgement.beyond.isEmpty != isBlamed)
+    #expect(judgement.tolerated.isEmpty != isBlamed)
   }
 
   @Test func aReadFromTheMiddleOfTheRunSaysNothingAboutConvergence() {

@@ -22,7 +22,7 @@ import Testing
     let run = EchoRun().echo(4).echo(5, isRefused ? .fail : .info)
     run.expect(["no-echo": 1], isRefused ? .invalid : .valid)
     let judgement = run.judge()
-    #expect(judgement.beyond.isEmpty == isRefused && judgement.availability == 0.5)
+    #expect(judgement.tolerated.isEmpty == isRefused && judgement.availability == 0.5)
     #expect(judgement.reasons == (isRefused ? ["Rules were broken: no-echo (1)."] : []))
     let explanation = try #require(judgement.explanation("no-echo"))
     let end = isRefused ? "was refused." : "got no reply."

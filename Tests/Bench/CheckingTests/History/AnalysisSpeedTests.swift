@@ -104,7 +104,7 @@ import Testing
       broadcast(isRead: { ($0 % rarity == 0) == readsAreRare }, isFaulty: isFaulty)
     }
     #expect(judgement.verdict == (isFaulty ? .invalid : .valid))
-    #expect(judgement.beyond.contains { $0.kind.rawValue == "not-converged" } == isFaulty)
+    #expect(judgement.tolerated.contains { $0.kind.rawValue == "not-converged" } == isFaulty)
   }
 
   // MARK: Counters

@@ -57,7 +57,7 @@ struct SetCheckerTests {
 
   @Test func aDuplicateCountsOnlyInAStrictJudgement() {
     let run = SetRun().add(0).read(0, [0, 0])
-    #expect(run.judge().beyond.count == 1)
+    #expect(run.judge().tolerated.count == 1)
   }
 
   @Test func anElementThatVanishesForAClientIsReported() {

@@ -7,7 +7,7 @@ import Testing
 struct RegisterTransactionTests {
   /// Expects the anomalies that make the run invalid, and those beyond Maelstrom's checks if given.
   private func expect(
-    _ names: Set<String>, beyond: Set<String>? = nil,
+    _ names: Set<String>, tolerated: Set<String>? = nil,
     under model: ConsistencyModel = .readCommitted, verdict: Verdict? = nil,
     at location: SourceLocation = #_sourceLocation, _ fill: (inout TransactionRun) -> Void
   ) {
@@ -21,12 +21,13 @@ struct RegisterTransactionTests {
     #expect(Set(invalid.map { $0.kind.rawValue }) == names, sourceLocation: location)
     let verdict = verdict ?? (names.isEmpty ? .valid : .invalid)
     #expect(judgement.verdict == verdict, sourceLocation: location)
-    guard let beyond else { return }
-    #expect(Set(judgement.beyond.map { $0.kind.rawValue }) == beyond, sourceLocation: location)
+    guard let tolerated else { return }
+    #expect(
+      Set(judgement.tolerated.map { $0.kind.rawValue }) == tolerated, sourceLocation: location)
   }
 
   @Test func atomicWritesAndReadsAreValid() {
-    expect([], beyond: [], under: .readAtomic) { run in
+    expect([], tolerated: [], under: .readAtomic) { run in
       run.txn(0, [.write(1, 1), .write(2, 1)])
       run.txn(1, [.read(1, 1), .read(2, 1), .write(1, 2), .read(1, 2)])
       run.txn(0, [.read(1, 2), .read(3, nil)])
@@ -95,11 +96,11 @@ struct RegisterTransactionTests {
   }
 
   @Test func aReadAgreesWithEarlierStepsOfItsTransaction() {
-    expect(["internal"], beyond: ["own-write-missed"], under: .readAtomic) { run in
+    expect(["internal"], tolerated: ["own-write-missed"], under: .readAtomic) { run in
       run.txn(0, [.write(1, 1)])
       run.txn(1, [.write(1, 2), .read(1, 1)])
     }
-    expect([], beyond: [], under: .readCommitted) { run in
+    expect([], tolerated: [], under: .readCommitted) { run in
       run.txn(0, [.write(1, 1)])
       run.txn(0, [.write(1, 2)])
       run.txn(1, [.read(1, 1), .read(1, 2)])
@@ -119,31 +120,31 @@ struct RegisterTransactionTests {
   }
 
   @Test func anomaliesThatMaelstromAcceptsAreReported() {
-    expect([], beyond: ["invented"]) { run in
+    expect([], tolerated: ["invented"]) { run in
       run.txn(1, [.read(90, 7)])
     }
-    expect([], beyond: ["read-before-write"]) { run in
+    expect([], tolerated: ["read-before-write"]) { run in
       run.txn(1, [.read(1, 1)])
       run.txn(0, [.write(1, 1)])
     }
-    expect([], beyond: ["altered-transaction"]) { run in
+    expect([], tolerated: ["altered-transaction"]) { run in
       run.txn(0, [.write(1, 1)], isAltered: true)
     }
   }
 
   @Test func aFracturedReadIsReportedFromReadAtomicOn() {
-    for (model, isBeyond) in [(ConsistencyModel.readCommitted, false), (.readAtomic, true)] {
-      expect([], beyond: isBeyond ? ["fractured-read"] : [], under: model) { run in
+    for (model, isTolerated) in [(ConsistencyModel.readCommitted, false), (.readAtomic, true)] {
+      expect([], tolerated: isTolerated ? ["fractured-read"] : [], under: model) { run in
         run.txn(0, [.write(1, 1), .write(2, 1)])
         run.txn(1, [.read(1, 1), .read(2, nil)])
       }
-      expect([], beyond: isBeyond ? ["fractured-read"] : [], under: model) { run in
+      expect([], tolerated: isTolerated ? ["fractured-read"] : [], under: model) { run in
         run.txn(0, [.write(2, 1)])
         run.txn(0, [.write(1, 1), .read(2, 1), .write(2, 2)])
         run.txn(1, [.read(1, 1), .read(2, 1)])
       }
     }
-    expect([], beyond: [], under: .readAtomic) { run in
+    expect([], tolerated: [], under: .readAtomic) { run in
       run.txn(0, [.write(1, 1), .write(2, 1)])
       run.txn(0, [.write(2, 2)])
       run.txn(1, [.read(1, 1), .read(2, 2)])
@@ -162,8 +163,8 @@ struct RegisterTransactionTests {
       if isReplicating { run.txn(0, [.read(1, 30)]) }
       return run.judge(.readCommitted)
     }
-    #expect(run(false).beyond.map { $0.kind.rawValue } == ["never-replicated"])
-    #expect(run(false).verdict == .valid && run(true).beyond.isEmpty)
+    #expect(run(false).tolerated.map { $0.kind.rawValue } == ["never-replicated"])
+    #expect(run(false).verdict == .valid && run(true).tolerated.isEmpty)
   }
 
   @Test func anEmptyGraphIsInvalid() {

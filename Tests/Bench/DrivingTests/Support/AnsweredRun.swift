@@ -127,7 +127,7 @@ struct AnsweredRun {
     for number in 0..<load.workload.operationCount() {
       var emitter = JSONEmitter()
       emitter.beginObject()
-      load.workload.appendOperation(number, load.replySpool, &emitter)
+      load.workload.appendOperation(number, replies: load.replySpool, to: &emitter)
       emitter.endObject()
       var scanner = JSONScanner(emitter.bytes)
       guard (try? scanner.skipValue()) != nil, (try? scanner.end()) != nil else {
@@ -135,7 +135,8 @@ struct AnsweredRun {
       }
     }
     for isCutShort in [false, true] {
-      let judgement = load.workload.judge(load.router.requestSpool, load.replySpool, isCutShort)
+      let judgement = load.workload.judge(
+        requests: load.router.requestSpool, replies: load.replySpool, isCutShort: isCutShort)
       for anomaly in judgement.anomalies where anomaly.text().isEmpty {
         return "\(anomaly.kind) has no text"
       }

@@ -39,7 +39,7 @@ extension WorkloadSession where W: ~Copyable {
   ) -> OneOperation<W.Operation> {
     let request = begin(operation, slot, at: 1)
     var buffer = ByteBuffer()
-    write(slot, &buffer)
+    write(slot, to: &buffer)
     var result = OneOperation<W.Operation>(request: "\(request.type) \(buffer.text)")
     if let members {
       let line = Array(#"{"src":"n0","dest":"c1","body":{"in_reply_to":1,\#(members)}}"#.utf8)
@@ -49,14 +49,16 @@ extension WorkloadSession where W: ~Copyable {
       result.isAnswered = read.hasForm(of: request.reply)
       if result.isAnswered {
         let next = receive(
-          slot, InputBuffer.Line(bytes: line.bytes, position: 0), 2, &result.violations)
+          slot, line: InputBuffer.Line(bytes: line.bytes, position: 0), at: 2,
+          violations: &result.violations)
         if next != nil { Issue.record("the operation has a second request") }
       }
     }
     result.operation = clients[slot].operation
     let outcome: Outcome = result.isAnswered ? .ok : .info
     end(
-      slot, EndedOperation(client: 1, outcome: outcome, invoked: 1, completed: 2, lines: Exchange())
+      slot,
+      as: EndedOperation(client: 1, outcome: outcome, invoked: 1, completed: 2, lines: Exchange())
     )
     var emitter = JSONEmitter()
     emitter.beginObject()

@@ -24,7 +24,7 @@ import Testing
   private func body(of request: ClientRequest, _ slot: Int, in workload: AnyWorkload) -> ReplayBody
   {
     var buffer = ByteBuffer()
-    workload.write(slot, &buffer)
+    workload.write(slot, to: &buffer)
     return ReplayBody(type: request.type, members: buffer.bytes.copy)
   }
 
@@ -34,12 +34,12 @@ import Testing
     var kinds: Set<Int> = []
     for number in 0..<400 {
       let slot = number % 2
-      guard let request = generating.beginNext(slot, 1) else { continue }
+      guard let request = generating.beginNext(slot, at: 1) else { continue }
       let written = body(of: request, slot, in: generating)
-      let replayed = try #require(replaying.beginReplayed(slot, moment, written))
+      let replayed = try #require(replaying.beginReplayed(slot, at: moment, body: written))
       #expect(body(of: replayed, slot, in: replaying) == written && replayed.kind == request.kind)
       // The figures and the history number and name the kinds alike.
-      generating.end(slot, moment)
+      generating.end(slot, as: moment)
       #expect(logged(generating).contains(#""f":"\#(name.kindNames[request.kind])""#))
       kinds.insert(request.kind)
     }
@@ -50,7 +50,7 @@ import Testing
   private func logged(_ workload: AnyWorkload) -> String {
     var emitter = JSONEmitter()
     emitter.beginObject()
-    workload.appendOperation(workload.operationCount() - 1, NoLines(), &emitter)
+    workload.appendOperation(workload.operationCount() - 1, replies: NoLines(), to: &emitter)
     return emitter.text
   }
 

@@ -133,7 +133,7 @@ private struct StoredLines: RecordedLines {
     MessageExplainer(
       log, between: EndpointNumbers(nodeCount: 2), requests: StoredLines(), replies: StoredLines()
     ).review(&judgement, faults: [], hasLosses: fate != .arrived, isSilent: false)
-    #expect(judgement.beyond.isEmpty == (fate != .arrived))
+    #expect(judgement.tolerated.isEmpty == (fate != .arrived))
   }
 
   @Test(arguments: ["read", "cas"])

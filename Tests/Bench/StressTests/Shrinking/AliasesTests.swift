@@ -27,9 +27,9 @@ import Testing
     for (index, (operation, step)) in zip(options.replay?.operations ?? [], script).enumerated() {
       let time = Int64(index + 1) * 1_000_000_000
       let moment = EndedOperation(client: 1, invoked: time, completed: time, lines: nil)
-      #expect(workload.beginReplayed(0, moment, operation.body) != nil)
+      #expect(workload.beginReplayed(0, at: moment, body: operation.body) != nil)
       var buffer = ByteBuffer()
-      workload.write(0, &buffer)
+      workload.write(0, to: &buffer)
       let sent = String(decoding: buffer.bytes.copy, as: UTF8.self)
       #expect(sent == step.request)
       let members = step.reply.isEmpty ? "" : "," + step.reply
@@ -38,13 +38,16 @@ import Testing
       var reply = ReadReply(workload.replyFormat)
       _ = ReplyReader.read(line.bytes, from: NodeNames(count: 1), into: &reply, workload.readMember)
       var violations: [ProtocolViolationKind] = []
-      _ = workload.receive(0, InputBuffer.Line(bytes: line.bytes, position: 0), time, &violations)
+      _ = workload.receive(
+        0, line: InputBuffer.Line(bytes: line.bytes, position: 0), at: time, violations: &violations
+      )
       workload.end(
         0,
-        EndedOperation(
+        as: EndedOperation(
           client: 1, node: 0, outcome: .ok, invoked: time, completed: time + 1, lines: nil))
     }
-    return workload.judge(NoLines(), NoLines(), false).anomalies.filter { $0.consequence != .none }
+    return workload.judge(requests: NoLines(), replies: NoLines(), isCutShort: false).anomalies
+      .filter { $0.consequence != .none }
       .flatMap(\.explanations).map { $0.summary + $0.lines.map(\.note).joined() }
   }
 

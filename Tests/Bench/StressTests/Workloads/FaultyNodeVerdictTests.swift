@@ -11,7 +11,7 @@ import Testing
     let fault: String
     let verdict: String
     var invalid: Set<String> = []
-    var beyond: Set<String> = []
+    var tolerated: Set<String> = []
     /// One of Maelstrom's figures, and its expected value.
     var figure: (name: String, value: String)?
 
@@ -28,14 +28,14 @@ import Testing
     Case(workload: "broadcast", fault: "correct", verdict: "valid", figure: ("lost-count", "0")),
     Case(workload: "broadcast", fault: "lose-value", verdict: "invalid", invalid: ["lost"]),
     Case(
-      workload: "broadcast", fault: "never-on-one", verdict: "valid", beyond: ["not-converged"],
+      workload: "broadcast", fault: "never-on-one", verdict: "valid", tolerated: ["not-converged"],
       figure: ("lost-count", "0")),
     Case(
       workload: "broadcast", fault: "forget-value", verdict: "invalid", invalid: ["lost"],
-      beyond: ["read-went-back"]),
-    Case(workload: "broadcast", fault: "invent-value", verdict: "valid", beyond: ["invented"]),
+      tolerated: ["read-went-back"]),
+    Case(workload: "broadcast", fault: "invent-value", verdict: "valid", tolerated: ["invented"]),
     Case(
-      workload: "broadcast", fault: "list-twice", verdict: "valid", beyond: ["duplicated"],
+      workload: "broadcast", fault: "list-twice", verdict: "valid", tolerated: ["duplicated"],
       figure: ("duplicated-count", "0")),
     Case(workload: "g-set", fault: "correct", verdict: "valid"),
     Case(workload: "g-set", fault: "lose-value", verdict: "invalid", invalid: ["lost"]),
@@ -47,7 +47,7 @@ import Testing
     ),
     Case(
       workload: "g-counter", fault: "stale-counter", verdict: "invalid",
-      invalid: ["wrong-final-read"], beyond: ["not-converged"]),
+      invalid: ["wrong-final-read"], tolerated: ["not-converged"]),
     Case(workload: "pn-counter", fault: "correct", verdict: "valid"),
   ])
   func aFaultGetsItsVerdict(expected: Case) throws {
@@ -57,7 +57,7 @@ import Testing
     #expect(run.status == ["valid": 0, "invalid": 1, "unknown": 2][expected.verdict])
     #expect(run.anomalies("invalid") == expected.invalid)
     // A fault may show in other ways too; a node without one shows nothing.
-    #expect(run.anomalies("beyond").isSuperset(of: expected.beyond))
+    #expect(run.anomalies("beyond").isSuperset(of: expected.tolerated))
     if expected.fault == "correct" { #expect(run.anomalies("beyond").isEmpty) }
     if let figure = expected.figure { #expect(run.figures[figure.name] == figure.value) }
   }

@@ -42,5 +42,5 @@ extension Judgement {
   var invalidKinds: Set<String> {
     Set(anomalies.filter { $0.consequence == .invalid }.map { $0.kind.rawValue })
   }
-  var beyondKinds: Set<String> { Set(beyond.map { $0.kind.rawValue }) }
+  var toleratedKinds: Set<String> { Set(tolerated.map { $0.kind.rawValue }) }
 }

@@ -83,7 +83,7 @@ struct EvenSchedule: Schedule {
       let slot: Int = generatedCount % clients.count
       generatedCount += 1
       var crashCount: Int = 0
-      while !workload.draw(slot, Int64(clamping: dueAt.nanoseconds)) { crashCount += 1 }
+      while !workload.draw(slot, at: Int64(clamping: dueAt.nanoseconds)) { crashCount += 1 }
       let operation: DueOperation = DueOperation(dueAt: dueAt, crashCount: crashCount)
       if clients.isFree(slot), queues[slot].isEmpty { return .dequeue(slot: slot, operation) }
       queues[slot].append(operation)

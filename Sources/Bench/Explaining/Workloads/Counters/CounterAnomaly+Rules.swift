@@ -2,7 +2,7 @@ import Checking
 
 extension CounterAnomaly: AnomalyKind {
   package var consequence: AnomalyConsequence {
-    self == .wrongFinalRead ? .invalid : .beyond
+    self == .wrongFinalRead ? .invalid : .tolerated
   }
 
   package var needsFinalRead: Bool { self == .wrongFinalRead || self == .notConverged }

@@ -7,7 +7,7 @@ extension EchoHistory: ExplainedHistory {
     // Maelstrom ignores an operation with an unknown outcome.
     let hasRefusals: Bool = findings.summary.circumstances.contains(.refusals)
     return explainer.judge(findings, describe) {
-      $0 == .noEcho && !hasRefusals ? .beyond : .invalid
+      $0 == .noEcho && !hasRefusals ? .tolerated : .invalid
     }
   }
 

@@ -4,7 +4,7 @@ extension KafkaAnomaly: AnomalyKind {
   package var consequence: AnomalyConsequence {
     switch self {
     case .realtimeWriteCycle: .none
-    case .forgottenCommit, .lowerCommit: .beyond
+    case .forgottenCommit, .lowerCommit: .tolerated
     case .noWriter:
       .unknown(
         because: "A value was polled that was never sent: Maelstrom's checker then gives up.",

@@ -7,7 +7,7 @@ extension RegisterAnomaly: AnomalyKind {
     case .undecided:
       .unknown(
         because: "So many operations on one key overlap that not all of their orders can be tried.")
-    case .nullRead: .beyond
+    case .nullRead: .tolerated
     }
   }
 

@@ -8,7 +8,7 @@ extension SetAnomaly: AnomalyKind {
       .unknown(
         because: "No value was added and then read, so Maelstrom's checker has nothing to judge.")
     case .stale: .none
-    case .invented, .repeated, .readWentBack, .notConverged: .beyond
+    case .invented, .repeated, .readWentBack, .notConverged: .tolerated
     }
   }
 

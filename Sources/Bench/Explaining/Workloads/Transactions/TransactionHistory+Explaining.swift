@@ -36,7 +36,7 @@ extension TransactionHistory: ExplainedHistory {
         because:
           "The longest read of a list has an element that no transaction appended: Elle then "
           + "gives up.", endsAnalysis: true)
-    default: model.forbids(kind) ? .invalid : model.allows(kind) ? .none : .beyond
+    default: model.forbids(kind) ? .invalid : model.allows(kind) ? .none : .tolerated
     }
   }
 

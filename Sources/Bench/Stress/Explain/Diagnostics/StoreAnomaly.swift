@@ -15,7 +15,7 @@ enum StoreAnomaly: String, AnomalyKind {
   var consequence: AnomalyConsequence {
     switch self {
     case .nodeExited, .nodeSilent, .notStarted, .testCrashed: .invalid
-    case .malformedReply: .beyond
+    case .malformedReply: .tolerated
     // A partition alone can cause these.
     case .unanswered, .errorReply: .none
     }

@@ -9,7 +9,7 @@ import Testing
     func text(_ operation: KafkaWorkload.Operation) -> String {
       let request = kafka.begin(operation, 0, at: 1)
       var buffer = ByteBuffer()
-      kafka.write(0, &buffer)
+      kafka.write(0, to: &buffer)
       return "\(kafka.description.kindNames[request.kind]): \(request.type) \(buffer.text)"
     }
     let offsets = [KeyPosition(key: 5, offset: 0), KeyPosition(key: 17, offset: 12)]

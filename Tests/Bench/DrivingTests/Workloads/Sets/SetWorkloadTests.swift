@@ -82,15 +82,21 @@ import Testing
     let session = session()
     let moment = EndedOperation(client: 1, invoked: 1, completed: 1, lines: nil)
     func reads(isAfterPause: Bool) -> Bool {
-      if case .operation = session.nextFinal(0, moment, isAfterPause) { true } else { false }
+      if case .operation = session.nextFinal(0, at: moment, isAfterPause: isAfterPause) {
+        true
+      } else {
+        false
+      }
     }
-    #expect(session.beginFinalPhase(100) == 100)
+    #expect(session.beginFinalPhase(clientCount: 100) == 100)
     session.joinFinalPhase(0)
     #expect(reads(isAfterPause: false) && !reads(isAfterPause: false))
     // Nor does the client that replaces it after an unknown outcome read again.
     session.replaceClient(0)
     #expect(!reads(isAfterPause: true))
     for _ in 0..<20_000 { _ = session.begin(.init(.add), 0, at: 1) }
-    #expect(session.beginFinalPhase(6000) == 5000 && session.beginFinalPhase(2) == 2)
+    #expect(
+      session.beginFinalPhase(clientCount: 6000) == 5000
+        && session.beginFinalPhase(clientCount: 2) == 2)
   }
 }

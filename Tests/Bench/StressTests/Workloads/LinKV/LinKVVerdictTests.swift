@@ -25,6 +25,6 @@ import Testing
     let judgement = run.history.judge(requests: run.record.requests, replies: run.record.replies)
     #expect(judgement.verdict == (isInvalid ? .invalid : .valid))
     #expect(judgement.invalidKinds == (isInvalid ? ["not-linearizable"] : []))
-    #expect(judgement.beyondKinds.isEmpty)
+    #expect(judgement.toleratedKinds.isEmpty)
   }
 }

@@ -36,7 +36,7 @@ import Testing
       ("invent", 2, [], ["invented"]), ("no-replication", 2, [], ["never-replicated"]),
     ] as [(String, Int, Set<String>, Set<String>)])
   func registersAreJudgedAsByMaelstrom(
-    fault: String, nodeCount: Int, invalid: Set<String>, beyond: Set<String>
+    fault: String, nodeCount: Int, invalid: Set<String>, tolerated: Set<String>
   ) throws {
     let run = try run(
       hasLists: false, fault, nodeCount: nodeCount, count: fault == "interleave" ? 2000 : 1000)
@@ -44,8 +44,8 @@ import Testing
     let committed = judge(run, .readCommitted)
     #expect(committed.verdict == (invalid.isEmpty ? .valid : .invalid))
     #expect(committed.invalidKinds == invalid)
-    #expect(committed.beyondKinds.isSuperset(of: beyond))
-    if fault == "correct" { #expect(committed.beyondKinds.isEmpty) }
+    #expect(committed.toleratedKinds.isSuperset(of: tolerated))
+    if fault == "correct" { #expect(committed.toleratedKinds.isEmpty) }
     let uncommitted = judge(run, .readUncommitted)
     #expect(uncommitted.verdict == .valid)
     #expect(uncommitted.okFraction < 1 || fault != "refuse-but-store")
