@@ -9,6 +9,8 @@ import Platform
 // - A node that has lost data may list a lower commit until it has recovered.
 // - If all nodes lose data before one has recovered, polls count only up to the last moment that
 //   one of the nodes remembers, and a commit may lie beyond the end of its log.
+// - The same holds for a wiped node whose peers have all lost their data or never received a
+//   message from it. Polls then count only if the node that answered them still has its data.
 // - A write to a wiped node that does not know of its loss, and a restored backup, are hazards.
 
 extension ClusterChecker {
@@ -33,7 +35,7 @@ extension ClusterChecker {
     var last: [Loss?]
     /// What has reached two nodes, unless faults other than wipes in turn have removed it.
     var replicated: Holdings
-    var haveAllNodesLostData = false
+    var mayCommitsLieBeyondTheLogs = false
     /// Once it is set, the simulation causes no further loss, which could remove the evidence.
     var hazard: Hazard?
     /// The node that was restored from a backup, until it has recovered.
@@ -87,7 +89,7 @@ extension ClusterChecker {
     }
     exemptEverything(outside: surviving)
     guard (0..<nodeCount).allSatisfy(isImpaired) else { return }
-    losses.haveAllNodesLostData = true
+    losses.mayCommitsLieBeyondTheLogs = true
     let end = losses.last.compactMap { $0?.rememberedEnd }.max() ?? now
     for key in logs.indices { removePolls(of: key) { $0.time >= end } }
   }
@@ -116,6 +118,13 @@ extension ClusterChecker {
       failUnlessExempt(.recoveryIsComplete, "n\(node) has recovered without \(lost)")
     } else if let lost = holdings.missing(from: required, by: node) {
       fail(.lossIsNoticed, "n\(node) has joined without \(lost)")
+    } else if previous == .joining {
+      let lossTimes = losses.last.map { $0?.time }
+      for key in logs.indices {
+        let count = logs[key].polls.count
+        removePolls(of: key) { poll in lossTimes[poll.node].map { poll.time <= $0 } ?? false }
+        if logs[key].polls.count < count { losses.mayCommitsLieBeyondTheLogs = true }
+      }
     }
   }
 

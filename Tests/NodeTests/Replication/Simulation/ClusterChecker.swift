@@ -185,7 +185,7 @@ struct ClusterChecker {
   private mutating func finishCommits(of key: Int, lists: [Int64?], lastOffset: Int64) {
     // A commit that was requested but not acknowledged may have taken effect.
     let asked = logs[key].askedToCommit.joined()
-    if losses.haveAllNodesLostData, asked.contains(where: { $0 > lastOffset }) { return }
+    if losses.mayCommitsLieBeyondTheLogs, asked.contains(where: { $0 > lastOffset }) { return }
     let least = logs[key].highestCommit
     let isPossible = lists[0].map { asked.contains($0) && $0 >= least ?? .min } ?? (least == nil)
     if !isPossible || lists.contains(where: { $0 != lists[0] }) {

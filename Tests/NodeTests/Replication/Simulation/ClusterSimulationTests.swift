@@ -52,6 +52,11 @@ import Testing
     #expect(try Self.run(637_031_203_481).failures.isEmpty)
   }
 
+  /// In this run, two nodes are wiped before the third has received a message from one of them.
+  @Test func aNodeThatNoRemainingPeerKnowsCannotNoticeItsLoss() throws {
+    #expect(try Self.run(542_003_343_053).failures.isEmpty)
+  }
+
   /// A partitioned node has kilobytes of one key to send, in short messages that are reordered.
   ///
   /// Its peer buffers only half a kilobyte of early messages, so most are dropped and
