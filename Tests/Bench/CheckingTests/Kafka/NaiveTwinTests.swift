@@ -29,8 +29,11 @@ struct NaiveTwinTests {
       }
       try #require(found == twin.anomalies().filter { $0.value > 0 })
     }
-    // A generator that never reaches a rule would test nothing.
-    for kind in KafkaAnomaly.allCases { #expect(occurred[kind, default: 0] > 5, "\(kind)") }
+    // A generator that never reaches a rule would test nothing. These histories have no commits;
+    // `CommitCheckerTests` compares those rules with their own twin.
+    for kind in KafkaAnomaly.allCases where kind != .forgottenCommit && kind != .lowerCommit {
+      #expect(occurred[kind, default: 0] > 5, "\(kind)")
+    }
   }
 }
 
