@@ -115,7 +115,8 @@ final class NodeProcess {
     var written = 0
     while written < bytes.count, wait(for: input, POLLOUT, until: end) {
       let count = bytes.withUnsafeBytes {
-        Foundation.write(input, $0.baseAddress.map { $0 + written }, min(bytes.count - written, 65_536))
+        Foundation.write(
+          input, $0.baseAddress.map { $0 + written }, min(bytes.count - written, 65_536))
       }
       guard count >= 0 || errno == EAGAIN else { throw Failure.systemCall("write", errno) }
       written += max(count, 0)
