@@ -31,6 +31,8 @@ struct Hunt {
     let warmUpLevel: Int
     /// Whether an earlier play of it missed values.
     var isSuspect: Bool = false
+
+    var isSingleReading: Bool { options.recoverySeconds == Options.fullRecoverySeconds }
   }
 
   private let schedule: HuntSchedule
@@ -131,7 +133,7 @@ struct Hunt {
       let plan: Plan = unjudged.remove(at: index).plan
       let count: Int = unjudged.count
       progress.showStatus("repeating trial \(plan.number) alone, because it could not be judged")
-      try collect(plan, pool.start(plan.options, extendsRecovery: true))
+      try collect(plan, pool.start(plan.options, extendsRecovery: true), isAlone: true)
       // If running alone does not help this trial, it will not help the others.
       if unjudged.count > count { return }
     }
@@ -147,7 +149,9 @@ struct Hunt {
   }
 
   /// Waits for a trial to end, and records its outcome.
-  private mutating func collect(_ plan: Plan, _ ticket: TrialPool.Ticket) throws(BenchFailure) {
+  private mutating func collect(_ plan: Plan, _ ticket: TrialPool.Ticket, isAlone: Bool = false)
+    throws(BenchFailure)
+  {
     let trial: Trial
     do {
       trial = try pool.collect(ticket)
@@ -174,6 +178,13 @@ struct Hunt {
       warmUpLevel = max(warmUpLevel, min(plan.warmUpLevel + 1, Self.warmUpTimes.count - 1))
     }
     switch trial.ruling {
+    case .failed(let violations)
+    where violations[0].isMissingValue && plan.isSingleReading && !isAlone:
+      // A single reading cannot tell whether the other trials kept its nodes from converging. Those
+      // that are missing values run to their end.
+      cancel { !Self.isSuspect($0.plan, $0.ticket) }
+      while !running.allSatisfy(\.ticket.isDone) { pool.sleep() }
+      try collect(plan, pool.start(plan.options, extendsRecovery: true), isAlone: true)
     case .failed(let violations): failure = (trial, violations[0], plan.number)
     case .notJudged(let doubt): unjudged.append((plan, doubt))
     case .passed:

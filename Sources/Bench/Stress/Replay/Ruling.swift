@@ -56,7 +56,7 @@ enum Ruling: Equatable {
   /// A final read that takes less time than this ended before any likely timeout of a node.
   private static let promptNanosecondsMax: Int64 = 50_000_000
   /// A shorter wait for a processor does not make such a timeout fire.
-  private static let runQueueSecondsMax: Double = 0.02
+  static let runQueueSecondsMax: Double = 0.02
 
   init(_ check: Judgement, of result: RunResult, _ record: RunRecord) {
     let kinds: [ProtocolViolationKind] = result.violations.kinds.filter {

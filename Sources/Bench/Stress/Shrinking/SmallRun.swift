@@ -125,7 +125,7 @@ struct SmallRun {
       trial.uses(.lastWriteWins) || options.staleness == .maelstrom && trial.uses(.sequential)
     let seed: [String] = isRandom ? ["--seed", String(trial.result.seed)] : []
     // Only `--strict` makes a replay fail for `empty-list`.
-    let isStrict: Bool = options.isStrict || trial.judgement.verdict == .valid
+    let isStrict: Bool = options.isStrict || trial.ruling == .passed
     let replay =
       ["stress", "--replay", Self.replayName, "--bin", trial.result.program]
       + (isStrict ? ["--strict"] : []) + seed + arguments

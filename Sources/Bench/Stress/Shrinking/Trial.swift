@@ -7,11 +7,6 @@ import Platform
 
 /// A run that the shrinker or a hunt has played, with its outcome.
 final class Trial {
-  /// The recovery times after which a trial reads again while values are missing, in seconds.
-  private static let recoveryTimes: [Double] = [1, 3, Options.fullRecoverySeconds]
-  /// How often it repeats final reads that were too slow to prove a loss.
-  private static let rereadCountMax: Int = 2
-
   var options: Options
   let record: RunRecord
   let holding: Holding
@@ -38,13 +33,9 @@ final class Trial {
     if options.nodeCount == 1, let timeout = options.trial?.replyTimeoutNanoseconds {
       bench.finalPhaseNanoseconds = min(bench.finalPhaseNanoseconds, 2 * timeout)
     }
-    var extensions: [TrialControl.Stage] = []
+    var recovery: ExtendedRecovery = ExtendedRecovery()
     try bench.run { result, record in
-      guard extendsRecovery,
-        let next = Self.nextRecovery(
-          result, record, rereadCount: extensions.count { $0 == .rereading })
-      else { return nil }
-      extensions.append(next.stage)
+      guard extendsRecovery, let next = recovery.next(after: result, record) else { return nil }
       options.trial?.control?.stage = next.stage
       return next.seconds
     }
@@ -52,7 +43,7 @@ final class Trial {
     self.options = options
     record = bench.record
     holding = bench.load.router.holding
-    hasReadAgain = !extensions.isEmpty
+    hasReadAgain = recovery.hasReadAgain
     isAborted = result.isInterrupted || options.trial?.control?.isCancelled == true
     judgement = RunJudgement(of: result, record)
     ruling = Ruling(judgement.check, of: result, record)
@@ -65,24 +56,6 @@ final class Trial {
       trial.record, trial.holding, trial.judgement, trial.ruling
     )
     (hasReadAgain, isAborted) = (trial.hasReadAgain, trial.isAborted)
-  }
-
-  /// Returns when to read again, from the end of the load; `nil` if the last reads decide the run.
-  private static func nextRecovery(_ result: RunResult, _ record: RunRecord, rereadCount: Int)
-    -> (seconds: Double, stage: TrialControl.Stage)?
-  {
-    guard result.workload.finalSubject != nil else { return nil }
-    let ruling: Ruling = Ruling(RunJudgement(of: result, record).check, of: result, record)
-    guard ruling.lacksOnlyValues else { return nil }
-    let elapsed: Double = result.final.recoverySeconds + result.final.seconds
-    if result.final.recoverySeconds < Options.fullRecoverySeconds {
-      return (recoveryTimes.first { $0 > elapsed } ?? elapsed, .extended)
-    }
-    // A node that lets requests time out is unlikely to be prompt a second later.
-    guard ruling.doubt != nil, rereadCount < rereadCountMax, result.figures.timeoutCount == 0 else {
-      return nil
-    }
-    return (elapsed + 1, .rereading)
   }
 
   /// The messages that were held back, by the operations that caused them.

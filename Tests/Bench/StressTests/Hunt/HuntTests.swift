@@ -243,6 +243,18 @@ import Testing
     }
     #expect(rulings[0].violations.first?.isMissingValue == true)
     #expect(rulings[1] == (asksPeer ? .notJudged(.slowFinalReads) : rulings[0]))
+    guard !asksPeer else { return }
+    // A loss that persists is reported after 10 s on an idle machine, and after 20 s on a busy one.
+    for (wait, expected) in [(0, [3, 10]), (0.1, [3, 10, 20])] as [(Double, [Double])] {
+      var (recovery, result, times) = (ExtendedRecovery(), trial.result, [Double]())
+      (result.final.recoverySeconds, result.final.seconds) = (1, 0)
+      result.final.runQueueSeconds = wait
+      while let next = recovery.next(after: result, trial.record) {
+        times.append(next.seconds)
+        result.final.recoverySeconds = next.seconds
+      }
+      #expect(times == expected)
+    }
   }
 
   /// The fifth trial has short faults; it is lengthened so that a busy machine does not change the outcome.
