@@ -9,8 +9,8 @@ import Platform
 // - A node that has lost data may list a lower commit until it has recovered.
 // - If all nodes lose data before one has recovered, polls count only up to the last moment that
 //   one of the nodes remembers, and a commit may lie beyond the end of its log.
-// - The same holds for a wiped node whose peers have all lost their data or never received a
-//   message from it. Polls then count only if the node that answered them still has its data.
+// - A wiped node that no peer remembers joins without a recovery. Polls then count only if the node
+//   that answered them still has its data, and the node's earlier copies no longer count.
 // - A write to a wiped node that does not know of its loss, and a restored backup, are hazards.
 
 extension ClusterChecker {
@@ -70,9 +70,7 @@ extension ClusterChecker {
     if outage == .wipe, let lost = surviving.missing(from: losses.replicated) {
       fail(.replicatedDataSurvives, "the wipe of n\(lostFrom[0].node) removes \(lost)")
     }
-    // After a wipe out of turn, a node can join without learning that it has lost anything.
-    losses.replicated = losses.replicated.intersection(
-      outage == .wipeOutOfTurn ? .shared(byAtLeast: 2, of: after) : surviving)
+    losses.replicated = losses.replicated.intersection(surviving)
     for node in 0..<nodeCount {
       losses.last[node] = losses.last[node].map {
         var loss = $0
@@ -119,6 +117,7 @@ extension ClusterChecker {
     } else if let lost = holdings.missing(from: required, by: node) {
       fail(.lossIsNoticed, "n\(node) has joined without \(lost)")
     } else if previous == .joining {
+      losses.replicated = losses.replicated.intersection(holdings)
       let lossTimes = losses.last.map { $0?.time }
       for key in logs.indices {
         let count = logs[key].polls.count

@@ -47,14 +47,10 @@ import Testing
     }
   }
 
-  /// In this run, a client repeats a commit between two wipes that remove all earlier copies.
-  @Test func aCommitAfterAWipeOutOfTurnDoesNotCountAsReplicated() throws {
-    #expect(try Self.run(637_031_203_481).failures.isEmpty)
-  }
-
-  /// In this run, two nodes are wiped before the third has received a message from one of them.
-  @Test func aNodeThatNoRemainingPeerKnowsCannotNoticeItsLoss() throws {
-    #expect(try Self.run(542_003_343_053).failures.isEmpty)
+  /// In these runs, a wiped node joins as a new one, because every peer that knew it has lost data.
+  @Test(arguments: [637_031_203_481, 542_003_343_053, 656_631_559_968] as [UInt64])
+  func aNodeThatNoPeerRemembersCannotNoticeItsLoss(seed: UInt64) throws {
+    #expect(try Self.run(seed).failures.isEmpty)
   }
 
   /// A partitioned node has kilobytes of one key to send, in short messages that are reordered.
