@@ -255,8 +255,17 @@ import Testing
       let exponent = random.pick(["", "", "e-\(count)", "E+\(count)", "e-330", "e-50"])
       return Data((random.pick(heads) + digits + random.pick(["", "0", "1"]) + exponent).utf8)
     }
-    expectAgreement(Double.self, texts)
-    expectAgreement(Float.self, texts)
+    // Foundation refuses some zeros that have an exponent, which is a listed difference.
+    func isZeroWithExponent(_ text: Data) -> Bool {
+      let first = text.first { !"-0.".utf8.contains($0) }
+      return first == UInt8(ascii: "e") || first == UInt8(ascii: "E")
+    }
+    expectAgreement(Double.self, texts.filter { !isZeroWithExponent($0) })
+    expectAgreement(Float.self, texts.filter { !isZeroWithExponent($0) })
+    for text in texts.filter(isZeroWithExponent) + [Data("-0.0E+1".utf8)] {
+      #expect((try? FastFoundationDecoder().decode(Double.self, from: text)) == 0)
+      #expect((try? FastFoundationDecoder().decode(Float.self, from: text)) == 0)
+    }
   }
 
   @Test func longBase64IsThatOfFoundation() {
