@@ -24,7 +24,10 @@ import Platform
 
 /// Runs the load so that the process survives a crash in it.
 enum CrashGuard {
-  private static let signals = [SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGSYS]
+  /// The signals of a crash, and that of the time limit after one.
+  private static let signals: [Int32] = [
+    SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGSYS, SIGALRM,
+  ]
   /// The time limit for the work after a crash, which may block on a lock that the crashed thread holds.
   private static let rescueSeconds: UInt32 = 300
   private static let alternateStackByteCount = 64 << 10
@@ -81,7 +84,7 @@ enum CrashGuard {
   }
 
   private static func listen() {
-    for signal in signals + [SIGALRM] {
+    for signal in signals {
       // SAFETY: `action` lives through the call; SA_SIGINFO says which of the two handlers is set.
       var action = sigaction()
       unsafe action.__sigaction_handler.sa_sigaction = handle

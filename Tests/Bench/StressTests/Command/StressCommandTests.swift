@@ -198,10 +198,13 @@ import Testing
   }
 
   /// After a crash of the load, the history is checked and the node is killed.
-  @Test(arguments: [SIGSEGV, SIGILL, SIGABRT, SIGTRAP, SIGBUS, SIGFPE])
+  ///
+  /// The bench inherits a blocked SIGALRM from this thread. The run is quiet because, unlike a
+  /// trap, these signals could stop the load while its first progress line holds a lock.
+  @Test(arguments: [SIGSEGV, SIGILL, SIGABRT, SIGTRAP, SIGBUS, SIGFPE, SIGALRM])
   func aCrashPreservesTheHistory(number: Int32) throws {
     let result = try StressProcess.run(
-      ["--rate", "2000"] + words(driving: "correct"),
+      ["--rate", "2000", "--quiet"] + words(driving: "correct"),
       signals: [(number, .written(path, byteCount: 100_000))])
     #expect(result.status == 2)
     #expect(result.output.contains("The bench itself failed: it received signal \(number)"))
