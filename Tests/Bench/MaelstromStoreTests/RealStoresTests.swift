@@ -6,13 +6,13 @@ import Testing
 @testable import MaelstromStore
 @testable import Stress
 
-private let directory = ProcessInfo.processInfo.environment["MAELSTROM_STORES"]
-
-/// Runs written by Maelstrom itself.
-@Suite(.enabled(if: directory != nil, "MAELSTROM_STORES does not name a directory of runs"))
-struct RealStoresTests {
-  private static let folders: [String] = StoreFile.names(in: directory ?? "").sorted()
-    .map { "\(directory ?? "")/\($0)" }.filter { !StoreFile.names(in: $0).isEmpty }
+/// Runs written by Maelstrom itself: those in Tests/Fixtures/Stores, or in `MAELSTROM_STORES`.
+@Suite struct RealStoresTests {
+  private static let directory =
+    ProcessInfo.processInfo.environment["MAELSTROM_STORES"]
+    ?? URL(fileURLWithPath: #filePath + "/../../../Fixtures/Stores").standardized.path
+  private static let folders: [String] = StoreFile.names(in: directory).sorted()
+    .map { "\(directory)/\($0)" }.filter { !StoreFile.names(in: $0).isEmpty }
 
   @Test func thereAreRuns() { #expect(!Self.folders.isEmpty) }
 
