@@ -247,24 +247,25 @@ import Testing
   }
 
   @Test func aFullDiskEndsTheNodeBeforeItAnswers() throws {
-    func mount(_ arguments: String...) throws -> Bool {
-      let mount = Process()
-      mount.executableURL = URL(fileURLWithPath: "/bin/mount")
-      mount.arguments = arguments + [directory.path]
-      mount.standardError = FileHandle.nullDevice
-      try mount.run()
-      mount.waitUntilExit()
-      return mount.terminationStatus == 0
+    func run(_ program: String, _ arguments: String...) throws -> Bool {
+      let process = Process()
+      process.executableURL = URL(fileURLWithPath: "/bin/\(program)")
+      process.arguments = arguments + [directory.path]
+      process.standardError = FileHandle.nullDevice
+      try process.run()
+      process.waitUntilExit()
+      return process.terminationStatus == 0
     }
-    guard geteuid() == 0, (try? mount("-t", "tmpfs", "-o", "size=64k", "tmpfs")) == true else {
+    guard geteuid() == 0, (try? run("mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs")) == true
+    else {
       print("aFullDiskEndsTheNodeBeforeItAnswers: skipped, because mounting is not permitted")
       return
     }
-    defer { umount2(directory.path, Int32(MNT_DETACH)) }
+    defer { _ = try? run("umount", "--lazy") }
     let node = try start()
     let (answeredCount, errors) = try fill(node)
     #expect(errors.contains("No space left on device"))
-    _ = try mount("-o", "remount,size=1m")
+    _ = try run("mount", "-o", "remount,size=1m")
     try start().expect([.send("1", at: answeredCount)])
   }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Synchronization
 import TestSupport
 import Testing
@@ -128,14 +129,14 @@ final class NodeProcess {
   func feed(_ text: some StringProtocol) throws {
     try write(String(text))
     let end = Date.now + Self.timeLimit
-    var count: Int32 = 1
-    while count > 0 {
-      guard Date.now < end else { throw Failure.timedOut("waiting for the node to read") }
-      // Bytes in the pipe; no event signals that they were read.
-      guard ioctl(input, UInt(FIONREAD), &count) == 0 else {
+    while true {
+      // No event signals that the bytes in a pipe were read.
+      guard let count = System.unreadByteCount(input) else {
         throw Failure.systemCall("ioctl", errno)
       }
-      if count > 0 { usleep(200) }
+      if count == 0 { return }
+      guard Date.now < end else { throw Failure.timedOut("waiting for the node to read") }
+      usleep(200)
     }
   }
 
@@ -402,7 +403,7 @@ final class NodeProcess {
   private static func spawn(
     _ arguments: [String], _ descriptors: [Int32], _ inheritance: Inheritance
   ) throws -> pid_t {
-    var actions = posix_spawn_file_actions_t()
+    var actions = System.newFileActions
     posix_spawn_file_actions_init(&actions)
     defer { posix_spawn_file_actions_destroy(&actions) }
     for (number, descriptor) in descriptors.enumerated() {
@@ -413,7 +414,7 @@ final class NodeProcess {
       }
     }
 
-    var attributes = posix_spawnattr_t()
+    var attributes = System.newSpawnAttributes
     posix_spawnattr_init(&attributes)
     defer { posix_spawnattr_destroy(&attributes) }
     var signals = sigset_t()
