@@ -117,18 +117,23 @@ extension ClusterChecker {
     } else if let lost = holdings.missing(from: required, by: node) {
       fail(.lossIsNoticed, "n\(node) has joined without \(lost)")
     } else if previous == .joining {
-      losses.replicated = losses.replicated.intersection(holdings)
-      let lossTimes = losses.last.map { $0?.time }
-      for key in logs.indices {
-        let count = logs[key].polls.count
-        removePolls(of: key) { poll in lossTimes[poll.node].map { poll.time <= $0 } ?? false }
-        if logs[key].polls.count < count { losses.mayCommitsLieBeyondTheLogs = true }
-      }
+      recordJoiningWithoutRecovery(holding: holdings)
+    }
+  }
+
+  /// Makes the exceptions for a wiped node that no peer remembered.
+  private mutating func recordJoiningWithoutRecovery(holding holdings: Holdings) {
+    losses.replicated = losses.replicated.intersection(holdings)
+    let lossTimes = losses.last.map { $0?.time }
+    for key in logs.indices {
+      let count = logs[key].polls.count
+      removePolls(of: key) { poll in lossTimes[poll.node].map { poll.time <= $0 } ?? false }
+      if logs[key].polls.count < count { losses.mayCommitsLieBeyondTheLogs = true }
     }
   }
 
   /// Records a write to a wiped node that does not know of its loss.
-  mutating func recordEarlyWrite(to key: Int, at node: Int) {
+  mutating func recordEarlyWrite(to key: Int) {
     if losses.hazard == nil { losses.hazard = .earlyWrite }
     removePolls(of: key) { _ in true }
   }
