@@ -36,49 +36,35 @@ final class AppendBenchmarks: LogStoreBenchmark {
   }
 
   func testByLengthOfOneLog() throws {
-    var jobs: [Job] = []
-    let payload: [UInt8] = Array("12345".utf8)
-    for count in Self.sizes(10, 100, 1_000, 100_000, 1_000_000, 10_000_000) {
-      jobs.append(
-        job(
-          "append  one log, records \(count)", count,
-          ours: {
-            let (boxed, logs) = LogTable.withLogs([[0x6B]])
-            for _ in 0..<count { _ = boxed.table.append(payload.span.bytes, to: logs[0]) }
-            return Int(boxed.table.endOffset(of: logs[0]).rawValue)
-          },
-          naive: {
-            var naive = NaiveLogs()
-            for _ in 0..<count { _ = naive.append(payload, to: [0x6B]) }
-            return naive.records[[0x6B]]?.count ?? 0
-          }))
-    }
-    try measure(jobs)
+    try measure(
+      Self.sizes(10, 100, 1_000, 100_000, 1_000_000, 10_000_000).map { count in
+        appendingToOneLog("append  one log, records \(count)", count, of: Array("12345".utf8))
+      })
   }
 
   func testBySizeOfPayload() throws {
-    var jobs: [Job] = []
-    for byteCount in Self.sizes(1, 10, 100, 1_000, 10_000, 100_000, 1 << 20) {
-      let payload = Array(repeating: UInt8(0x61), count: byteCount)
-      let count = max(10, min(Self.operationCount, 200_000_000 / (byteCount + 10)))
-      jobs.append(
-        job(
-          "append  payload \(byteCount) B", count,
-          ours: {
-            let (boxed, logs) = LogTable.withLogs([[0x6B]])
-            for _ in 0..<count { _ = boxed.table.append(payload.span.bytes, to: logs[0]) }
-            return Int(boxed.table.endOffset(of: logs[0]).rawValue)
-          },
-          naive: {
-            var naive = NaiveLogs()
-            // A true copy of the bytes: the input buffer is overwritten afterwards.
-            for _ in 0..<count {
-              _ = naive.append(payload.withUnsafeBytes { Array($0) }, to: [0x6B])
-            }
-            return naive.records[[0x6B]]?.count ?? 0
-          }))
-    }
-    try measure(jobs)
+    try measure(
+      Self.sizes(1, 10, 100, 1_000, 10_000, 100_000, 1 << 20).map { byteCount in
+        let count = max(10, min(Self.operationCount, 200_000_000 / (byteCount + 10)))
+        let payload = Array(repeating: UInt8(0x61), count: byteCount)
+        return appendingToOneLog("append  payload \(byteCount) B", count, of: payload)
+      })
+  }
+
+  private func appendingToOneLog(_ name: String, _ count: Int, of payload: [UInt8]) -> Job {
+    job(
+      name, count,
+      ours: {
+        let (boxed, logs) = LogTable.withLogs([[0x6B]])
+        for _ in 0..<count { _ = boxed.table.append(payload.span.bytes, to: logs[0]) }
+        return Int(boxed.table.endOffset(of: logs[0]).rawValue)
+      },
+      naive: {
+        var naive = NaiveLogs()
+        // A node must copy the bytes, because its input buffer is overwritten afterwards.
+        for _ in 0..<count { _ = naive.append(payload.withUnsafeBytes { Array($0) }, to: [0x6B]) }
+        return naive.records[[0x6B]]?.count ?? 0
+      })
   }
 
   /// The longest of all appends to one log: what a client waits when something has to grow.
