@@ -12,6 +12,8 @@ extension Replay {
 
   /// Up to this many pauses are removed one by one.
   private static let singlePauseCountMax = 10
+  /// A delay that is shorter than the usual timeouts of nodes, and long enough for a few requests.
+  private static let briefDelayMilliseconds: Int = 40
 
   /// The held messages of all operations.
   var holds: [Hold] {
@@ -26,6 +28,19 @@ extension Replay {
         operations[hold.operation].held.append(hold.message)
       }
     }
+  }
+
+  /// The replay with a brief delay in place of each wait for idleness; `nil` if it has no such wait.
+  ///
+  /// On a busy machine, the nodes may become idle only after the sender of a message has timed out.
+  var withBriefHolds: Replay? {
+    var run: Replay = self
+    run.holds = holds.map { hold in
+      var hold: Hold = hold
+      hold.message.delayMilliseconds = hold.message.delayMilliseconds ?? Self.briefDelayMilliseconds
+      return hold
+    }
+    return run == self ? nil : run
   }
 
   /// Returns the operations one at a time, with one client on each node, and nothing else.

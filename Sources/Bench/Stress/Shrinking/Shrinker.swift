@@ -315,7 +315,8 @@ struct Shrinker {
 
   /// Replays the smallest run with the full waiting times, and measures how often it fails.
   ///
-  /// If the latest steps were accepted by chance, the last verified run takes its place.
+  /// If the latest steps were accepted by chance, the last verified run takes its place. A hunt
+  /// then also tries to hold the messages only briefly.
   ///
   /// - Returns: the failed play to report; `nil` if there is none.
   mutating func confirm() -> Trial? {
@@ -334,12 +335,14 @@ struct Shrinker {
     failures = (failed.count, judgedCount)
     let shown: Trial? =
       failed.first { $0.judgement.outcome.verdictOfMaelstrom == .invalid } ?? failed.first
-    guard shown == nil || isOfHunt && failureRate < 0.8, let verified, verified !== smallest else {
-      return shown
-    }
+    let brief: Replay? = shown == nil ? nil : run.withBriefHolds
+    let other: Trial? =
+      verified !== smallest ? verified : brief.map { Trial(smallest, options: options($0)) }
+    guard shown == nil || isOfHunt && failureRate < 0.8, let other else { return shown }
     let first: Failures = failures
     hasFailedVerification = true
-    revert(to: verified)
+    verified = other
+    revert(to: other)
     let second: Trial? = confirm()
     if second != nil, failures.count * max(first.of, 1) > first.count * failures.of {
       return second

@@ -193,6 +193,18 @@ import Testing
     #expect(small.text(columnCount: 79).contains("partition of n"))
   }
 
+  @Test func briefHoldsReplaceOnlyTheWaitsForIdleness() throws {
+    let held = #""src":"n0","dest":"lin-kv","type""#
+    let options = try Options().replaying(
+      """
+      {"options":[]}
+      {"src":"c1","dest":"n0","body":{"type":"poll"},"held":[{\(held):"a"},{\(held):"b","delay":7}]}
+      """)
+    let brief = try #require(options.replay?.withBriefHolds)
+    #expect(brief.holds.map(\.message.delayMilliseconds) == [40, 7])
+    #expect(brief.withBriefHolds == nil)
+  }
+
   @Test func aFaultDuringWhichNoOperationBeginsIsKept() {
     var run = Replay()
     let body = ReplayBody(inLine: Array(#"{"body":{"type":"read"}}"#.utf8))
