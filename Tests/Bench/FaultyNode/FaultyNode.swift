@@ -1,4 +1,4 @@
-import Foundation
+import Libc
 
 /// A node for all workloads, with one fault; kafka's logs are arrays with dense offsets.
 struct FaultyNode {
@@ -24,7 +24,7 @@ struct FaultyNode {
   private var sendCount = 0
   private var pollCount = 0
   private var echoCount = 0
-  private var latestEcho: Any = NSNull()
+  private var latestEcho: Any = JSON.null
   /// A reply that is held back until a new client sends a request.
   ///
   /// The client that waited for it has then been replaced, however busy the machine is.
@@ -46,8 +46,7 @@ struct FaultyNode {
 
   /// Answers one request.
   mutating func handle(_ line: String) {
-    guard
-      let message = try? JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any],
+    guard let message = JSON.parse(line) as? [String: Any],
       let body = message["body"] as? [String: Any], let type = body["type"] as? String,
       let source = message["src"] as? String
     else { return }
@@ -80,7 +79,7 @@ struct FaultyNode {
       return values.receive(value, isFaultyReplica: isFaultyReplica)
     case "relay": return values.ignore(body["value"] as? Int ?? 0)
     case "part": return counter.receive(body["part"] as? Int ?? 0, of: source)
-    case "echo": reply = echo(body["echo"] ?? NSNull())
+    case "echo": reply = echo(body["echo"] ?? JSON.null)
     case "send": reply = send(body)
     case "poll": reply = poll(body["offsets"] as? [String: Int] ?? [:])
     case "commit_offsets":
@@ -121,7 +120,7 @@ struct FaultyNode {
   }
 
   private func sendToPeers(_ body: [String: Any]) {
-    for node in peers { print(json(["src": nodeID, "dest": node, "body": body])) }
+    for node in peers { print(JSON.text(of: ["src": nodeID, "dest": node, "body": body])) }
   }
 
   private mutating func echo(_ value: Any) -> [String: Any] {
@@ -138,7 +137,7 @@ struct FaultyNode {
 
   private mutating func send(_ body: [String: Any]) -> [String: Any] {
     let key = body["key"] as? String ?? ""
-    let payload = body["msg"] ?? NSNull()
+    let payload = body["msg"] ?? JSON.null
     sendCount += 1
     let isFaulty = sendCount % 50 == 0
     var offset = nextOffsets[key] ?? 0
@@ -195,7 +194,7 @@ struct FaultyNode {
     }
     if fault == .inventKey, isFaulty { messages["nobody's"] = [[0, 1]] }
     if fault == .nullMessages, isFaulty, messages.isEmpty {
-      return ["type": "poll_ok", "msgs": NSNull()]
+      return ["type": "poll_ok", "msgs": JSON.null]
     }
     return ["type": "poll_ok", "msgs": messages]
   }
@@ -212,13 +211,13 @@ struct FaultyNode {
     case .closeOutput where isTrigger: close(1)
     case .closeInput where isTrigger:
       close(0)
-      print(json(message))
+      print(JSON.text(of: message))
       fflush(nil)
       sleep(100)
     case .closeErrors where isTrigger: close(2)
     case .stop where isTrigger: raise(SIGSTOP)
     case .noNewline where lineCount >= 300:
-      print(json(message), terminator: "")
+      print(JSON.text(of: message), terminator: "")
       return
     case .debugText where isTrigger: print("got request number \(lineCount)")
     case .blankLine where isTrigger: print("")
@@ -226,27 +225,12 @@ struct FaultyNode {
     case .extraTopKey where isTrigger: message["time"] = 1
     case .silent where isTrigger: return
     case .late where isTrigger:
-      lateReply = json(message)
+      lateReply = JSON.text(of: message)
       return
     default: break
     }
-    let line = json(message)
+    let line = JSON.text(of: message)
     print(line)
     if fault == .answerTwice, lineCount > 1 { print(line) }
-  }
-
-  /// Serialises common values without Foundation, which would dominate the node's running time.
-  private func json(_ value: Any) -> String {
-    switch value {
-    case let number as Int where type(of: value) == Int.self: return String(number)
-    case let text as String where text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C }):
-      return "\"\(text)\""
-    case let list as [Any]: return "[\(list.map(json).joined(separator: ","))]"
-    case let object as [String: Any]:
-      return "{\(object.map { json($0) + ":" + json($1) }.joined(separator: ","))}"
-    default:
-      let data = try? JSONSerialization.data(withJSONObject: value, options: .fragmentsAllowed)
-      return String(decoding: data ?? Data(), as: UTF8.self)
-    }
   }
 }

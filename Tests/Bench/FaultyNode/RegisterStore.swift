@@ -1,5 +1,3 @@
-import Foundation
-
 /// The registers of the lin-kv workload on one node, with one fault.
 struct RegisterStore {
   let fault: Fault
@@ -17,7 +15,7 @@ struct RegisterStore {
     case "read":
       let value = fault == .staleRead && isFaulty ? replaced[key] ?? values[key] : values[key]
       guard let value else {
-        if fault == .nullForMissing { return ["type": "read_ok", "value": NSNull()] }
+        if fault == .nullForMissing { return ["type": "read_ok", "value": JSON.null] }
         return ["type": "error", "code": 20, "text": "no such key"]
       }
       return ["type": "read_ok", "value": fault == .invent && isFaulty ? 987_654 : value]

@@ -1,5 +1,3 @@
-import Foundation
-
 /// Registers and lists that transactions read and write, one after the other, with one fault.
 ///
 /// Registers are replicated when a transaction commits, and the write with the later clock wins. Lists are
@@ -10,7 +8,7 @@ struct TransactionStore {
   private struct Version {
     var clock = 0
     var node = ""
-    var value: Any = NSNull()
+    var value: Any = JSON.null
   }
 
   /// A transaction in progress.
@@ -45,7 +43,7 @@ struct TransactionStore {
     }
     count += 1
     var transaction = Transaction(
-      source: source, messageID: body["msg_id"] ?? NSNull(), steps: steps)
+      source: source, messageID: body["msg_id"] ?? JSON.null, steps: steps)
     // The last transactions of a run are not suspended, because none would resume them.
     if fault == .interleave, held == nil, count % 3 == 0, count < 1500, steps.count > 1 {
       run(&transaction, stepCount: steps.count / 2)
@@ -99,8 +97,8 @@ struct TransactionStore {
       let isFaulty = (count + index) % 10 == 0
       if name == "r" {
         let source = fault == .missOwnWrites ? before : versions
-        var value = source[key]?.value ?? NSNull()
-        if fault == .staleRead, isFaulty { value = replaced[key] ?? NSNull() }
+        var value = source[key]?.value ?? JSON.null
+        if fault == .staleRead, isFaulty { value = replaced[key] ?? JSON.null }
         if fault == .invent, isFaulty { value = value is [Any] ? [987_654] : 987_654 }
         transaction.steps[index][2] = value
         continue

@@ -25,11 +25,11 @@ import Testing
     #expect(proof.stateCount > 100)
   }
 
-  /// Four mutations, chosen by the seed; all of them in an exhaustive run.
+  /// A few mutations, chosen by the seed; all of them in an exhaustive run.
   static let mutations: [SimulatedFiles.Mutation] = {
     var random = SeededGenerator(seed: TestSeed.value)
     let all = SimulatedFiles.Mutation.allCases.shuffled(using: &random)
-    return Effort.isExhaustive ? all : Array(all.prefix(4))
+    return Effort.isExhaustive ? all : Array(all.prefix(Effort.rounds(4)))
   }()
 
   @Test(arguments: mutations)

@@ -10,13 +10,13 @@ import Testing
 /// Python nodes that coordinate through lin-kv: each bug must get Maelstrom's verdict and anomaly.
 ///
 /// The header of Tests/Fixtures/cluster_node.py describes the bugs.
-@Suite(.waiting, .enabled(if: python3 != nil, "python3 is not in PATH"))
+@Suite(.waiting, .enabled(if: Python.isInstalled, "python3 is not in PATH"))
 struct ClusterFixtureTests {
   private func run(
     _ bug: String?, finalSeconds: UInt64 = 60, _ change: (inout Options) -> Void = { _ in }
   ) throws -> KafkaRun {
-    let node = StressProcess.fixture("cluster_node.py")
-    return try KafkaRun(node, bug.map { [$0] } ?? [], finalSeconds: finalSeconds) {
+    let arguments = Python.arguments("cluster_node.py", bug.map { [$0] } ?? [])
+    return try KafkaRun(Python.path, arguments, finalSeconds: finalSeconds) {
       $0.nodeCount = 2
       $0.operationCount = 600
       $0.clientCount = 10
@@ -68,8 +68,3 @@ struct ClusterFixtureTests {
     #expect(outcome.result.network.servers.lostToPartitions > 0)
   }
 }
-
-/// This is global because a suite's condition cannot refer to the suite's own members.
-private let python3 = (ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin")
-  .split(separator: ":").map { "\($0)/python3" }
-  .first { FileManager.default.isExecutableFile(atPath: $0) }

@@ -26,17 +26,8 @@ import Testing
       in: folder.path, signals: signals)
   }
 
-  /// Runs a shell command in which `$0` is the bench; returns its status and everything that it printed.
   private func shell(_ command: String) throws -> (status: Int32, output: String) {
-    let (process, output) = (Process(), Pipe())
-    process.executableURL = URL(fileURLWithPath: "/bin/bash")
-    process.arguments = ["-c", command, StressProcess.product("stress")]
-    process.currentDirectoryURL = URL(fileURLWithPath: folder.path)
-    (process.standardOutput, process.standardError) = (output, output)
-    try process.run()
-    let text = try output.fileHandleForReading.readToEnd() ?? Data()
-    process.waitUntilExit()
-    return (process.terminationStatus, String(decoding: text, as: UTF8.self))
+    try StressProcess.shell(command, in: folder.path)
   }
 
   @Test(arguments: ["-w echo", "-w broadcast", "-w echo --keep-going --time-limit 0.001 --rate 0"])

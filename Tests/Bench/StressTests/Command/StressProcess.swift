@@ -26,6 +26,20 @@ enum StressProcess {
     URL(fileURLWithPath: #filePath + "/../../../../Fixtures/" + name).standardized.path
   }
 
+  /// Runs a shell command in which `$0` is the bench, and returns its status and all its output.
+  static func shell(_ command: String, in folder: String) throws -> (status: Int32, output: String)
+  {
+    let (process, output) = (Process(), Pipe())
+    process.executableURL = URL(fileURLWithPath: "/bin/bash")
+    process.arguments = ["-c", command, product("stress")]
+    process.currentDirectoryURL = URL(fileURLWithPath: folder)
+    (process.standardOutput, process.standardError) = (output, output)
+    try process.run()
+    let text = try output.fileHandleForReading.readToEnd() ?? Data()
+    process.waitUntilExit()
+    return (process.terminationStatus, String(decoding: text, as: UTF8.self))
+  }
+
   /// When a signal is sent.
   enum Moment {
     /// Once a file has reached this size.

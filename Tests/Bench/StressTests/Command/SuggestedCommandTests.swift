@@ -16,19 +16,10 @@ import Testing
       contentsOfFile: StressProcess.fixture("../../Examples/Python/echo.py"), encoding: .utf8)
   }
 
-  /// Runs a command with the bench in its PATH, and returns its status and all its output.
+  /// Runs a command with the bench and Python in its PATH.
   private func shell(_ command: String) throws -> (status: Int32, output: String) {
-    let (process, output) = (Process(), Pipe())
-    process.executableURL = URL(fileURLWithPath: "/bin/bash")
-    process.arguments = [
-      "-c", #"PATH=${0%/*}:$PATH; \#(command)"#, StressProcess.product("stress"),
-    ]
-    process.currentDirectoryURL = URL(fileURLWithPath: folder.path)
-    (process.standardOutput, process.standardError) = (output, output)
-    try process.run()
-    let text = try output.fileHandleForReading.readToEnd() ?? Data()
-    process.waitUntilExit()
-    return (process.terminationStatus, String(decoding: text, as: UTF8.self))
+    let python = URL(fileURLWithPath: Python.path).deletingLastPathComponent().path
+    return try StressProcess.shell("PATH=${0%/*}:'\(python)':$PATH; \(command)", in: folder.path)
   }
 
   private func write(_ bytes: some Sequence<UInt8>, to name: String, mode: mode_t = 0o755) throws {

@@ -21,7 +21,7 @@ struct MistakenRun {
       words += ["--replay", "run.ndjson"]
     }
     words += ["--json", "r.json", "--report", "r.html"]
-    words += ["--bin", StressProcess.fixture("mistaken_node.py"), "--", mistake]
+    words += Python.node("mistaken_node.py", mistake)
     let run = try StressProcess.run(words, in: folder.path)
     status = run.status
     output = run.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")

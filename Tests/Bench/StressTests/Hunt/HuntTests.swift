@@ -30,12 +30,10 @@ import Testing
   }
 
   private func fixture(_ mistake: String, _ variant: String) -> [String] {
-    ["--bin", python, "--", "-S", StressProcess.fixture("Hunt/node.py"), mistake, variant]
+    Python.node("Hunt/node.py", mistake, variant)
   }
 
-  private func quirk(_ name: String) -> [String] {
-    ["--bin", python, "--", "-S", StressProcess.fixture("Hunt/quirks.py"), name]
-  }
+  private func quirk(_ name: String) -> [String] { Python.node("Hunt/quirks.py", name) }
 
   /// The exit status of the replay file that the last hunt wrote.
   private func replay(_ node: [String], options: [String] = []) throws -> Int32 {
@@ -63,7 +61,10 @@ import Testing
     #expect(compared.status == 2 && compared.errors.contains("is the result of a hunt"))
   }
 
-  @Test(.enabled(if: hasPython)) func reorderedReplicationIsFoundAndItsTwinIsNotAccused() throws {
+  @Test(.enabled(if: Python.isInstalled && Effort.isFull))
+  func reorderedReplicationIsFoundAndItsTwinIsNotAccused()
+    throws
+  {
     let faulty = try hunt("5b --time-limit 600", node: fixture("arrival-order", "faulty")).run
     #expect(faulty.status == 1, "\(faulty)")
     let twin = try hunt("5b --time-limit 1", node: fixture("arrival-order", "corrected")).run
@@ -76,7 +77,9 @@ import Testing
     #expect(run.status == 1 && json["seconds"] as? Double ?? 0 >= 10, "\(run)")
   }
 
-  @Test(.enabled(if: hasPython && Effort.isFull)) func aNodeThatStartsSlowlyDoesNotEscape() throws {
+  @Test(.enabled(if: Python.isInstalled && Effort.isFull)) func aNodeThatStartsSlowlyDoesNotEscape()
+    throws
+  {
     let run = try hunt(
       "-w broadcast --node-count 2 --nemesis partition --time-limit 600",
       node: fixture("sends-once", "faulty")
@@ -85,12 +88,14 @@ import Testing
   }
 
   /// Its second final reads are complete, but Maelstrom would read only once.
-  @Test(.enabled(if: hasPython && Effort.isFull)) func aNodeThatAReadRepairsDoesNotEscape() throws {
+  @Test(.enabled(if: Python.isInstalled && Effort.isFull)) func aNodeThatAReadRepairsDoesNotEscape()
+    throws
+  {
     let run = try hunt("-w broadcast --node-count 2 --time-limit 600", node: quirk("lazy")).run
     #expect(run.status == 1, "\(run)")
   }
 
-  @Test(.enabled(if: hasPython && Effort.isFull))
+  @Test(.enabled(if: Python.isInstalled && Effort.isFull))
   func aRaceShrinksToAHeldMessageAndItsReplayPassesAfterTheFix() throws {
     let (run, json) = try hunt(
       "5b --time-limit 600 --shrink-time 600", node: fixture("poll-gap", "faulty"))
@@ -101,14 +106,16 @@ import Testing
     #expect(try replay(fixture("poll-gap", "corrected")) == 0)
   }
 
-  @Test(.enabled(if: hasPython)) func aViolationBeforeAnyRequestReplays() throws {
+  @Test(.enabled(if: Python.isInstalled)) func aViolationBeforeAnyRequestReplays() throws {
     let run = try hunt("1 --time-limit 600 --shrink-time 600", node: quirk("second-init")).run
     #expect(
       run.output.contains("Found second-init-ok") && run.output.contains("no request"), "\(run)")
     #expect(try replay(quirk("second-init")) == 1 && replay(quirk("plain-echo")) == 0)
   }
 
-  @Test(.enabled(if: hasPython)) func aHuntAndAReplayBothCountAnEmptyListOnlyIfStrict() throws {
+  @Test(.enabled(if: Python.isInstalled)) func aHuntAndAReplayBothCountAnEmptyListOnlyIfStrict()
+    throws
+  {
     let run = try hunt("5a --time-limit 600 --strict", node: quirk("empty-list")).run
     #expect(run.status == 1 && run.output.contains("Found empty-list"), "\(run)")
     #expect(try replay(quirk("empty-list"), options: ["--strict"]) == 1)
@@ -116,12 +123,12 @@ import Testing
     var result = HuntResult(seed: 1, workload: .kafka)
     let options = try Options.table.parsed(
       ["--replay", folder.path + "/" + SmallRun.replayName, "--quiet"] + quirk("empty-list"))
-    result.count(try Trial(options.readingReplay(), program: python))
+    result.count(try Trial(options.readingReplay(), program: Python.path))
     #expect(
       result.text(columnCount: 200).contains("only with --strict. empty-list breaks this rule"))
   }
 
-  @Test(.enabled(if: hasPython)) func errorsAreCountedByKindAndCode() throws {
+  @Test(.enabled(if: Python.isInstalled)) func errorsAreCountedByKindAndCode() throws {
     let (run, json) = try hunt("5a --time-limit 1", node: quirk("one-record"))
     let sends = (json["operation_kinds"] as? [String: [String: Any]])?["send"] ?? [:]
     let (count, okCount) = (sends["count"] as? Int ?? 0, sends["ok"] as? Int ?? 0)
@@ -140,31 +147,36 @@ import Testing
     #expect(totals.remark(ordinaryErrors: [.preconditionFailed]) == nil)
   }
 
-  @Test(.enabled(if: hasPython)) func aKindThatNeverSucceedsGivesStatus2HoweverRare() throws {
+  @Test(.enabled(if: Python.isInstalled)) func aKindThatNeverSucceedsGivesStatus2HoweverRare()
+    throws
+  {
     let (run, json) = try hunt("3a --time-limit 0.001", node: quirk("dead-read"))
     #expect(run.status == 2 && (json["summary"] as? String ?? "").contains("no read"), "\(run)")
     #expect(json["operations"] as? Int ?? .max < 100 && run.output.contains("TypeError"), "\(run)")
   }
 
-  @Test(.enabled(if: hasPython)) func aSuspicionThatRemainsMakesTheHuntInconclusive() throws {
+  @Test(.enabled(if: Python.isInstalled)) func aSuspicionThatRemainsMakesTheHuntInconclusive()
+    throws
+  {
     let run = try hunt("1 --time-limit 0.001", node: quirk("refuses-echo")).run
     #expect(run.status == 2 && run.output.contains("inconclusive"), "\(run)")
     #expect(run.errors.contains("alone"), "\(run)")
   }
 
   /// Of the replays that start side by side, all but one fail to start.
-  @Test(.enabled(if: hasPython)) func aRunThatIsNotJudgedDoesNotCountAsPassed() throws {
+  @Test(.enabled(if: Python.isInstalled)) func aRunThatIsNotJudgedDoesNotCountAsPassed() throws {
     let (run, json) = try hunt("1 --time-limit 600", node: quirk("exclusive"))
     let finding = try #require(json["finding"] as? [String: Any], "\(run)")
     #expect(finding["replays"] as? Int ?? 0 >= 3, "\(run)")
     #expect(finding["failed_replays"] as? Int == finding["replays"] as? Int, "\(run)")
   }
 
-  @Test(.enabled(if: hasPython)) func clustersStartOneAtATimeUntilTheirCostIsKnown() throws {
+  @Test(.enabled(if: Python.isInstalled)) func clustersStartOneAtATimeUntilTheirCostIsKnown() throws
+  {
     var options = try Options.table.parsed(
       ["-w", "echo", "--count", "1", "--concurrency", "1", "--quiet"] + quirk("plain-echo"))
     options.trial = TrialSettings()
-    let pool = TrialPool(program: python)
+    let pool = TrialPool(program: Python.path)
     let ticket = pool.start(options)
     #expect(!pool.hasRoom(nodeCount: 1) || ticket.control.stage != .starting)
     let usage = try pool.collect(ticket).result.usage
@@ -210,7 +222,7 @@ import Testing
   }
 
   /// The nodes do not replicate, and take 0.1 s for a read, in which they may ask a peer in vain.
-  @Test(.enabled(if: hasPython), arguments: [true, false])
+  @Test(.enabled(if: Python.isInstalled), arguments: [true, false])
   func aSlowFinalReadThatAsksAPeerProvesALossOnlyOnAnIdleMachine(asksPeer: Bool) throws {
     let script = """
       import json, sys, time
@@ -232,10 +244,10 @@ import Testing
     let add = try #require(ReplayBody(inLine: Array(#"{"body":{"type":"add","delta":1}}"#.utf8)))
     run.operations = [Replay.Operation(client: 0, body: add)]
     var options = try Options.table.parsed(["-w", "g-counter", "--node-count", "2"]).playing(run)
-    (options.program, options.programArguments) = (python, ["-c", script])
+    (options.program, options.programArguments) = (Python.path, ["-c", script])
     (options.isQuiet, options.recoverySeconds) = (true, 0)
     options.trial = TrialSettings(waitsForMissing: true)
-    let trial = try Trial(options, program: python)
+    let trial = try Trial(options, program: Python.path)
     let rulings = [0, 0.1].map { seconds in
       var result = trial.result
       result.final.runQueueSeconds = seconds
@@ -282,16 +294,3 @@ import Testing
     #expect(run.status == (json["trials"] as? Int == 0 ? 2 : 0))
   }
 }
-
-/// The path of Python itself; a version manager's wrapper would take most of a trial's time.
-private let python: String = {
-  let (process, output) = (Process(), Pipe())
-  process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-  process.arguments = ["python3", "-c", "import sys; print(sys.executable, end='')"]
-  process.standardOutput = output
-  guard (try? process.run()) != nil else { return "" }
-  defer { process.waitUntilExit() }
-  return String(decoding: (try? output.fileHandleForReading.readToEnd()) ?? Data(), as: UTF8.self)
-}()
-
-private let hasPython = !python.isEmpty

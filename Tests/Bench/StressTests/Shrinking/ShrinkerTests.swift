@@ -46,8 +46,8 @@ import Testing
     options.shrinkSeconds = 600
     var program = StressProcess.product("FaultyNode")
     if fault.usesClusterFixture {
-      program = StressProcess.fixture("cluster_node.py")
-      options.programArguments = [fault.fault]
+      program = Python.path
+      options.programArguments = Python.arguments("cluster_node.py", [fault.fault])
       options.operationCount = 1200
     }
     options.program = program
@@ -174,7 +174,7 @@ import Testing
   /// A value is lost only if its first message is overtaken.
   ///
   /// The original run holds messages until the cluster is idle, because no fixed delay suffices on a busy machine.
-  @Test func aRareRaceIsFoundByMessagesThatAreHeldBack() throws {
+  @Test(.enabled(if: Effort.isFull)) func aRareRaceIsFoundByMessagesThatAreHeldBack() throws {
     let fault = Case(
       workload: .broadcast, fault: "early-relay", minimum: 1, nodeCount: 3, isStrict: true)
     let small = try search(fault) { $0.held = .random(Chance(0.05), seed: 1) }
@@ -229,7 +229,7 @@ import Testing
   }
 
   /// The counter is right as long as no message overtakes another; held back, one always is overtaken.
-  @Test func anIntermittentFailureIsMadeReliable() throws {
+  @Test(.enabled(if: Effort.isFull)) func anIntermittentFailureIsMadeReliable() throws {
     let fault = Case(workload: .gCounter, fault: "correct", minimum: 2, nodeCount: 2)
     let small = try search(fault) {
       $0.network.latency = 5
