@@ -9,12 +9,12 @@ var common: [SwiftSetting] =
   common.append(.enableExperimentalFeature("SuppressedAssociatedTypes"))
 #endif
 
-// Flags that shorten a first debug build, such as that of `swift test`. With `INCREMENTAL` in the environment
-// they are omitted, so that an edit recompiles only the affected files, and a debugger shows variables.
-// The library products and their dependencies never get them, because users compile those.
-var quickBuild: [SwiftSetting] = []
-#if compiler(<6.4)  // Later versions have another default build system.
-  if Context.environment["INCREMENTAL"] == nil {
+// Flags that shorten a first build. With `INCREMENTAL` in the environment they are omitted, so that
+// an edit recompiles only the affected files, and a debugger shows variables. The library products
+// and their dependencies never get them, because users compile those.
+func quickBuild(in configuration: BuildConfiguration?) -> [SwiftSetting] {
+  #if compiler(<6.4)  // Later versions have another default build system.
+    guard Context.environment["INCREMENTAL"] == nil else { return [] }
     let flags: [[String]] = [
       // One job compiles the whole module, so imports and macros are processed once, not once for each file.
       ["-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo"],
@@ -26,22 +26,28 @@ var quickBuild: [SwiftSetting] = []
       // Backtraces need only the line tables of the debug information.
       ["-Xfrontend", "-gline-tables-only"],
     ]
-    quickBuild = [
-      .unsafeFlags(flags.flatMap { $0 }, .when(platforms: [.linux], configuration: .debug))
-    ]
-  }
-#endif
+    let condition: BuildSettingCondition =
+      configuration.map { .when(platforms: [.linux], configuration: $0) }
+      ?? .when(platforms: [.linux])
+    return [.unsafeFlags(flags.flatMap { $0 }, condition)]
+  #else
+    return []
+  #endif
+}
 
 // Everything but the tests is compiled with strict memory safety, so each unsafe expression is
 // marked `unsafe`. `Lifetimes` lets `JSONScanner` hold the span that it reads; a package that uses
 // the library needs no flag of its own.
 let library: [SwiftSetting] =
   common + [.strictMemorySafety(), .enableExperimentalFeature("Lifetimes")]
-// The programs, and the modules that only they use.
-let program: [SwiftSetting] = library + quickBuild
+// The nodes, and the modules that only programs use. scripts/profile needs a release build with all
+// of its debug information.
+let program: [SwiftSetting] = library + quickBuild(in: .debug)
+// The bench is most of the first release build.
+let optimizedBench: [SwiftSetting] = library + quickBuild(in: nil)
 // Command lines and reports run for milliseconds, and take four times as long to compile if optimised.
-let unoptimized: [SwiftSetting] = program + [.unsafeFlags(["-Onone"])]
-let testing: [SwiftSetting] = common + quickBuild
+let unoptimizedBench: [SwiftSetting] = optimizedBench + [.unsafeFlags(["-Onone"])]
+let testing: [SwiftSetting] = common + quickBuild(in: .debug)
 
 func lastComponent(of path: String) -> String {
   String(path.split(separator: "/").last ?? "")
@@ -110,22 +116,25 @@ let bench: [Target] = [
       "Checking", "Cluster", "CommandOptions", "Driving", "Explaining", "FastJSON",
       "MaelstromStore", "Node", "Platform",
     ],
-    settings: unoptimized),
+    settings: unoptimizedBench),
   module(
     "Sources/Bench/Explaining",
     uses: ["Checking", "Cluster", "FastJSON", "NodeServices", "Platform"],
-    settings: unoptimized),
+    settings: unoptimizedBench),
   module(
     "Sources/Bench/Driving",
     uses: [
       "Checking", "Cluster", "Explaining", "FastJSON", "MaelstromStore", "NodeServices", "Platform",
-    ], settings: program),
+    ], settings: optimizedBench),
   module(
-    "Sources/Bench/Cluster", uses: ["FastJSON", "NodeServices", "Platform"], settings: program),
+    "Sources/Bench/Cluster", uses: ["FastJSON", "NodeServices", "Platform"],
+    settings: optimizedBench),
   module(
-    "Sources/Bench/Checking", uses: ["FastJSON", "NodeServices", "Platform"], settings: program),
+    "Sources/Bench/Checking", uses: ["FastJSON", "NodeServices", "Platform"],
+    settings: optimizedBench),
   module(
-    "Sources/Bench/MaelstromStore", uses: ["FastJSON", "Libc", "Platform"], settings: program),
+    "Sources/Bench/MaelstromStore", uses: ["FastJSON", "Libc", "Platform"], settings: optimizedBench
+  ),
 
   tests(
     "Tests/Bench/StressTests",
@@ -148,7 +157,7 @@ let bench: [Target] = [
       "MaelstromStore", "Checking", "Driving", "Explaining", "FastJSON", "Platform", "Stress",
       "TestSupport",
     ]),
-  module("Tests/Bench/FaultyNode", isProgram: true, uses: ["Platform"], settings: testing),
+  module("Tests/Bench/FaultyNode", isProgram: true, uses: ["Libc", "Platform"], settings: testing),
 ]
 
 // Code that the groups above share. Users do not import it.
@@ -216,7 +225,7 @@ if Context.environment["BENCH"] != nil {
       "Benchmarks",
       use: [
         "FastJSON", "FastJSONCoding", "FastJSONFoundation", "LinePipeline", "LogStore", "Maelstrom",
-        "Node",
+        "Node", "NodeServices",
       ] + simulations.map { .target(name: $0) }))
 }
 
