@@ -28,6 +28,7 @@ class Benchmark: XCTestCase {
       for (jobIndex, job) in jobs.enumerated() {
         for (index, contender) in job.contenders.enumerated() where isSelected(index) {
           do { samples[jobIndex][index].append(try contender.run()) } catch { failure = error }
+          Self.mergeFreedBlocks()
         }
       }
     }
@@ -43,6 +44,12 @@ class Benchmark: XCTestCase {
   }
 
   func measure(_ job: Job) throws { try measure([job]) }
+
+  /// Keeps the next contender from paying for the small blocks that the last one has freed.
+  ///
+  /// The C library merges them at the next large allocation, which can take tens of milliseconds.
+  @_optimize(none)
+  private static func mergeFreedBlocks() { free(malloc(1 << 14)) }
 
   /// Prints a job's line from the samples of each contender, with two spaces between columns.
   private func report(_ job: Job, _ samples: [[Sample]]) {
