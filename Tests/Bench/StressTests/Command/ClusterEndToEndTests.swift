@@ -36,9 +36,10 @@ import Testing
 
   /// Without a journal, our nodes tolerate every kind of fault except kills.
   @Test(
-    arguments: [
-      [.partition], [.pause], [.oneWay], [.services], [.partition, .pause, .oneWay],
-    ] as [Set<FaultKind>])
+    arguments: Effort.cases(
+      [
+        [.partition], [.pause], [.oneWay], [.services], [.partition, .pause, .oneWay],
+      ] as [Set<FaultKind>]))
   func ourNodesTolerateFaults(kinds: Set<FaultKind>) throws {
     let outcome = try run(Self.ours) {
       $0.nodeCount = 3

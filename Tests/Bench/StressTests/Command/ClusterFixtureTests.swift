@@ -40,14 +40,15 @@ struct ClusterFixtureTests {
   }
 
   @Test(
-    arguments: [
-      ("race", [.inconsistentOffsets]),
-      ("same-offset", [.inconsistentOffsets]),
-      ("no-replication", [.inconsistentOffsets]),
-      ("lower-later", [.intPollSkip]),
-      ("store-twice", [.duplicate]),
-      ("commit-error", [.pollSkip]),
-    ] as [(String, Set<KafkaAnomaly>)])
+    arguments: Effort.cases(
+      [
+        ("race", [.inconsistentOffsets]),
+        ("same-offset", [.inconsistentOffsets]),
+        ("no-replication", [.inconsistentOffsets]),
+        ("lower-later", [.intPollSkip]),
+        ("store-twice", [.duplicate]),
+        ("commit-error", [.pollSkip]),
+      ] as [(String, Set<KafkaAnomaly>)]))
   func eachBugCausesItsAnomaly(bug: String, anomalies: Set<KafkaAnomaly>) throws {
     var outcome = try run(bug, finalSeconds: 1)
     // A race depends on how the system schedules the nodes, so longer runs follow if it does not show. The

@@ -38,11 +38,13 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    "1 --count 1 node.py", "1 --count 1 'my node'", "1 --count 1 plain.py", "1 --count 1 crlf.py",
-    "1 --count 1 python3 node.py", "1 --count 1 --bin 'python3 node.py'", "echo --count 1 node.py",
-    "--count 1 --bin ./node.py 1", "Echo --count 1", "5 --count 100", "5A --count 100",
-  ])
+  @Test(
+    arguments: Effort.cases([
+      "1 --count 1 node.py", "1 --count 1 'my node'", "1 --count 1 plain.py", "1 --count 1 crlf.py",
+      "1 --count 1 python3 node.py", "1 --count 1 --bin 'python3 node.py'",
+      "echo --count 1 node.py",
+      "--count 1 --bin ./node.py 1", "Echo --count 1", "5 --count 100", "5A --count 100",
+    ]))
   func theCorrectedCommandLineWorks(line: String) throws {
     try write(script.utf8, to: "node.py")
     try write(script.utf8, to: "my node", mode: 0o644)

@@ -90,7 +90,7 @@ import Testing
     return try #require(anomaly?["usual_cause"] as? String, "\(run.output)")
   }
 
-  @Test(arguments: cases)
+  @Test(arguments: Effort.cases(cases))
   func theCauseFollowsFromTheMessagesThatAreShown(one: Case) throws {
     let run = try MistakenRun(
       one.mistake, "--recovery 0", replay: [#"{"options":\#(one.options)}"#] + one.requests)
