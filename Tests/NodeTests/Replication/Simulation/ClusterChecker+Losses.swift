@@ -40,6 +40,7 @@ extension ClusterChecker {
     var hazard: Hazard?
     /// The node that was restored from a backup, until it has recovered.
     var unnoticedRestore: Int?
+    var restoreTime: Instant?
     /// What has failed since the hazard; it counts only after an early write without a conflict.
     var failuresAfterHazard: [ClusterFailure] = []
 
@@ -130,6 +131,20 @@ extension ClusterChecker {
       removePolls(of: key) { poll in lossTimes[poll.node].map { poll.time <= $0 } ?? false }
       if logs[key].polls.count < count { losses.mayCommitsLieBeyondTheLogs = true }
     }
+  }
+
+  /// Records that a node was restored from a backup.
+  mutating func recordRestore(of node: Int, at now: Instant) {
+    (losses.hazard, losses.unnoticedRestore, losses.restoreTime) = (.restore, node, now)
+  }
+
+  /// Whether the log of one node ends before a record that was sent since the restore.
+  ///
+  /// An older record there is no stall: the restored node has not noticed that it is missing.
+  func hasStalledSinceRestore(_ finals: [[SeenRecord]]) -> Bool {
+    guard let time = losses.restoreTime else { return false }
+    let end = finals.map { $0.last?.offset ?? -1 }.min() ?? -1
+    return finals.joined().contains { $0.offset > end && sends[$0.value].time >= time }
   }
 
   /// Records a write to a wiped node that does not know of its loss.

@@ -156,7 +156,7 @@ struct ClusterChecker {
   ///   - lists: the committed offset of each node.
   mutating func finish(_ key: Int, finals: [[SeenRecord]], lists: [Int64?]) {
     let log = finals[0]
-    if losses.hazard == .restore, finals.contains(where: { $0.last != log.last }) {
+    if hasStalledSinceRestore(finals) {
       return fail(.restoredNodesDoNotStall, "k\(key) ends with \(finals.map(\.last))")
     }
     guard finals.allSatisfy({ $0 == log }) || losses.unnoticedRestore != nil else {

@@ -144,7 +144,7 @@ extension ClusterSimulation {
     case .restore:
       guard let restore = backups[node] else { return backups[node] = states[node].backUp() }
       restore()
-      (checker.losses.hazard, checker.losses.unnoticedRestore) = (.restore, node)
+      checker.recordRestore(of: node, at: now)
     }
     guard !lostFrom.isEmpty else { return }
     checker.recordLoss(

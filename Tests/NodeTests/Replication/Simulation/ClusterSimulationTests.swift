@@ -53,6 +53,12 @@ import Testing
     #expect(try Self.run(seed).failures.isEmpty)
   }
 
+  /// A peer has held an early message from before the restore, and applies it after a new record.
+  @Test func aRestoredNodeMayLackItsLastRecordWithoutAStall() throws {
+    let simulation = try Self.run(629_411_030_165)
+    #expect(simulation.failures.isEmpty && simulation.checker.losses.unnoticedRestore == 0)
+  }
+
   /// A partitioned node has kilobytes of one key to send, in short messages that are reordered.
   ///
   /// Its peer buffers only half a kilobyte of early messages, so most are dropped and
