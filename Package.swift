@@ -53,13 +53,16 @@ func lastComponent(of path: String) -> String {
   String(path.split(separator: "/").last ?? "")
 }
 
-/// Returns a library or a program whose name is the last component of its folder.
+/// Returns a library or a program.
+///
+/// SwiftPM forbids a dependent package to reuse the name of any module behind a product. Modules that
+/// users do not import are therefore named `MK`, for maelstrom-kafka, followed by their folder.
 func module(
-  _ path: String, isProgram: Bool = false, uses dependencies: [Target.Dependency] = [],
+  _ name: String, in path: String, isProgram: Bool = false,
+  uses dependencies: [Target.Dependency] = [],
   settings: [SwiftSetting] = library
 ) -> Target {
-  let name: String = lastComponent(of: path)
-  return isProgram
+  isProgram
     ? .executableTarget(name: name, dependencies: dependencies, path: path, swiftSettings: settings)
     : .target(name: name, dependencies: dependencies, path: path, swiftSettings: settings)
 }
@@ -74,11 +77,15 @@ func tests(_ path: String, use dependencies: [Target.Dependency], exclude: [Stri
 
 // The kafka node and its two building blocks.
 let core: [Target] = [
-  module("Sources/FastJSON", settings: library + [.enableExperimentalFeature("BuiltinModule")]),
-  module("Sources/LogStore", uses: ["Platform"]),
   module(
-    "Sources/Node", isProgram: true,
-    uses: ["CommandOptions", "FastJSON", "LinePipeline", "LogStore", "NodeServices", "Platform"],
+    "FastJSON", in: "Sources/FastJSON",
+    settings: library + [.enableExperimentalFeature("BuiltinModule")]),
+  module("LogStore", in: "Sources/LogStore", uses: ["MKPlatform"]),
+  module(
+    "MKNode", in: "Sources/Node", isProgram: true,
+    uses: [
+      "MKCommandOptions", "FastJSON", "MKLinePipeline", "LogStore", "MKNodeServices", "MKPlatform",
+    ],
     settings: program),
 
   tests("Tests/FastJSONTests", use: ["FastJSON", "TestSupport"], exclude: ["Data"]),
@@ -86,112 +93,130 @@ let core: [Target] = [
   tests(
     "Tests/NodeTests",
     use: [
-      "Node", "CommandOptions", "Maelstrom", "FastJSON", "LinePipeline", "LogStore", "Platform",
+      "MKNode", "MKCommandOptions", "Maelstrom", "FastJSON", "MKLinePipeline", "LogStore",
+      "MKPlatform",
       "TestSupport",
     ]),
 ]
 
 // The other libraries that users import.
 let libraries: [Target] = [
-  module("Sources/Libraries/FastJSONCoding", uses: ["FastJSON"]),
-  module("Sources/Libraries/FastJSONFoundation", uses: ["FastJSON", "FastJSONCoding"]),
+  module("FastJSONCoding", in: "Sources/Libraries/FastJSONCoding", uses: ["FastJSON"]),
   module(
-    "Sources/Libraries/Maelstrom",
-    uses: ["FastJSON", "FastJSONCoding", "LinePipeline", "NodeServices", "Platform"]),
+    "FastJSONFoundation", in: "Sources/Libraries/FastJSONFoundation",
+    uses: ["FastJSON", "FastJSONCoding"]),
+  module(
+    "Maelstrom", in: "Sources/Libraries/Maelstrom",
+    uses: ["FastJSON", "FastJSONCoding", "MKLinePipeline", "MKNodeServices", "MKPlatform"]),
 
   tests(
     "Tests/Libraries/FastJSONCodingTests",
     use: ["FastJSONCoding", "FastJSONFoundation", "FastJSON", "TestSupport"]),
   tests(
     "Tests/Libraries/MaelstromTests",
-    use: ["Maelstrom", "FastJSON", "LinePipeline", "Platform", "TestSupport"]),
+    use: ["Maelstrom", "FastJSON", "MKLinePipeline", "MKPlatform", "TestSupport"]),
 ]
 
 // The test bench, `stress`. It knows nodes only by their pipes.
 let bench: [Target] = [
   // Stress does not import Node. The dependency makes `swift run stress` build the default node.
   module(
-    "Sources/Bench/Stress", isProgram: true,
+    "MKStress", in: "Sources/Bench/Stress", isProgram: true,
     uses: [
-      "Checking", "Cluster", "CommandOptions", "Driving", "Explaining", "FastJSON",
-      "MaelstromStore", "Node", "Platform",
+      "MKChecking", "MKCluster", "MKCommandOptions", "MKDriving", "MKExplaining", "FastJSON",
+      "MKMaelstromStore", "MKNode", "MKPlatform",
     ],
     settings: unoptimizedBench),
   module(
-    "Sources/Bench/Explaining",
-    uses: ["Checking", "Cluster", "FastJSON", "NodeServices", "Platform"],
+    "MKExplaining", in: "Sources/Bench/Explaining",
+    uses: ["MKChecking", "MKCluster", "FastJSON", "MKNodeServices", "MKPlatform"],
     settings: unoptimizedBench),
   module(
-    "Sources/Bench/Driving",
+    "MKDriving", in: "Sources/Bench/Driving",
     uses: [
-      "Checking", "Cluster", "Explaining", "FastJSON", "MaelstromStore", "NodeServices", "Platform",
+      "MKChecking", "MKCluster", "MKExplaining", "FastJSON", "MKMaelstromStore", "MKNodeServices",
+      "MKPlatform",
     ], settings: optimizedBench),
   module(
-    "Sources/Bench/Cluster", uses: ["FastJSON", "NodeServices", "Platform"],
+    "MKCluster", in: "Sources/Bench/Cluster", uses: ["FastJSON", "MKNodeServices", "MKPlatform"],
     settings: optimizedBench),
   module(
-    "Sources/Bench/Checking", uses: ["FastJSON", "NodeServices", "Platform"],
+    "MKChecking", in: "Sources/Bench/Checking", uses: ["FastJSON", "MKNodeServices", "MKPlatform"],
     settings: optimizedBench),
   module(
-    "Sources/Bench/MaelstromStore", uses: ["FastJSON", "Libc", "Platform"], settings: optimizedBench
+    "MKMaelstromStore", in: "Sources/Bench/MaelstromStore",
+    uses: ["FastJSON", "MKLibc", "MKPlatform"], settings: optimizedBench
   ),
 
   tests(
     "Tests/Bench/StressTests",
     use: [
-      "Stress", "Challenges", "Checking", "Cluster", "CommandOptions", "Driving", "Explaining",
-      "FaultyNode", "Platform", "TestSupport",
+      "MKStress", "MKChallenges", "MKChecking", "MKCluster", "MKCommandOptions", "MKDriving",
+      "MKExplaining",
+      "FaultyNode", "MKPlatform", "TestSupport",
     ]),
   tests(
     "Tests/Bench/DrivingTests",
-    use: ["Driving", "Checking", "Cluster", "Explaining", "FastJSON", "Platform", "TestSupport"]),
+    use: [
+      "MKDriving", "MKChecking", "MKCluster", "MKExplaining", "FastJSON", "MKPlatform",
+      "TestSupport",
+    ]),
   tests(
     "Tests/Bench/ClusterTests",
-    use: ["Cluster", "FastJSON", "FaultyNode", "NodeServices", "Platform", "TestSupport"]),
+    use: ["MKCluster", "FastJSON", "FaultyNode", "MKNodeServices", "MKPlatform", "TestSupport"]),
   tests(
     "Tests/Bench/CheckingTests",
-    use: ["Checking", "Explaining", "FastJSON", "Platform", "TestSupport"]),
+    use: ["MKChecking", "MKExplaining", "FastJSON", "MKPlatform", "TestSupport"]),
   tests(
     "Tests/Bench/MaelstromStoreTests",
     use: [
-      "MaelstromStore", "Checking", "Driving", "Explaining", "FastJSON", "Platform", "Stress",
+      "MKMaelstromStore", "MKChecking", "MKDriving", "MKExplaining", "FastJSON", "MKPlatform",
+      "MKStress",
       "TestSupport",
     ]),
-  module("Tests/Bench/FaultyNode", isProgram: true, uses: ["Libc", "Platform"], settings: testing),
+  module(
+    "FaultyNode", in: "Tests/Bench/FaultyNode", isProgram: true, uses: ["MKLibc", "MKPlatform"],
+    settings: testing),
 ]
 
 // Code that the groups above share. Users do not import it.
 let support: [Target] = [
-  module("Sources/Support/LinePipeline", uses: ["FastJSON", "Libc", "Platform"]),
-  module("Sources/Support/NodeServices", uses: ["FastJSON", "Platform"]),
-  module("Sources/Support/CommandOptions", uses: ["Platform"], settings: program),
   module(
-    "Sources/Support/Platform",
-    uses: ["Libc", .target(name: "LinuxTimer", condition: .when(platforms: [.linux]))]),
-  module("Sources/Support/Libc", settings: []),
-  .systemLibrary(name: "LinuxTimer", path: "Sources/Support/LinuxTimer"),
+    "MKLinePipeline", in: "Sources/Support/LinePipeline",
+    uses: ["FastJSON", "MKLibc", "MKPlatform"]),
+  module("MKNodeServices", in: "Sources/Support/NodeServices", uses: ["FastJSON", "MKPlatform"]),
+  module(
+    "MKCommandOptions", in: "Sources/Support/CommandOptions", uses: ["MKPlatform"],
+    settings: program),
+  module(
+    "MKPlatform", in: "Sources/Support/Platform",
+    uses: ["MKLibc", .target(name: "MKLinuxTimer", condition: .when(platforms: [.linux]))]),
+  module("MKLibc", in: "Sources/Support/Libc", settings: []),
+  .systemLibrary(name: "MKLinuxTimer", path: "Sources/Support/LinuxTimer"),
 
   tests(
     "Tests/Support/LinePipelineTests",
-    use: ["LinePipeline", "FastJSON", "Maelstrom", "Platform", "TestSupport"]),
+    use: ["MKLinePipeline", "FastJSON", "Maelstrom", "MKPlatform", "TestSupport"]),
   tests(
-    "Tests/Support/NodeServicesTests", use: ["NodeServices", "FastJSON", "Platform", "TestSupport"]),
-  tests("Tests/Support/CommandOptionsTests", use: ["CommandOptions"]),
-  tests("Tests/Support/PlatformTests", use: ["Platform", "TestSupport"]),
-  module("Tests/TestSupport", uses: ["Platform"], settings: testing),
+    "Tests/Support/NodeServicesTests",
+    use: ["MKNodeServices", "FastJSON", "MKPlatform", "TestSupport"]),
+  tests("Tests/Support/CommandOptionsTests", use: ["MKCommandOptions"]),
+  tests("Tests/Support/PlatformTests", use: ["MKPlatform", "TestSupport"]),
+  module("TestSupport", in: "Tests/TestSupport", uses: ["MKPlatform"], settings: testing),
 ]
 
 // Nodes for the other challenges, written with the Maelstrom library.
 let examples: [Target] = [
   module(
-    "Examples/Challenges", isProgram: true,
-    uses: ["CommandOptions", "FastJSONCoding", "Maelstrom", "Platform"], settings: program),
+    "MKChallenges", in: "Examples/Challenges", isProgram: true,
+    uses: ["MKCommandOptions", "FastJSONCoding", "Maelstrom", "MKPlatform"], settings: program),
 
   tests(
     "Tests/Examples/ChallengesTests",
     use: [
-      "Challenges", "Checking", "CommandOptions", "Explaining", "FastJSONCoding", "Maelstrom",
-      "Platform", "TestSupport",
+      "MKChallenges", "MKChecking", "MKCommandOptions", "MKExplaining", "FastJSONCoding",
+      "Maelstrom",
+      "MKPlatform", "TestSupport",
     ]),
 ]
 
@@ -200,9 +225,9 @@ let package = Package(
   // `Span` and `InlineArray` need version 26. Only the three JSON libraries are meant for systems other than macOS.
   platforms: [.macOS(.v26), .iOS(.v26), .tvOS(.v26), .visionOS(.v26)],
   products: [
-    .executable(name: "maelstrom-kafka", targets: ["Node"]),
-    .executable(name: "stress", targets: ["Stress"]),
-    .executable(name: "maelstrom-challenges", targets: ["Challenges"]),
+    .executable(name: "maelstrom-kafka", targets: ["MKNode"]),
+    .executable(name: "stress", targets: ["MKStress"]),
+    .executable(name: "maelstrom-challenges", targets: ["MKChallenges"]),
     .library(name: "FastJSON", targets: ["FastJSON"]),
     .library(name: "FastJSONCoding", targets: ["FastJSONCoding"]),
     .library(name: "FastJSONFoundation", targets: ["FastJSONFoundation"]),
@@ -224,15 +249,16 @@ if Context.environment["BENCH"] != nil {
     tests(
       "Benchmarks",
       use: [
-        "FastJSON", "FastJSONCoding", "FastJSONFoundation", "LinePipeline", "LogStore", "Maelstrom",
-        "Node", "NodeServices",
+        "FastJSON", "FastJSONCoding", "FastJSONFoundation", "MKLinePipeline", "LogStore",
+        "Maelstrom",
+        "MKNode", "MKNodeServices",
       ] + simulations.map { .target(name: $0) }))
 }
 
 // scripts/simulate and scripts/mutations optimise the simulation of kafka clusters without the
 // other tests.
 let simulation: Target = tests(
-  "Tests/NodeTests/Replication/Simulation", use: ["Node", "Maelstrom", "TestSupport"])
+  "Tests/NodeTests/Replication/Simulation", use: ["MKNode", "Maelstrom", "TestSupport"])
 if Context.environment["ONLY_SIMULATION"] != nil {
   package.products = []
   package.targets = (core + libraries + support).filter {

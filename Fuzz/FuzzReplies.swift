@@ -1,4 +1,4 @@
-@testable import Driving
+@testable import MKDriving
 
 /// Both serve all runs: to make them takes longer than a run.
 nonisolated(unsafe) private let spools = try? (Spool(), Spool())

@@ -1,7 +1,7 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 
-@testable import Node
+@testable import MKNode
 
 /// Requests are decoded as a naive reading of the line's tree understands them, by the general
 /// parser and by the fast paths.

@@ -1,5 +1,5 @@
 import Foundation
-import Libc
+import MKLibc
 import LogStore
 import Synchronization
 import XCTest

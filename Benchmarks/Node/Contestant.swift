@@ -2,8 +2,8 @@ import FastJSON
 import Foundation
 import LogStore
 
-@testable import LinePipeline
-@testable import Node
+@testable import MKLinePipeline
+@testable import MKNode
 
 /// A node in this process: lines in, replies out.
 protocol Contestant: ~Copyable {

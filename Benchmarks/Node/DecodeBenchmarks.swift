@@ -1,8 +1,8 @@
 import FastJSON
 import Foundation
 
-@testable import LinePipeline
-@testable import Node
+@testable import MKLinePipeline
+@testable import MKNode
 
 /// Reading requests alone: the fast path, the general parser, and Foundation, on a line of each kind and on the
 /// lines of each kind of traffic, which differ from line to line.

@@ -1,4 +1,4 @@
-import NodeServices
+import MKNodeServices
 
 /// Writes to Maelstrom's key-value services, by the number of keys.
 final class ServicesBenchmarks: Benchmark {

@@ -1,4 +1,4 @@
-import CommandOptions
+import MKCommandOptions
 import Maelstrom
 
 /// A challenge that this program has a node for.

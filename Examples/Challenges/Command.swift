@@ -1,4 +1,4 @@
-import CommandOptions
+import MKCommandOptions
 
 /// A parsed command line: `maelstrom-challenges CHALLENGE [options]`.
 enum Command {

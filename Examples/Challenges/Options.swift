@@ -1,4 +1,4 @@
-import CommandOptions
+import MKCommandOptions
 
 /// The options of all challenges; `Challenge.all` defines which challenge accepts which.
 struct Options: Equatable, Sendable {

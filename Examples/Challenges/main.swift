@@ -1,8 +1,8 @@
-import LinePipeline
-import Libc
-import CommandOptions
+import MKLinePipeline
+import MKLibc
+import MKCommandOptions
 import Maelstrom
-import Platform
+import MKPlatform
 
 StandardStreams.reserveStandardDescriptors()
 do {

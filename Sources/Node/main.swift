@@ -1,8 +1,8 @@
-import Libc
-import CommandOptions
+import MKLibc
+import MKCommandOptions
 import LogStore
-import LinePipeline
-import Platform
+import MKLinePipeline
+import MKPlatform
 
 StandardStreams.reserveStandardDescriptors()
 do throws(UsageError) {

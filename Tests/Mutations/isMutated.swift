@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// The mutation that the variable MUTATION names; empty if there is none.
 // SAFETY: the environment does not change while it is read.

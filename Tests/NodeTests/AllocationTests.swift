@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// A warm node does not grow its heap, except for the records that it stores.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The random numbers of a test, which can be had again.
 ///

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// A file of a Maelstrom run, open for random-access reads.
 package final class StoreFile: Sendable {

@@ -1,7 +1,7 @@
-import Cluster
-import Driving
-import Libc
-import Platform
+import MKCluster
+import MKDriving
+import MKLibc
+import MKPlatform
 
 StandardStreams.reserveStandardDescriptors()
 if CommandLine.arguments.dropFirst() == [Watchdog.argument] {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Reads the entries of a frame.
 struct EntryReader {

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// The system calls that a journal needs.
 ///

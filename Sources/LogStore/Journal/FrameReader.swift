@@ -7,8 +7,8 @@
 // complete and match their checksum. The reader stops at a bad frame; `scanRemainder` then examines
 // the bytes after it.
 
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// Iterates over the frames of one file.
 struct FrameReader {

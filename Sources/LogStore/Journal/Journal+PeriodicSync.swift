@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 extension Journal {
   /// Starts a thread that makes the journal durable after each interval.

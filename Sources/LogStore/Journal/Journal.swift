@@ -27,7 +27,7 @@
 // a sync, and is acquired first if both are needed. Writes therefore continue during a sync, and
 // threads that arrive in the meantime share the next sync (group commit).
 
-import Platform
+import MKPlatform
 import Synchronization
 
 /// A write-ahead log that persists records and commits, and replays them after a restart.

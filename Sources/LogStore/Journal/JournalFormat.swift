@@ -4,7 +4,7 @@
 //     frame      header │ entry │ entry │ …      the unit of writing and of checksums
 //     entry      length │ kind │ bytes           a record, a commit, or application data
 
-import Platform
+import MKPlatform
 
 /// The header of a journal file.
 ///

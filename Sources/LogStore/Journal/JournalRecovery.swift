@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// What was found when a journal was opened.
 public struct JournalRecovery: Equatable, Sendable {

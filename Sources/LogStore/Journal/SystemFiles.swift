@@ -3,8 +3,8 @@
 // SAFETY, for all paths: Swift passes a string to C as a null-terminated buffer that is valid
 // during the call, and none of these calls retains the pointer.
 
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// Retries a system call for as long as it fails with `EINTR`.
 private func retryingOnInterrupt(_ call: () -> Int32) -> Int32 {
@@ -80,7 +80,7 @@ struct SystemFiles: FileLayer {
   }
 
   func close(_ file: OpenFile) {
-    _ = Libc.close(file.descriptor)
+    _ = MKLibc.close(file.descriptor)
   }
 
   // A child process shares its parent's locks between fork and exec, so a lock that was just

@@ -16,7 +16,7 @@
 // until the waiter is asleep. If the release comes first, the thread that sets `queued` sees that
 // the lock is free and acquires it.
 
-import Libc
+import MKLibc
 import Synchronization
 
 /// A lock that one writer or any number of readers can hold.

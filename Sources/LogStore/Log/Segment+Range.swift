@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Consecutive records of a segment.
 @usableFromInline

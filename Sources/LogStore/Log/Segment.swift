@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // A segment holds consecutive records of one log in one allocation, as a slotted page:
 //

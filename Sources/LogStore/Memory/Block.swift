@@ -10,8 +10,8 @@
 // 3. A short copy stays within both its source and its target: the last load overlaps the previous
 //    one instead of running past the end.
 
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// A uniquely owned heap buffer with bounds-checked access.
 @usableFromInline

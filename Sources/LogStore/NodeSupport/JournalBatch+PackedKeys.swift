@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 extension JournalBatch {
   /// Adds a record whose key of up to 8 bytes is packed into a little-endian, zero-padded word.

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // These methods let the node look up keys and answer polls without copying. Other programs should use
 // `logIndex(of:)`, `logIndex(creating:)` and `forEachRange`.

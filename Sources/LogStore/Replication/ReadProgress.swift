@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The progress of reading one node's records into a message of limited size.
 struct ReadProgress {

@@ -7,7 +7,7 @@
 //     12   8   a committed offset, or 0
 //     20   …   the key, if there is one
 
-import Platform
+import MKPlatform
 
 /// A journal entry that records replication progress, from which a restarted node resumes.
 ///

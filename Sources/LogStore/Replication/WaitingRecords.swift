@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The queue consists of the same segments as a log, and is drained from the front:
 //

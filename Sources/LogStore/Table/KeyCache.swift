@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // A direct-mapped cache in front of the hash index holds the most recently written keys.
 //

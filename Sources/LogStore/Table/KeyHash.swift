@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // A hash in the manner of wyhash: each step multiplies two 64-bit words to 128 bits and folds the
 // halves into each other. Both factors are mixed with secrets drawn at random when the table is

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The index maps the hash of a key to its log, by open addressing with linear probing in an array
 // of words:

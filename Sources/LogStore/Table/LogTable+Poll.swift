@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // A poll searches for the first record and copies what follows. A segment stores its records
 // contiguously in wire form, so a poll yields one range of bytes for each segment that it touches.

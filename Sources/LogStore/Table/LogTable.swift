@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A collection of append-only logs, identified by their keys, without a lock.
 ///

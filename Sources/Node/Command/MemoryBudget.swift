@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Divides the memory that the process may use, to derive the defaults of the size limits.
 ///

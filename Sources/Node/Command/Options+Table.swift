@@ -1,4 +1,4 @@
-import CommandOptions
+import MKCommandOptions
 import LogStore
 
 extension Options {

@@ -1,5 +1,5 @@
 import LogStore
-import LinePipeline
+import MKLinePipeline
 
 /// The command-line options, with their defaults.
 struct Options: Equatable, Sendable {

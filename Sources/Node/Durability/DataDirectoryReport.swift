@@ -1,5 +1,5 @@
 import LogStore
-import Platform
+import MKPlatform
 
 /// The output of `--inspect`: the contents and the state of each journal in a data directory.
 struct DataDirectoryReport {

@@ -1,7 +1,7 @@
 import FastJSON
 import LogStore
-import LinePipeline
-import Platform
+import MKLinePipeline
+import MKPlatform
 
 // A node with a journal opens it before it answers `init`. It records each change of the logs in the outbox's
 // pending writes, which the pipeline persists before the replies.

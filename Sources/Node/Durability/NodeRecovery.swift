@@ -1,5 +1,5 @@
 import LogStore
-import Platform
+import MKPlatform
 
 /// Rebuilds the logs of a node from the entries of its journal.
 struct NodeRecovery: JournalVisitor, ~Copyable {

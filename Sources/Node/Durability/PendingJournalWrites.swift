@@ -1,5 +1,5 @@
 import LogStore
-import LinePipeline
+import MKLinePipeline
 
 /// The journal entries that must be written before the replies of one outbox.
 final class PendingJournalWrites: PendingWrites {

@@ -1,7 +1,7 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 import LogStore
-import Platform
+import MKPlatform
 
 // Polls and lists, which run under the shared lock. Errors and a repeated `init` need no lock, and are
 // answered here too, so that they do not interrupt a run.

@@ -1,5 +1,5 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 import LogStore
 
 // Sends and commits, which run under the exclusive lock.

@@ -1,7 +1,7 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 import LogStore
-import Platform
+import MKPlatform
 
 // The plain algorithm of the node:
 //

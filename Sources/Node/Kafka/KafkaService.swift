@@ -1,7 +1,7 @@
 import FastJSON
 import LogStore
-import LinePipeline
-import Platform
+import MKLinePipeline
+import MKPlatform
 
 /// Connects `KafkaNode` to the pipeline, and prints statistics on a schedule.
 struct KafkaService: Service, ~Copyable {

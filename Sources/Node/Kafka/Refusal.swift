@@ -1,4 +1,4 @@
-import NodeServices
+import MKNodeServices
 import FastJSON
 
 /// The reason for an error reply.

@@ -1,6 +1,6 @@
 import FastJSON
 import LogStore
-import Platform
+import MKPlatform
 
 // Replies are emitted straight into the output buffer, in the only form that Maelstrom accepts: `src`,
 // `dest` and `body` at the top level, and no extra members in the body.

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// When the line of statistics is due.
 struct ReportSchedule {

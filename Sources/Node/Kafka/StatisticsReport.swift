@@ -1,5 +1,5 @@
 import LogStore
-import Platform
+import MKPlatform
 
 /// The line of statistics on stderr.
 struct StatisticsReport {

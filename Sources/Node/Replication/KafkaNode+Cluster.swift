@@ -1,7 +1,7 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 import LogStore
-import Platform
+import MKPlatform
 
 // Connects `KafkaNode` to its `Replica`. Polls and lists work as on a single node, because the logs hold
 // exactly the records below the high watermark.

@@ -1,6 +1,6 @@
 import FastJSON
 import LogStore
-import Platform
+import MKPlatform
 
 extension Replica {
   /// Processes a message of the peer at `index`.

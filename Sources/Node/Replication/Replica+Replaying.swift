@@ -1,5 +1,5 @@
 import LogStore
-import Platform
+import MKPlatform
 
 extension Replica {
   /// How many message numbers are reserved for each start.

@@ -1,6 +1,6 @@
 import FastJSON
 import LogStore
-import Platform
+import MKPlatform
 
 extension Replica {
   /// Returns the statistics of replication: the node's state and memory, and each peer's lag and

@@ -1,6 +1,6 @@
 import FastJSON
 import LogStore
-import Platform
+import MKPlatform
 
 // The replication protocol. It treats each key separately; `ReplicatedLogs` explains why it suffices.
 //

@@ -1,6 +1,6 @@
 import FastJSON
 import LogStore
-import Platform
+import MKPlatform
 
 // After a restart, a node with a journal continues as if it had only been paused. For the others to see no
 // difference, every change is persisted before a line leaves that depends on it: a reply, an acknowledgement,

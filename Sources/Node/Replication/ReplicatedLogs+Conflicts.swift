@@ -1,7 +1,7 @@
 import FastJSON
 import LogStore
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 
 extension ReplicatedLogs {
   /// Returns whether an update disagrees with the stored records of its author, where the two overlap.

@@ -1,5 +1,5 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 
 /// The fast path for the exact form in which Maelstrom writes its requests.
 ///

@@ -1,5 +1,5 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 
 /// The general parser: it accepts fields in any order, any whitespace, and escapes anywhere.
 ///

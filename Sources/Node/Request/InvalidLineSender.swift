@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 // A misdirected error reply is worse than none: Maelstrom stops reading a node that replies to a client without
 // a pending request, and a client would attribute the error to another request. So the line is parsed as a

@@ -1,5 +1,5 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 
 /// Validates the payload of a send for the fast paths: any JSON value that lies within one line.
 enum PayloadParser {

@@ -1,6 +1,6 @@
 import FastJSON
 import LogStore
-import Platform
+import MKPlatform
 
 // If a request names a key twice, the last entry counts (RFC 8259 §4 leaves that to the parser), and the reply
 // must not name the key twice. Few requests do this, so the fast paths come here only if their `KeyFilter`

@@ -1,7 +1,7 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 import LogStore
-import Platform
+import MKPlatform
 
 /// Parsed requests that wait to be executed, and the keys that they name.
 ///

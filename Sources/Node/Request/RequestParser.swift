@@ -1,5 +1,5 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 
 /// Parses lines into requests. Each line goes to the first of these parsers that accepts it:
 ///

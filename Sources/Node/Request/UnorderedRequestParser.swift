@@ -1,5 +1,5 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 
 /// The fast path for requests with fields in any order, with any whitespace between them.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Parses and formats one kind of option value.
 ///

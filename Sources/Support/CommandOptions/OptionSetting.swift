@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The value of an option, in a form that can be written to a command line or to JSON.
 package enum OptionSetting: Equatable, Sendable {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The parser handles these forms:
 //

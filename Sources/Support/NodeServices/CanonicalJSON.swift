@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// A canonical form of JSON, in which equal values have identical bytes.
 ///

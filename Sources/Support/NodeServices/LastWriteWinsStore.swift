@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Maelstrom's `lww-kv`, in which a value that was read may disappear again.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The states of the store are numbered 0, 1, 2, …; state 0 is empty. The store records the last state that
 // each client observed and never serves that client from an older one. All observations therefore fit one

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// A key or value of a service: any JSON value, stored verbatim and compared as Maelstrom compares it.
 package struct ServiceValue: Hashable, Sendable {

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Maelstrom's services, which nodes of any language may call: the key-value stores `lin-kv`, `seq-kv`
 /// and `lww-kv`, and the timestamp oracle `lin-tso` (`doc/services.md`).

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// A system call that failed.
 package struct SystemError: Error, Equatable, CustomStringConvertible {

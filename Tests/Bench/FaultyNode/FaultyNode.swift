@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// A node for all workloads, with one fault; kafka's logs are arrays with dense offsets.
 struct FaultyNode {

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 // A node with one fault, chosen by name: `FaultyNode overwrite`. A workload that has reads is named after the
 // fault: `FaultyNode list-twice broadcast`.

@@ -1,9 +1,9 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import Testing
 
-@testable import MaelstromStore
-@testable import Stress
+@testable import MKMaelstromStore
+@testable import MKStress
 
 /// Runs whose files are incomplete: they are never valid, and never show a violation of a correct node.
 @Suite struct DamagedRunTests {

@@ -1,9 +1,9 @@
 import FastJSON
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import MaelstromStore
+@testable import MKMaelstromStore
 
 @Suite struct EDNScannerTests {
   private func json(_ edn: some Sequence<UInt8>) throws -> String {

@@ -1,9 +1,9 @@
 import Foundation
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import MaelstromStore
+@testable import MKMaelstromStore
 
 @Suite struct JournalTests {
   private let folder: TemporaryFolder

@@ -1,10 +1,10 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import Foundation
 import Testing
 
-@testable import MaelstromStore
-@testable import Stress
+@testable import MKMaelstromStore
+@testable import MKStress
 
 /// Runs written by Maelstrom itself: those in Tests/Fixtures/Stores, or in `MAELSTROM_STORES`.
 @Suite struct RealStoresTests {

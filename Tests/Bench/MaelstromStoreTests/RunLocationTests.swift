@@ -1,10 +1,10 @@
 import Foundation
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import MaelstromStore
-@testable import Stress
+@testable import MKMaelstromStore
+@testable import MKStress
 
 @Suite struct RunLocationTests {
   private static let old = "store/kafka/20260105T100000.000Z"

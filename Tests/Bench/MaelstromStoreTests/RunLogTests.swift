@@ -1,9 +1,9 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import Testing
 
-@testable import MaelstromStore
-@testable import Stress
+@testable import MKMaelstromStore
+@testable import MKStress
 
 /// The options and problems that `jepsen.log` records.
 @Suite struct RunLogTests {

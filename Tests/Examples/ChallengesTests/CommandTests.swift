@@ -1,8 +1,8 @@
-import CommandOptions
+import MKCommandOptions
 import TestSupport
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 @Suite struct CommandTests {
   @Test(arguments: Challenge.all.map(\.name))

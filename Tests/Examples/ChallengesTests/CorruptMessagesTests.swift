@@ -1,10 +1,10 @@
 import FastJSONCoding
 import Maelstrom
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// A node survives any message from other nodes, services and clients, and its own output stays
 /// valid.

@@ -2,7 +2,7 @@ import FastJSONCoding
 import Maelstrom
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 @Suite struct EchoTests {
   @Test(arguments: ["1.0", #""\ud800""#, #"{"b":1,"a":[1e400]}"#, "null"])

@@ -1,5 +1,5 @@
 import FastJSONCoding
-import Platform
+import MKPlatform
 
 /// Corrupts valid messages in one or a few ways: it replaces a value, renames a member, changes a
 /// byte, or truncates the line.

@@ -3,7 +3,7 @@ import Maelstrom
 import TestSupport
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// The registers of lin-kv, on whole clusters in virtual time.
 @Suite struct RegistersTests {

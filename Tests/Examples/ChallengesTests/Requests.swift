@@ -2,7 +2,7 @@ import FastJSONCoding
 import Maelstrom
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 func json(_ text: String) throws -> RawJSON { try RawJSON(Array(text.utf8)) }
 

@@ -3,7 +3,7 @@ import Maelstrom
 import TestSupport
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// A node whose output is read slowly, as by a busy Maelstrom, still replies in time and does not
 /// send redundant messages.

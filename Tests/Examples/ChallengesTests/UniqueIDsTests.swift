@@ -1,7 +1,7 @@
 import Maelstrom
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// Identifiers are unique and sort by time.
 @Suite struct UniqueIDsTests {

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 import TestSupport
 import Testing
 

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// Memory with a page on either side that may not be touched: a read past the text ends the process.
 ///

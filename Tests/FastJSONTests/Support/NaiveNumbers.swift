@@ -1,5 +1,5 @@
 import FastJSON
-import Libc
+import MKLibc
 
 extension NaiveJSON {
   /// The integer at the start of a text without whitespace before it: the naive twin of

@@ -1,5 +1,5 @@
 import Foundation
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 

@@ -1,8 +1,8 @@
-import CommandOptions
+import MKCommandOptions
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// The command line: valid options, the help, and usage errors.
 @Suite(.waiting) struct OptionsTests {

@@ -3,7 +3,7 @@ import LogStore
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// The output of `--inspect` for intact, torn, damaged and missing journals.
 @Suite(.waiting) struct DataDirectoryReportTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// The encoding of the node names in a journal.
 @Suite struct NodeMembersTests {

@@ -3,8 +3,8 @@ import LogStore
 import TestSupport
 import Testing
 
-@testable import Node
-@testable import Platform
+@testable import MKNode
+@testable import MKPlatform
 
 /// After a power failure, a cluster node may have lost data that its peers rely on.
 ///

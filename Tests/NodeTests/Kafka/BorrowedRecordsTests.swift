@@ -1,4 +1,4 @@
-import LinePipeline
+import MKLinePipeline
 import TestSupport
 import Testing
 

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// What the node decides: offsets, polls, commits and lists, and what `init` changes.
 ///

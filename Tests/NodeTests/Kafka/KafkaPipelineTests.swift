@@ -1,10 +1,10 @@
 import LogStore
-import LinePipeline
+import MKLinePipeline
 import Maelstrom
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// The whole node in this process: the pipeline, the kafka service and a host without descriptors, in
 /// virtual time.

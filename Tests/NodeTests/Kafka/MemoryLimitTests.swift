@@ -3,7 +3,7 @@ import LogStore
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// At `--max-log-bytes` the node refuses what needs more memory, and serves everything else.
 @Suite(.waiting) struct MemoryLimitTests {

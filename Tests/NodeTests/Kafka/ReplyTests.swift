@@ -1,7 +1,7 @@
 import FastJSON
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// Names and numbers are sent back in every reply as they came.
 @Suite struct ReplyTests {

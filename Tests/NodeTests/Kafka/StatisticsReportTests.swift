@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 @testable import LogStore
-@testable import Node
+@testable import MKNode
 
 /// The line of statistics: its contents, and when it is printed.
 @Suite(.waiting) struct StatisticsReportTests {

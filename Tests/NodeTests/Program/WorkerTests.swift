@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import LinePipeline
-@testable import Platform
+@testable import MKLinePipeline
+@testable import MKPlatform
 
 /// Two workers produce the same replies in the same order as one, and shut down in the same way.
 ///

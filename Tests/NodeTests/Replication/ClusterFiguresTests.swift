@@ -2,7 +2,7 @@ import Maelstrom
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// Measures how many messages a cluster needs, and how long a record takes to become visible
 /// everywhere.

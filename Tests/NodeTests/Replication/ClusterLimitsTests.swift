@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// Every acknowledged record becomes visible under any limits, or a node reports why it cannot.
 @Suite struct ClusterLimitsTests {

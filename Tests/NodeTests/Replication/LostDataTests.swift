@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// A node that restarts without its data gets its records back, or reports a conflict and stops serving.
 @Suite struct LostDataTests {

@@ -1,10 +1,10 @@
 import LogStore
 import Maelstrom
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// A few nodes whose messages the test delivers explicitly.
 final class ManualCluster {

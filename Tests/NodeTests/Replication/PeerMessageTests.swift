@@ -2,7 +2,7 @@ import FastJSON
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// Peer messages match docs/formats.md, and invalid ones are reported and dropped.
 @Suite struct PeerMessageTests {

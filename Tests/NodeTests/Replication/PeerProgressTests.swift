@@ -2,7 +2,7 @@ import LogStore
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 @Suite struct PeerProgressTests {
   @Test func entriesAreThoseOfADictionary() {

@@ -1,8 +1,8 @@
-import Platform
+import MKPlatform
 import Testing
 
 @testable import LogStore
-@testable import Node
+@testable import MKNode
 
 /// Sequences of entries that only earlier releases have written are replayed as they were meant.
 @Suite struct ReplicaReplayTests {

@@ -1,9 +1,9 @@
 import FastJSON
 import LogStore
-import Platform
+import MKPlatform
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 @Suite struct ReplicaReportTests {
   @Test func theLagOfEachPeerIsReportedWithTheKeyThatIsFurthestBehind() throws {

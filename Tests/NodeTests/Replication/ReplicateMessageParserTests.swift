@@ -1,9 +1,9 @@
 import LogStore
-import LinePipeline
+import MKLinePipeline
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// The fast path for other nodes' messages is no looser than the general parser, and accepts whatever nodes
 /// write.

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// How long nodes wait between two messages to each other.
 @Suite struct ReplicationOptionsTests {

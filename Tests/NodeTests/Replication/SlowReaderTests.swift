@@ -2,7 +2,7 @@ import Maelstrom
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// A cluster node whose output is read slowly, as by a busy Maelstrom, still replies in time and
 /// does not send redundant messages.

@@ -2,7 +2,7 @@ import FastJSON
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// The filter never reports distinct keys if two of them are equal.
 @Suite struct KeyFilterTests {

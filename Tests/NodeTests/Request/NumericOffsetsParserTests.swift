@@ -2,7 +2,7 @@ import FastJSON
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// The parser accepts exactly the objects that its naive twin accepts, with the same entries.
 @Suite struct NumericOffsetsParserTests {

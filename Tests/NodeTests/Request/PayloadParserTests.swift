@@ -2,7 +2,7 @@ import FastJSON
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// A payload is any value that lies in one line.
 @Suite struct PayloadParserTests {

@@ -1,7 +1,7 @@
 import Testing
 
-@testable import LinePipeline
-@testable import Node
+@testable import MKLinePipeline
+@testable import MKNode
 
 /// A batch is used again and again.
 @Suite struct RequestBatchTests {

@@ -1,9 +1,9 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// A request beyond a limit gets error 12, and the requests around it are served.
 @Suite struct RequestLimitsTests {

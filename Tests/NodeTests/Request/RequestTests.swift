@@ -1,7 +1,7 @@
 import FastJSON
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// The packed fields of a request round-trip.
 @Suite struct RequestTests {

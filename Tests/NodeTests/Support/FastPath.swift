@@ -1,7 +1,7 @@
-import LinePipeline
+import MKLinePipeline
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// The two fast paths of `RequestParser`.
 enum FastPath: CaseIterable {

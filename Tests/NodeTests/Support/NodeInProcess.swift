@@ -1,9 +1,9 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 import LogStore
 import TestSupport
 
-@testable import Node
+@testable import MKNode
 
 /// A node in this process: bytes in, bytes out.
 ///

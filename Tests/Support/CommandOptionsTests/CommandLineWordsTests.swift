@@ -1,6 +1,6 @@
 import Testing
 
-@testable import CommandOptions
+@testable import MKCommandOptions
 
 @Suite struct CommandLineWordsTests {
   @Test func theProgramNameIsDropped() throws {

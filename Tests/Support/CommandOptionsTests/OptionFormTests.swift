@@ -1,6 +1,6 @@
 import Testing
 
-@testable import CommandOptions
+@testable import MKCommandOptions
 
 /// The accepted forms of option values, and their descriptions.
 @Suite struct OptionFormTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import CommandOptions
+@testable import MKCommandOptions
 
 @Suite struct OptionTableHelpTests {
   @Test func theHelpIsGeneratedFromTheTable() {

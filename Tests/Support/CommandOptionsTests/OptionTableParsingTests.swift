@@ -1,6 +1,6 @@
 import Testing
 
-@testable import CommandOptions
+@testable import MKCommandOptions
 
 /// The parsing rules that all options share.
 @Suite struct OptionTableParsingTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import CommandOptions
+@testable import MKCommandOptions
 
 /// Options can be formatted as an equivalent command line.
 @Suite struct OptionTableTests {

@@ -1,4 +1,4 @@
-@testable import CommandOptions
+@testable import MKCommandOptions
 
 /// The options of an imaginary program, with one of every kind.
 struct SampleOptions: Equatable {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import NodeServices
+@testable import MKNodeServices
 
 @Suite struct CanonicalJSONTests {
   private func spelling(_ text: String) -> [UInt8]? {

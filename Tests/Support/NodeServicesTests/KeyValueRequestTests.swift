@@ -1,6 +1,6 @@
 import Testing
 
-@testable import NodeServices
+@testable import MKNodeServices
 
 @Suite struct KeyValueRequestTests {
   @Test func compareAndSetChangesOnlyAnExpectedValueOrCreatesOne() {

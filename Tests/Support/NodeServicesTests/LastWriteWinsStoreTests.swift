@@ -1,8 +1,8 @@
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import NodeServices
+@testable import MKNodeServices
 
 /// Replicas that differ for a while, and agree in the end.
 @Suite struct LastWriteWinsStoreTests {

@@ -1,8 +1,8 @@
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import NodeServices
+@testable import MKNodeServices
 
 /// The replies of `seq-kv` are sequentially consistent, however stale they are: there is one order of all
 /// operations, that respects each client's order, and which a plain map would have

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import NodeServices
+@testable import MKNodeServices
 
 /// Values are equal if Clojure finds them equal, and are shown as its `pr-str` shows them.
 @Suite struct ServiceValueTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import NodeServices
+@testable import MKNodeServices
 
 /// A write does not get slower with the number of keys, because it neither copies nor visits them.
 @Suite struct ServicesGrowthTests {

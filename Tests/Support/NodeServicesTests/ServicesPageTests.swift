@@ -2,7 +2,7 @@ import FastJSON
 import Foundation
 import Testing
 
-@testable import NodeServices
+@testable import MKNodeServices
 
 /// The page on the services shows what they do: each line after → gets the line after ←.
 @Suite struct ServicesPageTests {

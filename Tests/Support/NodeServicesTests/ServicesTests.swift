@@ -1,6 +1,6 @@
 import Testing
 
-@testable import NodeServices
+@testable import MKNodeServices
 
 /// The exact bodies of requests and replies, with error codes and texts as Maelstrom
 /// writes them (`doc/services.md`, `doc/protocol.md` § Errors).

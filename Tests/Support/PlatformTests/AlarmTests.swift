@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 @Suite struct AlarmTests {
   @Test func aRingBeforeTheWaitIsNotMissed() throws {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 @Suite struct DoubleExactTextTests {
   @Test(

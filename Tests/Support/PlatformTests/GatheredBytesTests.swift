@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 /// All pieces arrive completely and in order, however short the writes are.
 @Suite struct GatheredBytesTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 @Suite struct InstantTests {
   /// Compares every pair of edge values with 128-bit arithmetic.

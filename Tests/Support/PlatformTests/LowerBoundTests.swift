@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 /// The search gives what a linear scan gives, for every length and every answer.
 @Suite struct LowerBoundTests {

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 /// Method: random insertions and removals beside an array that is sorted each time.
 @Suite struct MinHeapTests {

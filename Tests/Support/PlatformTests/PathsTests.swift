@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 /// Covers the path operations, including names with spaces.
 @Suite struct PathsTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 /// Pinned bytes refer to the original memory.
 @Suite struct PinnedBytesTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 /// Covers the contents and the equality of byte views.
 @Suite struct RawSpanBytesTests {

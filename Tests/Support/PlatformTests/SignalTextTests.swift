@@ -1,7 +1,7 @@
-import Libc
+import MKLibc
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 /// A signal is described in the C library's words.
 @Suite struct SignalTextTests {

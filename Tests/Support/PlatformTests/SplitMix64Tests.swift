@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 @Suite struct SplitMix64Tests {
   /// The first words for the seed 1234567 as published with the reference implementation's tests.

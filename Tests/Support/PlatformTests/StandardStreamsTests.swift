@@ -1,5 +1,5 @@
 import Foundation
-import Platform
+import MKPlatform
 import Testing
 
 /// Each test is a process of its own, whose standard streams it may close.

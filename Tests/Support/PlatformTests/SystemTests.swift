@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 /// Covers the operations that differ between operating systems.
 @Suite struct SystemTests {

@@ -1,7 +1,7 @@
 import Synchronization
 import Testing
 
-@testable import Platform
+@testable import MKPlatform
 
 @Suite struct SystemThreadTests {
   @Test func aThreadRunsItsWorkOnceAndIsAnotherOne() throws {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The values that a counter may have after all adds have completed.
 //

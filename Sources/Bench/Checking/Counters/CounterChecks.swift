@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // Maelstrom only checks that each final read is an acceptable sum. We also compare every read with
 // the adds that had begun by then, and with the client's previous read.

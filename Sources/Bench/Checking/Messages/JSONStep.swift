@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// One step into a JSON value.
 package enum JSONStep: Equatable {

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Splits JSON objects and arrays into their members and elements.
 package enum ObjectMember {

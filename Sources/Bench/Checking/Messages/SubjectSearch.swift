@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Searches one message for a `Subject`, by the rules that are described there.
 struct SubjectSearch {

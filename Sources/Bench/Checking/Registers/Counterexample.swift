@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // Finds the shortest sequence of operations that is not linearizable from any initial value.
 //

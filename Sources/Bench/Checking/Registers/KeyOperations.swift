@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // Prepares the operations of one key for linearization.
 //

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // Just-in-time linearization (Lowe, "Testing for linearizability", 2017) of one key.
 //

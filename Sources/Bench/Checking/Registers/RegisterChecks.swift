@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // Each key is checked separately, as with Jepsen's `independent`: the order of one key's operations does
 // not constrain another's.

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Finds lost and stale elements, and computes the figures that Maelstrom reports.
 struct ElementChecks {

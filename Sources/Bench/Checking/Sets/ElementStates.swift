@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The state that set-full tracks for each element, at the end of a run.
 //

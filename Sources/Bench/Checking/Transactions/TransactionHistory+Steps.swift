@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 extension TransactionHistory {
   /// Whether a step is its transaction's first step on its key.

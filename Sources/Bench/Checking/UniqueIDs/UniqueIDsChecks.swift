@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // One pass, in completion order, looks up each id in a hash table of the earlier ones. The table holds
 // four-byte operation indices and is at most half full.

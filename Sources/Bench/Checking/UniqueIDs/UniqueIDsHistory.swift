@@ -1,5 +1,5 @@
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 
 // The storage of a unique-ids history:
 //

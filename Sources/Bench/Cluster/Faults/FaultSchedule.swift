@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The times and targets of faults, which depend on the seed and not on the cluster's behaviour.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The alternating start and end events of one kind of fault (`jepsen.generator`, `flip-flop` and `stagger`).
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 extension ClusterNetwork {
   /// Blocks links between nodes from `time` on, in addition to those that are already blocked.

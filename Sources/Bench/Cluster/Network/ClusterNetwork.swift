@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The network has no clock: each call passes the time. `advance` catches up, in order, on the events
 // since the last call, such as a thread that wakes up and takes its next message. So the result does

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The outcomes of the first and the latest messages between nodes, and between nodes and services.
 ///

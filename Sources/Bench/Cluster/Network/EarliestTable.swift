@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A fixed-size array of times that tracks the index of the earliest.
 ///

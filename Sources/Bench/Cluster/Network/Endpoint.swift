@@ -1,4 +1,4 @@
-import NodeServices
+import MKNodeServices
 
 /// A sender or receiver of messages.
 package enum Endpoint: Equatable, Hashable, Sendable {

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// Samples message latencies (`maelstrom.net`, `latency-dist` and `latency-for`).
 ///

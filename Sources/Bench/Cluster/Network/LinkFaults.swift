@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Samples random loss, duplication and reordering of messages between nodes, none of which Maelstrom
 /// injects.

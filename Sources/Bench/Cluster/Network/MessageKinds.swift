@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The kind of a message, determined by the `type` of its body.
 package struct MessageKind: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 // Messages are not removed in insertion order, so a ring buffer would not work. Each line gets a slot whose
 // size is the smallest power of two that holds it, at least 64 bytes. A freed slot goes on the free list of

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The messages in flight to one node or service.
 ///

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// A newly spawned child process and its pipes.
 struct ChildProcess {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Captures a node's standard error, retaining its tail and optionally forwarding each line.
 ///

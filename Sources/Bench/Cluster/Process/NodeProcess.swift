@@ -1,6 +1,6 @@
-import Libc
+import MKLibc
 import Synchronization
-import Platform
+import MKPlatform
 
 /// A node under test: a child process with pipes on its standard streams.
 ///

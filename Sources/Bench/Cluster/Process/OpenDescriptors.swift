@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// The file descriptors of the bench: how many it may open, and which ones its nodes inherit.
 package enum OpenDescriptors {

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// The state of one process, read from Linux's /proc; see proc(5).
 package struct ProcessStatus: Sendable {

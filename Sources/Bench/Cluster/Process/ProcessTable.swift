@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// A snapshot of the machine's processes, used to find everything that a node has started.
 ///

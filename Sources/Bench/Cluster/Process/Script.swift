@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Determines from a program's first bytes how it is executed.
 package enum Script {

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 import Synchronization
 
 /// Ensures that no node outlives the bench, however the bench ends.

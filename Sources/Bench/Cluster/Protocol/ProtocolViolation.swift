@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// One occurrence of a protocol violation.
 package struct ProtocolViolation: Equatable, Sendable {

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// A buffer that reads from a pipe in large chunks and returns each line as a view into its storage.
 ///

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// Sleeps until a descriptor is ready or a timeout expires.
 ///

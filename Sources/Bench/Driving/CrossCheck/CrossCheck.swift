@@ -1,8 +1,8 @@
-import Cluster
+import MKCluster
 import FastJSON
 import Foundation
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 
 /// Cross-checks a sample of the lines with Foundation's JSON parser.
 ///

@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 // Fault injection during the load. Faults follow their schedule, whether or not the nodes are ready.
 //

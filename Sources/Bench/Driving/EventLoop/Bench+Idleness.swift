@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 // Trials wait for the cluster to be idle, not for a fixed time, so that the machine's load does not change
 // their results.

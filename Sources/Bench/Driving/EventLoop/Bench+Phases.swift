@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 // The phases of a run after `init`: the load, the recovery period and the final phase.
 

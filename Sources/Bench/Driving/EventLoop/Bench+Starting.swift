@@ -1,8 +1,8 @@
 import FastJSON
-import Explaining
-import Cluster
-import Libc
-import Platform
+import MKExplaining
+import MKCluster
+import MKLibc
+import MKPlatform
 
 // Starting the nodes' processes, and waiting for their replies to `init`.
 

@@ -1,6 +1,6 @@
-import Libc
-import Cluster
-import Platform
+import MKLibc
+import MKCluster
+import MKPlatform
 
 // One iteration, or turn, of the event loop, and the periodic checks between turns.
 

@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import Cluster
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKPlatform
 
 // Protocol violations that no single line shows, and that the event loop detects by watching the nodes.
 

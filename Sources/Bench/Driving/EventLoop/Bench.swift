@@ -1,7 +1,7 @@
 import FastJSON
-import Cluster
-import Libc
-import Platform
+import MKCluster
+import MKLibc
+import MKPlatform
 
 /// A single run, which starts the nodes, drives the load and returns the results.
 ///

@@ -1,7 +1,7 @@
-import Checking
-import Cluster
-import Explaining
-import Platform
+import MKChecking
+import MKCluster
+import MKExplaining
+import MKPlatform
 import Synchronization
 
 // A history lacks the operations that are still open, and a checker would misjudge it: a read may return a

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 import Synchronization
 
 /// Counts requests to terminate the bench: Ctrl-C, SIGTERM, or SIGHUP when its terminal is closed.

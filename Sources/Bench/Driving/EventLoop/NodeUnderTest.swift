@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 /// One node as the event loop sees it: its process, its output so far, and its state.
 struct NodeUnderTest: ~Copyable {

@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 /// The results of a run, before its history is checked.
 package struct RunResult: Sendable {

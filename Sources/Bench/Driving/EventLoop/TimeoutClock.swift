@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The clock for timeouts: the wall clock without the time in which the bench itself delayed the nodes.
 ///

@@ -1,4 +1,4 @@
-import Explaining
+import MKExplaining
 
 /// Counts latencies so that any percentile can be read to three significant digits.
 ///

@@ -1,6 +1,6 @@
-import Explaining
-import Checking
-import Platform
+import MKExplaining
+import MKChecking
+import MKPlatform
 
 /// The statistics of the load.
 package struct LoadFigures: Sendable {

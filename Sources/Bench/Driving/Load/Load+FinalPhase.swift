@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The final phase: after the load, clients read the nodes' state, a few at a time. A client pauses if its
 // operation failed or returned nothing new.

@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import Cluster
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKPlatform
 
 // Initialisation of a node: a dedicated client sends `init`, with the node's name and the names of all nodes,
 // and must get `init_ok` within 10 s. Once all nodes are initialised, some workloads send a setup request

@@ -1,9 +1,9 @@
-import Explaining
-import Checking
-import Cluster
+import MKExplaining
+import MKChecking
+import MKCluster
 import FastJSON
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 
 // Handling of a line from a node. The checks follow Maelstrom's order: is it a message, and do its source and
 // destination exist; then, if it goes to a client, is the client waiting for it, is it an error, and is its

@@ -1,8 +1,8 @@
-import Explaining
-import Checking
-import Cluster
-import NodeServices
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKNodeServices
+import MKPlatform
 
 /// The state machine of the load for all workloads, independent of pipes and clocks.
 ///

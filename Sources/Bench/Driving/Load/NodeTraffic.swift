@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Counts a node's output, to detect a node that sends a flood of messages instead of answering.
 struct NodeTraffic {

@@ -1,5 +1,5 @@
-import Cluster
-import NodeServices
+import MKCluster
+import MKNodeServices
 
 /// The configuration of a run: every command-line option, with its default.
 package struct Options: Equatable, Sendable {

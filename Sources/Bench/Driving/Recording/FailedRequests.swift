@@ -1,7 +1,7 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import FastJSON
-import Platform
+import MKPlatform
 
 // Requests that got an error reply or timed out. Node libraries turn an exception in a handler into an error
 // reply, so a bug in a node often shows up there.

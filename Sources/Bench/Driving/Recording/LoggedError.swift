@@ -1,6 +1,6 @@
-import Checking
+import MKChecking
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Writes a node's error reply to the operation log.
 enum LoggedError {

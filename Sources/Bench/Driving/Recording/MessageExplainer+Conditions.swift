@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import Cluster
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKPlatform
 
 extension MessageExplainer {
   /// Completes a judgement with what only the network knows.

@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import Cluster
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKPlatform
 
 // An explanation starts with the lines between clients and nodes: a value is sent to n1, and n2 answers
 // without it. This file adds the messages between the nodes that decided the outcome:

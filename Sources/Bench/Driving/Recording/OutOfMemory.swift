@@ -1,6 +1,6 @@
-import Cluster
-import Libc
-import Platform
+import MKCluster
+import MKLibc
+import MKPlatform
 import Synchronization
 
 // A process runs out of memory in one of two ways.

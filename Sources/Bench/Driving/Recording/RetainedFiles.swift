@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 import Synchronization
 
 /// Unnamed files that are given a name if the bench crashes and cannot check the run.

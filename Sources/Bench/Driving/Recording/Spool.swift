@@ -1,6 +1,6 @@
-import Checking
+import MKChecking
 import Dispatch
-import Platform
+import MKPlatform
 
 /// The lines of one direction of the nodes' pipes, stored on disk until the run has been explained.
 ///

@@ -9,8 +9,8 @@
 // Overwriting pages costs a tenth of that (1.3 against 10 GB/s with `dd`). Most anomalies occur early and
 // repeatedly, or are observed at the end.
 
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// The file behind a spool, which maps positions in the stream to offsets in the file.
 ///

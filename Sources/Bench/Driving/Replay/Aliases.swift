@@ -1,8 +1,8 @@
-import Explaining
-import Checking
-import NodeServices
+import MKExplaining
+import MKChecking
+import MKNodeServices
 import FastJSON
-import Platform
+import MKPlatform
 
 // Workloads and checkers know keys and values as small integers, which index their tables. A replay file
 // may use any JSON value. Each such literal gets an integer as its alias:

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// A key or a value in a message.
 package struct Literal {

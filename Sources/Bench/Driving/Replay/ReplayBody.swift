@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The body of a request that begins an operation, without its `msg_id`.
 package struct ReplayBody: Equatable, Sendable {

@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 /// A fault in a replay, which begins before one operation and ends before a later one or with the load.
 package struct ReplayFault: Equatable, Sendable {

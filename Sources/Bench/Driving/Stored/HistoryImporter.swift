@@ -1,9 +1,9 @@
-import Checking
-import Cluster
-import Explaining
+import MKChecking
+import MKCluster
+import MKExplaining
 import FastJSON
-import MaelstromStore
-import Platform
+import MKMaelstromStore
+import MKPlatform
 
 /// The judgement of a stored history, and the number of operations that the checker could not use.
 package struct ImportedJudgement {

@@ -1,5 +1,5 @@
-import Checking
-import Explaining
+import MKChecking
+import MKExplaining
 
 /// An anomaly of transactions that only a stored run can have.
 enum StoredTransactionAnomaly: String, AnomalyKind {

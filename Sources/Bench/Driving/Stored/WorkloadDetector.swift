@@ -1,5 +1,5 @@
-import MaelstromStore
-import Platform
+import MKMaelstromStore
+import MKPlatform
 
 /// Infers the workload from the operations of a history, if the log does not name it.
 ///

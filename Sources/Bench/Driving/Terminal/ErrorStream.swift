@@ -1,8 +1,8 @@
-import Explaining
-import Libc
-import Checking
+import MKExplaining
+import MKLibc
+import MKChecking
 import Dispatch
-import Platform
+import MKPlatform
 import Synchronization
 
 /// The bench's own standard error.

@@ -1,7 +1,7 @@
-import Checking
-import Cluster
-import Explaining
-import Libc
+import MKChecking
+import MKCluster
+import MKExplaining
+import MKLibc
 
 /// Shows progress on standard error each second, rewriting one line on a terminal and adding lines elsewhere.
 package struct Progress: Sendable {

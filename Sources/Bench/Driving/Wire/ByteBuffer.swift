@@ -1,6 +1,6 @@
 import FastJSON
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// A reusable queue of outgoing bytes: a `JSONEmitter` for literal text, and the progress of writing it.
 ///

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 // Reads single values of messages and replay files.
 

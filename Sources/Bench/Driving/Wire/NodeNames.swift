@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The names of the nodes under test, as Maelstrom gives them: n0, n1, n2 and so on.
 ///

@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 /// The schema of a request and its reply, like Maelstrom's `defrpc`.
 package struct RPC: Sendable {

@@ -1,6 +1,6 @@
-import Cluster
+import MKCluster
 import FastJSON
-import NodeServices
+import MKNodeServices
 
 /// The fields of one line from a node, whether or not they match the request.
 ///

@@ -1,7 +1,7 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import FastJSON
-import Platform
+import MKPlatform
 
 extension RefusedReply {
   /// Explains why Maelstrom's schema rejects a malformed reply.

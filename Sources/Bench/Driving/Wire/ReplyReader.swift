@@ -1,9 +1,9 @@
-import Explaining
-import Checking
-import Cluster
+import MKExplaining
+import MKChecking
+import MKCluster
 import FastJSON
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 
 /// Parses a node's lines as strictly as Maelstrom does, and reports what Maelstrom would reject.
 ///

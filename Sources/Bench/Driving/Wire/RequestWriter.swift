@@ -1,5 +1,5 @@
-import Checking
-import Platform
+import MKChecking
+import MKPlatform
 
 /// Appends request lines in the form in which Maelstrom sends them.
 ///

@@ -1,6 +1,6 @@
 import FastJSON
 import Foundation
-import Platform
+import MKPlatform
 
 /// A value in a reply, which may be one of the generator's numbers, null, or something else.
 struct WireNumber: Equatable {

@@ -1,6 +1,6 @@
-import Checking
-import Cluster
-import Explaining
+import MKChecking
+import MKCluster
+import MKExplaining
 import FastJSON
 
 /// The workload of a run, whichever it is.

@@ -1,6 +1,6 @@
-import Checking
-import Cluster
-import Explaining
+import MKChecking
+import MKCluster
+import MKExplaining
 import FastJSON
 
 /// One operation of a workload: its arguments and, once a reply has arrived, its result.
@@ -81,7 +81,8 @@ protocol Workload: ~Copyable {
   mutating func end(_ operation: Operation, by slot: Int, _ outcome: Outcome)
 
   /// Appends an operation's details as members of its line in the operation log.
-  func appendDetail(of operation: Checking.Operation<History.Detail>, to emitter: inout JSONEmitter)
+  func appendDetail(
+    of operation: MKChecking.Operation<History.Detail>, to emitter: inout JSONEmitter)
 
   // MARK: Maelstrom's histories
 

@@ -1,5 +1,5 @@
-import Checking
-import Explaining
+import MKChecking
+import MKExplaining
 
 /// The properties of a workload that do not change during a run.
 package struct WorkloadDescription: Sendable {

@@ -1,9 +1,9 @@
-import Checking
-import Cluster
-import Explaining
+import MKChecking
+import MKCluster
+import MKExplaining
 import FastJSON
-import MaelstromStore
-import Platform
+import MKMaelstromStore
+import MKPlatform
 
 // Operations that are read instead of generated: those of a replay, and those of Maelstrom's histories.
 

@@ -1,8 +1,8 @@
-import Checking
-import Cluster
-import Explaining
+import MKChecking
+import MKCluster
+import MKExplaining
 import FastJSON
-import Platform
+import MKPlatform
 
 /// A workload during a run, with the operations of its clients.
 ///

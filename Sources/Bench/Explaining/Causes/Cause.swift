@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 // A report lists a cause only if the evidence fits it. Each cause states what it requires:
 //

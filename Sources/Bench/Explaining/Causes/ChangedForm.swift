@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A number that a node returned in another form than that in which it was sent.
 enum ChangedForm {

@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 /// All findings of one kind.
 package struct Anomaly: Sendable {

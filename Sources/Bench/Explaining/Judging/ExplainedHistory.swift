@@ -1,5 +1,5 @@
-import Checking
-import Platform
+import MKChecking
+import MKPlatform
 
 /// The history of one workload, which can be judged and can describe its lines.
 ///

@@ -1,5 +1,5 @@
-import Checking
-import Platform
+import MKChecking
+import MKPlatform
 
 /// Turns the findings of one run into a judgement: fetches their lines and marks the relevant bytes.
 package struct Explainer {

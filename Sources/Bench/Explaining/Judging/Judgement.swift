@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 // Findings are combined into a verdict as in Maelstrom (`merge-valid` in jepsen.checker: invalid outweighs
 // unknown, and unknown outweighs valid):

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The part of a line that an explanation shows: the marked bytes and their context.
 struct Excerpt: Equatable, Sendable {

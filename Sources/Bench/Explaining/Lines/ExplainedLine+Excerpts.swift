@@ -1,5 +1,5 @@
-import Checking
-import Platform
+import MKChecking
+import MKPlatform
 
 extension ExplainedLine {
   /// Sets the text to a printable excerpt of `bytes` with `mark` marked, and records the message's type

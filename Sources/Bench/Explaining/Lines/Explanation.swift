@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 /// One line of an explanation: a message, its time and the part to highlight.
 package struct ExplainedLine: Equatable, Sendable {

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Hints for a line that is not a message; most recognise how a language prints a value.
 package enum LineHint {

@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 /// A location in the body of one of an operation's requests or replies.
 package struct LineLocation: Equatable {

@@ -1,6 +1,6 @@
-import Checking
+import MKChecking
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Explains why a reply is rejected, by comparing its body with what is expected.
 package struct RefusedReply {

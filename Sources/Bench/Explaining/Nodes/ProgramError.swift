@@ -1,6 +1,6 @@
-import Cluster
-import Libc
-import Platform
+import MKCluster
+import MKLibc
+import MKPlatform
 
 /// Explains why a file cannot be run as a node, and how to fix that.
 package enum ProgramError {

@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 /// The line that shows one second of the load.
 package enum ProgressLine {

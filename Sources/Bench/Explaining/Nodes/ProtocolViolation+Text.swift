@@ -1,5 +1,5 @@
-import Checking
-import Cluster
+import MKChecking
+import MKCluster
 
 extension ProtocolViolation {
   /// `not-json by n0 at 1.20 s`.

@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 /// Why a node did not answer `init` or the workload's setup request.
 package enum StartupError {

@@ -1,6 +1,6 @@
-import Checking
-import NodeServices
-import Platform
+import MKChecking
+import MKNodeServices
+import MKPlatform
 
 // The messages of the services that decide one example of an anomaly. There are six kinds:
 //

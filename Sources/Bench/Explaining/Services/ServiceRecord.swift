@@ -1,7 +1,7 @@
-import Checking
-import Cluster
-import NodeServices
-import Platform
+import MKChecking
+import MKCluster
+import MKNodeServices
+import MKPlatform
 
 // What the key-value services did in a run, reconstructed from their messages, so that live runs
 // and Maelstrom's stored runs are explained alike.

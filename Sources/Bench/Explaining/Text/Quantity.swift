@@ -1,5 +1,5 @@
 import Foundation
-import Platform
+import MKPlatform
 
 /// Formats figures for display, with three significant digits and a unit, or with grouped digits.
 package enum Quantity {

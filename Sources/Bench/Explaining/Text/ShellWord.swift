@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A word as it is written for a shell.
 package enum ShellWord {

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// Measures the display width of text, so that carets line up with what they mark.
 ///

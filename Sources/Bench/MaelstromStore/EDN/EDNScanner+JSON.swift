@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 // | EDN | JSON |
 // |---|---|

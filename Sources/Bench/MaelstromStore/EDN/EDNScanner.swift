@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // EDN is Clojure's data notation. The subset that Maelstrom writes has the values of JSON, plus keywords
 // (`:send`), symbols, sets (`#{1 2}`), lists (`(1 2)`) and tags (`#jepsen.history.Op{…}`).

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 // Fressian is Clojure's binary data format: each value is a type code followed by its payload. Maelstrom's
 // network journal has the values of JSON, plus keywords and two kinds of records. A name is written in full

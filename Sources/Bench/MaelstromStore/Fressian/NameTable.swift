@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// An interned name of a client, a node, a message type or a body member.
 package typealias NameNumber = UInt32

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// One operation of a history, without its value.
 package struct IndexedOperation {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The kind of an operation in a history: Jepsen's `:f`.
 package struct OperationName: Equatable, Sendable {

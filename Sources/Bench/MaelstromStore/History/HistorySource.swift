@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The file that lists the operations of a run: `history.edn`, or `jepsen.log` if the history is missing.
 package struct HistorySource {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The reason why an operation did not succeed, from its `:error` in the history.
 package struct OperationError {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // No file records which messages belong to which operation. But each of Maelstrom's workers runs one
 // operation at a time, and one journal file has its messages in order:

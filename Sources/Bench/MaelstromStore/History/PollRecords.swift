@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Recovers the records of kafka polls that a history lacks.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Maps each process of the history to its client number on the wire and to its node.
 package struct ProcessParties {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The history is read twice, because only the complete history shows which messages belong to which
 // operation. The first pass builds this index. The second pass reads the values, and retains only what the

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The sending or receipt of a message, without the message's body.
 package struct JournalEvent {

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// One file of the journal, with the messages that one thread of Maelstrom sent and received.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // Maelstrom records each message twice, when it is sent and when it is received, in one file for each
 // thread: a worker's clients, a node's input, its output, or a service. Each file is read once, and only

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The few records of `jepsen.log` that describe the run, and the number of operations among the others.
 package struct LogOutline {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // A record of `jepsen.log` begins with a time, a level and a thread, and may continue on further lines:
 //

@@ -1,10 +1,10 @@
-import Explaining
-import Cluster
-import CommandOptions
-import Driving
+import MKExplaining
+import MKCluster
+import MKCommandOptions
+import MKDriving
 import FastJSON
 import Foundation
-import Platform
+import MKPlatform
 
 // The workloads run in sequence, each in its own process of this program with `-w NAME`. A run is thus
 // identical to a standalone one, and a crash in one does not affect the others.

@@ -1,8 +1,8 @@
-import CommandOptions
-import Driving
-import Explaining
-import Libc
-import Platform
+import MKCommandOptions
+import MKDriving
+import MKExplaining
+import MKLibc
+import MKPlatform
 
 /// Detects common mistakes in a command line, and suggests commands that work.
 ///

@@ -1,5 +1,5 @@
-import Driving
-import Explaining
+import MKDriving
+import MKExplaining
 
 /// A run whose summary has been printed, and whose output files are still to be written.
 struct FinishedRun {

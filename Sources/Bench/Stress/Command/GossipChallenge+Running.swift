@@ -1,7 +1,7 @@
-import Checking
-import CommandOptions
-import Driving
-import Explaining
+import MKChecking
+import MKCommandOptions
+import MKDriving
+import MKExplaining
 
 extension GossipChallenge {
   /// The options of the load and the cluster that do not change what a run demands of the node.

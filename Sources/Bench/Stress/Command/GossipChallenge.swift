@@ -1,4 +1,4 @@
-import CommandOptions
+import MKCommandOptions
 
 /// A challenge of Fly.io's Gossip Glomers, or a Maelstrom workload that the challenges omit.
 struct GossipChallenge: Sendable {

@@ -1,7 +1,7 @@
-import CommandOptions
-import Driving
+import MKCommandOptions
+import MKDriving
 import Foundation
-import Platform
+import MKPlatform
 
 // Command lines from Maelstrom's documentation and Fly.io's pages run unchanged, with `maelstrom`
 // replaced by `stress`. The word `test` selects Maelstrom's defaults and its parsing rules:

@@ -1,6 +1,6 @@
-import Driving
+import MKDriving
 import Foundation
-import Platform
+import MKPlatform
 
 /// Locates the package's own nodes, whose executables are next to the bench's.
 ///

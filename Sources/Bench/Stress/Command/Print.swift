@@ -1,6 +1,6 @@
-import Driving
-import Libc
-import Platform
+import MKDriving
+import MKLibc
+import MKPlatform
 
 /// Prints lines on standard output, with all control characters but line feeds escaped.
 ///

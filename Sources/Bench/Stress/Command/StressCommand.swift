@@ -1,10 +1,10 @@
-import Explaining
-import Checking
-import Cluster
-import CommandOptions
-import Driving
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKCommandOptions
+import MKDriving
 import Foundation
-import Platform
+import MKPlatform
 
 /// The `stress` command, which dispatches a command line and returns its exit status.
 enum StressCommand {

@@ -1,5 +1,5 @@
-import Driving
-import Platform
+import MKDriving
+import MKPlatform
 
 /// `stress compare A.json B.json`.
 enum CompareCommand {

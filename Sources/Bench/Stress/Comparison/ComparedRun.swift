@@ -1,6 +1,6 @@
-import Driving
+import MKDriving
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The parts of a `--json` result that a comparison needs.
 struct ComparedRun {

@@ -1,5 +1,5 @@
-import Explaining
-import Platform
+import MKExplaining
+import MKPlatform
 
 // No two runs are identical, so a difference is measured against the variation within each run. The mean of a
 // run's n seconds has a standard error of their standard deviation over √n. A difference below three times

@@ -1,9 +1,9 @@
-import Explaining
-import Checking
-import CommandOptions
-import Driving
-import MaelstromStore
-import Platform
+import MKExplaining
+import MKChecking
+import MKCommandOptions
+import MKDriving
+import MKMaelstromStore
+import MKPlatform
 
 /// `stress explain [PATH]`: explains a Maelstrom run from its files.
 enum ExplainCommand {

@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import CommandOptions
-import Driving
+import MKExplaining
+import MKChecking
+import MKCommandOptions
+import MKDriving
 
 /// The options of `stress explain`.
 struct ExplainOptions: Equatable, Sendable {

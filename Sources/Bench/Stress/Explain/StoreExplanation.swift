@@ -1,9 +1,9 @@
-import Explaining
-import Checking
-import Cluster
-import Driving
-import MaelstromStore
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKMaelstromStore
+import MKPlatform
 
 /// A Maelstrom run with its verdict and explanations.
 struct StoreExplanation {

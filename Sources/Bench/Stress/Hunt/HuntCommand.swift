@@ -1,9 +1,9 @@
-import Checking
-import CommandOptions
-import Driving
-import Explaining
-import Libc
-import Platform
+import MKChecking
+import MKCommandOptions
+import MKDriving
+import MKExplaining
+import MKLibc
+import MKPlatform
 
 /// `stress hunt`: searches for a violation with many short trials.
 enum HuntCommand {

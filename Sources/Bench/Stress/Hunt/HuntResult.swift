@@ -1,9 +1,9 @@
-import Checking
-import Driving
-import Explaining
+import MKChecking
+import MKDriving
+import MKExplaining
 import FastJSON
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 
 /// A confirmed violation.
 struct HuntFinding {

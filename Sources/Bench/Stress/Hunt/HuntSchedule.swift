@@ -1,7 +1,7 @@
-import Cluster
-import Driving
-import Libc
-import Platform
+import MKCluster
+import MKDriving
+import MKLibc
+import MKPlatform
 
 // Swarm testing (Groce et al., 2012): a trial that has a few features in strong doses finds more bugs than one
 // that has a little of each. Every trial therefore has one focus, and draws the rest of its settings at random.

@@ -1,7 +1,7 @@
-import Driving
-import Explaining
+import MKDriving
+import MKExplaining
 import FastJSON
-import NodeServices
+import MKNodeServices
 
 /// The outcomes of one kind of operation in all trials of a hunt.
 struct OperationTotals {

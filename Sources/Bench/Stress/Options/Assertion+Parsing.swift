@@ -1,6 +1,6 @@
-import CommandOptions
-import Driving
-import Platform
+import MKCommandOptions
+import MKDriving
+import MKPlatform
 
 extension Assertion {
   /// Parses a condition.

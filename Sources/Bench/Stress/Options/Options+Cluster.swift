@@ -1,6 +1,6 @@
-import Cluster
-import CommandOptions
-import Driving
+import MKCluster
+import MKCommandOptions
+import MKDriving
 
 extension OptionSection {
   static let cluster = OptionSection("Cluster")

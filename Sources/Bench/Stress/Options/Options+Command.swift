@@ -1,5 +1,5 @@
-import Driving
-import Explaining
+import MKDriving
+import MKExplaining
 
 // A run's options as a command line.
 

@@ -1,6 +1,6 @@
-import Explaining
-import CommandOptions
-import Driving
+import MKExplaining
+import MKCommandOptions
+import MKDriving
 
 extension Options {
   /// The table from which the parser, the help, the command that repeats a run and the JSON result

@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import CommandOptions
-import Driving
+import MKExplaining
+import MKChecking
+import MKCommandOptions
+import MKDriving
 
 // The options that only some workloads have.
 

@@ -1,7 +1,7 @@
-import Checking
-import Cluster
-import Driving
-import Explaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKExplaining
 
 extension Anomaly {
   /// The rule, its usual cause, and the first few findings with their messages.

@@ -1,4 +1,4 @@
-import Explaining
+import MKExplaining
 import Foundation
 
 /// A chart as inline SVG, drawn in the page's own colours so that it follows light and dark.

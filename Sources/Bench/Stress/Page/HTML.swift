@@ -1,5 +1,5 @@
-import Explaining
-import Platform
+import MKExplaining
+import MKPlatform
 
 /// Building blocks of HTML pages.
 enum HTML {

@@ -1,9 +1,9 @@
-import Checking
-import Cluster
-import Driving
-import Explaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKExplaining
 import Foundation
-import Platform
+import MKPlatform
 
 // The three charts of a report: throughput over time by kind, latency percentiles over time, and
 // the distribution of latencies over the percentiles.

@@ -1,6 +1,6 @@
-import Explaining
-import Cluster
-import Driving
+import MKExplaining
+import MKCluster
+import MKDriving
 
 // The tables of a cluster: resources, messages and injected faults.
 

@@ -1,7 +1,7 @@
-import Checking
-import Cluster
-import Driving
-import Explaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKExplaining
 
 extension HTMLReport {
   /// What went wrong: the violations that end a test, stderr, the anomalies, and the rest.

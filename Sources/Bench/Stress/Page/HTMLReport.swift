@@ -1,6 +1,6 @@
-import Checking
-import Driving
-import Explaining
+import MKChecking
+import MKDriving
+import MKExplaining
 
 /// A run as a self-contained HTML page with SVG charts, no scripts, and a light and a dark theme.
 ///

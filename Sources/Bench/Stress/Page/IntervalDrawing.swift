@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import Driving
-import Platform
+import MKExplaining
+import MKChecking
+import MKDriving
+import MKPlatform
 
 /// Operations as bars, one below the other, drawn as inline SVG in the page's own colours.
 ///

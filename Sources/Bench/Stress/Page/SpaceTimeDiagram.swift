@@ -1,8 +1,8 @@
-import Explaining
-import Checking
-import Cluster
-import Driving
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKPlatform
 
 // Time runs downwards, and each client, node and service is a vertical line. A race of microseconds may
 // become visible only seconds later, so each send and each arrival has its own row, labelled with its time,

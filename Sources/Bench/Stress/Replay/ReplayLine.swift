@@ -1,6 +1,6 @@
-import Driving
+import MKDriving
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The reason why a line of a replay file is refused.
 struct ReplayError: Error {

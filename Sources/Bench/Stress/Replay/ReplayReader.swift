@@ -1,9 +1,9 @@
-import Checking
-import Cluster
-import Driving
-import Explaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKExplaining
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Reads the requests and faults of a replay file, and refuses whatever would not be played as written.
 struct ReplayReader {

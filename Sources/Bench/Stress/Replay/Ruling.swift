@@ -1,9 +1,9 @@
-import Checking
-import Cluster
-import Driving
-import Explaining
-import Libc
-import Platform
+import MKChecking
+import MKCluster
+import MKDriving
+import MKExplaining
+import MKLibc
+import MKPlatform
 
 // A replay or a hunt's trial is short and harsh, so much of what makes an ordinary run invalid
 // proves nothing here. These rules keep both from accusing a correct node:

@@ -1,6 +1,6 @@
-import Explaining
-import Cluster
-import Driving
+import MKExplaining
+import MKCluster
+import MKDriving
 
 // Descriptions of injected faults and of the traffic between nodes.
 

@@ -1,8 +1,8 @@
-import Checking
-import Driving
-import Explaining
-import NodeServices
-import Platform
+import MKChecking
+import MKDriving
+import MKExplaining
+import MKNodeServices
+import MKPlatform
 
 /// The failed requests of one kind.
 struct FailureReport: Sendable {

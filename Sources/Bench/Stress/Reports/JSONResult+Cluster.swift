@@ -1,5 +1,5 @@
-import Cluster
-import Driving
+import MKCluster
+import MKDriving
 import FastJSON
 
 // The traffic between nodes, and the injected faults.

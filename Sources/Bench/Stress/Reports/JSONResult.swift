@@ -1,8 +1,8 @@
-import Explaining
-import Checking
-import Cluster
-import CommandOptions
-import Driving
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKCommandOptions
+import MKDriving
 import FastJSON
 
 /// The complete result of a run as one JSON document.

@@ -1,5 +1,5 @@
-import Checking
-import Driving
+import MKChecking
+import MKDriving
 import FastJSON
 
 /// All operations of a run as NDJSON, one line each, in the order in which they ended.

@@ -1,6 +1,6 @@
-import Driving
-import Libc
-import Platform
+import MKDriving
+import MKLibc
+import MKPlatform
 
 /// An output file that appears only when it is complete.
 ///

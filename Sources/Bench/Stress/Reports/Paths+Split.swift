@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 extension Paths {
   /// Splits a path at its last slash; the directory of a bare name is `.`.

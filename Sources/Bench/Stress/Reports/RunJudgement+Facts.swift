@@ -1,7 +1,7 @@
-import Checking
-import Cluster
-import Driving
-import Explaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKExplaining
 
 extension RunJudgement {
   /// For larger clusters, only the JSON has each node's usage.

@@ -1,7 +1,7 @@
-import Checking
-import Cluster
-import Driving
-import Explaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKExplaining
 
 extension RunJudgement {
   /// The maximum number of nodes whose standard error is quoted.

@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import Cluster
-import Driving
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKDriving
 
 extension RunJudgement {
   /// Warnings about circumstances that distorted the run.

@@ -1,8 +1,8 @@
-import Checking
-import Cluster
-import Driving
-import Explaining
-import Platform
+import MKChecking
+import MKCluster
+import MKDriving
+import MKExplaining
+import MKPlatform
 
 /// A run of the bench with its verdict and the results of its `--assert` conditions.
 struct RunJudgement: Sendable {

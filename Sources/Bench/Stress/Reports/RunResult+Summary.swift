@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import Cluster
-import Driving
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKDriving
 
 extension RunResult {
   /// The total processor time of the nodes, and the peak memory of the largest.

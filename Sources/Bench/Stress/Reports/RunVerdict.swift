@@ -1,7 +1,7 @@
-import Checking
-import Cluster
-import Driving
-import Explaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKExplaining
 
 /// The verdict on a whole run, whether the bench drove it or Maelstrom stored it.
 ///

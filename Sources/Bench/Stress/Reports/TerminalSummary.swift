@@ -1,8 +1,8 @@
-import Explaining
-import Checking
-import Cluster
-import Driving
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKPlatform
 
 /// A one-screen summary of a run.
 struct TerminalSummary {

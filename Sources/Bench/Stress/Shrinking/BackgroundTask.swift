@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 import Synchronization
 
 /// Work that runs on a thread of its own.

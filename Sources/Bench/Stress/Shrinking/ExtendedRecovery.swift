@@ -1,4 +1,4 @@
-import Driving
+import MKDriving
 
 /// Decides when a trial that misses values reads its nodes again.
 struct ExtendedRecovery {

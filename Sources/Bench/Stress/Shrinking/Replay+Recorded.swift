@@ -1,8 +1,8 @@
-import Explaining
-import Checking
-import Cluster
-import Driving
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKPlatform
 
 extension Replay {
   /// Creates a replay from the operations before a run's final phase, and the faults injected meanwhile.

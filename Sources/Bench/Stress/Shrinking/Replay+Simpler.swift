@@ -1,5 +1,5 @@
-import Checking
-import Driving
+import MKChecking
+import MKDriving
 
 // The simplifications of a replay: fewer operations, weaker faults, one key, simpler requests.
 

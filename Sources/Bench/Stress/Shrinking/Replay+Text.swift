@@ -1,7 +1,7 @@
-import Cluster
-import Driving
-import Explaining
-import Platform
+import MKCluster
+import MKDriving
+import MKExplaining
+import MKPlatform
 
 // Describes the faults, pauses and held messages of a replay.
 

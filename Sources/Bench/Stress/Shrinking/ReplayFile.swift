@@ -1,10 +1,10 @@
-import Explaining
-import Checking
-import Cluster
-import CommandOptions
-import Driving
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKCommandOptions
+import MKDriving
 import FastJSON
-import Platform
+import MKPlatform
 
 // A replay file has one JSON object on each line. The first has the options that the run needs. The others
 // are requests and faults, which `ReplayReader` reads; docs/replay.md describes them.

@@ -1,6 +1,6 @@
-import Driving
-import Explaining
-import Platform
+import MKDriving
+import MKExplaining
+import MKPlatform
 
 // A hunt's trial has already proved its violation, and its schedule is known to expose the bug. The
 // shrinker starts from the first of these that fails:

@@ -1,6 +1,6 @@
-import Cluster
-import Driving
-import Platform
+import MKCluster
+import MKDriving
+import MKPlatform
 
 // A trial meets a race by luck, and its replay has to be as lucky. But most races need only one or
 // two messages to be late (Burckhardt et al., "A Randomized Scheduler with Probabilistic Guarantees

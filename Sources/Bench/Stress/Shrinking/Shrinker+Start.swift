@@ -1,6 +1,6 @@
-import Checking
-import Driving
-import Platform
+import MKChecking
+import MKDriving
+import MKPlatform
 
 // The starting point of the search: the shortest failing run that can be converted to a replay.
 

@@ -1,6 +1,6 @@
-import Cluster
-import Driving
-import Platform
+import MKCluster
+import MKDriving
+import MKPlatform
 
 // The shrinking steps for a replay. Each step accepts a candidate only if it still fails.
 

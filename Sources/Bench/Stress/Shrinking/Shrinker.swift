@@ -1,7 +1,7 @@
-import Explaining
-import Checking
-import Driving
-import Platform
+import MKExplaining
+import MKChecking
+import MKDriving
+import MKPlatform
 
 // The search follows QuickCheck and delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating
 // Failure-Inducing Input", 2002), applied to runs of real processes:

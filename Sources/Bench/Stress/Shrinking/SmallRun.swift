@@ -1,9 +1,9 @@
-import Explaining
-import Checking
-import Cluster
-import Driving
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKDriving
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The smallest failing run that was found.
 struct SmallRun {

@@ -1,8 +1,8 @@
-import Cluster
-import Driving
-import Explaining
-import NodeServices
-import Platform
+import MKCluster
+import MKDriving
+import MKExplaining
+import MKNodeServices
+import MKPlatform
 
 // Describes what happened in a trial, as opposed to what was drawn for it.
 

@@ -1,9 +1,9 @@
-import Explaining
-import Checking
-import Cluster
-import Driving
-import NodeServices
-import Platform
+import MKExplaining
+import MKChecking
+import MKCluster
+import MKDriving
+import MKNodeServices
+import MKPlatform
 
 /// A run that the shrinker or a hunt has played, with its outcome.
 final class Trial {

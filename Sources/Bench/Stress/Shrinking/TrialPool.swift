@@ -1,7 +1,7 @@
-import Cluster
-import Driving
-import Libc
-import Platform
+import MKCluster
+import MKDriving
+import MKLibc
+import MKPlatform
 
 // Starting nodes costs processor time, whereas a running trial mostly waits. Many trials therefore
 // run side by side, but only a few start at once: as many as the processors can start in a quarter

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A call that is waiting for its reply.
 final class PendingCall {

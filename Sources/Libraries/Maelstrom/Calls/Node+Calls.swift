@@ -1,6 +1,6 @@
 import FastJSON
 import FastJSONCoding
-import Platform
+import MKPlatform
 
 extension Node {
   /// Sends a request with the given type and members to a node or a service, and waits for the reply.

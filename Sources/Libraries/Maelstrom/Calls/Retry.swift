@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The policy for retrying a call that receives no reply.
 public struct Retry: Sendable {

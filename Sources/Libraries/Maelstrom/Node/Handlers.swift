@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 typealias SuspendingHandler = nonisolated(nonsending) (Message) async throws -> Reply
 typealias SuspendingAction = nonisolated(nonsending) () async throws -> Void

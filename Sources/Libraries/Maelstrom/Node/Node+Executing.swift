@@ -1,7 +1,7 @@
-import LinePipeline
+import MKLinePipeline
 import FastJSON
 import FastJSONCoding
-import Platform
+import MKPlatform
 
 extension Node {
   /// Executes the messages of a batch, starting at `index`.

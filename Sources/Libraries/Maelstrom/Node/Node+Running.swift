@@ -1,5 +1,5 @@
-import LinePipeline
-import Platform
+import MKLinePipeline
+import MKPlatform
 
 extension Node {
   /// An error that stopped a node.

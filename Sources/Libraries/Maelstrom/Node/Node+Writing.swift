@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 // Maelstrom accepts only lines with `src`, `dest` and `body`, and no other members.
 

@@ -1,6 +1,6 @@
 import FastJSON
 import FastJSONCoding
-import Platform
+import MKPlatform
 
 // A node is an actor whose executor is the loop that reads its input (`NodeExecutor`). A program is a
 // function isolated to that actor and called once, before any input is read. The closures that it creates are

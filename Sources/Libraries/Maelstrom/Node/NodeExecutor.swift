@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 import Synchronization
 
 // A job is the part of an asynchronous function between two suspension points. Jobs are queued, and the

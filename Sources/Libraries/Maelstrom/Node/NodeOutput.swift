@@ -1,6 +1,6 @@
 import FastJSON
-import LinePipeline
-import Platform
+import MKLinePipeline
+import MKPlatform
 
 /// What a node has emitted since its last turn.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A node's seeded random number generator.
 public struct NodeRandom: RandomNumberGenerator, Sendable {

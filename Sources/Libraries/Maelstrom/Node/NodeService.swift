@@ -1,6 +1,6 @@
 import FastJSON
-import LinePipeline
-import Platform
+import MKLinePipeline
+import MKPlatform
 
 /// Connects a `Node` to the pipeline.
 struct NodeService: Service, ~Copyable {

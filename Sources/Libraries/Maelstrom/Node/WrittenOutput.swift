@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Tracks how many bytes a node has written, in total and at least 20 ms ago.
 ///

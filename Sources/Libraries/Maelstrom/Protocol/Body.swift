@@ -1,6 +1,6 @@
 import FastJSON
 import FastJSONCoding
-import Platform
+import MKPlatform
 
 /// The body of a message: its type and its other members.
 ///

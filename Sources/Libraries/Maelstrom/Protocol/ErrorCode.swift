@@ -1,4 +1,4 @@
-import NodeServices
+import MKNodeServices
 
 /// The numeric code of an error reply.
 ///

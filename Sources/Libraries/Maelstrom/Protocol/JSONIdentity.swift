@@ -1,6 +1,6 @@
 import FastJSON
 import FastJSONCoding
-import NodeServices
+import MKNodeServices
 
 /// A JSON value that is compared and hashed by its canonical form rather than its bytes.
 ///

@@ -1,6 +1,6 @@
 import FastJSON
 import FastJSONCoding
-import Platform
+import MKPlatform
 
 /// A message that the node has received.
 ///

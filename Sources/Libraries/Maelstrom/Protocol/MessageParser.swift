@@ -1,6 +1,6 @@
-import LinePipeline
+import MKLinePipeline
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The positions of a message's parts in the input that it was parsed from.
 struct MessageParts {

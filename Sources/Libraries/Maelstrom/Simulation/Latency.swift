@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The latency distribution of messages between nodes, and between nodes and services.
 ///

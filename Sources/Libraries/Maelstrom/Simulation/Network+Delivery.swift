@@ -1,7 +1,7 @@
-import LinePipeline
+import MKLinePipeline
 import FastJSON
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 
 extension Network {
   /// Sends each line of a node's output to its destination.

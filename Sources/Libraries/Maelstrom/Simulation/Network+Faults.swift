@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 extension Network {
   // MARK: Partitions

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A failure of a simulation, with the seed that reproduces it.
 public struct SimulationFailure: Error, CustomStringConvertible {

@@ -1,6 +1,6 @@
 import FastJSON
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 
 // This is a discrete-event simulation. Simultaneous events run in the order in which they were scheduled. A
 // node runs until it is idle, and its output becomes new events. Everything runs on the calling thread and

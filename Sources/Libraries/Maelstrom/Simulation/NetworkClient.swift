@@ -1,6 +1,6 @@
 import FastJSON
 import FastJSONCoding
-import Platform
+import MKPlatform
 
 extension Network {
   /// Creates a new client; clients are named c1, c2, and so on.

@@ -1,5 +1,5 @@
-import LinePipeline
-import Platform
+import MKLinePipeline
+import MKPlatform
 
 /// An in-memory host whose input and output are byte queues and whose clock the test advances.
 ///

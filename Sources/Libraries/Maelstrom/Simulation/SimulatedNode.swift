@@ -1,5 +1,5 @@
-import LinePipeline
-import Platform
+import MKLinePipeline
+import MKPlatform
 
 /// A node in a simulated network, which runs any `Service` on its own host.
 package final class SimulatedNode {

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A priority queue of events, ordered by due time and then by insertion.
 struct EventQueue<Event> {

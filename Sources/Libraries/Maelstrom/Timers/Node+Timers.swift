@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 extension Node {
   /// Runs an action once, after a delay.

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A handle to a node's timer, used to cancel it.
 public struct NodeTimer: Hashable, Sendable {

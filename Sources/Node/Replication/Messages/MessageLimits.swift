@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 // A receiver drops a line that exceeds its limit, so a sender must never build one. Every size follows from
 // the line limit:

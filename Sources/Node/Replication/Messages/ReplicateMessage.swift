@@ -1,6 +1,6 @@
 import FastJSON
 import LogStore
-import Platform
+import MKPlatform
 
 /// A parsed message of another node (`docs/formats.md`).
 ///

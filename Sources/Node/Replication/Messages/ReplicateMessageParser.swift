@@ -1,6 +1,6 @@
 import FastJSON
 import LogStore
-import LinePipeline
+import MKLinePipeline
 
 /// The fast path for messages of other nodes, in the exact form in which nodes write them.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Tracks whether the last message to a peer is still unread in the node's output.
 ///

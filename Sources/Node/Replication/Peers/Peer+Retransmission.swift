@@ -1,5 +1,5 @@
 import LogStore
-import Platform
+import MKPlatform
 
 // Each numbered message is either acknowledged or, after a timeout, counted as lost; its logs are then dirty
 // again. A peer that has acknowledged nothing since the oldest overdue message counts as unreachable. All

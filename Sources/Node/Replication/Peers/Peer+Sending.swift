@@ -1,6 +1,6 @@
 import FastJSON
 import LogStore
-import Platform
+import MKPlatform
 
 /// What a `Peer` needs to know about this node in order to send.
 struct LocalNode {

@@ -1,5 +1,5 @@
 import LogStore
-import Platform
+import MKPlatform
 
 /// The exchange with one other node: what to send to it and when, and what it has acknowledged.
 struct Peer {

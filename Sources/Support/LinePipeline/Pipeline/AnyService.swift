@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// One worker's handle on a service of any type, whose closures are called once for each block.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Parts of replies that are written directly from their owner's memory, without a copy.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Reports problems on stderr, which Maelstrom saves as the node's log.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A node's interface to the system: its input, output and clock, and an optional second thread.
 ///

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The results of execution: lines for the output, and log messages for the operator.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The main loop of a node, for any service.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The node-specific part of the pipeline, which turns input lines into replies.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 import Synchronization
 
 /// What two workers share: the stages that each block of input passes, and the state of each stage.

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 import Synchronization
 
 // The state is two words: the current ticket (`turn`) and the number of sleeping threads.

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The loop of one thread, which processes one block of input (the lines of one read) at a time.
 ///

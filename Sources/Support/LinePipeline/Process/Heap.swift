@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 import Synchronization
 
 /// Tunes the C library's heap, which grows with the data that a node stores.

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 extension PipelineEnd {
   /// The error message; nil after a normal end.

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 import Synchronization
 
 /// The host of a real process: its standard streams, the monotonic clock, and signals.

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 import Synchronization
 
 /// A second thread of this process, which runs until its work is done or the process ends.

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 import Synchronization
 
 /// The node's signal handling.

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// Standard error, which Maelstrom saves as the node's log.
 package enum StandardError {

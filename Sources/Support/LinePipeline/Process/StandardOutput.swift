@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// Writes complete lines, in order, to standard output or another descriptor.
 package final class StandardOutput {
@@ -34,7 +34,7 @@ package final class StandardOutput {
       // Most writes complete at once. On error take the slow path, which retries and reports it.
       // SAFETY: the buffer belongs to the span, which outlives the call.
       let count = unsafe bytes.withUnsafeBytes { buffer in
-        unsafe Libc.write(descriptor, buffer.baseAddress, buffer.count)
+        unsafe MKLibc.write(descriptor, buffer.baseAddress, buffer.count)
       }
       return count == bytes.byteCount ? .written : write(bytes, from: max(0, count), before: nil)
     }

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// Searches for line feeds; forward searches use the C library's vectorised `memchr`.
 @usableFromInline

@@ -1,5 +1,5 @@
-import Libc
-import Platform
+import MKLibc
+import MKPlatform
 
 /// The beginning of a line whose end has not been read.
 struct UnfinishedLine {

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// Queries on a file descriptor, and reads and writes.
 @usableFromInline

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// A list of byte ranges that are written with vectored I/O, without copying.
 package struct GatheredBytes {

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// Wrappers for C library calls that take a path; if one fails, `errno` holds the reason.
 package enum Paths {

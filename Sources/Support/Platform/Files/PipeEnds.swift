@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// Both ends of a pipe, which children do not inherit; the caller closes them.
 package struct PipeEnds: Sendable {
@@ -16,7 +16,7 @@ package struct PipeEnds: Sendable {
   }
 
   package func close() {
-    Libc.close(readEnd)
-    Libc.close(writeEnd)
+    MKLibc.close(readEnd)
+    MKLibc.close(writeEnd)
   }
 }

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// Keeps the descriptors 0, 1 and 2 occupied.
 ///

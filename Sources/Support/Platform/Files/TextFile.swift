@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// The reason why a text file cannot be read.
 package struct TextFileError: Error, Equatable, CustomStringConvertible {

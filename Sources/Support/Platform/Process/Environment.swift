@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// The environment of the process.
 package enum Environment {

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// The memory that this process may use.
 package enum MemoryLimit {

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// The signal mask of the calling thread, which new threads inherit.
 package enum SignalMask {

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// The C library's description of a signal, such as `Killed`.
 package enum SignalText {

@@ -1,5 +1,5 @@
 #if canImport(Darwin)
-  import Libc
+  import MKLibc
 
   // This is the macOS implementation. Linux.swift has the same declarations for Linux.
 

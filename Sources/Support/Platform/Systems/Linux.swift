@@ -1,6 +1,6 @@
 #if os(Linux)
-  import Libc
-  import LinuxTimer
+  import MKLibc
+  import MKLinuxTimer
   import Synchronization
 
   // This is the Linux implementation. Darwin.swift has the same declarations for macOS.

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 extension [UInt8] {
   /// A view of the array's bytes.

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 import Synchronization
 
 /// Wakes a thread that is waiting for a descriptor, by means of a self-pipe.

@@ -1,4 +1,4 @@
-import Libc
+import MKLibc
 
 /// A monotonic clock: the system's own, or one that starts at zero when it is created.
 package struct MonotonicClock: Sendable {

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// A history with one bug, and exactly the causes that are to be printed for one of its anomalies.
 struct CauseCase {

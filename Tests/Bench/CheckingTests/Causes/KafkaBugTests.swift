@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// Systematic bugs that the records of a whole run show, which replace the generic causes.
 struct KafkaBugTests {

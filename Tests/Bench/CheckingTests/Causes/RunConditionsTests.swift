@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// A correct node is not blamed for the effects of the network or of an injected fault.
 struct RunConditionsTests {

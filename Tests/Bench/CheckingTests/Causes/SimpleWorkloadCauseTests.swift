@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The causes of echo, unique-ids, the counters, the sets and lin-kv.
 struct SimpleWorkloadCauseTests {

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The causes of the transaction workloads, and the anomalies that only follow from others.
 struct TransactionCauseTests {

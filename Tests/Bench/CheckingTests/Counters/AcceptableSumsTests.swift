@@ -1,8 +1,8 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The acceptable sums, compared with Maelstrom's own example and with every subset of the unknown adds.
 struct AcceptableSumsTests {

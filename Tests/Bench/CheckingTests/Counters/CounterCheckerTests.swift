@@ -1,8 +1,8 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The checker of g-counter and pn-counter: each rule and its nearest legal neighbour, explanations,
 /// and a naive twin.

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 
-@testable import Checking
+@testable import MKChecking
 
 /// A small counter history, and a naive checker that follows the definitions literally.
 final class CounterRun: SyntheticRun {

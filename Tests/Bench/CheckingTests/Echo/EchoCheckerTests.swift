@@ -1,8 +1,8 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// Small histories: each anomaly beside the nearest history that is legal, and its explanation.
 @Suite struct EchoCheckerTests {

@@ -1,8 +1,8 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// Explanations on terminals of any width: every line fits, and each caret is below its mark.
 struct FittedLineTests {

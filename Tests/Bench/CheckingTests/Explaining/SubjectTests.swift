@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// Whether a node's message, in any format, carries a value that a client wrote.
 @Suite struct SubjectTests {

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The time and memory that the analysis of a long run needs for echo, ids, sets and counters, on simulated
 /// nodes that are correct and on very faulty ones.

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 struct ChunksTests {
   /// Counts around the boundaries of the first chunks, of 16,384 elements each.

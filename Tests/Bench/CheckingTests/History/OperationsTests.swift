@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The storage that all histories share, tested with a synthetic workload.
 struct OperationsTests {

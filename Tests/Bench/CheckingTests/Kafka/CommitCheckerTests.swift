@@ -1,9 +1,9 @@
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Explaining
+@testable import MKChecking
+@testable import MKExplaining
 
 /// The check of each `list_committed_offsets` reply against the commits of its node.
 struct CommitCheckerTests {

@@ -1,8 +1,8 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// How long the analysis of a long run takes, and how much memory it needs, on a simulated log
 /// without bugs: 100 clients, half sends and half polls of about 70 records, 16 writes a key.

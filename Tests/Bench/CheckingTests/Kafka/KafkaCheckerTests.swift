@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// Small histories of a few operations: each anomaly beside the nearest history that is legal.
 ///

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The checker of lin-kv: each rule and its nearest legal neighbour, and explanations.
 struct RegisterCheckerTests {

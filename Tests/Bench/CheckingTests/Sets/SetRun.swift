@@ -1,5 +1,5 @@
-@testable import Explaining
-@testable import Checking
+@testable import MKExplaining
+@testable import MKChecking
 
 /// A small history of the broadcast workload.
 ///

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Foundation
 
-@testable import Checking
+@testable import MKChecking
 
 /// Measures the analysis of a long run, if `BENCH=full` asks for it.
 ///

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 
-@testable import Checking
+@testable import MKChecking
 
 /// The times of a small random run: clients that do one thing at a time, operations in the order of
 /// their ends, with many equal times.

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// A small synthetic run, whose operations return the run so that a test can chain them.
 protocol SyntheticRun {

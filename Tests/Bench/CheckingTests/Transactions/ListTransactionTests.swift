@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The checker of txn-list-append: each rule and its nearest legal neighbour.
 struct ListTransactionTests {

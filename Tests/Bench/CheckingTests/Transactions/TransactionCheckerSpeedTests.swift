@@ -1,8 +1,8 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// How long the analysis of a long run takes, and how much memory it needs, on a simulated store: 100
 /// clients, transactions of one to four steps on ten live keys, 16 writes a key.

@@ -1,8 +1,8 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The checker against Elle's definitions, taken literally, on random small histories: every two
 /// transactions, every two steps, and the closure of all dependencies.

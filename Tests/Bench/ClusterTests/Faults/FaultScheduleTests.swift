@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Platform
+@testable import MKCluster
+@testable import MKPlatform
 
 /// `jepsen.nemesis.combined`: faults begin and end in turn, the first at once, each after anything up to
 /// twice the interval.

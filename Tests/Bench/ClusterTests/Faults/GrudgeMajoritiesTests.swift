@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Platform
+@testable import MKCluster
+@testable import MKPlatform
 
 /// `majorities-ring`: every node receives from a majority, and no two from the same one.
 @Suite struct GrudgeMajoritiesTests {

@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Platform
+@testable import MKCluster
+@testable import MKPlatform
 
 /// Jepsen's partitions: `jepsen.nemesis.combined`, `grudge`.
 @Suite struct GrudgeTests {

@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Platform
+@testable import MKCluster
+@testable import MKPlatform
 
 /// `jepsen.nemesis.combined`, `db-nodes`.
 @Suite struct NodeTargetTests {

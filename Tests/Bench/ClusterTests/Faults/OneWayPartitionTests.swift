@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Platform
+@testable import MKCluster
+@testable import MKPlatform
 
 @Suite struct OneWayPartitionTests {
   @Test(arguments: [2, 3, 5, 8])

@@ -1,6 +1,6 @@
-import Platform
+import MKPlatform
 
-@testable import Cluster
+@testable import MKCluster
 
 /// A delivered message, for comparison in tests.
 struct Arrival: Equatable, CustomStringConvertible {

@@ -1,7 +1,7 @@
-import Platform
+import MKPlatform
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 /// The log of the outcomes of the first and the latest messages.
 @Suite struct DeliveryLogTests {

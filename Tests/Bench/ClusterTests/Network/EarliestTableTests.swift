@@ -1,8 +1,8 @@
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 /// Compares the table with a linear search after random changes, for every count up to 33.
 @Suite struct EarliestTableTests {

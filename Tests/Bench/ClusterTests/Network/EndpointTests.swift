@@ -1,7 +1,7 @@
-import NodeServices
+import MKNodeServices
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 @Suite struct EndpointTests {
   @Test(arguments: 1...7)

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 /// The distributions of Maelstrom, net.clj `latency-dist`, by their moments.
 @Suite struct LatencyDrawTests {

@@ -1,8 +1,8 @@
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 @Suite struct LinkFaultsTests {
   private func fates(

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 @Suite struct LinksTests {
   @Test(arguments: [(3, 0), (0, 3), (-1, 0), (0, -1)])

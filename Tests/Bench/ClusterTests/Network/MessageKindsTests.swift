@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 @Suite struct MessageKindsTests {
   private func kind(_ type: String, _ kinds: inout MessageKinds) -> MessageKind {

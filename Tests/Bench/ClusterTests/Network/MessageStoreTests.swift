@@ -1,8 +1,8 @@
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 /// Compares the store with an array of copies, while lines are inserted and removed at random.
 @Suite struct MessageStoreTests {

@@ -1,6 +1,6 @@
-import Platform
+import MKPlatform
 
-@testable import Cluster
+@testable import MKCluster
 
 /// A literal model of `maelstrom.net`, which is evaluated after the run: it has all messages and all
 /// changes, and processes them for one receiver at a time.

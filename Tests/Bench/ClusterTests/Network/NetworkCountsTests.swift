@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 /// Counted as `maelstrom.net.checker` counts its journal.
 @Suite struct NetworkCountsTests {

@@ -1,9 +1,9 @@
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 /// Compares the network with a naive one, on traffic of clients, nodes and services, with partitions, kills,
 /// losses, duplicates and reordering.

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 @Suite struct NetworkOptionsTests {
   /// Maelstrom, net.clj `recv!`: the thread sleeps only where there is latency.

@@ -1,8 +1,8 @@
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 /// Blocked links, as `maelstrom.net` has them: `drop!` by sender and receiver, and `heal!`.
 @Suite struct NetworkPartitionTests {

@@ -1,8 +1,8 @@
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 /// Delivery as in `maelstrom.net`: latencies, order, and receivers that sleep on one message.
 @Suite struct NetworkTests {

@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Platform
+@testable import MKCluster
+@testable import MKPlatform
 
 @Suite struct NodeLogTests {
   private func log(_ chunks: [String]) -> NodeLog {

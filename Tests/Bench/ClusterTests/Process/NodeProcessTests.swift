@@ -1,10 +1,10 @@
 import Foundation
-import Libc
+import MKLibc
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Platform
+@testable import MKCluster
+@testable import MKPlatform
 
 @Suite(.waiting) struct NodeProcessTests {
   private func shell(

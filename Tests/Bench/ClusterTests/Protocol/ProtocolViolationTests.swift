@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 @Suite struct ProtocolViolationTests {
   @Test func everyViolationIsCountedAndTheFirstFewAreStored() {

@@ -1,9 +1,9 @@
-import Libc
+import MKLibc
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Platform
+@testable import MKCluster
+@testable import MKPlatform
 
 @Suite struct InputBufferTests {
   /// Writes chunks to a pipe and collects the lines after each.

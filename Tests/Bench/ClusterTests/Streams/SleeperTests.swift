@@ -1,8 +1,8 @@
-import Libc
+import MKLibc
 import Testing
 
-@testable import Cluster
-@testable import Platform
+@testable import MKCluster
+@testable import MKPlatform
 
 /// No test asks how late a sleep ends: that depends on the machine.
 @Suite struct SleeperTests {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 @Suite struct FoundationLimitsTests {
   private func sanitized(_ text: String) -> String {

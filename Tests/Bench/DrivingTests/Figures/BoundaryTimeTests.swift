@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import Platform
-@testable import Driving
+@testable import MKPlatform
+@testable import MKDriving
 
 /// The timeline, the figures and the recorder stay finite and consistent at boundary times.
 ///

@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Platform
-@testable import Driving
+@testable import MKPlatform
+@testable import MKDriving
 
 @Suite struct LatencyRecorderTests {
   @Test func anEmptyRecorderReportsZero() {

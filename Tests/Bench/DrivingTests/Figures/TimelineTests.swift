@@ -1,7 +1,7 @@
 import Testing
 
-@testable import Platform
-@testable import Driving
+@testable import MKPlatform
+@testable import MKDriving
 
 @Suite struct TimelineTests {
   private static let second: UInt64 = 1_000_000_000

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 @Suite struct ClientTests {
   @Test func aReplacedClientHasANewNameAndTheOldOneIsGone() {

@@ -1,8 +1,8 @@
 import Testing
 
-@testable import Cluster
-@testable import Platform
-@testable import Driving
+@testable import MKCluster
+@testable import MKPlatform
+@testable import MKDriving
 
 /// A load at a rate, without pipes: each client's operations depend on the seed, not on the node.
 @Suite struct EvenScheduleTests {

@@ -1,8 +1,8 @@
 import Testing
 
-@testable import Cluster
-@testable import Driving
-@testable import Platform
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKPlatform
 
 /// Held messages that are identified by their operations, without processes.
 @Suite struct HoldingTests {

@@ -1,8 +1,8 @@
 import Testing
 
-@testable import Cluster
-@testable import Driving
-@testable import Platform
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKPlatform
 
 @Suite struct LoadInitializationTests {
   /// Three nodes that have been sent `init`, of which n0 and n1 have answered.

@@ -1,10 +1,10 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Platform
-@testable import Driving
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKPlatform
+@testable import MKDriving
 
 /// The load without pipes: a test passes it lines, and checks its requests and its history.
 @Suite struct LoadTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 @Suite struct NodeTrafficTests {
   /// Each row has the messages and replies of each second, and whether a client has timed out.

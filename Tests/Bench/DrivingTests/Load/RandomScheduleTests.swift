@@ -1,7 +1,7 @@
 import Testing
 
-@testable import Driving
-@testable import Platform
+@testable import MKDriving
+@testable import MKPlatform
 
 /// Random pacing in virtual time, against nodes that answer each request after a fixed time.
 @Suite struct RandomScheduleTests {

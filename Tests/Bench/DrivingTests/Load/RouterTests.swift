@@ -1,8 +1,8 @@
 import Testing
 
-@testable import Cluster
-@testable import Platform
-@testable import Driving
+@testable import MKCluster
+@testable import MKPlatform
+@testable import MKDriving
 
 /// Messages between nodes and to services, without processes.
 @Suite struct RouterTests {

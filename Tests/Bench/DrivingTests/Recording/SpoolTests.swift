@@ -2,9 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Platform
-@testable import Driving
+@testable import MKChecking
+@testable import MKPlatform
+@testable import MKDriving
 
 /// A spool returns the bytes that were appended, wherever blocks and lines begin and end.
 struct SpoolTests {

@@ -1,10 +1,10 @@
-@testable import Explaining
+@testable import MKExplaining
 import FastJSON
-import Platform
+import MKPlatform
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
 
 /// A run of any workload with synthetic replies instead of nodes; it must always get a verdict with reasons.
 ///

@@ -1,7 +1,7 @@
 import FastJSON
-import Platform
+import MKPlatform
 
-@testable import Driving
+@testable import MKDriving
 
 /// A line of n0, read with the body of one workload.
 @dynamicMemberLookup

@@ -1,7 +1,7 @@
-import Explaining
+import MKExplaining
 import Testing
 
-@testable import Cluster
+@testable import MKCluster
 
 @Suite struct ProgressTests {
   private func line(

@@ -1,9 +1,9 @@
-import Libc
+import MKLibc
 import TestSupport
 import Testing
 
-@testable import Platform
-@testable import Driving
+@testable import MKPlatform
+@testable import MKDriving
 
 @Suite struct ByteBufferTests {
   @Test func numbersOfEachLengthAreAppendedInDecimal() {
@@ -41,14 +41,14 @@ import Testing
       expected += Array(String(number).utf8)
       guard buffer.pendingCount > 100_000 else { continue }
       #expect(buffer.write(to: pipe.writeEnd) == true)
-      received += piece[..<Libc.read(pipe.readEnd, &piece, piece.count)]
+      received += piece[..<MKLibc.read(pipe.readEnd, &piece, piece.count)]
     }
     #expect(buffer.pendingCount > 0 && buffer.count < 400_000)
     let latest = buffer.latest(5).copy
     #expect(latest == Array("99999".utf8))
     while received.count < expected.count {
       #expect(buffer.write(to: pipe.writeEnd) == true)
-      received += piece[..<Libc.read(pipe.readEnd, &piece, piece.count)]
+      received += piece[..<MKLibc.read(pipe.readEnd, &piece, piece.count)]
     }
     #expect(received == expected)
     #expect(buffer.count == 0)

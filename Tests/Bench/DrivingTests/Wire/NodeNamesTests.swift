@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 @Suite struct NodeNamesTests {
   private func node(_ name: String, of count: Int) -> Int? {

@@ -1,9 +1,9 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import Testing
 
-@testable import Cluster
-@testable import Driving
+@testable import MKCluster
+@testable import MKDriving
 
 /// The reason for a rejected reply names the actual and the expected value.
 struct RefusedReplyTests {

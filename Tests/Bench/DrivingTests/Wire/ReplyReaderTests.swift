@@ -1,7 +1,7 @@
 import Testing
 
-@testable import Cluster
-@testable import Driving
+@testable import MKCluster
+@testable import MKDriving
 
 /// The lines that Maelstrom accepts and rejects.
 @Suite struct ReplyReaderTests {

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 /// Whatever a node answers, the bench judges the run and gives its reasons.
 @Suite struct AnyAnswerTests {

@@ -1,10 +1,10 @@
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
 @testable import FastJSON
-@testable import Platform
+@testable import MKPlatform
 
 /// The result of one operation of a workload without a load.
 struct OneOperation<Operation> {

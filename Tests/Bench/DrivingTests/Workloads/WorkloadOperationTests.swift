@@ -1,10 +1,10 @@
 import FastJSON
-import Platform
+import MKPlatform
 import Testing
 
-@testable import Checking
-@testable import Driving
-@testable import MaelstromStore
+@testable import MKChecking
+@testable import MKDriving
+@testable import MKMaelstromStore
 
 /// The operations of all workloads, as replays, the shrinker and `explain` read them.
 @Suite struct WorkloadOperationTests {

@@ -1,7 +1,7 @@
 import FastJSON
-import Platform
+import MKPlatform
 
-@testable import MaelstromStore
+@testable import MKMaelstromStore
 
 /// The invariants of the EDN and Fressian readers, which hold for any input.
 enum StoreAgreement {

@@ -1,8 +1,8 @@
 import Foundation
 import TestSupport
 
-@testable import MaelstromStore
-@testable import Stress
+@testable import MKMaelstromStore
+@testable import MKStress
 
 /// Writes the folder of a run in Maelstrom's format, one operation at a time.
 struct StoreWriter {

@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 import TestSupport
 
 /// A value of a message, which can be written as JSON, EDN or Fressian.

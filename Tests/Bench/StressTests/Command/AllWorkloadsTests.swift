@@ -3,9 +3,9 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Platform
-@testable import Driving
-@testable import Stress
+@testable import MKPlatform
+@testable import MKDriving
+@testable import MKStress
 
 @Suite(.waiting) struct AllWorkloadsTests {
   private func row(_ json: String, status: Int32 = 0) throws -> AllWorkloads.Row {

@@ -1,8 +1,8 @@
-import CommandOptions
+import MKCommandOptions
 import Testing
 
-@testable import Driving
-@testable import Stress
+@testable import MKDriving
+@testable import MKStress
 
 @Suite struct AssertionTests {
   @Test func aConditionIsParsedIntoMetricComparisonAndBound() throws {

@@ -1,11 +1,11 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKStress
 
 /// Short but complete runs with several nodes.
 @Suite(.waiting) struct ClusterEndToEndTests {

@@ -1,12 +1,12 @@
-@testable import Explaining
+@testable import MKExplaining
 import Foundation
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKStress
 
 /// Short but complete runs, in which each faulty or correct node must get Maelstrom's verdict.
 @Suite(.waiting) struct EndToEndTests {

@@ -1,12 +1,12 @@
-import Explaining
-import Libc
+import MKExplaining
+import MKLibc
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
-@testable import Platform
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKPlatform
 
 /// A challenge stops at a violation that no later reply can undo, and at nothing else.
 @Suite(.waiting) struct FailFastTests {

@@ -1,10 +1,10 @@
-import CommandOptions
+import MKCommandOptions
 import Foundation
 import TestSupport
 import Testing
 
-@testable import Driving
-@testable import Stress
+@testable import MKDriving
+@testable import MKStress
 
 /// Unchanged command lines from Maelstrom's documentation and Fly.io's pages.
 @Suite struct MaelstromTestTests {

@@ -1,13 +1,13 @@
-import CommandOptions
+import MKCommandOptions
 import Foundation
 import TestSupport
-import Explaining
+import MKExplaining
 import Testing
 
-@testable import Cluster
-@testable import Platform
-@testable import Driving
-@testable import Stress
+@testable import MKCluster
+@testable import MKPlatform
+@testable import MKDriving
+@testable import MKStress
 
 /// Checks against the parser that the command that repeats a run omits no option.
 @Suite(.waiting) struct OptionsCommandTests {

@@ -1,10 +1,10 @@
-import Explaining
-import Checking
-import CommandOptions
+import MKExplaining
+import MKChecking
+import MKCommandOptions
 import Testing
 
-@testable import Driving
-@testable import Stress
+@testable import MKDriving
+@testable import MKStress
 
 @Suite struct OptionsTests {
   @Test func theDefaultsAreMaelstroms() throws {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Stress
+@testable import MKStress
 
 @Suite struct OwnProgramTests {
   private static let package = URL(fileURLWithPath: #filePath + "/../../../../..").standardized.path

@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Driving
-@testable import Stress
+@testable import MKDriving
+@testable import MKStress
 
 /// Runs of the command against nodes and environments that could hang it, crash it or leave processes or files behind.
 @Suite(.waiting) struct RunEndingTests {

@@ -2,9 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Platform
-@testable import Driving
-@testable import Stress
+@testable import MKPlatform
+@testable import MKDriving
+@testable import MKStress
 
 /// The command as a user runs it: its exit statuses, output and files.
 @Suite(.waiting) struct StressCommandTests {

@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Driving
+@testable import MKCluster
+@testable import MKDriving
 
 /// Starting a user's script, and the commands that the bench suggests, which are run in a shell.
 @Suite(.waiting) struct SuggestedCommandTests {

@@ -1,9 +1,9 @@
 import FastJSON
-import Platform
+import MKPlatform
 import Testing
 
-@testable import Driving
-@testable import Stress
+@testable import MKDriving
+@testable import MKStress
 
 @Suite struct RunComparisonTests {
   @Test(arguments: [

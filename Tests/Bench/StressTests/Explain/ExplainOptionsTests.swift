@@ -1,9 +1,9 @@
-import Explaining
-import Checking
-import CommandOptions
+import MKExplaining
+import MKChecking
+import MKCommandOptions
 import Testing
 
-@testable import Stress
+@testable import MKStress
 
 @Suite struct ExplainOptionsTests {
   @Test func oneWordIsTheFolder() throws {

@@ -1,11 +1,11 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
-@testable import Cluster
+@testable import MKChecking
+@testable import MKCluster
 @testable import FastJSON
-@testable import Driving
-@testable import Stress
+@testable import MKDriving
+@testable import MKStress
 
 struct FailedRequestsTests {
   private func request(_ client: Int, request: Int64 = -1, reply: Int64 = -1)

@@ -1,12 +1,12 @@
-@testable import Explaining
-import NodeServices
-import Platform
+@testable import MKExplaining
+import MKNodeServices
+import MKPlatform
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKStress
 
 /// Recorded lines, whose positions are their indices.
 private struct StoredLines: RecordedLines {

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Stress
+@testable import MKStress
 
 /// A run of the command against a node of Tests/Fixtures/mistaken_node.py, with its output files.
 struct MistakenRun {

@@ -1,11 +1,11 @@
-import CommandOptions
+import MKCommandOptions
 import Foundation
 import TestSupport
 import Testing
 
-@testable import Cluster
-@testable import Driving
-@testable import Stress
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKStress
 
 /// The command line of a hunt, and the schedules that it draws.
 @Suite struct HuntScheduleTests {

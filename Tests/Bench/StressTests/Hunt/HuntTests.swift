@@ -1,13 +1,13 @@
-import CommandOptions
+import MKCommandOptions
 import Foundation
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Driving
-@testable import Explaining
-@testable import Platform
-@testable import Stress
+@testable import MKChecking
+@testable import MKDriving
+@testable import MKExplaining
+@testable import MKPlatform
+@testable import MKStress
 
 /// Whole hunts; scripts/hunt-table runs all nodes of Tests/Fixtures/Hunt with many seeds.
 ///

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-@testable import Driving
-@testable import Stress
+@testable import MKDriving
+@testable import MKStress
 
 @Suite struct ChartTests {
   @Test(arguments: [

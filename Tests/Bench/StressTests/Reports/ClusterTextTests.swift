@@ -1,9 +1,9 @@
 import Testing
 
-@testable import Cluster
-@testable import Platform
-@testable import Driving
-@testable import Stress
+@testable import MKCluster
+@testable import MKPlatform
+@testable import MKDriving
+@testable import MKStress
 
 @Suite struct ClusterTextTests {
   @Test func faultsAreCountedByKindAndEffect() {

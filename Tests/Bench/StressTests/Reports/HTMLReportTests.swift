@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-@testable import Cluster
-@testable import Stress
+@testable import MKCluster
+@testable import MKStress
 
 @Suite struct HTMLReportTests {
   private func html(_ run: SampleRun) -> String { HTMLReport(judgement: run.judgement).html }

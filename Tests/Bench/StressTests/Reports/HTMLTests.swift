@@ -1,7 +1,7 @@
 import Testing
 
-@testable import Driving
-@testable import Stress
+@testable import MKDriving
+@testable import MKStress
 
 @Suite struct HTMLTests {
   @Test(arguments: [

@@ -1,9 +1,9 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKDriving
+@testable import MKStress
 
 @Suite struct IntervalDrawingTests {
   private func interval(_ text: String, _ time: ClosedRange<Int64>) -> ExplainedInterval {

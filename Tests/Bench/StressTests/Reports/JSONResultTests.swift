@@ -1,8 +1,8 @@
 import FastJSON
-import Platform
+import MKPlatform
 import Testing
 
-@testable import Stress
+@testable import MKStress
 
 @Suite struct JSONResultTests {
   /// Checks the JSON text at paths such as `nodes.0.name`; `#` is the length of an array.

@@ -1,11 +1,11 @@
-@testable import Explaining
+@testable import MKExplaining
 import Foundation
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKDriving
+@testable import MKStress
 
 /// The reply at position 5 is an error.
 private struct OneError: RecordedLines {

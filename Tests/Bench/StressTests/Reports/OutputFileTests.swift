@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@testable import Driving
-@testable import Platform
-@testable import Stress
+@testable import MKDriving
+@testable import MKPlatform
+@testable import MKStress
 
 @Suite final class OutputFileTests {
   private let folder = NSTemporaryDirectory() + "stress \(UUID().uuidString)"

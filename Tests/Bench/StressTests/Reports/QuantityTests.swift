@@ -1,8 +1,8 @@
-import Explaining
+import MKExplaining
 import Testing
 
-@testable import Driving
-@testable import Stress
+@testable import MKDriving
+@testable import MKStress
 
 @Suite struct QuantityTests {
   @Test(

@@ -1,10 +1,10 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKStress
 
 @Suite struct RunJudgementTests {
   private func judgement(

@@ -1,11 +1,11 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
-@testable import Platform
-@testable import Stress
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKPlatform
+@testable import MKStress
 
 @Suite struct RunRemarksTests {
   /// A thousand operations in two seconds.

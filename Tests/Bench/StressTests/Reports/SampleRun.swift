@@ -1,9 +1,9 @@
-@testable import Explaining
-@testable import Checking
-@testable import Cluster
-@testable import Platform
-@testable import Driving
-@testable import Stress
+@testable import MKExplaining
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKPlatform
+@testable import MKDriving
+@testable import MKStress
 
 /// A synthetic run for the tests of reports; by default nothing has happened in it.
 struct SampleRun {

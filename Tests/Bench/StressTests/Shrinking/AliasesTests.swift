@@ -1,11 +1,11 @@
-@testable import Explaining
-import Platform
+@testable import MKExplaining
+import MKPlatform
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKStress
 
 /// Replays whose keys and values are not small integers.
 @Suite struct AliasesTests {

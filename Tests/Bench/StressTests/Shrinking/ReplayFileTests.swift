@@ -1,10 +1,10 @@
-@testable import Explaining
+@testable import MKExplaining
 import Foundation
 import Testing
 
-@testable import Checking
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKDriving
+@testable import MKStress
 
 /// Replays, their simplifications and their files.
 struct ReplayFileTests {

@@ -1,13 +1,13 @@
-@testable import Explaining
+@testable import MKExplaining
 import Foundation
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
-@testable import Platform
-@testable import Stress
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKPlatform
+@testable import MKStress
 
 /// The smallest runs that show known faults are found.
 @Suite(.waiting) struct ShrinkerTests {

@@ -1,10 +1,10 @@
-@testable import Explaining
+@testable import MKExplaining
 import Foundation
 import Testing
 
-@testable import Checking
-@testable import Cluster
-@testable import Driving
+@testable import MKChecking
+@testable import MKCluster
+@testable import MKDriving
 
 /// A complete run of a workload on faulty nodes, so that its history can be judged in more than one way.
 struct WorkloadRun<History: ExplainedHistory> {

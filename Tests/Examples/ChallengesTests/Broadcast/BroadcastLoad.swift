@@ -1,6 +1,6 @@
 import Maelstrom
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// Challenges 3d and 3e in virtual time, and their figures as Maelstrom computes them.
 struct BroadcastLoad {

@@ -4,7 +4,7 @@ import Maelstrom
 import TestSupport
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// Every message reaches all nodes quickly and with few messages, despite network faults.
 @Suite struct BroadcastTests {

@@ -2,7 +2,7 @@ import Maelstrom
 import TestSupport
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// Every node's counter converges to the sum of all additions.
 @Suite struct CounterTests {

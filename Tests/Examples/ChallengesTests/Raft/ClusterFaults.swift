@@ -1,5 +1,5 @@
 import Maelstrom
-import Platform
+import MKPlatform
 
 /// Injects a sequence of faults, drawn from the network's seed, into a simulated Raft cluster.
 struct ClusterFaults {

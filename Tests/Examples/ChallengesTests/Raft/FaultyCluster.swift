@@ -1,6 +1,6 @@
 import Maelstrom
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// Runs `lin-kv` nodes under faults, and checks both Raft's invariants and the clients' history.
 ///

@@ -1,4 +1,4 @@
-@testable import Challenges
+@testable import MKChallenges
 
 /// Observes the nodes of a simulated cluster, and checks Raft's safety properties.
 ///

@@ -1,7 +1,7 @@
 import FastJSONCoding
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// Tests Raft's rules on a single node, for cases that a simulated cluster reaches only once in
 /// many thousand runs.

@@ -1,8 +1,8 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import FastJSONCoding
 import Maelstrom
-import Platform
+import MKPlatform
 
 /// Clients of the `lin-kv` workload on a simulated network, each with one outstanding request, and
 /// their history.

@@ -1,11 +1,11 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import FastJSONCoding
 import Maelstrom
 import TestSupport
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// Transactions on lists, on whole clusters in virtual time.
 @Suite struct ListTransactionsTests {

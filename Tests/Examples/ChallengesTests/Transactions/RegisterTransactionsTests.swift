@@ -1,12 +1,12 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import FastJSONCoding
 import Maelstrom
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// Transactions on registers, on entire clusters in virtual time, under partitions, message loss,
 /// duplication, reordering and restarts.

@@ -1,10 +1,10 @@
-import Explaining
-import Checking
+import MKExplaining
+import MKChecking
 import FastJSONCoding
 import Maelstrom
-import Platform
+import MKPlatform
 
-@testable import Challenges
+@testable import MKChallenges
 
 /// Generates random transactions on a simulated network, as Maelstrom does, and records their
 /// history.

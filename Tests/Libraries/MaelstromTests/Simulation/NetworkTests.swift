@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 

@@ -1,5 +1,5 @@
 import Foundation
-import Platform
+import MKPlatform
 
 @testable import LogStore
 

@@ -1,6 +1,6 @@
-import Platform
+import MKPlatform
 
-@testable import Node
+@testable import MKNode
 
 // The checker makes exactly the exceptions that docs/node.md lists under "What is not guaranteed":
 //

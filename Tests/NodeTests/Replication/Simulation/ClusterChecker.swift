@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// A record as a client sees it: its offset, and the number with which its payload begins.
 struct SeenRecord: Equatable {

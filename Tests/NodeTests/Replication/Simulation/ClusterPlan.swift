@@ -2,7 +2,7 @@ import LogStore
 import Maelstrom
 import TestSupport
 
-@testable import Node
+@testable import MKNode
 
 /// The nodes, faults, limits and load of one simulated cluster.
 struct ClusterPlan {

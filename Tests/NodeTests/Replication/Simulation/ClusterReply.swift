@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// A node's reply to a request about one key.
 struct ClusterReply {

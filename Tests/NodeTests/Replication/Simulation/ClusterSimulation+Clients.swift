@@ -1,9 +1,9 @@
-import LinePipeline
-import Platform
+import MKLinePipeline
+import MKPlatform
 import TestSupport
 
 @testable import Maelstrom
-@testable import Node
+@testable import MKNode
 
 /// A key of the simulated clients.
 struct ClusterKey {

@@ -1,9 +1,9 @@
 import LogStore
 import Maelstrom
-import Platform
+import MKPlatform
 import TestSupport
 
-@testable import Node
+@testable import MKNode
 
 extension ClusterSimulation {
   func startFaults() {

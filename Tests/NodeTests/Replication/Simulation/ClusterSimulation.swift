@@ -1,9 +1,9 @@
 import LogStore
-import Platform
+import MKPlatform
 import TestSupport
 
 @testable import Maelstrom
-@testable import Node
+@testable import MKNode
 
 /// A whole kafka cluster in a simulated network, with clients and faults.
 ///

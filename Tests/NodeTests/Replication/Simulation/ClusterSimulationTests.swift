@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Node
+@testable import MKNode
 
 /// Clusters uphold their guarantees under every fault.
 ///

@@ -1,7 +1,7 @@
 import LogStore
-import Platform
+import MKPlatform
 
-@testable import Node
+@testable import MKNode
 
 /// How much of each log a node has: the floor of every author, and the highest commit.
 struct Holdings: Equatable {

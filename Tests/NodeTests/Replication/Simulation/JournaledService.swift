@@ -1,10 +1,10 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 import Maelstrom
-import Platform
+import MKPlatform
 
 @testable import LogStore
-@testable import Node
+@testable import MKNode
 
 extension SimulatedNode {
   /// A kafka node in virtual time.

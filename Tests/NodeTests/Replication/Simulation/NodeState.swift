@@ -1,11 +1,11 @@
 import FastJSON
-import LinePipeline
+import MKLinePipeline
 import Maelstrom
-import Platform
+import MKPlatform
 import TestSupport
 
 @testable import LogStore
-@testable import Node
+@testable import MKNode
 
 /// What a test sees of a simulated node over all its restarts: its logs, its journal, its reports.
 final class NodeState {

@@ -1,8 +1,8 @@
-import Platform
+import MKPlatform
 import TestSupport
 
 @testable import LogStore
-@testable import Node
+@testable import MKNode
 
 /// The journal of a simulated node, with one frame for each step that has changed something.
 ///

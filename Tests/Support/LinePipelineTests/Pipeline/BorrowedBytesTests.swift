@@ -1,8 +1,8 @@
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import LinePipeline
+@testable import MKLinePipeline
 
 /// Borrowed bytes are inserted at their positions, copied or not.
 @Suite struct BorrowedBytesTests {

@@ -1,7 +1,7 @@
-import Platform
+import MKPlatform
 import Testing
 
-@testable import LinePipeline
+@testable import MKLinePipeline
 
 /// What is shown of a line that is wrong, and how often problems are reported.
 @Suite final class DiagnosticsTests {

@@ -1,7 +1,7 @@
-import Platform
+import MKPlatform
 import Testing
 
-@testable import LinePipeline
+@testable import MKLinePipeline
 @testable import Maelstrom
 
 /// Pending writes are persisted before the lines that depend on them are written; on a failure

@@ -1,9 +1,9 @@
-import Platform
+import MKPlatform
 import Synchronization
 import TestSupport
 import Testing
 
-@testable import LinePipeline
+@testable import MKLinePipeline
 @testable import Maelstrom
 
 /// A pipeline without descriptors, threads and real time: what goes in, what comes out, and when.

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import LinePipeline
+@testable import MKLinePipeline
 
 /// Everybody passes in the order of the numbers, sees what those before have done, and nobody waits
 /// for ever.

@@ -1,7 +1,7 @@
 import FastJSON
-import Platform
+import MKPlatform
 
-@testable import LinePipeline
+@testable import MKLinePipeline
 @testable import Maelstrom
 
 /// The smallest service there is: answers each line with its number and the line itself.

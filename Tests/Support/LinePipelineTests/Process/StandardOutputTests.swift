@@ -1,9 +1,9 @@
 import Foundation
-import Platform
+import MKPlatform
 import TestSupport
 import Testing
 
-@testable import LinePipeline
+@testable import MKLinePipeline
 
 /// Replies are written complete and in order, whatever the reader does, and none after its deadline.
 @Suite(.waiting) struct StandardOutputTests {

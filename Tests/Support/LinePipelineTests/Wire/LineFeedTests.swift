@@ -1,6 +1,6 @@
 import Testing
 
-@testable import LinePipeline
+@testable import MKLinePipeline
 
 /// The searches for line feeds find what a loop over the bytes finds.
 @Suite struct LineFeedTests {

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import LinePipeline
+@testable import MKLinePipeline
 @testable import Maelstrom
 
 /// Lines come out of the buffer as they went in, in whatever pieces they came.

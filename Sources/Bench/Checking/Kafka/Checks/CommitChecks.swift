@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // Checks on each reply to `list_committed_offsets` (`forgotten-commit`, `lower-commit`). Maelstrom
 // has none.

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // One bug in a node usually produces several anomalies. If the records reveal the bug, it is reported
 // instead of each anomaly's likely causes.

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // Checks on each log in isolation: `duplicate`, `inconsistent-offsets`, `lost-write`, `unseen` and
 // `G0-realtime`.

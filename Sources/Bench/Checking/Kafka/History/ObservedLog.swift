@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // Polls return the same records many times: every client reads all its keys, and every key is read once
 // more at the end. So the records are stored once per key, in the order in which replies first listed them,

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The table records which operation sent each value, its offset, and whether a poll returned it.
 //

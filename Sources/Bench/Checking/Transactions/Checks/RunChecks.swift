@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Checks the properties of a whole run of transactions.
 struct RunChecks {

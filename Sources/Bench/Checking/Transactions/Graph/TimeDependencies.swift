@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The real-time order would need an edge for every pair of transactions that did not overlap. Instead, the
 // graph has a chain of time nodes, one for each completion, in completion order:

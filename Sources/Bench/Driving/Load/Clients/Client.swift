@@ -1,5 +1,5 @@
-import Checking
-import Platform
+import MKChecking
+import MKPlatform
 
 /// A client, with its name and its operation in progress.
 ///

@@ -1,5 +1,5 @@
-import Checking
-import Platform
+import MKChecking
+import MKPlatform
 
 /// Identifies a request by its client's name and its `msg_id`.
 struct RequestID: Hashable {

@@ -1,7 +1,7 @@
-import Cluster
-import Libc
-import NodeServices
-import Platform
+import MKCluster
+import MKLibc
+import MKNodeServices
+import MKPlatform
 
 // A bug may depend on which of two messages arrives first, or on a timeout that fires too early, so
 // the router can hold messages back. A message with a delay arrives after that time. One without a

@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 /// Decides which messages of a run are held back, and records what each operation has caused.
 package struct Holding {

@@ -1,4 +1,4 @@
-import Cluster
+import MKCluster
 
 // A node does not say why it sends a message, so the cause is inferred from what it has received:
 //

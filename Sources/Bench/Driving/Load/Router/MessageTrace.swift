@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Logs sent and received messages to standard error, for `--log-net-send` and `--log-net-recv`.
 package struct MessageTrace: Equatable, Sendable {

@@ -1,9 +1,9 @@
 import FastJSON
-import Checking
-import Cluster
-import Explaining
-import NodeServices
-import Platform
+import MKChecking
+import MKCluster
+import MKExplaining
+import MKNodeServices
+import MKPlatform
 
 /// Carries messages to nodes and services: directly, through the simulated network, or after holding them.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 // The open loop with even pacing: operations are due at fixed times, whatever the node does.
 //

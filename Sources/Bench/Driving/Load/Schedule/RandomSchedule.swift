@@ -1,5 +1,5 @@
-import Explaining
-import Platform
+import MKExplaining
+import MKPlatform
 
 // Jepsen's `stagger` draws each gap between two operations uniformly from 0 to 2 / rate. Any free client takes
 // the operation. If every client is busy, the operation starts late and the next gap counts from then, so

@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 /// The schedule of a replay: its operations and faults in the order of the list.
 struct ReplaySchedule: Schedule {

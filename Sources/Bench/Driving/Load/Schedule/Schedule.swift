@@ -1,5 +1,5 @@
-import Cluster
-import Platform
+import MKCluster
+import MKPlatform
 
 /// Decides when the operations of the main phase begin, and which client performs each.
 protocol Schedule {

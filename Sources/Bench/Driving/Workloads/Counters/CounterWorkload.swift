@@ -1,6 +1,6 @@
-import Checking
+import MKChecking
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Maelstrom's g-counter and pn-counter workloads: `doc/workloads.md` § G-counter and § PN-counter,
 /// `maelstrom.workload.g-counter`, `maelstrom.workload.pn-counter`.

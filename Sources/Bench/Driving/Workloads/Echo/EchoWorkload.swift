@@ -1,7 +1,7 @@
-import Checking
-import Explaining
+import MKChecking
+import MKExplaining
 import FastJSON
-import Platform
+import MKPlatform
 
 // The smallest workload: one kind of operation with one request, no options and no final phase. It shows the
 // minimum that a workload must implement.

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The schedule of client crashes, as in `crash-client-gen` of `jepsen.tests.kafka`.
 ///

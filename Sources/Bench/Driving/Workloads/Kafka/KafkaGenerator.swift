@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Generates the clients' operations, like the generator of Jepsen's kafka workload.
 ///

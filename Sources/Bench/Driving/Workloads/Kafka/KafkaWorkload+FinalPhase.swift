@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 // The final phase: every client crashes, restarts, reads every key from the start, and polls until it has
 // seen the highest known offset of each.

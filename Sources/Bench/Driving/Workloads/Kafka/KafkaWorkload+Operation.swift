@@ -1,7 +1,7 @@
-import Checking
-import Explaining
+import MKChecking
+import MKExplaining
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The types of kafka's requests.
 enum KafkaRequest: UInt8 {

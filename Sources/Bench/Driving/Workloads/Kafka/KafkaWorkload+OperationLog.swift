@@ -1,6 +1,6 @@
-import Checking
+import MKChecking
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Writes the details of a kafka operation to the operation log.
 ///

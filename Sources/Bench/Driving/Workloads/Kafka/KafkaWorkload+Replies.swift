@@ -1,8 +1,8 @@
-import Explaining
-import Checking
-import Cluster
+import MKExplaining
+import MKChecking
+import MKCluster
 import FastJSON
-import Platform
+import MKPlatform
 
 // A client's handling of replies. A poll's records are added to the history and advance the client's offsets;
 // an assign replaces its keys.

@@ -1,7 +1,7 @@
-import Checking
-import Explaining
+import MKChecking
+import MKExplaining
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Maelstrom's kafka workload: `doc/workloads.md` § Kafka, `maelstrom.workload.kafka` and
 /// `jepsen.tests.kafka`.

@@ -1,7 +1,7 @@
-import Checking
+import MKChecking
 import FastJSON
-import NodeServices
-import Platform
+import MKNodeServices
+import MKPlatform
 
 /// Maps a polled payload back to its value number.
 ///

@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// The active keys, which receive writes, as in `elle.txn/wr-txns`.
 ///

@@ -1,7 +1,7 @@
-import Checking
-import Explaining
+import MKChecking
+import MKExplaining
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Maelstrom's lin-kv workload: `maelstrom.workload.lin-kv` and `jepsen.tests.linearizable-register`.
 struct LinKVWorkload: ~Copyable, Workload {

@@ -1,7 +1,7 @@
-import Checking
-import Explaining
+import MKChecking
+import MKExplaining
 import FastJSON
-import Platform
+import MKPlatform
 
 // Two of Maelstrom's workloads make the same requests under different names: clients add values, and every
 // node must eventually list all of them. `broadcast` first sends the nodes their topology; `g-set` does not.
@@ -142,7 +142,7 @@ struct SetWorkload: ~Copyable, Workload {
   ///
   /// An add has `"value":7`. A read has its node and the difference from that node's previous read, as
   /// inclusive ranges: `"node":"n0","new":[[0,6],[8,9]]`, and `"gone"` if values have disappeared.
-  func appendDetail(of operation: Checking.Operation<SetDetail>, to emitter: inout JSONEmitter) {
+  func appendDetail(of operation: MKChecking.Operation<SetDetail>, to emitter: inout JSONEmitter) {
     if operation.kind == .add { return emitter.member("value", Int(operation.element())) }
     guard operation.outcome == .ok else { return }
     emitter.member("node", "n\(operation.node)")

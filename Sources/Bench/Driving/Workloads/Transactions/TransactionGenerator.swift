@@ -1,4 +1,4 @@
-import Platform
+import MKPlatform
 
 /// Generates transactions like `elle.txn/wr-txns`, with uniformly distributed lengths and half of the steps
 /// writes.

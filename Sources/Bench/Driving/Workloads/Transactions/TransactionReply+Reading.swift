@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 // The fast path matches a list without spaces, such as `[["r",5,3],["w",5,4]]`. On a miss, the line is parsed
 // again from its start on the slow path.

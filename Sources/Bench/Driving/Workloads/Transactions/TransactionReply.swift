@@ -1,5 +1,5 @@
 import FastJSON
-import Platform
+import MKPlatform
 
 /// The steps of a transaction, with the values that were read.
 ///

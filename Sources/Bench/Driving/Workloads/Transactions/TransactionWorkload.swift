@@ -1,7 +1,7 @@
-import Checking
-import Cluster
+import MKChecking
+import MKCluster
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Maelstrom's workloads txn-rw-register and txn-list-append: `maelstrom.workload.txn-rw-register`,
 /// `maelstrom.workload.txn-list-append`, and `jepsen.tests.cycle.wr` and `append`.

@@ -1,6 +1,6 @@
-import Checking
+import MKChecking
 import FastJSON
-import Platform
+import MKPlatform
 
 /// Maelstrom's unique-ids workload: `doc/workloads.md` § Unique-ids and `maelstrom.workload.unique-ids`.
 struct UniqueIDsWorkload: ~Copyable, Workload {

@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension CounterAnomaly: AnomalyKind {
   package var consequence: AnomalyConsequence {

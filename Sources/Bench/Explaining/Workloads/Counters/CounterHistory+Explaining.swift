@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension CounterHistory: ExplainedHistory {
   /// A difference of up to four generated deltas often equals a node's sum by chance.

@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension EchoAnomaly: AnomalyKind {
   package var consequence: AnomalyConsequence { .invalid }

@@ -1,5 +1,5 @@
-import Checking
-import Platform
+import MKChecking
+import MKPlatform
 
 extension EchoHistory: ExplainedHistory {
   package func judgement(by explainer: Explainer) -> Judgement {

@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension KafkaAnomaly: AnomalyKind {
   package var consequence: AnomalyConsequence {

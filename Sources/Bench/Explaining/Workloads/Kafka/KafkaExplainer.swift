@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 /// Puts the findings of the kafka workload into words.
 struct KafkaExplainer {

@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension LineLocation {
   /// The payload in a `send`.

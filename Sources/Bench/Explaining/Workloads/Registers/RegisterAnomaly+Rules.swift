@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension RegisterAnomaly: AnomalyKind {
   package var consequence: AnomalyConsequence {

@@ -1,5 +1,5 @@
-import Checking
-import Platform
+import MKChecking
+import MKPlatform
 
 extension RegisterHistory: ExplainedHistory {
   /// An explanation shows at most this many operations.

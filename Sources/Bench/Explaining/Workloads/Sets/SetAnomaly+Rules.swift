@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension SetAnomaly: AnomalyKind {
   package var consequence: AnomalyConsequence {

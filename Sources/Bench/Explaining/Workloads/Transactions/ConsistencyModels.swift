@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 /// The consistency models that were requested together.
 ///

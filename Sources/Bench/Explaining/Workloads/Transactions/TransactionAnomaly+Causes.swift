@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension TransactionAnomaly {
   package var causes: [Cause] {

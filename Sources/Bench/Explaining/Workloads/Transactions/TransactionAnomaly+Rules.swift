@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension TransactionAnomaly: AnomalyKind {
   /// The effect on the verdict depends on the consistency model, so the history decides it.

@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 /// Puts the findings of the transaction workloads into words.
 struct TransactionExplainer {

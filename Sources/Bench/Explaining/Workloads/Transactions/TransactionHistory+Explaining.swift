@@ -1,6 +1,6 @@
-import Checking
+import MKChecking
 import FastJSON
-import Platform
+import MKPlatform
 
 extension TransactionHistory: ExplainedHistory {
   package func judgement(by explainer: Explainer) -> Judgement {

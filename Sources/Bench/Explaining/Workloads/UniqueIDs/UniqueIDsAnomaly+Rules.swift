@@ -1,4 +1,4 @@
-import Checking
+import MKChecking
 
 extension UniqueIDsAnomaly: AnomalyKind {
   package var consequence: AnomalyConsequence {

@@ -1,5 +1,5 @@
-import Checking
-import Platform
+import MKChecking
+import MKPlatform
 
 extension UniqueIDsHistory: ExplainedHistory {
   private static let rounding: String =

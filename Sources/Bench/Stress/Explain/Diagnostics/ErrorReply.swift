@@ -1,8 +1,8 @@
-import Checking
-import Explaining
-import MaelstromStore
-import NodeServices
-import Platform
+import MKChecking
+import MKExplaining
+import MKMaelstromStore
+import MKNodeServices
+import MKPlatform
 
 /// An error reply from a node.
 struct ErrorReply {

@@ -1,5 +1,5 @@
-import MaelstromStore
-import Platform
+import MKMaelstromStore
+import MKPlatform
 
 extension OperationError {
   /// The name and text of an error reply, such as `temporarily-unavailable "not now"`.

@@ -1,8 +1,8 @@
-import Checking
-import Explaining
-import MaelstromStore
-import NodeServices
-import Platform
+import MKChecking
+import MKExplaining
+import MKMaelstromStore
+import MKNodeServices
+import MKPlatform
 
 // One thread of Maelstrom reads a node's stdout. It stops at the first line that is not a message between
 // existing parties, and leaves only a warning in `jepsen.log`:

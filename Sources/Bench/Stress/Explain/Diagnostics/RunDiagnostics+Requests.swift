@@ -1,7 +1,7 @@
-import Checking
-import Explaining
-import MaelstromStore
-import Platform
+import MKChecking
+import MKExplaining
+import MKMaelstromStore
+import MKPlatform
 
 // The history records which operations failed and why. The journal adds their messages if it has them: an
 // interrupted run loses the end of each journal file, and a short run loses all of it.

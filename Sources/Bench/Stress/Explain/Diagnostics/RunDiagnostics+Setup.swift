@@ -1,7 +1,7 @@
-import Checking
-import Explaining
-import MaelstromStore
-import Platform
+import MKChecking
+import MKExplaining
+import MKMaelstromStore
+import MKPlatform
 
 extension RunDiagnostics {
   static let causeOfNoOutput: String =

@@ -1,7 +1,7 @@
-import Checking
-import Explaining
-import MaelstromStore
-import Platform
+import MKChecking
+import MKExplaining
+import MKMaelstromStore
+import MKPlatform
 
 // An invalid run often has a cause that no rule of the workload names, and that beginners miss: a node
 // exited, Maelstrom stopped reading its output, or it replied with errors. These problems are reported

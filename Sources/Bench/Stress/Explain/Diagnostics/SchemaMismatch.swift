@@ -1,6 +1,6 @@
 import FastJSON
-import MaelstromStore
-import Platform
+import MKMaelstromStore
+import MKPlatform
 
 // Maelstrom validates each message against a schema, and prints the mismatches as an EDN map:
 //

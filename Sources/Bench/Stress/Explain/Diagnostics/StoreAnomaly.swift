@@ -1,5 +1,5 @@
-import Checking
-import Explaining
+import MKChecking
+import MKExplaining
 
 /// A problem between a node and Maelstrom, independent of the workload's rules.
 enum StoreAnomaly: String, AnomalyKind {

@@ -1,5 +1,5 @@
-import MaelstromStore
-import Platform
+import MKMaelstromStore
+import MKPlatform
 
 /// The text of one EDN value, which is parsed on demand.
 struct EDNValue {

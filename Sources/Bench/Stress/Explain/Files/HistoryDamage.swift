@@ -1,5 +1,5 @@
-import MaelstromStore
-import Platform
+import MKMaelstromStore
+import MKPlatform
 
 /// The evidence that `history.edn` does not have the whole run.
 struct HistoryDamage {

@@ -1,6 +1,6 @@
-import Explaining
-import MaelstromStore
-import Platform
+import MKExplaining
+import MKMaelstromStore
+import MKPlatform
 
 // `results.edn` is one map that spans many lines, and its final `:valid?` is the verdict. A part of the
 // analysis that failed has `:valid? :unknown`, with the reason in `:error`. The overall verdict is then

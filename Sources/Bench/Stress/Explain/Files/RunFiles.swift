@@ -1,5 +1,5 @@
-import MaelstromStore
-import Platform
+import MKMaelstromStore
+import MKPlatform
 
 /// The text files of a run.
 ///

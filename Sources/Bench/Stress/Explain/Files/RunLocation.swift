@@ -1,6 +1,6 @@
 import Foundation
-import MaelstromStore
-import Platform
+import MKMaelstromStore
+import MKPlatform
 
 // Maelstrom writes each run to `store/WORKLOAD/TIME/`, and links `store/latest` to the last run that
 // reached its analysis. Copies of a store often have a broken link, or a text file with the link's

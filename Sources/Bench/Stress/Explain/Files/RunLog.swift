@@ -1,6 +1,6 @@
-import Driving
-import MaelstromStore
-import Platform
+import MKDriving
+import MKMaelstromStore
+import MKPlatform
 
 // `jepsen.log` begins with the options of the run as a pretty-printed map. A value that does not fit on
 // its line begins on the next one, and a list from the command line has parentheses:

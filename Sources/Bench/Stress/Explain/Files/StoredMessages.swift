@@ -1,8 +1,8 @@
-import Cluster
+import MKCluster
 import FastJSON
-import MaelstromStore
-import NodeServices
-import Platform
+import MKMaelstromStore
+import MKNodeServices
+import MKPlatform
 
 /// The messages between nodes and the injected partitions of a Maelstrom run, in the form used for live runs.
 struct StoredMessages {

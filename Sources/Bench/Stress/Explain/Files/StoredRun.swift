@@ -1,8 +1,8 @@
-import Checking
-import Driving
-import Explaining
-import MaelstromStore
-import Platform
+import MKChecking
+import MKDriving
+import MKExplaining
+import MKMaelstromStore
+import MKPlatform
 
 // From a directory to a judgement:
 //

@@ -1,7 +1,7 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// A kafka history returns what was recorded, and has the documented sizes.
 struct KafkaHistoryTests {

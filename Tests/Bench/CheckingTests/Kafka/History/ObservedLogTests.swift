@@ -1,8 +1,8 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
+@testable import MKChecking
 
 /// The lists of replies are read back unchanged, and repeated records use no more memory.
 struct ShownLogTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 @Suite struct CrashScheduleTests {
   private func crashCount(secondsPerClient: Double, clientCount: Int) -> Int {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 @Suite struct KafkaClientTests {
   private func reader(_ positions: [(Int, Int64)]) -> KafkaClient {

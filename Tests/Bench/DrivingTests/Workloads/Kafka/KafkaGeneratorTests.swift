@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 @Suite struct KafkaGeneratorTests {
   private static let count = 50_000

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 @Suite struct KafkaRequestTests {
   /// The bodies are compared byte for byte, because a node gets this form from Maelstrom.

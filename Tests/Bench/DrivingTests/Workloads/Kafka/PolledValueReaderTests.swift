@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@testable import Checking
-@testable import Platform
-@testable import Driving
+@testable import MKChecking
+@testable import MKPlatform
+@testable import MKDriving
 
 @Suite struct PolledValueReaderTests {
   private func payload(_ shape: PayloadShape, _ value: Int, byteCount: Int = 64) -> [UInt8] {

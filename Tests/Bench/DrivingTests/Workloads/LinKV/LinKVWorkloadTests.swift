@@ -1,8 +1,8 @@
-@testable import Explaining
+@testable import MKExplaining
 import Testing
 
-@testable import Checking
-@testable import Driving
+@testable import MKChecking
+@testable import MKDriving
 
 /// The client groups, requests and replies of the lin-kv workload, without a load.
 @Suite struct LinKVWorkloadTests {

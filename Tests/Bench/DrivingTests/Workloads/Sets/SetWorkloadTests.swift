@@ -1,7 +1,7 @@
 import Testing
 
-@testable import Checking
-@testable import Driving
+@testable import MKChecking
+@testable import MKDriving
 
 /// The requests, replies and log entries of the set workloads, without a load.
 @Suite struct SetWorkloadTests {

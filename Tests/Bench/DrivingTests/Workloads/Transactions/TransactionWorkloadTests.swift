@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Driving
+@testable import MKDriving
 
 /// The requests and replies of the transaction workloads, without a load.
 @Suite struct TransactionWorkloadTests {

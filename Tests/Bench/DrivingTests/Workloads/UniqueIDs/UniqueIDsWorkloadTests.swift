@@ -1,7 +1,7 @@
 import Testing
 
-@testable import Checking
-@testable import Driving
+@testable import MKChecking
+@testable import MKDriving
 
 /// The requests, replies and log entries of the unique-ids workload, without a load.
 @Suite struct UniqueIDsWorkloadTests {

@@ -1,10 +1,10 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKDriving
+@testable import MKStress
 
 /// Nodes of lin-kv with known faults, end to end.
 @Suite(.waiting) struct LinKVVerdictTests {

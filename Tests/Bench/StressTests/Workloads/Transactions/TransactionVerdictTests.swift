@@ -1,10 +1,10 @@
-@testable import Explaining
+@testable import MKExplaining
 import TestSupport
 import Testing
 
-@testable import Checking
-@testable import Driving
-@testable import Stress
+@testable import MKChecking
+@testable import MKDriving
+@testable import MKStress
 
 /// Nodes with known faults, end to end: Maelstrom's verdict on each, and the anomalies that it ignores.
 @Suite(.waiting) struct TransactionVerdictTests {
