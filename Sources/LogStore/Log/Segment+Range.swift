@@ -44,7 +44,7 @@ extension Segment {
   @usableFromInline
   func limitedRange(from first: Int, byteLimit: Int, atLeast least: Int) -> SegmentRange {
     let start = start(of: first)
-    let fitting = Platform.lowerBound(in: first..<recordCount) { index in
+    let fitting = MKPlatform.lowerBound(in: first..<recordCount) { index in
       end(of: index) - 1 - start <= byteLimit
     }
     let upperBound = max(fitting, first + min(least, recordCount - first))

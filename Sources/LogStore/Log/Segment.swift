@@ -140,7 +140,7 @@ struct Segment: ~Copyable {
         step *= 2
       }
     }
-    return Platform.lowerBound(in: low..<high) { self.delta(of: $0) < delta }
+    return MKPlatform.lowerBound(in: low..<high) { self.delta(of: $0) < delta }
   }
 
   // MARK: Writing
