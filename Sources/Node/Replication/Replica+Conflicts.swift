@@ -7,7 +7,7 @@ extension Replica {
   static var conflictDescription: String {
     "this node has lost data and assigned offsets twice, so it refuses all requests; if all other "
       + "nodes still have their data, stop it, move its data directory aside and start it again; "
-      + "it then recovers without the conflicting records"
+      + "it then recovers, but loses all records and commits that no other node has"
   }
 
   /// Processes the `conflict` of a message, if it has one.

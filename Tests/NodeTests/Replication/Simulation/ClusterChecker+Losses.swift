@@ -41,8 +41,8 @@ extension ClusterChecker {
     /// The node that was restored from a backup, until it has recovered.
     var unnoticedRestore: Int?
     var restoreTime: Instant?
-    /// What has failed since the hazard; it counts only after an early write without a conflict.
-    var failuresAfterHazard: [ClusterFailure] = []
+    /// The nodes that have assigned an offset of a surviving record again, in an early write.
+    var expectedConflicts: Set<Int> = []
 
     init(keyCount: Int, nodeCount: Int) {
       last = Array(repeating: nil, count: nodeCount)
@@ -114,7 +114,7 @@ extension ClusterChecker {
     guard isImpaired(node), let required = losses.last[node]?.required else { return }
     losses.last[node]?.recoveryTime = now
     if previous == .recovering, let lost = holdings.missing(from: required) {
-      failUnlessExempt(.recoveryIsComplete, "n\(node) has recovered without \(lost)")
+      failUnlessRestored(.recoveryIsComplete, "n\(node) has recovered without \(lost)")
     } else if let lost = holdings.missing(from: required, by: node) {
       fail(.lossIsNoticed, "n\(node) has joined without \(lost)")
     } else if previous == .joining {
@@ -151,6 +151,17 @@ extension ClusterChecker {
   mutating func recordEarlyWrite(to key: Int) {
     if losses.hazard == nil { losses.hazard = .earlyWrite }
     removePolls(of: key) { _ in true }
+  }
+
+  /// Exempts the sends and polls that a conflicted node has served since it lost its data.
+  mutating func discardData(ofConflicted node: Int) {
+    losses.expectedConflicts.remove(node)
+    guard let time = losses.last[node]?.time else { return }
+    for (value, send) in sends.enumerated()
+    where send.time >= time && send.offset.map({ Int($0) % nodeCount }) == node {
+      sends[value].mayBeLost = true
+    }
+    for key in logs.indices { removePolls(of: key) { $0.node == node && $0.time >= time } }
   }
 
   private mutating func exemptEverything(outside surviving: Holdings) {

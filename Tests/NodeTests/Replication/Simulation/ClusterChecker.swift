@@ -79,10 +79,9 @@ struct ClusterChecker {
     failures.append(ClusterFailure(rule: rule, detail: detail))
   }
 
-  /// Fails a rule about what clients observe, unless the manual's warnings have been ignored.
-  mutating func failUnlessExempt(_ rule: ClusterRule, _ detail: String) {
-    if losses.hazard == nil { return fail(rule, detail) }
-    losses.failuresAfterHazard.append(ClusterFailure(rule: rule, detail: detail))
+  /// Fails a rule about what clients observe, unless a node has been restored from a backup.
+  mutating func failUnlessRestored(_ rule: ClusterRule, _ detail: String) {
+    if losses.hazard != .restore { fail(rule, detail) }
   }
 
   // MARK: Sends and polls
@@ -98,11 +97,14 @@ struct ClusterChecker {
     sends[value].isAcknowledged = true
     sends[value].offset = offset
     let (assigned, polled) = (logs[key].highestAssigned[node], logs[key].highestPolled)
-    if offset <= assigned || Int(offset) % nodeCount != node {
-      failUnlessExempt(.offsetsIncrease, "n\(node) assigns \(offset) of k\(key) after \(assigned)")
+    if offset <= assigned, losses.hazard == .earlyWrite, isImpaired(node) {
+      losses.expectedConflicts.insert(node)
+    } else if offset <= assigned || Int(offset) % nodeCount != node {
+      failUnlessRestored(
+        .offsetsIncrease, "n\(node) assigns \(offset) of k\(key) after \(assigned)")
     }
     if offset <= polled {
-      failUnlessExempt(
+      failUnlessRestored(
         .nothingAppearsBehindAPoll,
         "n\(node) assigns \(offset) of k\(key) after a poll has returned \(polled)")
     }
@@ -119,7 +121,8 @@ struct ClusterChecker {
         !sends[record.value].isRefused, record.offset >= end,
         sends[record.value].offset ?? record.offset == record.offset
       else {
-        return failUnlessExempt(.nodesAgreeOnOneOrder, "n\(poll.node) returns \(record) of k\(key)")
+        return failUnlessRestored(
+          .nodesAgreeOnOneOrder, "n\(poll.node) returns \(record) of k\(key)")
       }
       sends[record.value].offset = record.offset
       end = record.offset + 1
@@ -135,7 +138,7 @@ struct ClusterChecker {
 
   mutating func record(listed offset: Int64?, of key: Int, at node: Int) {
     if let least = logs[key].highestListed[node], offset ?? .min < least {
-      failUnlessExempt(
+      failUnlessRestored(
         .commitsAreListedAtOnce, "n\(node) lists \(offset ?? .min) of k\(key) after \(least)")
     }
     logs[key].highestListed[node] = offset
@@ -165,7 +168,7 @@ struct ClusterChecker {
     let values = Set(log.map(\.value))
     for (value, send) in sends.enumerated()
     where send.key == key && send.isAcknowledged && !send.mayBeLost && !values.contains(value) {
-      failUnlessExempt(.recordsBecomeVisible, "offset \(send.offset ?? -1) of k\(key) is lost")
+      failUnlessRestored(.recordsBecomeVisible, "offset \(send.offset ?? -1) of k\(key) is lost")
     }
     for poll in logs[key].polls {
       let returned = poll.records.filter {
@@ -174,7 +177,7 @@ struct ClusterChecker {
       let last = poll.records[poll.records.count - 1].offset
       let start = lowerBound(in: log.indices) { log[$0].offset < poll.from }
       if !log[start...].prefix(while: { $0.offset <= last }).elementsEqual(returned) {
-        failUnlessExempt(
+        failUnlessRestored(
           .nothingAppearsBehindAPoll,
           "the poll of k\(key) from \(poll.from) to \(last) at n\(poll.node) differs from the log")
       }
@@ -189,7 +192,7 @@ struct ClusterChecker {
     let least = logs[key].highestCommit
     let isPossible = lists[0].map { asked.contains($0) && $0 >= least ?? .min } ?? (least == nil)
     if !isPossible || lists.contains(where: { $0 != lists[0] }) {
-      failUnlessExempt(
+      failUnlessRestored(
         .commitsFollowTheirRecords, "the nodes list \(lists) of k\(key) after \(least ?? .min)")
     }
   }

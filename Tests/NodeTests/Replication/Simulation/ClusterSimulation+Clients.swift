@@ -43,7 +43,7 @@ extension ClusterSimulation {
         let records = try poll(key, at: node, from: listed)?.records,
         records.first?.offset != listed
       else { return }
-      checker.failUnlessExempt(
+      checker.failUnlessRestored(
         .commitsFollowTheirRecords, "n\(node) lists \(listed) of k\(key) without that record")
     }
   }

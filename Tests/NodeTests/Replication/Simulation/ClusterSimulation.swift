@@ -28,7 +28,6 @@ final class ClusterSimulation {
   ///
   /// It is measured only in plans without outages.
   private(set) var convergenceTime: Duration?
-  private var hasResolvedConflict = false
   /// Called before each event, for measurements.
   var watch: ((ClusterSimulation) -> Void)?
 
@@ -206,18 +205,21 @@ final class ClusterSimulation {
 
   /// Moves the data of the stopped nodes aside, and returns whether that has ended the conflict.
   private func resolveConflict() throws -> Bool {
-    checker.losses.failuresAfterHazard = []
     let stopped = states.indices.filter { states[$0].membership == .conflicted }
+    let before = states.map(\.safeHoldings)
     for node in stopped {
       network.kill(network.names[node])
       states[node].wipe()
+      checker.discardData(ofConflicted: node)
     }
+    checker.recordLoss(
+      lostFrom: stopped.map { ($0, Instant(nanoseconds: 0)) }, before: before,
+      after: states.map(\.safeHoldings), by: .wipeOutOfTurn, at: now)
     for node in stopped { restart(node) }
     guard settle() else { return false }
     if hasConflict, plan.nodeCount - stopped.count < 2 {
       checker.fail(.conflictsCanBeResolved, "the conflict returns without two other nodes")
     }
-    hasResolvedConflict = true
     return !hasConflict
   }
 
@@ -244,10 +246,9 @@ final class ClusterSimulation {
         lists: try states.indices.map { try list(key, at: $0)?.offset })
     }
     if !network.isQuiescent { checker.fail(.idleNodesAreSilent, "reads have caused messages") }
-    if checker.losses.hazard == .earlyWrite, !hasResolvedConflict {
-      for failure in checker.losses.failuresAfterHazard {
-        checker.fail(failure.rule, failure.detail)
-      }
+    if let node = checker.losses.expectedConflicts.min() {
+      checker.fail(
+        .conflictsAreReported, "n\(node) has assigned an offset twice, without a conflict")
     }
   }
 }
