@@ -38,7 +38,9 @@ extension ReplicatedLogs {
   }
 
   /// An upper bound for `KeyIndex.peakFootprint` and the directories of pages, for each log.
-  private static var indexChargePerLog: Int { 40 }
+  ///
+  /// It is generous, so that the charge of a log is the same in all releases that may share a cluster.
+  private static var indexChargePerLog: Int { 56 }
 
   /// The overhead of the last segment of a log and of each of its queues.
   var segmentChargePerLog: Int { (own.nodeCount + 1) * Segment.overheadByteCountMax }

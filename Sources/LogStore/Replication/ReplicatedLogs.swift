@@ -45,8 +45,6 @@ public struct ReplicatedLogs: ~Copyable {
     var highWatermark = Offset.first
     /// The highest offset that a client has committed at this node and that was not already known.
     var ownCommit: Offset?
-    /// The highest received commit that is not yet below the high watermark.
-    var heldCommit: Offset?
   }
 
   /// Creates the initial replication state of the node that assigns the offsets in `own`.
@@ -155,15 +153,6 @@ extension ReplicatedLogs {
   ///
   /// - Complexity: O(1).
   package func floorSum(of node: Int) -> Int64 { floorSums[node] }
-
-  /// Returns the highest commit of a log that this node knows, whether or not it is listed yet.
-  package func highestCommit(of log: LogIndex, of table: borrowing LogTable) -> Offset? {
-    let listed: Offset? = table.committedOffset(of: log)
-    guard log.index < states.count, let held: Offset = states[log.index].heldCommit else {
-      return listed
-    }
-    return max(held, listed ?? held)
-  }
 }
 
 // MARK: Client requests
@@ -194,10 +183,8 @@ extension ReplicatedLogs {
     _ offset: Offset, of log: LogIndex, of table: inout LogTable
   ) -> Bool {
     prepare(log)
-    let listed = table.committedOffset(of: log)
+    guard table.isRaised(byCommitting: offset, of: log) else { return false }
     table.commit(offset, of: log)
-    if let listed, listed >= offset { return false }
-    if let held = states[log.index].heldCommit, held >= offset { return false }
     states[log.index].ownCommit = offset
     return true
   }
@@ -285,15 +272,8 @@ extension ReplicatedLogs {
       if let commit { states[log.index].ownCommit = max(commit, ownCommit(of: log) ?? commit) }
     }
     raiseHighWatermark(of: log, of: &table)
-    if let commit { receive(commit: commit, of: log, of: &table) }
-  }
-
-  mutating func receive(commit: Offset, of log: LogIndex, of table: inout LogTable) {
-    if commit < states[log.index].highWatermark {
-      table.commit(commit, of: log)
-    } else {
-      states[log.index].heldCommit = max(commit, states[log.index].heldCommit ?? commit)
-    }
+    // The commit may lie beyond the high watermark. A consumer that resumes there only waits.
+    if let commit { table.commit(commit, of: log) }
   }
 
   /// Raises this node's floor, so that it never assigns an offset at or below `offset`.
@@ -307,8 +287,7 @@ extension ReplicatedLogs {
 // MARK: The high watermark
 
 extension ReplicatedLogs {
-  /// Raises the high watermark to the lowest floor, and makes the records and commits below it
-  /// visible.
+  /// Raises the high watermark to the lowest floor, and makes the records below it visible.
   mutating func raiseHighWatermark(of log: LogIndex, of table: inout LogTable) {
     var end = progress[progressIndex(log, own.node)].floor
     for node in 0..<own.nodeCount { end = min(end, progress[progressIndex(log, node)].floor) }
@@ -316,10 +295,6 @@ extension ReplicatedLogs {
     states[log.index].highWatermark = end
     merge(log, below: end, into: &table)
     for node in 0..<own.nodeCount { changeQueue(at: progressIndex(log, node)) { $0.compact() } }
-    if let held = states[log.index].heldCommit, held < end {
-      table.commit(held, of: log)
-      states[log.index].heldCommit = nil
-    }
   }
 
   /// Moves the waiting records below `limit` into the log, in offset order.

@@ -117,9 +117,9 @@ extension Replica {
     let existing: LogIndex? = table.logIndex(of: key)
     if existing == nil { addUnreplicated(charge: charge(ofKeyBytes: key.byteCount)) }
     let log: LogIndex = existing ?? table.logIndex(creating: key)
-    guard table.isRaised(byCommitting: offset, of: log) else { return }
+    guard state.commit(offset, of: log, of: &table) else { return }
     journal.addCommit(offset, of: key)
-    if state.commit(offset, of: log, of: &table) { markDirty(log) }
+    markDirty(log)
   }
 
   mutating func countRequests(_ count: Int) {

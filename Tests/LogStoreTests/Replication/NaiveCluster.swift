@@ -11,8 +11,6 @@ struct NaiveCluster {
   /// The highest offset that each node has assigned or received.
   var highest: [Int64]
   var committed: [Int64?]
-  /// Each node's highest received commit that is not yet below its high watermark.
-  var held: [Int64?]
 
   init(nodeCount: Int) {
     self.nodeCount = nodeCount
@@ -22,7 +20,6 @@ struct NaiveCluster {
     }
     highest = Array(repeating: -1, count: nodeCount)
     committed = Array(repeating: nil, count: nodeCount)
-    held = Array(repeating: nil, count: nodeCount)
   }
 
   /// The lowest offset of a node's share above all that it knows.
@@ -36,7 +33,7 @@ struct NaiveCluster {
     let offset = next(node)
     records[node].append((offset, payload))
     highest[node] = offset
-    updateFloorAndCommit(node)
+    floors[node][node] = next(node)
     return offset
   }
 
@@ -45,21 +42,8 @@ struct NaiveCluster {
     floors[node][sender] = max(floors[node][sender], floor)
     let sent = records[sender].filter { $0.offset >= from && $0.offset < floor }
     highest[node] = max(highest[node], sent.last?.offset ?? -1)
-    updateFloorAndCommit(node)
-    guard let commit else { return }
-    if commit < highWatermark(node) {
-      committed[node] = max(committed[node] ?? commit, commit)
-    } else {
-      held[node] = max(commit, held[node] ?? commit)
-    }
-  }
-
-  mutating func updateFloorAndCommit(_ node: Int) {
     floors[node][node] = next(node)
-    if let commit = held[node], commit < highWatermark(node) {
-      committed[node] = max(committed[node] ?? commit, commit)
-      held[node] = nil
-    }
+    if let commit { committed[node] = max(committed[node] ?? commit, commit) }
   }
 
   func highWatermark(_ node: Int) -> Int64 { floors[node].min() ?? 0 }

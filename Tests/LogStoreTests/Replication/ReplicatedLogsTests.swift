@@ -31,7 +31,7 @@ import Testing
         #expect(offset == twin.send(payload, to: node))
       case 4:
         let commit = Int64.random(in: -1...twin.next(node) + 3, using: &random)
-        let known = [twin.committed[node], twin.held[node]].compactMap(\.self).max()
+        let known = twin.committed[node]
         let isNew = nodes[node].commit(commit)
         #expect(isNew == (known.map { commit > $0 } ?? true))
         twin.committed[node] = max(twin.committed[node] ?? commit, commit)

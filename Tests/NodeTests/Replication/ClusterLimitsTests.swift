@@ -59,6 +59,15 @@ import Testing
     cluster.expect(1, .poll(key: "long", records: "[0,\(letters(3_000))]"))
   }
 
+  /// The nodes of a cluster must agree on the charge, even during an upgrade.
+  @Test(arguments: [2, 3, 5])
+  func aKeyHasTheChargeThatTheManualStates(nodeCount: Int) {
+    let names = (0..<nodeCount).map { Array("n\($0)".utf8) }
+    let replica = Replica(names: names, own: 0, incarnation: 1, options: ReplicationOptions())
+    let charge = replica.charge(ofKeyBytes: 8)
+    #expect(charge == 176 + 256 * nodeCount)
+  }
+
   /// Both nodes accept sends until they are full, and each then has to store the other's records too.
   @Test(arguments: [1, 30_000])
   func whatWasAcceptedDuringAPartitionFitsEverywhere(payloadByteCount: Int) {

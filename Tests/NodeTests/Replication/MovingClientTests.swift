@@ -35,15 +35,19 @@ import Testing
     for node in 0...1 { cluster.expect(node, .poll(records: "[0,0],[1,4],[2,1],[4,2],[6,3]")) }
   }
 
-  @Test func aCommitIsListedAtOnceWhereItWasMadeAndElsewhereWithItsRecords() {
+  @Test(arguments: [4, 5, 1_000_000])
+  func aCommitIsListedAtOnceWhereItWasMadeAndElsewhereWhenItArrives(offset: Int) {
     for value in 0..<3 { cluster.expect(0, .send("\(value)", at: 2 * value)) }
-    let committed = Turn.list(#"["k"]"#, gives: #"{"k":4}"#)
-    cluster.expect(1, .commit(#"{"k":4}"#))
+    let committed = Turn.list(#"["k"]"#, gives: #"{"k":\#(offset)}"#)
+    cluster.expect(1, .commit(#"{"k":\#(offset)}"#))
     cluster.expect(1, committed)
     cluster.expect(0, .list(#"["k"]"#, gives: "{}"))
     cluster.deliver()
     cluster.expect(0, committed)
-    cluster.expect(0, .poll(from: 4, records: "[4,2]"))
+    cluster.states[1].wipe()
+    cluster.restart(1)
+    cluster.deliver(untilMember: 1)
+    cluster.expect(1, committed)
   }
 
   @Test func aPartitionedNodeAnswersEveryRequest() {

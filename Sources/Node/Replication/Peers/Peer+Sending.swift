@@ -110,7 +110,7 @@ extension Peer {
     while !awaitsFirstAnswer, let log: LogIndex = progress.firstDirty {
       let known: LogProgress = progress[log]
       var commit: Offset? =
-        mode == .returning ? logs.highestCommit(of: log, of: table) : logs.ownCommit(of: log)
+        mode == .returning ? table.committedOffset(of: log) : logs.ownCommit(of: log)
       if let sent: Offset = known.sentCommit, sent >= commit ?? sent { commit = nil }
       if known.sentFloor < logs.floor(of: author, in: log) || commit != nil {
         key.removeAll(keepingCapacity: true)

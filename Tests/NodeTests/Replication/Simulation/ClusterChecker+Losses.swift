@@ -8,7 +8,7 @@ import MKPlatform
 //   returned such a record still count.
 // - A node that has lost data may list a lower commit until it has recovered.
 // - If all nodes lose data before one has recovered, polls count only up to the last moment that
-//   one of the nodes remembers, and a commit may lie beyond the end of its log.
+//   one of the nodes remembers.
 // - A wiped node that no peer remembers joins without a recovery. Polls then count only if the node
 //   that answered them still has its data, and the node's earlier copies no longer count.
 // - A write to a wiped node that does not know of its loss, and a restored backup, are hazards.
@@ -35,7 +35,6 @@ extension ClusterChecker {
     var last: [Loss?]
     /// What has reached two nodes, unless faults other than wipes in turn have removed it.
     var replicated: Holdings
-    var mayCommitsLieBeyondTheLogs = false
     /// Once it is set, the simulation causes no further loss, which could remove the evidence.
     var hazard: Hazard?
     /// The node that was restored from a backup, until it has recovered.
@@ -88,7 +87,6 @@ extension ClusterChecker {
     }
     exemptEverything(outside: surviving)
     guard (0..<nodeCount).allSatisfy(isImpaired) else { return }
-    losses.mayCommitsLieBeyondTheLogs = true
     let end = losses.last.compactMap { $0?.rememberedEnd }.max() ?? now
     for key in logs.indices { removePolls(of: key) { $0.time >= end } }
   }
@@ -127,9 +125,7 @@ extension ClusterChecker {
     losses.replicated = losses.replicated.intersection(holdings)
     let lossTimes = losses.last.map { $0?.time }
     for key in logs.indices {
-      let count = logs[key].polls.count
       removePolls(of: key) { poll in lossTimes[poll.node].map { poll.time <= $0 } ?? false }
-      if logs[key].polls.count < count { losses.mayCommitsLieBeyondTheLogs = true }
     }
   }
 

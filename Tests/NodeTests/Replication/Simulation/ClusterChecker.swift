@@ -38,8 +38,8 @@ struct ClusterChecker {
     var highestPolled: Int64 = -1
     /// For each node, the highest offset that it has acknowledged.
     var highestAssigned: [Int64]
-    /// For each node, the offsets that clients have asked it to commit.
-    var askedToCommit: [Set<Int64>]
+    /// The offsets that clients have asked to commit.
+    var askedToCommit: Set<Int64> = []
     /// For each node, the highest offset that it has acknowledged as committed, or listed.
     var highestListed: [Int64?]
     /// The highest acknowledged commit.
@@ -57,7 +57,6 @@ struct ClusterChecker {
     self.nodeCount = nodeCount
     let log = Log(
       highestAssigned: Array(repeating: -1, count: nodeCount),
-      askedToCommit: Array(repeating: [], count: nodeCount),
       highestListed: Array(repeating: nil, count: nodeCount))
     logs = Array(repeating: log, count: keyCount)
     losses = Losses(keyCount: keyCount, nodeCount: nodeCount)
@@ -144,12 +143,6 @@ struct ClusterChecker {
     logs[key].highestListed[node] = offset
   }
 
-  /// Returns whether a node that lists an offset must also return the record at that offset.
-  func mustShow(listed offset: Int64, of key: Int, at node: Int) -> Bool {
-    offset >= 0 && !logs[key].askedToCommit[node].contains(offset)
-      && !sends.contains { $0.mayBeLost && $0.key == key && $0.offset == offset }
-  }
-
   // MARK: Final checks
 
   /// Checks everything that was observed of a key against what the idle nodes return.
@@ -182,18 +175,17 @@ struct ClusterChecker {
           "the poll of k\(key) from \(poll.from) to \(last) at n\(poll.node) differs from the log")
       }
     }
-    finishCommits(of: key, lists: lists, lastOffset: log.last?.offset ?? -1)
+    finishCommits(of: key, lists: lists)
   }
 
-  private mutating func finishCommits(of key: Int, lists: [Int64?], lastOffset: Int64) {
+  private mutating func finishCommits(of key: Int, lists: [Int64?]) {
     // A commit that was requested but not acknowledged may have taken effect.
-    let asked = logs[key].askedToCommit.joined()
-    if losses.mayCommitsLieBeyondTheLogs, asked.contains(where: { $0 > lastOffset }) { return }
+    let asked = logs[key].askedToCommit
     let least = logs[key].highestCommit
     let isPossible = lists[0].map { asked.contains($0) && $0 >= least ?? .min } ?? (least == nil)
     if !isPossible || lists.contains(where: { $0 != lists[0] }) {
       failUnlessRestored(
-        .commitsFollowTheirRecords, "the nodes list \(lists) of k\(key) after \(least ?? .min)")
+        .commitsReachEveryNode, "the nodes list \(lists) of k\(key) after \(least ?? .min)")
     }
   }
 }

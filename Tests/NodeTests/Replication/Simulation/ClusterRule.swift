@@ -10,7 +10,7 @@ enum ClusterRule: String, CaseIterable {
   case offsetsIncrease
   case commitsSucceed
   case commitsAreListedAtOnce
-  case commitsFollowTheirRecords
+  case commitsReachEveryNode
   case requestsAreAnswered
   case idleNodesAreSilent
   case memoryStaysWithinTheLimit
@@ -54,7 +54,7 @@ enum ClusterRule: String, CaseIterable {
     case .offsetsIncrease: ["The sends that one node accepts for a key get increasing offsets"]
     case .commitsSucceed: ["A commit for a key that the node already has succeeds"]
     case .commitsAreListedAtOnce: ["The node that accepts it lists it at once"]
-    case .commitsFollowTheirRecords: ["Another node lists it once its own log has reached"]
+    case .commitsReachEveryNode: ["Every other node lists it as soon as it arrives"]
     case .requestsAreAnswered: ["A node answers every request without waiting"]
     case .idleNodesAreSilent: ["Two nodes that have nothing new for each other exchange no"]
     case .memoryStaysWithinTheLimit: ["The logs of a node never take more memory"]

@@ -36,15 +36,11 @@ extension ClusterSimulation {
       let from = random.oneIn(4) ? Int64.random(in: 0...position + 3, using: &random) : position
       guard let last = try poll(key, at: node, from: from)?.records.last else { return }
       positions[client][key] = max(position, last.offset + 1)
-    case 8: try commit(position - 1, of: key, at: node)
-    default:
-      guard let listed = try list(key, at: node)?.offset,
-        checker.mustShow(listed: listed, of: key, at: node),
-        let records = try poll(key, at: node, from: listed)?.records,
-        records.first?.offset != listed
-      else { return }
-      checker.failUnlessRestored(
-        .commitsFollowTheirRecords, "n\(node) lists \(listed) of k\(key) without that record")
+    case 8:
+      // Maelstrom commits the last offset that it has polled, and Kafka's consumers the next one.
+      let distance = random.oneIn(20) ? 1_000_000 : random.pick([-1, 0]) as Int64
+      try commit(position + distance, of: key, at: node)
+    default: _ = try list(key, at: node)
     }
   }
 
@@ -100,7 +96,7 @@ extension ClusterSimulation {
     let isKnown = states[node].has(keys[key].bytes)
     // A commit assigns no offset, so it can do harm only by the memory of a new key.
     guard isKnown || plan.logByteCountMax == .max || mayWrite(to: key, at: node) else { return }
-    checker.logs[key].askedToCommit[node].insert(offset)
+    checker.logs[key].askedToCommit.insert(offset)
     guard
       let reply = try ask(
         node, #""offsets":{\#(keys[key].json):\#(offset)},"type":"commit_offsets""#)

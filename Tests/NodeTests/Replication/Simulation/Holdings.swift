@@ -3,7 +3,7 @@ import MKPlatform
 
 @testable import MKNode
 
-/// How much of each log a node has: the floor of every author, and the highest commit.
+/// How much of each log a node has: the floor of every author, and the commit that it lists.
 struct Holdings: Equatable {
   private let nodeCount: Int
   /// For each key: how far each author's floor has risen, and then the commit or `Int64.min`.
@@ -24,8 +24,7 @@ struct Holdings: Equatable {
         let floor = replica.state.floor(of: author, in: log).rawValue
         values[index(key, author)] = max(floor - Int64(author), 0)
       }
-      values[index(key, nodeCount)] =
-        replica.state.highestCommit(of: log, of: table)?.rawValue ?? .min
+      values[index(key, nodeCount)] = table.committedOffset(of: log)?.rawValue ?? .min
     }
   }
 
