@@ -1,8 +1,9 @@
 import LogStore
 
-// A node that may have lost data takes a new incarnation, and exchanges everything with each peer.
+// A node that starts without data, or may have lost some, takes a new incarnation. It becomes a
+// member when it has exchanged everything with each peer.
 //
-//                   no peer has anything to return
+//                      all barriers are passed
 //     joining ──────────────────────────────────────────────▶ member
 //        │                                                     ▲  │
 //        │ a peer knows           all barriers are passed      │  │ a power failure, or
@@ -21,14 +22,17 @@ import LogStore
 
 /// Whether a node has all of its data; the raw value is stored in the journal.
 enum Membership: UInt8 {
-  /// It has started without data, and does not know yet whether its peers have records of it.
+  /// It has started without data, and no peer has shown that it had any. It accepts sends.
   case joining = 0
-  /// It has all of its own records that any peer has.
+  /// It has everything that its peers had when it took its incarnation.
   case member = 1
   /// It has lost data and is fetching it from its peers. It refuses sends.
   case recovering = 2
   /// It has contradicted an earlier incarnation, and refuses all requests.
   case conflicted = 3
+
+  /// Whether the node waits for its exchanges with all peers to complete.
+  var isCatchingUp: Bool { self == .joining || self == .recovering }
 }
 
 extension Replica {
@@ -104,14 +108,12 @@ extension Replica {
     if message.isComplete { peers[index].hasConfirmed = true }
   }
 
-  /// Makes this node a member if it has everything that its state requires.
+  /// Makes this node a member if it has exchanged everything with each peer.
   mutating func finishJoiningOrRecovery(of table: inout LogTable) {
-    switch membership {
-    case .joining where hasOwnRecords: break
-    case .recovering where peers.allSatisfy(\.isExchangeComplete):
+    guard membership.isCatchingUp, peers.allSatisfy(\.isExchangeComplete) else { return }
+    if membership == .recovering {
       logLines.append(
         "this node has fetched its data from all other nodes; sends are accepted again")
-    default: return
     }
     if raiseOwnFloors(of: &table) { journal.addRaiseOfOwnFloors() }
     setMembership(.member)

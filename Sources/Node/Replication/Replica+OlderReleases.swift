@@ -9,7 +9,7 @@
 extension Replica {
   /// Warns of a peer that cannot confirm a recovery, and estimates when it has sent everything.
   mutating func trackRecovery(inOlder message: ReplicateMessage, byteCount: Int, from index: Int) {
-    guard membership == .joining || membership == .recovering else { return }
+    guard membership.isCatchingUp else { return }
     if !peers[index].isReportedAsOlder {
       peers[index].isReportedAsOlder = true
       errors.append(
@@ -17,9 +17,7 @@ extension Replica {
           + "recovery from it; if this node has lost data, check that polls at both nodes agree "
           + "before you stop another node; releases before 1.0.0 return no lost records at all")
     }
-    guard membership == .recovering, !message.isReturning, !peers[index].hasConfirmed else {
-      return
-    }
+    guard !message.isReturning, !peers[index].hasConfirmed else { return }
     let fullByteCount: Int = peers[index].limits.combinedByteCountMax(
       preferring: options.messageByteCountMax)
     let hasBacklog: Bool =

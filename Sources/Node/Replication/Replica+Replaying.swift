@@ -129,7 +129,8 @@ extension Replica {
       beginRecovery()
       logLines.append("this node has not finished its recovery; " + Self.recoveryDescription)
     case .joining where !hasReplayedMembership: setMembership(.joining)
-    case .joining, .member: break
+    case .joining: break
+    case .member: for index in peers.indices { peers[index].confirmation = .none }
     }
   }
 }

@@ -9,6 +9,7 @@ import Testing
   /// Returns a cluster in which n1 has acknowledged two records and a commit.
   private func cluster(nodeCount: Int = 2) -> ManualCluster {
     let cluster = ManualCluster(nodeCount: nodeCount)
+    cluster.deliver()
     cluster.expect(1, .send(#""old1""#, at: 1))
     cluster.expect(1, .send(#"{"a":1,"b":"é"}"#, at: 1 + nodeCount))
     cluster.expect(1, .commit(#"{"k":1}"#))
@@ -19,6 +20,12 @@ import Testing
     cluster.inFlight = []
     cluster.states[1].wipe()
     cluster.restart(1)
+  }
+
+  /// Removes the fields that 1.1.0 has added from the messages of n0, which makes them those of 1.0.0.
+  private func withOlderFirstNode(_ line: String) -> String {
+    guard line.contains(#""src":"n0""#) else { return line }
+    return line.replacing(/,"floors":\d+|,"(complete|recovering)":true/, with: "")
   }
 
   private func expectConflict(in cluster: ManualCluster) {
@@ -100,8 +107,32 @@ import Testing
     cluster.expect(1, .send("3", at: 7))
   }
 
+  /// Only n2 has its own record, and it has never received a message of n0.
+  @Test func aWipedNodeThatNoPeerRemembersIsAMemberOnlyWithAllRecords() {
+    let cluster = ManualCluster(nodeCount: 3)
+    cluster.expect(2, .send("7", at: 2))
+    cluster.deliver { $0.contains(#""src":"n0""#) && $0.contains(#""dest":"n2""#) ? nil : $0 }
+    cluster.inFlight = []
+    for node in 0...1 {
+      cluster.states[node].wipe()
+      cluster.restart(node)
+    }
+    cluster.deliver(milliseconds: 4_000) { $0.contains("[2,7]") ? nil : $0 }
+    #expect(cluster.states[0].membership == .joining)
+    cluster.deliver(untilMember: 0)
+    cluster.expect(0, .send("8", at: 6))
+  }
+
+  @Test func aNewNodeJoinsBesideAnOlderPeer() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.expect(0, .send("7", at: 0))
+    cluster.deliver(untilMember: 1, through: withOlderFirstNode)
+    cluster.expect(1, .poll(records: "[0,7]"))
+  }
+
   @Test func theOffsetOfALostRecordThatWasShownIsNotAssignedAgain() {
     let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
     cluster.expect(0, .send("0", at: 0))
     cluster.deliver()
     cluster.expect(1, .send("1", at: 1))
@@ -113,7 +144,9 @@ import Testing
   }
 
   @Test func anOldMessageWithoutAReceiverDoesNotEndARecovery() {
-    let cluster = cluster()
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.expect(1, .send(#""old1""#, at: 1))
+    cluster.expect(1, .send(#"{"a":1,"b":"é"}"#, at: 3))
     cluster.expect(0, .send("7", at: 0))
     let old = cluster.deliver().filter { $0.contains(#""src":"n0""#) && !$0.contains(#""to""#) }
     #expect(!old.isEmpty)
@@ -164,7 +197,6 @@ import Testing
     #expect(cluster.states.flatMap(\.errors).isEmpty)
   }
 
-  /// Without the fields that 1.1.0 has added, the messages of n0 are those of 1.0.0.
   @Test func aRecoveryBesideAnOlderPeerIsReportedAndWaitsForItsBacklog() {
     let cluster = ManualCluster(nodeCount: 2) {
       $0.replication.messageByteCountMax = 800
@@ -173,9 +205,7 @@ import Testing
     for value in 0..<300 { cluster.expect(0, .send("\(value)", at: 2 * value)) }
     cluster.deliver(milliseconds: 10_000)
     wipe(cluster)
-    cluster.deliver(untilMember: 1) {
-      $0.contains(#""src":"n0""#) ? $0.replacing(/,"floors":\d+|,"complete":true/, with: "") : $0
-    }
+    cluster.deliver(untilMember: 1, through: withOlderFirstNode)
     cluster.expect(1, .poll(from: 598, records: "[598,299]"))
     #expect(cluster.states[1].errors.map { $0.hasPrefix("n0 runs a release before") } == [true])
   }

@@ -14,6 +14,7 @@ import Testing
   }
 
   @Test func aClientThatContinuesAtAnotherNodeMissesNothingAndSeesNothingTwice() {
+    cluster.deliver()
     for value in 0..<4 { cluster.expect(0, .send("\(value)", at: 2 * value)) }
     cluster.deliver()
     cluster.expect(0, .poll(records: "[0,0],[2,1],[4,2],[6,3]"))

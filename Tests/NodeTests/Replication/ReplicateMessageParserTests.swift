@@ -19,6 +19,7 @@ import Testing
       + #"[10,123456789012345678],[12,[]],[14,true]],"floor":16,"acked":true}]}}"#,
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"acks":[1]}}"#,
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"prompt":true,"batch":1,"logs":[]}}"#,
+    #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"recovering":true,"complete":true}}"#,
     #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100}}"#,
   ]
 
@@ -74,7 +75,7 @@ private struct ParsedMessage: Equatable {
   /// Sender, receiver, body and type.
   var texts: [[UInt8]] = []
   var numbers: [Int64?]
-  var isPrompt: Bool
+  var flags: [Bool]
   var acknowledgements: [Int64]
   var keys: [[UInt8]] = []
   var segments: [ReceivedSegment] = []
@@ -117,7 +118,7 @@ private struct ParsedMessage: Equatable {
       message.incarnation, message.receiverIncarnation, message.lineByteCountMax, message.number,
       message.floorSum,
     ]
-    isPrompt = message.isPrompt
+    flags = [message.isPrompt, message.isRecovering, message.isComplete]
     acknowledgements = message.acknowledgements
     texts = [request.source, request.destination, body.slice, type.slice].map {
       Array(text[$0.start..<$0.end])

@@ -16,7 +16,7 @@ struct ReplicateMessage {
   ///
   /// It is `floors` on the wire, which releases before 1.1.0 omit.
   var floorSum: Int64?
-  /// Whether the sender is recovering, and waits for the receiver's `complete`.
+  /// Whether the sender is joining or recovering, and waits for the receiver's `complete`.
   var isRecovering: Bool = false
   /// Whether the receiver has acknowledged all records that the sender had when it was asked.
   var isComplete: Bool = false

@@ -10,7 +10,7 @@ import MKLinePipeline
 ///
 /// The message is one line, and the network may add an `id` before `src`. Each byte is read once and checked,
 /// so this accepts no more than `GeneralRequestParser` and `ReplicateMessage.init(body:)`, which read all other
-/// forms, and the rare fields of recoveries and conflicts.
+/// forms, and the rare fields `returning` and `conflict`.
 enum ReplicateMessageParser {
   /// Parses the message that begins at `start` and its line feed.
   ///
@@ -75,6 +75,8 @@ extension ReplicateMessage {
       guard let sum: Int64 = matcher.integer() else { return nil }
       floorSum = sum
     }
+    isRecovering = matcher.advance(over: ",\"recovering\":true")
+    isComplete = matcher.advance(over: ",\"complete\":true")
     if matcher.advance(over: ",\"acks\":[") {
       repeat {
         guard let number = matcher.integer() else { return nil }

@@ -3,7 +3,7 @@ import LogStore
 /// Everything that this node had at one moment, which a peer has yet to acknowledge.
 ///
 /// Under load the peer never has everything that the node has now, but it always passes a barrier.
-/// That releases the allowance of the data before the barrier, and can complete a recovery.
+/// That releases the allowance of the data before the barrier, and can complete a join or a recovery.
 struct Barrier {
   /// The floors and commits of that moment; acknowledged ones are removed from the end.
   var parts: [SentMessage.Part]
@@ -14,7 +14,7 @@ struct Barrier {
 extension Peer {
   /// The progress of confirming to the peer that it has all of this node's records.
   enum Confirmation {
-    /// Neither node is recovering, or the peer has acknowledged the confirmation.
+    /// Both nodes are members, or the peer has acknowledged the confirmation.
     case none
     /// The barrier is set as soon as this node has all its own records, and the peer all of its.
     case requested

@@ -299,7 +299,7 @@ extension Peer {
       lines.integer(logs.floorSum(of: node) + progress.acknowledgedFloorSum)
     }
     lines.flag("returning", mode == .returning)
-    lines.flag("recovering", local.membership == .recovering && !hasConfirmed)
+    lines.flag("recovering", local.membership.isCatchingUp && !hasConfirmed)
     lines.flag("complete", confirmation == .due)
   }
 

@@ -46,7 +46,7 @@ struct Peer {
   var hasConfirmed: Bool = false
   /// Whether it has been reported that the peer runs an older release.
   var isReportedAsOlder: Bool = false
-  var confirmation: Confirmation = .none
+  var confirmation: Confirmation = .requested
   var barrier: Barrier?
   /// An upper bound for the charge of the data that this node has accepted and the peer may lack.
   var unreplicatedCharge: Int = 0

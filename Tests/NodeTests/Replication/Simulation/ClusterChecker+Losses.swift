@@ -9,8 +9,6 @@ import MKPlatform
 // - A node that has lost data may list a lower commit until it has recovered.
 // - If all nodes lose data before one has recovered, polls count only up to the last moment that
 //   one of the nodes remembers.
-// - A wiped node that no peer remembers joins without a recovery. Polls then count only if the node
-//   that answered them still has its data, and the node's earlier copies no longer count.
 // - A write to a wiped node that does not know of its loss, and a restored backup, are hazards.
 
 extension ClusterChecker {
@@ -111,22 +109,10 @@ extension ClusterChecker {
     if previous == .recovering, losses.unnoticedRestore == node { losses.unnoticedRestore = nil }
     guard isImpaired(node), let required = losses.last[node]?.required else { return }
     losses.last[node]?.recoveryTime = now
-    if previous == .recovering, let lost = holdings.missing(from: required) {
-      failUnlessRestored(.recoveryIsComplete, "n\(node) has recovered without \(lost)")
-    } else if let lost = holdings.missing(from: required, by: node) {
-      fail(.lossIsNoticed, "n\(node) has joined without \(lost)")
-    } else if previous == .joining {
-      recordJoiningWithoutRecovery(holding: holdings)
-    }
-  }
-
-  /// Makes the exceptions for a wiped node that no peer remembered.
-  private mutating func recordJoiningWithoutRecovery(holding holdings: Holdings) {
-    losses.replicated = losses.replicated.intersection(holdings)
-    let lossTimes = losses.last.map { $0?.time }
-    for key in logs.indices {
-      removePolls(of: key) { poll in lossTimes[poll.node].map { poll.time <= $0 } ?? false }
-    }
+    guard let lost = holdings.missing(from: required) else { return }
+    failUnlessRestored(
+      previous == .joining ? .lossIsNoticed : .recoveryIsComplete,
+      "n\(node) has become a member without \(lost)")
   }
 
   /// Records that a node was restored from a backup.

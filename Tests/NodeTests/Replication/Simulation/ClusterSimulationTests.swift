@@ -1,4 +1,5 @@
 import Foundation
+import MKPlatform
 import TestSupport
 import Testing
 
@@ -47,16 +48,14 @@ import Testing
     }
   }
 
-  /// In these runs, a wiped node joins as a new one, because every peer that knew it has lost data.
-  @Test(arguments: [637_031_203_481, 542_003_343_053, 656_631_559_968] as [UInt64])
-  func aNodeThatNoPeerRemembersCannotNoticeItsLoss(seed: UInt64) throws {
-    #expect(try Self.run(seed).failures.isEmpty)
-  }
-
-  /// A peer has held an early message from before the restore, and applies it after a new record.
-  @Test func aRestoredNodeMayLackItsLastRecordWithoutAStall() throws {
-    let simulation = try Self.run(629_411_030_165)
-    #expect(simulation.failures.isEmpty && simulation.checker.losses.unnoticedRestore == 0)
+  /// The restored node may lack an old record without noticing it, but must receive new ones.
+  @Test(arguments: [false, true])
+  func onlyAMissingRecordFromAfterARestoreIsAStall(isNew: Bool) {
+    var checker = ClusterChecker(keyCount: 1, nodeCount: 2)
+    let value = checker.beginSend(to: 0, at: Instant(nanoseconds: isNew ? 3 : 1))
+    checker.recordRestore(of: 0, at: Instant(nanoseconds: 2))
+    checker.finish(0, finals: [[], [SeenRecord(offset: 1, value: value)]], lists: [nil, nil])
+    #expect(checker.failures.map(\.rule) == (isNew ? [.restoredNodesDoNotStall] : []))
   }
 
   /// A partitioned node has kilobytes of one key to send, in short messages that are reordered.
