@@ -16,8 +16,6 @@ struct ReplicationOptions: Equatable, Sendable {
   var lineByteCountMax: Int = defaultLineByteCountMax
   /// The size up to which updates are combined into one message, if the line limits allow it.
   var messageByteCountMax: Int = 1_000_000
-  /// The size up to which updates are combined for a peer that does not answer.
-  var probeByteCountMax: Int = 4_000
   /// How many bytes may be sent to a peer before it acknowledges any of them.
   var windowByteCountMax: Int = 4_000_000
   /// How many bytes of messages that cannot be applied yet are held for each peer.
@@ -44,7 +42,7 @@ struct ReplicationOptions: Equatable, Sendable {
   static let lossRecoveryTime: Int64 = 2_000_000_000
   /// After this long without updates, a peer is asked for its outstanding acknowledgements.
   static let idleTime: Int64 = 200_000_000
-  /// How long a message that counts as lost is remembered, in case it is acknowledged late.
+  /// How long a message that counts as lost is remembered at least, in case it is acknowledged late.
   static let lostMessageLifetime: Int64 = 10_000_000_000
 
   /// Returns the time between two messages to one peer, given the requests served since the last one.

@@ -25,6 +25,17 @@ import Testing
     cluster.expect(1, .poll(key: "b", records: "[0,\(letters(99_000))]"))
   }
 
+  /// The record is on its way for longer than a lost message is otherwise remembered.
+  @Test func aSilentPeerGetsOnlyShortProbesAndMayAcknowledgeLate() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
+    cluster.expect(0, .send(letters(50_000), to: String(repeating: "k", count: 5_000), at: 0))
+    let delayed = cluster.deliver(milliseconds: 15_000) { _ in nil }
+    #expect(delayed.count > 20 && delayed.dropFirst().allSatisfy { $0.utf8.count < 200 })
+    for line in delayed { _ = cluster.receive(line, to: 1) }
+    #expect(cluster.deliver().allSatisfy { $0.utf8.count < 50_000 })
+  }
+
   @Test(arguments: [String(repeating: "k", count: 1_600), String(repeating: #"\n"#, count: 800)])
   func aCommitWhoseKeyCannotBeReplicatedIsRefusedEntirely(key: String) {
     let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 2_000 }

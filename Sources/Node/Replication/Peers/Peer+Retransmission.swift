@@ -3,7 +3,7 @@ import MKPlatform
 
 // Each numbered message is either acknowledged or, after a timeout, counted as lost; its logs are then dirty
 // again. A peer that has acknowledged nothing since the oldest overdue message counts as unreachable. All
-// messages to it count as lost, and it gets only short probes until it answers.
+// messages to it count as lost, and it gets only empty probes until it answers.
 
 extension Peer {
   /// Records that the peer has applied a message.
@@ -26,8 +26,11 @@ extension Peer {
   mutating func updateTimers(at now: Instant) {
     for message in newlyAcknowledged { measure(message, acknowledgedAt: now) }
     newlyAcknowledged.removeAll()
+    // The updates for a silent peer may still be on a slow link, however long they take.
+    let isSilent: Bool = nextProbe != nil
     sent.removeAll {
-      $0.isLost && $0.time.advanced(byNanoseconds: ReplicationOptions.lostMessageLifetime) <= now
+      $0.isLost && ($0.parts.isEmpty || !isSilent)
+        && $0.time.advanced(byNanoseconds: ReplicationOptions.lostMessageLifetime) <= now
     }
     resumeAfterLoss(at: now)
     expireOverdueMessages(at: now)

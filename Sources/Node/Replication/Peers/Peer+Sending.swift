@@ -57,9 +57,8 @@ extension Peer {
   ) {
     if let probe: Instant = nextProbe {
       if probe <= now {
-        // Every fourth probe is empty, so that it arrives even if the peer's line limit has been lowered.
-        let byteLimit: Int? = probeCount % 4 == 3 ? nil : options.probeByteCountMax
-        emitNumbered(at: now, byteLimit, isPrompt: true, from: local, logs, table, into: &lines)
+        // A probe has no updates, so it is short whatever the records are.
+        emitNumbered(at: now, nil, isPrompt: true, from: local, logs, table, into: &lines)
         nextProbe = now.advanced(
           byNanoseconds: probeCount == 0
             ? ReplicationOptions.shortestProbeInterval : ReplicationOptions.longestProbeInterval)

@@ -122,7 +122,6 @@ struct ClusterPlan {
     options.messageByteCountMax = draw(300...2_000, or: options.messageByteCountMax)
     options.windowByteCountMax = draw(1_000...3_000, or: options.windowByteCountMax)
     options.heldByteCountMax = draw(500...6_000, or: options.heldByteCountMax)
-    options.probeByteCountMax = draw(150...1_000, or: options.probeByteCountMax)
     options.promptByteCount = draw(100...1_000, or: options.promptByteCount)
     options.waitingByteCountMax = draw(1_000...20_000, or: options.waitingByteCountMax)
     pollByteCountMax = draw(2_000...20_000, or: pollByteCountMax)

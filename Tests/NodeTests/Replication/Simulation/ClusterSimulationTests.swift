@@ -65,7 +65,7 @@ import Testing
   @Test(arguments: 0..<5 as Range<UInt64>)
   func manyShortMessagesThatOvertakeEachOtherArriveInTime(seed: UInt64) throws {
     let options = ReplicationOptions(
-      messageByteCountMax: 600, probeByteCountMax: 150, windowByteCountMax: 3_000,
+      messageByteCountMax: 600, windowByteCountMax: 3_000,
       heldByteCountMax: 500)
     let plan = ClusterPlan(
       keyCount: 1, latency: .exponential(mean: .milliseconds(400)), partitionInterval: .seconds(3),
