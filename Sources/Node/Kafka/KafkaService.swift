@@ -74,6 +74,10 @@ struct KafkaService: Service, ~Copyable {
     outbox.logLines.append(line + node.replicaReport)
   }
 
+  mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool {
+    node.emitLastMessages(at: now, into: &outbox)
+  }
+
   mutating func end() -> ServiceFailure? {
     node.closeJournal() ?? (node.isConflicted ? ServiceFailure(Replica.conflictDescription) : nil)
   }

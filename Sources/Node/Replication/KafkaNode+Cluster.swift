@@ -106,6 +106,19 @@ extension KafkaNode {
     moveReplicaOutput(into: &outbox)
   }
 
+  /// Sends the next of the updates that the node must pass on before it exits.
+  ///
+  /// - Returns: whether none remains.
+  mutating func emitLastMessages(at now: Instant, into outbox: inout Outbox) -> Bool {
+    guard replica != nil else { return true }
+    defer { moveReplicaOutput(into: &outbox) }
+    return withJournal(in: &outbox) { node, outbox in
+      node.logs.read { table in
+        node.replica?.emitLastMessages(at: now, of: table, into: &outbox.lines) ?? true
+      }
+    }
+  }
+
   /// The statistics of replication; empty if the node is alone.
   var replicaReport: String {
     logs.read { table in

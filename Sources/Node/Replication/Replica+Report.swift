@@ -6,7 +6,7 @@ extension Replica {
   /// Returns the statistics of replication: the node's state and memory, and each peer's lag and
   /// traffic.
   ///
-  /// - Complexity: O(logs × nodes).
+  /// - Complexity: O(logs × nodes), and that of `unreplicatedLogCount` for each peer.
   func report(of table: borrowing LogTable) -> String {
     var text: String =
       " state=\(membership) waiting_bytes=\(state.waitingByteCount) "
@@ -20,7 +20,8 @@ extension Replica {
         unacknowledged_bytes=\(peer.byteCountInFlight) sent_messages=\(counts.sentMessages) \
         sent_bytes=\(counts.sentBytes) heard_messages=\(counts.receivedMessages) \
         heard_bytes=\(counts.receivedBytes) given_up=\(counts.lostMessages) \
-        held_bytes=\(peer.heldByteCount)
+        held_bytes=\(peer.heldByteCount) \
+        unreplicated_logs=\(unreplicatedLogCount(for: peer, of: table))
         """
     }
     return text

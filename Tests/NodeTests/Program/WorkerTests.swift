@@ -167,9 +167,9 @@ import Testing
       $0.firstMatch(of: /(\d+) more problems/).flatMap { Int($0.1) }
     }
     let dropped = errors.count { $0.contains("dropped a") }
-    #expect(dropped + suppressed.count == errors.count)
     // An escaped `init` in the traffic may have put the node into a cluster, where it sends
-    // replication messages on its own.
+    // replication messages on its own, and reports at exit that no peer has answered.
+    #expect(dropped + suppressed.count == errors.count { !$0.contains("exiting with records") })
     let answers = replies.count { !$0.contains(#""type":"replicate""#) }
     #expect(answers + dropped + suppressed.reduce(0, +) == lines.count)
     #expect(dropped > 0)

@@ -70,6 +70,12 @@ final class ManualCluster {
     return others
   }
 
+  /// Ends the input of a node, and queues its last messages.
+  func stop(_ node: Int) {
+    nodes[node].host.endInput()
+    _ = route(nodes[node].serve([]))
+  }
+
   /// Lets time pass.
   func wait(milliseconds: Int64) {
     clock.move(to: clock.now.advanced(byNanoseconds: milliseconds * 1_000_000))

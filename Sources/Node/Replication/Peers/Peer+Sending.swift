@@ -82,6 +82,18 @@ extension Peer {
       emitUnnumbered(isPrompt: false, from: local, logs, into: &lines)
     }
   }
+
+  /// Emits one message with updates and all acknowledgements, whether or not they are due.
+  mutating func sendImmediately(
+    at now: Instant, from local: LocalNode, _ logs: borrowing ReplicatedLogs,
+    _ table: borrowing LogTable, into lines: inout JSONEmitter
+  ) {
+    emitNumbered(
+      at: now, options.messageByteCountMax, isPrompt: false, from: local, logs, table, into: &lines)
+    while !acknowledgements.isEmpty {
+      emitUnnumbered(isPrompt: false, from: local, logs, into: &lines)
+    }
+  }
 }
 
 // MARK: What to send

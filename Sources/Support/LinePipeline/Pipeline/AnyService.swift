@@ -14,6 +14,7 @@ struct AnyService {
   /// Calls `BatchProcessor.parseAndExecute`.
   let parseAndExecute: (RawSpan, Int, inout Outbox) -> Bool
   let fireTimers: (Instant, inout Outbox) -> Void
+  let emitLastLines: (Instant, inout Outbox) -> Bool
   let nextDeadline: () -> Instant?
   let isShareable: () -> Bool
   let end: () -> ServiceFailure?
@@ -32,6 +33,7 @@ struct AnyService {
         unsafe processor.value.parseAndExecute(text, to: end, into: &outbox)
       },
       fireTimers: { now, outbox in unsafe service.value.fireTimers(at: now, into: &outbox) },
+      emitLastLines: { now, outbox in unsafe service.value.emitLastLines(at: now, into: &outbox) },
       nextDeadline: { unsafe service.value.nextDeadline },
       isShareable: { unsafe service.value.isShareable },
       end: { unsafe service.value.end() })
@@ -42,6 +44,7 @@ struct AnyService {
     parseAhead: @escaping (RawSpan, Int) -> Void,
     parseAndExecute: @escaping (RawSpan, Int, inout Outbox) -> Bool,
     fireTimers: @escaping (Instant, inout Outbox) -> Void,
+    emitLastLines: @escaping (Instant, inout Outbox) -> Bool,
     nextDeadline: @escaping () -> Instant?,
     isShareable: @escaping () -> Bool,
     end: @escaping () -> ServiceFailure?
@@ -49,6 +52,7 @@ struct AnyService {
     self.parseAhead = parseAhead
     self.parseAndExecute = parseAndExecute
     self.fireTimers = fireTimers
+    self.emitLastLines = emitLastLines
     self.nextDeadline = nextDeadline
     self.isShareable = isShareable
     self.end = end

@@ -34,6 +34,11 @@ package protocol Service: ~Copyable, SendableMetatype {
   /// Fires the timers that are due at `now`.
   mutating func fireTimers(at now: Instant, into outbox: inout Outbox)
 
+  /// Emits what must leave before the process exits; called after the last message is executed.
+  ///
+  /// - Returns: whether that was all. Otherwise the outbox is written, and the call is repeated.
+  mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool
+
   /// Releases the service's resources; called once, after the last reply is written.
   ///
   /// - Returns: the failure if something could not be persisted.
@@ -41,6 +46,7 @@ package protocol Service: ~Copyable, SendableMetatype {
 }
 
 extension Service where Self: ~Copyable {
+  package mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool { true }
   package mutating func end() -> ServiceFailure? { nil }
 }
 

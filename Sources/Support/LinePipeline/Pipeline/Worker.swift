@@ -110,6 +110,7 @@ package struct Worker: ~Copyable {
       }
     case .ended, .failed:
       processAlone()
+      writeLastLines()
       return .ended(endPipeline(after: outcome))
     }
     processAlone()
@@ -190,6 +191,17 @@ package struct Worker: ~Copyable {
     for error in outbox.errors { host.report(error) }
     outbox.logLines.removeAll()
     outbox.errors.removeAll()
+  }
+
+  /// Writes what the service emits at the end of the input.
+  private mutating func writeLastLines() {
+    var isDone: Bool = false
+    while !isDone {
+      startReplyDeadline()
+      isDone = service.emitLastLines(host.now, &outbox)
+      if outbox.lines.count > 0 { needsPersisting = true }
+      flush()
+    }
   }
 
   /// Persists the pending writes and writes the replies; after a failure it ends the pipeline instead.

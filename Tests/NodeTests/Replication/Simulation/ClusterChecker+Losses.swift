@@ -65,7 +65,9 @@ extension ClusterChecker {
   ) {
     let surviving = Holdings.shared(byAtLeast: 1, of: after)
     losses.replicated = losses.replicated.union(.shared(byAtLeast: 2, of: before))
-    if outage == .wipe, let lost = surviving.missing(from: losses.replicated) {
+    if outage == .wipe || outage == .replacement,
+      let lost = surviving.missing(from: losses.replicated)
+    {
       fail(.replicatedDataSurvives, "the wipe of n\(lostFrom[0].node) removes \(lost)")
     }
     losses.replicated = losses.replicated.intersection(surviving)
@@ -91,12 +93,17 @@ extension ClusterChecker {
 
   /// Checks that a node still has what it acknowledged before `time` and since its last loss.
   mutating func expectSynced(before time: Instant, in holdings: Holdings, of node: Int) {
-    for send in sends where send.isAcknowledged && send.time < time {
-      guard let offset = send.offset, Int(offset) % nodeCount == node,
-        losses.last[node].map({ $0.time < send.time }) ?? true,
-        !holdings.hasRecord(at: offset, of: send.key)
-      else { continue }
-      return fail(.syncedDataSurvives, "n\(node) has lost offset \(offset) of k\(send.key)")
+    guard let lost = firstSend(of: node, missingFrom: holdings), lost.time < time else { return }
+    fail(.syncedDataSurvives, "n\(node) has lost \(lost)")
+  }
+
+  /// Returns the first send that a node has acknowledged since its last loss, and that is missing.
+  func firstSend(of node: Int, missingFrom holdings: Holdings) -> Send? {
+    sends.first { send in
+      guard send.isAcknowledged, let offset = send.offset else { return false }
+      return Int(offset) % nodeCount == node
+        && losses.last[node].map { $0.time < send.time } ?? true
+        && !holdings.hasRecord(at: offset, of: send.key)
     }
   }
 

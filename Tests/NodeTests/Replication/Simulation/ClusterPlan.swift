@@ -9,8 +9,10 @@ struct ClusterPlan {
   /// A way in which a node goes down, and later starts again.
   enum Outage {
     case kill
-    /// A clean exit, followed by a reboot.
+    /// A planned stop, followed by a reboot.
     case shutdown
+    /// A planned stop and the loss of all data, while all nodes are members.
+    case replacement
     case powerFailure
     case powerFailureOfAllNodes
     /// The loss of all data, while all other nodes are members.
@@ -19,6 +21,9 @@ struct ClusterPlan {
     case wipeOutOfTurn
     /// A restart from a backup, which an earlier outage of this kind has made.
     case restore
+
+    /// Whether the node's input ends before the process does.
+    var isPlanned: Bool { self == .shutdown || self == .replacement }
   }
 
   var nodeCount = 2
@@ -37,6 +42,8 @@ struct ClusterPlan {
   var outages: [Outage] = []
   /// Whether the end of each recovery is followed at once by a wipe of another node.
   var isRolling = false
+  /// Whether all messages arrive in order and in time, and nodes go down only for a replacement.
+  var isReliable = false
   /// Whether clients write to a wiped node before it has learned that it was wiped.
   var writesToWipedNodes = false
   /// A node that starts only after the clients have finished and the other nodes are idle.
@@ -75,6 +82,7 @@ struct ClusterPlan {
     plan.rate = random.pick([5, 20, 60])
     plan.skew = random.pick([0, 0, 60, 100])
     plan.options.interval = random.pick([10, 40, 40, 200]) * 1_000_000
+    if random.oneIn(16) { return plan.withReliableNetwork(&random) }
     if random.oneIn(16) { plan.lateNode = Int.random(in: 0..<plan.nodeCount, using: &random) }
     if random.oneIn(16) {
       // Logs of several segments, and records with a segment of their own.
@@ -93,7 +101,7 @@ struct ClusterPlan {
     syncPolicy = random.pick([
       nil, .always, .always, .every(.milliseconds(100)), .every(.seconds(1)), .never,
     ])
-    var kinds: [Outage] = [.wipe, .wipe, .wipe, .wipeOutOfTurn]
+    var kinds: [Outage] = [.wipe, .wipe, .wipe, .wipeOutOfTurn, .replacement]
     if syncPolicy != nil {
       kinds += [.kill, .kill, .kill, .shutdown, .powerFailure, .powerFailure]
       kinds += [.powerFailureOfAllNodes]
@@ -103,6 +111,18 @@ struct ClusterPlan {
     outages = (0..<random.pick([1, 2, 4])).map { _ in random.pick(kinds) }
     isRolling = outages.contains(.wipe) && random.oneIn(2)
     writesToWipedNodes = random.oneIn(5)
+  }
+
+  /// Returns a plan in which nothing that was acknowledged may be lost, although all nodes are wiped.
+  private func withReliableNetwork(_ random: inout SeededGenerator) -> ClusterPlan {
+    var plan = ClusterPlan(
+      nodeCount: nodeCount, keyCount: keyCount, outages: [.replacement], isReliable: true,
+      options: options, duration: .seconds(12), rate: rate, skew: skew)
+    plan.latency = .constant(.milliseconds(random.pick([0, 5, 30])))
+    plan.syncPolicy = random.pick([nil, .always])
+    // The last updates may need several messages.
+    if random.oneIn(2) { plan.options.messageByteCountMax = 400 }
+    return plan
   }
 
   /// Draws a limit that the clients reach in about half of the runs.

@@ -17,6 +17,9 @@ enum ClusterRule: String, CaseIterable {
   case everythingFitsEverywhere
   case journalsReplay
 
+  // Planned stops
+  case stopsAreReported
+
   // Recovery from data loss
   case recoveryEnds
   case lossIsNoticed
@@ -60,6 +63,7 @@ enum ClusterRule: String, CaseIterable {
     case .memoryStaysWithinTheLimit: ["The logs of a node never take more memory"]
     case .everythingFitsEverywhere: ["If all nodes have the same limit"]
     case .journalsReplay: ["A node can always restart from its own journal"]
+    case .stopsAreReported: []
     case .recoveryEnds:
       ["A node that has lost data fetches it", "It needs no operator, even if all nodes"]
     case .lossIsNoticed:

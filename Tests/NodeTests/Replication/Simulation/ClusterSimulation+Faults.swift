@@ -1,9 +1,9 @@
 import LogStore
-import Maelstrom
 import MKPlatform
 import TestSupport
 
 @testable import MKNode
+@testable import Maelstrom
 
 extension ClusterSimulation {
   func startFaults() {
@@ -97,7 +97,7 @@ extension ClusterSimulation {
   private func injectOutage() {
     guard let node = drawNode() else { return }
     let outage = random.pick(plan.outages)
-    if outage == .shutdown || random.oneIn(2) { return cause(outage, at: node) }
+    if outage.isPlanned || random.oneIn(2) { return cause(outage, at: node) }
     states[node].crash = { [unowned self] in
       defer { states[node].crash = nil }
       cause(outage, at: node)
@@ -120,6 +120,8 @@ extension ClusterSimulation {
     }
     return switch outage {
     case .kill, .shutdown: true
+    case .replacement:
+      checker.losses.hazard == nil && isInTurn && states[node].membership == .member
     case .wipe, .restore: checker.losses.hazard == nil && isInTurn
     case .powerFailure, .powerFailureOfAllNodes, .wipeOutOfTurn: checker.losses.hazard == nil
     }
@@ -129,16 +131,17 @@ extension ClusterSimulation {
     guard isPossible(outage, at: node) else { return }
     let affected = outage == .powerFailureOfAllNodes ? Array(states.indices) : [node]
     for node in affected where network.isRunning(network.names[node]) {
-      stop(node, isClean: outage == .shutdown)
+      stop(node, isPlanned: outage.isPlanned)
     }
     let before = states.map(\.safeHoldings)
+    if outage == .replacement { checkReport(ofStopped: node) }
     var lostFrom: [(node: Int, time: Instant)] = []
     switch outage {
     case .kill: break
     case .shutdown: states[node].bootCount += 1
     case .powerFailure, .powerFailureOfAllNodes:
       lostFrom = affected.compactMap { node in cutPower(of: node).map { (node, $0) } }
-    case .wipe, .wipeOutOfTurn:
+    case .wipe, .wipeOutOfTurn, .replacement:
       states[node].wipe()
       lostFrom = [(node, Instant(nanoseconds: 0))]
     case .restore:
@@ -147,9 +150,29 @@ extension ClusterSimulation {
       checker.recordRestore(of: node, at: now)
     }
     guard !lostFrom.isEmpty else { return }
-    checker.recordLoss(
-      lostFrom: lostFrom, before: before, after: states.map(\.safeHoldings),
-      by: outage, at: now)
+    // On a reliable network, the last messages of the node are certain to arrive.
+    let after = plan.isReliable ? before : states.map(\.safeHoldings)
+    checker.recordLoss(lostFrom: lostFrom, before: before, after: after, by: outage, at: now)
+  }
+
+  /// Checks that a node has named each peer that lacks its data, and that its statistics agreed.
+  private func checkReport(ofStopped node: Int) {
+    let report = states[node].exitReport
+    if (report != nil) != states[node].statisticsAtExit.contains(/unreplicated_logs=[1-9]/) {
+      checker.fail(.stopsAreReported, "n\(node) shows\(states[node].statisticsAtExit)")
+    }
+    let others = Holdings.shared(
+      byAtLeast: 1, of: states.indices.filter { $0 != node }.map { states[$0].safeHoldings })
+    let lacksCommit = keys.indices.contains {
+      others.commit(of: $0) ?? .min < states[node].safeHoldings.commit(of: $0) ?? .min
+    }
+    if report == nil, lacksCommit { checker.fail(.stopsAreReported, "only n\(node) has a commit") }
+    for peer in states.indices where peer != node && report?.contains("n\(peer)") != true {
+      guard let lost = checker.firstSend(of: node, missingFrom: states[peer].safeHoldings) else {
+        continue
+      }
+      checker.fail(.stopsAreReported, "n\(node) does not report that n\(peer) lacks \(lost)")
+    }
   }
 
   /// Restarts a node's machine, and returns the time of the first change that the node has lost.
@@ -165,9 +188,11 @@ extension ClusterSimulation {
   }
 
   /// Ends the process of a node, and schedules its restart.
-  private func stop(_ node: Int, isClean: Bool) {
+  private func stop(_ node: Int, isPlanned: Bool) {
     states[node].crash = nil
-    if isClean {
+    if isPlanned {
+      network.nodes[network.names[node]]?.host.endInput()
+      network.runNode(network.names[node])
       states[node].journal?.close(at: now)
     } else {
       states[node].journal?.kill(at: now, &random)

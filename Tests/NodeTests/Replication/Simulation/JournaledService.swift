@@ -64,6 +64,15 @@ private struct JournaledService: Service, ~Copyable {
     finishStep(outbox, logLinesFrom: 0, errorsFrom: 0)
   }
 
+  mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool {
+    let isDone = service.emitLastLines(at: now, into: &outbox)
+    state?.record(messages: outbox.lines.bytes)
+    state?.exitReport = outbox.errors.first
+    state?.statisticsAtExit = service.node.replicaReport
+    finishStep(outbox, logLinesFrom: 0, errorsFrom: outbox.errors.count)
+    return isDone
+  }
+
   private mutating func finishStep(_ outbox: borrowing Outbox, logLinesFrom: Int, errorsFrom: Int) {
     guard let state else { return }
     service.node.replica?.journal.exchangeEntries(with: &entries)

@@ -23,6 +23,9 @@ final class NodeState {
   var crash: (() -> Bool)?
   /// Called when the node has become a member, with the state that it has left.
   var didBecomeMember: (Membership) -> Void = { _ in }
+  /// What the node printed when its input last ended, and what its statistics showed then.
+  var exitReport: String?
+  var statisticsAtExit = ""
   /// The keys that `holdings` covers.
   private let keys: [[UInt8]]
   private let nothing: Holdings
