@@ -33,8 +33,10 @@ struct ReplicationOptions: Equatable, Sendable {
   static let longestInterval: Int64 = 2_000_000_000
   /// How long after `init` a node waits before it sends the first message, unless it receives one.
   ///
-  /// The other nodes may not have started yet.
-  static let startupDelay: Int64 = 1_000_000_000
+  /// Maelstrom stops reading a node that writes to a peer that has not started yet. It starts all nodes
+  /// within milliseconds; the rest is a margin for an overloaded machine, on which `stress` would
+  /// report `early-message`. A longer delay would leave more time for conflicts.
+  static let startupDelay: Int64 = 400_000_000
   /// The first and the longest time between two probes of a peer that does not answer.
   static let shortestProbeInterval: Int64 = 250_000_000
   static let longestProbeInterval: Int64 = 500_000_000

@@ -202,7 +202,7 @@ extension ClusterSimulation {
     network.after(.milliseconds(delay)) { [unowned self] in restart(node) }
   }
 
-  /// Starts a node, and checks a second later that it has contacted its peers.
+  /// Starts a node, and checks 0.4 s later that it has contacted its peers.
   func restart(_ node: Int) {
     do {
       try network.restart(network.names[node])
@@ -210,11 +210,11 @@ extension ClusterSimulation {
       checker.fail(.journalsReplay, "\(error)")
     }
     let start = states[node].startCount
-    network.after(.milliseconds(1_001)) { [unowned self] in
+    network.after(.milliseconds(401)) { [unowned self] in
       guard states[node].startCount == start, serves(node), !states[node].hasSentMessage else {
         return
       }
-      checker.fail(.nodesContactTheirPeers, "n\(node) is silent a second after its start")
+      checker.fail(.nodesContactTheirPeers, "n\(node) is silent 0.4 s after its start")
     }
   }
 }
