@@ -64,7 +64,9 @@ struct ReplicationOptions: Equatable, Sendable {
   /// A cluster sends n × (n − 1) messages in each interval, so the interval grows to keep the rate of two
   /// nodes. A record is visible everywhere after two intervals, so the growth stops at two seconds.
   func longInterval(nodeCount: Int) -> Int64 {
-    let pairCount: Int64 = Int64(nodeCount * (nodeCount - 1) / 2)
+    // The cap keeps the product from overflowing.
+    let pairCount: Int64 = min(
+      Int64(nodeCount * (nodeCount - 1) / 2), Self.longestInterval / interval + 1)
     return max(interval, min(interval * pairCount, Self.longestInterval))
   }
 

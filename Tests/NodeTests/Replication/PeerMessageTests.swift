@@ -83,6 +83,26 @@ import Testing
         "dropped a message from another node: its sender is not in \"node_ids\"") == true)
   }
 
+  @Test func aDifferentOrderOfTheNodesIsNamedAsTheCause() {
+    let body = Self.log(#""key":"k","floor":3,"records":[[1,5]]"#)
+    _ = cluster.receive(#"{"src":"n0","dest":"n1","body":{\#(body)}}"#, to: 1)
+    #expect(cluster.nodes[1].host.logLines.first?.contains("in the same order") == true)
+  }
+
+  /// Each update takes three bytes of the line, and many more once it is decoded.
+  @Test(.waiting)
+  func aNodeUnderACapDropsAMessageAtItsFirstInvalidUpdate() throws {
+    let node = try NodeProcess(limit: "-v 131072")
+    let updates = String(repeating: "{},", count: 1_700_000) + "{}"
+    for (source, body) in [
+      ("c1", #""type":"init","node_id":"n1","node_ids":["n0","n1"]"#),
+      ("n0", Self.body(#""session":9,"batch":1,"logs":[\#(updates)]"#)),
+    ] {
+      try node.write(#"{"src":"\#(source)","dest":"n1","body":{\#(body)}}"# + "\n")
+    }
+    #expect(try node.end().contains("dropped a message from another node: the field"))
+  }
+
   @Test func aSingleNodeRejectsReplicationMessages() {
     let request = Self.log(#""key":"k","floor":4"#)
     expectConversation([.refused(request, code: 10, #"unknown request type \"replicate\""#)])

@@ -10,6 +10,7 @@ import Testing
     arguments: [
       (2, 45, 45), (3, 45, 135), (5, 45, 450), (9, 45, 1_620), (10, 45, 2_000), (25, 45, 2_000),
       (1_000, 45, 2_000), (2, 5_000, 5_000), (25, 5_000, 5_000),
+      (20_000, 60_000, 60_000), (1 << 30, 1, 2_000),
     ] as [(Int, Int64, Int64)])
   func theIdleIntervalGrowsWithTheClusterUpToALimit(
     nodeCount: Int, interval: Int64, expected: Int64

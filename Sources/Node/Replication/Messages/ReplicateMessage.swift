@@ -44,9 +44,6 @@ struct ReplicateMessage {
     var startsAtAcknowledgedFloor: Bool = false
     fileprivate var key: JSONSlice = JSONSlice(start: 0, end: 0)
     fileprivate var isKeyDecoded: Bool = false
-    fileprivate var hasKey: Bool = false
-    fileprivate var hasFloor: Bool = false
-    fileprivate var hasInexactRecord: Bool = false
 
     fileprivate init() {}
 
@@ -59,8 +56,6 @@ struct ReplicateMessage {
       self.key = key
       self.segment = segment
       self.records = records
-      hasKey = true
-      hasFloor = true
     }
   }
 
@@ -79,10 +74,11 @@ extension ReplicateMessage {
   /// stored, because they are stored as they arrive.
   init(body text: RawSpan) throws(ReplicateError) {
     var hasIncarnation: Bool = false
-    do {
+    var problem: ReplicateError?
+    do throws(JSONError) {
       var scanner = JSONScanner(text)
       try scanner.beginObject()
-      while let name = try scanner.nextName() {
+      while problem == nil, let name = try scanner.nextName() {
         if scanner.matches(name, "session") {
           incarnation = try scanner.integer()
           hasIncarnation = true
@@ -112,34 +108,34 @@ extension ReplicateMessage {
           parts.removeAll()
           records.removeAll()
           try scanner.beginArray()
-          while try scanner.nextElement() { try readPart(&scanner) }
+          while problem == nil, try scanner.nextElement() { problem = try readPart(&scanner) }
         } else {
           try scanner.skipValue()
         }
       }
-      try scanner.end()
+      if problem == nil { try scanner.end() }
     } catch {
       throw .malformed(error)
     }
+    if let problem { throw problem }
     guard hasIncarnation else { throw .missing("session") }
     guard !isReturning || receiverIncarnation != nil else { throw .missing("to") }
     guard parts.isEmpty || number != nil else { throw .missing("batch") }
-    for part in parts {
-      guard part.hasKey else { throw .missing("key") }
-      guard part.hasFloor else { throw .missing("floor") }
-      guard !part.hasInexactRecord else { throw .inexactRecord }
-    }
   }
 
-  /// Reads the update of one log.
-  private mutating func readPart(_ scanner: inout JSONScanner) throws(JSONError) {
+  /// Reads the update of one log, and stores it unless it is invalid.
+  ///
+  /// - Returns: why it is invalid; nil if it is not.
+  private mutating func readPart(_ scanner: inout JSONScanner) throws(JSONError) -> ReplicateError?
+  {
     var part = Part()
+    var (hasKey, hasFloor): (Bool, Bool) = (false, false)
     part.records = records.count..<records.count
     try scanner.beginObject()
     while let name = try scanner.nextName() {
       if scanner.matches(name, "key") {
         let key = try scanner.string()
-        part.hasKey = true
+        hasKey = true
         part.isKeyDecoded = key.hasEscapes
         part.key = key.slice
         if key.hasEscapes {
@@ -151,24 +147,26 @@ extension ReplicateMessage {
         part.segment.from = Offset(try scanner.integer())
       } else if scanner.matches(name, "floor") {
         part.segment.floor = Offset(try scanner.integer())
-        part.hasFloor = true
+        hasFloor = true
       } else if scanner.matches(name, "commit") {
         part.segment.commit = Offset(try scanner.integer())
       } else if scanner.matches(name, "acked") {
         part.startsAtAcknowledgedFloor = try scanner.boolean()
       } else if scanner.matches(name, "records") {
         let first = records.count
-        part.hasInexactRecord = false
         try scanner.beginArray()
         while try scanner.nextElement() {
-          if try !readRecord(&scanner) { part.hasInexactRecord = true }
+          guard try readRecord(&scanner) else { return .inexactRecord }
         }
         part.records = first..<records.count
       } else {
         try scanner.skipValue()
       }
     }
+    guard hasKey else { return .missing("key") }
+    guard hasFloor else { return .missing("floor") }
     parts.append(part)
+    return nil
   }
 
   /// Reads a record, `[5,"a"]`.
@@ -263,7 +261,8 @@ enum ReplicateError: Error, CustomStringConvertible {
     case .missing(let field): "the field \"\(field)\" is missing"
     case .inexactRecord: "a record is not of the form [offset,payload]"
     case .unknownSender: "its sender is not in \"node_ids\""
-    case .invalidOffsets: "invalid offsets for this sender"
+    case .invalidOffsets:
+      "invalid offsets for this sender; give all nodes the same \"node_ids\" in the same order"
     case .tooLong(let limit): "it is longer than the \(limit) bytes of --max-line-bytes"
     case .refused(let code): "it is refused with error \(code)"
     }
