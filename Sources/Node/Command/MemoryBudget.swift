@@ -14,7 +14,7 @@ struct MemoryBudget {
 
   init(byteCount: Int, isCapped: Bool = true) {
     self.isCapped = isCapped
-    usableByteCount = max(byteCount - 48 << 20, byteCount / 8 * 3)
+    usableByteCount = max(byteCount - (48 << 20), byteCount / 8 * 3)
   }
 
   /// The default of `--max-line-bytes`.

@@ -37,7 +37,7 @@ extension Replica {
   }
 
   /// The memory that is not charged: the cache of keys, the last pages, and copies during a merge.
-  var fixedByteCount: Int { 256 << 10 + state.own.nodeCount * 96 << 10 }
+  var fixedByteCount: Int { (256 + 96 * state.own.nodeCount) << 10 }
 
   /// Returns the charge that a node may accept before its peers have acknowledged it.
   func allowance(in table: borrowing LogTable) -> Int {
@@ -60,6 +60,17 @@ extension Replica {
   /// It always does if it comes from a peer with the same limit.
   func hasRoom(forCharge added: Int, in table: borrowing LogTable) -> Bool {
     fixedByteCount + charge(with: table) + added <= table.byteCountMax
+  }
+
+  /// Warns if the replayed logs exceed the limit, as those of a release before 1.1.0 may.
+  mutating func reportExcessCharge(in table: borrowing LogTable) {
+    guard !hasRoom(forCharge: 0, in: table) else { return }
+    // The allowances of the peers take less than a quarter of the rest.
+    let required: Int = fixedByteCount + charge(with: table) / 3 * 4
+    errors.append(
+      "the logs are charged \(fixedByteCount + charge(with: table)) bytes, which exceeds the limit "
+        + "of \(table.byteCountMax), so this node cannot store further records; give all nodes a "
+        + "--max-log-bytes above \(required)")
   }
 
   /// Counts data that the peers may not have against the allowance.

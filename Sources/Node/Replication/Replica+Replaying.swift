@@ -109,6 +109,7 @@ extension Replica {
     defer { journal.exchangeEntries(with: &batch) }
     journal.add(ReplicationEntry(.ownIncarnation, node: state.own.node, value: local.incarnation))
     measureUnreplicated(in: table)
+    reportExcessCharge(in: table)
     for index in peers.indices {
       // Logs without an update are skipped when the next message is built.
       peers[index].progress.markAllDirty(logCount: state.logCount)

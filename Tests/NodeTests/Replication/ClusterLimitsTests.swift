@@ -151,6 +151,20 @@ import Testing
     #expect(cluster.states.flatMap(\.errors).isEmpty)
   }
 
+  /// The logs fit into the lower limit, but their charge does not.
+  @Test func aNodeWhoseJournalExceedsTheChargeNamesALimitThatSuffices() throws {
+    let cluster = ManualCluster(nodeCount: 2)
+    for key in 0..<100 { cluster.expect(0, .send("1", to: "\(key)", at: 0)) }
+    cluster.deliver()
+    cluster.restart(0, logByteCountMax: 500_000)
+    let warning = try #require(cluster.states[0].errors.first)
+    let limit = try #require(warning.firstMatch(of: /above (\d+)$/).flatMap { Int($0.1) })
+    cluster.restart(0, logByteCountMax: limit)
+    cluster.deliver()
+    cluster.expect(0, .send("2", to: "0", at: 2))
+    #expect(cluster.states[0].errors == [warning])
+  }
+
   @Test func aPeerWithoutRoomReportsItAndGetsTheRecordsAfterARestart() {
     let cluster = ManualCluster(nodeCount: 2)
     cluster.restart(1, logByteCountMax: 600_000)

@@ -129,7 +129,7 @@ struct ClusterPlan {
   private mutating func drawMemoryLimit(_ random: inout SeededGenerator) {
     let recordCount = Int(duration / .seconds(1)) * rate / 2
     let expected = recordCount * (paddingMax / 2 + 25) + keyCount * nodeCount * 400
-    let fixed = 256 << 10 + nodeCount * 96 << 10
+    let fixed = (256 + 96 * nodeCount) << 10
     logByteCountMax = fixed + Int.random(in: expected / 3...expected * 3, using: &random)
   }
 
