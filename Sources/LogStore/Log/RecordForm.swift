@@ -34,7 +34,7 @@ enum RecordForm {
     let all = eightDigits(value)
     // Setting a bit in the last digit preserves the single digit of the number 0.
     let leading = (all & 0x0F0F_0F0F_0F0F_0F0F | 1 &<< 56).trailingZeroBitCount & ~7
-    return (all &>> UInt64(truncatingIfNeeded: leading), 8 &- leading &>> 3)
+    return (all &>> UInt64(truncatingIfNeeded: leading), 8 &- (leading &>> 3))
   }
 
   /// Returns all eight digits of a number below 10⁸, including leading zeros, as a little-endian

@@ -69,7 +69,7 @@ struct Pages<Element: ~Copyable>: ~Copyable {
   /// Returns an upper bound for how much `footprint` grows if this many elements are appended.
   func growthByteCountMax(appending added: Int) -> Int {
     let newPageCount: Int =
-      (count + added + Self.elementsPerPage - 1) >> Self.pageShift - directory.count
+      ((count + added + Self.elementsPerPage - 1) >> Self.pageShift) - directory.count
     return newPageCount * Self.pageFootprint + directory.growthByteCountMax(appending: newPageCount)
   }
 

@@ -25,7 +25,7 @@ public struct OffsetDigits: Equatable, Sendable {
   /// The number of digits, from 1 to 8.
   @inlinable
   @inline(__always)
-  public var count: Int { 8 &- word.leadingZeroBitCount &>> 3 }
+  public var count: Int { 8 &- (word.leadingZeroBitCount &>> 3) }
 
   /// The digits of the next offset, or nil if the last digit is a nine.
   @inlinable
@@ -33,6 +33,6 @@ public struct OffsetDigits: Equatable, Sendable {
   var incremented: OffsetDigits? {
     let last = UInt64(truncatingIfNeeded: count &- 1) &<< 3
     guard word &>> last != 0x39 else { return nil }
-    return OffsetDigits(word: word &+ 1 &<< last)
+    return OffsetDigits(word: word &+ (1 &<< last))
   }
 }
