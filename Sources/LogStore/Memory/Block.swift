@@ -1,6 +1,6 @@
-// LogStore stores all of its bytes in blocks. A block owns its allocation and is noncopyable, so
-// the memory is freed exactly once. Every access is bounds-checked, also in release builds, so a
-// wrong call traps instead of corrupting memory.
+// LogStore stores its records in blocks. A block owns its allocation and is noncopyable, so
+// the memory is freed exactly once. Every method checks its bounds, also in release builds, so a
+// wrong call traps instead of corrupting memory. Only `KeyCache` reads through the raw pointer.
 //
 // Optimisations, and why each is safe:
 // 1. After the bounds check the access itself is unchecked. The memory from `start` to `start +
@@ -32,7 +32,7 @@ struct Block: ~Copyable {
     precondition(unsafe capacity == 0 || start != nil, "out of memory")
   }
 
-  /// Allocates `capacity` zeroed bytes; the kernel maps the pages of a large block lazily.
+  /// Allocates `capacity` zeroed bytes, which may take time in proportion to their number.
   ///
   /// - Precondition: the allocation succeeds.
   init(zeroed capacity: Int) {

@@ -84,7 +84,7 @@ struct KeyIndex: ~Copyable {
   }
 
   /// Bytes allocated.
-  var footprint: Int { entries.block.footprint + previous.block.footprint }
+  var footprint: Int { entries.words.footprint + previous.words.footprint }
 
   /// Returns the peak memory of an index with this many logs: the current array plus the previous
   /// one.
@@ -99,13 +99,13 @@ extension KeyIndex {
   /// One array of entries.
   @usableFromInline
   struct Table: ~Copyable {
-    @usableFromInline var block: Block
+    @usableFromInline var words: ZeroedWords
     /// The right shift that turns a hash into a slot index.
     @usableFromInline let shift: UInt8
 
     /// Creates an array of 2 to the power of `bits` empty slots, or of no slots if `bits` is nil.
     init(bits: Int?) {
-      block = Block(zeroed: bits.map { 8 << $0 } ?? 0)
+      words = ZeroedWords(count: bits.map { 1 << $0 } ?? 0)
       shift = UInt8(64 - (bits ?? 0))
     }
 
@@ -113,12 +113,10 @@ extension KeyIndex {
 
     /// The number of slots, including empty ones.
     @inlinable
-    var slotCount: Int { block.byteCount &>> 3 }
+    var slotCount: Int { words.count }
 
     @inlinable
-    func entry(at slot: Int) -> UInt64 {
-      block.load64(at: slot &<< 3)
-    }
+    func entry(at slot: Int) -> UInt64 { words[slot] }
 
     /// Returns the log with this hash for which `isSought` is true.
     ///
@@ -145,7 +143,7 @@ extension KeyIndex {
       while self.entry(at: slot) != 0 {
         slot = (slot + 1) & (slotCount - 1)
       }
-      block.store(entry, at: slot << 3)
+      words[slot] = entry
     }
   }
 }
