@@ -54,10 +54,9 @@ import Testing
       Double(simulation.network.serverMessageCount) / Double(simulation.requestCount)
     figures.offsetsPerRecord = simulation.checker.offsetsPerRecord
     times.sort()
-    if !times.isEmpty {
-      figures.median = times[times.count / 2]
-      figures.p99 = times[times.count * 99 / 100]
-    }
+    try simulation.network.require(!times.isEmpty, "no sampled record became visible")
+    figures.median = times[times.count / 2]
+    figures.p99 = times[times.count * 99 / 100]
     return figures
   }
 

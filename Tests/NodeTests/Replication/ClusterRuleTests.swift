@@ -3,12 +3,12 @@ import Testing
 
 /// The simulation checks what the manual promises, sentence by sentence.
 @Suite struct ClusterRuleTests {
-  /// Returns the sentences and the table rows of a section of docs/node.md, without markup.
-  private func sentences(under heading: String) throws -> [String] {
+  /// Returns the sentences and the table rows of a section of the manual, without markup.
+  private func sentences(under heading: String, in name: String = "node") throws -> [String] {
     let page = URL(filePath: #filePath).deletingLastPathComponent()
-      .appending(path: "../../../docs/node.md").standardizedFileURL
+      .appending(path: "../../../docs/\(name).md").standardizedFileURL
     let lines = try String(contentsOf: page, encoding: .utf8).components(separatedBy: "\n")
-    let start = try #require(lines.firstIndex(of: "### \(heading)"))
+    let start = try #require(lines.firstIndex { $0.hasSuffix("## \(heading)") })
     var text = ""
     for line in lines[(start + 1)...].prefix(while: { !$0.hasPrefix("#") }) {
       if line.hasPrefix("|") {
@@ -22,15 +22,29 @@ import Testing
       .map { $0.split(separator: " ").joined(separator: " ") }.filter { !$0.isEmpty }
   }
 
-  @Test func everySentenceHasARuleAndEveryRuleItsSentences() throws {
-    let sentences = try ["Guarantees", "Recovery from data loss", "Sync policies"]
-      .flatMap(sentences)
-    let beginnings = ClusterRule.allCases.flatMap(\.sentences)
+  private func expect(_ sentences: [String], haveExactly beginnings: [String]) {
     for sentence in sentences {
-      #expect(beginnings.contains { sentence.hasPrefix($0) }, "no rule checks: \(sentence)")
+      #expect(beginnings.contains { sentence.hasPrefix($0) }, "not in the checker: \(sentence)")
     }
     for beginning in beginnings {
       #expect(sentences.contains { $0.hasPrefix(beginning) }, "not in the manual: \(beginning)")
     }
+  }
+
+  @Test func everySentenceHasARuleAndEveryRuleItsSentences() throws {
+    let headings = [
+      "Guarantees", "Stopping a node", "Recovery from data loss", "Conflicts", "Sync policies",
+    ]
+    expect(
+      try headings.flatMap { try sentences(under: $0) },
+      haveExactly: ClusterRule.allCases.flatMap(\.sentences))
+  }
+
+  @Test func theExemptionsOfTheCheckerAreTheExceptionsOfTheManual() throws {
+    let common = try sentences(under: "What is not guaranteed")
+      .drop { !$0.hasSuffix("causes exceptions:") }.dropFirst()
+      .filter { !$0.hasPrefix("Further exceptions") }
+    let rare = try sentences(under: "Exceptions to the guarantees", in: "formats").dropFirst()
+    expect(common + rare, haveExactly: ClusterExemption.allCases.flatMap(\.sentences))
   }
 }

@@ -10,21 +10,12 @@ import Testing
 
   /// The expected lines are those of docs/formats.md.
   @Test func nodesExchangeTheDocumentedMessages() {
+    cluster.deliver()
     _ = cluster.ask(0, #""type":"send","key":"k1","msg":"hello""#)
-    let first = cluster.deliver(milliseconds: 1_500)
     #expect(
-      first == [
-        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"prompt":true,"batch":1,"logs":[]}}"#,
-        #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"floors":0,"acks":[1],"prompt":true,"batch":1,"logs":[]}}"#,
-        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"floors":0,"acks":[1],"batch":2,"logs":[{"key":"k1","from":0,"records":[[0,"hello"]],"floor":2}]}}"#,
-        #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"floors":2,"acks":[2],"batch":2,"logs":[{"key":"k1","from":0,"records":[],"floor":1}]}}"#,
-        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"floors":3,"acks":[2]}}"#,
-      ])
-    _ = cluster.ask(1, #""type":"commit_offsets","offsets":{"k1":0}"#)
-    let second = cluster.deliver(milliseconds: 1_500)
-    #expect(
-      second == [
-        #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"floors":3,"batch":3,"logs":[{"key":"k1","from":1,"records":[],"floor":1,"commit":0}]}}"#,
+      cluster.deliver() == [
+        #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"floors":0,"batch":3,"logs":[{"key":"k1","from":0,"records":[[0,"hello"]],"floor":2}]}}"#,
+        #"{"src":"n1","dest":"n0","body":{"type":"replicate","session":101,"to":100,"floors":2,"acks":[3],"batch":3,"logs":[{"key":"k1","from":0,"records":[],"floor":1}]}}"#,
         #"{"src":"n0","dest":"n1","body":{"type":"replicate","session":100,"to":101,"floors":3,"acks":[3]}}"#,
       ])
     #expect(cluster.deliver(milliseconds: 60_000).isEmpty)

@@ -2,14 +2,8 @@ import MKPlatform
 
 @testable import MKNode
 
-// The checker makes exactly the exceptions that docs/node.md lists under "What is not guaranteed":
-//
-// - A record or a commit may be lost if every node that had it has lost it. Polls that have
-//   returned such a record still count.
-// - A node that has lost data may list a lower commit until it has recovered.
-// - If all nodes lose data before one has recovered, polls count only up to the last moment that
-//   one of the nodes remembers.
-// - A write to a wiped node that does not know of its loss, and a restored backup, are hazards.
+// The exceptions that a loss of data causes. Each is a `ClusterExemption`, which is recorded where
+// the checker applies it.
 
 extension ClusterChecker {
   /// Something against which the manual warns.
@@ -38,6 +32,7 @@ extension ClusterChecker {
     /// The node that was restored from a backup, until it has recovered.
     var unnoticedRestore: Int?
     var restoreTime: Instant?
+    var exemptions: Set<ClusterExemption> = []
     /// The nodes that have assigned an offset of a surviving record again, in an early write.
     var expectedConflicts: Set<Int> = []
 
@@ -83,10 +78,12 @@ extension ClusterChecker {
       let earlier = losses.last[node].flatMap { time <= $0.recoveryTime ?? time ? $0 : nil }
       losses.last[node] = Loss(
         time: now, rememberedEnd: min(time, earlier?.rememberedEnd ?? time), required: surviving)
+      losses.exemptions.insert(.lowerCommitAfterALoss)
       for key in logs.indices { logs[key].highestListed[node] = nil }
     }
     exemptEverything(outside: surviving)
     guard (0..<nodeCount).allSatisfy(isImpaired) else { return }
+    losses.exemptions.insert(.lossAtAllNodes)
     let end = losses.last.compactMap { $0?.rememberedEnd }.max() ?? now
     for key in logs.indices { removePolls(of: key) { $0.time >= end } }
   }
@@ -125,6 +122,7 @@ extension ClusterChecker {
   /// Records that a node was restored from a backup.
   mutating func recordRestore(of node: Int, at now: Instant) {
     (losses.hazard, losses.unnoticedRestore, losses.restoreTime) = (.restore, node, now)
+    losses.exemptions.insert(.restore)
   }
 
   /// Whether the log of one node ends before a record that was sent since the restore.
@@ -139,12 +137,14 @@ extension ClusterChecker {
   /// Records a write to a wiped node that does not know of its loss.
   mutating func recordEarlyWrite(to key: Int) {
     if losses.hazard == nil { losses.hazard = .earlyWrite }
+    losses.exemptions.insert(.earlyWrite)
     removePolls(of: key) { _ in true }
   }
 
   /// Exempts the sends and polls that a conflicted node has served since it lost its data.
   mutating func discardData(ofConflicted node: Int) {
     losses.expectedConflicts.remove(node)
+    losses.exemptions.insert(.dataOfAConflictedNode)
     guard let time = losses.last[node]?.time else { return }
     for (value, send) in sends.enumerated()
     where send.time >= time && send.offset.map({ Int($0) % nodeCount }) == node {
@@ -163,7 +163,10 @@ extension ClusterChecker {
     for (value, send) in sends.enumerated() where !send.mayBeLost {
       guard let offset = send.offset else { continue }
       sends[value].mayBeLost = !surviving.hasRecord(at: offset, of: send.key)
-      guard !sends[value].mayBeLost else { continue }
+      guard !sends[value].mayBeLost else {
+        losses.exemptions.insert(.dataOfNoOtherNode)
+        continue
+      }
       let author = Int(offset) % nodeCount
       logs[send.key].highestAssigned[author] = max(logs[send.key].highestAssigned[author], offset)
     }

@@ -1,7 +1,7 @@
 /// A promise about clusters, which the simulation checks.
 ///
 /// `ClusterRuleTests` verifies that the rules cover every sentence of the manual's sections on
-/// guarantees, recovery and sync policies.
+/// guarantees, stops, recovery, conflicts and sync policies.
 enum ClusterRule: String, CaseIterable {
   // Guarantees
   case recordsBecomeVisible
@@ -47,7 +47,8 @@ enum ClusterRule: String, CaseIterable {
   /// The beginnings of the sentences and table rows of docs/node.md that the rule checks.
   var sentences: [String] {
     switch self {
-    case .recordsBecomeVisible: ["Every acknowledged record can be polled at every node"]
+    case .recordsBecomeVisible:
+      ["Every acknowledged record can be polled at every node", "When its input ends"]
     case .nodesAgreeOnOneOrder: ["Every node returns each record once"]
     case .nothingAppearsBehindAPoll:
       [
@@ -63,29 +64,30 @@ enum ClusterRule: String, CaseIterable {
     case .memoryStaysWithinTheLimit: ["The logs of a node never take more memory"]
     case .everythingFitsEverywhere: ["If all nodes have the same limit"]
     case .journalsReplay: ["A node can always restart from its own journal"]
-    case .stopsAreReported: []
+    case .stopsAreReported:
+      [
+        "If a peer has not acknowledged", "Without one, those that reach no peer",
+        "To replace a disk", "Wait until all nodes show", "Move the clients away", "Stop the node",
+      ]
     case .recoveryEnds:
       ["A node that has lost data fetches it", "It needs no operator, even if all nodes"]
     case .lossIsNoticed:
-      ["It does so after a start without data", "After a power failure it knows at once"]
+      ["After a power failure it knows at once"]
     case .nodesContactTheirPeers: ["The node contacts its peers"]
     case .recoveringNodesRefuseSends: ["As soon as it knows of the loss, it refuses"]
     case .recoveryIsComplete: ["The recovery ends when the node holds everything"]
     case .recoveryIsReported: ["The node then prints"]
     case .replicatedDataSurvives:
-      [
-        "Only records and commits that no other node had are lost",
-        "To replace the disks of several nodes", "Everything that has reached two nodes",
-      ]
+      ["Everything that has reached two nodes"]
     case .conflictsHaveACause:
-      ["Keep clients away from a node that starts", "Before step 2", "This is a conflict"]
+      ["Keep clients away", "A node that has lost data and does not know", "This is a conflict"]
     case .conflictsAreReported: ["The nodes detect a conflict", "Both sides report it"]
     case .conflictsStopTheNode:
       ["The restarted node answers every request with error 11", "Further restarts"]
     case .otherNodesKeepServing: ["The other nodes continue", "New records stay invisible"]
     case .conflictsCanBeResolved:
       [
-        "To resolve a conflict", "The node then recovers without the records",
+        "To resolve a conflict", "Everything that only this node had is lost",
         "If the conflict returns", "In that case",
       ]
     case .restoredNodesDoNotStall:
@@ -93,9 +95,44 @@ enum ClusterRule: String, CaseIterable {
         "Prefer a start without data to a backup", "A restored node reports",
         "It may end in a conflict instead",
       ]
-    case .restartsLoseNothing: ["--sync selects when", "The table applies to", "always", "never"]
+    case .restartsLoseNothing:
+      [
+        "With its journal, it sends", "--sync selects when", "The table applies to", "always",
+        "never",
+      ]
     case .syncedDataSurvives: ["an interval in seconds", "In a cluster, a node keeps its journal"]
     case .refusalsAreJustified, .messagesFitIntoLines, .invariantsHold: []
+    }
+  }
+}
+
+/// A case in which the checker does not apply a rule.
+///
+/// `ClusterRuleTests` verifies that these are exactly the exceptions that the manual states.
+enum ClusterExemption: CaseIterable {
+  case dataOfNoOtherNode
+  case lowerCommitAfterALoss
+  case lossAtAllNodes
+  case earlyWrite
+  case dataOfAConflictedNode
+  case disagreementAfterAConflict
+  case restore
+
+  /// The beginnings of the sentences of docs/node.md and docs/formats.md that state the exception.
+  var sentences: [String] {
+    switch self {
+    case .dataOfNoOtherNode: ["A record or a commit is lost if every node that has it loses it"]
+    case .lowerCommitAfterALoss: ["Until it is a member again"]
+    case .lossAtAllNodes:
+      ["All nodes lose data", "The guarantees then cover only", "Offsets that later polls"]
+    case .earlyWrite: ["A client writes to a node that has lost data", "The record may get"]
+    case .dataOfAConflictedNode: ["It may cause a conflict, which voids"]
+    case .disagreementAfterAConflict: ["With three or more nodes, it can leave two members"]
+    case .restore:
+      [
+        "A node is restored from a backup", "It may break any guarantee",
+        "It cannot notice missing",
+      ]
     }
   }
 }

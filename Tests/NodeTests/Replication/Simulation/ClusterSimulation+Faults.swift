@@ -150,7 +150,7 @@ extension ClusterSimulation {
       checker.recordRestore(of: node, at: now)
     }
     guard !lostFrom.isEmpty else { return }
-    // On a reliable network, the last messages of the node are certain to arrive.
+    // On a reliable network, the node's last messages arrive, so the checker exempts nothing.
     let after = plan.isReliable ? before : states.map(\.safeHoldings)
     checker.recordLoss(lostFrom: lostFrom, before: before, after: after, by: outage, at: now)
   }

@@ -217,10 +217,12 @@ final class ClusterSimulation {
       after: states.map(\.safeHoldings), by: .wipeOutOfTurn, at: now)
     for node in stopped { restart(node) }
     guard settle() else { return false }
-    if hasConflict, plan.nodeCount - stopped.count < 2 {
+    guard hasConflict else { return true }
+    if plan.nodeCount - stopped.count < 2 {
       checker.fail(.conflictsCanBeResolved, "the conflict returns without two other nodes")
     }
-    return !hasConflict
+    checker.losses.exemptions.insert(.disagreementAfterAConflict)
+    return false
   }
 
   // MARK: The idle cluster

@@ -48,6 +48,29 @@ import Testing
     }
   }
 
+  /// Plans that make a rare scenario frequent; the test fails if none of the runs reaches it.
+  @Test(arguments: [
+    (
+      ClusterExemption.dataOfAConflictedNode,
+      ClusterPlan(outages: [.wipe], writesToWipedNodes: true)
+    ),
+    (
+      .lossAtAllNodes,
+      ClusterPlan(nodeCount: 3, syncPolicy: .never, outages: [.powerFailureOfAllNodes])
+    ),
+    (.lowerCommitAfterALoss, ClusterPlan(nodeCount: 3, outages: [.replacement], isReliable: true)),
+  ])
+  func theRulesHoldInARunThatNeeds(_ exemption: ClusterExemption, _ plan: ClusterPlan) throws {
+    var random = SeededGenerator()
+    for _ in 0..<100 {
+      let simulation = try ClusterSimulation(plan, seed: random.next())
+      try simulation.run()
+      try #require(simulation.failures.isEmpty)
+      if simulation.checker.losses.exemptions.contains(exemption) { return }
+    }
+    Issue.record("no run has needed the exemption")
+  }
+
   /// The restored node may lack an old record without noticing it, but must receive new ones.
   @Test(arguments: [false, true])
   func onlyAMissingRecordFromAfterARestoreIsAStall(isNew: Bool) {
