@@ -8,7 +8,8 @@ import MKLibc
 @safe
 struct ZeroedWords: ~Copyable {
   /// Clearing a smaller array takes about as long as mapping it.
-  private static var mappedByteCountMin: Int { 64 << 10 }
+  @inlinable
+  static var mappedByteCountMin: Int { 64 << 10 }
 
   /// The first word; `nil` if and only if `count` is 0.
   @usableFromInline let start: UnsafeMutablePointer<UInt64>?
@@ -29,6 +30,8 @@ struct ZeroedWords: ~Copyable {
     self.count = count
   }
 
+  // An inlinable function destroys this type, and Swift 6.3 asserts unless this is inlinable too.
+  @inlinable
   deinit {
     // SAFETY: this is the only owner, and the size selects the call that allocated the memory.
     if 8 * count >= Self.mappedByteCountMin {
