@@ -45,7 +45,7 @@ final class DecodeBenchmarks: NodeBenchmark {
       })
   }
 
-  func testMaelstrom() throws { try compare("maelstrom") }
+  func testSimpleMix() throws { try compare("simple-mix") }
   func testJepsen() throws { try compare("jepsen") }
   func testSend() throws { try compare("send") }
   func testFat() throws { try compare("fat") }

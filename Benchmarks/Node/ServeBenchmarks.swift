@@ -6,7 +6,7 @@ import XCTest
 /// The replies of all are compared before anything is timed: those of the naive twin byte for byte,
 /// those of the nodes on Foundation, which order members as they like, as values.
 final class ServeBenchmarks: NodeBenchmark {
-  func testMaelstrom() throws { try compare("maelstrom") }
+  func testSimpleMix() throws { try compare("simple-mix") }
   func testJepsen() throws { try compare("jepsen") }
   func testSend() throws { try compare("send") }
   func testPoll() throws { try compare("poll") }
