@@ -36,6 +36,19 @@ import Testing
     #expect(cluster.deliver().allSatisfy { $0.utf8.count < 50_000 })
   }
 
+  /// The probes of n1 arrive, but nothing that n0 sends does, as on a congested link.
+  @Test func theProbesOfAPeerDoNotMakeANodeRepeatItsRecords() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.expect(0, .send("1", to: "first", at: 0))
+    cluster.deliver()
+    cluster.expect(1, .send("1", to: "other", at: 1))
+    cluster.expect(0, .send(letters(50_000), at: 0))
+    let sent = cluster.deliver(milliseconds: 5_000) { $0.contains(#""src":"n0""#) ? nil : $0 }
+    #expect(sent.count { $0.utf8.count > 50_000 } == 1)
+    cluster.deliver()
+    cluster.expect(1, .poll(records: "[0,\(letters(50_000))]"))
+  }
+
   @Test(arguments: [String(repeating: "k", count: 1_600), String(repeating: #"\n"#, count: 800)])
   func aCommitWhoseKeyCannotBeReplicatedIsRefusedEntirely(key: String) {
     let cluster = ManualCluster(nodeCount: 2) { $0.replication.lineByteCountMax = 2_000 }

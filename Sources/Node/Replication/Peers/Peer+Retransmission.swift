@@ -2,8 +2,8 @@ import LogStore
 import MKPlatform
 
 // Each numbered message is either acknowledged or, after a timeout, counted as lost; its logs are then dirty
-// again. A peer that has acknowledged nothing since the oldest overdue message counts as unreachable. All
-// messages to it count as lost, and it gets only empty probes until it answers.
+// again. They are sent again at once only if the peer has acknowledged a later message. Otherwise the link may
+// be down or congested: all messages count as lost, and the peer gets only empty probes until it answers.
 
 extension Peer {
   /// Records that the peer has applied a message.
@@ -79,7 +79,7 @@ extension Peer {
     // The message was late, not lost.
     if message.isLost { lossRecoveryEnd = nil }
     windowByteCount = min(windowByteCount + message.byteCount, options.windowByteCountMax)
-    lastAcknowledged = now
+    highestAcknowledged = max(highestAcknowledged, message.number)
     if nextProbe != nil {
       nextProbe = nil
       probeCount = 0
@@ -100,7 +100,7 @@ extension Peer {
       // The answer acknowledges everything that the peer has applied.
       acknowledgementRequestTime = nil
       promptRoundTrip.measure(Int64(clamping: now.since(asked)))
-      markLost(sentBefore: asked)
+      expire(sent.indices.filter { sent[$0].time < asked }, at: now)
     }
     hasReceived = false
     guard needsResponse else { return }
@@ -108,45 +108,41 @@ extension Peer {
     acknowledgementDue = now
     let measured: [Int64] = [roundTrip.shortest, promptRoundTrip.shortest].compactMap(\.self)
     guard nextProbe == nil, let shortest: Int64 = measured.min() else { return }
-    markLost(sentBefore: now.advanced(byNanoseconds: -2 * shortest))
+    let end: Instant = now.advanced(byNanoseconds: -2 * shortest)
+    expire(sent.indices.filter { sent[$0].time < end }, at: now)
   }
 
   /// Counts the messages that were not acknowledged in time as lost.
   private mutating func expireOverdueMessages(at now: Instant) {
+    if nextProbe == nil, let answer: Instant = responseDeadline, answer <= now { nextProbe = now }
     if let probe: Instant = nextProbe {
       if probe <= now { markAllLost(at: now) }
-    } else if let answer: Instant = responseDeadline, answer <= now {
-      markAllLost(at: now)
-      nextProbe = now
     } else {
-      let overdue: [Int] = sent.indices.filter { !sent[$0].isLost && deadline(of: sent[$0]) <= now }
-      guard let oldest: Int = overdue.first else { return }
-      if let lastAcknowledged, lastAcknowledged >= sent[oldest].time {
-        for index in overdue { markLost(at: index) }
-      } else {
-        markAllLost(at: now)
-        nextProbe = now
-      }
+      expire(sent.indices.filter { deadline(of: sent[$0]) <= now }, at: now)
     }
-    if lossRecoveryEnd == nil || nextProbe == nil {
-      lossRecoveryEnd = now.advanced(byNanoseconds: ReplicationOptions.lossRecoveryTime)
-    }
-    firstMeasuredNumber = nextNumber
   }
 
-  /// Counts the messages that were sent before a time as lost, and has their updates sent again at once.
-  private mutating func markLost(sentBefore time: Instant) {
-    for index in sent.indices where !sent[index].isLost && sent[index].time < time {
-      markLost(at: index)
-      isBacklogged = true
-      firstMeasuredNumber = nextNumber
+  /// Counts some of the messages in flight as lost, and has them sent again or the peer probed.
+  private mutating func expire(_ indices: [Int], at now: Instant) {
+    let overdue: [Int] = indices.filter { !sent[$0].isLost }
+    guard let oldest: Int = overdue.first else { return }
+    guard sent[oldest].number < highestAcknowledged else {
+      nextProbe = now
+      return markAllLost(at: now)
     }
+    markLost(overdue, at: now)
+    isBacklogged = true
   }
 
   private mutating func markAllLost(at now: Instant) {
     acknowledgementRequestTime = nil
+    markLost(sent.indices.filter { !sent[$0].isLost }, at: now)
+  }
+
+  private mutating func markLost(_ indices: [Int], at now: Instant) {
     lossRecoveryEnd = now.advanced(byNanoseconds: ReplicationOptions.lossRecoveryTime)
-    for index in sent.indices where !sent[index].isLost { markLost(at: index) }
+    firstMeasuredNumber = nextNumber
+    for index in indices { markLost(at: index) }
   }
 
   private mutating func markLost(at index: Int) {

@@ -91,8 +91,8 @@ struct Peer {
   var probeCount: Int = 0
   /// When the peer was asked for its outstanding acknowledgements; nil if it has answered since.
   var acknowledgementRequestTime: Instant?
-  /// When the last acknowledgement arrived.
-  var lastAcknowledged: Instant?
+  /// The highest number that the peer has acknowledged.
+  var highestAcknowledged: Int64 = 0
 
   // MARK: Messages of the peer
 
