@@ -6,18 +6,24 @@ import MKPlatform
 // interval and the window, and reports which peers may still lack its data.
 
 extension Replica {
+  /// After this many unanswered probes, or about five seconds, a peer's backlog does not delay the exit.
+  ///
+  /// A peer that has been silent for less time may only be busy with a large message.
+  private static var probeCountOfDeadPeer: Int { 10 }
+
   /// Emits one more message for each peer that has updates.
   ///
-  /// - Returns: whether the node may exit; otherwise a peer that answers has further updates.
+  /// - Returns: whether the node may exit; otherwise a live peer has further updates.
   mutating func emitLastMessages(
     at now: Instant, of table: borrowing LogTable, into lines: inout JSONEmitter
   ) -> Bool {
     guard membership != .conflicted else { return true }
     var isDone: Bool = true
     for index in peers.indices where isStarted {
-      peers[index].updateTimers(at: now)
       peers[index].sendImmediately(at: now, from: local, state, table, into: &lines)
-      if peers[index].hasUpdates, peers[index].nextProbe == nil { isDone = false }
+      if peers[index].hasUpdates, peers[index].probeCount < Self.probeCountOfDeadPeer {
+        isDone = false
+      }
     }
     guard isDone else { return false }
     let names: [String] = peers.filter { unreplicatedLogCount(for: $0, of: table) > 0 }

@@ -30,14 +30,15 @@ import Testing
     cluster.expect(0, .list(#"["other"]"#, gives: #"{"other":7}"#))
   }
 
-  @Test func theBacklogOfASilentPeerDoesNotDelayTheExit() {
+  @Test(arguments: [2_000, 7_000] as [Int64])
+  func onlyAPeerThatHasLongBeenSilentIsNotSentItsWholeBacklog(silence: Int64) {
     let cluster = ManualCluster(nodeCount: 3) { $0.replication.messageByteCountMax = 400 }
     cluster.deliver()
     for value in 0..<100 { cluster.expect(0, .send("\(value)", at: 3 * value)) }
-    cluster.deliver(milliseconds: 4_000) { $0.contains("n2") ? nil : $0 }
+    cluster.deliver(milliseconds: silence) { $0.contains("n2") ? nil : $0 }
     cluster.inFlight = []
     cluster.stop(0)
-    #expect(cluster.inFlight.map(\.to) == [2])
+    #expect(cluster.inFlight.contains { $0.line.contains("[297,99]") } == (silence < 5_000))
     #expect(cluster.states[0].exitReport == Self.report("n2"))
   }
 
