@@ -21,10 +21,10 @@ extension Array: DecodableArray where Element: Decodable {
     // The limit keeps a long array of invalid elements from reserving much memory.
     elements.reserveCapacity(Swift.min(count, 1024))
     var index: UInt32 = decoder.index + 1
-    let path: CodingPath = session.paths.arrayPath(decoder.path)
+    var path: DecodingPath = decoder.path.arrayPath
     for position in 0..<count {
-      elements.append(
-        try session.decode(Element.self, at: index, path: path.appending(index: position)))
+      path = path.appending(index: position)
+      elements.append(try session.decode(Element.self, at: index, path: path))
       index = session[index].next
     }
     return identity(elements, as: type)

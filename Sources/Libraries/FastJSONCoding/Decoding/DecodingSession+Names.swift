@@ -28,7 +28,7 @@ extension DecodingSession {
   /// Applies the key strategy to the names of an object, unless that has been done.
   ///
   /// - Parameter path: the path of the object, which a custom key strategy receives.
-  func open(_ object: UInt32, path: CodingPath) {
+  func open(_ object: UInt32, path: DecodingPath) {
     let first: UInt32 = object &+ 1
     guard convertsNames, self[object].count > 0, self[first].info & IndexEntry.isConvertedFlag == 0
     else { return }
@@ -56,7 +56,7 @@ extension DecodingSession {
   // MARK: Rewriting
 
   @inline(never)
-  private func convertNames(of object: UInt32, path: CodingPath) {
+  private func convertNames(of object: UInt32, path: DecodingPath) {
     switch options.keyDecodingStrategy {
     case .useDefaultKeys:
       return

@@ -19,7 +19,6 @@ final class DecodingSession {
   @safe @exclusivity(unchecked) var storedText: TextBytes
   /// The values and names of the document.
   @safe @exclusivity(unchecked) var entries: UniqueBuffer<IndexEntry>
-  @safe @exclusivity(unchecked) var paths: CodingPathTree = CodingPathTree()
   @safe @exclusivity(unchecked) private var resolvedPath: ResolvedPath = ResolvedPath()
   /// The buffer in which errors are described.
   @safe @exclusivity(unchecked) var message: JSONEmitter?
@@ -56,32 +55,31 @@ final class DecodingSession {
   var options: FastJSONDecoder.Options { decoder.options }
 
   /// The decoder of the outermost value.
-  var root: ValueDecoder { ValueDecoder(session: self, path: .root, index: 0) }
+  var root: ValueDecoder { ValueDecoder(path: .root(of: self), index: 0) }
 
   @inline(__always)
   subscript(index: UInt32) -> IndexEntry { entries[Int(index)] }
 
-  func keys(of path: CodingPath) -> [any CodingKey] {
-    resolvedPath.move(to: path, in: paths)
+  func keys(of path: DecodingPath) -> [any CodingKey] {
+    resolvedPath.move(to: path)
     return resolvedPath.keys
   }
 
   /// Decodes the value of a member of the object at `path`.
   func decode<Value: Decodable>(
-    _ type: Value.Type, at index: UInt32, key: some CodingKey, after path: CodingPath
+    _ type: Value.Type, at index: UInt32, key: some CodingKey, after path: DecodingPath
   ) throws -> Value {
     try plain(type, at: index) {
-      try general(
-        type, ValueDecoder(session: self, path: paths.appending(key, to: path), index: index))
+      try general(type, ValueDecoder(path: path.appending(key), index: index))
     }
   }
 
   /// Decodes a value of any type.
-  func decode<Value: Decodable>(_ type: Value.Type, at index: UInt32, path: CodingPath) throws
+  func decode<Value: Decodable>(_ type: Value.Type, at index: UInt32, path: DecodingPath) throws
     -> Value
   {
     try plain(type, at: index) {
-      try general(type, ValueDecoder(session: self, path: path, index: index))
+      try general(type, ValueDecoder(path: path, index: index))
     }
   }
 

@@ -2,8 +2,8 @@ import FastJSON
 
 /// The keyed decoding container for an object.
 struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
-  let session: DecodingSession
-  let path: CodingPath
+  var session: DecodingSession { @inline(__always) _read { yield path.session } }
+  let path: DecodingPath
   /// The object's entry.
   let object: UInt32
 
@@ -56,7 +56,7 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   }
 
   private func decoder(at index: UInt32, _ key: some CodingKey) -> ValueDecoder {
-    ValueDecoder(session: session, path: session.paths.appending(key, to: path), index: index)
+    ValueDecoder(path: path.appending(key), index: index)
   }
 
   // MARK: Members

@@ -5,8 +5,8 @@ import FastJSON
 /// As in Foundation, a failed decode does not advance the container, so a type can catch the error and decode
 /// the element as something else.
 struct UnkeyedDecoding: UnkeyedDecodingContainer {
-  let session: DecodingSession
-  private let path: CodingPath
+  var session: DecodingSession { @inline(__always) _read { yield path.session } }
+  private let path: DecodingPath
   /// The entry of the next element.
   private var next: UInt32
   /// The entry after the array.
@@ -17,11 +17,10 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
 
   /// Creates a container for the array at a decoder's position.
   init(_ decoder: ValueDecoder) {
-    session = decoder.session
-    path = session.paths.arrayPath(decoder.path)
+    path = decoder.path.arrayPath
     next = decoder.index + 1
     array = decoder.index
-    end = session[array].next
+    end = decoder.session[array].next
   }
 
   var codingPath: [any CodingKey] { session.keys(of: path) }
@@ -129,7 +128,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
 
   // MARK: Elements
 
-  private var elementPath: CodingPath { path.appending(index: currentIndex) }
+  private var elementPath: DecodingPath { path.appending(index: currentIndex) }
 
   /// Skips null or the end of the array, and returns whether a value is next instead.
   ///
@@ -158,7 +157,7 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   }
 
   private func decoder(_ type: any Any.Type) throws -> ValueDecoder {
-    ValueDecoder(session: session, path: elementPath, index: try element(type))
+    ValueDecoder(path: elementPath, index: try element(type))
   }
 
   @inline(__always)

@@ -4,8 +4,8 @@ import FastJSON
 ///
 /// It fits in an existential's three-word inline buffer, so passing it to a type allocates nothing.
 package struct ValueDecoder: Decoder {
-  let session: DecodingSession
-  let path: CodingPath
+  var session: DecodingSession { @inline(__always) _read { yield path.session } }
+  let path: DecodingPath
   /// The value's entry.
   let index: UInt32
 
@@ -17,7 +17,7 @@ package struct ValueDecoder: Decoder {
   > {
     try expect(.object, [String: Any].self)
     session.open(index, path: path)
-    return KeyedDecodingContainer(KeyedDecoding<Key>(session: session, path: path, object: index))
+    return KeyedDecodingContainer(KeyedDecoding<Key>(path: path, object: index))
   }
 
   package func unkeyedContainer() throws -> any UnkeyedDecodingContainer {
@@ -30,7 +30,11 @@ package struct ValueDecoder: Decoder {
   /// Calls the function that decodes the outermost value, and converts its `NumberMismatch`.
   @inline(__always)
   func decodeOutermost<Value>(_ decode: (ValueDecoder) throws -> Value) throws -> Value {
-    do { return try decode(self) } catch let error as NumberMismatch { throw error.decodingError }
+    do {
+      return try path.reusingNodes { try decode(self) }
+    } catch let error as NumberMismatch {
+      throw error.decodingError
+    }
   }
 
   @inline(__always)

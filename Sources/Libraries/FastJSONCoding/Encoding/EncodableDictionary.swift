@@ -11,17 +11,15 @@ extension Dictionary: EncodableDictionary where Key == String, Value: Encodable 
   static func encode<Source>(_ value: Source, by encoder: ValueEncoder, isNew: Bool) throws -> Bool
   {
     let session: EncodingSession = encoder.session
-    func addMembers(to object: WriterID, at path: CodingPath) throws {
+    func addMembers(to object: WriterID, at path: EncodingPath) throws {
       for (name, member) in identity(value, as: Self.self) {
-        try session.add(member, name, to: object) {
-          session.paths.appending(PlainKey(stringValue: name), to: path)
-        }
+        try session.add(member, name, to: object) { path.appending(PlainKey(stringValue: name)) }
       }
     }
     if isNew || !session.options.mirrorsFoundation {
       // Foundation treats the dictionary's key like that of a nested container, unless it is the
       // key of another dictionary.
-      let isInDictionary: Bool = session.paths.endsWith(PlainKey.self, encoder.path)
+      let isInDictionary: Bool = encoder.path.ends(with: PlainKey.self)
       try addMembers(
         to: session.container(.object, of: encoder.id),
         at: isInDictionary ? encoder.path : session.nestedPath(encoder.path))

@@ -153,7 +153,7 @@ extension EncodingSession {
   /// Returns the strategy's string for infinity or NaN, which JSON cannot represent.
   ///
   /// - Throws: `EncodingError.invalidValue` if the strategy has no string.
-  func replacement(_ value: some BinaryFloatingPoint, at path: CodingPath) throws -> String {
+  func replacement(_ value: some BinaryFloatingPoint, at path: EncodingPath) throws -> String {
     guard
       case .convertToString(let positive, let negative, let nan) =
         options.nonConformingFloatEncodingStrategy

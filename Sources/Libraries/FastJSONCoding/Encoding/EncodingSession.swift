@@ -23,9 +23,7 @@ typealias WriterID = UInt32
 /// The state that all encoders and containers of one value share.
 final class EncodingSession {
   /// The place of a superclass encoder's value: a member's name, or else an element's index.
-  typealias Destination = (
-    session: EncodingSession, container: WriterID, path: CodingPath, name: String?, index: Int
-  )
+  typealias Destination = (container: WriterID, path: EncodingPath, name: String?, index: Int)
 
   /// The encoder of the outermost value.
   static var rootID: WriterID { 1 }
@@ -41,7 +39,6 @@ final class EncodingSession {
   // function) runs between changes, never within one.
 
   @safe @exclusivity(unchecked) var emitter: JSONEmitter = JSONEmitter(capacity: 1000)
-  @safe @exclusivity(unchecked) var paths: CodingPathTree = CodingPathTree()
   @safe @exclusivity(unchecked) private var lastID: WriterID = 0
   /// How many containers enclose the next write.
   @safe @exclusivity(unchecked) var depth: Int = 0
@@ -73,12 +70,12 @@ final class EncodingSession {
 
   deinit {
     guard let destination else { return }
-    withOutput(formatting: []) { destination.session.insert($0, at: destination) }
-    if let reason = tree.failure { destination.session.tree.failure = reason }
+    withOutput(formatting: []) { destination.path.session.insert($0, at: destination) }
+    if let reason = tree.failure { destination.path.session.tree.failure = reason }
   }
 
   /// The encoder of the outermost value.
-  var root: ValueEncoder { ValueEncoder(session: self, path: .root, id: Self.rootID) }
+  var root: ValueEncoder { ValueEncoder(path: .root(of: self), id: Self.rootID) }
 
   @inline(__always)
   func newID() -> WriterID {
@@ -86,9 +83,10 @@ final class EncodingSession {
     return lastID
   }
 
-  func keys(of path: CodingPath) -> [any CodingKey] {
-    guard let destination else { return paths.keys(of: path) }
-    return destination.session.keys(of: destination.path) + paths.keys(of: path)
+  func keys(of path: EncodingPath) -> [any CodingKey] {
+    var keys: [any CodingKey] = destination.map { $0.path.session.keys(of: $0.path) } ?? []
+    path.appendKeys(to: &keys)
+    return keys
   }
 
   /// Returns a name in snake case.
@@ -127,15 +125,14 @@ final class EncodingSession {
   /// Adds a member or an element of any type.
   @inline(__always)
   func add<Value: Encodable>(
-    _ value: Value, _ name: String?, to container: WriterID, path: () -> CodingPath
+    _ value: Value, _ name: String?, to container: WriterID, path: () -> EncodingPath
   ) throws {
     let isEntered: Bool = enter(container: container)
     var mark: Int = emitter.count
     let isStreamed: Bool = isEntered && beginItem(name)
     if !isStreamed { mark = beginLeaf(in: container) }
     if !plain(value) {
-      let encoder: ValueEncoder = ValueEncoder(
-        session: self, path: path(), id: beginRecord(mark: mark, isNested: false))
+      let encoder: ValueEncoder = ValueEncoder(path: path(), id: beginRecord(mark: mark, isNested: false))
       do {
         guard depth < FastJSONEncoder.maximumDepth else {
           throw EncodingError(value, at: encoder.codingPath, FastJSONEncoder.tooDeep)
@@ -171,8 +168,8 @@ final class EncodingSession {
   }
 
   /// Returns the path of a nested container, given that of its member or element.
-  func nestedPath(_ path: CodingPath) -> CodingPath {
-    options.mirrorsFoundation ? paths.omittingLastKey(of: path) : paths.arrayPath(path)
+  func nestedPath(_ path: EncodingPath) -> EncodingPath {
+    options.mirrorsFoundation ? path.omittingLastKey() : path.arrayPath
   }
 
   /// The number of elements in an array.
@@ -183,8 +180,8 @@ final class EncodingSession {
   }
 
   /// Returns an encoder whose value becomes a member or an element when it is released.
-  func superEncoder(_ name: String?, in container: WriterID, path: CodingPath) -> ValueEncoder {
-    let destination: Destination = (self, container, path, name, count(of: container))
+  func superEncoder(_ name: String?, in container: WriterID, path: EncodingPath) -> ValueEncoder {
+    let destination: Destination = (container, path, name, count(of: container))
     // For a container in the tree, this sets `depth`.
     if !enter(container: container) { _ = beginLeaf(in: container) }
     return EncodingSession(options, depth: depth, destination: destination).root

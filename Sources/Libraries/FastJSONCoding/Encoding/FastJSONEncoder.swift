@@ -171,7 +171,8 @@ public struct FastJSONEncoder: Sendable {
     if session.plain(value) {
       session.completeValue()
     } else {
-      try session.encode(value, by: session.root, isNew: true)
+      let root: ValueEncoder = session.root
+      _ = try root.path.reusingNodes { try session.encode(value, by: root, isNew: true) }
     }
     guard !session.isEmpty(EncodingSession.rootID) else {
       throw EncodingError(value, "the value encoded nothing")

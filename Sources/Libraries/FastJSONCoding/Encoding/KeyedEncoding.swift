@@ -2,36 +2,36 @@ import FastJSON
 
 /// The keyed encoding container for an object.
 struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
-  let session: EncodingSession
-  let path: CodingPath
+  var session: EncodingSession { @inline(__always) _read { yield path.session } }
+  let path: EncodingPath
   let id: WriterID
 
   var codingPath: [any CodingKey] { session.keys(of: path) }
 
-  mutating func encode<Value: Encodable>(_ value: Value, forKey key: Key) throws {
+  func encode<Value: Encodable>(_ value: Value, forKey key: Key) throws {
     try session.add(value, name(of: key), to: id) { path(of: key) }
   }
 
   // MARK: Containers
 
-  mutating func nestedContainer<NestedKey: CodingKey>(
+  func nestedContainer<NestedKey: CodingKey>(
     keyedBy type: NestedKey.Type, forKey key: Key
   ) -> KeyedEncodingContainer<NestedKey> {
     KeyedEncodingContainer(
       KeyedEncoding<NestedKey>(
-        session: session, path: session.nestedPath(path(of: key)),
+        path: session.nestedPath(path(of: key)),
         id: session.nestedContainer(.object, name(of: key), in: id)))
   }
 
-  mutating func nestedUnkeyedContainer(forKey key: Key) -> any UnkeyedEncodingContainer {
+  func nestedUnkeyedContainer(forKey key: Key) -> any UnkeyedEncodingContainer {
     UnkeyedEncoding(
-      session: session, path: session.nestedPath(path(of: key)),
+      path: session.nestedPath(path(of: key)),
       id: session.nestedContainer(.array, name(of: key), in: id))
   }
 
-  mutating func superEncoder() -> any Encoder { superEncoder(PlainKey.superclass) }
+  func superEncoder() -> any Encoder { superEncoder(PlainKey.superclass) }
 
-  mutating func superEncoder(forKey key: Key) -> any Encoder { superEncoder(key) }
+  func superEncoder(forKey key: Key) -> any Encoder { superEncoder(key) }
 
   private func superEncoder(_ key: some CodingKey) -> ValueEncoder {
     session.superEncoder(name(of: key), in: id, path: path(of: key))
@@ -40,7 +40,7 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
   // MARK: Members
 
   @inline(__always)
-  private func path(of key: some CodingKey) -> CodingPath { session.paths.appending(key, to: path) }
+  private func path(of key: some CodingKey) -> EncodingPath { path.appending(key) }
 
   /// Returns the member name for a key, after key conversion.
   @inline(__always)
@@ -66,37 +66,37 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
 }
 
 extension KeyedEncoding {
-  mutating func encodeNil(forKey key: Key) throws { member(key) { session.emitter.null() } }
-  mutating func encode(_ value: Bool, forKey key: Key) throws {
+  func encodeNil(forKey key: Key) throws { member(key) { session.emitter.null() } }
+  func encode(_ value: Bool, forKey key: Key) throws {
     member(key) { session.emitter.boolean(value) }
   }
-  mutating func encode(_ value: String, forKey key: Key) throws {
+  func encode(_ value: String, forKey key: Key) throws {
     member(key) { session.string(value) }
   }
-  mutating func encode(_ value: Double, forKey key: Key) throws {
+  func encode(_ value: Double, forKey key: Key) throws {
     guard value.isFinite else {
       return try encode(session.replacement(value, at: path(of: key)), forKey: key)
     }
     member(key) { session.number(value) }
   }
-  mutating func encode(_ value: Float, forKey key: Key) throws {
+  func encode(_ value: Float, forKey key: Key) throws {
     guard value.isFinite else {
       return try encode(session.replacement(value, at: path(of: key)), forKey: key)
     }
     member(key) { session.number(value) }
   }
-  mutating func encode(_ value: Int, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: Int8, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: Int16, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: Int32, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: Int64, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: Int128, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: UInt, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: UInt8, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: UInt16, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: UInt32, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: UInt64, forKey key: Key) throws { integer(value, key) }
-  mutating func encode(_ value: UInt128, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: Int, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: Int8, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: Int16, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: Int32, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: Int64, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: Int128, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: UInt, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: UInt8, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: UInt16, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: UInt32, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: UInt64, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: UInt128, forKey key: Key) throws { integer(value, key) }
 
   @inline(__always)
   private func integer(_ value: some FixedWidthInteger, _ key: Key) {

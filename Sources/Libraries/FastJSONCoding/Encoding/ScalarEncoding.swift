@@ -4,7 +4,7 @@ import FastJSON
 protocol ScalarEncoding {
   var session: EncodingSession { get }
   /// The path of the next value.
-  var nextPath: CodingPath { get }
+  var nextPath: EncodingPath { get }
 
   /// Writes the next value, which `token` emits.
   func write(_ token: () -> Void)

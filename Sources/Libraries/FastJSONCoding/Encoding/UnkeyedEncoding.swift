@@ -2,43 +2,43 @@ import FastJSON
 
 /// The unkeyed encoding container for an array.
 struct UnkeyedEncoding: UnkeyedEncodingContainer, ScalarEncoding {
-  let session: EncodingSession
+  var session: EncodingSession { @inline(__always) _read { yield path.session } }
   /// A path to which an index can be appended.
-  let path: CodingPath
+  let path: EncodingPath
   let id: WriterID
 
   var codingPath: [any CodingKey] { session.keys(of: path) }
 
   var count: Int { session.count(of: id) }
 
-  mutating func encode<Value: Encodable>(_ value: Value) throws {
-    let path: CodingPath = nextPath
-    try session.add(value, nil, to: id) { path }
+  func encode<Value: Encodable>(_ value: Value) throws {
+    let index: Int = count
+    try session.add(value, nil, to: id) { path.appending(index: index) }
   }
 
   // MARK: Containers
 
-  mutating func nestedContainer<NestedKey: CodingKey>(
+  func nestedContainer<NestedKey: CodingKey>(
     keyedBy type: NestedKey.Type
   ) -> KeyedEncodingContainer<NestedKey> {
     KeyedEncodingContainer(
       KeyedEncoding<NestedKey>(
-        session: session, path: session.nestedPath(nextPath),
+        path: session.nestedPath(nextPath),
         id: session.nestedContainer(.object, nil, in: id)))
   }
 
-  mutating func nestedUnkeyedContainer() -> any UnkeyedEncodingContainer {
+  func nestedUnkeyedContainer() -> any UnkeyedEncodingContainer {
     UnkeyedEncoding(
-      session: session, path: session.nestedPath(nextPath),
+      path: session.nestedPath(nextPath),
       id: session.nestedContainer(.array, nil, in: id))
   }
 
-  mutating func superEncoder() -> any Encoder { session.superEncoder(nil, in: id, path: nextPath) }
+  func superEncoder() -> any Encoder { session.superEncoder(nil, in: id, path: nextPath) }
 
   // MARK: Elements
 
   @inline(__always)
-  var nextPath: CodingPath { path.appending(index: count) }
+  var nextPath: EncodingPath { path.appending(index: count) }
 
   // The standard library's defaults for these two would compete with those of `ScalarEncoding`.
   func encode(_ value: Int128) throws { write { session.emitter.integer(value) } }

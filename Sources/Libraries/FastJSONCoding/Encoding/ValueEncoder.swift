@@ -4,8 +4,8 @@ import FastJSON
 ///
 /// It fits in an existential's three-word inline buffer, so passing it to a type allocates nothing.
 package struct ValueEncoder: Encoder {
-  let session: EncodingSession
-  let path: CodingPath
+  var session: EncodingSession { @inline(__always) _read { yield path.session } }
+  let path: EncodingPath
   let id: WriterID
 
   package var codingPath: [any CodingKey] { session.keys(of: path) }
@@ -13,19 +13,18 @@ package struct ValueEncoder: Encoder {
 
   package func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedEncodingContainer<Key> {
     KeyedEncodingContainer(
-      KeyedEncoding<Key>(session: session, path: path, id: session.container(.object, of: id)))
+      KeyedEncoding<Key>(path: path, id: session.container(.object, of: id)))
   }
 
   package func unkeyedContainer() -> any UnkeyedEncodingContainer {
-    UnkeyedEncoding(
-      session: session, path: session.paths.arrayPath(path), id: session.container(.array, of: id))
+    UnkeyedEncoding(path: path.arrayPath, id: session.container(.array, of: id))
   }
 
   package func singleValueContainer() -> any SingleValueEncodingContainer { self }
 }
 
 extension ValueEncoder: SingleValueEncodingContainer, ScalarEncoding {
-  var nextPath: CodingPath { path }
+  var nextPath: EncodingPath { path }
 
   package func encode<Value: Encodable>(_ value: Value) throws {
     if session.current == id, session.plain(value) { return session.completeValue() }

@@ -1,122 +1,166 @@
 // Coding paths: the keys from the root to a value.
 //
-// A type may keep a coder or a container and read its path at any later time. The paths of a
-// session therefore form a tree that only grows, and each coder holds the index of a node in it.
-// The index of an array element is stored in the coder itself, so a long array adds no nodes.
+// A type may keep a coder or a container and read its path at any later time. Each of them
+// therefore retains a node, which has the last key and retains its parent. The index of an array
+// element is stored in the coder itself, so an element needs no node.
+//
+// To save an allocation for each value, a node also retains its latest child, and uses it for the
+// next key unless a coder still holds it. The two then form a reference cycle, which `endReuse`
+// breaks when the parent itself is reused or replaced, or when the outermost value is complete.
 
-import FastJSON
-
-/// The coding path of a coder or a container, which `CodingPathTree` resolves.
+/// The coding path of a coder or a container, and its session.
 ///
-/// It holds no reference: the standard library copies a container at each call, and would retain
-/// and release a reference each time.
-struct CodingPath: Equatable {
-  /// The one-based index of a node; 0 for the root.
-  fileprivate let node: UInt32
+/// It holds only one reference, since the standard library copies a container at each call.
+struct CodingPath<Session: AnyObject> {
+  fileprivate let node: PathNode<Session>
   /// One more than the index of an array element that follows the node; 0 if none does.
-  fileprivate let element: UInt32
+  fileprivate var element: UInt32 = 0
 
-  static var root: CodingPath { CodingPath(node: 0, element: 0) }
+  /// The session; a getter would retain it, here and in the coders.
+  var session: Session { @inline(__always) _read { yield node.session } }
+
+  /// Returns the path of the outermost value.
+  static func root(of session: Session) -> CodingPath { CodingPath(node: PathNode(session)) }
+
+  /// Calls `body`, during which the nodes below this root are reused.
+  @inline(__always)
+  func reusingNodes<Result>(_ body: () throws -> Result) rethrows -> Result {
+    // The limit bounds the recursion of `endReuse`.
+    node.reuseDepth = FastJSONDecoder.maximumDepth
+    defer { node.endReuse() }
+    return try body()
+  }
+
+  /// Returns a path that is longer by one key.
+  @inline(__always)
+  func appending(_ key: some CodingKey) -> CodingPath {
+    let child: PathNode<Session> = node.nextChild()
+    child.key = key
+    (child.parentElement, child.isOmitted, child.number) = (element, false, .max)
+    return CodingPath(node: child)
+  }
 
   /// Returns the path of an element of this array.
   ///
-  /// - Precondition: `CodingPathTree.arrayPath` has returned this path.
+  /// - Precondition: `arrayPath` has returned this path, or it is that of another element.
   @inline(__always)
   func appending(index: Int) -> CodingPath {
     CodingPath(node: node, element: UInt32(truncatingIfNeeded: index &+ 1))
   }
-}
 
-/// The coding paths of a session.
-struct CodingPathTree: ~Copyable {
-  struct Node {
-    let key: any CodingKey
-    let parent: CodingPath
-    /// Whether the key is left out of the paths of the values below it; see `omittingLastKey`.
-    var isOmitted: Bool = false
-  }
-
-  fileprivate var nodes: UniqueBuffer<Node> = UniqueBuffer()
-
-  /// Returns a path that is longer by one key.
+  /// The same path in a form to which the index of an element can be appended.
   @inline(__always)
-  mutating func appending(_ key: some CodingKey, to path: CodingPath) -> CodingPath {
-    nodes.append(Node(key: key, parent: path))
-    return CodingPath(node: UInt32(nodes.count), element: 0)
-  }
-
-  /// Returns the same path in a form to which the index of an element can be appended.
-  @inline(__always)
-  mutating func arrayPath(_ path: CodingPath) -> CodingPath {
-    guard path.element > 0 else { return path }
-    let key: ElementKey = ElementKey(index: Int(path.element) &- 1)
-    return appending(key, to: CodingPath(node: path.node, element: 0))
+  var arrayPath: CodingPath {
+    element == 0 ? self : CodingPath(node: node).appending(ElementKey(index: Int(element) &- 1))
   }
 
   /// Marks the last key of a new path as one that the paths of the values below it leave out.
   ///
   /// Foundation's encoder does this with the keys of nested containers and of some dictionaries.
-  mutating func omittingLastKey(of path: CodingPath) -> CodingPath {
-    let path: CodingPath = arrayPath(path)
-    if path.node > 0 { nodes[Int(path.node) - 1].isOmitted = true }
+  func omittingLastKey() -> CodingPath {
+    let path: CodingPath = arrayPath
+    path.node.isOmitted = true
     return path
   }
 
-  /// Whether the last key of a path has this type.
-  func endsWith(_ keyType: any CodingKey.Type, _ path: CodingPath) -> Bool {
-    path.element == 0 && path.node > 0 && type(of: nodes[Int(path.node) - 1].key) == keyType
+  /// Whether the last key has this type.
+  func ends(with keyType: any CodingKey.Type) -> Bool {
+    element == 0 && node.parent != nil && type(of: node.key) == keyType
   }
 
-  /// Returns the keys of a path.
-  func keys(of path: CodingPath) -> [any CodingKey] {
-    var keys: [any CodingKey] = []
-    if path.node > 0 { keys.reserveCapacity(8) }
-    appendKeys(of: path, to: &keys, isOfValueBelow: false)
-    return keys
-  }
-
-  private func appendKeys(
-    of path: CodingPath, to keys: inout [any CodingKey], isOfValueBelow: Bool
-  ) {
-    if path.node > 0 {
-      let index: Int = Int(path.node) - 1
-      let (isOmitted, omits): (Bool, Bool) = (
-        nodes[index].isOmitted, isOfValueBelow || path.element > 0
-      )
-      appendKeys(of: nodes[index].parent, to: &keys, isOfValueBelow: omits || !isOmitted)
+  /// Appends the keys of this path to an array.
+  func appendKeys(to keys: inout [any CodingKey], isOfValueBelow: Bool = false) {
+    if let parent = node.parentPath {
+      let omits: Bool = isOfValueBelow || element > 0
+      if keys.isEmpty { keys.reserveCapacity(8) }
+      parent.appendKeys(to: &keys, isOfValueBelow: omits || !node.isOmitted)
       // The optimizer makes `append` unpack the key, and allocate a new box for a large one.
-      if !(isOmitted && omits) { keys += CollectionOfOne(nodes[index].key) }
+      if !(node.isOmitted && omits) { keys += CollectionOfOne(node.key) }
     }
-    if path.element > 0 { keys.append(ElementKey(index: Int(path.element) - 1)) }
+    if element > 0 { keys.append(ElementKey(index: Int(element) - 1)) }
   }
 }
 
-/// The keys of the path that was asked for last, in a tree that omits none.
+/// The last key of a path.
+private final class PathNode<Session: AnyObject> {
+  let session: Session
+
+  // SAFETY: accesses do not overlap, for the reasons that `EncodingSession` gives.
+
+  /// The key, which has no meaning without a parent.
+  @safe @exclusivity(unchecked) var key: any CodingKey = ElementKey(index: 0)
+  /// Nil for the root, and for a child that waits to be reused.
+  @safe @exclusivity(unchecked) var parent: PathNode?
+  @safe @exclusivity(unchecked) var parentElement: UInt32 = 0
+  /// Whether the key is left out of the paths of the values below it; see `omittingLastKey`.
+  @safe @exclusivity(unchecked) var isOmitted: Bool = false
+  /// The number that `ResolvedPath` has given this node; 0 for the root, `max` if it has none yet.
+  @safe @exclusivity(unchecked) var number: Int = 0
+  /// How many levels below this node are reused.
+  @safe @exclusivity(unchecked) var reuseDepth: Int = 0
+  @safe @exclusivity(unchecked) private var child: PathNode?
+
+  init(_ session: Session) { self.session = session }
+
+  /// Releases the ancestors in a loop, since a type may nest more containers than the stack holds.
+  deinit { while isKnownUniquelyReferenced(&parent) { parent = parent?.parent.take() } }
+
+  var parentPath: CodingPath<Session>? {
+    parent.map { CodingPath(node: $0, element: parentElement) }
+  }
+
+  /// Returns a child that no coder holds.
+  func nextChild() -> PathNode {
+    if !isKnownUniquelyReferenced(&child) { child?.endReuse() }
+    let isFree: Bool = reuseDepth > 0 && isKnownUniquelyReferenced(&child)
+    let next: PathNode = (isFree ? child : nil) ?? PathNode(session)
+    if !isFree, reuseDepth > 0 { child = next }
+    if next.parent == nil { next.parent = self }
+    next.reuseDepth = reuseDepth &- 1
+    return next
+  }
+
+  /// Breaks the reference cycles below this node, and keeps new children from forming one.
+  func endReuse() {
+    reuseDepth = 0
+    guard child?.parent != nil else { return }
+    child?.endReuse()
+    if isKnownUniquelyReferenced(&child) { child?.parent = nil } else { child = nil }
+  }
+}
+
+/// The keys of the path that was asked for last, which omits none.
 ///
 /// A type that tries one kind of value after another needs a path for each error. The next path is
 /// the same or a near one, so changing only the keys that differ makes the cost independent of the
 /// depth.
 struct ResolvedPath {
   private(set) var keys: [any CodingKey] = []
-  /// The path that ends with each key, in ascending order, since a parent precedes its children.
-  private var prefixes: [CodingPath] = []
+  /// The path that ends with each key, in ascending order, since a parent is numbered first.
+  private var prefixes: [(node: Int, element: UInt32)] = []
+  private var lastNumber: Int = 0
 
-  mutating func move(to path: CodingPath, in tree: borrowing CodingPathTree) {
-    while let last = prefixes.last, (last.node, last.element) > (path.node, path.element) {
+  mutating func move(to path: DecodingPath) {
+    while let last = prefixes.last, last > (path.node.number, path.element) {
       prefixes.removeLast()
       keys.removeLast()
     }
-    guard path != prefixes.last ?? .root else { return }
+    guard (path.node.number, path.element) != prefixes.last ?? (0, 0) else { return }
     if path.element > 0 {
-      move(to: CodingPath(node: path.node, element: 0), in: tree)
+      move(to: CodingPath(node: path.node))
       keys.append(ElementKey(index: Int(path.element) - 1))
-    } else {
-      move(to: tree.nodes[Int(path.node) - 1].parent, in: tree)
-      keys += CollectionOfOne(tree.nodes[Int(path.node) - 1].key)
+    } else if let parent = path.node.parentPath {
+      move(to: parent)
+      keys += CollectionOfOne(path.node.key)
+      lastNumber += 1
+      path.node.number = min(path.node.number, lastNumber)
     }
-    prefixes.append(path)
+    prefixes.append((path.node.number, path.element))
   }
 }
+
+typealias DecodingPath = CodingPath<DecodingSession>
+typealias EncodingPath = CodingPath<EncodingSession>
 
 /// A key that the coders create: `super`, or a member name.
 struct PlainKey: CodingKey {
