@@ -19,6 +19,8 @@ final class DecodingSession {
   @safe @exclusivity(unchecked) var storedText: TextBytes
   /// The values and names of the document.
   @safe @exclusivity(unchecked) var entries: UniqueBuffer<IndexEntry>
+  /// Whether a scalar type has a function, and no final function is running.
+  @safe @exclusivity(unchecked) private var replacesScalars: Bool
   @safe @exclusivity(unchecked) private var resolvedPath: ResolvedPath = ResolvedPath()
   /// The buffer in which errors are described.
   @safe @exclusivity(unchecked) var message: JSONEmitter?
@@ -36,6 +38,7 @@ final class DecodingSession {
     storedText = text
     self.decoder = decoder
     customTypes = decoder.storage?.options.customTypes ?? CustomTypes()
+    replacesScalars = customTypes.includesScalar
     convertsNames = decoder.storage?.convertsNames ?? false
     mirrorsFoundation = decoder.storage?.options.mirrorsFoundation ?? false
     missingEntry = UInt32(truncatingIfNeeded: entries.count)
@@ -63,6 +66,12 @@ final class DecodingSession {
   func keys(of path: DecodingPath) -> [any CodingKey] {
     resolvedPath.move(to: path)
     return resolvedPath.keys
+  }
+
+  /// Whether a container must pass a scalar of this type to its generic method.
+  @inline(__always)
+  func hasFunction(for type: any Any.Type) -> Bool {
+    _slowPath(replacesScalars) && customTypes.function(for: type, includingScalars: true) != nil
   }
 
   /// Decodes the value of a member of the object at `path`.
@@ -123,8 +132,11 @@ final class DecodingSession {
   private func general<Value: Decodable>(
     _ type: Value.Type, _ decoder: ValueDecoder
   ) throws -> Value {
-    if let custom = customTypes.function(for: type) {
-      return try CustomDecoding<Value>.from(custom).decode(decoder)
+    if let function = customTypes.function(for: type, includingScalars: replacesScalars) {
+      let (custom, replaced): (CustomDecoding<Value>, Bool) = (.from(function), replacesScalars)
+      if custom.isFinal { replacesScalars = false }
+      defer { replacesScalars = replaced }
+      return try custom.decode(decoder)
     }
     let kind: JSONKind = self[decoder.index].kind
     if kind == .array, let array = type as? any DecodableArray.Type {

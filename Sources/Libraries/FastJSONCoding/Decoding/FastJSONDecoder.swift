@@ -123,18 +123,20 @@ public struct FastJSONDecoder: Sendable {
   ///       Date(timeIntervalSince1970: try decoder.singleValueContainer().decode(Double.self))
   ///     }
   ///
-  /// The function applies to this type wherever it occurs, but not to its subclasses.
+  /// The function applies to this type wherever it occurs, but not to its subclasses. The function
+  /// for a scalar type reads scalars unchanged, so it may fall back on the usual representation.
   public mutating func decode<Value: Decodable>(
     _ type: Value.Type, with function: @escaping @Sendable (any Decoder) throws -> Value
   ) {
-    setFunction(for: type, function)
+    setFunction(for: type, isFinal: CustomTypes.isScalar(type), function)
   }
 
   /// Sets a function that decodes values of a type and receives the concrete decoder.
   package mutating func setFunction<Value>(
-    for type: Value.Type, _ function: @escaping @Sendable (ValueDecoder) throws -> Value
+    for type: Value.Type, isFinal: Bool = true,
+    _ function: @escaping @Sendable (ValueDecoder) throws -> Value
   ) {
-    options.customTypes.set(CustomDecoding(function), for: type)
+    options.customTypes.set(CustomDecoding(isFinal: isFinal, function), for: type)
   }
 
   /// The longest document that can be decoded: 512 MiB less one byte.

@@ -52,26 +52,27 @@ extension KeyedDecoding {
   func decodeIfPresent(_: UInt128.Type, forKey key: Key) throws -> UInt128? { try optional(key) }
 
   @inline(__always)
-  private func required<T: FixedWidthInteger>(_ key: Key) throws -> T {
+  private func required<T: FixedWidthInteger & Decodable>(_ key: Key) throws -> T {
     try integer(existing(key), key)
   }
 
   @inline(__always)
-  private func optional<T: FixedWidthInteger>(_ key: Key) throws -> T? {
+  private func optional<T: FixedWidthInteger & Decodable>(_ key: Key) throws -> T? {
     guard let index = present(key) else { return nil }
     return try integer(index, key) as T
   }
 
   @inline(__always)
-  private func integer<T: FixedWidthInteger>(_ index: UInt32, _ key: Key) throws -> T {
+  private func integer<T: FixedWidthInteger & Decodable>(_ index: UInt32, _ key: Key) throws -> T {
     try read(index, key) { (index) throws(Mismatch) in try session.integer(T.self, at: index) }
   }
 
   /// Reads the value at `index`, and converts a `Mismatch` into a `DecodingError`.
   @inline(__always)
-  private func read<T>(_ index: UInt32, _ key: Key, _ body: (UInt32) throws(Mismatch) -> T) throws
-    -> T
-  {
+  private func read<T: Decodable>(
+    _ index: UInt32, _ key: Key, _ body: (UInt32) throws(Mismatch) -> T
+  ) throws -> T {
+    if session.hasFunction(for: T.self) { return try decode(T.self, forKey: key) }
     do throws(Mismatch) {
       return try body(index)
     } catch {

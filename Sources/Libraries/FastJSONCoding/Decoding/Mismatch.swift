@@ -56,14 +56,10 @@ struct ExpectedType {
     [
       (Bool.self, "Bool", .expectedBoolean), (String.self, "String", .expectedString),
       ([Any].self, "an array", .expectedArray), ([String: Any].self, "an object", .expectedObject),
-    ] + numberTypes.map { ($0, "\($0)", .expectedNumber) }
-
-  private static var numberTypes: [any Any.Type] {
-    [
-      Int.self, Double.self, UInt.self, Int64.self, UInt64.self, Float.self, Int8.self, Int16.self,
-      Int32.self, Int128.self, UInt8.self, UInt16.self, UInt32.self, UInt128.self,
     ]
-  }
+    + CustomTypes.scalarTypes.filter { $0 is any Numeric.Type }.map {
+      ($0, "\($0)", .expectedNumber)
+    }
 
   init(_ type: any Any.Type) {
     if let index = Self.known.firstIndex(where: { $0.type == type }) {

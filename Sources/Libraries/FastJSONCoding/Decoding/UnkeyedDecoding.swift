@@ -75,36 +75,16 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   mutating func decodeIfPresent(_ type: Float.Type) throws -> Float? {
     hasValue() ? try decode(type) : nil
   }
-  mutating func decodeIfPresent(_ type: Int.Type) throws -> Int? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: Int8.Type) throws -> Int8? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: Int16.Type) throws -> Int16? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: Int32.Type) throws -> Int32? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: Int64.Type) throws -> Int64? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: UInt.Type) throws -> UInt? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: UInt8.Type) throws -> UInt8? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: UInt16.Type) throws -> UInt16? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: UInt32.Type) throws -> UInt32? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: UInt64.Type) throws -> UInt64? {
-    hasValue() ? try decode(type) : nil
-  }
+  mutating func decodeIfPresent(_: Int.Type) throws -> Int? { try optional() }
+  mutating func decodeIfPresent(_: Int8.Type) throws -> Int8? { try optional() }
+  mutating func decodeIfPresent(_: Int16.Type) throws -> Int16? { try optional() }
+  mutating func decodeIfPresent(_: Int32.Type) throws -> Int32? { try optional() }
+  mutating func decodeIfPresent(_: Int64.Type) throws -> Int64? { try optional() }
+  mutating func decodeIfPresent(_: UInt.Type) throws -> UInt? { try optional() }
+  mutating func decodeIfPresent(_: UInt8.Type) throws -> UInt8? { try optional() }
+  mutating func decodeIfPresent(_: UInt16.Type) throws -> UInt16? { try optional() }
+  mutating func decodeIfPresent(_: UInt32.Type) throws -> UInt32? { try optional() }
+  mutating func decodeIfPresent(_: UInt64.Type) throws -> UInt64? { try optional() }
 
   mutating func nestedContainer<NestedKey: CodingKey>(
     keyedBy type: NestedKey.Type
@@ -161,15 +141,21 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   }
 
   @inline(__always)
-  private mutating func integer<T: FixedWidthInteger>(_ type: T.Type) throws -> T {
+  private mutating func integer<T: FixedWidthInteger & Decodable>(_ type: T.Type) throws -> T {
     try read(type) { [session] (index) throws(Mismatch) in try session.integer(type, at: index) }
+  }
+
+  @inline(__always)
+  private mutating func optional<T: FixedWidthInteger & Decodable>() throws -> T? {
+    hasValue() ? try integer(T.self) : nil
   }
 
   /// Reads the next element, and converts a `Mismatch` into a `DecodingError`.
   @inline(__always)
-  private mutating func read<T>(
+  private mutating func read<T: Decodable>(
     _ type: T.Type, _ body: (UInt32) throws(Mismatch) -> T
   ) throws -> T {
+    if session.hasFunction(for: type) { return try decode(type) }
     let index = try element(type)
     do throws(Mismatch) {
       let value = try body(index)

@@ -98,13 +98,16 @@ extension ValueDecoder: SingleValueDecodingContainer {
   package func decode(_ type: UInt128.Type) throws -> UInt128 { try integer(type) }
 
   @inline(__always)
-  private func integer<T: FixedWidthInteger>(_ type: T.Type) throws -> T {
+  private func integer<T: FixedWidthInteger & Decodable>(_ type: T.Type) throws -> T {
     try read(type) { (index) throws(Mismatch) in try session.integer(type, at: index) }
   }
 
   /// Calls `body`, and converts a `Mismatch` into a `DecodingError` for this value.
   @inline(__always)
-  private func read<T>(_ type: T.Type, _ body: (UInt32) throws(Mismatch) -> T) throws -> T {
+  private func read<T: Decodable>(_ type: T.Type, _ body: (UInt32) throws(Mismatch) -> T) throws
+    -> T
+  {
+    if session.hasFunction(for: type) { return try decode(type) }
     do throws(Mismatch) {
       return try body(index)
     } catch {

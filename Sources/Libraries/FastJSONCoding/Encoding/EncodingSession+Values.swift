@@ -11,8 +11,13 @@ extension EncodingSession {
   func encode<Value: Encodable>(_ value: Value, by encoder: ValueEncoder, isNew: Bool) throws
     -> Bool
   {
-    if let custom = options.customTypes.function(for: Value.self) {
-      try CustomEncoding<Value>.from(custom).encode(value, encoder)
+    if let function = options.customTypes.function(
+      for: Value.self, includingScalars: replacesScalars)
+    {
+      let (custom, replaced): (CustomEncoding<Value>, Bool) = (.from(function), replacesScalars)
+      if custom.isFinal { replacesScalars = false }
+      defer { replacesScalars = replaced }
+      try custom.encode(value, encoder)
       return false
     }
     if !options.keyEncodingStrategy.isDefault,
@@ -23,6 +28,13 @@ extension EncodingSession {
     }
     try value.encode(to: encoder)
     return true
+  }
+
+  /// Whether a container must pass a scalar of this type to its generic method.
+  @inline(__always)
+  func hasFunction(for type: any Any.Type) -> Bool {
+    _slowPath(replacesScalars)
+      && options.customTypes.function(for: type, includingScalars: true) != nil
   }
 
   // MARK: Types that need no encoder

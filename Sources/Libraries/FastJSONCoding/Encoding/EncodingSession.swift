@@ -40,6 +40,8 @@ final class EncodingSession {
 
   @safe @exclusivity(unchecked) var emitter: JSONEmitter = JSONEmitter(capacity: 1000)
   @safe @exclusivity(unchecked) private var lastID: WriterID = 0
+  /// Whether a scalar type has a function, and no final function is running.
+  @safe @exclusivity(unchecked) var replacesScalars: Bool
   /// How many containers enclose the next write.
   @safe @exclusivity(unchecked) var depth: Int = 0
 
@@ -65,6 +67,8 @@ final class EncodingSession {
     self.options = options
     self.destination = destination
     self.depth = depth
+    replacesScalars =
+      destination?.path.session.replacesScalars ?? options.customTypes.includesScalar
     _ = beginRecord(mark: 0, isNested: false)
   }
 
@@ -132,7 +136,8 @@ final class EncodingSession {
     let isStreamed: Bool = isEntered && beginItem(name)
     if !isStreamed { mark = beginLeaf(in: container) }
     if !plain(value) {
-      let encoder: ValueEncoder = ValueEncoder(path: path(), id: beginRecord(mark: mark, isNested: false))
+      let encoder: ValueEncoder = ValueEncoder(
+        path: path(), id: beginRecord(mark: mark, isNested: false))
       do {
         guard depth < FastJSONEncoder.maximumDepth else {
           throw EncodingError(value, at: encoder.codingPath, FastJSONEncoder.tooDeep)

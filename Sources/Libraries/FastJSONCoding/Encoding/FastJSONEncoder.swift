@@ -122,18 +122,20 @@ public struct FastJSONEncoder: Sendable {
   ///       try container.encode(date.timeIntervalSince1970)
   ///     }
   ///
-  /// The function applies to this type wherever it occurs, but not to its subclasses.
+  /// The function applies to this type wherever it occurs, but not to its subclasses. The function
+  /// for a scalar type writes scalars unchanged, so it may fall back on the usual representation.
   public mutating func encode<Value: Encodable & SendableMetatype>(
     _ type: Value.Type, with function: @escaping @Sendable (Value, any Encoder) throws -> Void
   ) {
-    setFunction(for: type, function)
+    setFunction(for: type, isFinal: CustomTypes.isScalar(type), function)
   }
 
   /// Sets a function that encodes values of a type and receives the concrete encoder.
   package mutating func setFunction<Value>(
-    for type: Value.Type, _ function: @escaping @Sendable (Value, ValueEncoder) throws -> Void
+    for type: Value.Type, isFinal: Bool = true,
+    _ function: @escaping @Sendable (Value, ValueEncoder) throws -> Void
   ) {
-    options.customTypes.set(CustomEncoding(function), for: type)
+    options.customTypes.set(CustomEncoding(isFinal: isFinal, function), for: type)
   }
 
   /// The maximum number of nested containers, which equals the limit of `FastJSONDecoder`.

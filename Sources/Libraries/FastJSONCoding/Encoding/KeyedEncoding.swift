@@ -59,47 +59,59 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
       return convert(keys).stringValue
     }
   }
-
-  /// Writes a member whose value is one token.
-  @inline(__always)
-  private func member(_ key: Key, _ write: () -> Void) { session.add(name(of: key), to: id, write) }
 }
 
 extension KeyedEncoding {
   func encodeNil(forKey key: Key) throws { member(key) { session.emitter.null() } }
   func encode(_ value: Bool, forKey key: Key) throws {
-    member(key) { session.emitter.boolean(value) }
+    try scalar(value, key) { session.emitter.boolean(value) }
   }
   func encode(_ value: String, forKey key: Key) throws {
-    member(key) { session.string(value) }
+    try scalar(value, key) { session.string(value) }
   }
   func encode(_ value: Double, forKey key: Key) throws {
-    guard value.isFinite else {
-      return try encode(session.replacement(value, at: path(of: key)), forKey: key)
-    }
-    member(key) { session.number(value) }
+    try number(value, key) { session.number(value) }
   }
   func encode(_ value: Float, forKey key: Key) throws {
-    guard value.isFinite else {
-      return try encode(session.replacement(value, at: path(of: key)), forKey: key)
-    }
-    member(key) { session.number(value) }
+    try number(value, key) { session.number(value) }
   }
-  func encode(_ value: Int, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: Int8, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: Int16, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: Int32, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: Int64, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: Int128, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: UInt, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: UInt8, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: UInt16, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: UInt32, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: UInt64, forKey key: Key) throws { integer(value, key) }
-  func encode(_ value: UInt128, forKey key: Key) throws { integer(value, key) }
+  func encode(_ value: Int, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: Int8, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: Int16, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: Int32, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: Int64, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: Int128, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: UInt, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: UInt8, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: UInt16, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: UInt32, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: UInt64, forKey key: Key) throws { try integer(value, key) }
+  func encode(_ value: UInt128, forKey key: Key) throws { try integer(value, key) }
 
   @inline(__always)
-  private func integer(_ value: some FixedWidthInteger, _ key: Key) {
-    member(key) { session.emitter.integer(value) }
+  private func integer(_ value: some FixedWidthInteger & Encodable, _ key: Key) throws {
+    try scalar(value, key) { session.emitter.integer(value) }
   }
+
+  @inline(__always)
+  private func number<T: BinaryFloatingPoint & Encodable>(
+    _ value: T, _ key: Key, _ token: () -> Void
+  ) throws {
+    if value.isFinite || session.hasFunction(for: T.self) { return try scalar(value, key, token) }
+    let text: String = try session.replacement(value, at: path(of: key))
+    member(key) { session.string(text) }
+  }
+
+  @inline(__always)
+  private func scalar<T: Encodable>(_ value: T, _ key: Key, _ token: () -> Void) throws {
+    if session.hasFunction(for: T.self) {
+      try encode(value, forKey: key)
+    } else {
+      member(key, token)
+    }
+  }
+
+  /// Writes a member whose value is one token.
+  @inline(__always)
+  private func member(_ key: Key, _ token: () -> Void) { session.add(name(of: key), to: id, token) }
 }

@@ -8,28 +8,40 @@ protocol ScalarEncoding {
 
   /// Writes the next value, which `token` emits.
   func write(_ token: () -> Void)
+  func encode<Value: Encodable>(_ value: Value) throws
 }
 
 extension ScalarEncoding {
   package func encodeNil() throws { write { session.emitter.null() } }
-  package func encode(_ value: Bool) throws { write { session.emitter.boolean(value) } }
-  package func encode(_ value: String) throws { write { session.string(value) } }
-  package func encode(_ value: Double) throws {
-    guard value.isFinite else { return try encode(session.replacement(value, at: nextPath)) }
-    write { session.number(value) }
+  package func encode(_ value: Bool) throws { try scalar(value) { session.emitter.boolean(value) } }
+  package func encode(_ value: String) throws { try scalar(value) { session.string(value) } }
+  package func encode(_ value: Double) throws { try number(value) { session.number(value) } }
+  package func encode(_ value: Float) throws { try number(value) { session.number(value) } }
+  package func encode(_ value: Int) throws { try integer(value) }
+  package func encode(_ value: Int8) throws { try integer(value) }
+  package func encode(_ value: Int16) throws { try integer(value) }
+  package func encode(_ value: Int32) throws { try integer(value) }
+  package func encode(_ value: Int64) throws { try integer(value) }
+  package func encode(_ value: UInt) throws { try integer(value) }
+  package func encode(_ value: UInt8) throws { try integer(value) }
+  package func encode(_ value: UInt16) throws { try integer(value) }
+  package func encode(_ value: UInt32) throws { try integer(value) }
+  package func encode(_ value: UInt64) throws { try integer(value) }
+
+  @inline(__always)
+  func integer(_ value: some FixedWidthInteger & Encodable) throws {
+    try scalar(value) { session.emitter.integer(value) }
   }
-  package func encode(_ value: Float) throws {
-    guard value.isFinite else { return try encode(session.replacement(value, at: nextPath)) }
-    write { session.number(value) }
+
+  @inline(__always)
+  private func number<T: BinaryFloatingPoint & Encodable>(_ value: T, _ token: () -> Void) throws {
+    if value.isFinite || session.hasFunction(for: T.self) { return try scalar(value, token) }
+    let text: String = try session.replacement(value, at: nextPath)
+    write { session.string(text) }
   }
-  package func encode(_ value: Int) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: Int8) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: Int16) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: Int32) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: Int64) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: UInt) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: UInt8) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: UInt16) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: UInt32) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: UInt64) throws { write { session.emitter.integer(value) } }
+
+  @inline(__always)
+  private func scalar<T: Encodable>(_ value: T, _ token: () -> Void) throws {
+    if session.hasFunction(for: T.self) { try encode(value) } else { write(token) }
+  }
 }

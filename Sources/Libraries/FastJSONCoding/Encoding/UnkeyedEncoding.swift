@@ -41,8 +41,8 @@ struct UnkeyedEncoding: UnkeyedEncodingContainer, ScalarEncoding {
   var nextPath: EncodingPath { path.appending(index: count) }
 
   // The standard library's defaults for these two would compete with those of `ScalarEncoding`.
-  func encode(_ value: Int128) throws { write { session.emitter.integer(value) } }
-  func encode(_ value: UInt128) throws { write { session.emitter.integer(value) } }
+  func encode(_ value: Int128) throws { try integer(value) }
+  func encode(_ value: UInt128) throws { try integer(value) }
 
   @inline(__always)
   func write(_ token: () -> Void) { session.add(nil, to: id, token) }

@@ -61,8 +61,8 @@ extension ValueEncoder: SingleValueEncodingContainer, ScalarEncoding {
   }
 
   // The standard library's defaults for these two would compete with those of `ScalarEncoding`.
-  package func encode(_ value: Int128) throws { write { session.emitter.integer(value) } }
-  package func encode(_ value: UInt128) throws { write { session.emitter.integer(value) } }
+  package func encode(_ value: Int128) throws { try integer(value) }
+  package func encode(_ value: UInt128) throws { try integer(value) }
 
   @inline(__always)
   func write(_ token: () -> Void) { session.setValue(of: id, token) }
