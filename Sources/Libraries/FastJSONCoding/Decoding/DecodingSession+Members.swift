@@ -63,18 +63,29 @@ extension DecodingSession {
 
   /// Finds a member whose name is canonically equivalent to one that is not ASCII, as Foundation
   /// does.
+  ///
+  /// Two normalized names are equivalent only if their bytes are equal, which the caller has ruled
+  /// out. An object's `flag` records that all of its names are normalized.
   @inline(never)
   private func equivalentMember(_ name: String, of object: UInt32) -> UInt32? {
-    guard mirrorsFoundation, !name.utf8Span.isKnownASCII else { return nil }
-    if let values = equivalentNames[object] { return values[name] }
-    var values: [String: UInt32] = [:]
+    guard mirrorsFoundation, self[object].count > 0, !name.utf8Span.isKnownASCII else { return nil }
+    if self[object].isFlagged, name.isNormalized { return nil }
+    // Small objects share a few slots, so that the memory does not grow with the number of rows.
+    let slot: UInt32 = self[object].count > 64 ? object : ~(object % 61)
+    if let table = equivalentNames[slot], table.object == object { return table.values[name] }
+    var members: [(name: String, value: UInt32)] = []
+    members.reserveCapacity(self[object].count)
     var index: UInt32 = object + 1
     while index < self[object].next {
-      let name: String = self.name(decodedName(at: index))
-      if let first = values.updateValue(index + 1, forKey: name) { values[name] = first }
+      members.append((self.name(decodedName(at: index)), index + 1))
       index = self[index + 1].next
     }
-    if self[object].count > Self.smallCountMax { equivalentNames[object] = values }
+    if !self[object].isFlagged, name.isNormalized, members.allSatisfy(\.name.isNormalized) {
+      entries[Int(object)].info |= IndexEntry.flag
+      return nil
+    }
+    let values: [String: UInt32] = Dictionary(members) { first, _ in first }
+    equivalentNames[slot] = (object, values)
     return values[name]
   }
 

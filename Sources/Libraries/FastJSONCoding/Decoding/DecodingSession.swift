@@ -29,7 +29,8 @@ final class DecodingSession {
   /// The names that have escapes or that the key strategy has changed.
   @safe @exclusivity(unchecked) var rewrittenNames: RewrittenNames = RewrittenNames()
   /// The values of members by canonically equivalent names, for objects that have needed that.
-  @safe @exclusivity(unchecked) var equivalentNames: [UInt32: [String: UInt32]] = [:]
+  @safe @exclusivity(unchecked) var equivalentNames:
+    [UInt32: (object: UInt32, values: [String: UInt32])] = [:]
 
   init(
     _ text: TextBytes, _ entries: consuming UniqueBuffer<IndexEntry>,
