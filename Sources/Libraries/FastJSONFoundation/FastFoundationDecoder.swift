@@ -33,6 +33,8 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
 
   /// A class, so that taking it from the cache retains one reference.
   private final class Configuration: Sendable {
+    static let defaults: Configuration = Configuration(JSONDecoder())
+
     let decoder: FastJSONDecoder
     /// Whether an option is set that only Foundation implements.
     let needsFoundation: Bool
@@ -44,7 +46,11 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
   }
 
   /// Creates a decoder with Foundation's default options.
-  public override init() { super.init() }
+  public override init() {
+    super.init()
+    // A subclass may override the options.
+    if Self.self == FastFoundationDecoder.self { cache.withLock { $0 = .defaults } }
+  }
 
   // MARK: Options
 

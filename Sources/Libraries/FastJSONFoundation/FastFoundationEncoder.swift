@@ -28,13 +28,19 @@ open class FastFoundationEncoder: JSONEncoder, @unchecked Sendable {
 
   /// A class, so that taking it from the cache retains one reference.
   private final class Configuration: Sendable {
+    static let defaults: Configuration = Configuration(JSONEncoder())
+
     let encoder: FastJSONEncoder
 
     init(_ options: JSONEncoder) { encoder = FastJSONEncoder(options) }
   }
 
   /// Creates an encoder with Foundation's default options.
-  public override init() { super.init() }
+  public override init() {
+    super.init()
+    // A subclass may override the options.
+    if Self.self == FastFoundationEncoder.self { cache.withLock { $0 = .defaults } }
+  }
 
   // MARK: Options
 

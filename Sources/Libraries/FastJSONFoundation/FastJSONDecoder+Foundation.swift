@@ -8,11 +8,25 @@ import FastJSONCoding
 #endif
 
 extension FastJSONDecoder {
+  /// A decoder with Foundation's default formats, so that a new one sets only what differs.
+  private static let foundation: FastJSONDecoder = {
+    var decoder = FastJSONDecoder()
+    decoder.mirrorsFoundation = true
+    decoder.decodeNonNull(Date.self) { try Date(from: $0) }
+    decoder.decodeNonNull(Data.self) { decoder in
+      // For a short text, a copy costs less than a `Data` that borrows it.
+      try decoder.withVerbatimString { $0.byteCount > 1024 ? Data(base64Encoded: $0) : nil }
+        ?? decoder.parse("Base64") { Data(base64Encoded: $0) }
+    }
+    decoder.decodeNonNull(URL.self) { try $0.parse("a URL") { URL(string: $0) } }
+    decoder.decodeNonNull(Decimal.self) { try $0.number { Decimal(string: $0) } }
+    return decoder
+  }()
+
   /// Creates a decoder with the options of Foundation's, and with its formats of `Date`, `Data`, `URL` and `Decimal`.
   init(_ options: JSONDecoder) {
-    self.init()
-    mirrorsFoundation = true
-    userInfo = options.userInfo
+    self = .foundation
+    if case let info = options.userInfo, !info.isEmpty { userInfo = info }
     switch options.keyDecodingStrategy {
     case .useDefaultKeys: break
     case .convertFromSnakeCase: keyDecodingStrategy = .convertFromSnakeCase
@@ -27,25 +41,24 @@ extension FastJSONDecoder {
     }
     decodeNonNull(Date.self, with: Self.function(for: options.dateDecodingStrategy))
     decodeNonNull(Data.self, with: Self.function(for: options.dataDecodingStrategy))
-    decodeNonNull(URL.self) { decoder in try decoder.parse("a URL") { URL(string: $0) } }
-    decodeNonNull(Decimal.self) { decoder in try decoder.number { Decimal(string: $0) } }
   }
 
   private typealias Function<Value> = @Sendable (ValueDecoder) throws -> Value
 
-  /// Sets the function for a type, which is not called for null.
+  /// Sets the function for a type, which is not called for null; nil leaves the default.
   private mutating func decodeNonNull<Value>(
-    _ type: Value.Type, with function: @escaping Function<Value>
+    _ type: Value.Type, with function: Function<Value>?
   ) {
+    guard let function else { return }
     setFunction(for: type) { decoder in
       guard !decoder.decodeNil() else { throw decoder.mismatch(expecting: type) }
       return try function(decoder)
     }
   }
 
-  private static func function(for strategy: JSONDecoder.DateDecodingStrategy) -> Function<Date> {
+  private static func function(for strategy: JSONDecoder.DateDecodingStrategy) -> Function<Date>? {
     switch strategy {
-    case .deferredToDate: return { try Date(from: $0) }
+    case .deferredToDate: return nil
     case .secondsSince1970: return { Date(timeIntervalSince1970: try $0.decode(Double.self)) }
     case .millisecondsSince1970:
       return { Date(timeIntervalSince1970: try $0.decode(Double.self) / 1000) }
@@ -59,15 +72,10 @@ extension FastJSONDecoder {
     }
   }
 
-  private static func function(for strategy: JSONDecoder.DataDecodingStrategy) -> Function<Data> {
+  private static func function(for strategy: JSONDecoder.DataDecodingStrategy) -> Function<Data>? {
     switch strategy {
     case .deferredToData: return { try Data(from: $0) }
-    case .base64:
-      return { decoder in
-        // For a short text, a copy costs less than a `Data` that borrows it.
-        try decoder.withVerbatimString { $0.byteCount > 1024 ? Data(base64Encoded: $0) : nil }
-          ?? decoder.parse("Base64") { Data(base64Encoded: $0) }
-      }
+    case .base64: return nil
     case .custom(let decode): return { try decode($0) }
     @unknown default: return { throw $0.invalidValue("the data strategy is not supported") }
     }

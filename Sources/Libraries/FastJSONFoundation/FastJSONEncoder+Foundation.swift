@@ -7,10 +7,23 @@ import FastJSONCoding
 #endif
 
 extension FastJSONEncoder {
+  /// An encoder with Foundation's default formats, so that a new one sets only what differs.
+  private static let foundation: FastJSONEncoder = {
+    var encoder = FastJSONEncoder()
+    encoder.mirrorsFoundation = true
+    encoder.setFunction(for: Date.self, custom { try $0.encode(to: $1) })
+    encoder.setFunction(for: Data.self) { try $0.base64EncodedString().encode(to: $1) }
+    encoder.setFunction(for: URL.self) { try $0.absoluteString.encode(to: $1) }
+    encoder.setFunction(for: Decimal.self) { decimal, encoder in
+      guard !decimal.isNaN else { throw encoder.invalid(decimal, "JSON cannot represent NaN") }
+      encoder.encode(numberText: decimal.description)
+    }
+    return encoder
+  }()
+
   /// Creates an encoder with the options of Foundation's, and with its formats of `Date`, `Data`, `URL` and `Decimal`.
   init(_ options: JSONEncoder) {
-    self.init()
-    mirrorsFoundation = true
+    self = .foundation
     userInfo = options.userInfo
     let formatting: JSONEncoder.OutputFormatting = options.outputFormatting
     if formatting.contains(.prettyPrinted) { outputFormatting.insert(.prettyPrinted) }
@@ -28,12 +41,11 @@ extension FastJSONEncoder {
       nonConformingFloatEncodingStrategy = .convertToString(
         positiveInfinity: positive, negativeInfinity: negative, nan: nan)
     }
-    setFunction(for: Date.self, Self.function(for: options.dateEncodingStrategy))
-    setFunction(for: Data.self, Self.function(for: options.dataEncodingStrategy))
-    setFunction(for: URL.self) { try $0.absoluteString.encode(to: $1) }
-    setFunction(for: Decimal.self) { decimal, encoder in
-      guard !decimal.isNaN else { throw encoder.invalid(decimal, "JSON cannot represent NaN") }
-      encoder.encode(numberText: decimal.description)
+    if let date = Self.function(for: options.dateEncodingStrategy) {
+      setFunction(for: Date.self, date)
+    }
+    if let data = Self.function(for: options.dataEncodingStrategy) {
+      setFunction(for: Data.self, data)
     }
   }
 
@@ -49,9 +61,9 @@ extension FastJSONEncoder {
     }
   }
 
-  private static func function(for strategy: JSONEncoder.DateEncodingStrategy) -> Function<Date> {
+  private static func function(for strategy: JSONEncoder.DateEncodingStrategy) -> Function<Date>? {
     switch strategy {
-    case .deferredToDate: return custom { try $0.encode(to: $1) }
+    case .deferredToDate: return nil
     case .secondsSince1970: return { try $1.encode(finite: $0.timeIntervalSince1970) }
     case .millisecondsSince1970: return { try $1.encode(finite: 1000 * $0.timeIntervalSince1970) }
     case .iso8601: return { try ISO8601.text(of: $0).encode(to: $1) }
@@ -63,10 +75,10 @@ extension FastJSONEncoder {
     }
   }
 
-  private static func function(for strategy: JSONEncoder.DataEncodingStrategy) -> Function<Data> {
+  private static func function(for strategy: JSONEncoder.DataEncodingStrategy) -> Function<Data>? {
     switch strategy {
     case .deferredToData: return custom { try $0.encode(to: $1) }
-    case .base64: return { try $0.base64EncodedString().encode(to: $1) }
+    case .base64: return nil
     case .custom(let encode): return custom(encode)
     @unknown default: return { throw $1.invalid($0, "the data strategy is not supported") }
     }
