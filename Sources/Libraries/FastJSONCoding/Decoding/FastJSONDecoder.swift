@@ -11,26 +11,8 @@ import FastJSON
 ///
 /// A decoder is a value: it may be copied, sent to another thread, and used by several at once.
 ///
-/// ## Differences from Foundation's JSONDecoder
-///
-/// - An unpaired surrogate (`"\ud800"`) is decoded as U+FFFD; Foundation rejects it. `RawJSON` preserves it.
-/// - An integer may be written as `1.0`, `12e3` or `1500e-2`, as in Foundation, but is evaluated exactly:
-///   `1.0000000000000001` is not an integer, and `9007199254740993.0` is one.
-/// - Names are compared by their bytes (RFC 8259 §8.3); Foundation uses canonical equivalence. In both, the
-///   first of duplicate names wins.
-/// - A trailing comma is rejected, like every other syntax error, even in values that the type does not
-///   decode.
-/// - If a `Bool` is null, the error is `valueNotFound`, as for every other type; Foundation throws
-///   `typeMismatch`.
-/// - A number too small for a `Double` becomes zero; Foundation rejects it.
-/// - A number that does not fit its type is a `DecodingError` at once. Foundation throws another
-///   error within `init(from:)`, and converts it at the end.
-/// - A decoder that a type keeps always reads its own value; Foundation's moves on.
-/// - The input must be UTF-8 without a byte-order mark.
-/// - JSON5 and `assumesTopLevelDictionary` are not supported.
-/// - `Date`, `Data`, `URL` and `Decimal` are decoded by their own `init(from:)`, since this module does not
-///   import Foundation. For Foundation's formats, use `FastFoundationDecoder` of FastJSONFoundation, or
-///   `decode(_:with:)`.
+/// docs/json.md lists the differences from Foundation. Above all, `Date`, `Data`, `URL` and `Decimal`
+/// are decoded by their own `init(from:)`, unless `decode(_:with:)` sets a function for them.
 ///
 /// ## Errors
 ///

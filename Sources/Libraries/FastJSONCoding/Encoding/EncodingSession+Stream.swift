@@ -34,6 +34,7 @@ struct StreamRecord {
   /// The kind of its container, unless it has none or the closing bracket is written.
   var kind: ContainerKind?
   let isNested: Bool
+  var hasSingleValue: Bool = false
 }
 
 extension EncodingSession {

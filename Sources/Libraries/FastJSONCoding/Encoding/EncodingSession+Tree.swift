@@ -86,7 +86,8 @@ extension EncodingSession {
       // A nested container has the number after that of its record, even when it has ended.
       if record.isNested { writers[text.start] = record.encoder + 1 }
       guard !record.isNested else { continue }
-      var state: EncodingTree.Encoder = EncodingTree.Encoder(depth: Int(record.depth))
+      var state = EncodingTree.Encoder(
+        depth: Int(record.depth), hasSingleValue: record.hasSingleValue)
       if text.count > 0 { state.value = .text(text) }
       if record.kind != nil {
         let index: Int = emitter.withBytes {

@@ -212,6 +212,7 @@ final class EncodingSession {
 
   @inline(never)
   private func reopen(_ kind: ContainerKind, of encoder: WriterID) -> WriterID {
+    self[hasSingleValue: encoder] = false
     if enter(encoder: encoder), records[top].kind == kind { return current }
     let state: EncodingTree.Encoder = treeEncoder(encoder)
     guard let index = open(state.value, as: kind, depth: state.depth + 1) else {
@@ -223,8 +224,7 @@ final class EncodingSession {
 
   /// Sets the value of an encoder to the text that `write` emits.
   ///
-  /// As in Foundation, an encoder that has a container ignores it. Types rely on this when they
-  /// merge an optional value that is nil.
+  /// As in Foundation, an encoder that has a container ignores it. A second value is an error.
   @inline(__always)
   func setValue(of encoder: WriterID, _ write: () -> Void) {
     guard current == encoder else { return setLateValue(of: encoder, write) }
@@ -234,15 +234,15 @@ final class EncodingSession {
 
   @inline(never)
   private func setLateValue(of encoder: WriterID, _ write: () -> Void) {
-    guard !hasContainer(encoder) else { return }
-    if treeEncoder(encoder).value != nil { tree.failure = "two values were encoded for one" }
+    guard acceptsValue(encoder) else { return }
     let start: Int = beginLeaf()
     write()
     setTreeValue(leaf(from: start), of: encoder)
   }
 
-  /// Sets the value of an encoder to an object that `fill` writes, unless it has a container.
+  /// Sets the value of an encoder to an object that `fill` writes, by the rules of `setValue`.
   func setObject(of encoder: WriterID, _ fill: (WriterID) throws -> Void) rethrows {
+    _ = acceptsValue(encoder)
     let depth: Int = treeEncoder(encoder).depth + 1
     guard let index = open(nil, as: .object, depth: depth) else { return }
     try fill(tree.containers[index].writer)
@@ -256,7 +256,27 @@ final class EncodingSession {
     current == encoder || (!enter(encoder: encoder) && treeEncoder(encoder).value == nil)
   }
 
-  private func hasContainer(_ encoder: WriterID) -> Bool {
+  /// Whether an encoder has no container; records a failure if it has a complete or a single value.
+  private func acceptsValue(_ encoder: WriterID) -> Bool {
+    let isOpen: Bool = hasContainer(encoder)
+    if isOpen ? self[hasSingleValue: encoder] : !isEmpty(encoder) {
+      tree.failure = "two values were encoded for one"
+    }
+    return !isOpen
+  }
+
+  /// Whether a single-value container has written to an encoder since its last container was requested.
+  subscript(hasSingleValue encoder: WriterID) -> Bool {
+    get {
+      enter(encoder: encoder) ? records[top].hasSingleValue : treeEncoder(encoder).hasSingleValue
+    }
+    set {
+      if enter(encoder: encoder) { return records[top].hasSingleValue = newValue }
+      if treeEncoder(encoder).value != nil { tree.encoders[encoder]?.hasSingleValue = newValue }
+    }
+  }
+
+  func hasContainer(_ encoder: WriterID) -> Bool {
     if enter(encoder: encoder) { return records[top].kind != nil }
     guard case .container(let index) = treeEncoder(encoder).value else { return false }
     return tree.containers[index].writer != 0

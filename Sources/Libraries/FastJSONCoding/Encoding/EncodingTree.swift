@@ -56,6 +56,7 @@ struct EncodingTree: ~Copyable {
     /// How many containers enclose its value.
     var depth: Int = 0
     var value: Value?
+    var hasSingleValue: Bool = false
   }
 
   var containers: UniqueBuffer<Container> = UniqueBuffer()

@@ -11,17 +11,8 @@ import FastJSON
 ///
 /// An encoder is a value: it may be copied, sent to another thread, and used by several at once.
 ///
-/// ## Differences from Foundation's JSONEncoder
-///
-/// - Members appear in the order in which the type encodes them, unless `sortedKeys` is set; Foundation's
-///   order is random.
-/// - Slashes are escaped only with `escapingSlashes`.
-/// - Coding paths are complete; Foundation omits the keys of nested containers above a value.
-/// - Nothing is lost when a value is merged through a single-value container, and a value that
-///   throws leaves nothing behind.
-/// - `Date`, `Data`, `URL` and `Decimal` are encoded by their own `encode(to:)`, since this module does not
-///   import Foundation. For Foundation's formats, use `FastFoundationEncoder` of FastJSONFoundation, or
-///   `encode(_:with:)`.
+/// docs/json.md lists the differences from Foundation. Above all, `Date`, `Data`, `URL` and `Decimal`
+/// are encoded by their own `encode(to:)`, unless `encode(_:with:)` sets a function for them.
 ///
 /// ## Errors
 ///

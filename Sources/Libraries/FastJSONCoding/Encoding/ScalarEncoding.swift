@@ -12,7 +12,6 @@ protocol ScalarEncoding {
 }
 
 extension ScalarEncoding {
-  package func encodeNil() throws { write { session.emitter.null() } }
   package func encode(_ value: Bool) throws { try scalar(value) { session.emitter.boolean(value) } }
   package func encode(_ value: String) throws { try scalar(value) { session.string(value) } }
   package func encode(_ value: Double) throws { try number(value) { session.number(value) } }

@@ -40,6 +40,7 @@ struct UnkeyedEncoding: UnkeyedEncodingContainer, ScalarEncoding {
   @inline(__always)
   var nextPath: EncodingPath { path.appending(index: count) }
 
+  func encodeNil() throws { write { session.emitter.null() } }
   // The standard library's defaults for these two would compete with those of `ScalarEncoding`.
   func encode(_ value: Int128) throws { try integer(value) }
   func encode(_ value: UInt128) throws { try integer(value) }

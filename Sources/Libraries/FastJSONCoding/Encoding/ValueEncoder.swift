@@ -26,6 +26,11 @@ package struct ValueEncoder: Encoder {
 extension ValueEncoder: SingleValueEncodingContainer, ScalarEncoding {
   var nextPath: EncodingPath { path }
 
+  /// Writes null, unless the encoder has a container: types merge optional values that are nil.
+  package func encodeNil() throws {
+    if !session.hasContainer(id) { write { session.emitter.null() } }
+  }
+
   package func encode<Value: Encodable>(_ value: Value) throws {
     if session.current == id, session.plain(value) { return session.completeValue() }
     let wasEmpty: Bool = session.isEmpty(id)
@@ -36,6 +41,7 @@ extension ValueEncoder: SingleValueEncodingContainer, ScalarEncoding {
       // Foundation leaves the container open after a value that it converts itself, even if that
       // value is in an optional.
       if try session.encode(value, by: self, isNew: false) { endSingleValue() }
+      session[hasSingleValue: id] = true
     } catch {
       // The type may catch the error and encode something else.
       if wasEmpty { session.setTreeValue(nil, of: id) }

@@ -5,11 +5,34 @@ import Foundation
 ///
 /// Every exception that it makes is a row of the tables of differences in docs/json.md.
 struct Comparison {
+  enum Kind { case decoding, encoding, accounting }
+
   /// The first difference that is not listed.
   private(set) var difference: String?
   /// Whether the results of the drop-in coder were compared, and those of FastJSONCoding's.
   private(set) var coversDropIn = false
   private(set) var coversPlain = false
+
+  /// Runs a program with our encoders, even if Foundation would trap.
+  ///
+  /// Each value that it writes must be in the output, be replaced under its own key or dropped by a
+  /// listed rule, or cause an error.
+  init(accounting program: Program) {
+    func check(_ subject: FoundationModel.Subject, _ encode: (EncodingRun) -> Void) -> Bool {
+      let run = EncodingRun(program)
+      encode(run)
+      guard let output = run.output else { return false }
+      let expected = FoundationModel(program, subject: subject).outline
+      if difference == nil, (try? Outline(OwnedJSON(output))) != expected {
+        difference =
+          "expected \(expected as Any), \(subject): \(String(decoding: output, as: UTF8.self))"
+      }
+      return true
+    }
+    coversDropIn = check(.dropIn) { $0.run(with: FastFoundationEncoder()) }
+    guard !program.needsFoundation, program.options.keys != .byPath else { return }
+    coversPlain = check(.plain) { $0.runWithoutFoundation() }
+  }
 
   /// Compares encoders, on the program without the steps at which Foundation traps.
   init(encoding program: inout Program) {
@@ -65,11 +88,15 @@ struct Comparison {
   }
 
   /// Compares the coders on the program of a seed; a difference comes with the shrunk program.
-  init(seed: UInt64, decodes: Bool) {
+  init(seed: UInt64, kind: Kind) {
     func compare(_ program: inout Program) -> Comparison {
-      decodes ? Comparison(decoding: program) : Comparison(encoding: &program)
+      switch kind {
+      case .decoding: Comparison(decoding: program)
+      case .encoding: Comparison(encoding: &program)
+      case .accounting: Comparison(accounting: program)
+      }
     }
-    var generator = ProgramGenerator(seed: seed, decodes: decodes)
+    var generator = ProgramGenerator(seed: seed, decodes: kind == .decoding)
     var program = generator.program()
     self = compare(&program)
     guard difference != nil else { return }

@@ -1,13 +1,23 @@
 // A model of Foundation's encoder that keeps only the shape of the document.
 //
 // A program runs with the model first. The model names the step at which Foundation would trap, so
-// that this step can be removed, and it notes the listed differences that the program meets. It is
-// never the judge of a result. If it misses a trap, the test process ends.
+// that this step can be removed, and it notes the listed differences that the program meets. If it
+// misses a trap, the test process ends.
+//
+// The model also predicts the outline of our encoders' output. It then continues past a trap, and
+// drops a value only by a rule of docs/json.md. A value that another one displaces stays in its
+// document, so an encoder cannot agree with the model by losing it.
 
 import Foundation
 
 final class FoundationModel {
+  /// The encoder whose listed rules apply.
+  enum Subject { case foundation, dropIn, plain }
+
   private let run: EncodingRun
+  fileprivate let subject: Subject
+  /// The outline of the document, unless the program throws.
+  private(set) var outline: Outline?
   fileprivate let options: ProgramOptions
   /// The first step at which Foundation traps.
   private(set) var trappingStepID: Int?
@@ -18,13 +28,14 @@ final class FoundationModel {
   /// Whether Foundation drops something that is written during or after a merge.
   fileprivate(set) var dropsMergedData = false
 
-  init(_ program: Program) {
+  init(_ program: Program, subject: Subject = .foundation) {
+    self.subject = subject
     run = EncodingRun(program)
     options = program.options
     run.run { value in
       let encoder = ModelEncoder(self, path: [])
       defer { encoder.isComplete = true }
-      _ = try encoder.shape(of: value, key: nil, isMerge: false)
+      outline = try encoder.shape(of: value, key: nil, isMerge: false).outline
       return []
     }
   }
@@ -52,6 +63,17 @@ private final class ModelValue {
   var isMerged = false
 
   init(_ kind: Kind) { self.kind = kind }
+
+  var outline: Outline {
+    let members = members.map { ($0, $1.outline) }
+    let brackets = kind == .object ? "{}" : kind == .array ? "[]" : "()"
+    return Outline(brackets, members: members, elements: elements.map(\.outline))
+  }
+
+  /// Keeps a value that this one displaces without a rule that allows it.
+  func displace(_ other: ModelValue?) {
+    if let other { members["displaced"] = other }
+  }
 
   func opened() -> ModelValue {
     guard !isOpen else { return self }
@@ -112,17 +134,19 @@ private final class ModelEncoder: Encoder, SingleValueEncodingContainer {
     if let container, container.kind == kind { return container }
     model.trap(unless: container == nil && (single?.kind ?? kind) == kind)
     let opened = (single ?? ModelValue(kind)).opened()
+    if opened.kind != kind { opened.displace(ModelValue(kind)) }
+    opened.displace(container)
     (single, container) = (nil, opened)
     return opened
   }
 
   private func take(byMerge: Bool) -> ModelValue? {
     noteUse()
-    if let container = container.take() { return container.closed(byMerge: byMerge) }
-    return single.take()
+    let value = container.take() ?? single.take()
+    return byMerge && model.subject == .plain ? value : value?.closed(byMerge: byMerge)
   }
 
-  func encodeNil() throws { try encode(false) }
+  func encodeNil() throws { if single?.isOpen != true { try encode(false) } }
   func encode(_: Int128) throws { try encode(false) }
   func encode(_: UInt128) throws { try encode(false) }
   // Programs pass these three to the generic method too, where they close an open container.
@@ -134,11 +158,15 @@ private final class ModelEncoder: Encoder, SingleValueEncodingContainer {
   func encode<Value: Encodable>(_ value: Value) throws {
     noteUse()
     model.trap(unless: single == nil)
-    let wasEmpty = container == nil
+    let (wasEmpty, hadValue) = (container == nil && single == nil, single != nil)
     do {
-      single = try shape(of: value, key: nil)
+      let shape = try shape(of: value, key: nil)
+      if hadValue { shape.displace(single) }
+      // An encoder that has a container ignores the value, but Foundation's traps at the next one.
+      if container == nil || model.subject == .foundation { single = shape }
     } catch {
       if wasEmpty, container != nil || single != nil { hasFailed = true }
+      if wasEmpty, model.subject != .foundation { (container, single) = (nil, nil) }
       throw error
     }
   }
@@ -152,7 +180,10 @@ private final class ModelEncoder: Encoder, SingleValueEncodingContainer {
       let encoder = key.map { ModelEncoder(model, path: codingPath + [$0], owner: self) } ?? self
       defer { if key != nil { encoder.isComplete = true } }
       try encode(encoder)
-      return encoder.take(byMerge: key == nil && isMerge) ?? ModelValue(.object)
+      let byMerge = key == nil && isMerge
+      let empty = ModelValue(.object)
+      empty.isOpen = byMerge && model.subject == .plain
+      return encoder.take(byMerge: byMerge) ?? empty
     }
     // Foundation finds a date in an optional too.
     let type = type(of: value) == Date?.self ? Date.self : type(of: value)
@@ -168,13 +199,14 @@ private final class ModelEncoder: Encoder, SingleValueEncodingContainer {
       return try shape(by: value.encode)
     }
     defer { if key == nil, container != nil || single != nil { model.dropsMergedData = true } }
-    let object = ModelValue(.object)
+    let isMerged = key == nil && isMerge && model.subject == .plain
+    let object = isMerged ? open(.object) : ModelValue(.object)
     for (name, member) in dictionary.members {
       let encoder = ModelEncoder(model, path: codingPath + [ProgramKey(name)], owner: self)
       defer { encoder.isComplete = true }
       object.members[name] = try encoder.shape(of: member, key: nil, isMerge: false)
     }
-    return object
+    return isMerged ? take(byMerge: true) ?? object : object
   }
 
   private static let scalarTypes = Set(
@@ -216,7 +248,8 @@ private struct ModelObject<Key: CodingKey>: KeyedEncodingContainerProtocol, Mode
     let options = encoder.model.options
     return switch options.keys {
     case .unchanged: key.stringValue
-    case .snakeCase: key.stringValue == "aB" ? "a_b" : key.stringValue
+    case .snakeCase:
+      key.stringValue.map { $0.isUppercase ? "_" + $0.lowercased() : "\($0)" }.joined()
     case .byLastKey, .byPath: options.customKey(codingPath + [key]).stringValue
     }
   }
@@ -234,6 +267,7 @@ private struct ModelObject<Key: CodingKey>: KeyedEncodingContainerProtocol, Mode
   private func open(_ kind: ModelValue.Kind, _ key: Key) -> ModelValue {
     let member = (used.members[name(key)] ?? ModelValue(kind)).opened()
     encoder.model.trap(unless: member.kind == kind)
+    if member.kind != kind { member.displace(ModelValue(kind)) }
     value.members[name(key)] = member
     return member
   }

@@ -58,6 +58,21 @@ import Testing
     #expect(texts { _ = ($0.unkeyedContainer(), $0.container(keyedBy: Name.self)) } == [nil, nil])
   }
 
+  @Test(arguments: [false, true]) func aSecondSingleValueIsMergedOrRefused(snakeCase: Bool) {
+    func texts(_ first: some Encodable, _ second: some Encodable) -> [String?] {
+      self.texts(snakeCase: snakeCase) { encoder in
+        var single = encoder.singleValueContainer()
+        try single.encode(first)
+        try single.encode(second)
+      }
+    }
+    let both = #"{"a":1,"b":2}"#
+    #expect(texts(["a": 1], ["b": 2]) == [snakeCase ? nil : both, both])
+    #expect(texts(true, ["b": 2]) == [nil, nil])
+    #expect(texts(["a": true], 2) == [nil, nil])
+    #expect(texts([true], "b") == [nil, nil])
+  }
+
   @Test func aContainerDoesNotReplaceAValueOfAnotherKind() {
     let results = texts { encoder in
       var object = encoder.container(keyedBy: Name.self)
@@ -79,6 +94,9 @@ import Testing
     #expect(try decoder.decode(String.self, from: Data(#""\ud800""#.utf8)) == "\u{FFFD}")
     #expect(throws: DecodingError.self) {
       try decoder.decode(Nothing.self, from: Data("[01]".utf8))
+    }
+    #expect(throws: DecodingError.self) {
+      try decoder.decode([Int].self, from: Data("[\01\0]\0 ".utf8))
     }
     #expect(throws: EncodingError.self) { try FastFoundationEncoder().encode([Decimal.nan]) }
     let error = #expect(throws: DecodingError.self) {
