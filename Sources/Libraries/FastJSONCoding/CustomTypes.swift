@@ -8,7 +8,8 @@ struct CustomTypes: Sendable {
   private var functions: [(type: ObjectIdentifier, isScalar: Bool, function: Function)] = []
   /// Whether a type with a fast path has a function, which turns all fast paths off.
   private(set) var includesPlainType: Bool = false
-  private(set) var includesScalar: Bool = false
+  /// Whether a scalar type has a function; a session clears it while a final function runs.
+  var replacesScalars: Bool = false
 
   /// The types for which the containers have methods of their own.
   static let scalarTypes: [any Any.Type] = [
@@ -29,49 +30,42 @@ struct CustomTypes: Sendable {
     let isScalar: Bool = Self.isScalar(type)
     functions.removeAll { $0.type == ObjectIdentifier(type) }
     functions.append((ObjectIdentifier(type), isScalar, function))
-    if isScalar { includesScalar = true }
+    if isScalar { replacesScalars = true }
     if Self.plainTypes.contains(where: { $0 == type }) { includesPlainType = true }
   }
 
   @inline(__always)
-  func function(for type: any Any.Type, includingScalars: Bool) -> Function? {
+  func function(for type: any Any.Type) -> Function? {
     for index in functions.indices where functions[index].type == ObjectIdentifier(type) {
-      return includingScalars || !functions[index].isScalar ? functions[index].function : nil
+      return replacesScalars || !functions[index].isScalar ? functions[index].function : nil
     }
     return nil
   }
-}
 
-/// A function that decodes values of one type, boxed so that calling it needs no dynamic cast.
-final class CustomDecoding<Value>: Sendable {
-  let decode: @Sendable (ValueDecoder) throws -> Value
-  /// Whether the functions for scalars are suspended while this one runs.
-  let isFinal: Bool
-
-  init(isFinal: Bool, _ decode: @escaping @Sendable (ValueDecoder) throws -> Value) {
-    (self.isFinal, self.decode) = (isFinal, decode)
-  }
-
-  /// Returns the box that a decoder's `CustomTypes` holds for `Value`.
-  static func from(_ function: CustomTypes.Function) -> CustomDecoding {
-    // SAFETY: `FastJSONDecoder.setFunction` stores a `CustomDecoding<Value>` under `Value`, and nothing else.
-    unsafe unsafeDowncast(function, to: CustomDecoding.self)
+  /// Whether a container must pass a scalar of this type to its generic method.
+  @inline(__always)
+  func replaces(_ type: any Any.Type) -> Bool {
+    _slowPath(replacesScalars) && function(for: type) != nil
   }
 }
 
-/// A function that encodes values of one type, boxed so that calling it needs no dynamic cast.
-final class CustomEncoding<Value>: Sendable {
-  let encode: @Sendable (Value, ValueEncoder) throws -> Void
+package typealias CodableInteger = FixedWidthInteger & Codable
+typealias CustomDecoding<Value> = CustomFunction<(), ValueDecoder, Value>
+typealias CustomEncoding<Value> = CustomFunction<Value, ValueEncoder, ()>
+
+/// A function that codes values of one type, boxed so that calling it needs no dynamic cast.
+final class CustomFunction<Input, Coder, Output>: Sendable {
+  let call: @Sendable (Input, Coder) throws -> Output
   /// Whether the functions for scalars are suspended while this one runs.
   let isFinal: Bool
 
-  init(isFinal: Bool, _ encode: @escaping @Sendable (Value, ValueEncoder) throws -> Void) {
-    (self.isFinal, self.encode) = (isFinal, encode)
+  init(isFinal: Bool, _ call: @escaping @Sendable (Input, Coder) throws -> Output) {
+    (self.isFinal, self.call) = (isFinal, call)
   }
 
-  /// Returns the box that an encoder's `CustomTypes` holds for `Value`.
-  static func from(_ function: CustomTypes.Function) -> CustomEncoding {
-    // SAFETY: `FastJSONEncoder.setFunction` stores a `CustomEncoding<Value>` under `Value`, and nothing else.
-    unsafe unsafeDowncast(function, to: CustomEncoding.self)
+  /// Returns the box that a coder's `CustomTypes` holds for a type.
+  static func from(_ function: CustomTypes.Function) -> CustomFunction {
+    // SAFETY: `setFunction` stores its coder's kind of box for `Value` under `Value`, and nothing else.
+    unsafe unsafeDowncast(function, to: CustomFunction.self)
   }
 }

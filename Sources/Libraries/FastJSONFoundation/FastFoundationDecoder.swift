@@ -31,8 +31,7 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
   /// taken by each call and after each change. Foundation's is taken while it is held, never the other way round.
   private let cache: Mutex<Configuration?> = Mutex(nil)
 
-  /// A class, so that taking it from the cache retains one reference.
-  private final class Configuration: Sendable {
+  private struct Configuration {
     static let defaults: Configuration = Configuration(JSONDecoder())
 
     let decoder: FastJSONDecoder
@@ -54,21 +53,14 @@ open class FastFoundationDecoder: JSONDecoder, @unchecked Sendable {
 
   // MARK: Options
 
-  /// How dates are read.
   open override var dateDecodingStrategy: DateDecodingStrategy { didSet { invalidate() } }
-  /// How `Data` values are read.
   open override var dataDecodingStrategy: DataDecodingStrategy { didSet { invalidate() } }
-  /// How names are converted before they are compared with keys.
   open override var keyDecodingStrategy: KeyDecodingStrategy { didSet { invalidate() } }
-  /// How infinity and NaN are read.
   open override var nonConformingFloatDecodingStrategy: NonConformingFloatDecodingStrategy {
     didSet { invalidate() }
   }
-  /// The `userInfo` of the decoders that types receive.
   open override var userInfo: [CodingUserInfoKey: any Sendable] { didSet { invalidate() } }
-  /// Whether the input is JSON5, which Foundation then decodes.
   open override var allowsJSON5: Bool { didSet { invalidate() } }
-  /// Whether the outermost braces may be missing; Foundation then decodes the input.
   open override var assumesTopLevelDictionary: Bool { didSet { invalidate() } }
 
   private func invalidate() { cache.withLock { $0 = nil } }

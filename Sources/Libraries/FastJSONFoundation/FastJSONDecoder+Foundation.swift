@@ -46,9 +46,7 @@ extension FastJSONDecoder {
   private typealias Function<Value> = @Sendable (ValueDecoder) throws -> Value
 
   /// Sets the function for a type, which is not called for null; nil leaves the default.
-  private mutating func decodeNonNull<Value>(
-    _ type: Value.Type, with function: Function<Value>?
-  ) {
+  private mutating func decodeNonNull<Value>(_ type: Value.Type, with function: Function<Value>?) {
     guard let function else { return }
     setFunction(for: type) { decoder in
       guard !decoder.decodeNil() else { throw decoder.mismatch(expecting: type) }

@@ -21,10 +21,10 @@ extension Array: DecodableArray where Element: Decodable {
     // The limit keeps a long array of invalid elements from reserving much memory.
     elements.reserveCapacity(Swift.min(count, 1024))
     var index: UInt32 = decoder.index + 1
-    var path: DecodingPath = decoder.path.arrayPath
+    let path: DecodingPath = decoder.path.arrayPath
     for position in 0..<count {
-      path = path.appending(index: position)
-      elements.append(try session.decode(Element.self, at: index, path: path))
+      elements.append(
+        try session.decode(Element.self, at: index, path: path.appending(index: position)))
       index = session[index].next
     }
     return identity(elements, as: type)
@@ -52,7 +52,7 @@ extension Dictionary: DecodableDictionary where Key == String, Value: Decodable 
       if isNew || session.convertsNames {
         let key: PlainKey = PlainKey(name, mayBeInteger: !session.convertsNames)
         let value: Value = try session.decode(
-          Value.self, at: index + 1, key: key, after: decoder.path)
+          Value.self, at: index + 1, path: decoder.path.appending(key))
         if isNew { members[name] = value }
       }
       index = session[index + 1].next

@@ -108,10 +108,6 @@ extension DecodingSession {
 
   func rawValues(at index: UInt32) -> [RawJSON]? { array(at: index, raw) }
 
-  func integersByName(at index: UInt32) -> [String: Int]? {
-    dictionary(at: index) { (index) throws(Mismatch) in try integer(Int.self, at: index) }
-  }
-
   private func array<Element>(
     at index: UInt32, _ element: (UInt32) throws(Mismatch) -> Element
   ) -> [Element]? {
@@ -128,16 +124,14 @@ extension DecodingSession {
     return array
   }
 
-  private func dictionary<Element>(
-    at index: UInt32, _ element: (UInt32) throws(Mismatch) -> Element
-  ) -> [String: Element]? {
+  func integersByName(at index: UInt32) -> [String: Int]? {
     let entry = self[index]
     guard entry.kind == .object else { return nil }
-    var dictionary: [String: Element] = [:]
+    var dictionary: [String: Int] = [:]
     dictionary.reserveCapacity(entry.count)
     var next = index + 1
     while next < entry.next {
-      guard let value = try? element(next + 1) else { return nil }
+      guard let value = try? integer(Int.self, at: next + 1) else { return nil }
       let name = text.text(of: self[next].string)
       // The first of duplicate names must win, so leave duplicates to the general path.
       if dictionary.updateValue(value, forKey: name) != nil { return nil }

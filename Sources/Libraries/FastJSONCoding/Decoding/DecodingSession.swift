@@ -7,7 +7,6 @@ import FastJSON
 final class DecodingSession {
   private let decoder: FastJSONDecoder
   /// The options that each value needs, copied out of `options`.
-  private let customTypes: CustomTypes
   let convertsNames: Bool
   let mirrorsFoundation: Bool
   /// The index of a null entry that represents missing members.
@@ -19,8 +18,7 @@ final class DecodingSession {
   @safe @exclusivity(unchecked) var storedText: TextBytes
   /// The values and names of the document.
   @safe @exclusivity(unchecked) var entries: UniqueBuffer<IndexEntry>
-  /// Whether a scalar type has a function, and no final function is running.
-  @safe @exclusivity(unchecked) private var replacesScalars: Bool
+  @safe @exclusivity(unchecked) var customTypes: CustomTypes
   @safe @exclusivity(unchecked) private var resolvedPath: ResolvedPath = ResolvedPath()
   /// The buffer in which errors are described.
   @safe @exclusivity(unchecked) var message: JSONEmitter?
@@ -39,8 +37,7 @@ final class DecodingSession {
     storedText = text
     self.decoder = decoder
     customTypes = decoder.storage?.options.customTypes ?? CustomTypes()
-    replacesScalars = customTypes.includesScalar
-    convertsNames = decoder.storage?.convertsNames ?? false
+    convertsNames = decoder.storage?.options.keyDecodingStrategy.isDefault == false
     mirrorsFoundation = decoder.storage?.options.mirrorsFoundation ?? false
     missingEntry = UInt32(truncatingIfNeeded: entries.count)
     let end: Int = text.count
@@ -69,75 +66,46 @@ final class DecodingSession {
     return resolvedPath.keys
   }
 
-  /// Whether a container must pass a scalar of this type to its generic method.
-  @inline(__always)
-  func hasFunction(for type: any Any.Type) -> Bool {
-    _slowPath(replacesScalars) && customTypes.function(for: type, includingScalars: true) != nil
-  }
-
-  /// Decodes the value of a member of the object at `path`.
-  func decode<Value: Decodable>(
-    _ type: Value.Type, at index: UInt32, key: some CodingKey, after path: DecodingPath
-  ) throws -> Value {
-    try plain(type, at: index) {
-      try general(type, ValueDecoder(path: path.appending(key), index: index))
-    }
-  }
-
-  /// Decodes a value of any type.
-  func decode<Value: Decodable>(_ type: Value.Type, at index: UInt32, path: DecodingPath) throws
-    -> Value
-  {
-    try plain(type, at: index) {
-      try general(type, ValueDecoder(path: path, index: index))
-    }
-  }
-
-  /// Reads the types that `CustomTypes.plainTypes` lists directly.
+  /// Decodes a value of any type, and directly those that `CustomTypes.plainTypes` lists.
   ///
   /// Other types go to `general`, as do mismatched values, since it creates the error.
-  ///
-  /// The result is not optional, since generic code would have to look up the optional's type.
   @inline(__always)
-  private func plain<Value>(
-    _ type: Value.Type, at index: UInt32, else general: () throws -> Value
-  ) rethrows -> Value {
-    guard !customTypes.includesPlainType else { return try general() }
+  func decode<Value: Decodable>(
+    _ type: Value.Type, at index: UInt32, path: @autoclosure () -> DecodingPath
+  ) throws -> Value {
+    guard !customTypes.includesPlainType else {
+      return try general(type, ValueDecoder(path: path(), index: index))
+    }
     let kind: JSONKind = self[index].kind
     if kind == .array {
-      if Value.self == [Int].self, let value = integers(at: index) {
-        return identity(value, as: Value.self)
-      }
-      if Value.self == [String].self, let value = strings(at: index) {
-        return identity(value, as: Value.self)
-      }
-      if Value.self == [Double].self, let value = doubles(at: index) {
-        return identity(value, as: Value.self)
-      }
-      if Value.self == [RawJSON].self, let value = rawValues(at: index) {
-        return identity(value, as: Value.self)
+      if type == [Int].self, let value = integers(at: index) { return identity(value, as: type) }
+      if type == [String].self, let value = strings(at: index) { return identity(value, as: type) }
+      if type == [Double].self, let value = doubles(at: index) { return identity(value, as: type) }
+      if type == [RawJSON].self, let value = rawValues(at: index) {
+        return identity(value, as: type)
       }
     } else if kind == .object {
-      if Value.self == [String: Int].self, let value = integersByName(at: index) {
-        return identity(value, as: Value.self)
+      if type == [String: Int].self, let value = integersByName(at: index) {
+        return identity(value, as: type)
       }
-    } else if Value.self == String.self, let value = try? string(at: index) {
-      return identity(value, as: Value.self)
-    } else if Value.self == Int.self, let value = try? integer(Int.self, at: index) {
-      return identity(value, as: Value.self)
+    } else if type == String.self, let value = try? string(at: index) {
+      return identity(value, as: type)
+    } else if type == Int.self, let value = try? integer(Int.self, at: index) {
+      return identity(value, as: type)
     }
-    if Value.self == RawJSON.self { return identity(raw(at: index), as: Value.self) }
-    return try general()
+    if type == RawJSON.self { return identity(raw(at: index), as: type) }
+    return try general(type, ValueDecoder(path: path(), index: index))
   }
 
   private func general<Value: Decodable>(
     _ type: Value.Type, _ decoder: ValueDecoder
   ) throws -> Value {
-    if let function = customTypes.function(for: type, includingScalars: replacesScalars) {
-      let (custom, replaced): (CustomDecoding<Value>, Bool) = (.from(function), replacesScalars)
-      if custom.isFinal { replacesScalars = false }
-      defer { replacesScalars = replaced }
-      return try custom.decode(decoder)
+    if let function = customTypes.function(for: type) {
+      let custom: CustomDecoding<Value> = .from(function)
+      let replaced: Bool = customTypes.replacesScalars
+      if custom.isFinal { customTypes.replacesScalars = false }
+      defer { customTypes.replacesScalars = replaced }
+      return try custom.call((), decoder)
     }
     let kind: JSONKind = self[decoder.index].kind
     if kind == .array, let array = type as? any DecodableArray.Type {

@@ -56,12 +56,8 @@ public struct FastJSONDecoder: Sendable {
   /// Options behind one reference, so that each call retains one object instead of copying them all.
   final class Storage: Sendable {
     let options: Options
-    let convertsNames: Bool
 
-    init(_ options: Options) {
-      self.options = options
-      convertsNames = !options.keyDecodingStrategy.isDefault
-    }
+    init(_ options: Options) { self.options = options }
   }
 
   /// Nil for the default options, so that creating a decoder allocates nothing.
@@ -118,7 +114,7 @@ public struct FastJSONDecoder: Sendable {
     for type: Value.Type, isFinal: Bool = true,
     _ function: @escaping @Sendable (ValueDecoder) throws -> Value
   ) {
-    options.customTypes.set(CustomDecoding(isFinal: isFinal, function), for: type)
+    options.customTypes.set(CustomDecoding(isFinal: isFinal) { try function($1) }, for: type)
   }
 
   /// The longest document that can be decoded: 512 MiB less one byte.

@@ -25,12 +25,12 @@ struct KeyedDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
   }
 
   func decode<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value {
-    try session.decode(type, at: try existing(key), key: key, after: path)
+    try session.decode(type, at: try existing(key), path: path.appending(key))
   }
 
   func decodeIfPresent<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value? {
     guard let index = present(key) else { return nil }
-    return try session.decode(type, at: index, key: key, after: path)
+    return try session.decode(type, at: index, path: path.appending(key))
   }
 
   // MARK: Containers

@@ -10,6 +10,9 @@ enum Mismatch: Error {
   case number(JSONError)
 }
 
+/// Reads the scalar at an entry.
+typealias Read<Value> = (UInt32) throws(Mismatch) -> Value
+
 /// A number that the requested type cannot represent; its text is formatted when it is read.
 ///
 /// Foundation throws an error other than `DecodingError` for such a number, and converts it after
@@ -115,9 +118,7 @@ extension DecodingSession {
 
   /// Returns the error for a missing member.
   @inline(never)
-  func missing(
-    _ key: some CodingKey, in object: UInt32, path: [any CodingKey]
-  ) -> DecodingError {
+  func missing(_ key: some CodingKey, in object: UInt32, path: [any CodingKey]) -> DecodingError {
     let start = self[object].slice.start
     return .keyNotFound(
       key,

@@ -45,36 +45,20 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   mutating func decode(_ type: String.Type) throws -> String { try read(type, session.string) }
   mutating func decode(_ type: Double.Type) throws -> Double { try read(type, session.double) }
   mutating func decode(_ type: Float.Type) throws -> Float { try read(type, session.float) }
-  mutating func decode(_ type: Int.Type) throws -> Int { try integer(type) }
-  mutating func decode(_ type: Int8.Type) throws -> Int8 { try integer(type) }
-  mutating func decode(_ type: Int16.Type) throws -> Int16 { try integer(type) }
-  mutating func decode(_ type: Int32.Type) throws -> Int32 { try integer(type) }
-  mutating func decode(_ type: Int64.Type) throws -> Int64 { try integer(type) }
   mutating func decode(_ type: Int128.Type) throws -> Int128 { try integer(type) }
-  mutating func decode(_ type: UInt.Type) throws -> UInt { try integer(type) }
-  mutating func decode(_ type: UInt8.Type) throws -> UInt8 { try integer(type) }
-  mutating func decode(_ type: UInt16.Type) throws -> UInt16 { try integer(type) }
-  mutating func decode(_ type: UInt32.Type) throws -> UInt32 { try integer(type) }
-  mutating func decode(_ type: UInt64.Type) throws -> UInt64 { try integer(type) }
   mutating func decode(_ type: UInt128.Type) throws -> UInt128 { try integer(type) }
+  /// Implements the methods for all integer types, except two that have a default.
+  mutating func decode<T: CodableInteger>(_: T.Type) throws -> T { try integer(T.self) }
 
   mutating func decodeIfPresent<Value: Decodable>(_ type: Value.Type) throws -> Value? {
     hasValue() ? try decode(type) : nil
   }
 
   // Foundation leaves the 128-bit integers to the standard library, which stops at the end.
-  mutating func decodeIfPresent(_ type: Bool.Type) throws -> Bool? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: String.Type) throws -> String? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: Double.Type) throws -> Double? {
-    hasValue() ? try decode(type) : nil
-  }
-  mutating func decodeIfPresent(_ type: Float.Type) throws -> Float? {
-    hasValue() ? try decode(type) : nil
-  }
+  mutating func decodeIfPresent(_: Bool.Type) throws -> Bool? { try optional(session.boolean) }
+  mutating func decodeIfPresent(_: String.Type) throws -> String? { try optional(session.string) }
+  mutating func decodeIfPresent(_: Double.Type) throws -> Double? { try optional(session.double) }
+  mutating func decodeIfPresent(_: Float.Type) throws -> Float? { try optional(session.float) }
   mutating func decodeIfPresent(_: Int.Type) throws -> Int? { try optional() }
   mutating func decodeIfPresent(_: Int8.Type) throws -> Int8? { try optional() }
   mutating func decodeIfPresent(_: Int16.Type) throws -> Int16? { try optional() }
@@ -141,29 +125,29 @@ struct UnkeyedDecoding: UnkeyedDecodingContainer {
   }
 
   @inline(__always)
-  private mutating func integer<T: FixedWidthInteger & Decodable>(_ type: T.Type) throws -> T {
+  private mutating func integer<T: CodableInteger>(_ type: T.Type) throws -> T {
     try read(type) { [session] (index) throws(Mismatch) in try session.integer(type, at: index) }
   }
 
-  @inline(__always)
-  private mutating func optional<T: FixedWidthInteger & Decodable>() throws -> T? {
+  private mutating func optional<T: Decodable>(_ body: Read<T>) throws -> T? {
+    hasValue() ? try read(T.self, body) : nil
+  }
+
+  private mutating func optional<T: CodableInteger>() throws -> T? {
     hasValue() ? try integer(T.self) : nil
   }
 
   /// Reads the next element, and converts a `Mismatch` into a `DecodingError`.
   @inline(__always)
-  private mutating func read<T: Decodable>(
-    _ type: T.Type, _ body: (UInt32) throws(Mismatch) -> T
-  ) throws -> T {
-    if session.hasFunction(for: type) { return try decode(type) }
+  private mutating func read<T: Decodable>(_ type: T.Type, _ body: Read<T>) throws -> T {
+    if session.customTypes.replaces(type) { return try decode(type) }
     let index = try element(type)
     do throws(Mismatch) {
       let value = try body(index)
       advance()
       return value
     } catch {
-      throw session.error(
-        error, at: index, expecting: type, path: session.keys(of: elementPath))
+      throw session.error(error, at: index, expecting: type, path: session.keys(of: elementPath))
     }
   }
 

@@ -30,10 +30,8 @@ package struct ValueDecoder: Decoder {
   /// Calls the function that decodes the outermost value, and converts its `NumberMismatch`.
   @inline(__always)
   func decodeOutermost<Value>(_ decode: (ValueDecoder) throws -> Value) throws -> Value {
-    do {
-      return try path.reusingNodes { try decode(self) }
-    } catch let error as NumberMismatch {
-      throw error.decodingError
+    try path.reusingNodes {
+      do { return try decode(self) } catch let error as NumberMismatch { throw error.decodingError }
     }
   }
 
@@ -84,30 +82,20 @@ extension ValueDecoder: SingleValueDecodingContainer {
   package func decode(_ type: String.Type) throws -> String { try read(type, session.string) }
   package func decode(_ type: Double.Type) throws -> Double { try read(type, session.double) }
   package func decode(_ type: Float.Type) throws -> Float { try read(type, session.float) }
-  package func decode(_ type: Int.Type) throws -> Int { try integer(type) }
-  package func decode(_ type: Int8.Type) throws -> Int8 { try integer(type) }
-  package func decode(_ type: Int16.Type) throws -> Int16 { try integer(type) }
-  package func decode(_ type: Int32.Type) throws -> Int32 { try integer(type) }
-  package func decode(_ type: Int64.Type) throws -> Int64 { try integer(type) }
   package func decode(_ type: Int128.Type) throws -> Int128 { try integer(type) }
-  package func decode(_ type: UInt.Type) throws -> UInt { try integer(type) }
-  package func decode(_ type: UInt8.Type) throws -> UInt8 { try integer(type) }
-  package func decode(_ type: UInt16.Type) throws -> UInt16 { try integer(type) }
-  package func decode(_ type: UInt32.Type) throws -> UInt32 { try integer(type) }
-  package func decode(_ type: UInt64.Type) throws -> UInt64 { try integer(type) }
   package func decode(_ type: UInt128.Type) throws -> UInt128 { try integer(type) }
+  /// Implements the methods for all integer types, except two that have a default.
+  package func decode<T: CodableInteger>(_: T.Type) throws -> T { try integer(T.self) }
 
   @inline(__always)
-  private func integer<T: FixedWidthInteger & Decodable>(_ type: T.Type) throws -> T {
+  private func integer<T: CodableInteger>(_ type: T.Type) throws -> T {
     try read(type) { (index) throws(Mismatch) in try session.integer(type, at: index) }
   }
 
   /// Calls `body`, and converts a `Mismatch` into a `DecodingError` for this value.
   @inline(__always)
-  private func read<T: Decodable>(_ type: T.Type, _ body: (UInt32) throws(Mismatch) -> T) throws
-    -> T
-  {
-    if session.hasFunction(for: type) { return try decode(type) }
+  private func read<T: Decodable>(_ type: T.Type, _ body: Read<T>) throws -> T {
+    if session.customTypes.replaces(type) { return try decode(type) }
     do throws(Mismatch) {
       return try body(index)
     } catch {

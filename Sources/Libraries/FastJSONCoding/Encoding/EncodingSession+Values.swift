@@ -11,13 +11,12 @@ extension EncodingSession {
   func encode<Value: Encodable>(_ value: Value, by encoder: ValueEncoder, isNew: Bool) throws
     -> Bool
   {
-    if let function = options.customTypes.function(
-      for: Value.self, includingScalars: replacesScalars)
-    {
-      let (custom, replaced): (CustomEncoding<Value>, Bool) = (.from(function), replacesScalars)
-      if custom.isFinal { replacesScalars = false }
-      defer { replacesScalars = replaced }
-      try custom.encode(value, encoder)
+    if let function = options.customTypes.function(for: Value.self) {
+      let custom: CustomEncoding<Value> = .from(function)
+      let replaced: Bool = options.customTypes.replacesScalars
+      if custom.isFinal { options.customTypes.replacesScalars = false }
+      defer { options.customTypes.replacesScalars = replaced }
+      try custom.call(value, encoder)
       return false
     }
     if !options.keyEncodingStrategy.isDefault,
@@ -28,13 +27,6 @@ extension EncodingSession {
     }
     try value.encode(to: encoder)
     return true
-  }
-
-  /// Whether a container must pass a scalar of this type to its generic method.
-  @inline(__always)
-  func hasFunction(for type: any Any.Type) -> Bool {
-    _slowPath(replacesScalars)
-      && options.customTypes.function(for: type, includingScalars: true) != nil
   }
 
   // MARK: Types that need no encoder

@@ -3,11 +3,10 @@
 // Most types encode one member completely before the next, so their text is appended to one buffer
 // (`EncodingSession+Stream.swift`).
 //
-// `Encoder` allows more: a type may repeat a name, return to an earlier container, reopen a
-// value, or catch an error and go on. At the first call that the stream cannot serve, every
-// unfinished value moves to an `EncodingTree`, and the call is applied there. The leaves of the
-// tree are slices of the buffer. Each new value begins as a stream again, and becomes such a leaf.
-// Sorting and indenting use the tree too.
+// `Encoder` allows more: a type may repeat a name, return to an earlier container, or reopen a
+// value. At the first call that the stream cannot serve, every unfinished value moves to an
+// `EncodingTree`, and the call is applied there. Its leaves are slices of the buffer. Each new value
+// begins as a stream again, and becomes such a leaf. Sorting and indenting use the tree too.
 //
 // An encoder or a container is only a number, so it stays valid when its value moves. What it
 // writes after its value is complete goes nowhere, as in Foundation.
@@ -28,7 +27,6 @@ final class EncodingSession {
   /// The encoder of the outermost value.
   static var rootID: WriterID { 1 }
 
-  let options: FastJSONEncoder.Options
   let hash: NameHash = NameHash.shared
   private let destination: Destination?
 
@@ -40,8 +38,7 @@ final class EncodingSession {
 
   @safe @exclusivity(unchecked) var emitter: JSONEmitter = JSONEmitter(capacity: 1000)
   @safe @exclusivity(unchecked) private var lastID: WriterID = 0
-  /// Whether a scalar type has a function, and no final function is running.
-  @safe @exclusivity(unchecked) var replacesScalars: Bool
+  @safe @exclusivity(unchecked) var options: FastJSONEncoder
   /// How many containers enclose the next write.
   @safe @exclusivity(unchecked) var depth: Int = 0
 
@@ -63,12 +60,10 @@ final class EncodingSession {
   @safe @exclusivity(unchecked) private var convertedNames: [String: String] = [:]
 
   /// Creates a session and begins its outermost value.
-  init(_ options: FastJSONEncoder.Options, depth: Int = 0, destination: Destination? = nil) {
+  init(_ options: FastJSONEncoder, depth: Int = 0, destination: Destination? = nil) {
     self.options = options
     self.destination = destination
     self.depth = depth
-    replacesScalars =
-      destination?.path.session.replacesScalars ?? options.customTypes.includesScalar
     _ = beginRecord(mark: 0, isNested: false)
   }
 
@@ -212,7 +207,7 @@ final class EncodingSession {
 
   @inline(never)
   private func reopen(_ kind: ContainerKind, of encoder: WriterID) -> WriterID {
-    self[hasSingleValue: encoder] = false
+    setHasSingleValue(false, of: encoder)
     if enter(encoder: encoder), records[top].kind == kind { return current }
     let state: EncodingTree.Encoder = treeEncoder(encoder)
     guard let index = open(state.value, as: kind, depth: state.depth + 1) else {
@@ -256,24 +251,19 @@ final class EncodingSession {
     current == encoder || (!enter(encoder: encoder) && treeEncoder(encoder).value == nil)
   }
 
-  /// Whether an encoder has no container; records a failure if it has a complete or a single value.
+  /// Whether an encoder has no container; records a failure if a new value would be its second.
   private func acceptsValue(_ encoder: WriterID) -> Bool {
     let isOpen: Bool = hasContainer(encoder)
-    if isOpen ? self[hasSingleValue: encoder] : !isEmpty(encoder) {
-      tree.failure = "two values were encoded for one"
-    }
+    let hasSingleValue: Bool =
+      enter(encoder: encoder) ? records[top].hasSingleValue : treeEncoder(encoder).hasSingleValue
+    if isOpen ? hasSingleValue : !isEmpty(encoder) { _ = refuse("two values were encoded for one") }
     return !isOpen
   }
 
-  /// Whether a single-value container has written to an encoder since its last container was requested.
-  subscript(hasSingleValue encoder: WriterID) -> Bool {
-    get {
-      enter(encoder: encoder) ? records[top].hasSingleValue : treeEncoder(encoder).hasSingleValue
-    }
-    set {
-      if enter(encoder: encoder) { return records[top].hasSingleValue = newValue }
-      if treeEncoder(encoder).value != nil { tree.encoders[encoder]?.hasSingleValue = newValue }
-    }
+  /// Notes whether an encoder's container stands for a single value, until it is requested again.
+  func setHasSingleValue(_ hasSingleValue: Bool, of encoder: WriterID) {
+    if enter(encoder: encoder) { return records[top].hasSingleValue = hasSingleValue }
+    if treeEncoder(encoder).value != nil { tree.encoders[encoder]?.hasSingleValue = hasSingleValue }
   }
 
   func hasContainer(_ encoder: WriterID) -> Bool {

@@ -62,49 +62,25 @@ public struct FastJSONEncoder: Sendable {
     case convertToString(positiveInfinity: String, negativeInfinity: String, nan: String)
   }
 
-  struct Options: Sendable {
-    var outputFormatting: OutputFormatting = []
-    var keyEncodingStrategy = KeyEncodingStrategy.useDefaultKeys
-    var nonConformingFloatEncodingStrategy = NonConformingFloatEncodingStrategy.throw
-    var userInfo: [CodingUserInfoKey: any Sendable] = [:]
-    var customTypes: CustomTypes = CustomTypes()
-    var mirrorsFoundation: Bool = false
-  }
-
-  private var options = Options()
-
   /// Creates an encoder with the default strategies.
   public init() {}
 
   /// The formatting of the output; by default it has no whitespace.
-  public var outputFormatting: OutputFormatting {
-    get { options.outputFormatting }
-    set { options.outputFormatting = newValue }
-  }
+  public var outputFormatting: OutputFormatting = []
 
   /// How coding keys are converted; by default they are unchanged.
-  public var keyEncodingStrategy: KeyEncodingStrategy {
-    get { options.keyEncodingStrategy }
-    set { options.keyEncodingStrategy = newValue }
-  }
+  public var keyEncodingStrategy: KeyEncodingStrategy = .useDefaultKeys
 
   /// How infinity and NaN are encoded; by default they are errors.
-  public var nonConformingFloatEncodingStrategy: NonConformingFloatEncodingStrategy {
-    get { options.nonConformingFloatEncodingStrategy }
-    set { options.nonConformingFloatEncodingStrategy = newValue }
-  }
+  public var nonConformingFloatEncodingStrategy: NonConformingFloatEncodingStrategy = .throw
 
   /// Contextual information that types can read from `Encoder.userInfo`.
-  public var userInfo: [CodingUserInfoKey: any Sendable] {
-    get { options.userInfo }
-    set { options.userInfo = newValue }
-  }
+  public var userInfo: [CodingUserInfoKey: any Sendable] = [:]
 
   /// Whether the encoder follows Foundation where docs/json.md lists a difference for this type.
-  package var mirrorsFoundation: Bool {
-    get { options.mirrorsFoundation }
-    set { options.mirrorsFoundation = newValue }
-  }
+  package var mirrorsFoundation: Bool = false
+
+  var customTypes: CustomTypes = CustomTypes()
 
   /// Sets a function that encodes values of a type instead of its `encode(to:)`.
   ///
@@ -126,7 +102,7 @@ public struct FastJSONEncoder: Sendable {
     for type: Value.Type, isFinal: Bool = true,
     _ function: @escaping @Sendable (Value, ValueEncoder) throws -> Void
   ) {
-    options.customTypes.set(CustomEncoding(isFinal: isFinal, function), for: type)
+    customTypes.set(CustomEncoding(isFinal: isFinal, function), for: type)
   }
 
   /// The maximum number of nested containers, which equals the limit of `FastJSONDecoder`.
@@ -150,9 +126,7 @@ public struct FastJSONEncoder: Sendable {
   /// The value becomes the next element of an array, the value of the last name emitted, or a whole document.
   ///
   /// - Throws: the errors of `encode(_:)`; the emitter is then unchanged.
-  public func encode<Value: Encodable>(
-    _ value: Value, into emitter: inout JSONEmitter
-  ) throws {
+  public func encode<Value: Encodable>(_ value: Value, into emitter: inout JSONEmitter) throws {
     try encode(value) { emitter.raw($0) }
   }
 
@@ -160,7 +134,7 @@ public struct FastJSONEncoder: Sendable {
   package func encode<Value: Encodable, Output>(
     _ value: Value, copy: (RawSpan) -> Output
   ) throws -> Output {
-    let session: EncodingSession = EncodingSession(options)
+    let session: EncodingSession = EncodingSession(self)
     if session.plain(value) {
       session.completeValue()
     } else {

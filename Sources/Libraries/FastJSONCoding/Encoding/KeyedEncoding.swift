@@ -9,7 +9,7 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
   var codingPath: [any CodingKey] { session.keys(of: path) }
 
   func encode<Value: Encodable>(_ value: Value, forKey key: Key) throws {
-    try session.add(value, name(of: key), to: id) { path(of: key) }
+    try session.add(value, name(of: key), to: id) { path.appending(key) }
   }
 
   // MARK: Containers
@@ -19,13 +19,13 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
   ) -> KeyedEncodingContainer<NestedKey> {
     KeyedEncodingContainer(
       KeyedEncoding<NestedKey>(
-        path: session.nestedPath(path(of: key)),
+        path: session.nestedPath(path.appending(key)),
         id: session.nestedContainer(.object, name(of: key), in: id)))
   }
 
   func nestedUnkeyedContainer(forKey key: Key) -> any UnkeyedEncodingContainer {
     UnkeyedEncoding(
-      path: session.nestedPath(path(of: key)),
+      path: session.nestedPath(path.appending(key)),
       id: session.nestedContainer(.array, name(of: key), in: id))
   }
 
@@ -34,13 +34,10 @@ struct KeyedEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
   func superEncoder(forKey key: Key) -> any Encoder { superEncoder(key) }
 
   private func superEncoder(_ key: some CodingKey) -> ValueEncoder {
-    session.superEncoder(name(of: key), in: id, path: path(of: key))
+    session.superEncoder(name(of: key), in: id, path: path.appending(key))
   }
 
   // MARK: Members
-
-  @inline(__always)
-  private func path(of key: some CodingKey) -> EncodingPath { path.appending(key) }
 
   /// Returns the member name for a key, after key conversion.
   @inline(__always)
@@ -75,21 +72,14 @@ extension KeyedEncoding {
   func encode(_ value: Float, forKey key: Key) throws {
     try number(value, key) { session.number(value) }
   }
-  func encode(_ value: Int, forKey key: Key) throws { try integer(value, key) }
-  func encode(_ value: Int8, forKey key: Key) throws { try integer(value, key) }
-  func encode(_ value: Int16, forKey key: Key) throws { try integer(value, key) }
-  func encode(_ value: Int32, forKey key: Key) throws { try integer(value, key) }
-  func encode(_ value: Int64, forKey key: Key) throws { try integer(value, key) }
   func encode(_ value: Int128, forKey key: Key) throws { try integer(value, key) }
-  func encode(_ value: UInt, forKey key: Key) throws { try integer(value, key) }
-  func encode(_ value: UInt8, forKey key: Key) throws { try integer(value, key) }
-  func encode(_ value: UInt16, forKey key: Key) throws { try integer(value, key) }
-  func encode(_ value: UInt32, forKey key: Key) throws { try integer(value, key) }
-  func encode(_ value: UInt64, forKey key: Key) throws { try integer(value, key) }
   func encode(_ value: UInt128, forKey key: Key) throws { try integer(value, key) }
+  /// Implements the methods for all integer types, except two that have a default.
+  @inline(__always)
+  func encode(_ value: some CodableInteger, forKey key: Key) throws { try integer(value, key) }
 
   @inline(__always)
-  private func integer(_ value: some FixedWidthInteger & Encodable, _ key: Key) throws {
+  private func integer(_ value: some CodableInteger, _ key: Key) throws {
     try scalar(value, key) { session.emitter.integer(value) }
   }
 
@@ -97,18 +87,17 @@ extension KeyedEncoding {
   private func number<T: BinaryFloatingPoint & Encodable>(
     _ value: T, _ key: Key, _ token: () -> Void
   ) throws {
-    if value.isFinite || session.hasFunction(for: T.self) { return try scalar(value, key, token) }
-    let text: String = try session.replacement(value, at: path(of: key))
+    if value.isFinite || session.options.customTypes.replaces(T.self) {
+      return try scalar(value, key, token)
+    }
+    let text: String = try session.replacement(value, at: path.appending(key))
     member(key) { session.string(text) }
   }
 
   @inline(__always)
   private func scalar<T: Encodable>(_ value: T, _ key: Key, _ token: () -> Void) throws {
-    if session.hasFunction(for: T.self) {
-      try encode(value, forKey: key)
-    } else {
-      member(key, token)
-    }
+    if session.options.customTypes.replaces(T.self) { return try encode(value, forKey: key) }
+    member(key, token)
   }
 
   /// Writes a member whose value is one token.

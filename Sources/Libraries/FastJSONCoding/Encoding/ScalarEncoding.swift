@@ -16,31 +16,23 @@ extension ScalarEncoding {
   package func encode(_ value: String) throws { try scalar(value) { session.string(value) } }
   package func encode(_ value: Double) throws { try number(value) { session.number(value) } }
   package func encode(_ value: Float) throws { try number(value) { session.number(value) } }
-  package func encode(_ value: Int) throws { try integer(value) }
-  package func encode(_ value: Int8) throws { try integer(value) }
-  package func encode(_ value: Int16) throws { try integer(value) }
-  package func encode(_ value: Int32) throws { try integer(value) }
-  package func encode(_ value: Int64) throws { try integer(value) }
-  package func encode(_ value: UInt) throws { try integer(value) }
-  package func encode(_ value: UInt8) throws { try integer(value) }
-  package func encode(_ value: UInt16) throws { try integer(value) }
-  package func encode(_ value: UInt32) throws { try integer(value) }
-  package func encode(_ value: UInt64) throws { try integer(value) }
 
   @inline(__always)
-  func integer(_ value: some FixedWidthInteger & Encodable) throws {
+  func integer(_ value: some CodableInteger) throws {
     try scalar(value) { session.emitter.integer(value) }
   }
 
   @inline(__always)
   private func number<T: BinaryFloatingPoint & Encodable>(_ value: T, _ token: () -> Void) throws {
-    if value.isFinite || session.hasFunction(for: T.self) { return try scalar(value, token) }
+    if value.isFinite || session.options.customTypes.replaces(T.self) {
+      return try scalar(value, token)
+    }
     let text: String = try session.replacement(value, at: nextPath)
     write { session.string(text) }
   }
 
   @inline(__always)
   private func scalar<T: Encodable>(_ value: T, _ token: () -> Void) throws {
-    if session.hasFunction(for: T.self) { try encode(value) } else { write(token) }
+    if session.options.customTypes.replaces(T.self) { try encode(value) } else { write(token) }
   }
 }

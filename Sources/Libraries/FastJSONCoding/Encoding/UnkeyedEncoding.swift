@@ -12,7 +12,7 @@ struct UnkeyedEncoding: UnkeyedEncodingContainer, ScalarEncoding {
   var count: Int { session.count(of: id) }
 
   func encode<Value: Encodable>(_ value: Value) throws {
-    let index: Int = count
+    let index: Int = session.count(of: id)
     try session.add(value, nil, to: id) { path.appending(index: index) }
   }
 
@@ -41,9 +41,10 @@ struct UnkeyedEncoding: UnkeyedEncodingContainer, ScalarEncoding {
   var nextPath: EncodingPath { path.appending(index: count) }
 
   func encodeNil() throws { write { session.emitter.null() } }
-  // The standard library's defaults for these two would compete with those of `ScalarEncoding`.
   func encode(_ value: Int128) throws { try integer(value) }
   func encode(_ value: UInt128) throws { try integer(value) }
+  /// Implements the methods for all integer types, except two that have a default.
+  func encode(_ value: some CodableInteger) throws { try integer(value) }
 
   @inline(__always)
   func write(_ token: () -> Void) { session.add(nil, to: id, token) }

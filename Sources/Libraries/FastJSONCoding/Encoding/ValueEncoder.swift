@@ -12,8 +12,7 @@ package struct ValueEncoder: Encoder {
   package var userInfo: [CodingUserInfoKey: Any] { session.options.userInfo }
 
   package func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedEncodingContainer<Key> {
-    KeyedEncodingContainer(
-      KeyedEncoding<Key>(path: path, id: session.container(.object, of: id)))
+    KeyedEncodingContainer(KeyedEncoding<Key>(path: path, id: session.container(.object, of: id)))
   }
 
   package func unkeyedContainer() -> any UnkeyedEncodingContainer {
@@ -41,7 +40,7 @@ extension ValueEncoder: SingleValueEncodingContainer, ScalarEncoding {
       // Foundation leaves the container open after a value that it converts itself, even if that
       // value is in an optional.
       if try session.encode(value, by: self, isNew: false) { endSingleValue() }
-      session[hasSingleValue: id] = true
+      session.setHasSingleValue(true, of: id)
     } catch {
       // The type may catch the error and encode something else.
       if wasEmpty { session.setTreeValue(nil, of: id) }
@@ -66,9 +65,10 @@ extension ValueEncoder: SingleValueEncodingContainer, ScalarEncoding {
     return true
   }
 
-  // The standard library's defaults for these two would compete with those of `ScalarEncoding`.
   package func encode(_ value: Int128) throws { try integer(value) }
   package func encode(_ value: UInt128) throws { try integer(value) }
+  /// Implements the methods for all integer types, except two that have a default.
+  package func encode(_ value: some CodableInteger) throws { try integer(value) }
 
   @inline(__always)
   func write(_ token: () -> Void) { session.setValue(of: id, token) }

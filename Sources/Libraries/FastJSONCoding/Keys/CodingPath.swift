@@ -42,7 +42,7 @@ struct CodingPath<Session: AnyObject> {
 
   /// Returns the path of an element of this array.
   ///
-  /// - Precondition: `arrayPath` has returned this path, or it is that of another element.
+  /// - Precondition: `arrayPath` has returned this path.
   @inline(__always)
   func appending(index: Int) -> CodingPath {
     CodingPath(node: node, element: UInt32(truncatingIfNeeded: index &+ 1))
@@ -96,14 +96,16 @@ private final class PathNode<Session: AnyObject> {
   @safe @exclusivity(unchecked) var isOmitted: Bool = false
   /// The number that `ResolvedPath` has given this node; 0 for the root, `max` if it has none yet.
   @safe @exclusivity(unchecked) var number: Int = 0
-  /// How many levels below this node are reused.
+  /// How many levels below this node are reused; negative if the node itself is not.
   @safe @exclusivity(unchecked) var reuseDepth: Int = 0
   @safe @exclusivity(unchecked) private var child: PathNode?
 
   init(_ session: Session) { self.session = session }
 
-  /// Releases the ancestors in a loop, since a type may nest more containers than the stack holds.
-  deinit { while isKnownUniquelyReferenced(&parent) { parent = parent?.parent.take() } }
+  /// Releases a deep node's ancestors in a loop, since recursion could overflow the stack.
+  deinit {
+    while reuseDepth < 0, isKnownUniquelyReferenced(&parent) { parent = parent?.parent.take() }
+  }
 
   var parentPath: CodingPath<Session>? {
     parent.map { CodingPath(node: $0, element: parentElement) }

@@ -82,7 +82,6 @@ extension String {
     // SAFETY: `bytes` is unsafe only for types with padding; UInt8 has none.
     try body(unsafe utf8Span.span.bytes)
   }
-
 }
 
 extension RawSpan {
