@@ -109,6 +109,34 @@ extension EncodingSession {
     records.truncate(to: index)
   }
 
+  /// Makes an encoder empty again.
+  func clearValue(of encoder: WriterID) {
+    guard enter(encoder: encoder) else { return setTreeValue(nil, of: encoder) }
+    closeContainer()
+    records.truncate(to: top + 1)
+    (records[top].writer, current) = (encoder, encoder)
+    (records[top].count, records[top].filter, records[top].hasSingleValue) = (0, 0, false)
+    rewind(to: records[top].start)
+  }
+
+  /// Removes the innermost value and its name.
+  func discardValue(of encoder: WriterID, hasHash: Bool) {
+    guard enter(encoder: encoder) else { return _ = takeValue(of: encoder) }
+    let mark: Int = records[top].mark
+    if current == encoder { completeValue() }
+    endValue()
+    if hasHash { hashes.truncate(to: hashes.count - 1) }
+    rewind(to: mark)
+  }
+
+  /// Removes the text from a position on.
+  private func rewind(to position: Int) {
+    let isAfterValue: Bool = position > 0 && !"{[:\n".utf8.contains(emitter.byte(at: position - 1))
+    // The last token decides whether the emitter writes a comma next.
+    if isAfterValue { emitter.null() } else { emitter.newline() }
+    emitter.truncate(to: position)
+  }
+
   /// Prepares the stream for a write to a container; false if only the tree can take it.
   @inline(__always)
   func enter(container: WriterID) -> Bool {

@@ -140,8 +140,11 @@ extension EncodingSession {
       guard !formatting.isEmpty, ContainerKind(rawValue: leaves.byte(at: text.start)) != nil else {
         return emitter.literal(leaves.extracting(text))
       }
-      index = read(text, of: leaves, depth: depth, writers: nil)
+      // The outer levels of a long text are read one by one, so that the tree stays small.
+      index = read(
+        text, of: leaves, depth: depth, writers: depth < 4 && text.count > 1 << 16 ? [:] : nil)
     }
+    defer { if case .text = value { tree.containers.truncate(to: index) } }
     let isObject: Bool = tree.containers[index].kind == .object
     if isObject, formatting.contains(.sortedKeys) {
       tree.containers[index].items.sort { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }

@@ -140,7 +140,7 @@ final class EncodingSession {
         try encode(value, by: encoder, isNew: true)
       } catch {
         // The type may catch the error and go on without this value.
-        _ = takeValue(of: encoder.id)
+        discardValue(of: encoder.id, hasHash: isStreamed && name != nil)
         throw error
       }
       guard top >= 0 else { return addToTree(takeValue(of: encoder.id), name, in: container) }

@@ -43,7 +43,7 @@ extension ValueEncoder: SingleValueEncodingContainer, ScalarEncoding {
       session.setHasSingleValue(true, of: id)
     } catch {
       // The type may catch the error and encode something else.
-      if wasEmpty { session.setTreeValue(nil, of: id) }
+      if wasEmpty { session.clearValue(of: id) }
       throw error
     }
   }

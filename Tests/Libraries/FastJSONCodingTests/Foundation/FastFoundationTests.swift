@@ -245,6 +245,54 @@ import Testing
     expectAgreement([String: Int].self, both)
   }
 
+  /// Rows share the tables of equivalent names, and one with normalized names has none.
+  @Test func randomKeysFindTheMembersThatFoundationFinds() {
+    struct Row: Decodable, Equatable {
+      static let spellings = [
+        ["\u{E9}", "e\u{301}"], ["\u{439}", "\u{438}\u{306}"], ["\u{AC00}", "\u{1100}\u{1161}"],
+        ["\u{C5}", "\u{212B}"], ["имя"], ["நாடு"],
+      ]
+      let values: [Int?]
+
+      init(from decoder: any Decoder) throws {
+        let object = try decoder.container(keyedBy: Name.self)
+        values = try Self.spellings.joined().map {
+          try object.decodeIfPresent(Int.self, forKey: Name($0))
+        }
+      }
+    }
+    var random = SeededGenerator()
+    let rows = (0..<Effort.rounds(1_000)).map { row in
+      let names = Row.spellings.compactMap { random.oneIn(3) ? random.pick($0) : nil }
+      let others = (0..<random.pick([0, 1, 10, 70])).map { "k\($0)" }
+      return "{"
+        + (names + others).enumerated().map { "\"\($1)\":\(row + $0)" }.joined(separator: ",") + "}"
+    }
+    expectAgreement([Row].self, [Data("[\(rows.joined(separator: ","))]".utf8)])
+  }
+
+  @Test func aSubclassMayOverrideAnOption() throws {
+    final class SortingEncoder: FastFoundationEncoder, @unchecked Sendable {
+      override var outputFormatting: OutputFormatting {
+        get { .sortedKeys }
+        set {}
+      }
+    }
+    #expect(
+      try SortingEncoder().encode(RawJSON(Array(#"{"b":1,"a":2}"#.utf8))).text == #"{"a":2,"b":1}"#)
+  }
+
+  /// The outer levels of a long document are formatted one by one.
+  @Test func aLongDocumentIsSortedAndIndentedAsByFoundation() throws {
+    let rows = (0..<3_000).map { ["b": [$0], "a": []] }
+    let value = ["z": [["y": [rows, []], "x": [rows]]], "w": []]
+    let texts = try [JSONEncoder(), FastFoundationEncoder()].map { encoder in
+      encoder.outputFormatting = [.sortedKeys, .prettyPrinted]
+      return try encoder.encode(value)
+    }
+    #expect(texts[0] == texts[1])
+  }
+
   /// Numbers around the length from which they are shortened, and near the middle of two doubles.
   @Test func longNumbersAreThoseOfFoundation() {
     var random = SeededGenerator()
