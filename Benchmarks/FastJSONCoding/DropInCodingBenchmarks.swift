@@ -71,6 +71,25 @@ final class DropInCodingBenchmarks: FastJSONBenchmark {
     }
   }
 
+  func testANewCoderForEachCall() throws {
+    struct Reply: Codable { var ok = true }
+    let text = try JSONEncoder().encode(Reply())
+    func job(_ name: String, _ work: @escaping (_ isOurs: Bool) throws -> Int) -> Job {
+      let contenders = [("drop-in", true), ("Foundation", false)].map { name, isOurs in
+        Contender(name) { try (0..<Self.itemCount).reduce(0) { sum, _ in try sum + work(isOurs) } }
+      }
+      return Job(name, itemCount: Self.itemCount, contenders)
+    }
+    try measure([
+      job("decode  one member, new coder") {
+        try ($0 ? FastFoundationDecoder() : JSONDecoder()).decode(Reply.self, from: text).ok ? 1 : 0
+      },
+      job("encode  one member, new coder") {
+        try ($0 ? FastFoundationEncoder() : JSONEncoder()).encode(Reply()).count
+      },
+    ])
+  }
+
   func testUntypedStatuses() throws {
     let text = Self.statuses[0]
     try measure(

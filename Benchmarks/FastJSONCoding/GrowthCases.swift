@@ -64,6 +64,19 @@ struct GrowthCase {
     }
   }
 
+  /// A row with optional members whose names are not ASCII.
+  private struct Person: Decodable {
+    private static let keys = ["имя", "фамилия", "город", "улица", "телефон", "почта"].map {
+      Key($0)
+    }
+    let values: [Int?]
+
+    init(from decoder: any Decoder) throws {
+      let object = try decoder.container(keyedBy: Key.self)
+      values = try Self.keys.map { try object.decodeIfPresent(Int.self, forKey: $0) }
+    }
+  }
+
   private static func decoding<Value: Decodable>(
     _ name: String, _ type: Value.Type, size: Int = 10_000, _ text: @escaping (Int) -> String
   ) -> GrowthCase {
@@ -111,6 +124,12 @@ struct GrowthCase {
       },
       decoding("a long fraction", Double.self, size: 100_000) {
         "0." + String(repeating: "1", count: $0)
+      },
+      decoding("a long Decimal", Decimal.self, size: 100_000) {
+        "0." + String(repeating: "1", count: $0)
+      },
+      decoding("missing keys that are not ASCII", [Person].self, size: 1_000) {
+        "[\(list($0) { #"{"имя":\#($0),"город":1}"# })]"
       },
       decoding("allKeys", AllMembers.self) { "{\(list($0) { "\"k\($0)\":1" })}" },
       decoding("a dictionary", [String: String].self) { "{\(list($0) { "\"k\($0)\":\"v\"" })}" },
@@ -165,6 +184,10 @@ struct GrowthCase {
           try times.encode(time)
           try? samples.encode([Double.nan])
         }
+      },
+      encoding("Base64 of slashes", size: 100_000) { count, encoder in
+        var single = encoder.singleValueContainer()
+        try single.encode(Data(repeating: 0xFF, count: count))
       },
       encoding("repeated keys") { count, encoder in
         var object = encoder.container(keyedBy: Key.self)

@@ -1,0 +1,78 @@
+#if canImport(Glibc)
+  import FastJSONFoundation
+  import Foundation
+  import XCTest
+
+  /// How far one call of a drop-in coder raises the process's resident memory, beside Foundation's.
+  ///
+  ///     scripts/bench CodingMemory
+  final class CodingMemoryBenchmarks: FastJSONBenchmark {
+    private struct Wrapper: Codable {
+      var value = 1
+
+      init() {}
+      init(from decoder: any Decoder) throws { value = try Int(from: decoder) }
+      func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }
+    }
+
+    private struct Row: Codable {
+      var (a, b, c, d) = (Wrapper(), Wrapper(), Wrapper(), Wrapper())
+    }
+
+    /// A type that decodes its child twice, so that the number of calls doubles with each level.
+    private struct Retrying: Decodable {
+      private enum Keys: CodingKey { case child }
+
+      init(from decoder: any Decoder) throws {
+        let object = try decoder.container(keyedBy: Keys.self)
+        for _ in 0..<2 { _ = try object.decodeIfPresent(Retrying.self, forKey: .child) }
+      }
+    }
+
+    func testPeakMemory() throws {
+      let rows = [Row](repeating: Row(), count: Self.isFull ? 1_000_000 : 100)
+      let text = try FastFoundationEncoder().encode(rows)
+      let depth = Self.isFull ? 22 : 4
+      let nested =
+        String(repeating: #"{"child":"#, count: depth) + "{}" + String(repeating: "}", count: depth)
+      try compare("decode \(depth) levels with retries") { decoder, _ in
+        _ = try decoder.decode(Retrying.self, from: Data(nested.utf8))
+      }
+      try compare("decode \(rows.count) rows") { decoder, _ in
+        XCTAssertEqual(try decoder.decode([Row].self, from: text).count, rows.count)
+      }
+      for formatting in [[], JSONEncoder.OutputFormatting.sortedKeys] {
+        try compare("encode \(rows.count) rows\(formatting.isEmpty ? "" : ", sorted")") {
+          _, encoder in
+          encoder.outputFormatting = formatting
+          XCTAssertEqual(try encoder.encode(rows).count, text.count)
+        }
+      }
+    }
+
+    private func compare(_ name: String, _ work: (JSONDecoder, JSONEncoder) throws -> Void) throws {
+      let ours = try Self.growth { try work(FastFoundationDecoder(), FastFoundationEncoder()) }
+      let theirs = try Self.growth { try work(JSONDecoder(), JSONEncoder()) }
+      print("peak memory", name, "drop-in \(ours) MiB", "Foundation \(theirs) MiB", separator: "  ")
+    }
+
+    /// Returns the peak of the resident memory during `work`, less that before it, in MiB.
+    private static func growth(during work: () throws -> Void) throws -> Int {
+      // Free memory is returned to the system first, since `work` would reuse it unnoticed.
+      let trim = try XCTUnwrap(dlsym(nil, "malloc_trim"))
+      _ = unsafeBitCast(trim, to: (@convention(c) (Int) -> Int32).self)(0)
+      // This resets the peak; see proc_pid_clear_refs(5).
+      try XCTUnwrap(FileHandle(forWritingAtPath: "/proc/self/clear_refs")).write(
+        contentsOf: Data("5".utf8))
+      let before = try peakKiB()
+      try work()
+      return try (peakKiB() - before) / 1_024
+    }
+
+    private static func peakKiB() throws -> Int {
+      let status = try String(contentsOfFile: "/proc/self/status", encoding: .utf8)
+      let fields = status.split(whereSeparator: \.isWhitespace).drop { $0 != "VmHWM:" }
+      return try XCTUnwrap(fields.dropFirst().first.flatMap { Int($0) })
+    }
+  }
+#endif
