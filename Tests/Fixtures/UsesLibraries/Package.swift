@@ -4,7 +4,6 @@ import PackageDescription
 // A package that uses the libraries as anybody's does. Its programs are the examples of docs/.
 let programs = [
   "Broadcast": ["FastJSONCoding", "Maelstrom"],
-  "ByteBufferRecipe": ["FastJSONCoding"],
   "Counter": ["Maelstrom"],
   "FoundationTypes": ["FastJSONFoundation"],
   "KeepLogs": ["LogStore"],
