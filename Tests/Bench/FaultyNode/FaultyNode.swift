@@ -10,6 +10,8 @@ struct FaultyNode {
   let fault: Fault
   /// The workload, which a read request does not identify.
   let workload: String
+  /// Receives the replies instead of standard output, if the node runs inside a test.
+  var intercept: (([String: Any]) -> Void)?
   private var nodeID = ""
   private var peers: [String] = []
   /// Whether it is n1, the only node that some faults affect.
@@ -202,6 +204,7 @@ struct FaultyNode {
   // MARK: Replies
 
   private mutating func write(_ message: [String: Any]) {
+    if let intercept { return intercept(message) }
     var message = message
     // The earlier replies are correct, so that the node has data to lose.
     let isTrigger = lineCount == 300

@@ -26,6 +26,24 @@ import Testing
     #expect(comparison.areEqual)
   }
 
+  @Test(arguments: [true, false]) func aFailedCommitIsTheCauseOfUnseenRecords(hasJournal: Bool)
+    throws
+  {
+    var poll = StoreWriter.Operation.poll("9", [(0, 1)])
+    (poll.type, poll.result, poll.error) = ("fail", nil, "[:not-supported nil]")
+    poll.exchanges[1].reply = [("type", .string("error")), ("code", .integer(10))]
+    var empty = StoreWriter.Operation.poll("9", [])
+    empty.result = "[[:poll {}]]"
+    empty.exchanges.removeLast()
+    var writer = try StoreWriter(.send("9", 1, at: 0), poll, empty)
+    if !hasJournal { writer.removeJournal() }
+    let text = StoreExplanation(try writer.read(results: Self.invalid)).text(columnCount: nil)
+    #expect(text.contains("cause  No commit_offsets succeeded."), "\(text)")
+    guard hasJournal else { return }
+    #expect(text.hasSuffix("Every commit_offsets request failed: 1 got error 10."), "\(text)")
+    #expect(!text.contains("not a violation"))
+  }
+
   @Test func aSilentNodeIsReportedFirst() throws {
     var writer = try StoreWriter()
     for number in 0..<3 { writer.append(.echo(number)) }

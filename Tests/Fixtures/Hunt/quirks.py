@@ -12,6 +12,7 @@ Usage: quirks.py QUIRK
   lazy          broadcast   fetches the values of its peers only after it has answered a read
   one-record    kafka       refuses every send to a key but the first
   empty-list    kafka       lists keys without new records in the reply to a poll
+  lower-commit  kafka       does the same, and lists committed offsets one too low
 """
 
 import fcntl
@@ -105,10 +106,16 @@ class OneRecord(EmptyList):
         return {"type": "error", "code": 22} if body["key"] in self.logs else super().send(body)
 
 
+class LowerCommit(EmptyList):
+    def list_committed_offsets(self, body):
+        offsets = super().list_committed_offsets(body)["offsets"]
+        return {"offsets": {key: offset - 1 for key, offset in offsets.items()}}
+
+
 NODES = {
     "plain-echo": PlainEcho, "second-init": SecondInit, "refuses-echo": RefusesEcho,
     "exclusive": Exclusive, "dead-read": DeadRead, "lazy": Lazy, "one-record": OneRecord,
-    "empty-list": EmptyList,
+    "empty-list": EmptyList, "lower-commit": LowerCommit,
 }
 if len(sys.argv) != 2 or sys.argv[1] not in NODES:
     sys.exit(__doc__)

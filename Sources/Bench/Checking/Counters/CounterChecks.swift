@@ -8,7 +8,7 @@ import MKPlatform
 /// One occurrence of a counter anomaly; operations are indices in the history.
 package enum CounterFinding {
   /// A read lies outside the sums that the adds that had begun allow.
-  case outOfBounds(read: Int, ClosedRange<Int64>, isFirstOnItsNode: Bool)
+  case outOfBounds(read: Int, ClosedRange<Int64>)
   /// A client's read is lower than its previous one.
   case decrease(from: Int, to: Int)
   /// A final read is not an acceptable sum; `lastAdd` is the last add that changed the counter before it.
@@ -24,9 +24,8 @@ package struct CounterTotals {
   /// The sum of the acknowledged adds of each node, and of the positive ones of all nodes.
   package private(set) var nodeSums: [UInt32: Int] = [:]
   package private(set) var positiveSum: Int64 = 0
-  /// When the last add was acknowledged, and whether any two acknowledged adds overlapped.
+  /// When the last add was acknowledged.
   package private(set) var lastAcknowledged: Int64 = .min
-  package private(set) var haveOverlap: Bool = false
 
   init(_ history: CounterHistory) {
     var unknown: [Int64: Int] = [:]
@@ -35,7 +34,6 @@ package struct CounterTotals {
       case (.add, .ok):
         nodeSums[UInt32(operation.node), default: 0] += Int(operation.delta)
         positiveSum += max(operation.delta, 0)
-        if operation.invoked <= lastAcknowledged { haveOverlap = true }
         lastAcknowledged = max(lastAcknowledged, operation.completed)
       case (.add, .info): unknown[operation.delta, default: 0] += 1
       case (.read, .ok) where operation.isFinalRead && number >= history.finalPhaseStart:
@@ -80,9 +78,7 @@ extension CounterHistory {
       }
       let isImpossible: Bool = !bounds.contains(read.value)
       if isImpossible {
-        findings.add(
-          .impossibleRead,
-          .outOfBounds(read: number, bounds, isFirstOnItsNode: operations.isFirstOnItsNode(number)))
+        findings.add(.impossibleRead, .outOfBounds(read: number, bounds))
         if read.isFinalRead { impossibleFinalReads.insert(number) }
       }
       if let before = last.updateValue((number, isImpossible), forKey: read.client), !canDecrease,
@@ -115,6 +111,12 @@ extension CounterHistory {
         .notConverged, following: isWrong(first) || isWrong(number) ? .wrongFinalRead : nil,
         .disagreement(first, number))
     }
+  }
+
+  /// How many reads its node was serving during a read.
+  package func readCount(during number: Int) -> Int {
+    let read: CounterOperation = operations[number]
+    return operations.count { $0.kind == .read && $0.node == read.node && $0.overlaps(read) }
   }
 
   private func lastAdd(before time: Int64) -> Int? {

@@ -36,18 +36,4 @@ extension EchoHistory {
     if !hasWrongReplies { findings.excuse(.noEcho, by: .downtime(requests: unanswered)) }
     return findings
   }
-
-  /// Whether the node of an operation was asked to echo `number` before that operation, and during it.
-  ///
-  /// - Complexity: O(operations).
-  package func requests(of number: UInt32, near operation: EchoOperation) -> (
-    before: Bool, during: Bool
-  ) {
-    var found: (before: Bool, during: Bool) = (false, false)
-    for other in operations where other.number == number && other.node == operation.node {
-      if other.overlaps(operation) { found.during = true }
-      if other.completed < operation.invoked { found.before = true }
-    }
-    return found
-  }
 }

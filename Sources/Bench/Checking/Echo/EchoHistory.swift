@@ -9,8 +9,6 @@ package struct EchoHistory {
 
   package init() {}
 
-  package var count: Int { operations.count }
-
   /// Appends an echo; operations are appended in the order in which they complete or time out.
   ///
   /// - Parameter received: the echoed value; ignored unless the operation is ok.

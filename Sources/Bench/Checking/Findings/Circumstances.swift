@@ -7,7 +7,7 @@ package struct Circumstances: OptionSet, Sendable {
   // Circumstances that the history shows.
 
   package static let severalNodes: Circumstances = .init(rawValue: 1 << 0)
-  /// Operations of several clients ran at the same time.
+  /// Several clients sent records or added values at the same time.
   package static let overlap: Circumstances = .init(rawValue: 1 << 1)
   /// Some operations were refused with a definite error.
   package static let refusals: Circumstances = .init(rawValue: 1 << 2)
@@ -24,15 +24,6 @@ package struct Circumstances: OptionSet, Sendable {
   package static let restarts: Circumstances = .init(rawValue: 1 << 6)
   /// There were several nodes, and none sent a message to another node or to a service.
   package static let silence: Circumstances = .init(rawValue: 1 << 7)
-
-  // Circumstances that only the nodes' output shows.
-
-  /// A request timed out, and a node's standard error reports an exception or a panic.
-  package static let uncaughtErrors: Circumstances = .init(rawValue: 1 << 8)
-  /// A reply came after its request had timed out.
-  package static let lateReplies: Circumstances = .init(rawValue: 1 << 9)
-  /// A reply did not name an outstanding request.
-  package static let unmatchedReplies: Circumstances = .init(rawValue: 1 << 10)
 
   /// What is assumed of a run whose history and network are unknown.
   package static let all: Circumstances = [

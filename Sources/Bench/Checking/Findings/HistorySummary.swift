@@ -8,6 +8,7 @@ package struct HistorySummary {
   /// - Complexity: O(operations).
   init<Detail>(_ operations: Operations<Detail>) {
     counts = Array(repeating: OperationCounts(), count: Detail.Kind.allCases.count)
+    let isUpdate: [Bool] = Detail.Kind.allCases.map { ["send", "add"].contains($0.name) }
     var latestEnd: Int64 = .min
     let firstNode: UInt16? = operations.first?.node
     for operation in operations {
@@ -15,9 +16,10 @@ package struct HistorySummary {
       if operation.node != firstNode {
         circumstances.formUnion([.severalNodes, .nodeMessages, .lostMessages])
       }
+      if operation.outcome == .fail { circumstances.insert(.refusals) }
+      guard isUpdate[Int(operation.kind.rawValue)] else { continue }
       if operation.invoked < latestEnd { circumstances.insert(.overlap) }
       latestEnd = max(latestEnd, operation.completed)
-      if operation.outcome == .fail { circumstances.insert(.refusals) }
     }
   }
 }

@@ -42,16 +42,6 @@ package struct Operations<Detail: OperationDetail>: RandomAccessCollection {
   package func exchanges(of operation: Operation<Detail>) -> [Exchange] {
     (0..<Int(operation.exchangeCount)).map { exchanges[Int(operation.firstExchange) + $0] }
   }
-
-  /// Whether no operation of the same kind succeeded on the same node before this one.
-  ///
-  /// - Complexity: O(number).
-  func isFirstOnItsNode(_ number: Int) -> Bool {
-    let last: Operation<Detail> = self[number]
-    return !self[..<number].contains {
-      $0.outcome == .ok && $0.node == last.node && $0.kind == last.kind
-    }
-  }
 }
 
 /// The number of operations of one kind with each outcome.

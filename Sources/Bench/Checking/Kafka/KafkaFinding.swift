@@ -18,11 +18,11 @@ package enum KafkaFinding {
   /// A value is at several offsets, and one reply lists two of them.
   case listedTwice(ValueID, offsets: [Int64], RecordLocation, RecordLocation)
   /// A value is at several offsets, but no reply lists it twice.
-  case moved(ValueID, offsets: [Int64], hasConcurrentSend: Bool)
+  case moved(ValueID, offsets: [Int64])
   /// An offset holds `valueCount` values, among them these two.
   case conflict([ValueID], offset: Int64, valueCount: Int)
   /// No poll returned an acknowledged value, although one returned `laterRead`.
-  case lost(VersionOrder.Entry, laterRead: VersionOrder.Entry?, hasConcurrentSend: Bool)
+  case lost(VersionOrder.Entry, laterRead: VersionOrder.Entry?)
   /// No poll returned an acknowledged value; `lastPolled` is the last record of its key that one did.
   case unseen(ValueID, lastPolled: RecordLocation?, hasNodeStopped: Bool)
   /// A value was sent after `high` had been acknowledged, and got a lower offset.
@@ -32,9 +32,8 @@ package enum KafkaFinding {
 
   /// The second of a client's successive sends to a key did not get a higher offset.
   case sendWentBack(ValueID, ValueID, send: Int)
-  /// Entries lie between two records that a client read in succession. An earlier poll of the client may
-  /// have returned them, if its commit failed.
-  case skip(from: RecordLocation, to: RecordLocation, [VersionOrder.Entry], uncommittedPoll: Int?)
+  /// Entries lie between two records that a client read in succession.
+  case skip(from: RecordLocation, to: RecordLocation, [VersionOrder.Entry])
   /// The second of two records that a client read in succession is not higher in the log.
   case stepBack(from: RecordLocation, to: RecordLocation, isSameValue: Bool, isFirstOfLog: Bool)
 
@@ -53,8 +52,6 @@ package struct WrongCommit {
   package let key: KeyNumber
   /// The key's last commit that the node acknowledged before `list` began.
   package let commit: Int
-  /// The last such commit of any key.
-  package let latestCommit: Int
   package let list: Int
   /// The offset in the reply; `nil` if the reply lacks the key.
   package let listed: Int64?
@@ -80,4 +77,6 @@ package enum KafkaBug: Equatable {
   case shiftedOffsets(Int64)
   /// Polls begin one record after the requested offset.
   case lateStarts
+  /// Polls went on to commit their records, and none of those commits succeeded.
+  case failedCommits
 }

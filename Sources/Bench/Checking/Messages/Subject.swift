@@ -25,16 +25,13 @@ package struct Subject: Equatable, Hashable, Sendable {
   }
 
   /// The last position at which a message carries the value.
-  package func find(in line: [UInt8]) -> Range<Int>? { occurrences(in: line).last }
-
-  /// All positions at which a message carries the value.
   ///
   /// A compare-and-set carries it only if its `to` has it more often than its `from`.
-  package func occurrences(in line: [UInt8]) -> [Range<Int>] {
+  package func find(in line: [UInt8]) -> Range<Int>? {
     guard let first: UInt8 = value.first, line.contains(first),
       let body: Range<Int> = JSONStep.find([.member("body")], in: line)
-    else { return [] }
-    return SubjectSearch(subject: self, line: line).occurrences(inBody: body)
+    else { return nil }
+    return SubjectSearch(subject: self, line: line).occurrences(inBody: body).last
   }
 
   /// The characters of a string, or any other value as it is.

@@ -10,41 +10,11 @@ import MKPlatform
 /// One occurrence of a lin-kv anomaly; operations are indices in the history.
 package enum RegisterFinding {
   /// These operations, in completion order, have no valid order; see `Counterexample`.
-  case noOrder([Int], needsUnsetStart: Bool, RegisterWrites)
+  case noOrder([Int], needsUnsetStart: Bool)
   /// The search gave up on a key; `openCount` of its operations have an unknown outcome.
   case tooManyOrders(key: UInt32, operationCount: Int, openCount: Int)
   /// A read returned null after a write had completed.
   case nullRead(Int, after: Int)
-}
-
-/// The other writes that could have produced the value that an operation observed.
-package struct RegisterWrites {
-  /// Whether a write of any value to the operation's key had been acknowledged when it began.
-  package var isKeyWritten: Bool = false
-  /// Whether the value was written to this key without being refused, and whether to another key.
-  package var isOnKey: Bool = false
-  package var isOnOtherKey: Bool = false
-  /// When a write of the value to this key was last refused.
-  package var lastRefused: Int64?
-
-  /// - Complexity: O(operations).
-  fileprivate init(seenBy number: Int, in history: RegisterHistory) {
-    let observer: RegisterOperation = history.operations[number]
-    for (other, write) in history.operations.enumerated()
-    where write.kind != .read && write.invoked <= observer.completed && other != number {
-      if write.key == observer.key, write.outcome == .ok, write.completed < observer.invoked {
-        isKeyWritten = true
-      }
-      guard write.newValue == observer.detail.first else { continue }
-      if write.key != observer.key {
-        isOnOtherKey = true
-      } else if write.outcome != .fail {
-        isOnKey = true
-      } else {
-        lastRefused = write.completed
-      }
-    }
-  }
 }
 
 package typealias RegisterFindings = Findings<RegisterAnomaly, RegisterFinding>
@@ -75,8 +45,7 @@ extension RegisterHistory {
     let example: Counterexample = Counterexample(operations, stuckAt: index)
     let numbers: [Int] = example.indices.sorted { operations[$0].ended }
       .map { Int(operations[$0].number) }
-    let writes: RegisterWrites = RegisterWrites(seenBy: numbers[numbers.count - 1], in: self)
-    return .noOrder(numbers, needsUnsetStart: example.needsUnsetStart, writes)
+    return .noOrder(numbers, needsUnsetStart: example.needsUnsetStart)
   }
 
   /// Finds reads of null that were invoked after a write had definitely taken effect.

@@ -15,8 +15,6 @@ package struct RegisterHistory {
 
   package init() {}
 
-  package var count: Int { operations.count }
-
   /// Interns a value that the generator did not produce; equal bytes get the same number.
   package mutating func inventedValue(_ value: [UInt8]) -> RegisterValue {
     inventedValues.number(of: value)

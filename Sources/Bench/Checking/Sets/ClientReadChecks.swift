@@ -18,9 +18,7 @@ struct ClientReadChecks {
       if let index: UInt32 = irregular.invented {
         findings.add(
           .invented,
-          .neverAdded(
-            read: read, index: Int(index),
-            isFirstOnItsNode: history.operations.isFirstOnItsNode(read)))
+          .neverAdded(read: read, index: Int(index)))
       }
       if let index: UInt32 = irregular.repeated {
         findings.add(.repeated, .listedTwice(read: read, index: Int(index)))

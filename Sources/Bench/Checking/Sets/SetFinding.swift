@@ -11,7 +11,7 @@ package enum SetFinding {
   /// A client's read lacks an element that its previous read listed.
   case vanished(SetElement, present: Int, absent: Int)
   /// The entry at an index of a read's list had not been added.
-  case neverAdded(read: Int, index: Int, isFirstOnItsNode: Bool)
+  case neverAdded(read: Int, index: Int)
   /// The entry at an index of a read's list repeats an earlier one.
   case listedTwice(read: Int, index: Int)
   /// No element is known to be present at the end.

@@ -11,4 +11,9 @@ package struct InjectedFault: Equatable, Sendable {
     self.start = start
     self.end = end
   }
+
+  /// The time from its start to its end.
+  package var period: ClosedRange<Int64> {
+    Int64(clamping: start)...Int64(clamping: max(end ?? .max, start))
+  }
 }

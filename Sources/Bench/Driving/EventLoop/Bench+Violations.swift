@@ -35,7 +35,6 @@ extension Bench {
   ///
   /// An unterminated line is reported once per run, and total silence since the load began once per node.
   mutating func diagnoseTimeout(of node: Int, at now: Instant) {
-    nodes[node].hasTimedOut = true
     guard isReadable(node) else { return }
     if !nodes[node].input.unfinishedLine.bytes.isEmpty {
       let isStalled: Bool = now.since(nodes[node].latestReadAt) > Self.unterminatedLineNanoseconds

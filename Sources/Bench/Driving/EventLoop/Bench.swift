@@ -115,7 +115,7 @@ package struct Bench: ~Copyable {
       outcomes.append(
         NodeOutcome(
           name: nodes[node].name, ending: ending, startCount: nodes[node].startCount,
-          isGone: nodes[node].isGone, hasTimedOut: nodes[node].hasTimedOut,
+          isGone: nodes[node].isGone,
           stderrTail: nodes[node].isGone || load.figures.timeoutCount > 0
             ? nodes[node].log.stderrTail : []))
     }
@@ -152,7 +152,8 @@ package struct Bench: ~Copyable {
     RunResult(
       options: options, workload: load.workload.description, program: program, seed: seed,
       figures: load.figures, timeline: load.timeline.intervals, violations: load.violations,
-      failures: load.failures, crossCheck: load.crossCheck, final: final,
+      failures: load.failures, requests: load.requests,
+      loadRequests: load.loadRequests ?? load.requests, crossCheck: load.crossCheck, final: final,
       network: load.router.counts, messageKinds: load.router.messageKinds.names,
       injectedFaults: injectedFaults, nodes: outcomes, isInterrupted: Interrupt.count > 0,
       isCutShort: isCutShort, isStoppedEarly: isStoppedEarly, expiredPhase: expiredPhase,

@@ -18,8 +18,6 @@ struct NodeUnderTest: ~Copyable {
   private(set) var logReadBudget = 0
   /// When something was last read from its stdout.
   var latestReadAt: Instant = 0
-  /// Whether a request to it has timed out.
-  var hasTimedOut: Bool = false
   /// Whether its silence has been reported.
   var isSilenceReported = false
   /// When it was paused; `nil` unless it is paused.

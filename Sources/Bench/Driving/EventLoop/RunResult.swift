@@ -11,6 +11,9 @@ package struct RunResult: Sendable {
   package let timeline: [Timeline.Interval]
   package let violations: ProtocolViolations
   package var failures = FailedRequests()
+  /// The outcomes of all requests, and of those before the final phase.
+  package let requests: RequestOutcomes
+  package let loadRequests: RequestOutcomes
   package let crossCheck: CrossCheck
   package var final: FinalPhaseFigures
   /// The message counts, including the final phase.
@@ -48,8 +51,6 @@ package struct NodeOutcome: Sendable {
   package var startCount = 1
   /// Whether its output ended before the bench stopped it.
   package var isGone: Bool = false
-  /// Whether a request to it timed out.
-  package var hasTimedOut: Bool = false
   /// The last lines of its standard error, if it is gone or if a request to any node timed out.
   package let stderrTail: [String]
 }

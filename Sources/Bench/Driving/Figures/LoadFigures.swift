@@ -1,4 +1,3 @@
-import MKExplaining
 import MKChecking
 import MKPlatform
 
@@ -10,13 +9,7 @@ package struct LoadFigures: Sendable {
     package let name: String
     package var counts = OperationCounts()
     package var latencies = LatencyRecorder()
-    /// The number of error replies by their code, which is `nil` if it is no integer.
-    package var errorCounts: [Int64?: Int] = [:]
-    package var timeoutCount: Int = 0
   }
-
-  /// The maximum number of distinct error codes of one kind; further ones count as `nil`.
-  private static let errorCodeCountMax: Int = 50
 
   /// One tally for each kind of operation, indexed by the kind's raw value.
   package private(set) var tallies: [Tally]
@@ -53,15 +46,6 @@ package struct LoadFigures: Sendable {
     tallies[kind].latencies.record(nanoseconds)
     endedAt = max(endedAt, now)
   }
-
-  mutating func recordError(_ kind: Int, code: Int64?) {
-    let hasRoom: Bool =
-      tallies[kind].errorCounts.count < Self.errorCodeCountMax
-      || tallies[kind].errorCounts[code] != nil
-    tallies[kind].errorCounts[hasRoom ? code : nil, default: 0] += 1
-  }
-
-  mutating func recordTimeout(_ kind: Int) { tallies[kind].timeoutCount += 1 }
 
   /// The tallies of the kinds that occurred.
   package var occurred: [Tally] { tallies.filter { $0.counts.count > 0 } }

@@ -1,5 +1,4 @@
 import MKExplaining
-import MKChecking
 import MKCluster
 import MKPlatform
 
@@ -107,7 +106,9 @@ extension Load {
   mutating func rejectMisdirectedReply(_ line: InputBuffer.Line, of node: Int) {
     guard [.initOK, .topologyOK].contains(reply.kind), initializations[node].standing == .underWay
     else { return }
-    let reason = "dest must be the src of the request, c\(initializations[node].client)"
+    let reason =
+      unswappedDetail(of: node)
+      ?? "dest must be the src of the request, c\(initializations[node].client)"
     initializations[node].standing = .failed(answer: "\(reason)\n\(text(of: line))")
   }
 

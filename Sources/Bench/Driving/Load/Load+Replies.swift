@@ -46,12 +46,13 @@ extension Load {
     switch reply.source {
     case .node, .service: break
     case .client(let name) where clients.slot(named: name) != nil: break
-    case .client, .unknown: return add(.unknownSource, "", line, of: node)
+    case .client(let name)
+    where initializations[node].client == name && initializations[node].standing != .done: break
+    case .client, .unknown:
+      return add(.unknownSource, unswappedDetail(of: node) ?? "", line, of: node)
     }
     if reply.source != .node(node), phase != .initial {
-      let isEchoed = reply.destination == .node(node)
-      let detail = isEchoed ? "src and dest are those of the request; a reply must swap them" : ""
-      violation = add(.foreignSource, detail, line, of: node) ?? violation
+      violation = add(.foreignSource, unswappedDetail(of: node) ?? "", line, of: node) ?? violation
     }
     options.trace.sent(line.bytes)
     switch reply.destination {
@@ -93,6 +94,12 @@ extension Load {
         .unknownDestination, "the destinations are nodes, clients and \(services)", line, of: node)
     }
     return violation
+  }
+
+  /// Names the mistake if the current line goes from a client to the node that wrote it.
+  func unswappedDetail(of node: Int) -> String? {
+    guard case .client = reply.source, reply.destination == .node(node) else { return nil }
+    return "src and dest are those of the request; a reply must swap them"
   }
 
   /// Forwards the message on a line, without any trailing bytes, to a node or a service.
@@ -163,7 +170,7 @@ extension Load {
       clients[slot].lines.reply = line.position
     }
     if reply.kind == .error {
-      if !phase.isFinal { figures.recordError(request.kind, code: reply.code) }
+      count(.error(reply.code), of: slot)
       let request = failedRequest(slot)
       failures.addError(code: reply.code, text: reply.text, in: line.bytes, request)
       let isDefinite: Bool = StandardErrorCode(reply.code)?.isDefinite ?? false
@@ -172,6 +179,7 @@ extension Load {
       return nil
     }
     if !reply.hasForm(of: request.reply) {
+      count(.malformedReply, of: slot)
       endOperation(slot, outcome: .info)
       becomeIdle(slot)
       let reason: String =
@@ -179,6 +187,7 @@ extension Load {
         ? RefusedReply(line.bytes).reason(reply, expecting: request.reply) : ""
       return add(.malformedReply, reason, line, of: node)
     }
+    requests[request.rpc, clients[slot].node].okCount += 1
     let time = stamp()
     let next = workload.receive(slot, line: line, at: time, violations: &replyViolations)
     let violation = replyViolations.isEmpty ? nil : addReplyViolations(line, of: node)

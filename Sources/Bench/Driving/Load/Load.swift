@@ -1,7 +1,5 @@
-import MKExplaining
 import MKChecking
 import MKCluster
-import MKNodeServices
 import MKPlatform
 
 /// The state machine of the load for all workloads, independent of pipes and clocks.
@@ -72,6 +70,9 @@ package struct Load: ~Copyable {
   var violations: ProtocolViolations = ProtocolViolations()
   /// Requests that were answered with an error or not at all.
   var failures: FailedRequests = FailedRequests()
+  /// The outcomes of all requests, and of those before the final phase.
+  var requests: RequestOutcomes
+  private(set) var loadRequests: RequestOutcomes?
   /// How many replies have reached a client that was waiting for them.
   var awaitedReplyCount: Int = 0
   /// The recent message counts of each node.
@@ -96,6 +97,7 @@ package struct Load: ~Copyable {
     mutedNodes = Array(repeating: false, count: nodes.count)
     reply = ReadReply(workload.replyFormat)
     traffic = Array(repeating: NodeTraffic(), count: nodes.count)
+    requests = RequestOutcomes(workload.description.rpcs, nodeCount: nodes.count)
     figures = LoadFigures(of: workload.description.kindNames, startedAt: 0)
     timeline = Timeline(kindCount: workload.description.kindNames.count, start: 0)
   }
@@ -130,6 +132,7 @@ package struct Load: ~Copyable {
   /// Completes the timeline and ends the delays, after the last operation of the load has ended.
   mutating func endMainPhase() {
     router.holding.isRecovering = true
+    loadRequests = requests
     options.trial?.control?.stage = .recovering
     timeline.finish(at: figures.endedAt)
   }
@@ -305,6 +308,12 @@ package struct Load: ~Copyable {
     if outcome != .ok, phase.isFinal { pauseFinal(slot) }
   }
 
+  /// Counts the failure of a client's current request.
+  mutating func count(_ failure: RequestOutcomes.Failure, of slot: Int) {
+    guard let rpc: Int = clients[slot].request?.rpc else { return }
+    requests[rpc, clients[slot].node].record(failure, begun: clients[slot].invokedAt)
+  }
+
   /// Describes a client's current request, which has just failed.
   func failedRequest(_ slot: Int) -> FailedRequests.Request {
     let client = clients[slot]
@@ -332,9 +341,7 @@ package struct Load: ~Copyable {
     for slot in clients.slots(of: node) {
       guard isOverdue(slot, drainedAt: drainedAt) else { continue }
       figures.timeoutCount += 1
-      if !phase.isFinal, let request: ClientRequest = clients[slot].request {
-        figures.recordTimeout(request.kind)
-      }
+      count(.timeout, of: slot)
       failures.addUnanswered(failedRequest(slot))
       clients.timedOutRequests.insert(
         RequestID(client: clients[slot].name, messageID: Int64(clients[slot].messageID)))

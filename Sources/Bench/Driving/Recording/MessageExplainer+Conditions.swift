@@ -1,7 +1,6 @@
 import MKExplaining
 import MKChecking
 import MKCluster
-import MKPlatform
 
 extension MessageExplainer {
   /// Completes a judgement with what only the network knows.
@@ -20,12 +19,10 @@ extension MessageExplainer {
     if hasServiceWrites { conditions.circumstances.insert(.services) }
     if isSilent { conditions.circumstances.insert(.silence) }
     for fault in faults {
-      let period: ClosedRange<Int64> =
-        Int64(clamping: fault.start)...Int64(clamping: max(fault.end ?? .max, fault.start))
       if case .kill = fault.event { conditions.circumstances.insert(.restarts) }
       switch fault.event {
       case .kill(let nodes), .pause(let nodes):
-        conditions.downtimes += nodes.map { NodePeriod(node: $0, period: period) }
+        conditions.downtimes += nodes.map { NodePeriod(node: $0, period: fault.period) }
       default: break
       }
     }

@@ -12,8 +12,7 @@ import MKPlatform
 // 3. For each service and each other node of the explanation, the messages that brought the value to it are
 //    shown, and so is the first one that was lost. If the value never arrived and any message was lost to
 //    a partition, that message is shown. An explanation with one node considers all other nodes.
-// 4. For a value that was stored twice, the two messages that stored it are shown instead.
-// 5. `ServiceEvidence` adds the messages of services that decide the case, and their symptoms.
+// 4. `ServiceEvidence` adds the messages of services that decide the case, and their symptoms.
 //
 // `Subject` decides whether a message carries a value. It does not recognise values that a node has packed
 // into another encoding. The messages are only shown to the user; no verdict depends on them.
@@ -25,8 +24,6 @@ package struct MessageExplainer {
   private static let shownCountMax = 8
   /// How many messages are shown after a request that was not answered.
   private static let unansweredCountMax = 8
-  /// How many messages after a send are searched for its second write, which may follow a timeout.
-  private static let retryDistanceMax: Int = 20_000
   /// How many messages after a request to a service are searched for its reply.
   private static let replyDistanceMax: Int = 1_000
   /// How many other messages are shown at each end of the period that an explanation covers.
@@ -96,16 +93,9 @@ package struct MessageExplainer {
     var subjects: [Subject] = []
     /// For each message that is shown, the index of its subject.
     var shown: [Int: Int] = [:]
-    var repeats: Set<Int> = []
     for line in explanation.lines {
       guard let subject = line.subject, !subjects.contains(subject) else { continue }
-      var indices: Set<Int> = carriers(of: subject, from: line, to: nodes, until: time.upperBound)
-      if explanation.symptoms.contains(.storedTwice),
-        let (first, second) = bothWrites(of: subject, in: instant(line.time)...time.upperBound)
-      {
-        indices = [first, second]
-        repeats.insert(second)
-      }
+      let indices: Set<Int> = carriers(of: subject, from: line, to: nodes, until: time.upperBound)
       for index in indices where shown[index] == nil { shown[index] = subjects.count }
       subjects.append(subject)
     }
@@ -115,8 +105,7 @@ package struct MessageExplainer {
       .union(notes.keys)
     // Lines that were read together have the same time, and their tags give their order.
     for index in indices.sorted(on: { log[$0].tag }) {
-      var line: ExplainedLine = explain(
-        log[index], shown[index].map { subjects[$0] }, isRepeat: repeats.contains(index), faults)
+      var line: ExplainedLine = explain(log[index], shown[index].map { subjects[$0] }, faults)
       if let note: String = notes[index], !note.isEmpty, let text: [UInt8] = text(of: log[index]) {
         line.annotate(serviceMessage: text, with: note)
       }
@@ -192,36 +181,6 @@ package struct MessageExplainer {
     return shown
   }
 
-  /// The first two messages that brought a value to one node or service.
-  ///
-  /// A node that writes a whole log repeats every value in every write, and one that gossips does
-  /// the same. So a later message counts only if it has the value more often than the first did,
-  /// stores it under another key, or is the same request again.
-  private func bothWrites(of subject: Subject, in time: ClosedRange<Instant>) -> (Int, Int)? {
-    var firsts: [Int: (index: Int, count: Int, key: [UInt8]?, content: [[UInt8]])] = [:]
-    for index in (firstIndex(since: time.lowerBound)..<log.count).prefix(Self.retryDistanceMax) {
-      let entry: DeliveryLog.Entry = log[index]
-      guard entry.sentAt <= time.upperBound else { break }
-      guard entry.fate == .arrived, source(of: entry) < endpoints.nodeCount,
-        let text: [UInt8] = text(of: entry)
-      else { continue }
-      let count: Int = subject.occurrences(in: text).count
-      guard count > 0, !isRefused(index, text) else { continue }
-      let body: [UInt8] = ObjectMember.value("body", of: text.bytes) ?? []
-      let key: [UInt8]? = ObjectMember.value("key", of: body.bytes)
-      let content: [[UInt8]] = ObjectMember.all(of: body.bytes).filter { $0.name != "msg_id" }
-        .map(\.value)
-      guard let first = firsts[destination(of: entry)] else {
-        firsts[destination(of: entry)] = (index, count, key, content)
-        continue
-      }
-      if count > first.count || key != first.key || content == first.content {
-        return (first.index, index)
-      }
-    }
-    return nil
-  }
-
   /// Whether a message is a request to a service that was answered with an error.
   private func isRefused(_ index: Int, _ request: [UInt8]) -> Bool {
     func member(_ name: String, of line: [UInt8]) -> ArraySlice<UInt8>? {
@@ -251,18 +210,15 @@ package struct MessageExplainer {
 
   /// Converts a message to a line of an explanation; without a subject, the line is only context.
   private func explain(
-    _ entry: DeliveryLog.Entry, _ subject: Subject?, isRepeat: Bool = false,
-    _ faults: [InjectedFault] = []
-  )
-    -> ExplainedLine
-  {
+    _ entry: DeliveryLog.Entry, _ subject: Subject?, _ faults: [InjectedFault] = []
+  ) -> ExplainedLine {
     let destination = endpoints.endpoint(destination(of: entry)).name
     let route = ExplainedLine.Route(
       source: endpoints.endpoint(source(of: entry)).name, destination: destination,
       end: Int64(clamping: entry.endedAt.nanoseconds), isLost: entry.fate != .arrived)
     let sent = Int64(clamping: entry.sentAt.nanoseconds)
     let end = ExplainedLine.seconds(route.end)
-    let receives: String = "\(destination) receives the value\(isRepeat ? " again" : "")"
+    let receives: String = "\(destination) receives the value"
     let note =
       switch entry.fate {
       case .arrived where subject == nil: ""

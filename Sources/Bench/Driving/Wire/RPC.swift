@@ -22,7 +22,7 @@ package struct RPC: Sendable {
   /// The member of the reply; none of Maelstrom's replies has more than one.
   let result: Member?
   /// The kind of operation that the request belongs to: Jepsen's `:f`.
-  let operationName: String
+  package let operationName: String
 
   init(
     _ type: StaticString, _ members: Member..., reply replyType: StaticString,

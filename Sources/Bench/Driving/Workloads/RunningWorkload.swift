@@ -82,6 +82,8 @@ package protocol RunningWorkload: AnyObject {
 package struct ClientRequest {
   /// Its `type` on the wire.
   let type: StaticString
+  /// Its index in `WorkloadDescription.rpcs`.
+  let rpc: Int
   /// The index in `WorkloadName.kindNames` of the kind of operation that it is part of.
   let kind: Int
   /// The expected kind of reply.

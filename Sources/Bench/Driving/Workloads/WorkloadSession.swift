@@ -205,9 +205,10 @@ extension WorkloadSession where W: ~Copyable {
 
 extension WorkloadDescription {
   fileprivate func clientRequests(_ format: ReplyFormat) -> [ClientRequest] {
-    zip(rpcs, format.kinds).map { rpc, reply in
+    rpcs.enumerated().map { index, rpc in
       ClientRequest(
-        type: rpc.type, kind: kindNames.prefix { $0 != rpc.operationName }.count, reply: reply)
+        type: rpc.type, rpc: index, kind: kindNames.prefix { $0 != rpc.operationName }.count,
+        reply: format.kinds[index])
     }
   }
 }

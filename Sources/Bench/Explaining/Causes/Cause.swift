@@ -5,7 +5,8 @@ import MKChecking
 // - *symptoms*, which one of the reported examples must show, such as a sum that is too low;
 // - *circumstances*, which the run must have had, such as lost messages.
 //
-// If the messages of the services prove some causes, the others are not listed.
+// If the messages of the services prove some causes, the others are not listed. The bench does not see a node's
+// code, so a cause that is neither proven nor conclusive is worded as a possibility.
 
 /// A bug that can produce an anomaly, and the evidence that it requires.
 package struct Cause: Sendable {
@@ -17,23 +18,19 @@ package struct Cause: Sendable {
   let contradictions: Set<Symptom>
   /// The circumstances without which this cannot be the cause.
   package let needs: Circumstances
-  /// The circumstances that each rule this cause out.
-  let exclusions: Circumstances
-  /// Whether this cause, where it fits, rules out all that are not conclusive.
+  /// Whether its symptoms show this cause, which then rules out the others.
   let isConclusive: Bool
   /// Whether the messages of a service show this cause.
   var isProven: Bool = false
 
   package init(
     _ text: String, when symptoms: Set<Symptom> = [], unless contradictions: Set<Symptom> = [],
-    needs: Circumstances = [],
-    without exclusions: Circumstances = [], isConclusive: Bool = false
+    needs: Circumstances = [], isConclusive: Bool = false
   ) {
     self.text = text
     self.symptoms = symptoms
     self.contradictions = contradictions
     self.needs = needs
-    self.exclusions = exclusions
     self.isConclusive = isConclusive
   }
 
@@ -51,20 +48,6 @@ package struct Cause: Sendable {
       needs: .restarts)
   }
 
-  /// The causes of a request that got no reply.
-  static let ofTimeouts: [Cause] = [
-    Cause(
-      "the handler failed before it replied: see the node's stderr", when: [.unanswered],
-      needs: .uncaughtErrors),
-    Cause("the reply comes after the timeout", when: [.unanswered], needs: .lateReplies),
-    Cause(
-      "the reply does not have the request's msg_id as in_reply_to", when: [.unanswered],
-      needs: .unmatchedReplies),
-    Cause(
-      "the handler blocks or ends without a reply, or the reply is not flushed",
-      when: [.unanswered], without: [.uncaughtErrors, .lateReplies, .unmatchedReplies]),
-  ]
-
   /// An update was still spreading when the final reads began.
   static func shortRecovery(when symptoms: Set<Symptom>) -> Cause {
     Cause(
@@ -79,7 +62,6 @@ extension [Cause] {
     let fitting: [Cause] = filter {
       symptoms.isSuperset(of: $0.symptoms) && circumstances.isSuperset(of: $0.needs)
         && symptoms.isDisjoint(with: $0.contradictions)
-        && circumstances.isDisjoint(with: $0.exclusions)
     }
     if fitting.contains(where: \.isProven) { return fitting.filter(\.isProven) }
     return fitting.first(where: \.isConclusive).map { [$0] } ?? fitting

@@ -41,7 +41,7 @@ package enum Symptom: Sendable {
 
   // The value.
 
-  /// It is the first of its log, its list or its node.
+  /// It is the first of its log, or comes before any update.
   case first
   /// It directly follows an equal one.
   case repeated
@@ -51,10 +51,8 @@ package enum Symptom: Sendable {
   case moved
   /// Both of two conflicting values were acknowledged.
   case acknowledged
-  /// Only a poll shows one of two conflicting values, or a commit of other keys followed it.
+  /// Only a poll shows one of two conflicting values, or another commit followed this one.
   case replaced
-  /// Offsets are in the order of their decimal strings.
-  case textOrder
   /// It is what a language gives for a missing entry: null, 0, an empty string.
   case placeholder
   /// Clients send such values, but this one does not belong to this key or request.
@@ -66,14 +64,10 @@ package enum Symptom: Sendable {
 
   /// A request was refused with a definite error.
   case refused
-  /// A request got a reply that is neither the expected one nor a definite error.
-  case wrongReply
   /// A request got no reply.
   case unanswered
-  /// The offending read follows a write of the same key in its transaction.
+  /// The offending read lacks an earlier write of its own transaction.
   case afterOwnWrite
-  /// The offending read follows a read of the same key in its transaction.
-  case afterOwnRead
   /// The offending operation is a compare-and-set.
   case compareAndSet
   /// No read returned the value until the end of the run.
@@ -99,8 +93,6 @@ package enum Symptom: Sendable {
   case staleReplica
   /// A write replaced a value that its node had not read.
   case lostUpdate
-  /// Two operations read the same value of a key, and neither wrote it.
-  case missingUpdate
 
   /// A read counts as `soonAfterWrite` for this long: half of Maelstrom's time for recovery.
   static let convergenceNanoseconds: Int64 = 5_000_000_000

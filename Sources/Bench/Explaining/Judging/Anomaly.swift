@@ -40,16 +40,18 @@ package struct Anomaly: Sendable {
   /// Whether every finding follows from another anomaly.
   package var isFollowOn: Bool { explanations.isEmpty && !origins.isEmpty }
 
-  /// The known cause, or the possible causes that fit the explanations.
+  /// The known cause, or the causes that fit the explanations; without a proof, as possibilities.
   package var cause: String {
     if isFollowOn { return "\(count == 1 ? "This follows" : "These follow") from \(originNames)." }
     if let knownCause { return knownCause }
     let known: String? = explanations.lazy.compactMap(\.cause).first
-    let possible: String = possibleCauses.joined(separator: "; or ")
-    if possible.isEmpty { return known ?? "The history does not show the cause." }
-    let end: String = possible.hasSuffix(".") ? "" : "."
-    if let known { return "\(known) In other examples, \(possible)\(end)" }
-    return possible.prefix(1).uppercased() + possible.dropFirst() + end
+    let causes: [Cause] = possibleCauses
+    if causes.isEmpty { return known ?? "The history does not show the cause." }
+    let text: String =
+      (causes.allSatisfy { $0.isProven || $0.isConclusive } ? "" : "possibly ")
+      + causes.map(\.text).joined(separator: "; or ") + "."
+    if let known { return "\(known) In other examples, \(text)" }
+    return text.prefix(1).uppercased() + text.dropFirst()
   }
 
   /// A sentence that counts the findings without an explanation; `nil` if there is nothing to add.
@@ -63,18 +65,16 @@ package struct Anomaly: Sendable {
       + originNames
   }
 
-  /// The texts of the causes that fit an explanation whose cause is not known.
-  var possibleCauses: [String] {
+  /// The causes that fit an explanation whose cause is not known.
+  var possibleCauses: [Cause] {
     let causes: [Cause] = kind.causes
     let examples: [Set<Symptom>] =
       explanations.isEmpty ? [[]] : explanations.filter { $0.cause == nil }.map(\.symptoms)
     let fitting: [Cause] = examples.flatMap { causes.fitting($0, in: circumstances) }
     let hasProof: Bool = fitting.contains(where: \.isProven)
-    var texts: [String] = []
-    for cause in fitting where cause.isProven == hasProof && !texts.contains(cause.text) {
-      texts.append(cause.text)
+    return fitting.filter { $0.isProven == hasProof }.reduce(into: []) { distinct, cause in
+      if !distinct.contains(where: { $0.text == cause.text }) { distinct.append(cause) }
     }
-    return texts
   }
 
   private var originNames: String {

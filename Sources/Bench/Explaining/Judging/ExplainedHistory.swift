@@ -63,7 +63,7 @@ extension InventedValues {
 
 extension Collection {
   /// Lists the first few elements, and counts the others: `n0, n1, n2, n3, n4 and 20 more`.
-  func listed(_ name: (Element) -> String) -> String {
+  package func listed(_ name: (Element) -> String) -> String {
     prefix(5).map(name).joined(separator: ", ") + (count > 5 ? " and \(count - 5) more" : "")
   }
 }

@@ -28,16 +28,14 @@ package struct Judgement: Sendable {
   package var anomalies: [Anomaly]
   /// The anomalies that the requested model allows; a correct node may have them.
   package var allowed: [Anomaly] = []
-  /// The share of operations that were ok, not counting crashes; 1 if there were none.
-  package var availability: Double
   /// The share of ok operations as Maelstrom computes it: a crash counts as an operation that was not ok.
   package var okFraction: Double
   /// The figures that Maelstrom's workload checker reports beside its verdict, under Maelstrom's names.
   package var figures: [(name: String, value: String)] = []
   /// For each stable value, the milliseconds until every read found it, in ascending order.
   package var stableLatencies: [Int64] = []
-  /// Whether some kind of operation was tried and never succeeded.
-  package private(set) var hasFailedKind: Bool
+  /// The kinds of operation that were tried and never succeeded, each with its sentence in `reasons`.
+  package private(set) var failedKinds: [(name: String, reason: String)] = []
 
   /// A quantile of `stableLatencies`, as Jepsen picks it; `nil` if there are none.
   package func stableLatency(_ quantile: Double) -> Int64? {
@@ -57,29 +55,24 @@ package struct Judgement: Sendable {
     anomalies: [Anomaly], counts: [OperationCounts], names: [String], isCutShort: Bool = false
   ) {
     let operationCount = counts.reduce(0) { $0 + $1.count }
+    let okCount: Int = counts.reduce(0) { $0 + $1.ok }
+    okFraction = operationCount == 0 ? 1 : Double(okCount) / Double(operationCount)
     let anomalies = isCutShort ? anomalies.filter { !$0.kind.needsFinalRead } : anomalies
     self.anomalies = anomalies.filter { !$0.isFollowOn } + anomalies.filter(\.isFollowOn)
     for index in self.anomalies.indices.dropFirst() { self.anomalies[index].isLeading = false }
     (verdict, reasons) = Self.verdict(of: anomalies)
-    hasFailedKind = false
-    var (count, ok) = (0, 0)
-    for (name, counts) in zip(names, counts) {
-      count += counts.count
-      ok += counts.ok
-      guard !isCutShort, counts.count > 0, counts.ok == 0 else { continue }
-      hasFailedKind = true
+    for (name, counts) in zip(names, counts) where !isCutShort && counts.count > 0 && counts.ok == 0
+    {
+      let tried: String = "\(counts.count) that \(counts.count == 1 ? "was" : "were") tried"
+      failedKinds.append((name, "No \(name) succeeded, of \(tried)."))
       reasons.removeAll { $0 == Self.lostFindings }
       verdict = .invalid
-      reasons.append(
-        "No \(name) succeeded, of \(counts.count) that \(counts.count == 1 ? "was" : "were") tried."
-      )
     }
+    reasons += failedKinds.map(\.reason)
     if isCutShort, verdict == .valid {
       verdict = .unknown
       reasons.append(Self.cutShortReason)
     }
-    availability = count == 0 ? 1 : Double(ok) / Double(count)
-    okFraction = operationCount == 0 ? 1 : Double(ok) / Double(operationCount)
   }
 
   /// The verdict and its reasons that follow from the anomalies alone.
@@ -121,15 +114,15 @@ package struct Judgement: Sendable {
 
   /// Recomputes the verdict without the rule that every kind of operation must succeed once.
   package mutating func allowFailedKinds() {
-    guard hasFailedKind else { return }
-    hasFailedKind = false
+    guard !failedKinds.isEmpty else { return }
+    failedKinds = []
     (verdict, reasons) = Self.verdict(of: anomalies)
   }
 
   /// Records that Maelstrom's workload checker fails, and loses its findings, for a reason outside the history.
   package mutating func endAnalysis(because reason: String) {
     reasons.append(reason)
-    guard !hasFailedKind else { return }
+    guard failedKinds.isEmpty else { return }
     if verdict == .invalid { reasons.append(Self.lostFindings) }
     verdict = .unknown
   }

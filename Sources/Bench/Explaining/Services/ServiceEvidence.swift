@@ -2,14 +2,13 @@ import MKChecking
 import MKNodeServices
 import MKPlatform
 
-// The messages of the services that decide one example of an anomaly. There are six kinds:
+// The messages of the services that decide one example of an anomaly. There are five kinds:
 //
 //     erasure       a write stored the example's value, and a later one replaced it without it
 //     refusal       the only writes of the value were refused
 //     stale read    the last read of a key, before the wrong reply, was served from an old state
 //     late write    that read returned the value of a write that had been overtaken by a newer one
 //     lost update   a write replaced a value that its node had not read
-//     no update     two operations read the same value of a key, and neither changed it
 //
 // Each gives the example a symptom. It counts only if the anomaly has a cause with that symptom: a
 // register, for example, is meant to be overwritten. If none counts, a few calls of the example's
@@ -26,9 +25,7 @@ package struct ServiceEvidence {
     guard !record.calls.isEmpty, let search = EvidenceSearch(explanation, record) else { return }
     var isProven: Bool = false
     let found: [ServiceEvidence?] =
-      search.fates() + [
-        search.staleRead(), search.lateWrite(), search.lostUpdate(), search.missingUpdate(),
-      ]
+      search.fates() + [search.staleRead(), search.lateWrite(), search.lostUpdate()]
     for case let evidence? in found {
       let all: Set<Symptom> = explanation.symptoms.union(evidence.symptoms)
       // The erasure of a value shows a lost update already.
@@ -301,32 +298,6 @@ private struct EvidenceSearch {
         calls[replaced].request: "that read misses this update",
         calls[update.write].request: "\(node) overwrites the update",
       ])
-  }
-
-  func missingUpdate() -> ServiceEvidence? {
-    let reads: [[Int]] = periods.map {
-      lastReads(among: indices(of: $0), until: $0.period.upperBound)
-    }
-    guard !values.isEmpty, let firstReads: [Int] = reads.first, let lastReads: [Int] = reads.last
-    else { return nil }
-    let writes: [Int] = record.indices(during: span).filter { calls[$0].kind != .read }
-    for first in firstReads {
-      let key: Int = calls[first].key
-      guard let second: Int = lastReads.first(where: { calls[$0].key == key }), second != first,
-        !calls[first].isStale, !calls[second].isStale,
-        !writes.contains(where: { calls[$0].key == key })
-      else { continue }
-      let (early, late): (ServiceCall, ServiceCall) = (
-        calls[min(first, second)], calls[max(first, second)]
-      )
-      return ServiceEvidence(
-        [.missingUpdate],
-        [
-          early.request: "", early.reply: "", late.request: "",
-          late.reply: "the same answer, because nothing was written to the key",
-        ])
-    }
-    return nil
   }
 
   /// The calls of the example's operations, or the writes behind a sum that is too high, if few.

@@ -1,31 +1,10 @@
-// Formats a judgement for a terminal.
-
-extension Judgement {
-  /// The report as lines for a terminal: the verdict and its reasons, then each kind of anomaly
-  /// with its rule, its likely cause, and the first few occurrences with the lines that prove them.
-  ///
-  ///     poll-skip, 12 times
-  ///       rule   A client's next poll of a key continues with the next record that exists.
-  ///       cause  A poll starts above the requested offset; …
-  ///
-  ///       1. c12 had polled key "5" up to offset 7; its next poll of it began at offset 9 and …
-  ///          1.204518 s  c12 <-  [412 bytes] … [6,7],[7,8]]},"type":"poll_ok"}}
-  ///                                                ^^^^^ the last record of key "5" in this reply
-  ///
-  /// - Parameter columnCount: how many columns the terminal has; without one, lines of JSON are not truncated.
-  package func text(columnCount: Int? = nil) -> String {
-    var text = "verdict: \(verdict.rawValue)\n"
-    for reason in reasons { text += "  \(reason)\n" }
-    for report in anomalies { text += "\n" + report.text(columnCount: columnCount) }
-    return text
-  }
-}
-
 extension Anomaly {
   /// Examples after the first are shown only while all of them fit into this many lines.
   private static let exampleLineCountMax: Int = 24
 
-  /// This kind of anomaly as lines for a terminal; see `Judgement.text(columnCount:)`.
+  /// This kind of anomaly as lines for a terminal: its rule, its cause, and its first examples.
+  ///
+  /// - Parameter columnCount: the terminal's width; without one, lines of JSON are not truncated.
   package func text(columnCount: Int? = nil) -> String {
     func wrapped(_ sentence: String, label: String, indent: Int = 9) -> String {
       TerminalColumns.wrapped(

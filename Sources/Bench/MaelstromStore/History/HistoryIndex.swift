@@ -11,11 +11,13 @@ package struct IndexedOperation {
   /// Why it did not succeed.
   package var error: OperationError.Kind?
   /// Whether the operation sends a request to a node.
-  var sendsRequest: Bool
+  package fileprivate(set) var sendsRequest: Bool
   /// The range of its requests in the worker's calls.
   package var calls: Range<Int> = 0..<0
   /// The worker whose calls these are.
   package var worker = 0
+
+  package var isOK: Bool { outcome == .ok }
 }
 
 /// All operations of a history in invocation order, and the network partitions of the run.

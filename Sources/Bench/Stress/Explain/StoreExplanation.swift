@@ -20,7 +20,6 @@ struct StoreExplanation {
 
   init(_ run: StoredRun) {
     self.run = run
-    diagnostics = run.diagnostics
     var judgement = run.judge()
     let messages = StoredMessages(run)
     faults = messages.faults
@@ -29,7 +28,16 @@ struct StoreExplanation {
     ).review(
       &judgement, faults: faults, hasLosses: !messages.haveAllArrived,
       isSilent: messages.areNone && !run.isUnfinished)
-    comparison = VerdictComparison(judgement, run)
+    let unserved: [UnservedRequests] = run.unservedRequests(messages)
+    comparison = VerdictComparison(judgement, run, unserved: unserved)
+    // Errors and timeouts are harmless only if the requests succeed at other times.
+    diagnostics = run.diagnostics.map { anomaly in
+      var anomaly: Anomaly = anomaly
+      if anomaly.consequence == .none, unserved.contains(where: \.isCertain) {
+        anomaly.consequence = .invalid
+      }
+      return anomaly
+    }
     stderrExcerpts = run.suspectNodes.prefix(Self.stderrNodeCountMax).compactMap { node in
       let lines = run.lastLines(of: node, countMax: Self.stderrLineCountMax)
       return lines.isEmpty ? nil : StderrExcerpt(node: node, lines: lines)
@@ -96,6 +104,6 @@ struct StoreExplanation {
       comparison.areEqual ? nil : comparison.maelstrom, comparison.outcome.remark,
     ]
     return verdicts.compactMap(\.self) + comparison.outcome.tolerated.map(\.meaning)
-      + [comparison.modelRemark].compactMap(\.self) + run.fileProblems
+      + comparison.outcome.warnings + [comparison.modelRemark].compactMap(\.self) + run.fileProblems
   }
 }

@@ -19,10 +19,10 @@ struct VerdictComparison: Sendable {
   var verdict: Verdict { outcome.verdict }
   var reasons: [String] { outcome.reasons }
 
-  init(_ judgement: Judgement, _ run: StoredRun) {
+  init(_ judgement: Judgement, _ run: StoredRun, unserved: [UnservedRequests] = []) {
     var observations: RunVerdict.Observations = RunVerdict.Observations(
       gaps: (run.hasBegun ? [] : ["The test did not begin."]) + run.damage.sentences,
-      doubt: Self.doubt(about: run))
+      doubt: Self.doubt(about: run), unserved: unserved)
     for (node, _) in run.log?.exits ?? [] {
       observations.violations.add(.exited, of: PrintableText.of(node), time: 0)
     }

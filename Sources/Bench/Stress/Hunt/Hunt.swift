@@ -10,6 +10,8 @@ import MKPlatform
 //    keeps its nodes running and reads them again, so a failed trial needs no confirmation.
 // 2. If none has failed, it repeats alone the trials that could not be judged.
 // 3. It shrinks the failed trial.
+//
+// A harmless violation shows in most trials and would hide all others, so the search goes on after it.
 
 /// Plays many short trials until one shows a violation or the time is up.
 struct Hunt {
@@ -23,6 +25,8 @@ struct Hunt {
   private static let singleReadingCountMax: Int = 3
   /// How many trials that could not be judged are repeated alone.
   private static let repeatCountMax: Int = 4
+  /// How long the search goes on after a harmless violation, in seconds.
+  private static let furtherSearchSeconds: Double = 30
 
   /// A trial's number and options, and the warm-up that the hunt had reached when it drew them.
   private struct Plan {
@@ -45,12 +49,16 @@ struct Hunt {
   private var singleReadingCount: Int = 0
   private var unjudged: [(plan: Plan, doubt: Ruling.Doubt)] = []
   private var failure: (trial: Trial, violation: Ruling.Violation, number: Int)?
+  /// The first trial with only harmless violations, which is reported if no other fails.
+  private var harmless: (trial: Trial, violation: Ruling.Violation, number: Int)?
+  private var timeLimitSeconds: Double
   private var drawnCount: Int = 0
   private var warmUpLevel: Int = 0
   private var result: HuntResult
 
   init(_ schedule: HuntSchedule, program: String) {
     self.schedule = schedule
+    timeLimitSeconds = schedule.base.timeLimitSeconds
     pool = TrialPool(program: program)
     progress = Progress(isQuiet: schedule.base.isQuiet)
     result = HuntResult(seed: schedule.seed, workload: schedule.base.workload)
@@ -72,7 +80,7 @@ struct Hunt {
     try searched.get()
     result.seconds = seconds
     result.unjudged = unjudged.map { ($0.doubt, $0.plan.isSuspect) }
-    if let (trial, violation, number) = failure {
+    if let (trial, violation, number) = failure ?? harmless {
       progress.showStatus("found \(violation.name) in trial \(number)")
       progress.finish()
       let small: SmallRun = Shrinker.run(
@@ -92,9 +100,9 @@ struct Hunt {
         continue
       }
       // The time limit spares the trials that may be missing values. It spares all that are running
-      // until one has ended and each kind of operation has succeeded.
-      let isTimeUp: Bool = seconds >= schedule.base.timeLimitSeconds && drawnCount > 0
-      if isTimeUp, result.trialCount > 0, result.untestedKinds.isEmpty {
+      // until one has ended and each type of request has succeeded.
+      let isTimeUp: Bool = seconds >= timeLimitSeconds && drawnCount > 0
+      if isTimeUp, result.trialCount > 0, result.untested.isEmpty {
         cancel { !$0.plan.isSuspect && [.starting, .loading].contains($0.ticket.control.stage) }
       }
       if isTimeUp, running.isEmpty, singleReadings.isEmpty { return }
@@ -126,7 +134,7 @@ struct Hunt {
   /// Repeats alone the suspect trials that were not judged, and then those that suggest overload.
   private mutating func repeatUnjudged() throws(BenchFailure) {
     for _ in 0..<Self.repeatCountMax {
-      guard failure == nil, Interrupt.count == 0, result.untestedKinds.isEmpty,
+      guard failure == nil, Interrupt.count == 0, result.untested.isEmpty,
         let index: Int = unjudged.firstIndex(where: \.plan.isSuspect)
           ?? unjudged.firstIndex(where: \.doubt.suggestsOverload)
       else { return }
@@ -185,6 +193,9 @@ struct Hunt {
       cancel { !Self.isSuspect($0.plan, $0.ticket) }
       while !running.allSatisfy(\.ticket.isDone) { pool.sleep() }
       try collect(plan, pool.start(plan.options, extendsRecovery: true), isAlone: true)
+    case .failed(let violations) where violations[0].severity == .harmless:
+      harmless = harmless ?? (trial, violations[0], plan.number)
+      timeLimitSeconds = min(timeLimitSeconds, seconds + Self.furtherSearchSeconds)
     case .failed(let violations): failure = (trial, violations[0], plan.number)
     case .notJudged(let doubt): unjudged.append((plan, doubt))
     case .passed:

@@ -1,4 +1,3 @@
-import MKChecking
 import MKDriving
 import MKExplaining
 import FastJSON
@@ -28,6 +27,7 @@ struct HuntResult {
   private var lateCount: Int = 0
   /// The kinds of operation that were tried, by name.
   private var kinds: [String: OperationTotals] = [:]
+  private var requests: RequestOutcomes?
   /// The number of trials, by kind of schedule.
   private var scheduleCounts: [String: Int] = [:]
   /// The violations that count only with `--strict`: for each name, a sentence that explains it.
@@ -48,8 +48,10 @@ struct HuntResult {
       if trial.hasReadAgain { lateCount += 1 }
     }
     for tally in trial.result.figures.occurred {
-      kinds[tally.name, default: OperationTotals(name: tally.name)].add(tally)
+      kinds[tally.name, default: OperationTotals(name: tally.name)].add(
+        tally.counts, trial.result.loadRequests.sum(of: tally.name))
     }
+    if requests?.add(trial.judgement.requests) == nil { requests = trial.judgement.requests }
     for kind in trial.scheduleKinds { scheduleCounts[kind, default: 0] += 1 }
     for anomaly in trial.judgement.check.anomalies
     where anomaly.isTolerated && !anomaly.isMissingValue {
@@ -73,8 +75,17 @@ struct HuntResult {
   private var sortedKinds: [OperationTotals] { kinds.values.sorted { $0.name < $1.name } }
   private var operationCount: Int { kinds.values.reduce(0) { $0 + $1.count } }
 
-  /// The kinds of operation that were tried and never succeeded.
-  var untestedKinds: [String] { sortedKinds.filter { $0.okCount == 0 }.map(\.name) }
+  /// The requests that never succeeded on some node, except those that were hardly tried there.
+  private var unserved: [UnservedRequests] {
+    (requests.map(UnservedRequests.find) ?? []).filter {
+      $0.isCertain || $0.tally.failureCount >= UnservedRequests.failureCountMin
+    }
+  }
+
+  /// What was tried and never succeeded: `send`, or `send request on n1`.
+  var untested: [String] {
+    unserved.isEmpty ? sortedKinds.filter { $0.okCount == 0 }.map(\.name) : unserved.map(\.subject)
+  }
 
   var totals: String {
     "\(Quantity.counted(trialCount, "trial")), \(Quantity.counted(operationCount, "operation"))"
@@ -82,13 +93,13 @@ struct HuntResult {
 
   /// Why a hunt without a finding says nothing about the node, in sentences; `nil` if it does.
   private var obstacle: String? {
-    let untested: String = "The node could not be tested: "
-    if trialCount == 0 { return untested + "no trial was completed." }
-    if kinds.isEmpty || !untestedKinds.isEmpty {
-      let names: String = kinds.isEmpty ? "operation" : untestedKinds.joined(separator: " and no ")
-      return untested
-        + "no \(names) succeeded. A run without `hunt` shows why; nodes that are slow to elect a "
-        + "leader need a longer --time-limit."
+    let start: String = "The node could not be tested: "
+    if trialCount == 0 { return start + "no trial was completed." }
+    if kinds.isEmpty || !untested.isEmpty {
+      let names: String = kinds.isEmpty ? "operation" : untested.joined(separator: " and no ")
+      return start + "no \(names) succeeded. A run without `hunt` shows the messages."
+        + (kinds.values.contains { $0.okCount > 0 }
+          ? "" : " Nodes that are slow to elect a leader need a longer --time-limit.")
     }
     if let doubt: Ruling.Doubt = unjudged.first(where: \.isSuspect)?.doubt {
       return "The result is inconclusive: a suspicion could be neither confirmed nor cleared, "
@@ -119,12 +130,16 @@ struct HuntResult {
     scheduleCounts.keys.sorted().map { [$0, Quantity.grouped(scheduleCounts[$0] ?? 0)] }
   }
 
-  /// A sentence for each kind of operation that mostly failed or timed out.
+  /// A sentence for each kind of operation that mostly failed or timed out, unless a request is to blame.
   private var littleTestedRemarks: [String] {
     let ordinaryErrors: [StandardErrorCode] =
       workload == .linKV ? [.keyDoesNotExist, .preconditionFailed] : []
-    return sortedKinds.compactMap { $0.remark(ordinaryErrors: ordinaryErrors) }
+    return !unserved.isEmpty
+      ? [] : sortedKinds.compactMap { $0.remark(ordinaryErrors: ordinaryErrors) }
   }
+
+  /// The sentences that accompany a finding.
+  private var notes: [String] { unserved.filter(\.isCertain).map(\.sentence) }
 
   /// What qualifies a hunt without a finding.
   private var remarks: [String] {
@@ -144,7 +159,7 @@ struct HuntResult {
     if obstacle == nil {
       remarks.append("This does not prove the node correct: another seed tries other schedules.")
     }
-    return remarks
+    return remarks + unserved.map(\.sentence)
   }
 
   /// The outcomes of each kind of operation, as a table for a terminal.
@@ -153,8 +168,7 @@ struct HuntResult {
       let head: String =
         row[0].leftPadded(to: 10) + row[1...3].map { $0.leftPadded(to: 9) }.joined() + "  "
       return TerminalColumns.wrapped(
-        row[4], head: head, indent: head.count, columnCount: columnCount)
-        + "\n"
+        row[4], head: head, indent: head.count, columnCount: columnCount) + "\n"
     }.joined()
   }
 
@@ -165,7 +179,8 @@ struct HuntResult {
     }
     if let small: SmallRun = finding?.small {
       let stderrTail: String? = small.trial.judgement.stderrExcerpts.first.map { "\n" + $0.text }
-      return wrapped(headline) + (stderrTail ?? "") + "\n" + small.text(columnCount: columnCount)
+      return wrapped(headline) + (stderrTail ?? "") + "\n"
+        + small.text(columnCount: columnCount, notes: notes.map(wrapped))
     }
     let rows: [String] = scheduleRows.map { "\($0[1].leftPadded(to: 7))  \($0[0])\n" }
     return wrapped(headline) + (shownExcerpt.map { "\n" + $0.text } ?? "")
@@ -212,7 +227,7 @@ struct HuntResult {
         emitter.integer(scheduleCounts[kind] ?? 0)
       }
     }
-    emitter.member("remarks", finding == nil ? remarks : [])
+    emitter.member("remarks", finding == nil ? remarks : notes)
     emitter.member("stderr", shownExcerpt?.lines ?? [])
     if let finding {
       let small: SmallRun = finding.small

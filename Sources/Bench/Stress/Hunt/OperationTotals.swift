@@ -1,3 +1,4 @@
+import MKChecking
 import MKDriving
 import MKExplaining
 import FastJSON
@@ -11,23 +12,24 @@ struct OperationTotals {
   let name: String
   private(set) var count: Int = 0
   private(set) var okCount: Int = 0
-  private(set) var timeoutCount: Int = 0
-  /// The number of error replies by their code, which is `nil` if it is no integer.
-  private var errorCounts: [Int64?: Int] = [:]
+  private var requests: RequestOutcomes.Tally = RequestOutcomes.Tally()
 
   init(name: String) { self.name = name }
 
-  mutating func add(_ tally: LoadFigures.Tally) {
-    count += tally.counts.count
-    okCount += tally.counts.ok
-    timeoutCount += tally.timeoutCount
-    errorCounts.merge(tally.errorCounts, uniquingKeysWith: +)
+  /// Adds a trial's operations of this kind, and their requests.
+  mutating func add(_ counts: OperationCounts, _ requests: RequestOutcomes.Tally) {
+    count += counts.count
+    okCount += counts.ok
+    self.requests.add(requests)
   }
+
+  private var timeoutCount: Int { requests.failures[.timeout] ?? 0 }
 
   /// The errors by code, the most frequent first.
   private var errors: [(code: String, count: Int)] {
-    errorCounts.map { (code: $0.key.map(String.init) ?? "other", count: $0.value) }
-      .sorted { ($1.count, $0.code) < ($0.count, $1.code) }
+    requests.sortedFailures.compactMap { failure, count in
+      if case .error(let code) = failure { (code.map(String.init) ?? "other", count) } else { nil }
+    }
   }
 
   static let columnNames: [String] = ["operation", "count", "ok", "timeouts", "errors"]
@@ -43,17 +45,14 @@ struct OperationTotals {
   ///
   /// - Parameter ordinaryErrors: the errors that are correct answers in this workload.
   func remark(ordinaryErrors: [StandardErrorCode]) -> String? {
-    let ordinary: [String] = ordinaryErrors.map { String($0.rawValue) }
-    let reasons: [(text: String, count: Int)] =
-      errors.filter { !ordinary.contains($0.code) }.map {
-        ("failed with error \($0.code)", $0.count)
-      }
-      + [("timed out", timeoutCount)]
-    guard Double(reasons.reduce(0) { $0 + $1.count }) > Self.failedShareMax * Double(count),
-      let main = reasons.max(by: { $0.count < $1.count })
-    else { return nil }
-    return
-      "\(100 * main.count / count) % of the \(name) operations \(main.text), so little was tested."
+    let reasons: [(key: RequestOutcomes.Failure, value: Int)] = requests.sortedFailures.filter {
+      !ordinaryErrors.map { .error($0.rawValue) }.contains($0.key)
+    }
+    guard Double(reasons.reduce(0) { $0 + $1.value }) > Self.failedShareMax * Double(count) else {
+      return nil
+    }
+    let share: Int = 100 * reasons[0].value / count
+    return "\(share) % of the \(name) operations \(reasons[0].key.text), so little was tested."
   }
 
   func append(to emitter: inout JSONEmitter) {

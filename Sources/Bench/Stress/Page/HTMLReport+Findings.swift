@@ -1,4 +1,3 @@
-import MKChecking
 import MKCluster
 import MKDriving
 import MKExplaining
@@ -6,8 +5,14 @@ import MKExplaining
 extension HTMLReport {
   /// What went wrong: the violations that end a test, stderr, the anomalies, and the rest.
   var violations: String {
-    let kinds: [ProtocolViolationKind] = result.violations.kinds.filter(Self.isViolation)
-    let anomalies: [Anomaly] = judgement.check.anomalies.filter { $0.consequence != .none }
+    // The page of a hunt is about the smallest run, whose own section shows its violation.
+    let shown: SmallRun? = huntText == nil ? nil : small
+    let kinds: [ProtocolViolationKind] = result.violations.kinds.filter {
+      Self.isViolation($0) && $0 != shown?.protocolViolation?.kind
+    }
+    let anomalies: [Anomaly] = judgement.check.anomalies.filter {
+      $0.consequence != .none && $0.kind.rawValue != shown?.anomaly?.kind.rawValue
+    }
     var parts: [String] = kinds.filter { !$0.isToleratedViolation }.map(section)
     parts += judgement.stderrExcerpts.map(HTML.stderr)
     parts += anomalies.map { $0.html(faults: result.injectedFaults) }

@@ -25,9 +25,8 @@ struct HTMLReport {
   }
 
   private var header: String {
-    let conditions: [(text: String, kind: SentenceKind)] = judgement.conditions.map {
-      ("assert \($0.text)", $0.holds ? .success : .failure)
-    }
+    let conditions: [(text: String, kind: SentenceKind)] = judgement.conditions.filter(\.holds)
+      .map { ("assert \($0.text)", .success) }
     let summary: [(text: String, kind: SentenceKind)] =
       judgement.verdict == .valid && judgement.check.anomalies.isEmpty && judgement.remark == nil
       ? [("No anomalies. \(result.workload.validSummary)", .success)] : []

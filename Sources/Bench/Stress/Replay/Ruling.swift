@@ -21,16 +21,20 @@ import MKPlatform
 
 /// The outcome of a replay or of a hunt's trial.
 enum Ruling: Equatable {
-  /// The violations, with the missing values last.
+  /// The violations, the most severe first; of equally severe ones, the missing values are last.
   case failed([Violation])
   case passed
   case notJudged(Doubt)
+
+  /// Only a serious violation counts without `--strict`; a harmless one is in the form of a message.
+  enum Severity: Comparable { case harmless, tolerated, serious }
 
   struct Violation: Equatable {
     /// The name of the anomaly or protocol violation.
     let name: String
     /// Whether a value is missing at the end, which a longer recovery time might cure.
     let isMissingValue: Bool
+    let severity: Severity
     fileprivate let count: Int
     /// Whether Maelstrom does not look for it.
     fileprivate let isBeyondMaelstrom: Bool
@@ -69,15 +73,21 @@ enum Ruling: Equatable {
     let violations: [Violation] =
       kinds.map { kind in
         Violation(
-          name: kind.name, isMissingValue: false, count: result.violations.count(of: kind),
-          isBeyondMaelstrom: kind.isToleratedViolation)
+          name: kind.name, isMissingValue: false,
+          severity: kind.consequence == .isIgnored ? .harmless : .serious,
+          count: result.violations.count(of: kind), isBeyondMaelstrom: kind.isToleratedViolation)
       }
       + proven.map { anomaly in
         Violation(
-          name: anomaly.kind.rawValue, isMissingValue: anomaly.isMissingValue, count: anomaly.count,
+          name: anomaly.kind.rawValue, isMissingValue: anomaly.isMissingValue,
+          severity: anomaly.kind as? KafkaAnomaly == .emptyList
+            ? .harmless : anomaly.isTolerated ? .tolerated : .serious, count: anomaly.count,
           isBeyondMaelstrom: anomaly.consequence == .tolerated)
       }
-    self = violations.isEmpty ? doubt.map(Self.notJudged) ?? .passed : .failed(violations)
+    self =
+      violations.isEmpty
+      ? doubt.map(Self.notJudged) ?? .passed
+      : .failed(violations.sorted { $0.severity > $1.severity })
   }
 
   var violations: [Violation] { if case .failed(let violations) = self { violations } else { [] } }
@@ -96,8 +106,9 @@ enum Ruling: Equatable {
       if verdict == .valid { verdict = .unknown }
       return reasons.append("A hunt would not judge this run, because \(doubt.rawValue).")
     }
-    let broken: [String] = violations.filter { !(isStrict && $0.isBeyondMaelstrom) }
-      .map { "\($0.name) (\($0.count))" }
+    let broken: [String] = violations.filter { !(isStrict && $0.isBeyondMaelstrom) }.map {
+      "\($0.name) (\($0.count))"
+    }
     verdict = broken.isEmpty ? .valid : .invalid
     reasons = broken.isEmpty ? [] : ["Rules were broken: \(broken.joined(separator: ", "))."]
   }
@@ -138,8 +149,12 @@ enum Ruling: Equatable {
     }
     let reads: [RecordedOperation] = result.final.operations.map(record.workload.recorded)
     if !missing.isEmpty { return prove(reads, missing, result, record) ? nil : .slowFinalReads }
-    let answering: Set<UInt16> = Set(reads.filter { $0.outcome == .ok }.map(\.node))
-    if result.workload.hasSingleFinalRead, !reads.allSatisfy({ answering.contains($0.node) }) {
+    // Kafka's final phase also has operations without a request. A follower may refuse to be read.
+    let requests: [RecordedOperation] = reads.filter { $0.lines != nil }
+    let answering: Set<UInt16> = Set(requests.filter { $0.outcome == .ok }.map(\.node))
+    if Set(requests.map(\.node)).subtracting(answering).contains(where: {
+      answering.isEmpty || !result.requests.sum(on: Int($0)).hasRefusals
+    }) {
       return .failedFinalReads
     }
     let figures: LoadFigures = result.figures

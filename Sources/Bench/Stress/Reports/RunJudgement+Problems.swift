@@ -16,9 +16,11 @@ extension RunJudgement {
     let areTimeoutsReported: Bool = reportedFailures.contains { $0.name == FailureReport.noReply }
     let nodes: [NodeOutcome] = result.nodes.filter { !$0.stderrTail.isEmpty }
     var excerpts: [StderrExcerpt] = nodes.filter(\.isGone).map(\.stderr)
-    let running: [NodeOutcome] = nodes.filter { !$0.isGone }
-    excerpts += running.map(\.stderr).filter(\.reportsError)
-    for node in running where areTimeoutsReported && node.hasTimedOut && !node.stderr.reportsError {
+    excerpts += nodes.filter { !$0.isGone }.map(\.stderr).filter(\.reportsError)
+    for (index, node) in result.nodes.enumerated()
+    where areTimeoutsReported && !node.isGone && !node.stderrTail.isEmpty
+      && !node.stderr.reportsError && result.requests.sum(on: index).failures[.timeout] != nil
+    {
       excerpts.append(
         StderrExcerpt(node: node.name, lines: node.stderrTail.suffix(Self.plainLineCountMax)))
     }
@@ -54,13 +56,21 @@ extension RunJudgement {
 }
 
 extension RunResult {
-  /// The circumstances that the nodes' output shows about requests without a reply.
-  var outputCircumstances: Circumstances {
-    var circumstances: Circumstances = []
-    if nodes.contains(where: \.stderr.reportsError) { circumstances.insert(.uncaughtErrors) }
-    if violations.count(of: .lateReply) > 0 { circumstances.insert(.lateReplies) }
-    if violations.count(of: .unexpectedReply) > 0 { circumstances.insert(.unmatchedReplies) }
-    return circumstances
+  /// With a higher `--latency`, in milliseconds, a correct node's own timeouts may always fire.
+  private static let latencyMax: Double = 100
+
+  /// The outcomes of the requests, without the times of the failures that the run's conditions explain.
+  var excusedRequests: RequestOutcomes {
+    var isSlow: Bool = options.network.loss > 0 || options.network.latency > Self.latencyMax
+    if case .delayed(let delays)? = options.held, delays != RandomDelays(seed: delays.seed) {
+      isSlow = true
+    }
+    let isLate: Bool = violations.count(of: .lateReply) + violations.count(of: .clientGone) > 0
+    var outcomes: RequestOutcomes = requests
+    outcomes.excuse(
+      by: injectedFaults, in: workload, hasLosses: network.servers.hasLosses,
+      isDisturbed: isSlow && network.servers.sent > 0 || isLate || options.replay != nil)
+    return outcomes
   }
 }
 

@@ -8,7 +8,7 @@ extension RunJudgement {
   ///
   /// They do not change the verdict.
   var warnings: [String] {
-    var warnings: [String] = []
+    var warnings: [String] = outcome.warnings
     if let flood: ProtocolViolation = result.violations.examples.first(where: { $0.kind == .flood })
     {
       warnings.append("There was a flood of messages: \(flood.detail).")

@@ -11,6 +11,8 @@ struct RunJudgement: Sendable {
   /// The number of operations checked, including those of the final phase.
   let operationCount: Int
   let outcome: RunVerdict
+  /// The outcomes of the requests, without the times of the failures that the run's conditions explain.
+  let requests: RequestOutcomes
   /// How the two JSON parsers differed on a reply, if they did.
   var disagreement: String?
   /// Errors and timeouts.
@@ -40,10 +42,11 @@ struct RunJudgement: Sendable {
     self.operationCount = operationCount
     self.analysisSeconds = analysisSeconds
     disagreement = result.crossCheck.disagreement
+    requests = result.excusedRequests
     var observations: RunVerdict.Observations = RunVerdict.Observations(
       violations: result.violations, availability: result.options.availability,
-      kindsWithoutSuccess: result.figures.occurred.filter { $0.counts.ok == 0 }.map(\.name),
-      isStrict: result.options.isStrict, ruling: ruling)
+      unserved: UnservedRequests.find(in: requests), isStrict: result.options.isStrict,
+      ruling: ruling)
     if let limit: PhaseLimit = result.expiredPhase {
       observations.gaps = [
         "\(limit.name) was stopped at its limit of \(Quantity.duration(limit.nanoseconds))."
@@ -73,10 +76,6 @@ struct RunJudgement: Sendable {
       explainer().review(
         &check, faults: result.injectedFaults, hasLosses: counts.hasLosses,
         isSilent: result.options.nodeCount > 1 && counts.sent == 0)
-      let circumstances: Circumstances = result.outputCircumstances
-      for index in check.anomalies.indices {
-        check.anomalies[index].circumstances.formUnion(circumstances)
-      }
     }
     self.init(
       check, of: result, operationCount: record.workload.operationCount(),
@@ -88,7 +87,8 @@ struct RunJudgement: Sendable {
   }
 
   var verdict: Verdict { outcome.verdict }
-  var reasons: [String] { outcome.reasons }
+  /// Why the run has failed, one sentence each.
+  var reasons: [String] { outcome.reasons + failedConditions.map(\.reason) }
   /// The protocol violations that Maelstrom tolerates, although no correct node commits them.
   var toleratedProtocolViolations: [ProtocolViolationKind] {
     result.violations.kinds.filter(\.isToleratedViolation)
@@ -101,6 +101,8 @@ struct RunJudgement: Sendable {
   var conditions: [Condition] {
     result.options.assertions.map { Condition(assertion: $0, value: value(of: $0.metric)) }
   }
+
+  private var failedConditions: [Condition] { conditions.filter { !$0.holds } }
 
   /// Why the bench's own results are unreliable; `nil` if they are sound.
   var benchFailure: String? {
@@ -121,8 +123,9 @@ struct RunJudgement: Sendable {
 
   /// The verdict, qualified if Maelstrom's alone would mislead.
   var headline: String {
-    remark != nil && verdict == .valid
-      ? "valid for Maelstrom, with a remark" : verdict.rawValue
+    guard verdict == .valid else { return verdict.rawValue }
+    if !failedConditions.isEmpty { return "valid for Maelstrom, but a condition failed" }
+    return remark == nil ? verdict.rawValue : "valid for Maelstrom, with a remark"
   }
 
   /// The failures that are reported as problems.
@@ -130,7 +133,7 @@ struct RunJudgement: Sendable {
   /// Ordinary errors are included only if some kind of operation never succeeded. Timeouts are ordinary too in a
   /// successful run with injected faults, because a node may prefer consistency to availability.
   var reportedFailures: [FailureReport] {
-    guard !check.hasFailedKind else { return failures }
+    guard check.failedKinds.isEmpty else { return failures }
     let areTimeoutsOrdinary: Bool = isSuccess && remark == nil && !result.injectedFaults.isEmpty
     return failures.filter { failure in
       !failure.isOrdinary && !(areTimeoutsOrdinary && failure.name == FailureReport.noReply)
@@ -148,6 +151,8 @@ struct RunJudgement: Sendable {
       result.violations.contains(.failsTest) ? failures + cautions : cautions + failures
     if let remark { sentences.append((remark, .warning)) }
     sentences += outcome.tolerated.map { ($0.meaning, remark == nil ? .failure : .warning) }
+    // A handler that never works is the first thing to fix, so it is the last thing on the screen.
+    sentences = sentences.sorted { outcome.unserved.contains($0.0) ? 1 : 0 }
     if let benchFailure { sentences.append(("The bench itself failed: \(benchFailure)", .failure)) }
     return sentences
   }
@@ -208,6 +213,12 @@ extension RunJudgement.Condition {
     case .availability: Quantity.share(value)
     case .messagesPerOperation: Quantity.fixed(value, digits: 2)
     }
+  }
+
+  /// The sentence for a condition that fails.
+  fileprivate var reason: String {
+    "The condition \(PrintableText.of(assertion.text)) failed: "
+      + (value == nil ? "there is \(valueText) to check." : "the value is \(valueText).")
   }
 
   /// The condition and its result: `p99<1ms: FAILS, it is 1.09 ms`.

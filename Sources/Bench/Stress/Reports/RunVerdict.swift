@@ -11,7 +11,7 @@ import MKExplaining
 /// 2. *Invalid* if the availability is too low, if Maelstrom would stop reading a node, or if a node exited.
 /// 3. *Unknown* instead of valid if the record of the run is incomplete or in doubt.
 /// 4. In a replay, the `Ruling` that a hunt would give, if it judges the run.
-/// 5. *Invalid* in a strict run if it has a violation that Maelstrom tolerates.
+/// 5. *Invalid* in a strict run if it has a violation that Maelstrom tolerates, such as an unserved request.
 ///
 /// The loss of a node is the first reason, and replaces the reasons that follow from it.
 struct RunVerdict: Sendable {
@@ -26,8 +26,7 @@ struct RunVerdict: Sendable {
     var gaps: [String] = []
     /// Why the run cannot be called valid even if no rule is broken.
     var doubt: String?
-    /// The kinds of operations that never succeeded before the final phase.
-    var kindsWithoutSuccess: [String] = []
+    var unserved: [UnservedRequests] = []
     /// Whether the violations that Maelstrom tolerates make the run invalid.
     var isStrict: Bool = false
     /// The outcome of a replay; `nil` for any other run.
@@ -50,6 +49,9 @@ struct RunVerdict: Sendable {
   let tolerated: [Tolerated]
   /// A description of those violations; `nil` if there are none, or if they are among the reasons.
   let remark: String?
+  /// The sentences about unserved requests, and those of them that do not count.
+  let unserved: [String]
+  let warnings: [String]
 
   init(_ check: Judgement, _ observations: Observations) {
     let violations: ProtocolViolations = observations.violations
@@ -68,11 +70,28 @@ struct RunVerdict: Sendable {
       verdict = .unknown
       reasons.append(doubt)
     }
-    tolerated =
+    var tolerated: [Tolerated] =
       check.tolerated.map(Tolerated.init)
       + violations.kinds.filter(\.isToleratedViolation).map {
         Tolerated($0, count: violations.count(of: $0))
       }
+    // The requests to a node that is lost fail whatever its handlers do.
+    let found: [UnservedRequests] = losses.isEmpty ? observations.unserved : []
+    let counted: [UnservedRequests] = observations.ruling == nil ? found.filter(\.isCertain) : []
+    unserved = found.map(\.sentence)
+    warnings = unserved.filter { !counted.map(\.sentence).contains($0) }
+    if verdict == .valid, !counted.isEmpty {
+      tolerated.append(Tolerated(counted))
+    } else if !counted.isEmpty {
+      // One broken request can keep the others from succeeding, which then need no mention.
+      let broken: [String] = counted.flatMap(\.rpcs).map(\.operationName)
+      if check.failedKinds.contains(where: { broken.contains($0.name) }) {
+        let others: [String] = check.failedKinds.filter { !broken.contains($0.name) }.map(\.reason)
+        reasons.removeAll(where: others.contains)
+      }
+      reasons += counted.map(\.sentence)
+    }
+    self.tolerated = tolerated
     let description: String? = tolerated.isEmpty ? nil : observations.describe(tolerated)
     verdictOfMaelstrom = verdict
     if let ruling: Ruling = observations.ruling, losses.isEmpty, shortfall == nil {
@@ -101,6 +120,12 @@ extension RunVerdict.Tolerated {
       name: kind.name, count: count, meaning: "\(kind.name): \(Self.firstSentence(of: kind.rule))")
   }
 
+  fileprivate init(_ unserved: [UnservedRequests]) {
+    self.init(
+      name: UnservedRequests.name, count: unserved.reduce(0) { $0 + $1.tally.failureCount },
+      meaning: "\(UnservedRequests.name): \(unserved.map(\.sentence).joined(separator: " "))")
+  }
+
   private static func firstSentence(of text: String) -> String {
     text.firstRange(of: ". ").map { text[..<$0.lowerBound] + "." } ?? text
   }
@@ -123,13 +148,6 @@ extension RunVerdict.Observations {
   fileprivate func describe(_ tolerated: [RunVerdict.Tolerated]) -> String {
     let list: String = tolerated.map { "\($0.name) (\($0.count))" }.joined(separator: ", ")
     var text: String = "Maelstrom tolerates this, but no correct node does it: \(list)."
-    let count: Int = violations.count(of: .malformedReply)
-    if count > 0 {
-      text += count == 1 ? " 1 reply was" : " \(Quantity.grouped(count)) replies were"
-      // Maelstrom accepts such a kind if it succeeds in the final phase.
-      let kinds: [String] = kindsWithoutSuccess.map { "; no \($0) succeeded during the load" }
-      text += " malformed\(kinds.joined())."
-    }
     if violations.count(of: .earlyMessage) > 0 {
       text += " An early message does break a Maelstrom run in which the peer starts late."
     }

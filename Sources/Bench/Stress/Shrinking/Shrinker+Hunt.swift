@@ -9,8 +9,8 @@ import MKPlatform
 // 2. a few operations, one at a time, with a few held messages (Shrinker+Interleavings.swift);
 // 3. the same schedule with fewer operations, or the replay of the whole trial.
 //
-// If the trial had faults, 3 comes before 2. Any violation is accepted in place of the original
-// one, because one bug often causes several, and the report names that of the smallest run.
+// If the trial had faults, 3 comes before 2. Any violation that is as severe is accepted in place of
+// the original one, because one bug often causes several, and the report names that of the smallest run.
 
 extension Shrinker {
   /// The numbers of operations with which the trial's schedule is tried again.
@@ -27,7 +27,11 @@ extension Shrinker {
     var shrinker: Shrinker = Shrinker(
       trial.result, mayBeLate: violation.isMissingValue, start: MonotonicClock.now,
       isQuiet: isQuiet, pool: pool, isOfHunt: true
-    ) { $0.ruling.violations.contains { violation.isMissingValue || !$0.isMissingValue } }
+    ) { replay in
+      replay.ruling.violations.contains {
+        $0.severity >= violation.severity && (violation.isMissingValue || !$0.isMissingValue)
+      }
+    }
     defer { shrinker.progress.finish() }
     var shown: Trial? = shrinker.search { $0.shrink(trial, violation) }
     let whole: Trial = Trial(trial, options: trial.replayOptions())

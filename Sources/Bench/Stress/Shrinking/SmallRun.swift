@@ -2,7 +2,6 @@ import MKExplaining
 import MKChecking
 import MKCluster
 import MKDriving
-import FastJSON
 import MKPlatform
 
 /// The smallest failing run that was found.
@@ -39,7 +38,7 @@ struct SmallRun {
   static let requestsName = "smallest-requests.ndjson"
 
   /// The anomaly, with its first finding only.
-  private var anomaly: Anomaly? {
+  var anomaly: Anomaly? {
     guard var anomaly = trial.judgement.check.anomaly(explaining: violationName) else { return nil }
     anomaly.explanations = Array(anomaly.explanations.prefix(1))
     // A hunt may name the cause of Maelstrom's verdict, which Maelstrom does not check itself.
@@ -50,7 +49,7 @@ struct SmallRun {
   }
 
   /// The first protocol violation, which is either the violation or a likely cause of it.
-  private var protocolViolation: ProtocolViolation? {
+  var protocolViolation: ProtocolViolation? {
     let violations = trial.result.violations.examples
     return violations.first { $0.kind.name == violationName } ?? violations.first
   }
@@ -65,8 +64,8 @@ struct SmallRun {
       + (failures.of == 0 ? "" : "; fails in \(failures.count) of \(failures.of) runs")
   }
 
-  /// A one-screen summary: the operations, the failure, and the commands that reproduce it.
-  func text(columnCount: Int) -> String {
+  /// A one-screen summary: the operations, the failure, any notes, and the commands that reproduce it.
+  func text(columnCount: Int, notes: [String] = []) -> String {
     let lines = operations.flatMap { line in
       // In a short list, a long operation takes two lines.
       line.count + 2 <= columnCount || operations.count > Self.shownCountMax / 2
@@ -85,8 +84,8 @@ struct SmallRun {
     }
     return (schedule ?? "") + title + "\n\n"
       + lines.joined(separator: "\n") + "\n\n"
-      + [violation, anomaly?.text(columnCount: columnCount)].compactMap(\.self).joined(
-        separator: "\n")
+      + ([violation, anomaly?.text(columnCount: columnCount)].compactMap(\.self) + notes)
+      .joined(separator: "\n")
       + commands.map { "\n" + $0 }.joined() + "\n"
       + (caveat.map { "\n\($0)\n" } ?? "")
   }

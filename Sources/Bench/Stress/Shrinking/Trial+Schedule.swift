@@ -38,7 +38,18 @@ extension Trial {
     if operations.contains(where: { $0.overlap > 0 }) {
       clauses.append("requests of \(Set(operations.map(\.client)).count) clients overlapped")
     }
-    if clauses.isEmpty { clauses = ["one request at a time, with no delays or faults"] }
+    // The history is in the order of completion, so these reads were all in progress when the first ended.
+    let reads: [RecordedOperation] = result.final.operations.map(record.workload.recorded)
+      .filter { $0.lines != nil }
+    let nodes: [UInt16] = reads.filter { $0.invoked < reads[0].completed }.map(\.node)
+    if clauses.isEmpty {
+      clauses = [(nodes.count > 1 ? "" : "one request at a time, with ") + "no delays or faults"]
+    }
+    if let node: UInt16 = nodes.first(where: { node in nodes.count { $0 == node } > 1 }) {
+      clauses.append("\(nodes.count { $0 == node }) final reads overlapped on n\(node)")
+    } else if nodes.count > 1 {
+      clauses.append("the final reads of \(nodes.count) nodes overlapped")
+    }
     return clauses.joined(separator: "; ") + "."
   }
 

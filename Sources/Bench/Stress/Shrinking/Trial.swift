@@ -1,9 +1,7 @@
 import MKExplaining
-import MKChecking
 import MKCluster
 import MKDriving
 import MKNodeServices
-import MKPlatform
 
 /// A run that the shrinker or a hunt has played, with its outcome.
 final class Trial {
@@ -25,7 +23,9 @@ final class Trial {
   ///   Maelstrom's full recovery time. This tells lost values from late ones in the very run that
   ///   misses them, whereas a repetition might not meet the same race.
   /// - Throws: `BenchFailure` if a node does not start.
-  init(_ options: Options, program: String, extendsRecovery: Bool = false) throws(BenchFailure) {
+  convenience init(_ options: Options, program: String, extendsRecovery: Bool = false)
+    throws(BenchFailure)
+  {
     let seed: UInt64 = options.seed ?? 0
     var bench: Bench = try Bench(
       options, options.makeWorkload(seed: seed), program: program, seed: seed)
@@ -39,11 +39,14 @@ final class Trial {
       options.trial?.control?.stage = next.stage
       return next.seconds
     }
-    let result: RunResult = bench.result
-    self.options = options
-    record = bench.record
-    holding = bench.load.router.holding
-    hasReadAgain = recovery.hasReadAgain
+    self.init(
+      bench.result, bench.record, bench.load.router.holding, hasReadAgain: recovery.hasReadAgain)
+  }
+
+  /// Judges a run that has ended.
+  init(_ result: RunResult, _ record: RunRecord, _ holding: Holding, hasReadAgain: Bool) {
+    (options, self.record, self.holding) = (result.options, record, holding)
+    self.hasReadAgain = hasReadAgain
     isAborted = result.isInterrupted || options.trial?.control?.isCancelled == true
     judgement = RunJudgement(of: result, record)
     ruling = Ruling(judgement.check, of: result, record)

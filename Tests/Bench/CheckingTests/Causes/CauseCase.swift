@@ -34,7 +34,7 @@ struct CauseCase {
         continue
       }
       let known = anomaly.knownCause ?? anomaly.explanations.lazy.compactMap(\.cause).first
-      let causes = known.map { [$0] } ?? anomaly.possibleCauses
+      let causes = known.map { [$0] } ?? anomaly.possibleCauses.map(\.text)
       let fits =
         causes.count == one.phrases.count
         && one.phrases.allSatisfy { phrase in causes.contains { $0.contains(phrase) } }

@@ -32,7 +32,7 @@ struct KafkaBugTests {
   @Test func nodesWithLogsOfTheirOwnDoNotCountFromZero() {
     let builder = HistoryBuilder().send(0, "k", 1).send(100, "k", 2).poll(1, "k", [(0, 1)])
     for client in 101...103 as ClosedRange<UInt32> { builder.poll(client, "k", [(0, 2)]) }
-    #expect(builder.judge().anomalies[0].cause == "Each node assigns offsets on its own.")
+    #expect(builder.judge().anomalies[0].cause.hasPrefix("Possibly each node assigns offsets"))
   }
 
   @Test func swappedPairsWithLargeOffsetsAreNotRecordsOfAnEarlierRun() {
@@ -46,7 +46,7 @@ struct KafkaBugTests {
     let anomaly = try #require(builder.judge().anomalies.first)
     #expect(anomaly.kafkaKind == .duplicate && anomaly.knownCause == nil)
     // There is one node, and nothing was retried.
-    #expect(anomaly.cause == "One send is appended twice.")
+    #expect(anomaly.cause == "Possibly one send is appended twice.")
   }
 
   @Test func pollsThatBeginOneRecordLateAreDiagnosed() {

@@ -48,7 +48,7 @@ struct KafkaCauseTests {
       ),
       CauseCase("duplicate", raced, [], "one lock", "compute offsets"),
       CauseCase("duplicate", moved, [.services, .nodeMessages], "compute offsets"),
-      CauseCase("duplicate", copied, [], "its own next offset"),
+      CauseCase("duplicate", copied, [], "send_ok does not have"),
       CauseCase(
         offsets, conflict(by: 1, overlapping: true), [], "without a lock", "not incremented"),
       CauseCase(offsets, conflict(by: 1, overlapping: false), [.services], "not incremented"),
@@ -61,7 +61,7 @@ struct KafkaCauseTests {
         "not sent again"),
       CauseCase("unseen", unseen.judge(), [], stored, "stop before the end"),
       CauseCase(
-        "unseen", unseen.poll(1, [], .info).poll(2, [], .info).judge(), [], "stopped answering"),
+        "unseen", unseen.poll(1, [], .info).poll(2, [], .info).judge(), [], "last polls"),
     ]
   }
 
@@ -93,15 +93,13 @@ struct KafkaCauseTests {
       CauseCase(back, polls([0, 1], [1, 2]), [], "one record below"),
       CauseCase(back, polls([0, 1], [0, 1, 2]), [], "beginning of the log"),
       CauseCase(back, polls([0, 1, 2], [1, 2]), [], "starts below"),
-      CauseCase(inside, polls([0, 1, 1, 2]), [], "sources that overlap"),
-      CauseCase(inside, polls([0, 1, 10, 2], of: Log(sending: 11)), [], "as strings"),
-      CauseCase(inside, polls([2, 1, 0]), [], "not sorted"),
+      CauseCase(inside, polls([0, 1, 1, 2]), [], "a record twice"),
+      CauseCase(inside, polls([2, 1, 0]), [], "hash table"),
       CauseCase("nonmonotonic-send", falling.judge(), [], "one counter"),
       CauseCase(
         "nonmonotonic-send", falling.send(1, "l", 1, time: 1...9).judge(), [], "one counter",
         "older value"),
-      CauseCase("G0-realtime", falling.judge(), [], "left unused"),
-      CauseCase("G0-realtime", unordered, [], "left unused", "another node's"),
+      CauseCase("G0-realtime", unordered, [], "order of the sends"),
     ]
   }
 

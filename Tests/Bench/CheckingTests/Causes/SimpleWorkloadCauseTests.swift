@@ -7,21 +7,13 @@ import Testing
 struct SimpleWorkloadCauseTests {
   @Test func echo() {
     let three = #""Please echo 3""#
-    let shared = EchoRun().echo(3, time: 1...5).echo(4, other: three, time: 2...6)
     CauseCase.check(
       [
-        CauseCase("wrong-echo", shared.judge(), [], "share a variable"),
         CauseCase(
-          "wrong-echo", EchoRun().echo(3).echo(4, other: three).judge(), [], "earlier request"),
-        CauseCase("wrong-echo", EchoRun().echo(4, other: three).echo(3).judge(), [], "its own"),
+          "wrong-echo", EchoRun().echo(3).echo(4, other: three).judge(), [], "another request"),
+        CauseCase("wrong-echo", EchoRun().echo(4, other: "4").judge(), [], "its own"),
         CauseCase("wrong-echo", EchoRun().echo(4, other: "null").judge(), [], "not copied"),
-        CauseCase("no-echo", EchoRun().echo(4, .fail).judge(), [], "refuses"),
-        CauseCase("no-echo", EchoRun().echo(4, .info, other: "1").judge(), [], "indefinite"),
-        CauseCase("no-echo", EchoRun().echo(4, .info).judge(), [], "not flushed"),
-        CauseCase("no-echo", EchoRun().echo(4, .info).judge(), [.uncaughtErrors], "stderr"),
-        CauseCase(
-          "no-echo", EchoRun().echo(4, .info).judge(), [.lateReplies, .unmatchedReplies],
-          "after the timeout", "in_reply_to"),
+        CauseCase("no-echo", EchoRun().echo(4, .info).judge(), [], "handler of echo"),
       ], cover: EchoAnomaly.self)
   }
 
@@ -46,10 +38,9 @@ struct SimpleWorkloadCauseTests {
     let name = "duplicated"
     CauseCase.check(
       [
-        CauseCase(name, ids("1", "1", nodes: [0, 1]), [], "node's name"),
-        CauseCase(name, ids("1", "1", "2", nodes: [0, 0, 1]), [.restarts], "clock"),
+        CauseCase(name, ids("1", "1", nodes: [0, 1]), [], "node's name", "clock"),
+        CauseCase(name, ids("1", "1", "2", nodes: [0, 0, 1]), [.restarts], "clock", "killed"),
         CauseCase(name, ids("1", "1", overlapping: true), [], "without a lock", "clock"),
-        CauseCase(name, ids("1", "2", "1"), [.restarts], "wraps around", "killed"),
         CauseCase(name, ids(exact, exact), [], "through a float"),
         CauseCase(name, ids(shortest, shortest, nodes: [0, 1]), [], "through a float"),
         CauseCase(
@@ -95,15 +86,18 @@ struct SimpleWorkloadCauseTests {
           impossible, sums(9, 9, CounterRun().read(0, 0).read(1, 0)), everything, "twice",
           "retried", "each time it arrives"),
         CauseCase(
-          impossible, sums(9, 9, CounterRun().add(0, 2, .fail)), [], "twice", "refused",
-          "earlier run"),
+          impossible, sums(9, 9, CounterRun().add(0, 2, .fail)), [], "twice", "refused"),
+        CauseCase(
+          impossible,
+          CounterRun().add(0, 1).read(0, 1, time: 8...9).read(3, 2, time: 8...9).judge(), [],
+          "twice", "concurrent reads"),
         CauseCase(impossible, CounterRun().read(0, 50).judge(), [], "earlier run"),
         CauseCase(impossible, CounterRun().add(0, 1).read(0, -1).judge(), everything, "subtracts"),
         CauseCase("read-went-back", early, [], "older value"),
         CauseCase(
           "read-went-back", early, [.nodeMessages, .lostMessages],
           "writes its sum", "maximum", "cannot reach"),
-        CauseCase("not-converged", open, [], "outcome is unknown"),
+        CauseCase("not-converged", open, [], "only some of the nodes"),
       ], cover: CounterAnomaly.self)
     #expect(sums(9, 8).followOns == [wrong: impossible, "not-converged": impossible])
     #expect(sums(7, 6).followOns == ["not-converged": wrong])
@@ -120,7 +114,6 @@ struct SimpleWorkloadCauseTests {
     CauseCase.check(
       [
         CauseCase("lost", remote, [], forwarded, wait),
-        CauseCase("lost", remote, [.nodeMessages], forwarded, "acknowledgement also clears", wait),
         CauseCase(
           "lost", slow.judge(), [.lostMessages], forwarded, "not sent again"),
         CauseCase("lost", remote, [.silence], "sent no messages"),
@@ -138,16 +131,10 @@ struct SimpleWorkloadCauseTests {
           "no-stable-element", SetRun().add(0, .info).read(0, []).judge(), [], "no value was"),
         CauseCase(
           "no-stable-element", SetRun().add(0).read(0, [], .info).judge(), [], "no read succeeded"),
-        CauseCase(
-          "stale", SetRun().add(0).read(1, []).read(1, [0]).judge(), [.lostMessages], "intervals",
-          "delayed"),
-        CauseCase(
-          "stale", SetRun().add(0).read(0, []).read(0, [0]).judge(), [.lostMessages], "before reads"
-        ),
+        CauseCase("stale", SetRun().add(0).read(1, []).read(1, [0]).judge(), [], "take time"),
         CauseCase("invented", first([0, 1, -1]), [], "default value"),
-        CauseCase("invented", first([0, 1, 77]), [], "msg_id"),
+        CauseCase("invented", first([0, 1, 77]), [], "msg_id", "earlier run"),
         CauseCase("invented", first([0, 1, nil]), [], "wraps"),
-        CauseCase("invented", first([0, 1, 2, 3, 4]), [], "earlier run"),
         CauseCase("duplicated", first([0, 0, 0, 1]), [], "begins with zeros", "without a check"),
         CauseCase("duplicated", first([0, 1, 1]), [], "without a check"),
       ], cover: SetAnomaly.self)
@@ -175,16 +162,17 @@ struct SimpleWorkloadCauseTests {
         CauseCase(name, racing.judge(), [], "without a lock", "does not hold", applied),
         CauseCase(name, RegisterRun().write(0, 1).cas(0, 3, 2).judge(), [], "does not hold"),
         CauseCase(
-          name, RegisterRun().write(0, 1).write(0, 2, .fail).read(0, 2).judge(), [], "refused"),
+          name, RegisterRun().write(0, 1).write(0, 2, .fail).read(0, 2).judge(), [], "refused",
+          "another key"),
         CauseCase(
           name, RegisterRun().write(0, 2, key: 1).write(0, 1).read(0, 2).judge(), [], "another key"),
-        CauseCase(name, RegisterRun().read(0, 0).judge(), [], "error 20"),
-        CauseCase(name, RegisterRun().write(0, 1).read(0, 0).judge(), [], "changes the value"),
+        CauseCase(name, RegisterRun().read(0, 0).judge(), [], "error 20", "another key"),
+        CauseCase(name, RegisterRun().write(0, 1).read(0, 7).judge(), [], "changes the value"),
         CauseCase(
           "null-read", RegisterRun().write(0, 1).read(1, nil).judge(), [], "asking the others",
           applied),
         CauseCase("null-read", RegisterRun().write(0, 1).read(0, nil).judge(), [.silence], applied),
-        CauseCase("undecided", crowd(.info), [], "no reply"),
+        CauseCase("undecided", crowd(.info), [], "unknown outcome"),
         CauseCase("undecided", crowd(.ok), [], "too many clients"),
       ], cover: RegisterAnomaly.self)
   }

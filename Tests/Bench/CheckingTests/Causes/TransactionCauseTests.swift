@@ -45,11 +45,11 @@ struct TransactionCauseTests {
       CauseCase("G1a", run(.registers, .after, write, one, first: .fail), [], "rolled back"),
       CauseCase("G1b", pair(twice, one, .overlapping), [], lock, "is dropped"),
       CauseCase("G1b", pair(twice, one, .after), [], "is dropped"),
-      CauseCase("G1b", pair(twice, one, .remote), [], "replicated one by one", "is dropped"),
+      CauseCase("G1b", pair(twice, one, .remote), [], "serves reads in between", "is dropped"),
       CauseCase("fractured-read", pair(both, half, .overlapping), [], lock, "applied late"),
       CauseCase("fractured-read", pair(both, half, .after), [], "applied late"),
       CauseCase("G1c", pair(left, right, .overlapping), [], lock, "out of order"),
-      CauseCase("G1c", pair(left, right, .remoteOverlapping), [], lock, "before their transaction"),
+      CauseCase("G1c", pair(left, right, .remoteOverlapping), [], lock, "serves reads in between"),
       CauseCase("lost-update", pair(update[0], update[1], .overlapping), [], "still current", old),
       CauseCase("lost-update", pair(update[0], update[1], .after), [], old),
       CauseCase(stale, pair(write, [.read(1, nil)], .remote), [], "lags behind"),
@@ -59,7 +59,7 @@ struct TransactionCauseTests {
       CauseCase(
         "internal", pair(write, missed, .overlapping), [], "ignore the writes", "in between"),
       CauseCase("internal", pair(write, missed, .remote), [], "ignore the writes", "in the middle"),
-      CauseCase("internal", pair(write, [.read(1, 1), .read(1, nil)], .after), [], "old values"),
+      CauseCase("internal", pair(write, [.read(1, 1), .read(1, nil)], .after), [], "old value"),
       CauseCase(
         "internal", run(.registers, .after, [.write(1, 1), .read(1, 2), .write(1, 2)]), [],
         "before its reads"),
@@ -119,10 +119,10 @@ struct TransactionCauseTests {
       CauseCase(
         "incompatible-order", run(.lists, .remote, one, two, ordered, reversed), [], "own order"),
       CauseCase(
-        "internal", run(.lists, .after, one, two, ordered + reversed), [], "old values", "reorders"),
+        "internal", run(.lists, .after, one, two, ordered + reversed), [], "changes a list"),
       CauseCase(
         "internal", run(.lists, .overlapping, two, one + [.write(1, 3), .readList(1, [1, 2, 3])]),
-        [], "in between"),
+        [], "in between", "changes a list"),
       CauseCase(
         "future-read", run(.lists, .after, [.readList(1, [1])] + one), [], "before its reads"),
       CauseCase(

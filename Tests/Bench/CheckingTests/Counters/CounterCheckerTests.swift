@@ -54,18 +54,16 @@ struct CounterCheckerTests {
     #expect(run.judge(isCutShort: true).counts.isEmpty)
   }
 
-  @Test func anExplanationNamesTheNodeWhoseAddsAreMissing() throws {
+  @Test func anExplanationGivesTheExpectedSum() throws {
     let run = CounterRun().add(0, 40).add(1, 30).add(2, 4).read(0, 44, isFinal: true)
       .read(1, 70, isFinal: true)
     let judgement = run.judge()
     #expect(judgement.figure("acceptable") == "([74 74])")
     #expect(judgement.figure("final-reads") == "(44 70)")
     let anomaly = try #require(judgement.anomalies.first)
-    // The second difference equals the sum of n2, but is small enough to do so by chance.
     #expect(
       anomaly.explanations.map(\.summary) == [
-        "The final read by c0 on n0 returned 44, but the acknowledged adds sum to 74. The "
-          + "difference equals the sum of the adds that n1 acknowledged.",
+        "The final read by c0 on n0 returned 44, but the acknowledged adds sum to 74.",
         "The final read by c1 on n1 returned 70, but the acknowledged adds sum to 74.",
       ])
     #expect(anomaly.explanations.first?.lines.map(\.marked) == ["4", "", "44"])

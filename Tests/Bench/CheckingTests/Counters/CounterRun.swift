@@ -18,10 +18,13 @@ final class CounterRun: SyntheticRun {
     return self
   }
 
-  @discardableResult func read(_ client: UInt32, _ value: Int64, isFinal: Bool = false) -> Self {
+  @discardableResult func read(
+    _ client: UInt32, _ value: Int64, isFinal: Bool = false, time: ClosedRange<Int64>? = nil
+  ) -> Self {
     let reply = #""type":"read_ok","value":\#(value)"#
     append(
-      lines.ended(client, .ok, #""type":"read""#, reply), value, isAdd: false, isFinal: isFinal)
+      lines.ended(client, .ok, #""type":"read""#, reply, time: time), value, isAdd: false,
+      isFinal: isFinal)
     return self
   }
 

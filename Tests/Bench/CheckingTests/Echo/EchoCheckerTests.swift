@@ -9,7 +9,7 @@ import Testing
   @Test func oneOtherValueAmongManyIsInvalidEvenIfTheRunWasCutShort() throws {
     let run = EchoRun().echo(5).echo(7, other: #""Please echo 8""#).echo(5)
     let judgement = run.judge(isCutShort: true)
-    #expect(judgement.verdict == .invalid && judgement.availability == 1)
+    #expect(judgement.verdict == .invalid && judgement.okFraction == 1)
     #expect(judgement.reasons == ["Rules were broken: wrong-echo (1)."])
     let explanation = try #require(judgement.explanation("wrong-echo"))
     #expect(
@@ -22,7 +22,7 @@ import Testing
     let run = EchoRun().echo(4).echo(5, isRefused ? .fail : .info)
     run.expect(["no-echo": 1], isRefused ? .invalid : .valid)
     let judgement = run.judge()
-    #expect(judgement.tolerated.isEmpty == isRefused && judgement.availability == 0.5)
+    #expect(judgement.tolerated.isEmpty == isRefused && judgement.okFraction == 0.5)
     #expect(judgement.reasons == (isRefused ? ["Rules were broken: no-echo (1)."] : []))
     let explanation = try #require(judgement.explanation("no-echo"))
     let end = isRefused ? "was refused." : "got no reply."

@@ -75,7 +75,7 @@ private struct SimulatedRun {
     history.appendCrash(client: 0, at: now)
     history.appendAssign(
       EndedOperation(client: 1000, outcome: .ok, invoked: now, completed: now, lines: nil),
-      keys: .all(below: all))
+      keys: history.keySet(Array(0..<KeyNumber(all))))
     positions[0] = (0..<all).map { (log: $0, next: 0) }
     appendPoll(0, as: 1000)
   }

@@ -16,8 +16,8 @@ struct KafkaExplanationTests {
       poll-skip, once
         rule   A client's next poll of a key continues with the next record that
                exists.
-        cause  A poll starts above the requested offset; or a record is acknowledged
-               before polls can see it.
+        cause  Possibly a poll starts above the requested offset; or a record is
+               acknowledged before polls can see it.
 
         1. c2 had polled key "5" up to offset 0 (value 1); its next poll of that key
            began at offset 2 (value 3) and skipped offset 1.

@@ -45,13 +45,13 @@ struct MaelstromVerdictTests {
     let report = Judgement(
       anomalies: [], counts: counts, names: KafkaOperationKind.timed.map(\.name))
     #expect(report.verdict == (kind == .crash ? .valid : .invalid))
-    #expect(report.availability == (kind == .crash ? 1 : 6.0 / 8))
+    #expect(report.okFraction == 9.0 / 11)
   }
 
   @Test func aKindThatWasNotTriedNeedNotSucceed() {
     let report = Judgement(
       anomalies: [], counts: [OperationCounts(ok: 1)], names: ["poll"])
-    #expect(report.verdict == .valid && report.reasons.isEmpty && report.availability == 1)
+    #expect(report.verdict == .valid && report.reasons.isEmpty && report.okFraction == 1)
   }
 
   @Test func failedOperationsOutweighAnUnknownVerdict() {

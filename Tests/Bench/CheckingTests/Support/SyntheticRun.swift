@@ -90,6 +90,12 @@ extension Judgement {
     Dictionary(uniqueKeysWithValues: (anomalies + allowed).map { ($0.kind.rawValue, $0.count) })
   }
 
+  /// The verdict, its reasons and the anomalies, as lines for a terminal.
+  func text(columnCount: Int? = nil) -> String {
+    "verdict: \(verdict.rawValue)\n" + reasons.map { "  \($0)\n" }.joined()
+      + anomalies.map { "\n" + $0.text(columnCount: columnCount) }.joined()
+  }
+
   func figure(_ name: String) -> String? { figures.first { $0.name == name }?.value }
 
   /// The first explanation of an anomaly.

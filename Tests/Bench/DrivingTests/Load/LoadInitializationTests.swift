@@ -28,6 +28,13 @@ import Testing
     #expect(violation?.kind == .secondInitOK && violation?.node == "n1")
   }
 
+  @Test func aReplyWithTheSourceAndDestinationOfItsRequestIsNamed() throws {
+    var load = try load()
+    let line = Array(#"{"src":"c2","dest":"n2","body":{"type":"init_ok","in_reply_to":1}}"#.utf8)
+    #expect(load.receive(InputBuffer.Line(bytes: line.bytes, position: 0), of: 2) == nil)
+    #expect("\(load.initializations[2].standing)".contains("a reply must swap them"))
+  }
+
   /// Each row has the milliseconds after `init_ok`, the messages, and the nodes that are reported.
   @Test(
     arguments: [

@@ -146,8 +146,8 @@ struct AnsweredRun {
       if let verdict, verdict != judgement.verdict, !isCutShort {
         return "\(judgement.verdict) instead of \(verdict)"
       }
-      guard (0...1).contains(judgement.availability), (0...1).contains(judgement.okFraction) else {
-        return "\(judgement.availability) of the operations were ok"
+      guard (0...1).contains(judgement.okFraction) else {
+        return "\(judgement.okFraction) of the operations were ok"
       }
     }
     return nil

@@ -15,7 +15,7 @@ import Testing
     let load = replay.isEmpty ? "--count 600 --concurrency 4 --assign-ratio 0.1 --seed 1" : ""
     let run = try MistakenRun("ErasingCommit", load + " --strict", replay: replay)
     #expect(run.status == 1 && run.output.hasPrefix("forgotten-commit, "), "\(run.output)")
-    #expect(run.output.contains("A commit replaces the offsets of all keys"))
+    #expect(run.output.contains("a commit replaces the offsets of all keys"))
     #expect(try MistakenRun("ErasingCommit", load, replay: replay).status == 0)
     #expect(try MistakenRun("Log", load + " --strict", replay: replay).status == 0)
   }

@@ -25,7 +25,7 @@ private struct StoredLines: RecordedLines {
   )
 
   private func explain(
-    _ messages: [Message], replyOf node: Int = 2, symptoms: Set<Symptom> = [],
+    _ messages: [Message], replyOf node: Int = 2,
     faults: [InjectedFault] = []
   )
     -> Explanation
@@ -53,7 +53,6 @@ private struct StoredLines: RecordedLines {
         kind: KafkaAnomaly.unseen, count: 1,
         explanations: [Explanation(summary: "It is missing.", lines: [request, reply])])
     ]
-    anomalies[0].explanations[0].symptoms = symptoms
     MessageExplainer(log, between: endpoints, requests: stored, replies: stored).addMessages(
       to: &anomalies, faults: faults)
     return anomalies[0].explanations[0]
@@ -92,7 +91,7 @@ private struct StoredLines: RecordedLines {
     #expect(lines[1].note == "lin-kv receives the value")
   }
 
-  @Test func aDuplicateShowsBothWritesAndNoneThatWasRefused() {
+  @Test func aWriteThatWasRefusedIsNotShown() {
     let store = Endpoint.service(.linearizable)
     func cas(_ id: Int, _ from: String, _ to: String) -> Message {
       let body = #"{"type":"cas","msg_id":\#(id),"key":"q","from":\#(from),"to":\#(to)}"#
@@ -102,11 +101,9 @@ private struct StoredLines: RecordedLines {
       [
         cas(2, "[]", "[7]"),
         (store, .node(0), 2.5, 2.5, .arrived, #"{"type":"error","code":22,"in_reply_to":2}"#),
-        cas(3, "[6]", "[6,7]"), cas(4, "[6,7]", "[6,7,8]"), cas(5, "[6,7,8]", "[6,7,8,7]"),
-      ], symptoms: [.storedTwice]
-    ).lines.dropFirst().dropLast()
-    #expect(lines.map(\.time) == [3_000_000, 5_000_000])
-    #expect(lines.last?.note == "lin-kv receives the value again")
+        cas(3, "[6]", "[6,7]"), cas(4, "[6,7]", "[6,7,8]"),
+      ]).lines.dropFirst().dropLast()
+    #expect(lines.map(\.time) == [3_000_000])
   }
 
   /// Two nodes return only their own writes for eight seconds, and send a message every second.

@@ -7,7 +7,9 @@ import Testing
   @Test func aTimeoutShowsTheTracebackOfTheHandler() throws {
     let run = try MistakenRun("FailingHandler", "-w echo --count 1 --concurrency 1")
     #expect(run.status == 1 && run.output.contains("KeyError: 'ehco'"), "\(run.output)")
-    #expect(run.output.contains("cause The handler failed") && !run.output.contains("flush"))
+    #expect(
+      run.output.contains("cause Possibly the handler of echo fails")
+        && !run.output.contains("flush"))
     #expect(run.page.contains("KeyError: &#39;ehco&#39;") && !run.page.contains("flush"))
     let lines = (run.result["nodes"] as? [[String: Any]])?.first?["stderr"] as? [String]
     #expect(lines?.contains("KeyError: 'ehco'") == true)

@@ -53,11 +53,11 @@ import Testing
       cause: "not built from its `from`"),
     Case(
       mistake: "ShortPoll", requests: sends(to: [0, 0]), anomaly: "unseen",
-      cause: "Polls stop before the end"),
+      cause: "Possibly polls stop before the end"),
     Case(
       mistake: "UnwrittenOffset", options: ["--node-count", "2", "--seq-kv", "fresh"],
-      requests: sends(to: [0, 1]), anomaly: "inconsistent-offsets", cause: "is not incremented",
-      shown: ["n0 -> seq-kv", "seq-kv -> n1", "nothing was written"]),
+      requests: sends(to: [0, 1]), anomaly: "inconsistent-offsets", cause: "does not update",
+      shown: ["n0 -> seq-kv", "seq-kv -> n1"]),
     Case(
       mistake: "StaleOffset", options: ["--node-count", "2", "--seq-kv", "worst"],
       requests: sends(to: [0, 1]), anomaly: "inconsistent-offsets",

@@ -56,6 +56,7 @@ import Testing
     #expect((json["finding"] as? [String: Any])?["name"] as? String == "duplicated")
     let page = try String(contentsOfFile: folder.path + "/hunt.html", encoding: .utf8)
     #expect(page.contains("Schedule: ") && page.matches(of: /seed \d+/).map(\.0) == ["seed 1"])
+    #expect(page.ranges(of: "duplicated</b>").count == 1)
     #expect(try replay(node) == 1 && replay(faultyNode("correct", "unique-ids")) == 0)
     let compared = try StressProcess.run(["compare", "hunt.json", "hunt.json"], in: folder.path)
     #expect(compared.status == 2 && compared.errors.contains("is the result of a hunt"))
@@ -116,7 +117,7 @@ import Testing
   @Test(.enabled(if: Python.isInstalled)) func aHuntAndAReplayBothCountAnEmptyListOnlyIfStrict()
     throws
   {
-    let run = try hunt("5a --time-limit 600 --strict", node: quirk("empty-list")).run
+    let run = try hunt("5a --time-limit 3 --strict", node: quirk("empty-list")).run
     #expect(run.status == 1 && run.output.contains("Found empty-list"), "\(run)")
     #expect(try replay(quirk("empty-list"), options: ["--strict"]) == 1)
     #expect(try replay(quirk("empty-list")) == 0)
@@ -128,6 +129,11 @@ import Testing
       result.text(columnCount: 200).contains("only with --strict. empty-list breaks this rule"))
   }
 
+  @Test(.enabled(if: Python.isInstalled)) func aHarmlessViolationDoesNotHideAnother() throws {
+    let run = try hunt("5a --time-limit 600 --strict", node: quirk("lower-commit")).run
+    #expect(run.status == 1 && run.output.contains("Found lower-commit"), "\(run)")
+  }
+
   @Test(.enabled(if: Python.isInstalled)) func errorsAreCountedByKindAndCode() throws {
     let (run, json) = try hunt("5a --time-limit 1", node: quirk("one-record"))
     let sends = (json["operation_kinds"] as? [String: [String: Any]])?["send"] ?? [:]
@@ -137,13 +143,13 @@ import Testing
   }
 
   @Test func aKindThatMostlyFailsIsCalledLittleTested() {
-    var tally = LoadFigures.Tally(name: "cas")
-    (tally.counts.ok, tally.counts.fail, tally.errorCounts) = (7, 93, [22: 90, 11: 3])
+    var requests = RequestOutcomes.Tally()
+    requests.failures = [.error(22): 90, .error(11): 3]
     var totals = OperationTotals(name: "cas")
-    totals.add(tally)
+    totals.add(OperationCounts(ok: 7, fail: 93), requests)
     #expect(
       totals.remark(ordinaryErrors: [])
-        == "90 % of the cas operations failed with error 22, so little was tested.")
+        == "90 % of the cas operations got error 22, so little was tested.")
     #expect(totals.remark(ordinaryErrors: [.preconditionFailed]) == nil)
   }
 

@@ -46,15 +46,13 @@ import Testing
     #expect(failed.judgement.remark?.contains("--strict") == false)
   }
 
-  @Test func malformedRepliesAreCountedWithTheKindThatNeverSucceeded() {
-    var run = SampleRun()
-    run.figures.record(0, outcome: .ok, nanoseconds: 1, at: 1)
-    for _ in 0..<24 {
-      run.figures.record(2, outcome: .info, nanoseconds: 1, at: 1)
-      run.faults.add(.malformedReply, of: "n0", time: 0)
-    }
-    let sentence = "24 replies were malformed; no assign succeeded during the load."
-    #expect(run.judgement.remark?.contains(sentence) == true)
+  @Test func aFailedConditionIsTheLastReason() throws {
+    let assertion = try Assertion(parsing: "p99<1ms")
+    let judgement = run { $0.options.assertions = [assertion] }
+    #expect(judgement.verdict == .valid && judgement.exitStatus == 1)
+    #expect(
+      judgement.reasons.last?.hasPrefix("The condition p99<1ms failed: the value is 1.") == true)
+    #expect(TerminalSummary(judgement: judgement).text.hasSuffix(judgement.reasons[0]))
   }
 
   /// Each row has the operations never started, the timeouts, the seconds spent waiting for a processor, and

@@ -24,10 +24,12 @@ struct SampleRun {
 
   var judgement: RunJudgement {
     let ending = NodeProcess.Ending(cause: .signal(9), usage: usage)
+    let requests = RequestOutcomes(options.workload.description.rpcs, nodeCount: options.nodeCount)
     let result = RunResult(
       options: options, workload: options.makeWorkload(seed: seed).description, program: program,
       seed: seed, figures: figures, timeline: timeline.intervals, violations: faults,
-      crossCheck: CrossCheck(), final: final, network: network, messageKinds: kinds.names,
+      requests: requests, loadRequests: requests, crossCheck: CrossCheck(), final: final,
+      network: network, messageKinds: kinds.names,
       injectedFaults: injectedFaults,
       nodes: [NodeOutcome(name: "n0", ending: ending, stderrTail: ["panic: oops"])],
       isInterrupted: true, isStoppedEarly: isStoppedEarly)

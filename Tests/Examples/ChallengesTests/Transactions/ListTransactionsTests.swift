@@ -30,7 +30,7 @@ import Testing
       try run.turn(clients: 0)
       let judgement = run.judge(.strictSerializable)
       try network.require(judgement.verdict == .valid, "\(judgement.reasons)")
-      try network.require(judgement.availability > 0.5, "\(judgement.availability) was answered")
+      try network.require(judgement.okFraction > 0.5, "\(judgement.okFraction) was answered")
       try run.requireAgreement()
     }
   }

@@ -42,8 +42,6 @@ struct ClientChecks {
   private var exactStartCount = 0
   private var lateStartCount = 0
   private var otherStartCount = 0
-  /// The current client's last poll whose commit did not succeed, which often explains a skip.
-  private var uncommittedPoll: Int?
 
   init(_ history: KafkaHistory, _ table: ValueTable, index: [UInt32], origins: KafkaOrigins) {
     self.origins = origins
@@ -78,7 +76,6 @@ struct ClientChecks {
     for client in 0..<clients.count {
       read.removeAll()
       sent.removeAll()
-      uncommittedPoll = nil
       disorderedKeys = [:]
       stepsBack = [:]
       for number in clients[client] {
@@ -120,10 +117,7 @@ struct ClientChecks {
   private mutating func poll(
     _ operation: KafkaOperation, _ number: Int, _ findings: inout KafkaFindings
   ) {
-    guard operation.outcome == .ok else {
-      if operation.exchangeCount > 1 { uncommittedPoll = number }
-      return
-    }
+    guard operation.outcome == .ok else { return }
     var previousKey: KeyNumber?
     // How many records of the current key precede the run in this reply.
     var listedCount: Int = 0
@@ -212,12 +206,7 @@ struct ClientChecks {
         from: source, to: target, isSameValue: step.from == step.to, isFirstOfLog: upper == 0)
     }
     let order: VersionOrder = VersionOrder(of: target.key, in: table)
-    let uncommitted: Int? = uncommittedPoll.flatMap {
-      $0 > source.poll ? history.lastRecord(of: target.key, in: $0)?.poll : nil
-    }
-    return .skip(
-      from: source, to: target, order.chosenEntries(after: lower, before: upper),
-      uncommittedPoll: uncommitted)
+    return .skip(from: source, to: target, order.chosenEntries(after: lower, before: upper))
   }
 
   /// Returns `int-nonmonotonic-poll` if a reply lists the records of a key out of order.

@@ -43,7 +43,6 @@ struct CommitChecks {
       beginnings.append(operations[listing.operation].invoked)
     }
     var commits: [Commit] = Array(repeating: Commit(), count: nodeCount * keyCount)
-    var latestCommits: [Int] = Array(repeating: 0, count: nodeCount)
     var listed: [Int64?] = Array(repeating: nil, count: keyCount)
     var suspects: [WrongCommit?] = []
     var next: Int = 0
@@ -54,10 +53,8 @@ struct CommitChecks {
         let operation: KafkaOperation = operations[next]
         guard operation.completed < list.invoked else { break }
         let node: Int = Int(operation.node)
-        if operation.kind == .poll, operation.outcome == .ok, node < nodeCount,
+        if operation.kind == .poll, operation.outcome == .ok, node < nodeCount {
           store(operation, next, in: &commits, from: node * keyCount)
-        {
-          latestCommits[node] = next
         }
         next += 1
       }
@@ -68,29 +65,28 @@ struct CommitChecks {
         if let offset: Int64 = listed[Int(key)], offset >= self.offset(of: commit, key) { return }
         suspects.append(
           WrongCommit(
-            key: key, commit: Int(commit.operation), latestCommit: latestCommits[Int(list.node)],
-            list: number, listed: listed[Int(key)]))
+            key: key, commit: Int(commit.operation), list: number, listed: listed[Int(key)]))
       }
       for entry in offsets { listed[Int(entry.key)] = nil }
     }
     return suspects
   }
 
-  /// Stores the commits of a poll in its node's part of a table, and returns whether it has any.
+  /// Stores the commits of a poll in its node's part of a table.
   private func store(
     _ poll: KafkaOperation, _ number: Int, in commits: inout [Commit], from start: Int
-  ) -> Bool {
+  ) {
     guard poll.isPollWithCommit else {
-      guard let offsets: [KeyOffset] = history.bareCommits[number] else { return false }
-      for entry in offsets { commits[start + Int(entry.key)] = Commit(operation: UInt32(number)) }
-      return true
+      for entry in history.bareCommits[number] ?? [] {
+        commits[start + Int(entry.key)] = Commit(operation: UInt32(number))
+      }
+      return
     }
     for index in poll.polled.range {
       let run: PolledRun = history.runs[index]
       guard run.count > 0 else { continue }
       commits[start + Int(run.key)] = Commit(operation: UInt32(number), run: UInt32(index))
     }
-    return true
   }
 
   /// The committed offset, or a lower one if the poll listed its records out of order.

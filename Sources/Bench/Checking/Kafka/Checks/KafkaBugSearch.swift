@@ -3,7 +3,7 @@ import MKPlatform
 // One bug in a node usually produces several anomalies. If the records reveal the bug, it is reported
 // instead of each anomaly's likely causes.
 
-/// Diagnoses systematic offset bugs from a whole run.
+/// Diagnoses systematic bugs from a whole run.
 struct KafkaBugSearch {
   let history: KafkaHistory
   let table: ValueTable
@@ -15,7 +15,20 @@ struct KafkaBugSearch {
     if keysShareALog() { bugs.append(.sharedLog) }
     if repliesCountFromZero() { bugs.append(.repliesCountFromZero) }
     if let shift: Int64 = constantShift() { bugs.append(.shiftedOffsets(shift)) }
+    if commitsFail() { bugs.append(.failedCommits) }
     return bugs
+  }
+
+  /// Whether no poll with records succeeded, and some failed in their commit.
+  ///
+  /// Without recorded lines, that is assumed if the polls without records succeed.
+  private func commitsFail() -> Bool {
+    func hasPoll(ok: Bool, _ test: (KafkaOperation) -> Bool) -> Bool {
+      history.operations.contains { $0.kind == .poll && ($0.outcome == .ok) == ok && test($0) }
+    }
+    return !hasPoll(ok: true) { history.runs[$0.polled.range].contains { $0.count > 0 } }
+      && (hasPoll(ok: false, \.isPollWithCommit)
+        || hasPoll(ok: false) { $0.exchangeCount == 0 } && hasPoll(ok: true) { _ in true })
   }
 
   // MARK: Misplaced records

@@ -184,7 +184,7 @@ extension LogChecks {
         id, offsets: offsets, RecordLocation(poll: number, key: order.key, index: first),
         RecordLocation(poll: number, key: order.key, index: second))
     }
-    return .moved(id, offsets: offsets, hasConcurrentSend: hasConcurrentSend(id))
+    return .moved(id, offsets: offsets)
   }
 
   /// - Parameter slot: the first of the entries that share an offset.
@@ -199,34 +199,19 @@ extension LogChecks {
     let later: VersionOrder.Entry? = order.entries.first {
       $0.index > entry.index && isRead($0.id) && spans[$0.id] == nil
     }
-    return .lost(entry, laterRead: later, hasConcurrentSend: hasConcurrentSend(entry.id))
+    return .lost(entry, laterRead: later)
   }
 
   private func unseen(_ id: ValueID) -> KafkaFinding {
     let node: UInt16? = table.send(of: id).map { history.operations[$0].node }
-    var lastPolled: RecordLocation?
-    // The node's last two polls. One failure proves nothing: the end of the run may have interrupted it.
-    var outcomes: [Outcome] = []
-    for number in history.operations.indices.reversed()
-    where history.operations[number].kind == .poll {
-      let poll: KafkaOperation = history.operations[number]
-      if poll.node == node, outcomes.count < 2 { outcomes.append(poll.outcome) }
-      if lastPolled == nil, poll.outcome == .ok {
-        lastPolled = history.lastRecord(of: order.key, in: number)
-      }
-      if lastPolled != nil, outcomes.count == 2 { break }
+    let polls: [Int] = history.operations.indices.filter { history.operations[$0].kind == .poll }
+    let last: RecordLocation? = polls.reversed().lazy.filter {
+      history.operations[$0].outcome == .ok
     }
-    let hasStopped: Bool = outcomes.count == 2 && !outcomes.contains(.ok)
-    return .unseen(id, lastPolled: lastPolled, hasNodeStopped: hasStopped)
-  }
-
-  /// Whether another send to this key overlapped the send of a value.
-  private func hasConcurrentSend(_ id: ValueID) -> Bool {
-    guard let send: KafkaOperation = table.send(of: id).map({ history.operations[$0] }) else {
-      return false
-    }
-    return table.ids(of: order.key).contains { other in
-      other != id && table.send(of: other).map { history.operations[$0].overlaps(send) } == true
-    }
+    .compactMap { history.lastRecord(of: order.key, in: $0) }.first
+    // One failure proves nothing: the end of the run may have interrupted it.
+    let failureCount: Int = polls.filter { history.operations[$0].node == node }.suffix(2)
+      .count { history.operations[$0].outcome != .ok }
+    return .unseen(id, lastPolled: last, hasNodeStopped: failureCount == 2)
   }
 }

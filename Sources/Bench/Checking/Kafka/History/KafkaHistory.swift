@@ -180,6 +180,16 @@ package struct KafkaHistory {
     runs[poll.polled.range].first { keyNames[Int($0.key)] == name }?.key
   }
 
+  /// The first poll, of one client or of any, that returned a value and failed with its commit.
+  package func uncommittedPoll(of value: ValueNumber, key: KeyNumber, by client: UInt32? = nil)
+    -> Int?
+  {
+    operations.firstIndex { poll in
+      poll.isPollWithCommit && poll.outcome != .ok && poll.client == client ?? poll.client
+        && records(of: key, in: poll).contains { $0.value == value }
+    }
+  }
+
   /// The last record that a poll lists for a key; `nil` if it lists none.
   func lastRecord(of key: KeyNumber, in poll: Int) -> RecordLocation? {
     records(of: key, in: operations[poll]).indices.last.map {
@@ -189,10 +199,6 @@ package struct KafkaHistory {
 
   /// Calls `body` with each key of an assign.
   package func forEachKey(of set: KeySet, _ body: (KeyNumber) -> Void) {
-    if set.start == KeySet.everyKey {
-      for key in 0..<set.count { body(key) }
-    } else {
-      for index in Int(set.start)..<Int(set.start) + Int(set.count) { body(keySets[index]) }
-    }
+    for index in Int(set.start)..<Int(set.start) + Int(set.count) { body(keySets[index]) }
   }
 }

@@ -57,15 +57,8 @@ package struct KeyOffset: Hashable, Sendable {
   }
 }
 
-/// The keys of one assign: a range of `KafkaHistory.keySets`, or every key made so far.
+/// The keys of one assign: a range of `KafkaHistory.keySets`.
 package struct KeySet: Equatable, Sendable {
   let start: UInt32
   let count: UInt32
-
-  static let everyKey: UInt32 = .max
-
-  /// The keys `0 ..< count`, without storing them; a client of the final phase reads these.
-  package static func all(below count: Int) -> KeySet {
-    KeySet(start: everyKey, count: UInt32(count))
-  }
 }

@@ -1,9 +1,7 @@
 import MKChecking
 
 extension CounterAnomaly: AnomalyKind {
-  package var consequence: AnomalyConsequence {
-    self == .wrongFinalRead ? .invalid : .tolerated
-  }
+  package var consequence: AnomalyConsequence { self == .wrongFinalRead ? .invalid : .tolerated }
 
   package var needsFinalRead: Bool { self == .wrongFinalRead || self == .notConverged }
 
@@ -38,13 +36,11 @@ extension CounterAnomaly: AnomalyKind {
           needs: .nodeMessages),
         Cause(
           "a read leaves out the counts of nodes that it cannot reach",
-          needs: [.nodeMessages, .lostMessages]),
-        .restart(), .lostUpdate(), .lateWrite(),
+          needs: [.nodeMessages, .lostMessages]), .restart(), .lostUpdate(), .lateWrite(),
       ] + Cause.ofStaleReads()
     case .notConverged:
-      [
-        .silence(when: []), Cause("an add whose outcome is unknown reached only some of the nodes"),
-      ] + Cause.ofStaleReads(when: [.tooLow])
+      [.silence(when: []), Cause("an add reached only some of the nodes")]
+        + Cause.ofStaleReads(when: [.tooLow])
     }
   }
 
@@ -55,11 +51,10 @@ extension CounterAnomaly: AnomalyKind {
       .silence(when: [.ownUpdatesOnly]),
       Cause(
         "the node counts only the adds of its own clients", when: [.ownUpdatesOnly],
-        isConclusive: true),
-      .lostUpdate(when: [.tooLow, .notStored]), .lateWrite(when: [.tooLow]),
+        isConclusive: true), .lostUpdate(when: [.tooLow, .notStored]), .lateWrite(when: [.tooLow]),
       Cause(
-        "concurrent adds update the counter without a lock",
-        when: [.tooLow, .notStored, .concurrent]),
+        "concurrent adds update the counter without a lock", when: [.tooLow, .notStored],
+        needs: .overlap),
       Cause("an add is acknowledged but not applied", when: [.tooLow, .notStored]),
       Cause(
         "the message that carried an add was lost and not sent again", when: [.tooLow],
@@ -79,5 +74,6 @@ extension CounterAnomaly: AnomalyKind {
       "a count from another node is added each time it arrives, instead of replacing the last one",
       when: [.tooHigh], needs: .nodeMessages),
     Cause("an add that was refused is applied", when: [.tooHigh], needs: .refusals),
+    Cause("concurrent reads add to the same total", when: [.tooHigh, .concurrent]),
   ]
 }

@@ -1,9 +1,6 @@
 import MKChecking
 
 extension CounterHistory: ExplainedHistory {
-  /// A difference of up to four generated deltas often equals a node's sum by chance.
-  private static let coincidenceMax: UInt = 20
-
   package func judgement(by explainer: Explainer) -> Judgement {
     func list<Item>(_ items: [Item], _ text: (Item) -> String) -> String {
       "(\(items.prefix(8).map(text).joined(separator: " "))\(items.count > 8 ? " …" : ""))"
@@ -19,12 +16,12 @@ extension CounterHistory: ExplainedHistory {
 
   private func describe(_ finding: CounterFinding, _ totals: CounterTotals) -> Example {
     switch finding {
-    case .outOfBounds(let read, let bounds, let isFirst):
+    case .outOfBounds(let read, let bounds):
       let isAbove: Bool = value(read) > bounds.upperBound
       let bound: Int64 = isAbove ? bounds.upperBound : bounds.lowerBound
       // Repeating an add moves the sum in the direction of that add, so there must have been one.
-      var symptoms: Set<Symptom> = bound == 0 ? (isAbove ? [] : [.malformed]) : [.tooHigh]
-      if isAbove && bound == 0 || isFirst && (isAbove || canDecrease) { symptoms.insert(.first) }
+      var symptoms: Set<Symptom> = bound != 0 ? [.tooHigh] : isAbove ? [.first] : [.malformed]
+      if readCount(during: read) > 1 { symptoms.insert(.concurrent) }
       return Example(
         summary:
           "\(client(read)) read \(value(read)) on \(node(read)), when the adds that had begun "
@@ -68,14 +65,8 @@ extension CounterHistory: ExplainedHistory {
     }
     summary += "."
     let symptoms: Set<Symptom> = symptoms(of: read, totals)
-    let missing: Int = sum &- Int(read.value)
-    let matches: [UInt32] = totals.nodeSums.filter { $0.value == missing }.map(\.key)
     if symptoms.contains(.ownUpdatesOnly) {
       summary += " The read equals the sum of the adds that n\(read.node) acknowledged."
-    } else if missing.magnitude > Self.coincidenceMax, totals.nodeSums.count > 1,
-      matches.count == 1, let node: UInt32 = matches.first
-    {
-      summary += " The difference equals the sum of the adds that n\(node) acknowledged."
     }
     let note: String =
       read.value < bounds.lowerBound
@@ -84,7 +75,7 @@ extension CounterHistory: ExplainedHistory {
   }
 
   private func symptoms(of read: CounterOperation, _ totals: CounterTotals) -> Set<Symptom> {
-    var symptoms: Set<Symptom> = [totals.haveOverlap ? .concurrent : .sequential]
+    var symptoms: Set<Symptom> = []
     // With negative deltas, a lost add and a repeated one can each move the sum either way.
     if canDecrease || read.value < totals.acceptable.bounds.upperBound { symptoms.insert(.tooLow) }
     if canDecrease || read.value > totals.acceptable.bounds.lowerBound { symptoms.insert(.tooHigh) }

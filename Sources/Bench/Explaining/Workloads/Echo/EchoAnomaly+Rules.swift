@@ -17,19 +17,12 @@ extension EchoAnomaly: AnomalyKind {
     case .wrongEcho:
       [
         Cause(
-          "concurrent requests share a variable, so one is answered with another's value",
-          when: [.misplaced, .concurrent]),
-        Cause("the node answers with the value of an earlier request", when: [.stale]),
+          "the node answers with the value of another request, as when requests share a variable",
+          when: [.misplaced]),
         Cause("the echo field of the request is not copied to the reply", when: [.placeholder]),
         Cause("the node changes the value, or replaces it with its own", when: [.malformed]),
       ]
-    case .noEcho:
-      [
-        Cause("the node refuses the request with an error", when: [.refused]),
-        Cause(
-          "the node replies with an indefinite error, or with a body that is not a valid echo_ok",
-          when: [.wrongReply]),
-      ] + Cause.ofTimeouts
+    case .noEcho: [Cause("the handler of echo fails, or its reply is wrong or late")]
     }
   }
 }

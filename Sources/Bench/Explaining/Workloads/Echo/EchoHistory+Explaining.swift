@@ -16,7 +16,7 @@ extension EchoHistory: ExplainedHistory {
     case .wrongValue(let number, let value):
       var example: Example = describe(number, "was answered with another value")
       example.evidence.append(Evidence(number, .reply(.member("echo")), "and this came back"))
-      example.symptoms = symptoms(of: String(decoding: value, as: UTF8.self), operations[number])
+      example.symptoms = [symptom(of: String(decoding: value, as: UTF8.self))]
       return example
     case .noValue(let number, let hasReply):
       let isRefused: Bool = operations[number].outcome == .fail
@@ -26,7 +26,6 @@ extension EchoHistory: ExplainedHistory {
         example.evidence.append(
           Evidence(number, .reply(.member("code")), "and this is not an echo"))
       }
-      example.symptoms = [isRefused ? .refused : hasReply ? .wrongReply : .unanswered]
       return example
     }
   }
@@ -39,14 +38,10 @@ extension EchoHistory: ExplainedHistory {
   }
 
   /// Classifies a wrong value by its likely origin.
-  private func symptoms(of value: String, _ operation: EchoOperation) -> Set<Symptom> {
-    if Symptom.ofUnwritten(value) == .placeholder { return [.placeholder] }
-    guard let number = UInt32(value.filter(\.isNumber)), value == "\"\(Self.value(number))\"" else {
-      return [.malformed]
-    }
-    let (before, during): (Bool, Bool) = requests(of: number, near: operation)
-    if !before && !during { return [.malformed] }
-    return Set((before ? [.stale] : []) + (during ? [.misplaced, .concurrent] : []))
+  private func symptom(of value: String) -> Symptom {
+    let isSent: Bool = UInt32(value.filter(\.isNumber)).map { "\"\(Self.value($0))\"" } == value
+    return isSent
+      ? .misplaced : Symptom.ofUnwritten(value) == .placeholder ? .placeholder : .malformed
   }
 
   package func reconstructLine(_ location: LineLocation, of number: Int) -> String {

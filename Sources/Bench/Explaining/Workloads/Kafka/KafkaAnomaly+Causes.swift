@@ -8,7 +8,7 @@ extension KafkaAnomaly {
     case .lostWrite: Self.lossCauses
     case .unseen:
       [
-        Cause("the node stopped answering polls", when: [.unanswered], isConclusive: true),
+        Cause("the last polls on the node failed", when: [.unanswered], isConclusive: true),
         Cause("the record is acknowledged but not stored", unless: [.stored]),
         Cause("polls stop before the end of the log"), .restart(),
         .lostUpdate(when: [.neverReturned]),
@@ -29,19 +29,14 @@ extension KafkaAnomaly {
           when: [.repeated], isConclusive: true),
         Cause(
           "a poll starts at the beginning of the log instead of at the requested offset",
-          when: [.first], isConclusive: true),
-        Cause("a poll starts below the requested offset"),
+          when: [.first], isConclusive: true), Cause("a poll starts below the requested offset"),
       ]
     case .intNonmonotonicPoll:
       [
         Cause(
-          "a reply is merged from sources that overlap, such as a cache and a store",
+          "a reply lists a record twice, for example from a cache and from a store",
           when: [.repeated], isConclusive: true),
-        Cause(
-          "offsets are sorted as strings, so that 10 comes before 2", when: [.textOrder],
-          isConclusive: true),
-        Cause(
-          "records are not sorted by offset: they come from a hash table, or in order of arrival"),
+        Cause("records come from a hash table, in order of arrival, or sorted as strings"),
       ]
     case .nonmonotonicSend:
       [
@@ -53,17 +48,11 @@ extension KafkaAnomaly {
       [
         Cause(
           "the node stores a send and also refuses it: if the outcome is uncertain, reply with an "
-            + "indefinite error (0 or 13) or not at all")
+            + "indefinite error (0 or 13) or not at all", isConclusive: true)
       ]
     case .realtimeCycle:
       [Cause("the node returns records of another key, or records left by an earlier run")]
-    case .realtimeWriteCycle:
-      [
-        Cause(
-          "a node assigns an offset before it has learned of another node's higher one",
-          when: [.acrossNodes]),
-        Cause("an offset that was left unused is assigned later"),
-      ]
+    case .realtimeWriteCycle: [Cause("offsets are not assigned in the order of the sends")]
     case .noWriter:
       [
         Cause("polls return a default value for an offset without a record", when: [.placeholder]),
@@ -75,14 +64,12 @@ extension KafkaAnomaly {
     case .emptyList:
       [
         Cause(
-          "every requested key gets a list, even if it has no records: reply with "
-            + "{\"msgs\":{}} instead of {\"msgs\":{\"k\":[]}}")
+          "a key without records gets a list: reply with "
+            + "{\"msgs\":{}} instead of {\"msgs\":{\"k\":[]}}", isConclusive: true)
       ]
     case .forgottenCommit:
       [
-        Cause(
-          "a commit replaces the offsets of all keys instead of updating its own", when: [.replaced]
-        ),
+        Cause("a commit replaces the offsets of all keys, not only its own", when: [.replaced]),
         Cause("the committed offset 0 is mistaken for a missing one", when: [.first]),
         Cause("the commit is acknowledged but not stored, or lists do not read it"),
       ] + Self.lateCommitCauses
@@ -90,11 +77,7 @@ extension KafkaAnomaly {
       [Cause("the node keeps an earlier commit, or stores a lower offset than it was given")]
         + Self.lateCommitCauses
     case .earlierRecords:
-      [
-        Cause(
-          "the node keeps its records in a directory that an earlier run has used: give each run "
-            + "an empty one")
-      ]
+      [Cause("the node keeps its records in a directory that an earlier run has used")]
     }
   }
 
@@ -107,11 +90,11 @@ extension KafkaAnomaly {
       "a record that arrives twice from another node is stored both times", when: [.storedTwice],
       needs: .nodeMessages),
     Cause(
-      "each node stores the record at its own next offset instead of the one that was assigned",
+      "send_ok does not have the offset that was assigned, or a copy of the record gets another one",
       when: [.moved, .acrossNodes]),
     Cause(
       "the offset is chosen and the record is stored in separate steps, with another send in "
-        + "between: do both under one lock", when: [.moved, .concurrent]),
+        + "between: do both under one lock", when: [.moved], needs: .overlap),
     Cause(
       "sends and polls compute offsets differently, or records move within the log",
       when: [.moved, .oneNode]),
@@ -122,12 +105,10 @@ extension KafkaAnomaly {
       .silence(when: [.acrossNodes]),
       Cause(
         "concurrent sends take the same next offset, because it is read and incremented without a "
-          + "lock", when: [.acknowledged, .concurrent, .oneNode]),
-      .lostUpdate(),
-      .proven(
-        "the next offset is not incremented after a send: both sends read it from the service, and "
-          + "neither wrote it back", when: [.acknowledged, .missingUpdate]),
-      Cause("each node assigns offsets on its own", when: [.acrossNodes]),
+          + "lock", when: [.acknowledged, .concurrent, .oneNode]), .lostUpdate(),
+      Cause(
+        "each node assigns offsets on its own, or does not update the offset that they share",
+        when: [.acrossNodes]),
       Cause(
         "the next offset is not incremented after a send, or is set back",
         when: [.acknowledged, .oneNode]),
@@ -138,7 +119,7 @@ extension KafkaAnomaly {
     [
       Cause("the record is acknowledged but not stored", unless: [.stored]),
       Cause(
-        "a concurrent send overwrites the log that held it", when: [.concurrent], unless: [.stored]),
+        "a concurrent send overwrites the log that held it", unless: [.stored], needs: .overlap),
       Cause("polls skip the first record of a log", when: [.first]),
       Cause("polls leave the record out"),
       Cause(
@@ -149,8 +130,7 @@ extension KafkaAnomaly {
   private static let lateCommitCauses: [Cause] = [
     Cause(
       "the commit is acknowledged before it reaches the node that answers the list",
-      needs: .nodeMessages),
-    Cause("concurrent commits overwrite each other in the service", needs: [.services, .overlap]),
+      needs: .nodeMessages), Cause("commits overwrite each other in the service", needs: .services),
     .restart(),
   ]
 

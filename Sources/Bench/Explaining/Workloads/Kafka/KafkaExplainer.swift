@@ -2,6 +2,9 @@ import MKChecking
 
 /// Puts the findings of the kafka workload into words.
 struct KafkaExplainer {
+  static let failedCommitRule: String =
+    "A poll fails when its commit does, and its records then count as never returned."
+
   let history: KafkaHistory
   let table: ValueTable
 
@@ -45,14 +48,14 @@ struct KafkaExplainer {
         evidence: sending(id, "acknowledged at \(offset(id))")
           + [reading(first, "stored here"), reading(second, "and again here")],
         symptoms: [.storedTwice])
-    case .moved(let id, let offsets, let isConcurrent):
+    case .moved(let id, let offsets):
       // The acknowledged offset comes first, since it is the one that the others contradict.
       let known: Int64 = table.offset[Int(id)]
       return Example(
         summary: "In \(key(id)), \(name(id)) appears at \(list(offsets)).",
         evidence: ([known] + offsets.lazy.filter { $0 != known }.prefix(1)).flatMap {
           proof(id, at: $0, "here at offset \($0)")
-        }, symptoms: [.moved, isConcurrent ? .concurrent : .sequential])
+        }, symptoms: [.moved])
     case .conflict(let ids, let offset, let valueCount):
       let count: String = valueCount > 2 ? "\(valueCount) values, among them" : "both"
       return Example(
@@ -60,27 +63,29 @@ struct KafkaExplainer {
           "In \(key(ids[0])), offset \(offset) holds \(count) \(name(ids[0])) and \(name(ids[1])).",
         evidence: ids.flatMap { proof($0, at: offset, "\(name($0)) at offset \(offset)") },
         symptoms: [ids.allSatisfy(table.isAcknowledged) ? .acknowledged : .replaced])
-    case .lost(let lost, let later, let isConcurrent):
+    case .lost(let lost, let later):
       let although: String = later.map { ", although a poll returned offset \($0.offset)" } ?? ""
       var example: Example = Example(
         summary:
           "In \(key(lost.id)), \(name(lost.id)) was acknowledged at offset \(lost.offset), and no "
           + "poll ever returned it\(although).",
         evidence: sending(lost.id, "acknowledged at offset \(lost.offset)"),
-        symptoms: [.neverReturned, isConcurrent ? .concurrent : .sequential])
+        symptoms: [.neverReturned])
       if lost.index == 0 { example.symptoms.insert(.first) }
       if let later, let poll: Int = table.firstPoll(of: later.id) {
         example.evidence.append(
           reading(later.id, in: poll, "\(name(later.id)), at offset \(later.offset), was returned"))
       }
-      return example
+      return uncommitted(lost.id) ?? example
     case .unseen(let id, let last, let hasNodeStopped):
       let note: String = "the last record of \(key(id)) that was polled"
-      return Example(
-        summary: "In \(key(id)), \(name(id)) was acknowledged at \(offset(id)), and no poll had "
-          + "returned it when the run ended.",
-        evidence: sending(id, "acknowledged") + (last.map { [reading($0, note)] } ?? []),
-        symptoms: hasNodeStopped ? [.unanswered] : [.neverReturned])
+      return uncommitted(id)
+        ?? Example(
+          summary:
+            "In \(key(id)), \(name(id)) was acknowledged at \(offset(id)), and no successful "
+            + "poll had returned it when the run ended.",
+          evidence: sending(id, "acknowledged") + (last.map { [reading($0, note)] } ?? []),
+          symptoms: hasNodeStopped ? [.unanswered] : [.neverReturned])
     case .sentLaterBelow(let low, let high):
       return Example(
         summary:
@@ -98,8 +103,7 @@ struct KafkaExplainer {
           let request: [Evidence] = table.isAcknowledged(id) ? [] : sending(id, "")
           return request + proof(id, at: table.offset[Int(id)], "\(name(id)) at \(offset(id))")
         })
-    case .skip(let from, let to, let skipped, let uncommittedPoll):
-      return describeSkip(from, to, skipped, uncommittedPoll)
+    case .skip(let from, let to, let skipped): return describeSkip(from, to, skipped)
     case .stepBack(let from, let to, _, _) where from.poll == to.poll:
       return describeDisorder(from, to)
     case .stepBack(let from, let to, let isSame, let isFirst):
@@ -116,13 +120,27 @@ struct KafkaExplainer {
 
   // MARK: Commits
 
+  /// Describes a missing value that a poll did return; `nil` if none did.
+  private func uncommitted(_ id: ValueID) -> Example? {
+    history.uncommittedPoll(of: value(id), key: table.key(of: id)).map { poll in
+      Example(
+        summary: "\(polled(id, by: poll)), but the commit_offsets of that poll failed.",
+        evidence: sending(id, "acknowledged") + [
+          reading(id, in: poll, "the record is returned"),
+          Evidence(poll, .commit(key: nil, exchange: 1), "this commit fails"),
+        ], cause: "A commit_offsets failed. " + Self.failedCommitRule)
+    }
+  }
+
   private func describe(_ wrong: WrongCommit) -> Example {
     func exchange(_ number: Int) -> Int { history.operations[number].isPollWithCommit ? 1 : 0 }
     let (name, key): (String, String) = (
       history.keyNames[Int(wrong.key)], history.name(ofKey: wrong.key)
     )
     let offset: Int64 = history.commits(of: wrong.commit).last { $0.key == wrong.key }?.offset ?? 0
-    var example: Example = Example(
+    let isReplaced: Bool =
+      (wrong.commit..<wrong.list).count { !history.commits(of: $0).isEmpty } > 1
+    return Example(
       summary: "\(history.client(wrong.commit)) committed offset \(offset) of \(key) on "
         + "\(history.node(wrong.commit)); a later list_committed_offsets on that node "
         + (wrong.listed.map { "returned offset \($0)." } ?? "lacks the key."),
@@ -134,22 +152,13 @@ struct KafkaExplainer {
         wrong.listed == nil
           ? Evidence(wrong.list, .reply(.member("offsets")), "\(key) is missing")
           : Evidence(wrong.list, .reply(.member("offsets"), .member(name)), "too low"),
-      ], symptoms: offset == 0 ? [.first] : [])
-    if wrong.listed == nil, wrong.latestCommit != wrong.commit {
-      example.symptoms.insert(.replaced)
-      example.evidence.append(
-        Evidence(
-          wrong.latestCommit, .commit(key: nil, exchange: exchange(wrong.latestCommit)),
-          "a later commit, of other keys"))
-    }
-    return example
+      ], symptoms: Set((offset == 0 ? [.first] : []) + (isReplaced ? [.replaced] : [])))
   }
 
   // MARK: The steps of a client
 
   private func describeSkip(
-    _ from: RecordLocation, _ to: RecordLocation, _ skipped: [VersionOrder.Entry],
-    _ uncommitted: Int?
+    _ from: RecordLocation, _ to: RecordLocation, _ skipped: [VersionOrder.Entry]
   ) -> Example {
     let offsets: String = skipped.count == 1 ? "offset" : "offsets"
     let missing: String = "\(offsets) \(skipped.listed { String($0.offset) })"
@@ -169,7 +178,10 @@ struct KafkaExplainer {
         poll.replied < send.invoked ? .late : isEarlier ? .sequential : .concurrent
       ]
     }
-    if let uncommitted {
+    if from.poll != to.poll,
+      let uncommitted: Int = history.uncommittedPoll(
+        of: value(skipped[0].id), key: to.key, by: history.operations[to.poll].client)
+    {
       example.symptoms.insert(.refused)
       example.evidence.append(
         Evidence(uncommitted, .commitErrorCode, "this commit failed, so its poll does not count"))
@@ -196,14 +208,11 @@ struct KafkaExplainer {
   private func describeDisorder(_ from: RecordLocation, _ to: RecordLocation) -> Example {
     let records: [ObservedRecord] = history.records(of: to.key, in: history.operations[to.poll])
     let isRepeated: Bool = records[from.index] == records[to.index]
-    let isTextOrder: Bool =
-      records.count > 2
-      && zip(records, records.dropFirst()).allSatisfy { String($0.offset) < String($1.offset) }
     return Example(
       summary: "One reply to \(history.client(to.poll)) lists \(name(from)) of "
         + "\(history.name(ofKey: to.key)) \(isRepeated ? "twice" : "before \(name(to))").",
       evidence: [reading(to, "this offset is not above the one before it")],
-      symptoms: isRepeated ? [.repeated] : isTextOrder ? [.textOrder] : [])
+      symptoms: isRepeated ? [.repeated] : [])
   }
 
   // MARK: Names

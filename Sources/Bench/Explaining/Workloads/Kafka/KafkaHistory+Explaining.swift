@@ -61,6 +61,7 @@ extension KafkaBug {
     case .lateStarts:
       "Polls start one record after the requested offset. The record at that offset belongs in the "
         + "reply too."
+    case .failedCommits: "No commit_offsets succeeded. " + KafkaExplainer.failedCommitRule
     }
   }
 
@@ -74,6 +75,7 @@ extension KafkaBug {
     case .swappedPairs, .sharedLog: [.noWriter, .realtimeCycle] + ofOffsets
     case .repliesCountFromZero, .shiftedOffsets: ofOffsets
     case .lateStarts: [.lostWrite, .pollSkip, .unseen]
+    case .failedCommits: [.unseen, .emptyList]
     }
   }
 }

@@ -29,9 +29,8 @@ extension RegisterAnomaly: AnomalyKind {
       [
         .silence(when: [.acrossNodes]),
         Cause(
-          "a key that was never written must be answered with error 20, not with a default value",
+          "a key that was never written is answered with a default value instead of error 20",
           when: [.placeholder]),
-        Cause("the node changes the value, or returns a number of its own", when: [.malformed]),
         Cause(
           "an operation is served from a copy that is out of date, such as a follower's or a "
             + "deposed leader's", when: [.stale], needs: .severalNodes),
@@ -40,14 +39,15 @@ extension RegisterAnomaly: AnomalyKind {
           "a cas compares and writes in separate steps, without a lock",
           when: [.compareAndSet, .concurrent]),
         Cause("a cas succeeds although the key does not hold `from`", when: [.compareAndSet]),
-        Cause("a write or cas is refused and applied anyway", when: [.refused]),
-        Cause("the node uses the value of another key", when: [.misplaced]),
+        Cause("a write or cas is refused and applied anyway", needs: .refusals),
+        Cause("the node changes the value, or uses that of another key", when: [.misplaced]),
         .restart(when: [.stale]),
       ] + Cause.ofStaleReads(when: [.stale])
     case .undecided:
       [
         Cause(
-          "many writes of one key got no reply, and may still take effect", when: [.unanswered]),
+          "many updates of one key have an unknown outcome, and may still take effect",
+          when: [.unanswered]),
         Cause("too many clients use one key at the same time", when: [.concurrent]),
       ]
     case .nullRead:
@@ -55,8 +55,7 @@ extension RegisterAnomaly: AnomalyKind {
         .silence(when: [.acrossNodes]),
         Cause(
           "a node that has not received the key answers null instead of asking the others",
-          when: [.acrossNodes]),
-        Cause("a write is acknowledged but not applied"), .restart(),
+          when: [.acrossNodes]), Cause("a write is acknowledged but not applied"), .restart(),
       ]
     }
   }

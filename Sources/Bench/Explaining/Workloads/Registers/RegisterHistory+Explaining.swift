@@ -11,8 +11,8 @@ extension RegisterHistory: ExplainedHistory {
 
   private func describe(_ finding: RegisterFinding) -> Example {
     switch finding {
-    case .noOrder(let numbers, let needsUnsetStart, let writes):
-      describeNoOrder(numbers, needsUnsetStart: needsUnsetStart, writes)
+    case .noOrder(let numbers, let needsUnsetStart):
+      describeNoOrder(numbers, needsUnsetStart: needsUnsetStart)
     case .tooManyOrders(let key, let operationCount, let openCount):
       Example(
         summary: "Key \(key) has too many overlapping operations: \(operationCount) in all, "
@@ -26,9 +26,7 @@ extension RegisterHistory: ExplainedHistory {
     }
   }
 
-  private func describeNoOrder(_ numbers: [Int], needsUnsetStart: Bool, _ writes: RegisterWrites)
-    -> Example
-  {
+  private func describeNoOrder(_ numbers: [Int], needsUnsetStart: Bool) -> Example {
     let shown: [Int] = numbers.suffix(Self.shownCountMax).sorted().sorted { operations[$0].invoked }
     let last: RegisterOperation = operations[numbers[numbers.count - 1]]
     let what: String = "\(phrase(last)) by c\(last.client) on n\(last.node)"
@@ -41,31 +39,16 @@ extension RegisterHistory: ExplainedHistory {
       : "Key \(last.key): \(numbers.count) operations have no valid order, \(before); the last to end "
         + "is the \(what)."
     if shown.count < numbers.count { summary += " The last \(shown.count) are shown." }
+    var symptoms: Set<Symptom> = last.kind == .compareAndSet ? [.compareAndSet] : []
+    if numbers.count > 1 {
+      symptoms.insert(.stale)
+    } else if last.kind == .read {
+      symptoms = [.misplaced, .ofUnwritten(name(last.readValue))]
+    }
     return Example(
-      summary: summary, evidence: shown.flatMap(lines), symptoms: symptoms(of: last, shown, writes),
+      summary: summary, evidence: shown.flatMap(lines), symptoms: symptoms,
       cause: last.kind == .read ? ChangedForm.cause(of: inventedValues[last.readValue]) : nil,
       intervals: shown.map { interval(of: operations[$0]) })
-  }
-
-  /// Classifies the likely origin of a value that an operation observed although no order allows it.
-  ///
-  /// - Parameter shown: the operations that have no valid order, including this one, by invocation.
-  private func symptoms(of last: RegisterOperation, _ shown: [Int], _ writes: RegisterWrites)
-    -> Set<Symptom>
-  {
-    var symptoms: Set<Symptom> = last.kind == .compareAndSet ? [.compareAndSet] : []
-    if writes.isOnOtherKey, shown.count == 1 { symptoms.insert(.misplaced) }
-    if writes.isOnKey, shown.count > 1 { symptoms.insert(.stale) }
-    if let time: Int64 = writes.lastRefused,
-      shown.count == 1 || time >= operations[shown[0]].invoked
-    {
-      symptoms.insert(.refused)
-    }
-    guard last.kind == .read else { return symptoms }
-    if !writes.isKeyWritten, Symptom.ofUnwritten(name(last.readValue)) == .placeholder {
-      symptoms.insert(.placeholder)
-    }
-    return symptoms.isEmpty ? [.malformed] : symptoms
   }
 
   private func interval(of operation: RegisterOperation) -> ExplainedInterval {

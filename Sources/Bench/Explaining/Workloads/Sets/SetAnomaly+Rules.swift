@@ -38,29 +38,24 @@ extension SetAnomaly: AnomalyKind {
     case .lost, .notConverged, .readWentBack: Self.absenceCauses
     case .nothingStable:
       [
-        Cause("no value was acknowledged", when: [.notStored]),
-        Cause("no read succeeded after a value had been acknowledged", when: [.unanswered]),
-      ]
-    case .stale:
-      [
-        Cause("values are forwarded at intervals, or over many hops", when: [.acrossNodes]),
+        Cause("no value was acknowledged", when: [.notStored], isConclusive: true),
         Cause(
-          "a lost message delayed the value until it was sent again", when: [.acrossNodes],
-          needs: .lostMessages),
-        Cause("a value is acknowledged before reads can see it", when: [.oneNode]),
+          "no read succeeded after a value had been acknowledged", when: [.unanswered],
+          isConclusive: true),
       ]
+    case .stale: [Cause("values take time to reach the other nodes, or the node's own reads")]
     case .invented:
       [
         Cause("the list has a default value for an empty slot", when: [.placeholder]),
         Cause("the node stores another number, such as a msg_id", when: [.misplaced]),
+        Cause("the node still has the values of an earlier run", when: [.misplaced]),
         Cause("the node changes or wraps the value before it returns it", when: [.malformed]),
       ]
     case .repeated:
       [
         Cause(
           "the list is created with a length and then appended to, so it begins with zeros",
-          when: [.placeholder]),
-        Cause("values are kept in a list, without a check for duplicates"),
+          when: [.placeholder]), Cause("values are kept in a list, without a check for duplicates"),
       ]
     }
   }
@@ -81,15 +76,10 @@ extension SetAnomaly: AnomalyKind {
         when: [.notReceived]),
       Cause(
         "the message that carried the value was lost and not sent again", when: [.notReceived],
-        needs: .lostMessages),
-      Cause(
-        "an acknowledgement also clears values that were queued after its batch was sent",
-        when: [.notReceived], needs: .nodeMessages),
-      .shortRecovery(when: [.notReceived]),
+        needs: .lostMessages), .shortRecovery(when: [.notReceived]),
       Cause("the node removes values, or a read returns only some of them", when: [.vanished]),
       Cause(
         "the node replaces its set with another node's instead of merging them", when: [.vanished],
-        needs: .nodeMessages),
-      .restart(),
+        needs: .nodeMessages), .restart(),
     ] + Cause.ofLostWrites + Cause.ofStaleReads()
 }

@@ -12,24 +12,15 @@ extension SetHistory: ExplainedHistory {
     return judgement
   }
 
-  /// The cause that the first invented value reveals: numbers in another form, or an earlier run.
+  /// The cause that the first invented value reveals, if it is a number in another form.
   private func bugs(_ findings: SetFindings, _ replies: (any RecordedLines)?) -> [(
     String, [SetAnomaly]
   )] {
-    guard case .neverAdded(let read, let index, let isFirst) = findings[.invented]?.examples.first
+    guard case .neverAdded(let read, let index) = findings[.invented]?.examples.first,
+      let cause: String = ChangedForm.cause(
+        of: entries(of: read, in: replies).dropFirst(index).first)
     else { return [] }
-    let entries: [[UInt8]] = entries(of: read, in: replies)
-    if let cause: String = ChangedForm.cause(of: entries.dropFirst(index).first) {
-      return [(cause, [.invented, .lost, .nothingStable, .notConverged])]
-    }
-    // Values count up from 0 in every run, so an earlier run has left the next few as well.
-    let values: Set<[UInt8]> = isFirst ? Set(entries) : []
-    let expected: Range<UInt32> = 0..<operations[read].detail.createdCount + 3
-    guard expected.allSatisfy({ values.contains(Array(String($0).utf8)) }) else { return [] }
-    let cause: String =
-      "\(node(read)) had values before they were sent: it still has those of an earlier run, in a "
-      + "file or in a process that is still running."
-    return [(cause, [.invented])]
+    return [(cause, [.invented, .lost, .nothingStable, .notConverged])]
   }
 
   private func describe(
@@ -56,15 +47,14 @@ extension SetHistory: ExplainedHistory {
         summary:
           "The value \(element) was known on \(node(known)); \(milliseconds) ms later a read "
           + "by \(client(absent)) on \(node(absent)) still lacked it.",
-        evidence: adding(element, known) + [lacking(element, absent), listing(element, present)],
-        symptoms: [node(known) == node(absent) ? .oneNode : .acrossNodes])
+        evidence: adding(element, known) + [lacking(element, absent), listing(element, present)])
     case .vanished(let element, let present, let absent):
       return Example(
         summary:
           "\(client(absent)) had read the value \(element) on \(node(present)); its next read "
           + "lacks it.",
         evidence: [listing(element, present), lacking(element, absent)], symptoms: [.vanished])
-    case .neverAdded(let read, let index, _):
+    case .neverAdded(let read, let index):
       let value: [UInt8]? = entries(of: read, in: replies).dropFirst(index).first
       let text: String = value.map { PrintableText.of($0, byteCountMax: 40) } ?? "a value"
       let form: String? = value.flatMap { ChangedForm.text(of: $0) }
@@ -77,7 +67,8 @@ extension SetHistory: ExplainedHistory {
       return Example(
         summary: "A read by \(client(read)) on \(node(read)) lists a value more than once.",
         evidence: [Evidence(read, .reply(list, .element(index)), "this is in the list already")],
-        symptoms: Self.isPadded(entries(of: read, in: replies)) ? [.placeholder] : [])
+        symptoms: entries(of: read, in: replies).starts(with: ["0", "0"].map { Array($0.utf8) })
+          ? [.placeholder] : [])
     case .nothingStable:
       let okCount: Int = summary.counts[Int(SetOperationKind.add.rawValue)].ok
       let sent: String = addCount == 1 ? "1 value was" : "\(addCount) values were"
@@ -106,13 +97,6 @@ extension SetHistory: ExplainedHistory {
     return Example(
       summary: summary, evidence: evidence + [lacking(absence.element, absence.read)],
       symptoms: symptoms)
-  }
-
-  /// Whether a list is half zeros, as when it is created with its final length and then appended to.
-  private static func isPadded(_ list: [[UInt8]]) -> Bool {
-    let zeroCount: Int = list.prefix { $0 == [UInt8(ascii: "0")] }.count
-    return list.count % 2 == 0 && (0...1).contains(zeroCount - list.count / 2)
-      && Set(list[zeroCount...]).count == list.count - zeroCount
   }
 
   // MARK: Lines

@@ -13,13 +13,11 @@ extension TransactionAnomaly {
     case .intermediateRead:
       [
         Self.interleaving, Self.piecemealReplication,
-        Cause(
-          "a transaction's last write of a key is dropped, or applied after the reply"),
+        Cause("a transaction's last write of a key is dropped, or applied after the reply"),
       ]
     case .circularInformation, .cyclicVersions:
       [
-        Self.interleaving,
-        Cause("writes are replicated before their transaction has ended", when: [.acrossNodes]),
+        Self.interleaving, Self.piecemealReplication,
         Cause("writes are applied out of order", when: [.oneNode]),
       ]
     case .fracturedRead:
@@ -61,8 +59,7 @@ extension TransactionAnomaly {
         Cause("no transaction succeeded", when: [.unanswered], isConclusive: true),
         Cause("the run is too short for two transactions to share a key"),
       ]
-    case .severalWriters, .altered:
-      [Cause("the reply is not built from the steps of its request")]
+    case .severalWriters, .altered: [Cause("the reply is not built from the steps of its request")]
     case .invented:
       [
         Cause("a default value is returned in place of the stored one", when: [.placeholder]),
@@ -85,7 +82,8 @@ extension TransactionAnomaly {
     when: [.concurrent])
 
   private static let piecemealReplication: Cause = Cause(
-    "writes are replicated one by one instead of as whole transactions", when: [.acrossNodes])
+    "a node applies the writes of another node's transaction one by one, and serves reads in between",
+    when: [.acrossNodes])
 
   /// The causes of a read that misses an earlier write.
   private static let staleReadCauses: [Cause] =
@@ -94,8 +92,7 @@ extension TransactionAnomaly {
       Cause("a node reads its own copy, which lags behind another node's", when: [.acrossNodes]),
       Cause(
         "a read returns an old value, or an acknowledged write is applied late or not at all",
-        when: [.oneNode]),
-      .restart(), .lostUpdate(),
+        when: [.oneNode]), .restart(), .lostUpdate(),
     ] + Cause.ofStaleReads()
 
   /// The causes of a read that contradicts its own transaction.
@@ -103,16 +100,12 @@ extension TransactionAnomaly {
     Cause(
       "the writes of a transaction are applied before its reads", when: [.future],
       isConclusive: true),
-    Cause(
-      "reads ignore the writes that their transaction has made so far",
-      when: [.afterOwnWrite, .stale]),
+    Cause("reads ignore the writes that their transaction has made so far", when: [.afterOwnWrite]),
     Cause(
       "each read goes to the store again, and sees another transaction's write in between",
       when: [.concurrent]),
     Cause(
       "a write from another node is applied in the middle of the transaction", when: [.acrossNodes]),
-    Cause(
-      "reads of a key sometimes return old values", when: [.afterOwnRead, .oneNode]),
-    Cause("the node reorders or drops the elements of a list", when: [.moved]),
+    Cause("a read returns an old value, or changes a list", unless: [.afterOwnWrite]),
   ]
 }

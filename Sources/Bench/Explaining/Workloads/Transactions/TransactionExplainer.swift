@@ -140,26 +140,10 @@ struct TransactionExplainer {
     let operation: TransactionOperation = history.operations[number]
     let before: TransactionStep = history.steps[earlier]
     let read: [TransactionValue] = history.values(of: history.steps[index])
-    var symptoms: Set<Symptom> = [before.isWrite ? .afterOwnWrite : .afterOwnRead]
-    var differing: Set<TransactionValue> = Set(read.suffix(1))
-    if !before.isWrite {
-      differing = Set(read).symmetricDifference(history.values(of: before))
-      if differing.isEmpty { symptoms.insert(.moved) }
-    } else if !read.contains(before.value) {
-      symptoms.insert(.stale)
-    } else if read.last == before.value {
-      // The list ends as it should, so it differs in what precedes that element.
-      let known: [TransactionStep] = history.steps[operation.steps.lowerBound..<index].filter {
-        $0.key == before.key
-      }
-      let expected: [TransactionValue] = known.flatMap {
-        $0.isWrite ? [$0.value] : history.values(of: $0)
-      }
-      let isComplete: Bool = known.contains { !$0.isWrite }
-      differing = Set(isComplete ? read[...] : read.drop { !expected.contains($0) }).subtracting(
-        expected)
-      if differing.isEmpty { symptoms.insert(.moved) }
-    }
+    var symptoms: Set<Symptom> =
+      before.isWrite && !read.contains(before.value) ? [.afterOwnWrite] : []
+    let differing: Set<TransactionValue> = Set(read).symmetricDifference(
+      before.isWrite ? [] : history.values(of: before))
     let ownLater: [TransactionValue] = history.steps[index..<operation.steps.upperBound]
       .filter { $0.isWrite && $0.key == before.key }.map(\.value)
     if read.contains(where: ownLater.contains) { symptoms.insert(.future) }

@@ -26,20 +26,19 @@ extension UniqueIDsAnomaly: AnomalyKind {
       [
         Cause(
           "each node generates ids on its own, and the node's name is not part of the id",
-          when: [.acrossNodes]),
-        .lostUpdate(),
+          when: [.acrossNodes]), .lostUpdate(),
         Cause("a counter is read and incremented without a lock", when: [.oneNode, .concurrent]),
         Cause(
-          "the id does not change between requests, for example because it comes from a clock",
-          when: [.repeated]),
-        Cause(
-          "a counter wraps around or is set back, or a random id has too few bits", when: [.stale]),
-        .restart(when: [.stale]),
+          "ids come from a clock, from too few random bits, or from a counter that is set back"),
+        .restart(),
       ]
     case .incomparable:
       [
-        Cause("the ids are objects: use strings, numbers or arrays", when: [.malformed]),
-        Cause("the node returns ids of different JSON types", when: [.misplaced]),
+        Cause(
+          "the ids are objects: use strings, numbers or arrays", when: [.malformed],
+          isConclusive: true),
+        Cause(
+          "the node returns ids of different JSON types", when: [.misplaced], isConclusive: true),
       ]
     }
   }

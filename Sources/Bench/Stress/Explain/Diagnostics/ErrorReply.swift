@@ -1,4 +1,3 @@
-import MKChecking
 import MKExplaining
 import MKMaelstromStore
 import MKNodeServices
@@ -8,7 +7,9 @@ import MKPlatform
 struct ErrorReply {
   /// The error's code, name and text: `11 temporarily-unavailable "not now"`.
   let text: String
-  private let code: StandardErrorCode?
+  /// The code; `nil` if it is no integer, or not known.
+  let number: Int64?
+  private var code: StandardErrorCode? { StandardErrorCode(number) }
 
   /// Parses a line; `nil` if it is not an error reply.
   init?(_ line: [UInt8]) {
@@ -17,8 +18,8 @@ struct ErrorReply {
     }
     guard member("type")?.elementsEqual(#""error""#.utf8) ?? false else { return nil }
     let code = member("code").map { String(decoding: $0, as: UTF8.self) } ?? "no code"
-    self.code = StandardErrorCode(Int64(code))
-    let name = self.code.map { " \($0.name)" } ?? ""
+    number = Int64(code)
+    let name = StandardErrorCode(number).map { " \($0.name)" } ?? ""
     let message = member("text").map { " " + PrintableText.of($0, byteCountMax: 120) } ?? ""
     text = "\(code)\(name)\(message)"
   }
@@ -27,8 +28,8 @@ struct ErrorReply {
   init(_ error: OperationError) {
     let description: String = error.errorText
     let name: String = String(description.prefix { $0 != " " })
-    code = StandardErrorCode.allCases.first { $0.name == name }
-    text = (code.map { "\($0.rawValue) " } ?? "") + description
+    number = StandardErrorCode.allCases.first { $0.name == name }?.rawValue
+    text = (number.map { "\($0) " } ?? "") + description
   }
 
   /// Whether a correct node returns this error: the key does not exist, or the precondition of a cas failed.

@@ -1,4 +1,3 @@
-import MKChecking
 import MKExplaining
 import MKMaelstromStore
 import MKNodeServices
@@ -61,18 +60,13 @@ struct RejectedLine: Sendable {
         text: "\(name) printed a line that is a JSON string, or whose body is one.",
         cause: "The message or its body was encoded twice, or log output was printed as JSON.")
     }
-    if headline.contains("nth not supported on this type") {
-      return Diagnosis(
-        text: "\(name) printed a line that is a JSON array, or whose body is one.",
-        cause: "Each line must be one JSON object, and so must its body.")
-    }
-    if headline.contains("Don't know how to create ISeq from") {
-      let kind: String = headline.hasSuffix("Boolean") ? "true or false" : "a number"
+    let isArray: Bool = headline.contains("nth not supported on this type")
+    if isArray || headline.contains("Don't know how to create ISeq from") {
+      let kind: String =
+        isArray ? "a JSON array" : headline.hasSuffix("Boolean") ? "true or false" : "a number"
       return Diagnosis(
         text: "\(name) printed a line that begins with \(kind), or whose body is \(kind).",
-        cause:
-          "Each line must be one JSON object, and so must its body. Other output belongs on stderr."
-      )
+        cause: "Each line must be one JSON object, like its body. Other output belongs on stderr.")
     }
     let message: String = headline.part(from: ": ", to: "\n") ?? headline
     return Diagnosis(

@@ -1,4 +1,4 @@
-import MKChecking
+import MKDriving
 import MKExplaining
 import MKMaelstromStore
 import MKPlatform
@@ -42,6 +42,29 @@ extension RunDiagnostics {
       + anomaly(
         .unanswered, count: timeouts.count, timeouts.prefix(Self.exampleCount).map(describeTimeout))
       + errors(failures.filter { $0.kind == .errorReply })
+  }
+
+  /// Counts the outcomes of the requests of the history's operations.
+  func outcomes(of rpcs: [RPC]) -> RequestOutcomes {
+    let nodes: [Int] = index.operations.map { Int(operations.parties.node(of: $0.process)) }
+    var outcomes: RequestOutcomes = RequestOutcomes(rpcs, nodeCount: (nodes.max() ?? 0) + 1)
+    for (number, operation) in index.operations.enumerated() where operation.sendsRequest {
+      // An operation makes its requests in the order of `rpcs`, each after the success of the one before.
+      let made: ArraySlice<Int> = rpcs.indices
+        .filter { rpcs[$0].operationName == operation.name.rawValue }
+        .prefix(max(operation.calls.count, 1))
+      for rpc in made.dropLast(operation.isOK ? 0 : 1) { outcomes[rpc, nodes[number]].okCount += 1 }
+      let failure: RequestOutcomes.Failure? =
+        switch operation.error {
+        case .timeout: .timeout
+        case .malformedReply: .malformedReply
+        case .errorReply: index.failures[number].map { .error(ErrorReply($0.error).number) }
+        case .noClient, .other, nil: nil
+        }
+      guard let failure, let rpc: Int = made.last else { continue }
+      outcomes[rpc, nodes[number]].record(failure, begun: operation.invoked)
+    }
+    return outcomes
   }
 
   private func journalFailures() -> [Failure] {

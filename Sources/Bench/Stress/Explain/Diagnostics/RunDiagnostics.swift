@@ -142,15 +142,15 @@ struct RunDiagnostics {
         lines.append(request(first, count == 1 ? "no answer" : "no answer, nor to later requests"))
       }
     }
-    // The log would have a warning if Maelstrom had rejected a line.
     let stall: String =
-      "The node is blocked, for example by a deadlock or by waiting for a message that never comes; or "
+      "Possibly the node is in a deadlock, or waits for a message that never comes; or "
       + "its handler fails or is missing; or it does not flush stdout."
+      + (log == nil ? " Or Maelstrom rejected one of its lines, which jepsen.log would show." : "")
       + (exitedNodes.isEmpty
         ? "" : " Or it exited too: Maelstrom reports only one node that exited.")
     return Example(
       summary: sentences.joined(separator: " "), lines: lines.sorted(on: \.time),
-      cause: diagnosis?.cause ?? (log == nil ? nil : stall))
+      cause: diagnosis?.cause ?? stall)
   }
 
   // MARK: Lines

@@ -1,4 +1,3 @@
-import MKChecking
 import MKExplaining
 
 /// A problem between a node and Maelstrom, independent of the workload's rules.
@@ -21,8 +20,6 @@ enum StoreAnomaly: String, AnomalyKind {
     }
   }
 
-  var needsFinalRead: Bool { false }
-
   var rule: String {
     switch self {
     case .nodeExited: "A node runs until Maelstrom ends it."
@@ -43,27 +40,16 @@ enum StoreAnomaly: String, AnomalyKind {
 
   var causes: [Cause] {
     switch self {
-    case .nodeExited: [Cause("an uncaught error"), Cause("main returns before stdin is closed")]
-    case .nodeSilent:
-      [
-        Cause("a reply came after its client had timed out and disconnected"),
-        Cause("log output was written to stdout instead of stderr"),
-        Cause("two threads wrote at once"), Cause("the node is blocked"),
-      ]
-    case .notStarted: [Cause("the request has no handler"), Cause("stdout is not flushed")]
-    case .testCrashed: [Cause("see Maelstrom's message")]
-    case .malformedReply:
-      [
-        Cause("a member has a name or type that differs from Maelstrom's doc/workloads.md"),
-        Cause("a request's members are copied into the reply"),
-      ]
+    // The examples of these have their own causes, if the files show any.
+    case .nodeExited, .nodeSilent, .notStarted, .malformedReply: []
+    case .testCrashed: [Cause("see Maelstrom's message", isConclusive: true)]
     case .unanswered:
       [
         Cause(
           "the node waits for another node on the other side of a partition", needs: .lostMessages),
-        Cause("the request has no handler"), Cause("its handler failed or is blocked"),
+        Cause("the handler is blocked, or the request ends without a reply"),
       ]
-    case .errorReply: [Cause("see the text of the error")]
+    case .errorReply: [Cause("see the text of the error", isConclusive: true)]
     }
   }
 }

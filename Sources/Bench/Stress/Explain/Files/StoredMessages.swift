@@ -6,6 +6,8 @@ import MKPlatform
 
 /// The messages between nodes and the injected partitions of a Maelstrom run, in the form used for live runs.
 struct StoredMessages {
+  private static let slowNanoseconds: UInt64 = 500_000_000
+
   let endpoints: EndpointNumbers
   private(set) var log: DeliveryLog = DeliveryLog()
   private(set) var faults: [InjectedFault] = []
@@ -13,6 +15,9 @@ struct StoredMessages {
   let areNone: Bool
   /// Whether it is certain that every message arrived.
   private(set) var haveAllArrived: Bool
+
+  /// Whether a message took so long that a correct node's own timeout may have fired.
+  var areSlow: Bool { log.entries.contains { $0.endedAt.since($0.sentAt) > Self.slowNanoseconds } }
 
   init(_ run: StoredRun) {
     let journal: NetJournal = run.journal

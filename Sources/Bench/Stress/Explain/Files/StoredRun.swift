@@ -106,6 +106,19 @@ final class StoredRun {
   /// The problems between the nodes and Maelstrom, which are reported before the workload's anomalies.
   var diagnostics: [Anomaly] { diagnosticsBuilder.anomalies() }
 
+  /// The types of request that never succeeded on some node.
+  func unservedRequests(_ messages: StoredMessages) -> [UnservedRequests] {
+    guard let workload: WorkloadDescription = workload?.description,
+      log?.rejectedLines.isEmpty ?? true
+    else { return [] }
+    var outcomes: RequestOutcomes = diagnosticsBuilder.outcomes(of: workload.rpcs)
+    let isLate: Bool = journal.calls.joined().contains { $0.reply != nil && $0.receivedAt == nil }
+    outcomes.excuse(
+      by: messages.faults, in: workload, hasLosses: !messages.haveAllArrived,
+      isDisturbed: isLate || messages.areSlow)
+    return UnservedRequests.find(in: outcomes)
+  }
+
   private var diagnosticsBuilder: RunDiagnostics {
     RunDiagnostics(operations: operations, log: log)
   }

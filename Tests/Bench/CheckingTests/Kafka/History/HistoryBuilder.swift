@@ -51,8 +51,8 @@ final class HistoryBuilder: SyntheticRun {
   @discardableResult func assign(
     _ client: UInt32, _ names: [String]? = nil, _ outcome: Outcome = .ok
   ) -> Self {
-    let keys = names.map { history.keySet($0.map { history.key(named: $0) }) }
-    history.appendAssign(ended(client, outcome), keys: keys ?? .all(below: history.keyNames.count))
+    let keys = history.keySet((names ?? history.keyNames).map { history.key(named: $0) })
+    history.appendAssign(ended(client, outcome), keys: keys)
     return self
   }
 

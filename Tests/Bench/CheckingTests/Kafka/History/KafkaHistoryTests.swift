@@ -47,7 +47,6 @@ struct KafkaHistoryTests {
     let none = history.keySet([])
     #expect(keys(some) == [2, 0])
     #expect(keys(none) == [])
-    #expect(keys(.all(below: 3)) == [0, 1, 2])
   }
 
   @Test func foreignKeysAndPayloadsGetNumbersOfTheirOwn() {

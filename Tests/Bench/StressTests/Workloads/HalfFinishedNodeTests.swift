@@ -1,0 +1,162 @@
+import Testing
+
+@testable import MKCluster
+@testable import MKDriving
+@testable import MKExplaining
+@testable import MKStress
+
+/// A node in which one handler does not work is neither passed nor blamed for another handler.
+struct HalfFinishedNodeTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    let workload: WorkloadName
+    let type: String
+    let mistake: SimulatedRun.Mistake
+    /// The only node with the mistake; `nil` if all have it.
+    let node: Int?
+
+    var testDescription: String {
+      "\(workload) \(type) \(mistake) \(node.map { "n\($0)" } ?? "all")"
+    }
+  }
+
+  private static let cases: [Case] = WorkloadName.allCases.flatMap { workload in
+    types(of: workload).flatMap { type in
+      [.noReply, .error(10), .error(13), .misspeltReply].flatMap { mistake in
+        [nil, 1].map { Case(workload: workload, type: type, mistake: mistake, node: $0) }
+      }
+    }
+  }
+
+  /// For each type of request, the only causes that may be given if it is broken.
+  private static let fittingCauses: [String: String] = [
+    "poll": "The last polls on the node failed.", "commit_offsets": "No commit_offsets succeeded.",
+    "echo": "Possibly the handler of echo", "broadcast": "No value was acknowledged.",
+    "add": "No value was acknowledged.", "read": "No read succeeded",
+    "txn": "No transaction succeeded.",
+  ]
+
+  private static func types(of workload: WorkloadName) -> [String] {
+    workload.description.rpcs.map { "\($0.type)" }
+  }
+
+  private func hunt(_ trial: Trial) -> HuntResult {
+    var result = HuntResult(seed: 1, workload: trial.options.workload)
+    result.count(trial)
+    return result
+  }
+
+  /// The lines of the summary from the verdict on.
+  private func lastLines(_ trial: Trial) -> String {
+    let text = TerminalSummary(judgement: trial.judgement, columnCount: 1000).text
+    return String(text.split(separator: "\n\n").last ?? "")
+  }
+
+  @Test(arguments: cases) func theBrokenRequestIsNamedAndNoOther(one: Case) throws {
+    let (lenient, strict) = try SimulatedRun(one.workload) { type, node in
+      type == one.type && node == one.node ?? node ? one.mistake : nil
+    }.trials()
+    let sentence = "Every \(one.type) request\(one.node.map { " on n\($0)" } ?? "") failed"
+    let hunt = hunt(lenient)
+    for text in [lastLines(lenient), lastLines(strict), hunt.text(columnCount: 1000)] {
+      #expect(text.split(separator: "\n").last?.contains(sentence) == true, "\(text)")
+      for other in Self.types(of: one.workload) where other != one.type {
+        #expect(
+          !text.lowercased().contains("no \(other) ") && !text.contains("the \(other) op"),
+          "\(text)")
+      }
+    }
+    for anomaly in lenient.judgement.check.anomalies
+    where anomaly.consequence != .none && !anomaly.isFollowOn {
+      #expect(
+        Self.fittingCauses[one.type].map(anomaly.cause.hasPrefix) == true, "\(anomaly.text())")
+    }
+    #expect(strict.judgement.exitStatus != 0 && hunt.exitStatus != 0)
+    #expect(lenient.judgement.verdict == lenient.judgement.check.verdict)
+    #expect(lenient.judgement.verdict != .valid || lenient.judgement.remark != nil)
+  }
+
+  @Test(arguments: WorkloadName.allCases) func aNodeThatAnswersNothingIsNamed(
+    workload: WorkloadName
+  ) throws {
+    let (lenient, strict) = try SimulatedRun(workload) { $1 == 1 ? .noReply : nil }.trials()
+    #expect(lastLines(lenient).contains("request on n1 failed") && strict.judgement.exitStatus == 1)
+    #expect(hunt(lenient).exitStatus == 2)
+    if workload.description.finalSubject != nil {
+      #expect(lenient.ruling.doubt == .failedFinalReads)
+    }
+  }
+
+  /// Echo is left out, because Maelstrom does not let a node refuse it.
+  @Test(arguments: WorkloadName.allCases.filter { $0 != .echo }, [nil, 11, 1001])
+  func neitherACorrectNodeNorARefusingFollowerIsAccused(workload: WorkloadName, code: Int?) throws {
+    let (lenient, strict) = try SimulatedRun(workload) { $1 == 1 ? code.map { .error($0) } : nil }
+      .trials()
+    #expect(lastLines(strict) == "valid" && hunt(lenient).exitStatus == 0, "\(lastLines(strict))")
+  }
+
+  @Test func aRequestThatEveryNodeAlwaysRefusesIsNamed() throws {
+    var run = SimulatedRun(.kafka) { type, _ in type == "list_committed_offsets" ? .error(11) : nil
+    }
+    run.options.operationCount = 200
+    #expect(
+      lastLines(try run.trials().strict).contains("Every list_committed_offsets request failed"))
+  }
+
+  @Test func aFewFailuresOfAFlakyClusterProveNothing() throws {
+    var failureCounts = [0, 0]
+    var run = SimulatedRun(.uniqueIDs) { _, node in
+      failureCounts[node] += 1
+      return failureCounts[node] <= 1 + node * 3 ? .error(13) : nil
+    }
+    run.options.operationCount = 8
+    let judgement = try run.trials().strict.judgement
+    #expect(judgement.isSuccess && judgement.warnings.count == 1, "\(judgement.warnings)")
+  }
+
+  /// Each row has a fault that begins with the load, when it ends, and whether n1 of three nodes is accused.
+  @Test(
+    arguments: [
+      (partition(isolating: 1), nil, .noReply, false),
+      (partition(isolating: 1), nil, .error(13), false),
+      (.pause([0]), nil, .noReply, false), (.kill([0]), nil, .error(0), false),
+      (partition(isolating: 1), nil, .error(10), true),
+      (partition(isolating: 2), nil, .noReply, true),
+      (partition(isolating: 1), 1_000_000_000, .noReply, true),
+    ] as [(FaultEvent, UInt64?, SimulatedRun.Mistake, Bool)])
+  func failuresCountOnlyIfNoFaultExplainsThem(
+    event: FaultEvent, end: UInt64?, mistake: SimulatedRun.Mistake, isAccused: Bool
+  ) throws {
+    var run = SimulatedRun(.gCounter) { $0 == "read" && $1 == 1 ? mistake : nil }
+    (run.options.nodeCount, run.options.clientCount) = (3, 3)
+    (run.faults, run.hasLosses) = ([InjectedFault(event, start: 0, end: end)], true)
+    let strict = try run.trials().strict
+    #expect(strict.judgement.isSuccess != isAccused, "\(lastLines(strict))")
+    #expect(lastLines(strict).contains("Every read request on n1 failed"))
+  }
+
+  private static func partition(isolating node: Int) -> FaultEvent {
+    var links = Links(endpointCount: 3)
+    for other in 0..<3 where other != node { links.insert(between: node, and: other) }
+    return .partition(Grudge(.one, cutting: links))
+  }
+
+  @Test func aRecordThatOnlyAFailedPollReturnedIsBlamedOnTheCommit() throws {
+    var commitCount = 0
+    let run = SimulatedRun(.kafka) { type, _ in
+      if type == "commit_offsets" { commitCount += 1 }
+      return type == "commit_offsets" && commitCount > 1 ? .error(11) : nil
+    }
+    let unseen = try #require(
+      try run.trials().lenient.judgement.check.anomaly(explaining: "unseen"))
+    #expect(unseen.cause.hasPrefix("A commit_offsets failed."), "\(unseen.text())")
+  }
+
+  @Test(arguments: [
+    (4, "2 final reads overlapped on n0."), (2, "the final reads of 2 nodes overlapped."),
+  ])
+  func aScheduleMentionsFinalReadsThatOverlap(clientCount: Int, clause: String) throws {
+    var run = SimulatedRun(.gCounter) { _, _ in nil }
+    run.options.clientCount = clientCount
+    #expect(try run.trials().lenient.scheduleSentence == "no delays or faults; " + clause)
+  }
+}
