@@ -1,5 +1,4 @@
 import MKLibc
-import MKPlatform
 
 /// The file descriptors of the bench: how many it may open, and which ones its nodes inherit.
 package enum OpenDescriptors {

@@ -1,4 +1,3 @@
-import MKExplaining
 import MKChecking
 import MKPlatform
 

@@ -1,5 +1,3 @@
-import MKPlatform
-
 /// Counts a node's output, to detect a node that sends a flood of messages instead of answering.
 struct NodeTraffic {
   /// A flood in progress.

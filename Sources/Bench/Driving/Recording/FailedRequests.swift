@@ -1,4 +1,3 @@
-import MKExplaining
 import MKChecking
 import FastJSON
 import MKPlatform

@@ -1,6 +1,4 @@
 import MKChecking
-import MKCluster
-import MKPlatform
 
 // A replay lists which client sends which request to which node, and after which replies. It makes the same
 // requests every time, whereas a seed produces different ones as soon as replies arrive in another order.

@@ -1,6 +1,5 @@
 import MKExplaining
 import MKLibc
-import MKChecking
 import Dispatch
 import MKPlatform
 import Synchronization

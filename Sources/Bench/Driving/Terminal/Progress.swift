@@ -1,4 +1,3 @@
-import MKChecking
 import MKCluster
 import MKExplaining
 import MKLibc

@@ -1,6 +1,5 @@
 import MKExplaining
 import MKChecking
-import FastJSON
 import MKPlatform
 
 extension RefusedReply {

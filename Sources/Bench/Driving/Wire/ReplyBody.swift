@@ -1,5 +1,4 @@
 import FastJSON
-import MKPlatform
 
 /// The value of a workload's own member in a reply.
 ///

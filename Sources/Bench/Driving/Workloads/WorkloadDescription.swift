@@ -1,4 +1,3 @@
-import MKChecking
 import MKExplaining
 
 /// The properties of a workload that do not change during a run.

@@ -1,6 +1,5 @@
 import MKChecking
 import MKCluster
-import MKExplaining
 import FastJSON
 import MKMaelstromStore
 import MKPlatform

@@ -1,4 +1,3 @@
-import FastJSON
 import MKPlatform
 
 /// Hints for a line that is not a message; most recognise how a language prints a value.

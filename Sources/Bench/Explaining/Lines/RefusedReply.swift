@@ -1,5 +1,4 @@
 import MKChecking
-import FastJSON
 import MKPlatform
 
 /// Explains why a reply is rejected, by comparing its body with what is expected.

@@ -1,5 +1,3 @@
-import MKChecking
-
 /// The line that shows one second of the load.
 package enum ProgressLine {
   /// Formats the line, truncated to a terminal's width.

@@ -1,4 +1,3 @@
-import MKChecking
 import MKCluster
 
 extension ProtocolViolation {

@@ -1,5 +1,4 @@
 import MKExplaining
-import MKChecking
 import MKCluster
 import MKCommandOptions
 import MKDriving

@@ -2,7 +2,6 @@ import MKExplaining
 import MKChecking
 import MKCommandOptions
 import MKDriving
-import MKMaelstromStore
 import MKPlatform
 
 /// `stress explain [PATH]`: explains a Maelstrom run from its files.

@@ -1,5 +1,4 @@
 import MKExplaining
-import MKChecking
 import MKCommandOptions
 import MKDriving
 

@@ -1,7 +1,5 @@
 import MKExplaining
-import MKChecking
 import MKCluster
-import MKDriving
 import MKPlatform
 
 // Time runs downwards, and each client, node and service is a vertical line. A race of microseconds may

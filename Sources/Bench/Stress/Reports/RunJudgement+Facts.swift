@@ -1,6 +1,3 @@
-import MKChecking
-import MKCluster
-import MKDriving
 import MKExplaining
 
 extension RunJudgement {

@@ -1,7 +1,6 @@
 import FastJSON
 import MKChecking
 import MKCluster
-import MKExplaining
 import MKNodeServices
 import MKPlatform
 

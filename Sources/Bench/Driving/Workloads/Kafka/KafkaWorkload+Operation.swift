@@ -1,5 +1,4 @@
 import MKChecking
-import MKExplaining
 import FastJSON
 import MKPlatform
 

@@ -1,5 +1,4 @@
 import MKExplaining
-import MKChecking
 
 /// The parameters of the transaction workloads, and the consistency models to check.
 package struct TransactionOptions: Equatable, Sendable {
