@@ -58,7 +58,7 @@ extension Challenge {
       Examples:
         # Test the \(name) node with the bench
         stress -w \(workload) --bin ./maelstrom-challenges -- \(name)
-        # Test three of them with Maelstrom
+        # Test a cluster of three such nodes with Maelstrom
         maelstrom test -w \(workload) --bin ./maelstrom-challenges \\
           --node-count 3 --concurrency 2n --time-limit 10 -- \(name)
         # Serve requests from a file
