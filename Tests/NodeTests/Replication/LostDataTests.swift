@@ -119,8 +119,9 @@ import Testing
     }
     cluster.deliver(milliseconds: 4_000) { $0.contains("[2,7]") ? nil : $0 }
     #expect(cluster.states[0].membership == .joining)
-    cluster.deliver(untilMember: 0)
-    cluster.expect(0, .send("8", at: 6))
+    cluster.deliver(milliseconds: 4_000)
+    #expect(cluster.states[0].membership == .member)
+    cluster.expect(0, .poll(records: "[2,7]"))
   }
 
   @Test func aNewNodeJoinsBesideAnOlderPeer() {
