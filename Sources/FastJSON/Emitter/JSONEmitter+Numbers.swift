@@ -45,7 +45,7 @@ extension Word {
     let all = eightDigits(value)
     let leadingZeros = all.trailingZeroBitCount & ~7
     let text = (all | repeating(ASCII.zero)) &>> UInt64(truncatingIfNeeded: leadingZeros)
-    return (text, 8 &- leadingZeros &>> 3)
+    return (text, 8 &- (leadingZeros &>> 3))
   }
 
   /// The eight digits of a number below 100,000,000, padded with leading zeros.

@@ -26,7 +26,7 @@ package struct TextIndex: ~Copyable {
   /// The longest document that is indexed, in bytes: 512 MiB less one.
   ///
   /// Offsets then fit 32 bits. Counts fit 28 bits, since an element and its comma take at least two bytes.
-  package static var maximumByteCount: Int { 1 << 29 - 1 }
+  package static var maximumByteCount: Int { (1 << 29) - 1 }
 
   /// Validates a document and returns its entries, the first of which is the outermost value.
   ///

@@ -90,7 +90,7 @@ extension SIMD16<UInt8> {
       let eights = Builtin.int_x86_sse2_pmadd_wd(
         Builtin.int_x86_sse2_packssdw_128(fours, fours), Self.pairs(10_000, 1))
       let word = UInt64(Builtin.trunc_Int128_Int64(Builtin.bitcast_Vec4xInt32_Int128(eights)))
-      return (word & 0xFFFF_FFFF) &* 100_000_000 &+ word &>> 32
+      return (word & 0xFFFF_FFFF) &* 100_000_000 &+ (word &>> 32)
     }
   #endif
 

@@ -20,7 +20,7 @@ package enum Word {
   /// Returns a mask of the bytes below the lowest set lane, whose flag must be bit 7; all if none is set.
   @inlinable
   static func maskBelowFirst(_ mask: UInt64) -> UInt64 {
-    (mask & (0 &- mask)) &>> 7 &- 1
+    ((mask & (0 &- mask)) &>> 7) &- 1
   }
 
   /// Returns the mask of the bytes that are special in a string: quotes, backslashes, controls and non-ASCII.

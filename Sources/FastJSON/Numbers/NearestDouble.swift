@@ -52,7 +52,7 @@ extension Double {
     // The significand's implicit leading bit adds one to the exponent here, as does a carry from rounding up
     // to the next power of two.
     let significand = (bits &+ bits & 1) &>> 1
-    let pattern = UInt64(truncatingIfNeeded: biased &- 1) &<< 52 &+ significand
+    let pattern = (UInt64(truncatingIfNeeded: biased &- 1) &<< 52) &+ significand
     self.init(bitPattern: Swift.min(pattern, Double.infinity.bitPattern))
   }
 }

@@ -32,7 +32,7 @@ struct ShortDecimal {
   var fraction: (word: UInt64, count: Int) {
     // The eighth digit is always zero. Trailing zeros are in the high bytes.
     let digits = Word.eightDigits(units % 10_000_000 &* 10)
-    let count = max(1, 8 &- digits.leadingZeroBitCount &>> 3)
+    let count = max(1, 8 &- (digits.leadingZeroBitCount &>> 3))
     return (digits | Word.repeating(ASCII.zero), count)
   }
 }

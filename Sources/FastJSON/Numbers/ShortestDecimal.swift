@@ -18,7 +18,7 @@ struct ShortestDecimal {
   /// - Precondition: the number is finite and positive.
   @inline(__always)
   init(_ value: Double) {
-    let fraction = value.bitPattern & (1 &<< 52 &- 1)
+    let fraction = value.bitPattern & ((1 &<< 52) &- 1)
     let biased = Int(truncatingIfNeeded: value.bitPattern &>> 52)
     // The double is `significand` × 2 to the power of `binaryExponent`.
     let significand = biased == 0 ? fraction : fraction | 1 &<< 52

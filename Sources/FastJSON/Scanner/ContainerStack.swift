@@ -77,7 +77,7 @@ struct ManyOpenContainers: ContainerStack {
 
   mutating func push(isObject: Bool, at start: Int) -> Bool {
     guard count < JSONScanner.maximumDepth else { return false }
-    if count & 63 == 0, count > 0 { outer[count &>> 6 &- 1] = innermost }
+    if count & 63 == 0, count > 0 { outer[(count &>> 6) &- 1] = innermost }
     innermost = innermost &<< 1 | (isObject ? 1 : 0)
     count &+= 1
     return true
@@ -86,6 +86,6 @@ struct ManyOpenContainers: ContainerStack {
   mutating func pop(at end: Int) {
     count &-= 1
     innermost &>>= 1
-    if count & 63 == 0, count > 0 { innermost = outer[count &>> 6 &- 1] }
+    if count & 63 == 0, count > 0 { innermost = outer[(count &>> 6) &- 1] }
   }
 }

@@ -273,6 +273,6 @@ extension RawSpan {
       bitCount < 64, !JSONScanner.continuesNumber(next),
       UInt8(truncatingIfNeeded: word) != ASCII.zero || bitCount < 16
     else { return nil }
-    return start &+ bitCount &>> 3
+    return start &+ (bitCount &>> 3)
   }
 }

@@ -28,7 +28,7 @@ import Testing
         #expect(id > 0 && given.insert(id).inserted)
       }
     }
-    #expect(UniqueIDs(nodeIndex: 0, of: nodeCount + 1 << 22, time: 0) == nil)
+    #expect(UniqueIDs(nodeIndex: 0, of: nodeCount + (1 << 22), time: 0) == nil)
   }
 
   @Test func aClusterGeneratesEachIdentifierOnce() throws {
