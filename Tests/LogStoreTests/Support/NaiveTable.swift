@@ -1,6 +1,6 @@
 import LogStore
 
-/// The twin that `LogTable` is compared with: a dictionary of arrays.
+/// The naive twin of `LogTable`: a dictionary of arrays.
 ///
 /// The fuzz target uses it too, so this file uses only public API.
 struct NaiveTable {
@@ -17,12 +17,23 @@ struct NaiveTable {
   private(set) var recordByteCount = 0
 
   static func form(_ record: (offset: Int64, payload: [UInt8])) -> [UInt8] {
-    Array("[\(record.offset),".utf8) + record.payload + Array("]".utf8)
+    var form: [UInt8] = []
+    appendForm(of: record, to: &form)
+    return form
+  }
+
+  /// Appends a record in wire form, `[offset,payload]`.
+  static func appendForm(of record: (offset: Int64, payload: [UInt8]), to bytes: inout [UInt8]) {
+    bytes.append(UInt8(ascii: "["))
+    bytes += String(record.offset).utf8
+    bytes.append(UInt8(ascii: ","))
+    bytes += record.payload
+    bytes.append(UInt8(ascii: "]"))
   }
 
   /// Returns the size of a record in wire form.
   static func byteCount(_ record: (offset: Int64, payload: [UInt8])) -> Int {
-    "[\(record.offset),]".utf8.count + record.payload.count
+    "[,]".utf8.count + String(record.offset).utf8.count + record.payload.count
   }
 
   /// Appends a record and returns its offset.
@@ -57,11 +68,10 @@ struct NaiveTable {
     var bytes: [UInt8] = []
     var count = 0
     for record in logs[key]?.records ?? [] where record.offset >= offset {
-      let form = Self.form(record)
-      let byteCount = bytes.count + (count == 0 ? 0 : 1) + form.count
+      let byteCount = bytes.count + (count == 0 ? 0 : 1) + Self.byteCount(record)
       guard count < least || byteCount <= byteLimit else { break }
       if count > 0 { bytes.append(0x2C) }
-      bytes += form
+      Self.appendForm(of: record, to: &bytes)
       count += 1
     }
     return (bytes, count)
@@ -69,7 +79,7 @@ struct NaiveTable {
 }
 
 extension LogTable {
-  /// All bytes of a poll, the ranges joined.
+  /// Returns the bytes of a poll, with its ranges concatenated.
   func poll(
     _ log: LogIndex, from offset: Int64, byteLimit: Int = .max, atLeast least: Int = 1
   ) -> (bytes: [UInt8], totals: PollTotals, ranges: Int) {

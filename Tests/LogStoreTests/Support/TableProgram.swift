@@ -1,3 +1,4 @@
+import Foundation
 import LogStore
 
 /// Runs a program of operations on a `LogTable` and on the naive twin, and compares the results.
@@ -7,18 +8,22 @@ import LogStore
 /// boundaries. After each operation its result and the state of its key are compared; at the end,
 /// the entire table is.
 ///
-/// The fuzz target and the tests run the same programs, so this file uses only public API.
+/// The fuzz target and the tests run the same programs, so this file uses only public API. The fuzzer
+/// instruments every iteration of a loop, so long arrays are filled and compared by the C library.
 struct TableProgram: ~Copyable {
   private var operands: ArraySlice<UInt8>
   private var table: LogTable
   private var naive = NaiveTable()
-  /// All keys with a log, in the order in which they came, and their logs.
+  /// All keys that have a log, in the order of their creation.
   private var keys: [Key] = []
+  private var keyIndices: [Data: Int] = [:]
+  /// The total size of the keys that are longer than a word.
+  private var longKeyByteCount = 0
   /// The addresses of polled bytes that the table reported as pinned.
   private var pinned: [(log: LogIndex, offset: Int64, address: UnsafeRawPointer)] = []
   /// Bytes of all payloads so far.
   private var storedByteCount = 0
-  /// Number of payloads and keys that were made, which makes their bytes differ.
+  /// The number of generated payloads and keys, which varies their bytes.
   private var madeCount = 0
 
   private struct Key {
@@ -28,7 +33,7 @@ struct TableProgram: ~Copyable {
     var name: [UInt8]
   }
 
-  /// Payloads are short from here on, so that a long program does not fill the memory.
+  /// The total size after which payloads are kept short, to limit the memory of a long program.
   private static let storedByteCountMax = 4 << 20
 
   private init(_ bytes: [UInt8]) {
@@ -46,6 +51,7 @@ struct TableProgram: ~Copyable {
       if let text = program.step() { return "operation \(operationCount): \(text)" }
       operationCount += 1
     }
+    if let text = program.mismatchInStatistics() { return "at the end: \(text)" }
     for index in program.keys.indices {
       if let text = program.mismatchInAll(of: index) { return "at the end: \(text)" }
     }
@@ -116,7 +122,7 @@ struct TableProgram: ~Copyable {
     let expected = naive.poll(key, from: offset, byteLimit: byteLimit, atLeast: least)
     let polled = table.poll(keys[index].log, from: offset, byteLimit: byteLimit, atLeast: least)
     guard
-      polled.bytes == expected.bytes, polled.totals.recordCount == expected.records,
+      polled.bytes.isEqual(to: expected.bytes), polled.totals.recordCount == expected.records,
       polled.totals.byteCount == expected.bytes.count
     else {
       return "poll from \(offset), limit \(byteLimit), at least \(least) gave \(polled.totals)"
@@ -129,7 +135,8 @@ struct TableProgram: ~Copyable {
       let range = table.onlyRangeBytes(keys[index].log, from: offset, byteLimit: byteLimit)
     else { return nil }
     let rest = naive.poll(key, from: offset, byteLimit: .max).bytes
-    return range == rest && rest.count <= byteLimit ? nil : "the only range is not the rest"
+    return range.isEqual(to: rest) && rest.count <= byteLimit
+      ? nil : "the only range is not the rest"
   }
 
   /// Polls several keys into one output, as a poll reply does.
@@ -153,15 +160,16 @@ struct TableProgram: ~Copyable {
 
       var isFirstOfKey = true
       for record in naive.logs[key]?.records ?? [] where record.offset >= offset {
-        let form = (isFirstOfKey ? [] : [0x2C]) + NaiveTable.form(record)
-        guard expected.isEmpty || expected.count + form.count <= byteLimit else { break }
-        expected += form
+        let byteCount = (isFirstOfKey ? 0 : 1) + NaiveTable.byteCount(record)
+        guard expected.isEmpty || expected.count + byteCount <= byteLimit else { break }
+        if !isFirstOfKey { expected.append(0x2C) }
+        NaiveTable.appendForm(of: record, to: &expected)
         expectedTotals.recordCount += 1
         isFirstOfKey = false
       }
     }
     expectedTotals.byteCount = expected.count
-    return output == expected && totals == expectedTotals
+    return output.isEqual(to: expected) && totals == expectedTotals
       ? nil : "polled several, limit \(byteLimit): \(totals), not \(expectedTotals)"
   }
 
@@ -177,7 +185,7 @@ struct TableProgram: ~Copyable {
   /// Looks up a key that may have no log, without creating one.
   private mutating func lookUp() -> String? {
     let key = key()
-    let expected = keys.first { $0.bytes == key }?.log
+    let expected = keyIndices[Data(key)].map { keys[$0].log }
     guard table.logIndex(of: key.span.bytes) == expected else { return "another log of a key" }
     guard key.count <= 8 else { return mismatchInStatistics() }
     let word = key.reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
@@ -231,13 +239,15 @@ struct TableProgram: ~Copyable {
     return Self.bytes(size(), 0x6B, variant: choice / 2 % 4)
   }
 
-  /// Bytes that are all the same but for the first or the last.
+  /// Returns `count` copies of a byte, of which `variant` may change the first and the last.
   private static func bytes(_ count: Int, _ byte: UInt8, variant: UInt8) -> [UInt8] {
-    var bytes = [UInt8](repeating: byte, count: count)
-    guard count > 0 else { return bytes }
-    if variant & 1 == 1 { bytes[0] ^= 0x80 }
-    if variant & 2 == 2 { bytes[count - 1] ^= 0x40 }
-    return bytes
+    [UInt8](unsafeUninitializedCapacity: count) { bytes, initializedCount in
+      guard count > 0, let start = bytes.baseAddress else { return }
+      memset(start, Int32(byte), count)
+      initializedCount = count
+      if variant & 1 == 1 { bytes[0] ^= 0x80 }
+      if variant & 2 == 2 { bytes[count - 1] ^= 0x40 }
+    }
   }
 
   private mutating func someKey() -> Int? {
@@ -271,8 +281,11 @@ struct TableProgram: ~Copyable {
   /// Returns the index of a key in `keys`, and creates its log if necessary.
   private mutating func creating(_ key: [UInt8]) -> Int {
     let log = table.logIndex(creating: key.span.bytes)
-    if let index = keys.firstIndex(where: { $0.bytes == key }) { return index }
+    let data = Data(key)
+    if let index = keyIndices[data] { return index }
     let index = keys.count
+    keyIndices[data] = index
+    if key.count > 8 { longKeyByteCount += key.count }
     keys.append(
       Key(bytes: key, log: log, name: withUnsafeBytes(of: UInt16(index)) { Array($0) }))
     naive.logs[keys[index].name] = NaiveTable.NaiveLog()
@@ -283,7 +296,7 @@ struct TableProgram: ~Copyable {
     let key = keys[index]
     let log = key.log
     let twin = naive.logs[key.name] ?? NaiveTable.NaiveLog()
-    let name = "key \(index) of \(key.bytes.count) bytes"
+    var name: String { "key \(index) of \(key.bytes.count) bytes" }
     guard table.logIndex(of: key.bytes.span.bytes) == log else { return "\(name) has another log" }
     guard table.endOffset(of: log).rawValue == twin.endOffset else {
       return "\(name) ends at \(table.endOffset(of: log)), not \(twin.endOffset)"
@@ -299,20 +312,19 @@ struct TableProgram: ~Copyable {
   }
 
   private func mismatchInAll(of index: Int) -> String? {
-    if let text = mismatch(at: index) ?? mismatchInStatistics() { return text }
+    if let text = mismatch(at: index) { return text }
     let key = keys[index]
-    let isSame =
-      table.poll(key.log, from: 0).bytes == naive.poll(key.name, from: 0, byteLimit: .max).bytes
+    let expected = naive.poll(key.name, from: 0, byteLimit: .max).bytes
+    let isSame = table.poll(key.log, from: 0).bytes.isEqual(to: expected)
     return isSame ? nil : "key \(index) of \(key.bytes.count) bytes has other records"
   }
 
   private func mismatchInStatistics() -> String? {
     let statistics = table.statistics
-    let keyByteCount = keys.reduce(0) { $0 + ($1.bytes.count > 8 ? $1.bytes.count : 0) }
     let isRight =
       statistics.logCount == keys.count && statistics.recordCount == naive.recordCount
       && statistics.recordByteCount == naive.recordByteCount
-      && statistics.allocatedByteCount >= naive.recordByteCount + keyByteCount
+      && statistics.allocatedByteCount >= naive.recordByteCount + longKeyByteCount
     return isRight
       ? nil : "\(statistics), not \(keys.count), \(naive.recordCount), \(naive.recordByteCount)"
   }
@@ -321,6 +333,12 @@ struct TableProgram: ~Copyable {
 extension OffsetDigits {
   /// The digits as text.
   var text: String {
-    String(decoding: (0..<count).map { UInt8(truncatingIfNeeded: word >> (8 * $0)) }, as: UTF8.self)
+    withUnsafeBytes(of: word.littleEndian) { String(decoding: $0.prefix(count), as: UTF8.self) }
+  }
+}
+
+extension [UInt8] {
+  fileprivate func isEqual(to other: [UInt8]) -> Bool {
+    count == other.count && memcmp(self, other, count) == 0
   }
 }
