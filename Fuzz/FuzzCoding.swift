@@ -2,9 +2,10 @@ import FastJSON
 import FastJSONCoding
 import Foundation
 
-/// Whatever a text is decoded as, the decoder never traps; where Foundation's decoder takes it too, the
-/// values are equal; what it refuses and Foundation takes is not JSON, or a number that it says it
-/// reads otherwise; and what it takes reads back equal when it has been encoded.
+/// The decoder never traps, and agrees with Foundation's decoder.
+///
+/// If both accept a document, their values are equal. If only Foundation accepts it, the difference
+/// is a documented one. Every decoded value survives a round trip through the encoder.
 enum FuzzCoding: FuzzTarget {
   static func check(_ text: RawSpan) -> String? {
     let bytes = text.withUnsafeBytes { Array($0) }
@@ -49,7 +50,7 @@ private func checkSnakeCase(_ bytes: [UInt8]) -> String? {
   return compare(bytes, Node.self, decoder, foundation, readsBack: false)
 }
 
-/// A raw value is the bytes of the text.
+/// A raw value must hold the bytes of the document.
 private func checkRaw(_ bytes: [UInt8]) -> String? {
   guard let raw = try? FastJSONDecoder().decode([RawJSON].self, from: bytes) else { return nil }
   let encoded = try? FastJSONEncoder().encode(raw)
@@ -57,8 +58,10 @@ private func checkRaw(_ bytes: [UInt8]) -> String? {
   return again == raw ? nil : "\(raw) reads back as \(String(describing: again))"
 }
 
-/// Whether the decoder may refuse what Foundation takes: texts that are not JSON (a comma after the last
-/// member, errors in skipped values), and integers with a fraction that Foundation loses.
+/// Returns whether the decoder may reject a document that Foundation accepts.
+///
+/// That holds for invalid JSON, such as a trailing comma or an error in a skipped value, and for
+/// integers with a fraction, which Foundation drops.
 private func mayRefuse(_ bytes: [UInt8], _ error: any Error) -> Bool {
   guard (try? NaiveJSON.read(bytes)) != nil else { return true }
   guard case DecodingError.dataCorrupted(let context) = error,
@@ -68,8 +71,10 @@ private func mayRefuse(_ bytes: [UInt8], _ error: any Error) -> Bool {
     || hasEquivalentNames(bytes)
 }
 
-/// Whether two names of one object differ in their bytes and are equal as Unicode text, or equal a key
-/// only so: Foundation takes them for the same.
+/// Returns whether a name is canonically equivalent to another name or to a key, but has different
+/// bytes.
+///
+/// Foundation treats such names as equal.
 private func hasEquivalentNames(_ bytes: [UInt8]) -> Bool {
   guard let tree = try? NaiveJSON.read(bytes) else { return true }
   func has(_ tree: NaiveJSON) -> Bool {

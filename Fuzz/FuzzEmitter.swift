@@ -1,6 +1,6 @@
 import FastJSON
 
-/// What is emitted is accepted by the scanner and by the naive twin, and reads back equal.
+/// Emitted JSON is accepted by the scanner and by the naive twin, and parses back to its input.
 ///
 /// The input is used three times: as the bytes of one string, as a list of instructions for the
 /// emitter, and, if it is a JSON text, as a tree to emit.
@@ -28,7 +28,7 @@ private func program(_ bytes: [UInt8]) -> String? {
   return ScannerAgreement.disagreement(on: emitted.span.bytes)
 }
 
-/// A tree that is emitted and read is the same tree, and emitted again gives the same bytes.
+/// A tree survives a round trip, and emitting it again gives the same bytes.
 private func roundTrip(_ bytes: [UInt8]) -> String? {
   guard let tree = try? NaiveJSON.read(bytes) else { return nil }
   let once = emitting { tree.emit(into: &$0) }

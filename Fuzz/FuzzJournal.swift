@@ -1,7 +1,7 @@
 import LogStore
 
-/// A file that is forged from any bytes is recovered, truncated or refused as by a naive reading of the
-/// format, and what was recovered is an intact journal from then on.
+/// A forged journal file is recovered, truncated or refused as by the naive twin, and recovery
+/// leaves an intact journal.
 enum FuzzJournal: FuzzTarget {
   static func check(_ input: RawSpan) -> String? {
     let program = input.withUnsafeBytes { Array($0) }

@@ -1,6 +1,6 @@
-/// The log store answers any program of operations as a dictionary of arrays would.
+/// The log store agrees with a dictionary of arrays on any sequence of operations.
 ///
-/// The input is the program; `TableProgram` defines how it is read. The tests run the same at random.
+/// `TableProgram` defines how the input is interpreted. The unit tests run it on random input.
 enum FuzzLogStore: FuzzTarget {
   static func check(_ text: RawSpan) -> String? {
     let bytes = text.withUnsafeBytes { Array($0) }

@@ -1,7 +1,7 @@
 import FastJSON
 
-/// Integers of several widths are those of the standard library, doubles those of the C library,
-/// and the matcher reads what its digits spell.
+/// The scanner and the matcher parse integers as the standard library does, and doubles as the C
+/// library does.
 enum FuzzNumbers: FuzzTarget {
   static func check(_ text: RawSpan) -> String? {
     let bytes = text.withUnsafeBytes { Array($0) }
@@ -15,7 +15,7 @@ enum FuzzNumbers: FuzzTarget {
   }
 }
 
-/// The twin reads no whitespace, which the scanner steps over.
+/// Unlike the scanner, the naive twin does not skip leading whitespace.
 private func startsWithWhitespace(_ bytes: [UInt8]) -> Bool {
   bytes.first.map { [0x20, 0x09, 0x0A, 0x0D].contains($0) } ?? false
 }
@@ -53,7 +53,7 @@ private func slice(_ text: RawSpan, _ bytes: [UInt8]) -> String? {
   return read == .success(expected) ? nil : "the slice is \(read), not \(expected)"
 }
 
-/// A number in an array, where it is skipped in other ways, ends where it ends by itself.
+/// Inside an array, other code skips the number, and must find the same end.
 private func element(_ bytes: [UInt8]) -> String? {
   guard let first = bytes.first, first == 0x2D || (0x30...0x39).contains(first) else { return nil }
   let array = [0x5B] + bytes + [0x5D]
@@ -68,7 +68,7 @@ private func element(_ bytes: [UInt8]) -> String? {
   return isRead == expected ? nil : "the array is \(read)"
 }
 
-/// Digits are the same with what is remembered of them as without.
+/// The expected length does not affect the result.
 private func secondMatcher(_ text: RawSpan) -> String? {
   var length = ExpectedLength()
   var first = JSONMatcher(text)

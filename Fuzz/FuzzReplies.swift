@@ -1,14 +1,14 @@
 @testable import MKDriving
 
-/// Both serve all runs: to make them takes longer than a run.
+/// All runs share the spools, because creating them takes longer than a run.
 nonisolated(unsafe) private let spools = try? (Spool(), Spool())
 
-/// What the nodes of a run answer is read in one way, whether its form is matched or scanned, and by
-/// Foundation; and whatever it is, the run is judged.
+/// The bench's fast path, its slow path and Foundation agree on every reply, and every run gets a
+/// verdict.
 ///
-/// The input is a letter for the workload, in the order of `stress --help`, and a line for each reply: its
-/// members after `in_reply_to`. An empty line is a client that gives up, `!` a node that is ended, and `.`
-/// the end of the load.
+/// The first byte selects the workload, in the order of `stress --help`. Each following line holds
+/// the members of a reply after `in_reply_to`. An empty line is a timeout, `!` kills the node, and
+/// `.` ends the load.
 enum FuzzReplies: FuzzTarget {
   static func check(_ input: RawSpan) -> String? {
     let bytes = input.withUnsafeBytes { Array($0) }

@@ -3,11 +3,10 @@ import MKLinePipeline
 
 @testable import MKNode
 
-/// Requests are decoded as a naive reading of the line's tree understands them, by the general
-/// parser and by the fast paths.
+/// The general parser and the fast paths read the same request from a line as a naive parser does.
 ///
-/// The input is the first line of a stream and what follows it. It is decoded after another line,
-/// so that positions are not those of the line.
+/// The input is a line and the bytes that follow it. It is placed after another line, so that its
+/// positions do not start at zero.
 enum FuzzRequest: FuzzTarget {
   static func check(_ text: RawSpan) -> String? {
     let before = Array("[]\n".utf8)
@@ -38,15 +37,15 @@ enum FuzzRequest: FuzzTarget {
   }
 }
 
-/// A request, or why there is none, as values that can be compared.
+/// A request, or the reason why there is none, in a form that can be compared.
 enum SeenRequest: Equatable {
   case dropped(LineProblem)
   case request(source: [UInt8], destination: [UInt8], messageID: [UInt8], operation: SeenOperation)
 
-  /// Whether a decoded request is the one that a naive reading gives.
+  /// Returns whether a parsed request agrees with that of the naive parser.
   ///
-  /// Who sent `line`, if it is not JSON, may be found out or not; if so, the answer must be the
-  /// error, and go to whom the line names before its error.
+  /// The node need not find the sender of a line that is not JSON. If it does, the reply must be an
+  /// error for the sender that the line names before its first invalid byte.
   func agrees(with decoded: SeenRequest, of line: [UInt8]) -> Bool {
     if case .dropped(.invalidJSON(let error)) = self,
       case .request(let source, _, _, let operation) = decoded
@@ -83,7 +82,7 @@ enum SeenRefusal: Equatable {
   case lineTooLong, tooManyKeys, tooManyNodes
 }
 
-// MARK: What the node decodes
+// MARK: The node's parsers
 
 private func decodedGenerally(_ bytes: [UInt8], from start: Int, to end: Int) -> SeenRequest {
   let text = bytes.span.bytes
@@ -113,7 +112,7 @@ private func parsedCanonical(_ bytes: [UInt8], from start: Int) -> (request: See
   let first = decoded(bytes) {
     parser.parse($0, from: start, lineByteCountMax: bytes.count, into: &$1)
   }
-  // What the parser remembers of the line changes nothing when it reads it again.
+  // The lengths that the parser has learned from the line must not change a second parse.
   let again = decoded(bytes) {
     parser.parse($0, from: start, lineByteCountMax: bytes.count, into: &$1)
   }
@@ -195,7 +194,7 @@ private func seen(
   return entries
 }
 
-/// The key's bytes; its word must be their beginning.
+/// Returns the key's bytes, whose start must equal its word.
 private func seen(_ key: Key, _ batch: borrowing RequestBatch, _ bytes: [UInt8]) -> [UInt8] {
   let decoded = batch.bytes(of: key, in: bytes.span.bytes).withUnsafeBytes { Array($0) }
   let word = decoded.prefix(8).reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
@@ -207,10 +206,11 @@ extension [UInt8] {
   fileprivate func slice(_ slice: JSONSlice) -> [UInt8] { Array(self[slice.start..<slice.end]) }
 }
 
-// MARK: What a naive reading gives
+// MARK: The naive parser
 
-/// A line's tree read as a request: each field is looked up when it is needed, the last one of a
-/// name counts.
+/// Interprets the tree of a line as a request.
+///
+/// If a name occurs twice, the last value is used.
 private struct NaiveRequest {
   let line: [UInt8]
 
@@ -225,8 +225,9 @@ private struct NaiveRequest {
     }
   }
 
-  /// Who a line names before its error: what precedes the end of a member of the message is, with a
-  /// brace, a valid object.
+  /// Returns the sender that a line names before its error.
+  ///
+  /// A prefix that ends after a top-level member becomes a valid object if a brace is appended.
   static func source(of line: [UInt8], before errorPosition: Int) -> [UInt8]? {
     for end in (0..<errorPosition).reversed() where line[end] == 0x2C || line[end] == 0x7D {
       let message = Array(line[..<end]) + [0x7D]
@@ -290,7 +291,7 @@ private struct NaiveRequest {
     var entries: [SeenEntry] = []
     for (index, member) in members.enumerated()
     where !members[(index + 1)...].contains(where: { $0.name == member.name }) {
-      // A value that another one of the name follows may be anything.
+      // The value of an overridden duplicate is not checked.
       guard let offset = integer(member.value) else { return .refused(.wrongType(.offsets)) }
       entries.append(
         SeenEntry(key: member.name, name: Array(line[member.nameRange]), offset: offset))
@@ -326,7 +327,7 @@ private struct NaiveRequest {
     return .initialize(nodeID: contents(nodeID))
   }
 
-  /// What is wrong with a field that must be there and of a kind.
+  /// Returns the refusal for a required field that is missing or has the wrong type.
   private func refusal(
     _ value: NaiveJSON?, _ field: Refusal.Field, _ isRight: (NaiveJSON) -> Bool
   ) -> SeenRefusal? {
@@ -345,7 +346,7 @@ private struct NaiveRequest {
     return try? NaiveJSON.integer(text, as: Int64.self).get()
   }
 
-  /// The digits of an integer of 64 bits; zero without its sign.
+  /// Returns the digits of a 64-bit integer, without the sign of -0.
   private func integerDigits(_ value: NaiveJSON) -> [UInt8]? {
     integer(value).map { $0 == 0 ? [0x30] : Array(line[value.range]) }
   }
@@ -356,10 +357,10 @@ private struct NaiveRequest {
   }
 }
 
-/// Limits that short inputs reach, and what they may change in the reading of a line.
+/// Limits that are low enough for short inputs to reach, and the refusals that they may cause.
 private struct NaiveLimits {
   static let lineByteCountMax: Int = 200
-  /// So few keys leave room for one node.
+  /// This limit allows only one name in `node_ids`.
   static let keyCountMax: Int = 3
 
   let line: [UInt8]
@@ -407,7 +408,7 @@ extension NaiveJSON {
     if case .object = content { true } else { false }
   }
 
-  /// The last member of a name; nil where there is none, and of anything but an object.
+  /// Returns the last member with a name, or nil if there is none or the value is not an object.
   fileprivate subscript(name: String) -> NaiveJSON? { all(name).last }
 
   /// The members of a name, in order.

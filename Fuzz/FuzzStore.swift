@@ -1,5 +1,5 @@
-/// What Maelstrom leaves is read in one way: a value of EDN, or an event of a journal, becomes valid JSON, and
-/// ends where it ends for who only steps over it.
+/// An EDN value or a Fressian event is converted to valid JSON or refused, and skipping it finds
+/// the same end.
 enum FuzzStore: FuzzTarget {
   static func check(_ text: RawSpan) -> String? {
     StoreAgreement.disagreement(onEDN: text) ?? StoreAgreement.disagreement(onFressian: text)

@@ -1,6 +1,6 @@
 import FastJSON
 
-/// A string of any bytes is read and decoded as the naive twin does it.
+/// A string of arbitrary bytes is scanned and decoded as by the naive twin.
 ///
 /// The input is what follows the opening quote; the quotes that end strings come from the fuzzer.
 enum FuzzStrings: FuzzTarget {
@@ -67,7 +67,7 @@ private func plainString(of bytes: [UInt8], string: JSONString) -> String? {
   return guessing.plainString() == (isPlain ? string.slice : nil) ? nil : "guessed wrongly"
 }
 
-/// U+FFFD in the place of each half of a surrogate pair, ED A0 80 … ED BF BF.
+/// Replaces each unpaired surrogate, ED A0 80 to ED BF BF, with U+FFFD.
 private func replacingHalves(of decoded: [UInt8]) -> [UInt8] {
   var replaced: [UInt8] = []
   var rest = decoded[...]

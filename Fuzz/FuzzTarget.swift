@@ -1,11 +1,12 @@
-/// What every fuzz target is: a check of one text.
+/// A fuzz target, which checks one input at a time.
 protocol FuzzTarget: Sendable {
-  /// What is wrong with how a text is handled, in words; nil where all is well.
+  /// Describes a bug that the input reveals, or returns nil if there is none.
   static func check(_ text: RawSpan) -> String?
 }
 
-/// The target that the program is called by: all of them are one program under many names, since to compile
-/// it takes longer than to run it.
+/// The target whose name the program was started under.
+///
+/// All targets share one program, because compiling takes longer than a short run.
 private let target: any FuzzTarget.Type = {
   let targets: [any FuzzTarget.Type] = [
     FuzzCoding.self, FuzzEmitter.self, FuzzJournal.self, FuzzLogStore.self, FuzzNumbers.self,
@@ -19,10 +20,10 @@ private let target: any FuzzTarget.Type = {
   return target
 }()
 
-/// Checks one text, under the name that libFuzzer looks for.
+/// Checks one input; this is libFuzzer's entry point.
 ///
-/// libFuzzer hands over each text in memory of just its size, so that the address sanitizer reports
-/// a read past its end.
+/// libFuzzer allocates exactly the size of each input, so AddressSanitizer reports a read past its
+/// end.
 @_cdecl("LLVMFuzzerTestOneInput")
 public func testOneInput(_ start: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
   let text = UnsafeRawBufferPointer(start: start, count: count)

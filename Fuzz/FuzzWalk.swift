@@ -1,9 +1,8 @@
 import FastJSON
 
-/// Calls of the scanner in any order give what the naive twin gives, and lead to the end of valid
-/// texts only.
+/// Scanner calls in any order agree with the naive twin, and reach the end only of valid documents.
 ///
-/// The input is a byte with the length of the program, the program (`WalkAgreement`), and the text.
+/// The input holds a length byte, a program of that length (see `WalkAgreement`), and the document.
 enum FuzzWalk: FuzzTarget {
   static func check(_ input: RawSpan) -> String? {
     let bytes = input.withUnsafeBytes { Array($0) }

@@ -2,20 +2,21 @@ import FastJSON
 import Foundation
 import Testing
 
-/// Every case of `Data/conformance.txt`: the outcome, the kind of error and its byte.
+/// Checks the verdict, the error kind and the error position of every case in
+/// `Data/conformance.txt`.
 ///
-/// The scanner and its naive twin are held to the same table, so that neither is right only because
-/// it agrees with the other.
+/// The scanner and its naive twin are both checked against the table, so a bug that they share is
+/// detected too.
 @Suite struct ConformanceTests {
   static let cases = ConformanceCase.load()
 
-  @Test func everySectionOfTheTableIsThere() {
+  @Test func theTableIsComplete() {
     let verdicts = Dictionary(grouping: Self.cases) { $0.name.prefix(2) }.mapValues(\.count)
     #expect(verdicts == ["y_": 214, "n_": 560, "i_": 30])
     #expect(Set(Self.cases.map(\.name)).count == Self.cases.count, "names are unique")
   }
 
-  @Test func theScannerAndItsTwinGiveEveryOutcome() {
+  @Test func theScannerAndItsTwinGiveTheExpectedOutcomes() {
     for row in Self.cases {
       if row.name.hasPrefix("y_") { #expect(row.error == nil, "\(row.name)") }
       if row.name.hasPrefix("n_") { #expect(row.error != nil, "\(row.name)") }
@@ -64,7 +65,7 @@ struct ConformanceCase {
     return JSONError(kind, at: try #require(Int(parts[1])))
   }
 
-  /// The text with the bytes between `‹` and `›` put in.
+  /// Returns the bytes of a document, expanding the hexadecimal bytes between `‹` and `›`.
   private static func bytes(_ column: Substring) throws -> [UInt8] {
     let pieces = column.split(separator: "‹", omittingEmptySubsequences: false)
     var bytes = Array(pieces[0].utf8)

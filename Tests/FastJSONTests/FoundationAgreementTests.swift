@@ -3,10 +3,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The scanner against JSONSerialization, on documents that both must accept: the values are equal.
+/// The scanner and JSONSerialization read the same values from documents that both must accept.
 ///
-/// Foundation may refuse more: it limits numbers to what it can hold, and strings to whole surrogate
-/// pairs. Such documents are left out by their contents, never because Foundation refused them.
+/// Foundation rejects numbers that it cannot represent, and unpaired surrogates. Such documents are
+/// excluded by their contents, never because Foundation has rejected them.
 @Suite struct FoundationAgreementTests {
   @Test func valuesAreEqual() throws {
     var random = RandomText()
@@ -64,11 +64,10 @@ import Testing
     }
   }
 
-  /// Integers of 64 bits are compared as such, other numbers nearly so.
+  /// Compares 64-bit integers exactly, and other numbers approximately.
   ///
-  /// Foundation takes long numbers through `Decimal`, whose
-  /// conversion is a few units in the last place off; that `double()` itself gives the nearest one is
-  /// tested against the C library.
+  /// Foundation converts long numbers through `Decimal`, which can be off by a few units in the
+  /// last place. `JSONScannerDoublesTests` checks exact rounding against the C library.
   private static func isEqual(_ text: String, _ number: NSNumber) -> Bool {
     if let integer = Int64(text) { return number.int64Value == integer }
     if let integer = UInt64(text) { return number.uint64Value == integer }

@@ -48,12 +48,12 @@ import Testing
       ])
   }
 
-  @Test func everyKindExplainsItselfInItsOwnWords() {
+  @Test func everyKindHasADistinctExplanation() {
     #expect(Set(Self.kinds.map(\.explanation)).count == Self.kinds.count)
   }
 
   /// Every error kind must be reachable.
-  @Test func everyKindIsReachedBySomeTextOrCall() {
+  @Test func everyKindIsReachedBySomeDocumentOrCall() {
     var reached = Set(ConformanceTests.cases.compactMap { $0.error?.kind })
     reached.formUnion(JSONScannerTests.kinds.map(\.error))
     for text in ["1.5", "1000"] {

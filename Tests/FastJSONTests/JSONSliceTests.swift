@@ -13,14 +13,14 @@ import Testing
     #expect(JSONSlice(start: 8, end: 8).count == 0)
   }
 
-  @Test func aSliceOutsideOfTheTextTraps() async {
+  @Test func aSliceOutOfBoundsTraps() async {
     await #expect(processExitsWith: .failure) {
       let text: [UInt8] = [0x31]
       _ = text.span.bytes.extracting(JSONSlice(start: 0, end: 2)).byteCount
     }
   }
 
-  /// Positions that no scanner of this text has handed out: of another text, or made by hand.
+  /// Ranges that no scanner of this document would return, such as those of another document.
   static let foreign: [(Int, Int)] = [
     (5, 9), (8, 9), (9, 9), (0, 9), (-1, 3), (-8, 0), (3, 1), (.min, 3), (3, .max), (.max, .max),
     (.min, .max), (.max, .min),
@@ -28,7 +28,7 @@ import Testing
 
   /// A string of another document matches nothing, and no read is out of bounds.
   @Test(arguments: foreign)
-  func aSliceOfAnotherTextMatchesNothing(start: Int, end: Int) {
+  func aSliceOfAnotherDocumentMatchesNothing(start: Int, end: Int) {
     memory.withTextAtEnd(Array("01234567".utf8)) { bytes in
       let scanner = JSONScanner(bytes)
       let string = JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: false)
@@ -42,7 +42,7 @@ import Testing
     (5, 9, true), (3, 1, true), (Int.min, Int.max, true),
     (5, 9, false), (-1, 3, false), (Int.max, Int.min, false),
   ])
-  func decodingASliceOfAnotherTextTraps(start: Int, end: Int, hasEscapes: Bool) async {
+  func decodingASliceOfAnotherDocumentTraps(start: Int, end: Int, hasEscapes: Bool) async {
     await #expect(processExitsWith: .failure) { [start, end, hasEscapes] in
       let text = Array("01234567".utf8)
       let string = JSONString(slice: JSONSlice(start: start, end: end), hasEscapes: hasEscapes)
@@ -51,12 +51,13 @@ import Testing
     }
   }
 
-  /// A part of a string, truncated in the middle of an escape, is decoded without a byte being read or
-  /// written out of bounds; what comes out is unspecified, and may be a stop.
+  /// Decoding a string that is truncated within an escape must not read or write out of bounds.
+  ///
+  /// Its result is unspecified, and it may trap.
   @Test func aStringTruncatedInAnEscapeStaysWithinItsBounds() {
     let text = Array(String(repeating: #"ab\u00e9\n\ud83d\ude00"#, count: 6).utf8)
     for count in 0...text.count {
-      // Cuts that leave less than the escape becomes are a stop; these leave a backslash, at the end.
+      // Some truncations trap. Those that end with a backslash do not.
       let cut = Array(text.prefix(count))
       guard cut.last == 0x5C else { continue }
       memory.withTextAtEnd(cut) { bytes in
@@ -69,8 +70,8 @@ import Testing
     }
   }
 
-  /// Every short text, as one value and as an array of it, at the end of readable memory.
-  @Test func textsOfUpToSixteenBytesAreReadWithinTheirBounds() {
+  /// Reads every prefix of each value, alone and in an array, next to a guard page.
+  @Test func shortDocumentsAreReadWithinTheirBounds() {
     let pieces = [
       "-0", "1e400", "1E-400", "9223372036854775807", "-9223372036854775808", "12345678",
       "1234567.12345678", #""\ud800""#, #""\udc00\ud800""#, "\"\u{0}\"", "\"aé\"", "true", "nul",

@@ -2,11 +2,11 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// The scanner against its naive twin, where a scanner that takes many bytes at once could slip.
+/// Compares the scanner with its naive twin on inputs that are difficult for word and vector code.
 ///
-/// Every text is read in guarded memory, against the page after it and against the page before it,
-/// so that each of these tests also shows that nothing outside of the text is read. `EFFORT=10`
-/// takes every byte value at every position, where the default run takes a sample of them.
+/// Each document is read next to a guard page on either side, so the tests also detect
+/// out-of-bounds reads. `EFFORT=10` tries every byte value at every position; the default run takes
+/// a sample.
 @Suite struct ScannerAgreementTests {
   let memory = GuardedMemory()
 
@@ -14,7 +14,7 @@ import Testing
     memory.expectAgreement(on: text, sourceLocation: sourceLocation)
   }
 
-  // MARK: At random
+  // MARK: Random input
 
   @Test func agreeOnRandomAndMutatedDocuments() {
     var random = RandomText()
@@ -41,9 +41,9 @@ import Testing
     }
   }
 
-  // MARK: Around the words of 8, 16, 32 and 64 bytes
+  // MARK: Lengths around 8, 16, 32 and 64 bytes
 
-  /// What may end a run of plain bytes in a string, right or wrong.
+  /// Valid and invalid sequences that end a run of plain bytes in a string.
   static let stringPieces: [[UInt8]] = {
     let texts = [
       #"\n"#, #"\\"#, #"\""#, #"\u00e9"#, #"\ud83d\ude00"#, #"\ud83d"#, #"\x"#, #"\u12"#, "é", "€",
@@ -69,8 +69,9 @@ import Testing
     }
   }
 
-  /// Blocks of 64 bytes begin where a string has shown a few special characters: four of them are
-  /// enough that the fragment lies at every position of a block and across its end.
+  /// The scanner switches to 64-byte blocks after a few special characters in a string.
+  ///
+  /// With four of them, the piece is tested at every position of a block and across its end.
   @Test func agreeOnPiecesAtEveryPositionOfABlock() {
     let plain = [UInt8](repeating: 0x62, count: 130)
     for first in ["", "é", "éééé", "\\n\\n\\n\\n"] {
@@ -134,7 +135,7 @@ import Testing
 
   // MARK: Every truncation, every bad byte
 
-  /// Lines as they are met in practice, and pieces that hold every kind of token.
+  /// Typical messages, and documents that contain every kind of token.
   static let lines: [[UInt8]] = [
     #"{"id":5,"src":"c2","dest":"n0","body":{"key":"5","msg":1,"type":"send","msg_id":2}}"#,
     #"{"id":6,"src":"c10","dest":"n0","body":{"offsets":{"12":0,"6":70},"type":"poll","msg_id":2}}"#,
@@ -144,7 +145,7 @@ import Testing
     kilobyteString,
   ].map { Array($0.utf8) }
 
-  /// A thousand bytes full of escapes and of characters outside of ASCII.
+  /// A string of about a kilobyte, full of escapes and non-ASCII characters.
   static let kilobyteString =
     "\"" + String(repeating: #"plain text, é€😀 \n\"\\ \u00e9\uD83D\uDE00 "#, count: 20) + "\""
 
@@ -160,7 +161,7 @@ import Testing
 
   @Test func agreeWithABadByteAtEveryPosition() {
     var generator = SeededGenerator()
-    // One byte of each kind that the grammar or UTF-8 tells apart.
+    // One byte from each class that JSON or UTF-8 distinguishes.
     let bytes: [UInt8] = [0x00, 0x1F, 0x7F, 0x80, 0xBF, 0xC3, 0xE2, 0xF0, 0xFF]
     let kinds = bytes + Array("\" \\/09-+.eEtfnu{}[],:\nAb".utf8)
     for line in Self.lines {
@@ -199,7 +200,7 @@ import Testing
   }
 
   @Test func agreeOnEveryPairOfBytesThatBeginsASequence() {
-    // The second bytes at which a rule begins or ends, and some between.
+    // The second bytes at the boundaries of the valid ranges, and some in between.
     let edges: [UInt8] = [
       0x00, 0x1F, 0x20, 0x22, 0x41, 0x5C, 0x7F, 0x80, 0x8F, 0x90, 0x9F, 0xA0, 0xBF, 0xC0, 0xE0,
       0xFF,
@@ -215,7 +216,8 @@ import Testing
     }
   }
 
-  /// UTF-8 sequences within a block of 64 bytes, with the second bytes at which a rule begins or ends.
+  /// Covers UTF-8 sequences inside a 64-byte block, with second bytes at the boundaries of the
+  /// valid ranges.
   @Test func agreeOnEveryFirstByteOfASequenceWithinABlock() {
     let before = Array("\"éééé".utf8)
     let tail = [UInt8](repeating: 0x61, count: 75) + [0x22]
@@ -231,9 +233,10 @@ import Testing
 
   // MARK: Depth
 
-  /// Around the limit, and around the depths at which the stack of containers takes another word.
+  /// The depths lie around the limit, and around those at which the container stack needs another
+  /// word.
   @Test(arguments: [1, 62, 63, 64, 65, 66, 127, 128, 129, 1022, 1023, 1024, 1025, 1026])
-  func agreeOnDeepTexts(depth: Int) {
+  func agreeOnDeeplyNestedDocuments(depth: Int) {
     for (open, close, levels) in [
       ("[", "]", depth), (#"{"a":"#, "}", depth), (#"[1,{"b":"#, "},2]", depth / 2),
     ] {

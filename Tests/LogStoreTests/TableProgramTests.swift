@@ -6,11 +6,11 @@ import Testing
 
 /// Random programs of operations give the same results as the naive twin.
 ///
-/// Method: see `TableProgram`. A program that fails is printed; it becomes a seed of the fuzz target,
-/// and all seeds are run here.
+/// Method: see `TableProgram`. A failing program is printed, so that it can be added to the seeds
+/// of the fuzz target. All seeds are run here too.
 @Suite struct TableProgramTests {
   @Test(arguments: [(40, 60), (1, 1_000)])
-  func randomProgramsAnswerAsTheNaiveTwin(count: Int, operationCount: Int) {
+  func randomProgramsAgreeWithTheNaiveTwin(count: Int, operationCount: Int) {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(count) {
       let program = (0..<6 * operationCount).map { _ in UInt8.random(in: 0...255, using: &random) }
@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test func theSeedsOfTheFuzzTargetAnswerAsTheNaiveTwin() throws {
+  @Test func theSeedsOfTheFuzzTargetAgreeWithTheNaiveTwin() throws {
     let root = URL(filePath: #filePath).appending(path: "../../..").standardized
     let seeds = try FileManager.default.contentsOfDirectory(
       at: root.appending(path: "Fuzz/seeds/FuzzLogStore"), includingPropertiesForKeys: nil)

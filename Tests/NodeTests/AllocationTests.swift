@@ -4,18 +4,19 @@ import Testing
 
 /// A warm node does not grow its heap, except for the records that it stores.
 ///
-/// Method: the C library's account of its heap before and after thousands of requests, in a process
-/// of their own, since other tests would disturb the account. What is allocated and freed again in
-/// between is not seen by it; `scripts/allocations` limits that.
+/// Method: the C library's heap statistics are compared before and after thousands of requests.
+/// Each test runs in its own process, because other tests would disturb the statistics. They do not
+/// show temporary allocations; `scripts/allocations` limits those.
 @Suite struct AllocationTests {
-  /// How far two accounts may lie apart: they are off by a byte or two.
+  /// The tolerance between two measurements, which can differ by a few bytes.
   ///
-  /// One smallest allocation for each request would be 32 bytes more than a thousand times.
+  /// Leaking even the smallest allocation, 32 bytes, in each of a thousand requests would far
+  /// exceed it.
   static let noiseByteCount = 1_000
 
-  /// By how many bytes the heap grows or shrinks while `body` runs, the least of five times.
+  /// Returns the smallest change in heap size over five runs of `body`.
   ///
-  /// What the rest of the process does meanwhile happens once; what a request takes, always.
+  /// One-time allocations elsewhere in the process affect only some runs, but a leak affects all.
   static func smallestGrowth(_ body: () -> Void) throws -> Int {
     var smallest = Int.max
     for _ in 0..<5 {
@@ -26,7 +27,7 @@ import Testing
     return smallest
   }
 
-  /// Ten keys short and long, some of them alike at their beginning.
+  /// Ten short and long keys, some of which share a prefix.
   static let keys = (0..<5).map { "\($0)" } + (0..<5).map { "a topic with partition \($0)" }
 
   /// A line for each key, in Maelstrom's form.
@@ -69,7 +70,7 @@ import Testing
         + AllocationTests.lines { _ in #""offsets":{\#(all)},"type":"poll""# }
         + AllocationTests.lines { #""offsets":{"\#($0)":4890},"type":"commit_offsets""# }
         + AllocationTests.lines { _ in #""keys":[\#(names)],"type":"list_committed_offsets""# }
-      // Once to warm it up.
+      // The first pass allocates the buffers.
       node.serve(text) { _ in }
       var replyByteCount = 0
       let growth = try AllocationTests.smallestGrowth {

@@ -1,10 +1,10 @@
 import TestSupport
 import Testing
 
-/// The node answers random traffic as a dictionary of arrays would.
+/// The node answers random traffic like its naive twin, a dictionary of arrays.
 ///
-/// Method: both get the same lines, one after the other, and give the same replies byte for byte;
-/// then another node gets all lines at once and must give the same replies.
+/// Method: both receive the same lines one at a time, and must give identical replies. A second
+/// node then receives all lines at once, and must give the same replies too.
 @Suite struct NaiveTwinTests {
   @Test(arguments: [
     (1 << 20, 0), (1 << 20, 50), (1 << 20, 100), (1_500, 40), (400, 40), (30, 40), (1, 40),

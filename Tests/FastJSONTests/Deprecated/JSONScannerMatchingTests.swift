@@ -37,7 +37,9 @@ import Testing
 
   private protocol Program { static func run() throws }
 
-  /// A deprecated function may call others without a warning, and is called here as what it implements.
+  /// Deprecated code may call other deprecated code without a warning.
+  ///
+  /// The test calls it through a protocol, which avoids the warning there too.
   private enum OldProgram: Program {
     @available(*, deprecated)
     static func run() throws {

@@ -2,11 +2,12 @@ import Testing
 
 @testable import FastJSON
 
-/// Pieces of texts: which are compared where, and what there is room for.
+/// The cache matches the fixed parts of documents that it has learned, and has a limited capacity.
 @Suite struct KnownPiecesTests {
   private enum Follower: UInt8 { case number, word, end }
 
-  /// What follows each piece of a text, as `pieces` find them; nil if no text like it is known.
+  /// Returns the kind of value that follows each piece of a document, or nil if no learned shape
+  /// matches.
   @available(*, deprecated)
   private func followers(
     of text: String, in pieces: KnownPieces<Follower>
@@ -26,7 +27,7 @@ import Testing
     return nil
   }
 
-  /// Learns a text in which `#` stands for a number and `"` for a word's contents and closing quote.
+  /// Learns a shape in which `#` stands for a number, and `"` for a string.
   @available(*, deprecated)
   private func learn(_ text: String, _ pieces: inout KnownPieces<Follower>) {
     var bytes: [UInt8] = []
@@ -59,7 +60,7 @@ import Testing
     #expect(followers(of: "", in: pieces) == nil)
   }
 
-  /// Pieces around the 32 bytes that are compared at once.
+  /// The lengths lie around 32 bytes, the amount that is compared at once.
   @available(*, deprecated)
   @Test(arguments: [0, 1, 7, 8, 9, 31, 32, 33, 63, 64, 65, 200])
   func aPieceMayHaveAnyLength(count: Int) {
@@ -76,7 +77,7 @@ import Testing
     }
   }
 
-  /// 32 bytes are compared at once, but none after the text.
+  /// The comparison loads 32 bytes at once, but must not read past the end of the input.
   @available(*, deprecated)
   @Test func aPieceIsFoundAtEveryDistanceFromTheEnd() {
     let memory = GuardedMemory()

@@ -2,7 +2,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Texts are learned and compared while that saves time, and hardly where it does not.
+/// Shapes are learned and matched while that saves time, and only rarely otherwise.
 @Suite struct LearningBudgetTests {
   @Test func uniqueShapesAreRarelyMatchedOrLearned() {
     var budget = LearningBudget()

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Values looked up in a document are those of the naive twin's tree, and errors name the way to them.
+/// Lookups return the same values as the naive twin's tree, and errors give the path to the value.
 @Suite struct JSONDocumentTests {
   private static let text = Array(
     #"""
@@ -17,7 +17,7 @@ import Testing
     #expect(try document["user"]["height"].double() == 1.68)
     #expect(try document["tags"][2][0].string() == "c")
     #expect(try document["isNew"].boolean())
-    // Of equal names the first counts.
+    // If a name occurs twice, the first member is used.
     #expect(try document["id"].integer() == 7)
     #expect(try document["user"]["url"].kind == .null)
     let followers = try document["user"]["followers"].slice
@@ -99,7 +99,7 @@ import Testing
       ])
   }
 
-  /// With a walk for each index and each error, this would take many minutes.
+  /// Walking the container again for each index and each error would take quadratic time.
   @Test func aLongContainerIsWalkedOnceForAllIndicesAndErrors() throws {
     let count = 5_000
     let rows = (0..<count).map { $0.isMultiple(of: 2) ? "\($0).5" : #"{"id":\#($0)}"# }
@@ -130,7 +130,7 @@ import Testing
     #expect(DocumentAgreement.disagreement(on: text.span.bytes) == nil)
   }
 
-  @Test func everyValueIsThatOfTheNaiveTwin() {
+  @Test func everyValueAgreesWithTheNaiveTwin() {
     var random = RandomText()
     for _ in 0..<Effort.rounds(300) {
       let text = random.document()
@@ -138,8 +138,8 @@ import Testing
     }
   }
 
-  /// More members than there is room for at first, and more levels than a register has bits.
-  @Test func theListOfValuesGrows() {
+  /// The documents exceed the initial capacity, and are nested more than 64 levels deep.
+  @Test func theIndexGrowsForWideAndDeepDocuments() {
     for count in [1, 9, 10, 11, 100, 500] {
       let members = (0..<count).map { #""\#($0)":\#($0)"# }
       let flat = Array("{\(members.joined(separator: ","))}".utf8)

@@ -3,8 +3,9 @@ import Testing
 
 @testable import FastJSON
 
-/// The fence around unchecked writes, against an array: nothing is lost or overwritten, at whatever
-/// size the memory grows.
+/// Compares the buffer, which encapsulates the emitter's unchecked writes, with an array.
+///
+/// No byte may be lost or overwritten when the buffer grows.
 @Suite struct EmitterBufferTests {
   @Test func everyWriteAppendsAtAnyRemainingCapacity() {
     var generator = SeededGenerator()

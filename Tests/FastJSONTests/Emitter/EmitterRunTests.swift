@@ -1,7 +1,7 @@
 import FastJSON
 import Testing
 
-/// A run writes what the emitter would have written, and never more than was reserved.
+/// A run writes the same bytes as the emitter, and never more than it has reserved.
 @Suite struct EmitterRunTests {
   @Test func aRunAppendsAfterEarlierOutput() {
     let text = Array("the text that is copied from".utf8)
@@ -23,8 +23,10 @@ import Testing
     #expect(line == #"[{"offset":-12,1234567890textfromthe text that is copied from!!}]"#)
   }
 
-  /// Copies of up to sixteen bytes may read and write a whole vector: next to the end of the text,
-  /// and with the last byte of the room.
+  /// A copy of up to 16 bytes may load and store a whole vector.
+  ///
+  /// The slices therefore include those that end with the input, and each fills its reservation
+  /// exactly.
   @Test func everySliceIsCopiedIntoAnExactReservation() {
     let memory = GuardedMemory()
     let text = (0..<60).map { UInt8($0) }
@@ -42,7 +44,7 @@ import Testing
     }
   }
 
-  @Test func digitsOfEveryCountFillAnExactReservation() {
+  @Test func integersOfEveryLengthFillAnExactReservation() {
     var value: Int64 = 9
     while true {
       for value in [value, -value, value / 9, value / 9 * -5] {

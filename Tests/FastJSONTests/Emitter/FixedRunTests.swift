@@ -1,7 +1,8 @@
 import FastJSON
 import Testing
 
-/// A fixed run writes the actual bytes of its pieces, and charges their maximum sizes.
+/// A fixed run writes only the bytes of its pieces, but counts each piece's maximum size against
+/// its reservation.
 @Suite struct FixedRunTests {
   @Test func piecesOfEveryLengthAndPositionAreCopiedOrRefused() {
     let text = (0..<40).map { UInt8($0 + 0x30) }
@@ -25,7 +26,7 @@ import Testing
     }
   }
 
-  @Test func aPieceIsChargedItsMaximumSize() async {
+  @Test func aReservationBelowTheMaximumSizeTraps() async {
     await #expect(processExitsWith: .failure) {
       var emitter = JSONEmitter()
       emitter.fixedRun(atMost: 7) { run in run.word(0x21, count: 1) }

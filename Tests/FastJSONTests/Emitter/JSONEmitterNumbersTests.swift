@@ -3,7 +3,9 @@ import Testing
 
 @testable import FastJSON
 
-/// Integers of every width, and non-finite doubles; `ShortestDecimalTests` has the finite ones.
+/// Covers integers of every width and non-finite doubles.
+///
+/// `ShortestDecimalTests` covers finite doubles.
 @Suite struct JSONEmitterNumbersTests {
   private func check<T: FixedWidthInteger>(_ value: T) {
     #expect(emittedText { $0.integer(value) } == "\(value)")
@@ -38,7 +40,7 @@ import Testing
     }
   }
 
-  @Test func integersAtRandomAreEmitted() {
+  @Test func randomIntegersAreEmitted() {
     var generator = SeededGenerator()
     for _ in 0..<5_000 {
       let shift = UInt64.random(in: 0..<64, using: &generator)
@@ -47,7 +49,9 @@ import Testing
     }
   }
 
-  /// The two divisions by multiplication are exact: every number below 10,000 in either half.
+  /// `eightDigits` divides by multiplying.
+  ///
+  /// This checks every four-digit value in both halves of the word.
   @Test func eightDigitsAreExact() {
     for value in UInt64(0)..<10_000 {
       for whole in [value, value * 10_000, value * 10_000 + 9_999] {
@@ -62,7 +66,7 @@ import Testing
     }
   }
 
-  @Test func whatIsNoNumberInJSONIsEmittedAsNull() {
+  @Test func nonFiniteDoublesAreEmittedAsNull() {
     let text = emittedText { emitter in
       emitter.beginArray()
       for value in [Double.nan, .infinity, -.infinity, .signalingNaN] { emitter.double(value) }

@@ -2,12 +2,12 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// The emitter in any order of calls gives valid JSON where they follow the grammar, and only there.
+/// A sequence of emitter calls produces valid JSON if and only if it follows the grammar.
 ///
-/// Calls out of order are never repaired silently.
+/// Calls that are out of order are never repaired silently.
 ///
-/// Method: programs of random calls, each followed by a machine that keeps the open containers in a
-/// list; what is emitted is judged by the naive twin.
+/// Method: a model with a stack of open containers decides whether a random sequence follows the
+/// grammar, and the naive twin decides whether the output is valid.
 @Suite struct JSONEmitterOrderTests {
   enum Call: CaseIterable {
     case beginObject, endObject, beginArray, endArray, name, longName, bytesName, string,
@@ -36,7 +36,7 @@ import Testing
     }
   }
 
-  /// Whether calls, one after the other, are one text.
+  /// Returns whether the calls form exactly one document.
   static func followTheGrammar(_ calls: [Call]) -> Bool {
     var containers: [Call] = []
     var isNamed = false
@@ -66,23 +66,23 @@ import Testing
     return isDone
   }
 
-  /// The next call: one that belongs there, but for one in `strangeness`.
+  /// Returns a random sequence of calls, most of which are valid at their position.
   private func program(_ generator: inout SeededGenerator) -> [Call] {
     let length = Int.random(in: 0...12, using: &generator)
-    let strangeness = generator.pick([3, 10, 1_000])
+    let mistakeRarity = generator.pick([3, 10, 1_000])
     var calls: [Call] = []
     while calls.count < length {
       let call = generator.pick(Call.allCases)
       let goesOn = Call.allCases.contains { next in
         Self.followTheGrammar(calls + [call] + Self.closing(calls + [call], with: next))
       }
-      if goesOn || generator.oneIn(strangeness) { calls.append(call) }
-      if Self.followTheGrammar(calls), !generator.oneIn(strangeness) { break }
+      if goesOn || generator.oneIn(mistakeRarity) { calls.append(call) }
+      if Self.followTheGrammar(calls), !generator.oneIn(mistakeRarity) { break }
     }
     return generator.oneIn(4) ? calls : calls + Self.closing(calls, with: .null)
   }
 
-  /// Calls that end all containers that are open after `calls`, after a value where one is required.
+  /// Returns the calls that close all open containers, preceded by a value if one is required.
   private static func closing(_ calls: [Call], with value: Call) -> [Call] {
     var containers: [Call] = []
     for call in calls {
@@ -112,7 +112,7 @@ import Testing
     #expect(validCount > Effort.fullRounds(80) && wrongCount > Effort.fullRounds(80))
   }
 
-  /// Adjacent names, values without names, ends too many and too few.
+  /// Covers adjacent names, values without names, and unbalanced containers.
   @Test(
     arguments: [
       ([.beginObject, .name, .name, .null, .endObject], #"{"n":"n":null}"#),

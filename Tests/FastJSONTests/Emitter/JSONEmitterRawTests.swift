@@ -1,9 +1,9 @@
 import FastJSON
 import Testing
 
-/// The lower layer: bytes as they are, and taking them back.
+/// The low-level methods append bytes verbatim and truncate the output.
 @Suite struct JSONEmitterRawTests {
-  @Test func literalsAndDigitsAreEmittedAsTheyAre() {
+  @Test func literalsAndDigitsAreEmittedVerbatim() {
     let text = emittedText { emitter in
       emitter.literal("{\"offset\":")
       emitter.digits(-1_234_567_890_123)

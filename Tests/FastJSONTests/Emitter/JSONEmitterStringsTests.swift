@@ -2,11 +2,12 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// Strings as they are emitted: what is escaped, what is replaced, and that it reads back equal.
+/// The emitter escapes strings, replaces invalid UTF-8, and produces output that parses back to its
+/// input.
 @Suite struct JSONEmitterStringsTests {
   let memory = GuardedMemory()
 
-  /// Emits bytes that lie against a page that may not be touched.
+  /// Emits bytes that are placed next to a guard page.
   private func emittedString(_ bytes: [UInt8]) -> [UInt8] {
     let text = memory.withTextAtEnd(bytes) { span in emitted { $0.string(utf8: span) } }
     let again = memory.withTextAtStart(bytes) { span in emitted { $0.string(utf8: span) } }
@@ -25,7 +26,7 @@ import Testing
     ("\u{0}\u{1}\u{1F}\u{7F}", #""\u0000\u0001\u001f\#u{7F}""#),
     ("é€😀\u{2028}", "\"é€😀\u{2028}\""),
   ])
-  func onlyWhatMustBeEscapedIs(text: String, expected: String) {
+  func onlyRequiredCharactersAreEscaped(text: String, expected: String) {
     #expect(emittedText { $0.string(text) } == expected)
   }
 
@@ -92,8 +93,9 @@ import Testing
     }
   }
 
-  /// Native strings, those of up to fifteen bytes that need no memory, after a comma or not.
-  @Test func textsOfEveryLengthAgreeWithTheNaiveTwin() {
+  /// Covers both inline strings of up to 15 bytes and heap strings, with and without a preceding
+  /// comma.
+  @Test func swiftStringsOfEveryLengthAgreeWithTheNaiveTwin() {
     for count in 0...150 {
       let plain = String(repeating: "a", count: count)
       for text in [plain, plain + "\n", "é" + plain, "\u{0}" + plain + "\u{1F}", plain + "😀\""] {
@@ -124,7 +126,7 @@ import Testing
     }
   }
 
-  @Test func randomTextsReadBackEqual() {
+  @Test func randomStringsRoundTrip() {
     var generator = SeededGenerator()
     for _ in 0..<2_000 {
       var text = String.UnicodeScalarView()

@@ -33,7 +33,7 @@ import Testing
     #expect(text == #"{"a":1,"b":[true,false,null,"x",0.5,1.0,[],{}],"c":{"d":null}}"#)
   }
 
-  @Test func namesAreEscapedHoweverTheyAreGiven() {
+  @Test func everyOverloadOfNameEscapes() {
     let notUTF8: [UInt8] = [0x22, 0xFF]
     let text = emittedText { emitter in
       emitter.beginObject()
@@ -48,7 +48,7 @@ import Testing
     #expect(text == #"{"C:\\temp":null,"é\né\n":null,"\"\#u{FFFD}":null}"#)
   }
 
-  /// The check reads whole words and then single bytes, so the special byte moves across both.
+  /// The search for escapes reads whole words and then single bytes, so the cases cover both.
   @Test func aLiteralNameIsEscapedLikeAString() {
     let names: [StaticString] = [
       "", "\"", "size 5\"", "\\2345678", "1234567\n", "12345678\u{0}", "12345678901234\u{1F}",
@@ -60,7 +60,7 @@ import Testing
     }
   }
 
-  @Test func newlineEndsATextAndTheNextBeginsWithoutAComma() {
+  @Test func aDocumentAfterANewlineBeginsWithoutAComma() {
     let text = emittedText { emitter in
       for value in 0..<3 {
         emitter.beginArray()
@@ -73,7 +73,7 @@ import Testing
     #expect(text == "[0]\n[1]\n[2]\n9")
   }
 
-  @Test func removeAllForgetsTheBytesAndTheComma() {
+  @Test func removeAllClearsTheBytesAndThePendingComma() {
     for keepsCapacity in [false, true] {
       var emitter = JSONEmitter(capacity: 0)
       emitter.string(String(repeating: "x", count: 10_000))
@@ -92,8 +92,8 @@ import Testing
     }
   }
 
-  /// What is emitted is what the twin reads: a tree is written, read, and compared.
-  @Test func whatIsEmittedIsReadBackEqual() throws {
+  /// Emits a random tree, parses the output with the naive twin, and compares the two trees.
+  @Test func randomDocumentsRoundTrip() throws {
     var random = RandomText()
     for _ in 0..<500 {
       let tree = try NaiveJSON.read(random.document())

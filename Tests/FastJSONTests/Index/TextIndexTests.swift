@@ -3,9 +3,9 @@ import Testing
 
 @testable import FastJSON
 
-/// The index lists what the naive twin's tree holds, and refuses what the twin refuses.
+/// The index holds the same values as the naive twin's tree, and rejects the same documents.
 @Suite struct TextIndexTests {
-  @Test func everyEntryIsThatOfTheNaiveTwin() {
+  @Test func everyEntryAgreesWithTheNaiveTwin() {
     var random = RandomText()
     for _ in 0..<Effort.rounds(150) {
       let text = random.document()
@@ -38,7 +38,8 @@ import Testing
     #expect(isKnownUniquelyReferenced(&element))
   }
 
-  /// One line for each value: its kind, its bytes, how many values it holds, and how many entries it spans.
+  /// Returns a line for each value, with its kind, its range, its number of children and its number
+  /// of entries.
   private static func lines(of twin: NaiveJSON) -> [String] {
     var (kind, children, nameCount): (JSONKind, [NaiveJSON], Int) = (.null, [], 0)
     switch twin.content {

@@ -3,11 +3,11 @@ import Testing
 
 @testable import FastJSON
 
-/// A buffer holds what an array would, and destroys each element once.
+/// A buffer behaves like an array, and destroys each element exactly once.
 @Suite struct UniqueBufferTests {
   @Test(arguments: [0, 1, 2, 7])
-  func aBufferAnswersAsAnArrayWhileItGrowsAndShrinks(capacity: Int) {
-    var random = SeededGenerator("aBufferAnswersAsAnArrayWhileItGrowsAndShrinks \(capacity)")
+  func aBufferAgreesWithAnArrayWhileItGrowsAndShrinks(capacity: Int) {
+    var random = SeededGenerator("aBufferAgreesWithAnArrayWhileItGrowsAndShrinks \(capacity)")
     var buffer = UniqueBuffer<Int>(capacity: capacity)
     var array: [Int] = []
     for number in 0..<500 {

@@ -3,19 +3,20 @@ import Testing
 
 @testable import FastJSON
 
-/// What is remembered of earlier pieces changes how fast the next one is read, and nothing else.
+/// The expected length, which is learned from earlier values, affects only speed and never the
+/// result.
 ///
-/// Method: one expected length goes through thousands of pieces, alike and not alike, valid and not, and each
-/// is also read without one.
+/// Method: one `ExpectedLength` is used for thousands of valid and invalid values of equal and
+/// varying lengths. Each value is also read without it.
 @Suite struct JSONMatcherExpectedLengthTests {
   private static let endings = ["", ",", "}", "}}\n", "x", ".5", "e1", ",\"src\":\"c1\"", "\u{0}"]
 
-  @Test func digitsAreThoseOfThePlainInteger() {
+  @Test func plainDigitsAgreeWithPlainInteger() {
     var generator = SeededGenerator()
     var length = ExpectedLength()
     var knownCount = 0
     for step in 0..<20_000 {
-      // Runs of equal lengths, as in lines, and wild ones between them.
+      // Runs of equal lengths, as in real messages, alternate with random lengths.
       let isRun = step / 50 % 2 == 0
       let count = isRun ? 1 + step / 100 % 9 : Int.random(in: 0...17, using: &generator)
       let digits = generator.digits(count)
@@ -33,14 +34,14 @@ import Testing
     #expect(knownCount > 5_000)
   }
 
-  @Test func stringsAreThoseReadWithoutAnExpectedLength() {
+  @Test func stringsAreTheSameWithAndWithoutAnExpectedLength() {
     var generator = SeededGenerator()
     var length = ExpectedLength()
     var knownCount = 0
     let letters = Array("abcn013 \"\\\u{1F}\u{7F}é".unicodeScalars)
     var known = ""
     for step in 0..<20_000 {
-      // Runs of one string, as in lines, and wild ones between them.
+      // Runs of one string, as in real messages, alternate with random strings.
       let isRun = step / 50 % 2 == 0
       var text = known
       if !isRun || step % 50 == 0 {
@@ -66,8 +67,8 @@ import Testing
     #expect(knownCount > 5_000)
   }
 
-  /// Nothing is known at first: not even what a text of zeros would look like.
-  @Test func aNewLengthExpectsNothing() {
+  /// The initial state must not match any input, including one that consists of zeros.
+  @Test func theInitialLengthMatchesNothing() {
     for text in [[], [UInt8](repeating: 0, count: 8), [UInt8](repeating: 0x30, count: 8)] {
       var length = ExpectedLength()
       var matcher = JSONMatcher(text.span.bytes)

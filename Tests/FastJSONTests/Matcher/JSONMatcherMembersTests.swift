@@ -2,7 +2,8 @@ import Testing
 
 @testable import FastJSON
 
-/// Members of a name and a number: what is read in one piece is what is read step by step.
+/// Matching a member with an integer value in one call gives the same result as matching its tokens
+/// one by one.
 @Suite struct JSONMatcherMembersTests {
   let memory = GuardedMemory()
 
@@ -15,7 +16,7 @@ import Testing
     return matcher.plainInteger().map { PlainMember(name: name, word: word, value: $0) }
   }
 
-  private func expectMemberAsStepByStep(_ text: [UInt8]) {
+  private func expectAgreement(_ text: [UInt8]) {
     memory.withTextAtEnd(text) { bytes in
       for withSpaces in [false, true] {
         var stepping = JSONMatcher(bytes)
@@ -33,29 +34,30 @@ import Testing
     }
   }
 
-  /// Names and numbers of every length around a word, with every number of bytes after them.
+  /// Covers names and numbers with lengths around the word size, at various distances from the end
+  /// of the input.
   @Test(arguments: [":", ": ", " : ", ":  ", ":\t", "", " "])
-  func aMemberIsANameAndANumberAtEveryDistanceFromTheEnd(colon: String) {
+  func aMemberIsMatchedAtEveryDistanceFromTheEnd(colon: String) {
     let numbers = ["", "0", "00", "01", "7", "1234567", "12345678", "123456789012345", "-1", "1.5"]
     for (nameCount, character) in (0...17).flatMap({ [($0, "n"), ($0, "7")] }) {
       let name = String(repeating: character, count: nameCount)
       for number in numbers {
         for after in [0, 1, 2, 5, 7, 8, 9, 15, 16, 17, 31, 32, 33] {
           let text = #"\#(name)"\#(colon)\#(number)"# + String(repeating: ",", count: after)
-          expectMemberAsStepByStep(Array(text.utf8))
+          expectAgreement(Array(text.utf8))
         }
       }
     }
   }
 
   @Test(arguments: [":", ": "], ["", #","13":7},"type":"poll","msg_id":7}}"#])
-  func aMemberWithAnyWrongByteIsReadAsStepByStep(colon: String, after: String) {
+  func aCorruptedMemberAgreesWithTheNaiveTwin(colon: String, after: String) {
     let text = Array(#"13386"\#(colon)123456\#(after)"#.utf8)
     for index in text.indices.prefix(15) {
       for byte in UInt8.min...UInt8.max {
         var changed = text
         changed[index] = byte
-        expectMemberAsStepByStep(changed)
+        expectAgreement(changed)
       }
     }
   }

@@ -2,7 +2,7 @@
 import TestSupport
 import Testing
 
-/// Guesses: they hold for exactly the bytes they name, and leave the scanner alone otherwise.
+/// A matcher advances over exactly the expected bytes, and stays at its position after a mismatch.
 @Suite struct JSONMatcherTests {
   /// Whether the literal matched, and the position afterwards.
   private func matcher(
@@ -57,8 +57,8 @@ import Testing
     #expect(matcher.position == (count.map { $0 + 1 } ?? 0))
   }
 
-  /// The word that comes with a plain string is the beginning of its contents.
-  @Test func aPlainStringComesWithItsLeadingWord() {
+  /// The word that is returned with a plain string holds its first eight bytes.
+  @Test func aPlainStringIsReturnedWithItsLeadingWord() {
     for count in 0...20 {
       for ending in ["\"", "\",\"next\"", "\"}}}}}}}}}"] {
         let contents = (0..<count).map { UInt8(0x61 + $0) }
@@ -71,25 +71,25 @@ import Testing
     }
   }
 
-  @Test func aPlainStringIsAStringThatNeedsNoCloserLook() {
+  @Test func aPlainStringAgreesWithTheScanner() {
     var random = RandomText()
     for _ in 0..<3_000 {
       let string = random.stringText()
       let text = random.generator.oneIn(3) ? random.mutated(string) : string
       guard text.first == 0x22 else { continue }
-      var guessing = JSONMatcher(text.span.bytes, from: 1)
-      guard let slice = guessing.plainString() else {
-        #expect(guessing.position == 1)
+      var matcher = JSONMatcher(text.span.bytes, from: 1)
+      guard let slice = matcher.plainString() else {
+        #expect(matcher.position == 1)
         continue
       }
       let read = reading(text) { scanner throws(JSONError) in try scanner.string() }
       #expect(read == .success(JSONString(slice: slice, hasEscapes: false)))
-      #expect(guessing.position == slice.end + 1)
+      #expect(matcher.position == slice.end + 1)
     }
   }
 
-  /// Whatever follows the digits, a fraction too, is left for the next match.
-  @Test func aPlainIntegerIsTheNumberThatItsDigitsSpell() {
+  /// Whatever follows the digits, even a fraction, is left for the next match.
+  @Test func aPlainIntegerHasTheValueOfItsDigits() {
     var generator = SeededGenerator()
     for count in 0...20 {
       for ending in ["", ",", "}", " ", "x", ".", ".5", "e1", "E1", "\"", ":", "/", "\u{0}"] {
@@ -113,8 +113,8 @@ import Testing
     }
   }
 
-  /// A plain string before a literal is the string, and then the literal.
-  @Test func aPlainStringBeforeALiteralIsBothInTurn() {
+  /// `plainString(before:)` is equivalent to `plainString()` followed by `advance(over:)`.
+  @Test func aPlainStringBeforeALiteralEqualsTwoMatches() {
     for count in 0...20 {
       let contents = String(repeating: "x", count: count)
       for text in [
@@ -165,7 +165,7 @@ import Testing
     #expect(isThere)
   }
 
-  @Test func movingOutOfTheTextTraps() async {
+  @Test func movingOutOfBoundsTraps() async {
     await #expect(processExitsWith: .failure) {
       let text = Array("12".utf8)
       var matcher = JSONMatcher(text.span.bytes)

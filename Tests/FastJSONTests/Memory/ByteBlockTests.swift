@@ -3,7 +3,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Each question to 64 bytes, against the same question to each byte.
+/// Compares each operation on a block of 64 bytes with the same operation on single bytes.
 @Suite struct ByteBlockTests {
   private func mask(_ bytes: some Sequence<UInt8>, _ isSet: (UInt8) -> Bool) -> UInt64 {
     bytes.enumerated().reduce(0) { $0 | (isSet($1.element) ? 1 << UInt64($1.offset) : 0) }
@@ -11,7 +11,7 @@ import Testing
 
   private func expectAnswers(_ text: [UInt8], at position: Int, about byte: UInt8) throws {
     try #require(position >= 0 && position + 64 <= text.count)
-    // SAFETY: the line above.
+    // SAFETY: the line above has checked that 64 bytes follow `position`.
     let block = unsafe ByteBlock(text.span.bytes, unchecked: position)
     let bytes = text[position..<position + 64]
     let other = byte &+ 7
@@ -57,8 +57,8 @@ import Testing
     }
   }
 
-  /// What other processors use, against this one's way.
-  @Test func marksAreCountedAsOneByOne() {
+  /// Compares the searches for set lanes with a search in an array.
+  @Test func laneSearchesAgreeWithAnArray() {
     var generator = SeededGenerator()
     for _ in 0..<2_000 {
       let share = Int.random(in: 0...16, using: &generator)
@@ -75,7 +75,7 @@ import Testing
     }
   }
 
-  @Test func vectorsAgreeWithTheirBytesOneByOne() {
+  @Test func vectorOperationsAgreeWithScalarOnes() {
     var generator = SeededGenerator()
     for _ in 0..<Effort.rounds(300) {
       let a = SIMD16<UInt8>.random(in: 0...255, using: &generator)
@@ -91,7 +91,7 @@ import Testing
     }
   }
 
-  @Test func aBlockIsWhere64BytesFollow() {
+  @Test func aBlockIsAvailableOnlyIf64BytesFollow() {
     for count in 0...140 {
       let text = [UInt8](repeating: 0x61, count: count)
       let bounds = WordBounds(byteCount: count)

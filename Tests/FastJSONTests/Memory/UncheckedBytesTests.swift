@@ -2,8 +2,9 @@ import Testing
 
 @testable import FastJSON
 
-/// The fence around unchecked reads: each against plain indexing, at every position in and around
-/// texts of every length, with pages on either side that may not be touched.
+/// Compares the bounds checks that guard unchecked reads with plain indexing.
+///
+/// The cases cover every position in and around inputs of every length, between two guard pages.
 @Suite struct UncheckedBytesTests {
   let memory = GuardedMemory()
 
@@ -17,7 +18,7 @@ import Testing
     }
   }
 
-  @Test func bytesOutsideOfTheTextReadAsZero() {
+  @Test func bytesOutOfBoundsReadAsZero() {
     forEachTextAndPosition { text, span, position in
       let expected = text.indices.contains(position) ? text[position] : 0
       #expect(span.byteOrZero(at: position) == expected)
@@ -30,7 +31,7 @@ import Testing
   @Test func aWordHoldsEightBytesAndZerosBeyondTheEnd() {
     forEachTextAndPosition { text, span, position in
       let word = span.word(at: position, within: WordBounds(byteCount: text.count))
-      // A position before the text gives zeros only.
+      // A negative position yields only zeros.
       let expected = (0..<8).reduce(UInt64(0)) { word, location in
         let index = position + location
         let byte = position >= 0 && index < text.count ? text[index] : 0

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Eight bytes at once against one byte at a time.
+/// Compares the operations on eight bytes at once with loops over single bytes.
 @Suite struct WordTests {
   private func bytes(_ word: UInt64) -> [UInt8] {
     (0..<8).map { UInt8(truncatingIfNeeded: word >> UInt64(8 * $0)) }
@@ -13,8 +13,9 @@ import Testing
     bytes.enumerated().reduce(0) { $0 | UInt64($1.element) << UInt64(8 * $1.offset) }
   }
 
-  /// Words with every byte value at every position, and words of bytes at random; most of them near
-  /// the values where a comparison could be off by one.
+  /// Calls `body` for words with every byte value at every position, and for random words.
+  ///
+  /// Most random bytes lie near a value at which a comparison could be off by one.
   private func forEachWord(_ test: String = #function, _ body: (UInt64, [UInt8]) -> Void) {
     for position in 0..<8 {
       for value in UInt8.min...UInt8.max {
@@ -48,7 +49,7 @@ import Testing
     }
   }
 
-  @Test func theFirstByteOfAValueIsFound() {
+  @Test func theFirstOccurrenceOfAByteIsFound() {
     for byte: UInt8 in [0x00, 0x22, 0x5C, 0x7F, 0x80, 0xFF] {
       forEachWord { word, bytes in
         let expected = bytes.firstIndex(of: byte) ?? 8
@@ -64,7 +65,7 @@ import Testing
     }
   }
 
-  @Test func digitsAreJoinedToTheirNumber() {
+  @Test func digitsAreConvertedToTheirValue() {
     var generator = SeededGenerator()
     for count in 1...8 {
       for _ in 0..<200 {
@@ -76,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func aMaskCoversSoManyBytes() {
+  @Test func aMaskCoversTheGivenNumberOfBytes() {
     #expect(Word.mask(0) == 0)
     #expect(Word.mask(3) == 0xFF_FFFF)
     #expect(Word.mask(8) == .max)

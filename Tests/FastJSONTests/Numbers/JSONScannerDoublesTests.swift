@@ -4,9 +4,9 @@ import Testing
 
 @testable import FastJSON
 
-/// Doubles as they are read, against the C library, bit by bit.
+/// Parsed doubles have the same bits as those of the C library.
 @Suite struct JSONScannerDoublesTests {
-  /// At the end of a text, and with enough bytes after it for a vector.
+  /// Checks a number at the end of the input, and followed by enough bytes for a vector load.
   private func checkDouble(_ text: String) {
     for text in [text, text + ",1234567890123456789"] { checkDouble(Array(text.utf8)) }
   }
@@ -16,7 +16,7 @@ import Testing
     #expect(read == NaiveJSON.double(bytes), "\(String(decoding: bytes, as: UTF8.self))")
   }
 
-  /// All lengths around the words that digits are read by, and around the limits of each way of reading.
+  /// The digit counts lie around the word size, and around the limits of each parsing path.
   @Test func numbersOfEveryShapeAreTheNearestDoubles() {
     var generator = SeededGenerator()
     for integerDigitCount in 1...20 {
@@ -52,7 +52,7 @@ import Testing
     "0.000000000000000000000000000000000000000000000000000000000001e60",
     // Beyond the largest double.
     "1e309", "-1e309", "1e400", "-1e+9999", "1e99999999999999",
-    // Beyond 2⁶⁴: 1 is what would be left of these.
+    // These would wrap around to 1 in 64-bit arithmetic.
     "1e18446744073709551617", "1e-18446744073709551617", "18446744073709551617",
   ])
   func numbersAtTheLimitsAreTheNearestDoubles(_ text: String) {
@@ -75,7 +75,7 @@ import Testing
     ("1.", "unexpectedEnd@2"), ("01", "leadingZero@1"), ("1e", "unexpectedEnd@2"),
     ("NaN", "expectedNumber@0"), (".5", "expectedNumber@0"), (" 2", "2.0"),
   ])
-  func doublesRefuseWhatIsNoNumber(text: String, expected: String) {
+  func invalidDoublesAreRejected(text: String, expected: String) {
     #expect(outcome(of: [.double], on: text) == expected)
   }
 
@@ -85,7 +85,7 @@ import Testing
         for position in 0...text.utf8.count {
           var bytes = Array(text.utf8)
           bytes.insert(byte, at: position)
-          // Whitespace before a number is the scanner's business and not the twin's.
+          // The naive twin does not skip leading whitespace.
           guard let first = bytes.first, ![0x20, 0x09, 0x0A, 0x0D].contains(first) else { continue }
           checkDouble(bytes)
           checkDouble(bytes + Array(repeating: ASCII.comma, count: 16))
@@ -94,8 +94,8 @@ import Testing
     }
   }
 
-  /// Any bytes that numbers are made of, in any order.
-  @Test func randomNumbersAndNearNumbersAreReadAsTheTwinReadsThem() {
+  /// Covers random sequences of the bytes that occur in numbers.
+  @Test func validAndInvalidNumbersAgreeWithTheNaiveTwin() {
     var generator = SeededGenerator()
     for _ in 0..<Effort.rounds(20_000) {
       let letters = Array((Bool.random(using: &generator) ? "0123456789.-" : "0019.-+eE,").utf8)
@@ -112,7 +112,7 @@ import Testing
       "-0.5", "123456789.123456789", "0.1234567890123456", "-118.26539353267071",
       "1.5e3", "1.5E-3", "1e23", "5e-324", "179769313486231e294", "123456789012345.6",
     ] {
-      // At the beginning of a text, and after something else.
+      // The number is either at the start of the input or preceded by other bytes.
       for before in ["", comma] {
         let bytes = Array((before + text + comma).utf8)
         var scanner = JSONScanner(bytes.span.bytes, from: before.utf8.count)
@@ -141,8 +141,9 @@ import Testing
     }
   }
 
-  /// Numbers of all lengths, and texts that are nearly numbers, in the middle of a text and at its ends.
-  @Test func numbersAreReadByVectorsAsByWordsAndStepByStep() {
+  /// Covers valid and corrupted numbers of all lengths, in the middle of the input and at both
+  /// ends.
+  @Test func theVectorWordAndScalarPathsAgree() {
     let memory = GuardedMemory()
     var random = RandomText()
     var fastPathCount = 0
@@ -169,7 +170,7 @@ import Testing
     #expect(fastPathCount > 5_000)
   }
 
-  /// The double that `longDouble` reads from a text and nothing else.
+  /// Returns the result of `longDouble` alone, without the other parsing paths.
   private func longDouble(_ text: String) -> Double? {
     let bytes = Array(text.utf8)
     var scanner = JSONScanner(bytes.span.bytes)
@@ -178,7 +179,7 @@ import Testing
     return value
   }
 
-  @Test func nearlyAllNumbersNeedNoOtherWay() {
+  @Test func longDoubleHandlesNearlyAllNumbers() {
     for text in [
       "0", "17", "-122.419416", "1.5e3", "505874000123456789", "1e23", "3.25e-10", "5e-324",
       "1e-400",
@@ -191,11 +192,12 @@ import Testing
     }
   }
 
-  /// Numbers in the middle between two doubles, which are read as the even one, and those next to them.
+  /// A number exactly halfway between two doubles rounds to the even one; its neighbours round to
+  /// the nearer.
   ///
-  /// Such a number is an odd one of 54 bits times a power of two, and so, in full, an integer of up to 128
-  /// bits times a power of ten.
-  @Test func numbersInTheMiddleOfTwoDoublesAreReadAsTheEvenOne() {
+  /// Such a number is an odd 54-bit integer times a power of two. The test writes it exactly, as an
+  /// integer of up to 128 bits times a power of ten.
+  @Test func halfwayCasesRoundToEven() {
     var generator = SeededGenerator()
     var powerOfFive: UInt128 = 1
     for exponent in 0...31 {
@@ -215,7 +217,7 @@ import Testing
     }
   }
 
-  /// Numbers that other readers were seen to get wrong.
+  /// Other parsers have rounded these numbers incorrectly.
   @Test(arguments: [
     "2.2250738585072011e-308", "2.2250738585072012e-308", "2.2250738585072014e-308",
     "4.9406564584124654e-324", "2.4703282292062327e-324", "2.4703282292062328e-324", "2e-324",

@@ -2,7 +2,7 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// Integers of every width at their limits.
+/// Integers of every width are parsed up to their limits, and rejected beyond them.
 @Suite struct JSONScannerNumbersTests {
   private func check<T: FixedWidthInteger>(_ text: String, as type: T.Type) {
     let bytes = Array(text.utf8)
@@ -71,7 +71,7 @@ import Testing
     ("-0", "0"), ("0", "0"), ("  7", "7"), ("9223372036854775807", "9223372036854775807"),
     ("-9223372036854775808", "-9223372036854775808"),
   ])
-  func integersRefuseWhatIsNone(text: String, expected: String) {
+  func onlyIntegersInRangeAreAccepted(text: String, expected: String) {
     #expect(outcome(of: [.integer], on: text) == expected)
   }
 

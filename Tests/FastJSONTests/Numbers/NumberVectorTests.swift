@@ -3,11 +3,12 @@ import Testing
 
 @testable import FastJSON
 
-/// Numbers skipped sixteen bytes at once are those that the step-by-step way steps over.
+/// The vector and word paths that skip a number agree with the scalar path.
 @Suite struct NumberVectorTests {
   let memory = GuardedMemory()
 
-  /// Where a number that begins at `start` ends, and whether it has an exponent; nil for none.
+  /// Returns the end of the number at `start` and whether it has an exponent, or nil if it is
+  /// invalid.
   private func stepped(_ text: RawSpan, from start: Int) -> (end: Int, hasExponent: Bool)? {
     var scanner = JSONScanner(text, from: start)
     guard (try? scanner.skipNumber()) != nil else { return nil }
@@ -36,7 +37,7 @@ import Testing
     }
   }
 
-  @Test func randomNumbersAndNearNumbersAreReadAlike() {
+  @Test func allPathsAgreeOnValidAndInvalidNumbers() {
     var generator = SeededGenerator()
     for _ in 0..<40_000 {
       let letters = Bool.random(using: &generator) ? "0123456789.-" : "019.-+eE,] "
@@ -49,8 +50,8 @@ import Testing
     }
   }
 
-  /// A sign or none, every count of digits on both sides of the point, what follows, and how much.
-  @Test func everyLengthIsReadAlike() {
+  /// Varies the sign, the digit counts on both sides of the point, and the bytes that follow.
+  @Test func allPathsAgreeOnEveryLength() {
     for sign in ["", "-"] {
       for whole in ["0", "7", "00", "01", "12", "1234567", "12345678", "123456789012345", ""] {
         for fraction in ["", ".", ".0", ".5", ".123456", ".1234567", ".12345678", "..5", ".5.5"] {

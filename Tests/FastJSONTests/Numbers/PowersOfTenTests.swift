@@ -2,7 +2,7 @@ import Testing
 
 @testable import FastJSON
 
-/// The table of powers of ten, against integers of any length.
+/// Checks the table of powers of ten with arbitrary-precision arithmetic.
 @Suite struct PowersOfTenTests {
   /// An integer; the lowest 32 bits come first.
   private struct LongNumber {

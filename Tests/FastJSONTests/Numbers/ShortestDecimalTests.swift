@@ -4,7 +4,8 @@ import Testing
 
 @testable import FastJSON
 
-/// Doubles as text and back, against the standard library's text and the C library's reading.
+/// Doubles are formatted as by the standard library, and both the scanner and the C library parse
+/// them back exactly.
 @Suite struct ShortestDecimalTests {
   /// Checks a number and its negative; records no expectation on success, since there are millions.
   private func check(_ value: Double) {
@@ -54,12 +55,12 @@ import Testing
     }
   }
 
-  /// `EFFORT=500` makes it a hundred million numbers.
+  /// With `EFFORT=500`, this checks a hundred million numbers.
   @Test func randomBitPatternsAreWrittenAndReadBack() {
     var generator = SeededGenerator()
     for _ in 0..<Effort.rounds(50_000) { check(Double(bitPattern: generator.next())) }
     for _ in 0..<Effort.rounds(10_000) {
-      // Subnormal numbers are one of 2,048 patterns, and numbers as people use them few more.
+      // Random bit patterns rarely yield subnormal numbers or numbers of everyday magnitude.
       check(Double(bitPattern: generator.next() >> UInt64.random(in: 12...63, using: &generator)))
       check(Double.random(in: -180...180, using: &generator))
     }

@@ -3,9 +3,9 @@ import Testing
 
 @testable import FastJSON
 
-/// A prediction of whitespace is used where it is right, and changes no result where it is wrong.
+/// Predicted indentation is used if it is correct, and does not change the result if it is wrong.
 @Suite struct IndentationTests {
-  @Test func oneLevelTeachesAllOthers() {
+  @Test func allLevelsArePredictedFromTheFirstOnes() {
     let tokens: [(Indentation.Level, depth: Int)] = [
       (.inner, 1), (.inner, 2), (.same, 2), (.inner, 3), (.inner, 4), (.outer, 3), (.outer, 2),
     ]

@@ -2,13 +2,12 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// Every public method in every order: a call that does not belong where it is made is refused, and
-/// calls that lead to the end of a text have found it valid.
+/// The scanner rejects calls that are out of order, and reaches the end only of valid documents.
 ///
-/// Method: the mistakes that were made once, by name; and programs of random calls, held against the
+/// Method: named cases for known pitfalls, and random sequences of calls that are compared with the
 /// naive twin.
 @Suite struct JSONScannerOrderTests {
-  @Test func lookingIntoAContainerDoesNotMakeUpForAComma() {
+  @Test func backtrackingDoesNotHideAMissingComma() {
     let result = reading("[[1] 2]") { scanner throws(JSONError) in
       try scanner.beginArray()
       _ = try scanner.nextElement()
@@ -22,7 +21,7 @@ import Testing
     #expect(result.summary == "expectedCommaOrBracket@5")
   }
 
-  @Test func lookingIntoManyContainersIsNotDeep() {
+  @Test func backtrackingRestoresTheDepth() {
     let elements = Array(repeating: #"{"type":"a","v":1}"#, count: 1100)
     let result = reading("[" + elements.joined(separator: ",") + "]") { scanner throws(JSONError) in
       try scanner.beginArray()
@@ -81,7 +80,8 @@ import Testing
     }
   }
 
-  /// Text, calls, and the byte at which the last of them is refused.
+  /// Each case has a document, a sequence of calls, and the position at which the last call is
+  /// rejected.
   @Test(
     arguments: [
       ("1", [.nextName], 0), ("{}", [.nextName], 0), ("}", [.nextName], 0),
@@ -122,7 +122,7 @@ import Testing
     }
   }
 
-  @Test func aScannerThatBeganInTheMiddleReadsOneValueAndNoEnd() throws {
+  @Test func aScannerThatStartsInsideADocumentReadsOnlyOneValue() throws {
     for call in [ScannerCall.end, .nextElement, .value] {
       let text = Array("[1]".utf8)
       var scanner = JSONScanner(text.span.bytes, from: 1, depth: 1)
@@ -159,19 +159,19 @@ import Testing
     }
   }
 
-  /// The net: whatever is called in whatever order, the scanner gives what the twin gives; and if
-  /// it reaches the end, the text is valid.
+  /// For any sequence of calls, the scanner agrees with the naive twin, and reaches the end only if
+  /// the document is valid.
   @Test func callSequencesAgreeWithTheNaiveTwin() {
     var random = RandomText()
     var endsSeen = 0
     for _ in 0..<Effort.fullRounds(1_500) {
       let document = random.document(depthMax: 4)
       let text = random.generator.oneIn(2) ? random.mutated(document) : document
-      let strangeness = random.generator.pick([0, 0, 1, 4])
+      let mistakeRate = random.generator.pick([0, 0, 1, 4])
       let program = (0..<80).map { _ -> UInt8 in
-        // Marks and moves to them are never out of order.
+        // Setting a mark and returning to it are valid at any time.
         if random.generator.oneIn(12) { return .random(in: 0xF0...0xFF, using: &random.generator) }
-        return Int.random(in: 0..<32, using: &random.generator) < strangeness
+        return Int.random(in: 0..<32, using: &random.generator) < mistakeRate
           ? .random(in: 0...255, using: &random.generator)
           : .random(in: 0x40..<0xF0, using: &random.generator)
       }

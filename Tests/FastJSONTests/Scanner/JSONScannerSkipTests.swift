@@ -3,7 +3,7 @@ import Testing
 
 @testable import FastJSON
 
-/// Values that are skipped: where they begin and end, and how deep they may be.
+/// Skipping a value finds its start and its end, and checks its nesting.
 @Suite struct JSONScannerSkipTests {
   @Test(arguments: [
     "0", "-1.5e+3", "\"\"", "\"a\\\"b\"", "true", "false", "null", "{}", "[]", "[ ]", "[1,[2]]",
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func containersCloseInTheOrderInWhichTheyOpened() {
+  @Test func closingBracketsMustMatchTheOpeningOnes() {
     var generator = SeededGenerator()
     for _ in 0..<40 {
       let depth = Int.random(in: 1...1024, using: &generator)
@@ -30,7 +30,7 @@ import Testing
       let whole = opening + closing.joined()
       let count = reading(whole) { scanner throws(JSONError) in try scanner.value().count }
       #expect(count == .success(whole.utf8.count))
-      // One bracket of the other kind, anywhere, is refused at its own byte.
+      // A mismatched bracket is rejected at its own position.
       let index = Int.random(in: 0..<depth, using: &generator)
       var wrong = closing
       wrong[index] = closing[index] == "}" ? "]" : "}"
@@ -43,14 +43,17 @@ import Testing
     }
   }
 
-  /// Ups and downs of a stack, against an array; what has no room is not taken.
+  /// Compares random pushes and pops with an array.
+  ///
+  /// A push beyond the limit must be refused.
   private func expectStack(_ open: inout some ContainerStack, limit: Int, _ name: String) {
     var generator = SeededGenerator(name)
     var stack: [Bool] = []
     var refusedCount = 0
     for step in 0..<20_000 {
-      // Mostly up, then mostly down, so that every border between words is crossed both ways: by
-      // 1,500 in 2,000 steps, give or take 30, which is more than the limit by far.
+      // Phases of mostly pushes alternate with phases of mostly pops, so every word boundary is
+      // crossed in both directions. A phase changes the depth by about 1,500, which exceeds the
+      // limit.
       let isUp = (step / 2_000) % 2 == 0 ? !generator.oneIn(8) : generator.oneIn(8)
       if isUp {
         let isObject = Bool.random(using: &generator)

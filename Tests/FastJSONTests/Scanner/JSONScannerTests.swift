@@ -1,7 +1,7 @@
 import FastJSON
 import Testing
 
-/// The walk: what each method reads, what it refuses, and its position afterwards.
+/// Covers what each method of the scanner reads, what it rejects, and where it leaves the position.
 @Suite struct JSONScannerTests {
   /// The calls that read one kind of value, a value of that kind, and the error for any other.
   static let kinds: [(call: ScannerCall, text: String, error: JSONError.Kind)] = [
@@ -27,14 +27,14 @@ import Testing
     ("fa1se", "expectedBoolean@2"), ("true", "true"), ("false", "false"),
     ("t\u{0}ue", "expectedBoolean@1"),
   ])
-  func booleansAreReadToTheLastLetter(text: String, expected: String) {
+  func everyLetterOfABooleanIsChecked(text: String, expected: String) {
     #expect(outcome(of: [.boolean], on: text) == expected)
   }
 
   @Test(arguments: [
     ("null", ""), ("nul", "unexpectedEnd@3"), ("nuIl", "expectedNull@2"), ("n", "unexpectedEnd@1"),
   ])
-  func nullIsReadToTheLastLetter(text: String, expected: String) {
+  func everyLetterOfNullIsChecked(text: String, expected: String) {
     #expect(outcome(of: [.null, .end], on: text) == expected)
   }
 
@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: [2, -1])
-  func aStartOutsideOfTheTextTraps(start: Int) async {
+  func aStartOutOfBoundsTraps(start: Int) async {
     await #expect(processExitsWith: .failure) { [start] in
       let text: [UInt8] = [0x31]
       _ = JSONScanner(text.span.bytes, from: start)
@@ -59,7 +59,7 @@ import Testing
   }
 
   @Test(arguments: [("[", "]"), (#"{"":"#, "}")])
-  func depthCountsWhatIsWalkedAndWhatIsSkippedTogether(open: String, close: String) {
+  func theDepthLimitCountsEnteredAndSkippedContainers(open: String, close: String) {
     for walked in [0, 1, 63, 64, 65, 500, 1023, 1024] {
       for total in [1024, 1025] {
         let innermost = open == "[" ? "[]" : "{}"

@@ -2,7 +2,8 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// Whitespace, RFC 8259 §2: four bytes, wherever a structural character or a value may occur.
+/// The four whitespace bytes of RFC 8259 §2 are allowed around every value and structural
+/// character.
 @Suite struct JSONScannerWhitespaceTests {
   let memory = GuardedMemory()
 
@@ -26,8 +27,9 @@ import Testing
     }
   }
 
-  /// Runs are read sixteen bytes at a time: another byte ends them wherever it occurs among these, also near the
-  /// end of the text.
+  /// Whitespace is scanned 16 bytes at a time.
+  ///
+  /// Any other byte must end the run, in any lane and also near the end of the input.
   @Test func anotherByteWithinARunEndsIt() {
     for byte: UInt8 in [0x00, 0x08, 0x0B, 0x1F, 0x21, 0x7F, 0x80, 0x89, 0xA0, 0xFF] {
       for count in [1, 15, 16, 17, 31, 32, 33, 70] {
@@ -40,7 +42,8 @@ import Testing
     }
   }
 
-  /// Members and elements are looked for after as much whitespace as the last ones had, which may be wrong.
+  /// The scanner predicts a token's indentation from earlier tokens, and that prediction may be
+  /// wrong.
   @Test func tokensAreFoundHoweverTheyAreIndented() {
     var generator = SeededGenerator()
     func space(_ countMax: Int) -> [UInt8] {
@@ -63,8 +66,9 @@ import Testing
     }
   }
 
-  /// Whatever stood before a bracket, nothing is read after the end of the text.
-  @Test func noWhitespaceIsExpectedBehindTheEnd() {
+  /// Long whitespace before a bracket must not make a later prediction read past the end of the
+  /// input.
+  @Test func aPredictionNeverReadsPastTheEnd() {
     for count in 0...70 {
       let space = String(repeating: " ", count: count)
       for text in [

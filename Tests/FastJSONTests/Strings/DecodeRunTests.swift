@@ -2,7 +2,7 @@ import Testing
 
 @testable import FastJSON
 
-/// What decoding writes, and with what.
+/// Covers the output buffer and the lookup tables that string decoding uses.
 @Suite struct DecodeRunTests {
   @Test func wordsAreAppendedAfterEarlierBytes() {
     for before in 0...20 {
@@ -60,7 +60,7 @@ import Testing
     }
   }
 
-  @Test func lettersOfEscapesAreThoseOfTheStandard() {
+  @Test func escapeLettersFollowRFC8259() {
     let pairs: [(letter: String, byte: UInt8)] = [
       ("\"", 0x22), ("\\", 0x5C), ("b", 0x08), ("f", 0x0C), ("n", 0x0A), ("r", 0x0D), ("t", 0x09),
     ]
@@ -74,7 +74,7 @@ import Testing
     }
   }
 
-  @Test func codePointsHaveTheBytesThatTheStandardLibraryGivesThem() {
+  @Test func codePointsAreEncodedAsByTheStandardLibrary() {
     let borders: [UInt32] = [0x7F, 0x80, 0x7FF, 0x800, 0xFFFF, 0x1_0000, 0x10_FFFF]
     for number in Array(stride(from: 0, through: 0x10_FFFF, by: 61)) + borders {
       guard let scalar = Unicode.Scalar(number) else { continue }

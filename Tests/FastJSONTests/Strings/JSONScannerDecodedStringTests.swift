@@ -2,9 +2,9 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// Strings that are checked and decoded in one pass, against the two passes.
+/// Validating and decoding a string in one pass gives the same result as doing so in two.
 ///
-/// JSONScannerTextBlockTests has escapes of every kind at every position.
+/// `JSONScannerTextBlockTests` covers every kind of escape at every position.
 @Suite struct JSONScannerDecodedStringTests {
   private enum Outcome: Equatable {
     case string([UInt8], end: Int)
@@ -49,7 +49,7 @@ import Testing
     #expect(refusedCount > 1_000)
   }
 
-  @Test func everyByteBehindABackslashIsJudged() {
+  @Test func everyByteAfterABackslashIsValidated() {
     var memory = [UInt8](repeating: 0, count: 4_000)
     for letter in UInt8.min...UInt8.max {
       for digit in letter == UInt8(ascii: "u") ? UInt8.min...UInt8.max : 0x30...0x30 {
@@ -65,7 +65,7 @@ import Testing
     }
   }
 
-  /// What a scanner has not read may occur before its first byte, and is not a part of the string.
+  /// The bytes before the opening quote may be anything, and must not affect UTF-8 validation.
   @Test func theStringBeginsAtItsQuote() {
     var memory = [UInt8](repeating: 0, count: 4_000)
     for before in [[0xF0, 0x9F], [0x20, 0xE3], [0xF0, 0x20]] as [[UInt8]] {
@@ -76,8 +76,9 @@ import Testing
     }
   }
 
-  /// Whole blocks are stored beyond their committed prefix, up to the end of the memory.
-  @Test func stringsThatNearlyFillTheMemoryAreDecoded() {
+  /// The decoder stores whole blocks, which extend past the decoded bytes and up to the end of the
+  /// buffer.
+  @Test func stringsThatNearlyFillTheBufferAreDecoded() {
     for count in 880...1_100 {
       var memory: [UInt8] = []
       let string = String(repeating: "a", count: count) + #"\n\ud83d\ude00b"#
@@ -86,7 +87,7 @@ import Testing
     }
   }
 
-  @Test func memoryGrowsWithTheStrings() throws {
+  @Test func theBufferGrowsWithTheStrings() throws {
     var memory: [UInt8] = []
     for count in [1, 10, 100, 1_000, 10_000, 100_000, 5] {
       let word = String(repeating: #"a\n"#, count: count)

@@ -1,9 +1,9 @@
 import FastJSON
 import Testing
 
-/// Strings as they are read: which bytes they cover, and whether they hold escapes.
+/// Scanning a string finds its range, and reports whether it contains escapes.
 @Suite struct JSONScannerStringsTests {
-  /// The flag is what callers trust when they compare bytes without decoding.
+  /// Callers rely on the flag when they compare bytes without decoding them.
   @Test func hasEscapesIsTrueExactlyIfThereIsABackslash() {
     for length in [0, 5, 30, 62, 63, 64, 65, 100, 130] {
       for first in ["", "é", "éééé"] {

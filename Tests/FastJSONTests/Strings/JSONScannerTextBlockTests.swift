@@ -2,14 +2,14 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// Decoding by blocks of 64 bytes, against the twin that reads byte by byte: escapes of every kind at
-/// every position of a block and over its borders, at the end of the memory that may be read and before
-/// more of it.
+/// Compares decoding in 64-byte blocks with the naive twin, which reads byte by byte.
+///
+/// Every kind of escape is placed at every position of a block and across block boundaries.
 @Suite struct JSONScannerTextBlockTests {
   let memory = GuardedMemory()
 
-  /// Has a string decoded whose contents are given, against a page that may not be touched and in the
-  /// midst of a longer text, and compares it with what the twin reads.
+  /// Decodes a string with the given contents at several distances from a guard page, and compares
+  /// the result with the naive twin's.
   private func expectDecoding(of contents: [UInt8]) throws {
     let string = [0x22] + contents + [0x22]
     guard case .string(let expected) = try NaiveJSON.read(string).content else {
@@ -28,7 +28,7 @@ import Testing
         return output
       }
       #expect(decoded == [0x2A] + expected, "\(String(decoding: contents, as: UTF8.self))")
-      // Two bytes before it, since a block looks back at three.
+      // UTF-8 validation looks back three bytes, so two bytes precede the quote.
       let inOnePass = try memory.withTextAtEnd([0x20, 0x20] + text) { bytes in
         var room = [UInt8](repeating: 0x2A, count: 2_000)
         var scanner = JSONScanner(bytes, from: 2)
@@ -54,7 +54,7 @@ import Testing
     }
   }
 
-  @Test func runsOfBackslashesAreHalvedOverTheBordersOfBlocks() throws {
+  @Test func runsOfBackslashesAreDecodedAcrossBlockBoundaries() throws {
     for before in [0, 1, 2, 30, 61, 62, 63, 64, 65] {
       for pairs in 1...66 {
         for last in ["", "n", #"\n"#, #"\u005c"#] {
@@ -66,7 +66,7 @@ import Testing
     }
   }
 
-  @Test func runsOfUnicodeEscapesAreDecodedOverTheBordersOfBlocks() throws {
+  @Test func runsOfUnicodeEscapesAreDecodedAcrossBlockBoundaries() throws {
     for before in [0, 1, 2, 3, 4, 5, 58, 63] {
       for count in [1, 2, 9, 10, 11, 12, 21, 22, 30] {
         for escape in [#"\u3042"#, #"\u0430"#, #"\ud83d\ude00"#, #"\ud83d"#] {

@@ -17,7 +17,7 @@ import Testing
     (#"\uD800\uDC00"#, [0xF0, 0x90, 0x80, 0x80]),
     (#"\uDBFF\uDFFF"#, [0xF4, 0x8F, 0xBF, 0xBF]),
     ("é€😀", Array("é€😀".utf8)),
-    // Halves of pairs keep their own three bytes.
+    // An unpaired surrogate is encoded in three bytes.
     (#"\ud800"#, [0xED, 0xA0, 0x80]),
     (#"\udbff"#, [0xED, 0xAF, 0xBF]),
     (#"\udc00"#, [0xED, 0xB0, 0x80]),
@@ -33,7 +33,7 @@ import Testing
   @Test(arguments: decodings)
   func decodingGivesTheBytes(escaped: String, bytes: [UInt8]) {
     let result = reading("\"\(escaped)\"") { scanner throws(JSONError) in
-      // What is in the output already stays there.
+      // Decoding appends to the existing output.
       var output: [UInt8] = [0x2A]
       let string = try scanner.string()
       scanner.decode(string, into: &output)
@@ -61,7 +61,7 @@ import Testing
     #expect((equal + others).filter { decoded($0, "committed") } == equal)
   }
 
-  @Test func matchesTakesLiteralsOfEveryLengthAroundAWord() {
+  @Test func matchesAcceptsLiteralsOfLengthsAroundTheWordSize() {
     let literals: [StaticString] = [
       "", "a", "abcdefg", "abcdefgh", "abcdefghi", "abcdefghijklmno", "abcdefghijklmnop",
       "abcdefghijklmnopq", "é", "abcdef😀", "a\"b\\c\n",

@@ -3,14 +3,14 @@ import Testing
 
 @testable import FastJSON
 
-/// Blocks of 64 bytes: a scan never passes anything wrong, stops between two characters, and gets as
-/// far as the closing quote wherever there are enough bytes.
+/// A scan in 64-byte blocks never skips invalid bytes, stops only at character boundaries, and
+/// reaches the closing quote if enough input follows.
 ///
-/// That the scanner as a whole agrees with its twin would also hold if blocks gave up at once; here
-/// they are shown to do their work.
+/// The comparisons of the whole scanner with its twin would also pass if this fast path always gave
+/// up. These tests show that it does not.
 @Suite struct StringBlockTests {
-  /// Scans a text that lies in a string after three other bytes of it, and counts from the text's
-  /// beginning.
+  /// Scans the contents of a string that follow `before`, and returns a position relative to
+  /// `text`.
   private func scan(_ text: [UInt8], after before: String = "abc") -> StringBlock.Scan {
     let string = Array(before.utf8) + text
     let start = before.utf8.count
@@ -26,7 +26,7 @@ import Testing
     for _ in 0..<800 {
       let contents = Array((random.stringText() + random.stringText()).filter { $0 != 0x22 })
       let string = [0x22] + contents + [0x22]
-      // Joining two strings may have joined their escapes; what is not a string any more is left out.
+      // Joining two strings can make their escapes invalid. Such cases are skipped.
       guard let value = try? NaiveJSON.read(string), case .string = value.content else { continue }
       let scan = scan(contents + [0x22] + tail)
       #expect(scan.position == contents.count)
@@ -49,9 +49,9 @@ import Testing
     }
   }
 
-  /// What lies before the position where a scan begins belongs to other characters.
+  /// A complete character before the start of a scan does not affect its result.
   @Test(arguments: ["é.", "€", "😀", "aé", "\\n."])
-  func theBytesBeforeAreOnlyLookedAt(before: String) {
+  func precedingCharactersDoNotAffectAScan(before: String) {
     let before = before.utf8.count < 3 ? "a" + before : before
     let tail = [UInt8](repeating: 0x20, count: 64)
     #expect(scan(Array("é€😀\"".utf8) + tail, after: before).position == 9)
@@ -60,16 +60,16 @@ import Testing
     }
   }
 
-  /// Sequences of all first and second bytes, at each position around the border of a block.
-  @Test func sequencesAreCheckedAcrossTheBorder() {
+  /// Covers all first and second bytes of a UTF-8 sequence, at positions around a block boundary.
+  @Test func sequencesAreValidatedAcrossABlockBoundary() {
     for first in UInt8(0x80)...0xFF {
       for second in UInt8.min...UInt8.max where second != 0x22 && second != 0x5C {
-        // Where the second byte may be one, further ones matter.
+        // The later bytes matter only if the second one is a continuation byte.
         let rests: [[UInt8]] =
           second & 0xC0 == 0x80
           ? [[], [0x80], [0x80, 0xBF], [0xBF, 0x80, 0x80], [0x80, 0xC0]] : [[]]
         for (number, rest) in rests.enumerated() {
-          // Each position for some of them: all of them at all positions take long.
+          // Trying every sequence at every position would take too long, so each gets one position.
           let position = 59 + (Int(first) + Int(second) + number) % 7
           let characters = [first, second] + rest
           let text = [UInt8](repeating: 0x61, count: position) + characters
@@ -83,7 +83,7 @@ import Testing
     }
   }
 
-  @Test func fewerThan64BytesAreLeftToTheByteByByteWay() {
+  @Test func fewerThan64BytesAreLeftToTheScalarPath() {
     let scan = scan([UInt8](repeating: 0x61, count: 63))
     #expect(scan.position == 0)
     #expect(!scan.hasEscapes)

@@ -3,8 +3,8 @@ import Testing
 
 @testable import FastJSON
 
-/// Whether bytes are UTF-8, against the standard library, next to pages that may not be touched; and
-/// that the emitter takes them for what they are.
+/// UTF-8 validation agrees with the standard library and stays within bounds, and the emitter
+/// replaces exactly the invalid bytes.
 @Suite struct UTF8BlockTextTests {
   let memory = GuardedMemory()
 
@@ -22,10 +22,10 @@ import Testing
     #expect(memory.withTextAtStart(bytes, isUTF8) == expected, sourceLocation: sourceLocation)
   }
 
-  /// Characters of one to four bytes, at every distance from the borders of blocks.
+  /// Characters of one to four bytes, at every distance from a block boundary.
   private let text = Array(String(repeating: "a é € 日本 😀\u{10FFFF}\u{E000}\u{800}", count: 6).utf8)
 
-  @Test func everyEdgeAtEveryPositionIsValidatedAsByTheStandardLibrary() {
+  @Test func boundaryValuesAreValidatedAsByTheStandardLibrary() {
     var bytes = text
     for position in bytes.indices {
       for edge in edges {
@@ -59,7 +59,7 @@ import Testing
     }
   }
 
-  @Test func everyPairOfBytesAcrossABorderIsValidatedAsByTheStandardLibrary() {
+  @Test func sequencesAcrossBlocksAreValidatedAsByTheStandardLibrary() {
     for position in [62, 63, 64, 126, 127] {
       var bytes = [UInt8](repeating: 0x61, count: 192)
       for first in UInt8(0xC0)...0xFF {

@@ -1,8 +1,8 @@
 import FastJSON
 
-/// Compares what is looked up in a document with the tree of the naive twin.
+/// Compares the lookups in a `JSONDocument` with the naive twin's tree.
 enum DocumentAgreement {
-  /// What the two disagree about, in words; nil if they agree.
+  /// Describes the first difference between the two, or returns nil if they agree.
   static func disagreement(on text: RawSpan) -> String? {
     let bytes = text.withUnsafeBytes { Array($0) }
     let twin: NaiveJSON
@@ -39,7 +39,8 @@ enum DocumentAgreement {
         let name = text(member.name)
         guard values.name == name else { return "the name is \(values.name), not \(name)" }
         if let found = try disagreement(about: value, member.value) { return found }
-        // Lone surrogates have no text that they could be asked by. Of equal names the first counts.
+        // A name with an unpaired surrogate cannot be looked up. A duplicate name finds its first
+        // member.
         guard Array(name.utf8) == member.name, names.insert(member.name).inserted else { continue }
         guard try view[name].slice == value.slice else { return "another value is at \(name)" }
       }
@@ -64,7 +65,7 @@ enum DocumentAgreement {
     }
   }
 
-  /// Decoded bytes as a `String`; half a surrogate pair, which is three bytes there, as U+FFFD.
+  /// Converts decoded bytes to a `String`, replacing each unpaired surrogate with U+FFFD.
   static func text(_ bytes: [UInt8]) -> String {
     var repaired = bytes
     for index in bytes.indices.dropLast(2) where bytes[index] == 0xED && bytes[index + 1] >= 0xA0 {

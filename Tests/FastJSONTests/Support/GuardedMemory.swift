@@ -1,13 +1,13 @@
 import MKLibc
 
-/// Memory with a page on either side that may not be touched: a read past the text ends the process.
+/// Memory between two inaccessible guard pages.
 ///
-/// Texts are put at the end, against the next page, or at the start, against the page before. A
-/// process that reads one byte outside is stopped by SIGSEGV, whatever the byte's value would be.
+/// An input is placed directly before the second page or directly after the first. Reading even one
+/// byte beyond that end raises SIGSEGV.
 final class GuardedMemory {
   private let pages: UnsafeMutableRawPointer
   private let pageByteCount = Int(sysconf(Int32(_SC_PAGESIZE)))
-  /// The longest text; a multiple of every page size.
+  /// The maximum size of an input, which is a multiple of every page size.
   private let byteCount = 1 << 17
 
   init() {
@@ -23,13 +23,13 @@ final class GuardedMemory {
     munmap(pages, byteCount + 2 * pageByteCount)
   }
 
-  /// Calls `body` with a copy of `text` that ends where the next page begins.
+  /// Calls `body` with a copy of `text` that ends at the second guard page.
   func withTextAtEnd<Result>(_ text: [UInt8], _ body: (RawSpan) throws -> Result) rethrows -> Result
   {
     try body(copy(text, to: pageByteCount + byteCount - text.count).bytes)
   }
 
-  /// Calls `body` with a copy of `text` that begins where the page before ends.
+  /// Calls `body` with a copy of `text` that starts right after the first guard page.
   func withTextAtStart<Result>(
     _ text: [UInt8], _ body: (RawSpan) throws -> Result
   ) rethrows -> Result {

@@ -1,8 +1,8 @@
 import FastJSON
 
-/// The naive twin of the emitter's strings: one character after the other.
+/// The naive twin of the emitter's string escaping, which handles one character at a time.
 enum NaiveEmitter {
-  /// The string, with its quotes, that stands for bytes that need not be UTF-8.
+  /// Returns the quoted JSON string for these bytes, which need not be valid UTF-8.
   static func string(_ bytes: [UInt8]) -> [UInt8] {
     var text: [UInt8] = [0x22]
     var reader = NaiveReader(text: bytes)
@@ -26,7 +26,7 @@ enum NaiveEmitter {
     return text + [0x22]
   }
 
-  /// A character of more than one byte; half a surrogate pair in three bytes, as its escape; any
+  /// Returns a valid multi-byte character unchanged, an encoded surrogate as its escape, and any
   /// other byte as U+FFFD.
   private static func sequence(_ reader: inout NaiveReader) -> [UInt8] {
     var ahead = reader
@@ -52,7 +52,7 @@ enum NaiveEmitter {
 }
 
 extension NaiveJSON {
-  /// Emits the tree, its strings as their decoded bytes, its numbers verbatim.
+  /// Emits the tree, with strings from their decoded bytes and numbers verbatim.
   func emit(into emitter: inout JSONEmitter) {
     switch content {
     case .object(let members):

@@ -1,15 +1,14 @@
 import FastJSON
 
-/// A JSON value read the obvious way: the twin that FastJSON is compared with.
+/// A JSON value from a straightforward parser, the naive twin of FastJSON.
 ///
-/// The reader below follows the grammar of RFC 8259 byte by byte, one method for each rule, and
-/// builds the whole tree. It is slow on purpose: nothing in it is clever enough to be wrong. The
-/// tests and the fuzz targets demand that the scanner gives the same verdict, the same values and,
-/// for a text that is refused, the same error at the same byte.
+/// The parser follows the grammar of RFC 8259 byte by byte, with one method for each rule, and
+/// builds the whole tree. It favours obvious correctness over speed. The tests and fuzz targets
+/// require the scanner to return the same values, or the same error at the same position.
 struct NaiveJSON: Equatable {
   /// The range of the value in the document, in bytes.
   var range: Range<Int>
-  /// What it is.
+  /// The kind and the contents of the value.
   var content: Content
 
   indirect enum Content: Equatable {
@@ -47,7 +46,7 @@ struct NaiveJSON: Equatable {
     }
   }
 
-  /// The one value of a text, with only whitespace around it.
+  /// Parses a document: one value with optional whitespace around it.
   static func read(_ text: [UInt8]) throws(JSONError) -> NaiveJSON {
     var reader = NaiveReader(text: text)
     let value = try reader.value()
@@ -193,7 +192,7 @@ struct NaiveReader {
 
   // MARK: §7, strings
 
-  /// Reads a string with its quotes; gives its decoded bytes.
+  /// Reads a string with its quotes, and returns its decoded bytes.
   mutating func string() throws(JSONError) -> [UInt8] {
     var decoded: [UInt8] = []
     _ = take("\"")
@@ -217,10 +216,9 @@ struct NaiveReader {
     }
   }
 
-  /// What follows a backslash.
+  /// Decodes the escape that follows a backslash.
   ///
-  /// §8.2: an escape of half a surrogate pair is preserved, in the
-  /// three bytes that UTF-8's pattern would give it.
+  /// An unpaired surrogate (§8.2) is preserved as three bytes in UTF-8's bit pattern.
   mutating func escape() throws(JSONError) -> [UInt8] {
     guard let byte = next else { throw failure(.unexpectedEnd) }
     offset += 1
@@ -267,7 +265,7 @@ struct NaiveReader {
     return unit
   }
 
-  /// The bytes of a code point, RFC 3629 §3; surrogates in the same pattern.
+  /// Encodes a code point as in RFC 3629 §3, and uses the same bit pattern for surrogates.
   func encode(_ point: UInt32) -> [UInt8] {
     func continuation(_ shift: UInt32) -> UInt8 { UInt8(0x80 | (point >> shift) & 0x3F) }
     switch point {

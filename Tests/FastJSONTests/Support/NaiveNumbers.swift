@@ -2,10 +2,9 @@ import FastJSON
 import MKLibc
 
 extension NaiveJSON {
-  /// The integer at the start of a text without whitespace before it: the naive twin of
-  /// `JSONScanner.integer`.
+  /// Parses the integer at the very start of the input, as the naive twin of `JSONScanner.integer`.
   ///
-  /// The number is read by the grammar, and its digits by the standard library.
+  /// The naive parser checks the grammar, and the standard library converts the digits.
   static func integer<T: FixedWidthInteger>(
     _ text: [UInt8], as type: T.Type
   ) -> Result<T, JSONError> {

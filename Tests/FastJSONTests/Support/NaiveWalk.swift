@@ -1,9 +1,9 @@
 import FastJSON
 
-/// The naive twin of the scanner's state: which call may come next, stored as a list of the open
-/// containers and the next expected token.
+/// The naive twin of the scanner's state machine, which determines the calls that may come next.
 ///
-/// It reads by `NaiveReader`, so it shares nothing with the scanner.
+/// It keeps a list of the open containers and reads with `NaiveReader`, so it shares no code with
+/// the scanner.
 struct NaiveWalk {
   private(set) var reader: NaiveReader
   /// The open containers, the innermost last; whether each is an object.
@@ -12,12 +12,12 @@ struct NaiveWalk {
 
   enum State { case value, firstMember, afterValue, nothing }
 
-  /// What a call came to: what it gave and where the next byte is, or that it is refused.
+  /// The result of a call and the position after it, or the reason for its rejection.
   enum Outcome: Equatable {
     case gave(String, at: Int)
-    /// The text is wrong.
+    /// The document is invalid.
     case refused
-    /// The call does not belong here, whatever the text.
+    /// The call is out of order, regardless of the document.
     case misplaced
   }
 
@@ -114,7 +114,8 @@ struct NaiveWalk {
     return ""
   }
 
-  /// Skips the comma that is required between members; whether the container ends instead.
+  /// Consumes the closing bracket or the required comma, and returns whether the container has
+  /// ended.
   private mutating func hasEnded(_ bracket: Unicode.Scalar) throws(JSONError) -> Bool {
     if reader.take(bracket) {
       containers.removeLast()
@@ -147,7 +148,7 @@ struct NaiveWalk {
     return "true"
   }
 
-  /// A call that belongs here, of several the one that `choice` selects.
+  /// Returns one of the calls that are valid here, selected by `choice`.
   func sensibleCall(_ choice: UInt8) -> ScannerCall {
     guard state == .value else {
       return containers.last.map { $0 ? .nextName : .nextElement } ?? .end

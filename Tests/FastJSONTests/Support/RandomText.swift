@@ -1,10 +1,10 @@
 import TestSupport
 
-/// Random JSON texts, and ways to spoil them.
+/// Generates random JSON documents, and corrupts them.
 ///
-/// The texts are made for the positions where a scanner that takes eight or more bytes at a time could
-/// slip: runs of plain bytes of every length, escapes and non-ASCII bytes beside them, numbers of
-/// every form, whitespace wherever RFC 8259 §2 allows it.
+/// The documents favour cases that are difficult for word and vector code: runs of plain bytes of
+/// every length, adjacent escapes and non-ASCII bytes, numbers of every form, and whitespace
+/// wherever RFC 8259 §2 allows it.
 struct RandomText {
   var generator: SeededGenerator
   private(set) var bytes: [UInt8] = []
@@ -13,7 +13,7 @@ struct RandomText {
     generator = SeededGenerator(test)
   }
 
-  /// A valid text of one value, whitespace around it included.
+  /// Returns a valid document, possibly with whitespace around it.
   mutating func document(depthMax: Int = 6) -> [UInt8] {
     bytes = []
     whitespace()
@@ -57,7 +57,7 @@ struct RandomText {
     return text
   }
 
-  // MARK: The grammar's rules, each at random
+  // MARK: Random productions of the grammar
 
   private mutating func append(_ text: String) {
     bytes.append(contentsOf: text.utf8)
@@ -120,7 +120,9 @@ struct RandomText {
     append("\"")
   }
 
-  /// Any unit, half surrogate pairs as often as whole ones, in digits of either case.
+  /// Appends a `\u` escape in either case.
+  ///
+  /// Unpaired surrogates are as frequent as pairs.
   private mutating func unicodeEscape() {
     let units: [UInt16] =
       switch Int.random(in: 0..<4, using: &generator) {
@@ -139,7 +141,7 @@ struct RandomText {
     }
   }
 
-  /// A scalar that may occur unescaped outside of ASCII, the corners of each row of UTF-8 included.
+  /// Returns a non-ASCII scalar, often from the boundary of one of UTF-8's ranges.
   private mutating func scalar() -> Character {
     let corners: [UInt32] = [
       0x80, 0x7FF, 0x800, 0xFFF, 0x1000, 0xCFFF, 0xD000, 0xD7FF, 0xE000, 0xFFFD, 0xFFFF, 0x10000,

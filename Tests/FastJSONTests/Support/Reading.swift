@@ -2,14 +2,14 @@ import FastJSON
 import TestSupport
 import Testing
 
-/// What `read` makes of a text: the way in which the tests call the scanner.
+/// Runs `read` on a scanner of `text`, and returns its result or its error.
 func reading<Value>(
   _ text: String, _ read: (inout JSONScanner) throws(JSONError) -> Value
 ) -> Result<Value, JSONError> {
   reading(Array(text.utf8), read)
 }
 
-/// What `read` makes of bytes that need not be UTF-8.
+/// Runs `read` on a scanner of bytes that need not be valid UTF-8.
 func reading<Value>(
   _ text: [UInt8], _ read: (inout JSONScanner) throws(JSONError) -> Value
 ) -> Result<Value, JSONError> {
@@ -21,7 +21,7 @@ func reading<Value>(
   }
 }
 
-/// Makes the calls in turn, and gives the result of the last one, or the first error as `kind@offset`.
+/// Makes the calls in order, and returns the last result, or the first error as `kind@offset`.
 func outcome(of calls: [ScannerCall], on text: String) -> String {
   reading(text) { scanner throws(JSONError) in
     var result = ""
@@ -31,7 +31,7 @@ func outcome(of calls: [ScannerCall], on text: String) -> String {
 }
 
 extension GuardedMemory {
-  /// Expects the scanner to read a text as its naive twin does, and to touch no byte outside of it.
+  /// Expects the scanner to agree with its naive twin, and to read no byte out of bounds.
   func expectAgreement(on text: [UInt8], sourceLocation: SourceLocation = #_sourceLocation) {
     let disagreement =
       withTextAtEnd(text, ScannerAgreement.disagreement)
@@ -60,7 +60,7 @@ extension Result where Success == String, Failure == JSONError {
   }
 }
 
-/// Everything that `emit` emits.
+/// Returns the bytes that `emit` writes to a new emitter.
 func emitted(_ emit: (inout JSONEmitter) -> Void) -> [UInt8] {
   var emitter = JSONEmitter(capacity: 0)
   emit(&emitter)

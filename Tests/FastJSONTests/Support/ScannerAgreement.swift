@@ -1,12 +1,13 @@
 import FastJSON
 
-/// Compares the scanner with its naive twin on one text, whichever way the text is read.
+/// Compares the scanner with its naive twin, for every way of reading a document.
 enum ScannerAgreement {
-  /// What the scanner and the naive twin disagree about, in words; nil if they agree.
+  /// Describes the first difference between the scanner and the naive twin, or returns nil if they
+  /// agree.
   ///
-  /// The text is read four times: by the twin, by walking over every value and name, as one slice,
-  /// and by skipping it. All must give the same verdict, for a refusal the same error at the same
-  /// byte, and the walk must give the twin's tree, decoded strings and byte ranges included.
+  /// The scanner reads the document three times: value by value, as one slice, and by skipping it.
+  /// Each must give the twin's verdict, including the kind and position of an error. The first must
+  /// also give the twin's tree, with its decoded strings and byte ranges.
   static func disagreement(on text: RawSpan) -> String? {
     let bytes = text.withUnsafeBytes { Array($0) }
     let expected = Result { () throws(JSONError) in try NaiveJSON.read(bytes) }
@@ -23,7 +24,7 @@ enum ScannerAgreement {
     return nil
   }
 
-  /// The tree of a text, read by walking: `peek`, then the method for the kind.
+  /// Builds the tree of a document by calling `peek` and then the method for each kind of value.
   static func tree(of text: RawSpan) throws(JSONError) -> NaiveJSON {
     var scanner = JSONScanner(text)
     let tree = try tree(&scanner)
@@ -91,8 +92,10 @@ enum ScannerAgreement {
     return bytes
   }
 
-  /// The walk asks for a literal by its kind, so a misspelt one is not a boolean or null to it,
-  /// where the twin only knows that it is not a value.
+  /// Converts the error for a misspelt literal.
+  ///
+  /// The scanner reports the kind of literal that was requested, whereas the twin reports only that
+  /// it expected a value.
   private static func literal<Value>(
     _ read: () throws(JSONError) -> Value
   ) throws(JSONError) -> Value {

@@ -1,11 +1,11 @@
 import FastJSON
 
-/// The methods of a scanner that read, in a list.
+/// The scanner's reading methods.
 enum ScannerCall: CaseIterable {
   case peek, beginObject, nextName, beginArray, nextElement, string, integer, double, boolean, null
   case value, skipValue, skipMatchedValue, end
 
-  /// Makes the call; `matchedEnd` is where a value ends that is skipped after a match.
+  /// Makes the call; `matchedEnd` is the argument of `skipValue(endingAt:)`.
   func make(
     on scanner: inout JSONScanner, matchedEnd: Int
   ) throws(JSONError) -> String {
@@ -33,20 +33,21 @@ extension JSONSlice {
   fileprivate var range: Range<Int> { start..<end }
 }
 
-/// Compares the scanner with `NaiveWalk` over a program of calls, whether they belong there or not.
+/// Compares the scanner with `NaiveWalk` on a sequence of calls, which may be out of order.
 enum WalkAgreement {
-  /// What the two disagree about, in words; nil if they agree at each step.
+  /// Describes the first difference between the two, or returns nil if they agree at each step.
   ///
-  /// Each byte of the program is a step: below 0x40 the call with that number, from 0x40 a call that
-  /// belongs there, from 0xF0 a mark that is set, from 0xF8 one that is gone back to. There are two
-  /// marks, and either may be set in one container and used in another.
+  /// Each byte of the program is a step. Values below 0x40 select any call, and those from 0x40
+  /// select a call that is valid in the current state. Values from 0xF0 set a mark, and those from
+  /// 0xF8 return to one. There are two marks, and either may be set in one container and used in
+  /// another.
   static func disagreement(
     on text: RawSpan, program: [UInt8], endsSeen: inout Int
   ) -> String? {
     let bytes = text.withUnsafeBytes { Array($0) }
     var scanner = JSONScanner(text)
     var twin = NaiveWalk(bytes)
-    var firstSetLane = scanner.mark
+    var firstMark = scanner.mark
     var secondMark = scanner.mark
     var twinMarks = [twin, twin]
     var history: [String] = []
@@ -57,11 +58,11 @@ enum WalkAgreement {
         if step < 0xF8 {
           history.append("mark")
           twinMarks[isSecond ? 1 : 0] = twin
-          if isSecond { secondMark = scanner.mark } else { firstSetLane = scanner.mark }
+          if isSecond { secondMark = scanner.mark } else { firstMark = scanner.mark }
         } else {
           history.append("move")
           twin = twinMarks[isSecond ? 1 : 0]
-          scanner.move(to: isSecond ? secondMark : firstSetLane)
+          scanner.move(to: isSecond ? secondMark : firstMark)
         }
         continue
       }

@@ -6,7 +6,7 @@ import Testing
 
 /// The checksum matches the published CRC-32C values and a bitwise reference implementation.
 @Suite struct CRC32CTests {
-  /// RFC 3720, appendix B.4, and the usual check of nine digits.
+  /// The vectors of RFC 3720, appendix B.4, and the standard check value of "123456789".
   @Test(
     arguments: [
       (bytes: [], checksum: 0),

@@ -5,7 +5,8 @@ import Testing
 
 /// Corruption is reported, and corrupt data is never replayed.
 ///
-/// Method: a small journal of several files on a simulated disk, changed in every contents at every byte.
+/// Method: a small journal of several files on a simulated disk is corrupted in various ways at
+/// every byte.
 @Suite struct JournalDamageTests {
   /// A closed journal of three files.
   private let disk: SimulatedDisk
@@ -64,7 +65,7 @@ import Testing
         }
       }
     }
-    // Only the last batch of a journal that was not closed is in doubt.
+    // Only the last batch of a journal that was not closed can be mistaken for a torn tail.
     let last = isClosed ? 0 : FrameHeader.byteCount + 5 + 12 + 1 + 20 + 5 + 8 + 1
     #expect(tornTailCount == (Effort.isExhaustive ? 8 : 1) * last)
   }
@@ -86,7 +87,7 @@ import Testing
   /// What was durable at a `close` or an `open` stays protected through a power failure and later
   /// appends.
   @Test(arguments: [false, true], [false, true])
-  func zerosFromAnyByteOfTheRecordedPartOnAreDamage(isClosed: Bool, isContinued: Bool) throws {
+  func zeroingAnySuffixOfTheDurablePartIsDetected(isClosed: Bool, isContinued: Bool) throws {
     var disk = isClosed ? disk : diskBeforeClosing.recover().disk
     let file = try #require(files.last)
     let recorded = disk.files[file.index].cached

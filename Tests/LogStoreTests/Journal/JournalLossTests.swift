@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test(arguments: 1...3)
-  func missingNewestFilesAreRefusedUntilTheirRecordIsRemoved(first: Int) throws {
+  func missingNewestFilesAreRefusedUntilTheRecordedEndIsRemoved(first: Int) throws {
     try open(appending: 3).close()
     for number in first...3 { try run("rm n0/000000000\(number).journal") }
     let refusal = JournalError.damaged(
@@ -86,7 +86,7 @@ import Testing
       try names == ["0000000001.journal", "0000000002.journal", "lock", "newest-0000000002-139"])
   }
 
-  @Test func aClosedJournalThatWasShortenedIsRefusedUntilItsRecordIsMovedAside() throws {
+  @Test func aTruncatedClosedJournalIsRefusedUntilTheRecordedEndIsRemoved() throws {
     try open(appending: 2, .init()).close()
     try run("head -c 99 n0/0000000001.journal > short && mv short n0/0000000001.journal")
     let refusal = JournalError.damaged(
@@ -100,7 +100,8 @@ import Testing
     #expect(try open().recovery.counts.commitCount == 1)
   }
 
-  /// Such a release leaves the record alone, appends, and records only the number of its last file.
+  /// An earlier release keeps the existing `newest-` file, appends, and records only the number of
+  /// its last file.
   @Test(arguments: [1, 3])
   func aJournalThatAnEarlierReleaseHasContinuedOpens(fileCount: Int) throws {
     try open(appending: 1, .init()).close()

@@ -274,7 +274,7 @@ import Testing
     let before = files.syncCount
     #expect(error { try journal.append([commit]) }?.isDefinite == false)
     for _ in 0..<3 {
-      // This one is not even written.
+      // Later batches are not written at all, so their failure is definite.
       #expect(error { try journal.append([commit]) }?.isDefinite == true)
       #expect(error { try journal.makeDurable() }?.isDefinite == false)
     }

@@ -5,9 +5,9 @@ import Testing
 
 /// Recovery agrees with the naive twin on what it replays, refuses and truncates.
 ///
-/// Method: forged files from random bytes; the fuzz target does the same with chosen ones.
+/// Method: files are forged from random bytes. The fuzz target does the same, guided by coverage.
 @Suite struct NaiveJournalTests {
-  @Test func forgedFilesAreReadAsTheNaiveTwinReadsThem() {
+  @Test func forgedFilesAgreeWithTheNaiveTwin() {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(1_000) {
       let count = Int.random(in: 0..<200, using: &random)
@@ -17,7 +17,7 @@ import Testing
     }
   }
 
-  @Test func entriesOfAllKindsAndLengthsAreReadAsTheNaiveTwinReadsThem() {
+  @Test func entriesOfAllKindsAndLengthsAgreeWithTheNaiveTwin() {
     var random = SeededGenerator()
     for _ in 0..<Effort.rounds(1_000) {
       var program: [UInt8] = [2]

@@ -6,7 +6,7 @@
 
   @testable import LogStore
 
-  /// How often the next syncs are interrupted.
+  /// The number of upcoming syncs that fail with `EINTR`.
   private let interruptionCount = Atomic(0)
 
   /// Replaces the C library's function in the test process.
@@ -29,7 +29,7 @@
       #expect(interruptionCount.load(ordering: .relaxed) == 0)
     }
 
-    /// The working directory of the test is another one.
+    /// The base directory differs from the test's working directory.
     @Test func relativePathsBeginInTheBaseDirectory() throws {
       let directory = try TemporaryFolder()
       let files = SystemFiles(baseDirectory: directory.path)

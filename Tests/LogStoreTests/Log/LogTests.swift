@@ -42,7 +42,7 @@ import Testing
     }
   }
 
-  @Test func aRecordOfMoreThanAQuarterSegmentGetsItsOwn() {
+  @Test func aRecordLargerThanAQuarterSegmentGetsItsOwnSegment() {
     var log = Log(keyWord: 0, keyByteCount: 0)
     let small: [UInt8] = [0x31]
     let large = Array(repeating: UInt8(0x61), count: 70_000)

@@ -3,7 +3,7 @@ import Testing
 @testable import LogStore
 
 struct OffsetDigitsTests {
-  @Test func digitsAreThoseOfTheNumber() {
+  @Test func digitsAreTheDecimalFormOfTheOffset() {
     for exponent in 0..<8 {
       let power = (0..<exponent).reduce(1) { product, _ in product * 10 }
       for number in [power - 1, power, power + 1, 9 * power] where number < 100_000_000 {
@@ -13,7 +13,7 @@ struct OffsetDigitsTests {
   }
 
   @Test(arguments: [-1, 100_000_000, Int64.min, Int64.max])
-  func aNumberOfMoreThanEightDigitsOrBelowZeroHasNone(number: Int64) {
+  func negativeAndNineDigitOffsetsHaveNoPackedDigits(number: Int64) {
     #expect(OffsetDigits(of: Offset(number)) == nil)
   }
 

@@ -30,7 +30,7 @@ import Testing
     }
   }
 
-  @Test func everyNumberOfFourDigitsIsRight() {
+  @Test func everyFourDigitNumberIsFormattedCorrectly() {
     // Each lane of `eightDigits` holds at most four digits, so this covers all cases.
     for number in 0..<10_000 {
       let digits = String(number)

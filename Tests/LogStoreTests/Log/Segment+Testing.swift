@@ -16,7 +16,7 @@ extension Segment {
     for record in records where !append(record) { Issue.record("no room at \(record.offset)") }
   }
 
-  /// Adds a record as a log does; false if it has to go into another segment.
+  /// Appends a record as a log does, and returns false if it needs another segment.
   mutating func append(_ record: Record) -> Bool {
     let offset = Offset(record.offset)
     let payload = record.payload.span.bytes

@@ -5,7 +5,7 @@ import Testing
 
 /// Appending records with one copy gives the same segment as appending them one by one.
 @Suite struct SegmentCopyingTests {
-  /// Records from an offset on, with gaps where they are sparse.
+  /// Returns records that start at an offset, with gaps if `isSparse` is true.
   private static func records(
     from offset: Int64, count: Int, isSparse: Bool, _ random: inout SeededGenerator
   ) -> [Record] {

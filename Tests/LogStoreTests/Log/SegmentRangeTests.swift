@@ -4,7 +4,7 @@ import Testing
 
 /// A range ends with the last record that fits, for every start and every limit.
 @Suite struct SegmentRangeTests {
-  @Test func everyLimitFromEveryStartGivesWhatFits() {
+  @Test func aRangeHoldsTheRecordsThatFitItsLimit() {
     #expect(Segment(base: 0).range(from: 0, byteLimit: .max, atLeast: 1).recordCount == 0)
     let records = (0..<12).map { record(at: $0, size: $0) }
     let segment = Segment(records)

@@ -25,7 +25,7 @@ import Testing
     }
   }
 
-  @Test func integersAreStoredLowestByteFirst() {
+  @Test func integersAreStoredLittleEndian() {
     var block = Self.filledBlock(16)
     block.store(UInt64(0x0807_0605_0403_0201), at: 3)
     #expect(block.bytes(from: 2, to: 12).array == [0xEE, 1, 2, 3, 4, 5, 6, 7, 8, 0xEE])
@@ -55,7 +55,7 @@ import Testing
     }
   }
 
-  @Test func aStoredRecordLeavesTheRecordsAndSlotsBesideItAlone() {
+  @Test func storingARecordPreservesAdjacentRecordsAndSlots() {
     for digitCount in 1...8 {
       for payloadCount in 0...40 {
         var block = Self.filledBlock(100)
@@ -103,7 +103,7 @@ import Testing
 
 /// Covers the loads that LogStore adds to `RawSpan`.
 @Suite struct RawSpanTests {
-  @Test func aPackedWordHoldsTheBytesLowestFirst() {
+  @Test func aPackedWordIsLittleEndian() {
     let bytes: [UInt8] = [1, 2, 3, 4, 5, 6, 7, 8]
     for byteCount in 0...8 {
       let expected = bytes.prefix(byteCount).reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }

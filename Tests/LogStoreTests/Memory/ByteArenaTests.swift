@@ -6,10 +6,10 @@ import Testing
 
 /// Appended strings stay at their locations.
 @Suite struct ByteArenaTests {
-  /// Sizes that share a chunk, the largest that do, and those that get one of their own.
+  /// Sizes up to the largest that shares a chunk, and sizes that need a chunk of their own.
   static let sizes = [0, 1, 9, 70, 16_383, 16_384, 16_385, 65_527, 65_528, 65_529, 200_000]
 
-  static func expectAllFoundAgain(_ sizes: [Int]) {
+  static func expectAllReadBack(_ sizes: [Int]) {
     var arena = ByteArena()
     var locations: [(location: UInt64, bytes: [UInt8])] = []
     for (number, size) in sizes.enumerated() {
@@ -22,24 +22,24 @@ import Testing
     }
   }
 
-  @Test func stringsOfAllSizesAreFoundAgain() {
-    Self.expectAllFoundAgain(Array(0...70) + Self.sizes + Array(0...70) + Self.sizes)
+  @Test func stringsOfAllSizesAreReadBack() {
+    Self.expectAllReadBack(Array(0...70) + Self.sizes + Array(0...70) + Self.sizes)
   }
 
   /// The order determines which chunk comes first, and whether it is shared.
-  @Test func stringsAreFoundAgainInWhateverOrderTheirSizesCome() {
+  @Test func stringsAreReadBackForEveryOrderOfSizes() {
     let sizes = [0, 9, 16_384, 16_385, 65_528, 65_529]
     for first in sizes {
       for second in sizes {
-        for third in sizes { Self.expectAllFoundAgain([first, second, third]) }
+        for third in sizes { Self.expectAllReadBack([first, second, third]) }
       }
     }
   }
 
-  @Test func stringsAreFoundAgainInAnyOrderAtRandom() {
+  @Test func stringsOfRandomSizesAreReadBack() {
     var random = SeededGenerator()
     for _ in 0..<50 {
-      Self.expectAllFoundAgain((0..<60).map { _ in random.pick(Self.sizes) })
+      Self.expectAllReadBack((0..<60).map { _ in random.pick(Self.sizes) })
     }
   }
 

@@ -15,7 +15,7 @@ import Testing
     #expect(pages[4_999] == 7)
   }
 
-  @Test func elementsOfALogsSizeBeginAtCacheLines() {
+  @Test func logsAreAlignedToCacheLines() {
     var pages = Pages<Log>()
     for _ in 0..<1_025 { pages.append(Log(keyWord: 0, keyByteCount: 0)) }
     for index in [0, 1, 1_023, 1_024] {

@@ -6,7 +6,7 @@ struct NaiveCluster {
   let nodeCount: Int
   /// All records, grouped by the node that wrote them.
   var records: [[Record]]
-  /// `floors[i][j]`: what node i knows of node j.
+  /// `floors[i][j]` is the floor of node j as known to node i.
   var floors: [[Int64]]
   /// The highest offset that each node has assigned or received.
   var highest: [Int64]
@@ -22,7 +22,7 @@ struct NaiveCluster {
     committed = Array(repeating: nil, count: nodeCount)
   }
 
-  /// The lowest offset of a node's share above all that it knows.
+  /// Returns the lowest offset in a node's share that exceeds all offsets known to it.
   func next(_ node: Int) -> Int64 {
     var offset = highest[node] + 1
     while offset % Int64(nodeCount) != Int64(node) { offset += 1 }

@@ -3,7 +3,7 @@ import Testing
 @testable import LogStore
 
 @Suite struct NodeShareTests {
-  @Test func sharesAreDisjointAndTheNextIsTheLowestAbove() {
+  @Test func sharesAreDisjointAndNextReturnsTheFollowingOffset() {
     for nodeCount in 1...7 {
       for offset in 0..<60 as Range<Int64> {
         let owners = (0..<nodeCount).filter {

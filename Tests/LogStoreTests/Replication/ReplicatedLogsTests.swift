@@ -71,7 +71,9 @@ import Testing
     }
   }
 
-  /// The invariants include the bound on the memory, and the peer's floor rises in any steps.
+  /// `checkInvariants` includes the memory bound.
+  ///
+  /// The peer's floor advances in steps of random size.
   @Test(arguments: [1, 60, 3_000, 20_000, 70_000])
   func noLayoutTakesMoreMemoryThanItsCharge(payloadByteCountMax: Int) throws {
     var random = SeededGenerator("noLayoutTakesMoreMemoryThanItsCharge \(payloadByteCountMax)")
@@ -95,7 +97,8 @@ import Testing
     #expect(restored.logs.charge(with: restored.table) == node.logs.charge(with: node.table))
   }
 
-  /// Expects that the waiting records are exactly those that the node has but does not show.
+  /// Expects that the waiting records are exactly those that the node holds above its high
+  /// watermark.
   private func expectWaitingBytes(_ node: borrowing ClusterNode, _ twin: NaiveCluster, _ index: Int)
   {
     var sum = 0

@@ -22,7 +22,7 @@ import Testing
     #expect(cache.find(word: 0x61, byteCount: 1) == nil)
   }
 
-  @Test func aKeyIsItsBytesAndTheirCount() {
+  @Test func keysWithTheSameWordAndDifferentLengthsAreDistinguished() {
     var cache = KeyCache()
     for word: UInt64 in [0, 0x61, 0x6261] {
       for byteCount in 0...8 {

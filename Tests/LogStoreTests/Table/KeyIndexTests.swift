@@ -12,7 +12,7 @@ import Testing
     return index.previous.find(hash) { $0 == sought } == sought
   }
 
-  @Test func allAreFoundAfterEveryInsertion() {
+  @Test func allLogsAreFoundAfterEveryInsertion() {
     var random = SeededGenerator()
     var index = KeyIndex(bits: 2)
     var hashes: [UInt64] = []

@@ -37,13 +37,13 @@ import Testing
     #expect(bytes == (isOneRange ? rest : nil))
   }
 
-  /// Offsets around all those of the records, and the ends of Int64.
+  /// Returns the offsets of the records, their neighbours, and the limits of `Int64`.
   static func interestingOffsets(_ records: [Record]) -> [Int64] {
     let around = records.flatMap { [$0.offset - 1, $0.offset, $0.offset + 1] }
     return Array(Set(around + [.min, -1, 0, 1, .max])).sorted()
   }
 
-  @Test func anEmptyLogGivesNothingFromAnywhere() {
+  @Test func anEmptyLogReturnsNothingForAnyOffset() {
     for offset in [Int64.min, -1, 0, 1, .max] {
       expectSame(from: offset)
       #expect(table.poll(log, from: offset).ranges == 0)
@@ -58,7 +58,7 @@ import Testing
   ]
 
   @Test(arguments: offsetLists)
-  func everyOffsetAroundEveryRecordGivesWhatFollowsIt(offsets: [Int64]) {
+  func aPollReturnsTheRecordsAtOrAfterItsOffset(offsets: [Int64]) {
     let records = offsets.map { (offset: $0, payload: Array("v\($0)".utf8)) }
     append(records)
     for offset in Self.interestingOffsets(records) {
@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test(arguments: [1, 2])
-  func aPollOverManySegmentsIsOneRangeForEach(step: Int) {
+  func aPollReturnsOneRangeForEachSegment(step: Int) {
     let records = (0..<900).map { record(at: $0 * step, size: 300 + $0 % 7) }
     append(records)
     let segmentCount = table.logs[log.index].sealed.count + 1
@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test(arguments: [0...70, 16_300...16_400, 65_480...65_560])
-  func payloadsOfEverySizeComeBackByteForByte(sizes: ClosedRange<Int>) {
+  func payloadsOfEverySizeAreReturnedVerbatim(sizes: ClosedRange<Int>) {
     for size in sizes {
       // Every hundredth byte, including the last, encodes its position.
       var payload = [UInt8](repeating: 0x61, count: size)

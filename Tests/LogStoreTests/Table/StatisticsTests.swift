@@ -14,7 +14,7 @@ import Testing
     #expect(statistics.allocatedByteCount - KeyCache().footprint < 1_000)
   }
 
-  @Test func theAllocatedBytesAreThoseOfAllStructures() {
+  @Test func allocatedBytesEqualTheSumOverAllStructures() {
     var random = SeededGenerator()
     var table = LogTable(seed: 1)
     for number in 0..<2_000 {
@@ -35,7 +35,7 @@ import Testing
     #expect(table.statistics.recordCount == 2_000)
   }
 
-  @Test func manyShortLogsTakeLittleMoreThanTwiceWhatAPollSends() {
+  @Test func shortLogsTakeAboutTwiceTheirWireSize() {
     var table = LogTable(seed: 1)
     var polledByteCount = 0
     for number in 0..<15_000 {

@@ -132,7 +132,7 @@ import Testing
     #expect(try node.expectExit(status) == errors)
   }
 
-  @Test func optionsReachTheNode() throws {
+  @Test func optionsTakeEffectInTheNode() throws {
     let node = try NodeProcess(["--max-poll-bytes", "1", "--quiet"]).initialized()
     try node.expect(.sends(at: 0..<2) + [.poll(records: "[0,0]")])
     try node.write("nonsense\n")

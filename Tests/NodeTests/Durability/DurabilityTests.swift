@@ -98,7 +98,7 @@ import Testing
   }
 
   @Test(arguments: ["always", "never", "0.01"], [true, false])
-  func aRemovedDirectoryEndsTheNodeAtTheNextWriteOrAtTheEnd(sync: String, sends: Bool) throws {
+  func aRemovedDirectoryIsDetectedAtTheNextWriteOrAtShutdown(sync: String, sends: Bool) throws {
     let node = try start(["--sync", sync, "--quiet"])
     try FileManager.default.removeItem(atPath: directory.path)
     if sends { try node.write(Turn.send("1", at: 0).requestLine()) } else { node.closeInput() }
@@ -179,7 +179,7 @@ import Testing
     try NodeProcess(["--data-dir", directory.path]).initialized("n1").end()
   }
 
-  @Test func theJournalOfOtherNodesIsRefused() throws {
+  @Test func theJournalOfADifferentClusterIsRefused() throws {
     try start().end()
     let errors = try problem(directory.path, peers: ["n1"])
     #expect(
@@ -199,7 +199,7 @@ import Testing
     for position in intact.indices where position % 5 == 0 {
       var bytes = intact
       bytes[position] ^= UInt8(1) << UInt8.random(in: 0..<8, using: &random)
-      // A node that has started has recorded another end.
+      // A node that starts records a new end of the journal, so each case needs an empty folder.
       let folder = file.deletingLastPathComponent()
       try FileManager.default.removeItem(at: folder)
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: false)

@@ -61,7 +61,7 @@ import Testing
             number)
         }
       }
-      // From "before it has read anything" to "after it has answered everything".
+      // The kill may come before the node has read anything, or after it has answered everything.
       let pause = UInt32.random(in: 0..<random.pick([300, 3_000, 30_000]), using: &random)
       let id = node.id
       let killer = Thread {

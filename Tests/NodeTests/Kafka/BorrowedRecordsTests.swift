@@ -2,10 +2,12 @@ import MKLinePipeline
 import TestSupport
 import Testing
 
-/// Records that a reply is borrowed, and not given a copy of, are the right ones also when it leaves late.
+/// A reply that borrows its records instead of copying them is correct even if it is written much
+/// later.
 ///
-/// Method: keys get records of all sizes and are polled from anywhere, all lines at once, so that the logs
-/// have grown by megabytes before a reply is put together; each equals the reply of a naive model.
+/// Method: records of all sizes are sent and polled from random offsets in one batch of input, so
+/// the logs grow by megabytes before a reply is assembled. Each reply must equal that of a naive
+/// model.
 @Suite struct BorrowedRecordsTests {
   @Test func delayedRepliesContainThePolledRecords() {
     var random = SeededGenerator()
@@ -30,7 +32,8 @@ import Testing
     }
   }
 
-  /// Whoever has to copy the replies of a batch before they are written holds a few of them at once.
+  /// A batch is answered in pieces, so a writer that must copy the replies holds only a few at a
+  /// time.
   @Test func aBatchOfLargePollsIsServedPieceByPiece() {
     var node = NodeInProcess.initialized()
     _ = node.replies(to: (0..<700).map { Turn.send(letters(1_000), at: $0) }.requests)

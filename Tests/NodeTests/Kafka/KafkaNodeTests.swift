@@ -2,10 +2,10 @@ import Testing
 
 @testable import MKNode
 
-/// What the node decides: offsets, polls, commits and lists, and what `init` changes.
+/// Covers the semantics of sends, polls, commits, lists and `init`.
 ///
-/// Method: conversations with a fresh node, each reply compared byte for byte. How requests may be
-/// written is the matter of `GeneralRequestParserTests`.
+/// Method: each reply of a fresh node is compared byte for byte. `GeneralRequestParserTests` covers
+/// the syntax of requests.
 @Suite struct KafkaNodeTests {
   @Test(arguments: [
     (#"{"a":-9223372036854775808}"#, #"{"a":[[0,"x"],[1,"y"],[2,"z"]]}"#),
@@ -21,7 +21,7 @@ import Testing
     (#"{"b":0,"unknown":0,"a":2}"#, #"{"b":[[0,true]],"a":[[2,"z"]]}"#),
     (#"{"unknown":0,"a":2,"b":1}"#, #"{"a":[[2,"z"]]}"#),
   ])
-  func pollReturnsTheRecordsFromTheOffsetOn(_ offsets: String, _ messages: String) {
+  func pollReturnsTheRecordsAtOrAfterTheOffset(_ offsets: String, _ messages: String) {
     expectConversation([
       .send(#""x""#, to: "a", at: 0),
       .send(#""y""#, to: "a", at: 1),
@@ -31,7 +31,8 @@ import Testing
     ])
   }
 
-  /// Beyond 16 KiB a key is stored in its own chunk; the first of all may be such a one.
+  /// A key longer than 16 KiB is stored in its own chunk, which may be the first chunk of the
+  /// arena.
   @Test(arguments: [
     (20_000, 9), (9, 20_000), (16_385, 9), (16_384, 9), (16_385, 16_384), (70_000, 20_000),
   ])
@@ -45,7 +46,7 @@ import Testing
     ])
   }
 
-  @Test func pollMakesNoLog() {
+  @Test func pollCreatesNoLog() {
     var node = NodeInProcess.initialized()
     _ = node.replies(to: [Turn.poll(records: ""), .list(#"["a"]"#, gives: "{}")].requests)
     #expect(node.statistics.logCount == 0)
@@ -71,7 +72,7 @@ import Testing
     ])
   }
 
-  @Test func listLeavesOutKeysThatNobodyCommitted() {
+  @Test func listOmitsKeysWithoutACommit() {
     expectConversation([
       .send("1", to: "sent", at: 0),
       .commit(#"{"b":2,"a":1}"#),
@@ -93,7 +94,7 @@ import Testing
     #expect(
       node.replies(to: #"{"src":"c1","dest":"n7","body":{"type":"poll","offsets":{}}}"#)
         == [#"{"src":"n7","dest":"c1","body":{\#(refusal)}}"#])
-    // Without a destination there is no name that the answer could be sent under.
+    // Without `dest`, the node has no name to use as the sender of a reply.
     #expect(node.replies(to: #"{"src":"c1","body":\#(body)}"#) == [])
     #expect(node.replies(to: #"{"src":"c1","dest":"","body":\#(body)}"#) == [])
     #expect(

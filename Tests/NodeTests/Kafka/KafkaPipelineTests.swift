@@ -6,11 +6,11 @@ import Testing
 
 @testable import MKNode
 
-/// The whole node in this process: the pipeline, the kafka service and a host without descriptors, in
-/// virtual time.
+/// Runs the pipeline and the kafka service in this process, on a simulated host with a virtual
+/// clock.
 ///
-/// Method: the replies of a real process to random traffic are compared with this in `WorkerTests`; here the
-/// twin is the node without a pipeline, and the time is moved by hand.
+/// Method: the replies are compared with those of a node without a pipeline. `WorkerTests` does the
+/// same for a real process.
 @Suite struct KafkaPipelineTests {
   private let clock = SimulatedClock()
   private let host: SimulatedHost
@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: [0, 30])
-  func randomTrafficInAnyPiecesIsAnsweredAsWithoutAPipeline(wildPercentage: Int) {
+  func thePipelineDoesNotChangeTheRepliesToRandomTraffic(wildPercentage: Int) {
     var random = SeededGenerator()
     var traffic = Traffic(random, wildPercentage: wildPercentage)
     let text = Array((initLine() + "\n" + traffic.text(byteCount: 250_000)).utf8)
@@ -54,7 +54,7 @@ import Testing
     var worker = worker(statisticsInterval: 10)
     host.send((initLine() + "\n").utf8)
     #expect(worker.turn() == .served)
-    // Reports that were missed are left out, and do not shift the later ones.
+    // Missed reports are skipped, and do not shift the later ones.
     let start = clock.now
     for (seconds, count) in [(9.999, 0), (10, 1), (15, 1), (45, 2), (49.999, 2), (50, 3)] {
       clock.move(to: start.advanced(bySeconds: seconds))

@@ -5,7 +5,7 @@ import Testing
 
 @testable import MKNode
 
-/// At `--max-log-bytes` the node refuses what needs more memory, and serves everything else.
+/// At `--max-log-bytes`, the node refuses requests that need more memory, and serves all others.
 @Suite(.waiting) struct MemoryLimitTests {
   private static let text = "the logs have reached their memory limit, --max-log-bytes"
 
@@ -64,7 +64,7 @@ import Testing
     let budget = MemoryBudget(byteCount: mebibytes << 20)
     let (line, poll) = (budget.lineByteCountMax, budget.pollByteCountMax)
     let logs = budget.logByteCountMax(lineByteCountMax: line, pollByteCountMax: poll)
-    #expect(logs > mebibytes << 20 / 8 && logs + 8 * line < mebibytes << 20)
+    #expect(logs > (mebibytes << 20) / 8 && logs + 8 * line < mebibytes << 20)
     #expect((line == 64 << 20 && poll == 16 << 20) == (mebibytes >= 2_048))
   }
 }

@@ -1,18 +1,18 @@
 import TestSupport
 import Testing
 
-/// A reply to a poll holds as many bytes of records as `--max-poll-bytes` allows, over all of its
-/// keys, and its first record always.
+/// A poll reply holds as many bytes of records as `--max-poll-bytes` allows, summed over all keys,
+/// and always at least one record.
 ///
 /// The limit counts the bytes between the brackets of each key: `[0,"a"],[1,"b"]`.
 @Suite struct PollLimitTests {
-  /// The records of a few keys, by the bytes that a poll sends for each.
+  /// The wire size of each record, for each of a few keys.
   typealias Arrangement = [[Int]]
 
-  /// What a reply holds: of each key how many records, from the first on.
+  /// Returns the number of records of each key that a reply must hold.
   ///
-  /// Said the other way round than the node does it: of all that is there the records are taken one by
-  /// one, in the order of the reply, and each is included if the reply stays within the limit.
+  /// Unlike the node, this model adds one record at a time, in the order of the reply, and includes
+  /// it if the reply stays within the limit.
   static func expectedCounts(_ arrangement: Arrangement, limit: Int) -> [Int] {
     var counts = arrangement.map { _ in 0 }
     for (key, sizes) in arrangement.enumerated() {
@@ -26,15 +26,16 @@ import Testing
     return counts
   }
 
-  /// The bytes of the records that a reply with so many of each key holds, and of the commas between
-  /// two of one key.
+  /// Returns the size of the first `counts` records of each key, including the commas between them.
   static func byteCount(_ arrangement: Arrangement, _ counts: [Int]) -> Int {
     zip(arrangement, counts).reduce(0) { sum, key in
       sum + key.0.prefix(key.1).reduce(0, +) + max(key.1 - 1, 0)
     }
   }
 
-  /// Sends the records and polls all keys; each further poll goes on from where the last one ended.
+  /// Sends the records and polls all keys.
+  ///
+  /// Each further poll continues where the previous one ended.
   static func expectReply(_ arrangement: Arrangement, limit: Int, pollCount: Int = 1) {
     var turns: [Turn] = []
     var records: [[String]] = arrangement.map { _ in [] }
@@ -61,7 +62,7 @@ import Testing
     expectSame(node.replies(to: turns.requests), turns.replies, "\(arrangement), limit \(limit)")
   }
 
-  /// Every limit where what fits changes, and its neighbours.
+  /// Returns each limit at which the reply changes, and its neighbours.
   static func limits(of arrangement: Arrangement) -> [Int] {
     var sums: Set<Int> = [0]
     for sizes in arrangement {
@@ -72,8 +73,9 @@ import Testing
     return Set(limits).filter { $0 > 0 }.sorted() + [Int.max]
   }
 
-  /// One to three keys of up to two records, each of them small or not; the third is always the same but
-  /// with `EFFORT=10`.
+  /// Covers three keys with up to two records of two sizes.
+  ///
+  /// The third key varies only with `EFFORT=10`.
   @Test func everyArrangementOfSmallRecordsRespectsEveryLimit() {
     let keys: [[Int]] = [[], [7], [20], [7, 7], [7, 20], [20, 7]]
     for first in keys {
@@ -86,7 +88,8 @@ import Testing
     }
   }
 
-  /// Records that lie in a segment of their own, logs of several segments, in every order of keys.
+  /// Covers records that have a segment of their own and logs with several segments, in various
+  /// orders.
   @Test(arguments: [
     [[10, 20_000], [10], [20_000]], [[20_000], [10, 20_000], [10]],
     [[10], [20_000, 10], [20_000, 20_000]], [[70_000, 10, 70_000], [10], [70_000]],
@@ -112,9 +115,10 @@ import Testing
     }
   }
 
-  /// Whoever polls on from where each key's records ended gets all of them, whatever the limit.
+  /// A client that continues each key after its last polled record receives all records, under any
+  /// limit.
   @Test(arguments: [1, 30, 20_000, 20_013])
-  func pollingSeveralKeysOnDrainsThemAll(limit: Int) {
+  func repeatedPollsReturnAllRecordsOfAllKeys(limit: Int) {
     let arrangement = [[10, 20_000, 10, 10], [20_000], [10, 10, 10], [30_000, 7]]
     Self.expectReply(arrangement, limit: limit, pollCount: 11)
   }

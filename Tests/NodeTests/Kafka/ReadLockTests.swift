@@ -49,7 +49,8 @@ import Testing
     reader.leave()
   }
 
-  /// The replies to the reads fill the outbox, so they are handed out before the send asks for the lock.
+  /// The replies to the reads fill the outbox, so they are delivered before the send requests the
+  /// lock.
   @Test func readsInABatchWithAWriteDoNotWaitButTheWriteDoes() {
     let logs = Logs()
     var node = prepare(logs)

@@ -3,14 +3,14 @@ import Testing
 
 @testable import MKNode
 
-/// Names and numbers are sent back in every reply as they came.
+/// Replies repeat the names and message IDs of their requests verbatim.
 @Suite struct ReplyTests {
   @Test(arguments: [
     (#"c1"#, "n0"), (#"c\u0031"#, #"n\u0030"#), (#"\"\\\/"#, #"\n"#), ("é€\u{1F600}", "ü"),
     (String(repeating: "a long name ", count: 400), String(repeating: "x", count: 5_000)),
     ("}]", "{["), (#"\ud800"#, " "),
   ])
-  func namesComeBackAsTheyWereWritten(_ client: String, _ name: String) {
+  func namesAreReturnedVerbatim(_ client: String, _ name: String) {
     var node = NodeInProcess()
     let replies = node.replies(
       to: """
@@ -33,7 +33,7 @@ import Testing
       ])
   }
 
-  /// Replies around all sizes at which the output may have to grow.
+  /// The sizes lie around those at which the output buffer may have to grow.
   @Test func repliesOfEverySizeAreComplete() {
     var node = NodeInProcess.initialized()
     for count in Array(0..<80) + [4_000, 4_096, 8_192, 65_536, 300_000] {

@@ -8,7 +8,7 @@ import Testing
 
 /// The line of statistics: its contents, and when it is printed.
 @Suite(.waiting) struct StatisticsReportTests {
-  @Test func lineNamesEverything() throws {
+  @Test func theLineContainsEveryCounter() throws {
     var report = StatisticsReport()
     for (requestCount, byteCount) in [(3, 1_000), (17, 20), (5, 4)] {
       var batch = RequestBatch()

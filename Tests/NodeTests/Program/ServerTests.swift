@@ -60,7 +60,7 @@ import Testing
   }
 
   /// If stderr is full, the node continues and later reports how many messages it dropped.
-  @Test func fullStandardErrorStopsNothing() throws {
+  @Test func fullStandardErrorDoesNotBlockTheNode() throws {
     let node = try NodeProcess().initialized()
     node.fillErrors()
     for _ in 0..<28 { try node.expect("bad\n" + poll.requestLine(), [poll.replyLine()]) }
@@ -68,7 +68,7 @@ import Testing
     #expect(try node.end().contains("28 more problems were not printed"))
   }
 
-  @Test func noInputIsNoOutput() throws {
+  @Test func emptyInputProducesNoOutput() throws {
     let node = try NodeProcess()
     #expect(try node.exchange("".utf8) == [])
     try node.expectExit(0)
@@ -116,7 +116,7 @@ import Testing
 
   // MARK: Framing
 
-  @Test func oneByteAtATimeIsEnough() throws {
+  @Test func inputMayArriveOneByteAtATime() throws {
     let node = try NodeProcess().initialized()
     let turns = [Turn].sendAndPoll("1")
     for character in turns.requests { try node.feed(String(character)) }
@@ -134,7 +134,7 @@ import Testing
   }
 
   @Test(arguments: [NodeProcess.End.pipe, .nonblockingPipe])
-  func descriptorsMayBlockOrNot(_ end: NodeProcess.End) throws {
+  func blockingAndNonblockingDescriptorsWork(_ end: NodeProcess.End) throws {
     let node = try NodeProcess(["--quiet"], input: end, output: end).initialized()
     usleep(20_000)
     let sends = (0..<400).map { Turn.send(letters(900), at: $0) }
@@ -176,7 +176,7 @@ import Testing
     #expect(errors.matches(of: /dropped a line of more than 100000 bytes/).count == 1)
   }
 
-  @Test func limitOfALineIsExact() throws {
+  @Test func theLineLimitIsExact() throws {
     let node = try NodeProcess(["--max-line-bytes", "200"]).initialized()
     for length in 199...202 {
       // With a space before it, a line is not in Maelstrom's form.
@@ -231,7 +231,7 @@ import Testing
     let before = try node.peakMemory()
     let record = letters(1 << 18)
     try node.expect([.send(record, at: 0)])
-    // 700 long polls would be answered by 175 MiB; the pipes hold a MiB at most in each direction.
+    // The replies to these 700 polls total 175 MiB, but a pipe holds at most 1 MiB.
     let poll = Turn.poll(records: "[0,\(record)]")
     let line = String(repeating: " ", count: 4_000) + poll.requestLine()
     let polls = Array(String(repeating: line, count: 700).utf8)

@@ -12,7 +12,7 @@ import Testing
   }
 
   @Test(arguments: [SIGTERM, SIGINT], [false, true])
-  func whatWasReadIsAnsweredAlsoWithoutALineFeed(_ signal: Int32, isAsOnMacOS: Bool) throws {
+  func aLastLineWithoutALineFeedIsAnswered(_ signal: Int32, isAsOnMacOS: Bool) throws {
     let node = try NodeProcess(isAsOnMacOS: isAsOnMacOS).initialized()
     let polls = [Turn].emptyPolls(3)
     try node.feed(polls.requests.dropLast())
@@ -27,7 +27,7 @@ import Testing
     let block = [Turn].sends(at: 0..<500).requests
     try node.write(block)
     _ = try node.readLine()
-    // The input never ends by itself, and goes on after the signal.
+    // The input is never closed, and continues after the signal.
     for round in 0..<20 {
       if round == 10 { node.send(signal) }
       _ = try? node.write(Array(block.utf8), until: .now + 0.001)
@@ -83,7 +83,7 @@ import Testing
 
   /// Checks one node with a slow reader, and returns false if the machine has stalled that reader.
   ///
-  /// The node is then right to give up, so the attempt shows nothing.
+  /// In that case the node is right to give up, so the attempt is inconclusive.
   private func readSlowly(
     _ output: NodeProcess.End, _ arguments: [String], _ byteCount: Int, _ isBusy: Bool
   ) throws -> Bool {
@@ -180,7 +180,7 @@ import Testing
     }
   }
 
-  @Test func ignoredTerminationEndsTheNodeAndIgnoredInterruptDoesNot() throws {
+  @Test func onlySIGINTStaysIgnoredIfTheParentIgnoredIt() throws {
     let node = try NodeProcess(inheriting: .init(ignored: [SIGTERM, SIGINT])).initialized()
     node.send(SIGINT)
     try node.expect([.emptyPoll])
@@ -188,7 +188,7 @@ import Testing
     try node.expectExit(0)
   }
 
-  @Test func closedOutputIsNoticedHoweverItsSignalIsInherited() throws {
+  @Test func closedOutputIsDetectedIfSIGPIPEIsBlockedOrIgnored() throws {
     for inheritance in [
       NodeProcess.Inheritance(blocked: [SIGPIPE]), NodeProcess.Inheritance(ignored: [SIGPIPE]),
     ] {

@@ -12,7 +12,7 @@ import Testing
 /// tests hold there too.
 @Suite(.waiting) struct WorkerTests {
   @Test(arguments: [0, 5, 60])
-  func muchInputAtOnceIsAnsweredAsInProcess(wildPercentage: Int) throws {
+  func bulkInputIsAnsweredAsByAnInProcessNode(wildPercentage: Int) throws {
     var traffic = Traffic(SeededGenerator(), wildPercentage: wildPercentage)
     let text = initLine() + "\n" + traffic.text(byteCount: Effort.fullRounds(600_000))
     let node = try NodeProcess(["--quiet"])
@@ -57,7 +57,7 @@ import Testing
   }
 
   /// Mixes long lines and overlong lines into enough traffic to keep two workers busy.
-  @Test func linesLongerThanABlockAreServedOrDroppedAmongMany() throws {
+  @Test func longLinesInBulkInputAreServedOrDropped() throws {
     let node = try NodeProcess(["--quiet", "--max-line-bytes", "400000"]).initialized()
     let rounds: [[Turn]] = (0..<8).map {
       .emptyPolls(1_300) + [.send(letters(300_000), at: $0)] + .emptyPolls(200)
@@ -86,7 +86,7 @@ import Testing
   }
 
   /// Small batches do not need a second worker.
-  @Test func littleInputStartsNoSecondWorker() throws {
+  @Test func smallBatchesStartNoSecondWorker() throws {
     let node = try NodeProcess(["--quiet"]).initialized()
     for _ in 0..<50 { try node.expect(.emptyPolls(200)) }
     #expect(try node.threadCount() == 1)
@@ -104,7 +104,7 @@ import Testing
 
   /// The position in an error message is relative to its line, not to the read buffer.
   @Test(arguments: [0, 1, 400, 1_000, 2_000])
-  func byteOfAProblemCountsFromTheStartOfItsLine(_ lineCountBefore: Int) throws {
+  func errorPositionsAreRelativeToTheLine(_ lineCountBefore: Int) throws {
     let before = [Turn].emptyPolls(lineCountBefore).requests
     let long = String(repeating: " ", count: 200_000)
     let node = try NodeProcess().initialized()
@@ -176,7 +176,7 @@ import Testing
   }
 
   /// Every bad line is reported on stderr, whichever worker reads it.
-  @Test func badLinesAmongManyAreReported() throws {
+  @Test func badLinesInBulkInputAreReported() throws {
     let node = try NodeProcess().initialized()
     try node.exchange(
       (0..<5).map { [Turn].emptyPolls(1_000).requests + "bad \($0)\n" }.joined().utf8)

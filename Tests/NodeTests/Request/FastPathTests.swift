@@ -2,7 +2,7 @@ import MKLinePipeline
 import TestSupport
 import Testing
 
-/// No fast path is looser than the general parser: if it accepts a line, it reads the same request.
+/// If a fast path accepts a line, the general parser accepts it too and reads the same request.
 @Suite struct FastPathTests {
   /// Whether a fast path accepts a line; if so, expects the result of the general parser.
   private func isAccepted(_ line: [UInt8], by path: FastPath) -> Bool {
@@ -16,9 +16,10 @@ import Testing
     return true
   }
 
-  /// A fast path counts the line feed: exactly at the limit, the general parser decides.
+  /// A fast path counts the line feed, so it leaves a line of exactly the maximum length to the
+  /// general parser.
   @Test(arguments: FastPath.allCases)
-  func linesAreAcceptedUpToTheLimitOfTheirLength(_ path: FastPath) {
+  func linesAreAcceptedUpToTheLengthLimit(_ path: FastPath) {
     for line in path.lines {
       #expect(isAccepted(line, by: path), "\(line.text)")
       #expect(
@@ -59,7 +60,7 @@ import Testing
     ],
   ]
 
-  @Test func otherFormsAreLeftToTheGeneralDecoder() {
+  @Test func otherFormsAreLeftToTheGeneralParser() {
     for (path, lines) in Self.otherForms {
       #expect(lines.filter { isAccepted(Array($0.utf8), by: path) } == [], "\(path)")
     }
@@ -77,7 +78,7 @@ import Testing
   }
 
   /// The window of the canonical parser may end at any position.
-  @Test func namesAndListsOfEachLengthAreReadAlike() {
+  @Test func namesAndListsOfEveryLengthAgreeWithTheGeneralParser() {
     var lines: [String] = []
     for length in 0...300 {
       let name = String(repeating: "k", count: length)
@@ -90,12 +91,14 @@ import Testing
         #"{"id":1,"src":"c2","dest":"n0","body":{"offsets":{\#(offsets)},"type":"poll","msg_id":3}}"#,
       ]
     }
-    // All lists, and the shorter names.
+    // The fast path accepts all lists of offsets, and the shorter names.
     #expect(lines.count { isAccepted(Array($0.utf8), by: .canonical) } > 700)
   }
 
   @Test(arguments: [(FastPath.canonical, 20, 1_000), (.unordered, 80, 2_000)])
-  func randomRequestsAreReadAlike(_ path: FastPath, wildPercentage: Int, lineCount: Int) {
+  func randomRequestsAgreeWithTheGeneralParser(
+    _ path: FastPath, wildPercentage: Int, lineCount: Int
+  ) {
     var traffic = Traffic(SeededGenerator(), wildPercentage: wildPercentage)
     let count = (0..<Effort.fullRounds(lineCount)).count { _ in
       isAccepted(Array(traffic.next().text.utf8), by: path)
@@ -104,7 +107,7 @@ import Testing
   }
 
   @Test(arguments: [(FastPath.canonical, 2_000, 10), (.unordered, 4_000, 100)])
-  func randomlyCorruptedRequestsAreReadAlike(
+  func corruptedRequestsAgreeWithTheGeneralParser(
     _ path: FastPath, lineCount: Int, acceptedCountMin: Int
   ) {
     var random = SeededGenerator()
@@ -118,8 +121,9 @@ import Testing
     #expect(count > Effort.fullRounds(acceptedCountMin))
   }
 
-  /// A node with fast paths gives the replies of one without, and serves the next line.
-  @Test func everyCorruptionIsAnsweredAlike() {
+  /// A node gives the same replies with and without fast paths, and serves the line after a
+  /// corrupted one.
+  @Test func fastPathsDoNotChangeTheRepliesToCorruptedLines() {
     var random = SeededGenerator()
     let next = #"{"id":1,"src":"c9","dest":"n0","body":{"offsets":{},"type":"poll","msg_id":8}}"#
     let answer = #"{"src":"n0","dest":"c9","body":{"type":"poll_ok","msgs":{},"in_reply_to":8}}"#

@@ -1,19 +1,19 @@
 import Testing
 
-/// How requests may be written, and what is refused.
+/// Covers the accepted syntax of requests, and the errors for invalid ones.
 ///
-/// Method: tables of whole lines, or of bodies, and the replies of an initialized node, byte for
-/// byte. The tables are run with and without the fast paths before the general parser.
+/// Method: the replies of an initialized node to tables of lines or bodies are compared byte for
+/// byte. Each table runs with and without the fast paths.
 @Suite struct GeneralRequestParserTests {
   // MARK: Form
 
   /// One request in many forms: each appends `[1]` to the log of `k1`.
   @Test(arguments: [
     #"{"id":5,"src":"c1","dest":"n0","body":{"key":"k1","msg":[1],"type":"send","msg_id":7}}"#,
-    // Any order, at the top and in the body.
+    // The members of the message and of its body may be in any order.
     #"{"body":{"msg_id":7,"type":"send","msg":[1],"key":"k1"},"dest":"n0","src":"c1","id":5}"#,
     #"{"dest":"n0","body":{"type":"send","msg_id":7,"key":"k1","msg":[1]},"src":"c1","id":5}"#,
-    // `id` may be missing, or anything.
+    // `id` may be missing or have any value.
     #"{"src":"c1","dest":"n0","body":{"key":"k1","msg":[1],"type":"send","msg_id":7}}"#,
     #"{"id":null,"src":"c1","dest":"n0","body":{"key":"k1","msg":[1],"type":"send","msg_id":7}}"#,
     #"{"id":"5","src":"c1","dest":"n0","body":{"key":"k1","msg":[1],"type":"send","msg_id":7}}"#,
@@ -25,7 +25,7 @@ import Testing
     // A carriage return at the end.
     #"{"id":5,"src":"c1","dest":"n0","body":{"key":"k1","msg":[1],"type":"send","msg_id":7}}"#
       + "\r",
-    // Unknown fields, also such as look like known ones.
+    // Unknown fields are ignored, even if they resemble known ones.
     #"{"id":5,"new":{"src":"c9","body":{"type":"poll"}},"src":"c1","dest":"n0","body":"#
       + #"{"key":"k1","x":[{"msg":2,"key":"k2"}],"msg":[1],"Type":"poll","type":"send","msg_id":7}}"#,
     #"{"id":5,"src":"c1","dest":"n0","type":"poll","msg_id":8,"body":"#
@@ -35,7 +35,7 @@ import Testing
       + #"[1],"\u0074ype":"\u0073end","msg\u005fid":7}}"#,
     #"{"id":5,"src":"c1","dest":"n0","body":{"key":"\u006b1","msg":[1],"type":"send","msg_id":7}}"#,
     #"{"id":5,"src":"c1","dest":"n0","body":{"key":"k\u0031","msg":[1],"type":"s\u0065nd","msg_id":7}}"#,
-    // Names that occur twice count the last time.
+    // If a name occurs twice, the last value is used.
     #"{"id":5,"src":"c9","src":"c1","dest":"n9","dest":"n0","body":{"key":"k9","msg":9,"#
       + #""type":"poll","msg_id":9,"key":"k1","msg":[1],"type":"send","msg_id":7}}"#,
     #"{"id":5,"src":"c1","dest":"n0","body":{"key":"k9","msg":9,"type":"send","msg_id":9},"body":"#
@@ -45,7 +45,7 @@ import Testing
     #"{"src":null,"body":5,"dest":[],"src":"c1","dest":"n0","body":"#
       + #"{"key":"k1","msg":[1],"type":"send","msg_id":7}}"#,
   ])
-  func formOfARequestIsFree(_ line: String) {
+  func equivalentFormsOfARequestAreAccepted(_ line: String) {
     let poll = Turn.poll(key: "k1", records: "[0,[1]]")
     expectReplies(
       to: line + "\n" + poll.requestLine(),
@@ -76,7 +76,7 @@ import Testing
     expectConversation([
       .send("1", to: plain, at: 0),
       .send("2", to: escaped, at: 1),
-      // Replies name keys as the request did.
+      // A reply spells each key as the request did.
       .poll(#"{"\#(plain)":0}"#, gives: #"{"\#(plain)":[[0,1],[1,2]]}"#),
       .poll(#"{"\#(escaped)":1}"#, gives: #"{"\#(escaped)":[[1,2]]}"#),
       .poll(#"{"\#(escaped)":3,"\#(plain)":1}"#, gives: #"{"\#(plain)":[[1,2]]}"#),
@@ -85,7 +85,7 @@ import Testing
     ])
   }
 
-  /// Keys are bytes: what Unicode calls equivalent, or a string of C would cut off, is different.
+  /// Keys are compared as bytes, without Unicode normalisation and without stopping at a NUL.
   @Test(arguments: [
     ("\u{E9}", "e\u{301}"), ("a", "A"), ("a", "a "), ("1", "01"), ("", #"\u0000"#),
     (#"a\u0000"#, "a"), (#"a\u0000b"#, #"a\u0000c"#), (#"\ud800"#, #"\ud801"#),
@@ -114,7 +114,7 @@ import Testing
     #"{"body":{"type":"init"},"msg":{"msg":{"msg":[{"msg_id":3}]}}}"#,
     #"[1,"a",null,true,{"b":[-1.5e-5,"\u00e9"]},[]]"#,
   ])
-  func payloadComesBackByteForByte(_ payload: String) {
+  func payloadIsReturnedVerbatim(_ payload: String) {
     expectConversation([
       .send(payload, at: 0),
       Turn(#""type":"send","msg":\#(payload),"key":"k""#, #""type":"send_ok","offset":1"#),
@@ -123,7 +123,7 @@ import Testing
     ])
   }
 
-  @Test func payloadThatHoldsALineFeedIsTwoLines() {
+  @Test func aLineFeedInAPayloadEndsTheLine() {
     for rest in ["1]", "", #""x"]"#] {
       var node = NodeInProcess.initialized()
       let turns: [Turn] = [.send("[\n" + rest, at: 0), .poll(records: "")]
@@ -138,7 +138,7 @@ import Testing
     "0", "1", "999999999999999", "1000000000000000", "9007199254740993", "9223372036854775807",
     "-1", "-9223372036854775808", "-0",
   ])
-  func numberOfTheRequestComesBackExactly(_ number: String) throws {
+  func theMessageIDIsReturnedExactly(_ number: String) throws {
     expectReplies(
       to:
         #"{"id":1,"src":"c1","dest":"n0","body":{"offsets":{},"type":"poll","msg_id":\#(number)}}"#,
@@ -158,7 +158,7 @@ import Testing
     ])
   }
 
-  @Test func unknownTypeIsShownAsItWasWrittenUnlessItIsLong() {
+  @Test func unknownTypeIsQuotedVerbatimUnlessItIsLong() {
     expectConversation([
       .refused(#""type":"\u0041\n\"é""#, code: 10, #"unknown request type \"\u0041\n\"é\""#),
       .refused(
@@ -166,7 +166,8 @@ import Testing
     ])
   }
 
-  /// A request without one of its fields, that field, what it must be, and values that it must not have.
+  /// Each case has a request that lacks a field, the field's name, its expected type, and invalid
+  /// values.
   private static let fields: [(String, String, String, [String])] = [
     (#""key":"k","msg":1"#, "type", "a string", ["5", "null", #"["send"]"#, #"{"type":"send"}"#]),
     (#""type":"send","msg":1"#, "key", "a string", ["1", "null", #"["k"]"#, #""k","key":5"#]),
@@ -200,7 +201,7 @@ import Testing
     }
   }
 
-  @Test func refusalOfAMessageWithoutANumberHasNone() {
+  @Test func refusalOmitsInReplyToWithoutAValidMessageID() {
     func expect(_ members: String, _ field: String, _ problem: String) {
       let reply = Turn.refused("", #"the field \"\#(field)\" \#(problem)"#).reply
       expectReplies(
@@ -241,7 +242,7 @@ import Testing
     ),
     ("dropped a line that is not JSON", ["", " ", "\r", "{", "{]"]),
   ])
-  func lineThatNobodyCanBeAnsweredForIsDropped(_ failure: String, _ lines: [String]) throws {
+  func lineWithoutAnIdentifiableSenderIsDropped(_ failure: String, _ lines: [String]) throws {
     let next = #"{"src":"c1","dest":"n0","body":{"type":"poll","offsets":{},"msg_id":9}}"#
     let reply = #"{"src":"n0","dest":"c1","body":{"type":"poll_ok","msgs":{},"in_reply_to":9}}"#
     for line in lines {

@@ -4,7 +4,7 @@ import Testing
 
 /// The sender of a line that is not JSON gets an error reply, if the line still identifies it.
 @Suite struct InvalidLineSenderTests {
-  /// A broken rule, the members that break it, and the position of the error in them.
+  /// For each error message, members that cause it and the position of the error within them.
   private static let brokenRules: [String: [String: Int]] = [
     "no such escape": [#""msg":"\x""#: 8, #""key":"k\q""#: 9, #""ke\q":"k""#: 4],
     #"\\u needs four hexadecimal digits"#: [#""msg":"\u12""#: 11, #""msg":"\u12G4""#: 11],
@@ -28,7 +28,8 @@ import Testing
     for (rule, members) in Self.brokenRules {
       for (member, position) in members {
         let text = "the line is not valid JSON: \(rule) at byte \(start + position)"
-        // After another line: positions count from the start of their own line.
+        // The invalid line is not the first one, because positions are relative to the start of a
+        // line.
         let turns: [Turn] = [
           .emptyPoll, .refused(#""key":"k",\#(member),"type":"send""#, text), .emptyPoll,
         ]
@@ -48,7 +49,7 @@ import Testing
       [0xF5, 0x80, 0x80, 0x80],
       [0xFE], [0xFF],
     ] as [[UInt8]])
-  func bytesThatAreNotUTF8AreRefusedWhereverTheyStand(_ bytes: [UInt8]) {
+  func invalidUTF8IsRefusedInEveryField(_ bytes: [UInt8]) {
     for members in [#""key":"*","msg":1"#, #""key":"k","msg":"*""#, #""*":"y""#, #""x":"*""#] {
       let line = #"{"id":1,"src":"c1","dest":"n0","body":{\#(members),"type":"send","msg_id":2}}"#
       let text = line.utf8.flatMap { $0 == UInt8(ascii: "*") ? bytes : [$0] }
@@ -61,7 +62,7 @@ import Testing
     }
   }
 
-  /// Lines that are not JSON and do not show, or do not rightly show, who sent them.
+  /// These lines are not JSON, and their sender cannot be identified reliably.
   @Test(arguments: [
     #"{"id":1,"src":"c1","dest":"n0","body":{"key":"k","msg":1,"type":"send","msg_id":2}"#,
     #"{"id":1,"src":"c1","dest":"n0","body":{"key":"k","msg":"1,"type":"send","msg_id":2}}"#,
@@ -83,7 +84,7 @@ import Testing
     #"{"id":1,"src":"c1","dest":"n0","body":{"key":"k","msg":1,"type":"send","msg_id":2\"#,
     #"{"id":1,"src":"c1"#, #"{""#, #"{"src":"\"#, "{{{{", "{]}", #"{:"src""#,
   ])
-  func lineThatDoesNotShowItsSenderIsDropped(_ line: String) {
+  func lineWithoutAnIdentifiableSenderIsDropped(_ line: String) {
     var node = NodeInProcess.initialized()
     #expect(node.replies(to: line) == [])
     #expect(node.dropped.count == 1)
@@ -99,9 +100,10 @@ import Testing
       ])
   }
 
-  /// Lines with an error, and who gets the reply with which `msg_id`; nil if nobody does.
+  /// Each case has an invalid line, and the recipient and `msg_id` of its reply, or nil if there is
+  /// none.
   @Test(arguments: [
-    // A member counts if it is well-formed.
+    // Only well-formed members are used.
     (#"{"src":"c1" "c9","dest":"n0","body":{"msg_id":2}}"#, nil),
     (#"{"src":"c1","src":"c2" "c9","dest":"n0","body":{"msg_id":2}}"#, nil),
     (#"{"src":"c1":"c9","dest":"n0","body":{"msg_id":2}}"#, nil),
@@ -117,7 +119,7 @@ import Testing
     (#"{"src":"c1","dest":"n0","body":{"msg_id":2} 5}"#, nil),
     (#"{"src":"c1","dest":"n0" "body":{"msg_id":2}}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":2,}}"#, "c1 2"),
-    // A sender counts before the error only.
+    // The sender must precede the error.
     (#"{"body":{"msg":01,"msg_id":2},"src":"c1","dest":"n0"}"#, nil),
     (#"{"x":01,"src":"c1","dest":"n0","body":{"msg_id":2}}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg":01,"msg_id":2},"src":"c9"}"#, nil),
@@ -125,7 +127,7 @@ import Testing
     (#"{"src":"c1","dest":"n0","body":{"msg":01,"msg_id":2},"src":5}"#, nil),
     (#"{"src":"c1","src":5,"dest":"n0","body":{"msg":01,"msg_id":2}}"#, nil),
     (#"{"src":"c1","dest":"n0","x":[{"src":"c9"},01],"body":{"msg_id":2}}"#, "c1 2"),
-    // Of a name that occurs twice the last counts.
+    // If a name occurs twice, the last value is used.
     (#"{"src":"c9","src":"c1","dest":"n0","body":{"msg":01,"msg_id":2}}"#, "c1 2"),
     (#"{"src":"c9","sr\u0063":"c1","dest":"n0","body":{"msg":01,"msg_id":2}}"#, "c1 2"),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":1,"msg":01,"msg_id":2}}"#, "c1 2"),
@@ -133,13 +135,13 @@ import Testing
     (#"{"src":"c1","dest":"n0","body":{"msg_id":1,"msg":01},"body":{}}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":1,"msg":01},"body":5}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":1,"msg":01},"body":{"msg_id":2}}"#, "c1 2"),
-    // Any integer of 64 bits is a number, and minus zero is zero.
+    // `msg_id` may be any 64-bit integer, and -0 is 0.
     (#"{"src":"c1","dest":"n0","body":{"msg_id":0,x}}"#, "c1 0"),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":-0,x}}"#, "c1 0"),
     (#"{"src":"c1","dest":"n0","body":{"msg_id":-9223372036854775808,x}}"#, "c1 \(Int64.min)"),
     // Names may be written with escapes.
     (#"{"sr\u0063":"c1","d\u0065st":"n0","b\u006fdy":{"msg":01,"msg\u005fid":2}}"#, "c1 2"),
-    // What is not well-formed is skipped as a member, and more than one of them may be.
+    // Malformed members are skipped, even if there are several.
     (
       #"{"src":"c1","dest":"n0","body":{"key":"\q","x":{"msg_id":9},"msg":[01],"msg_id":2}}"#,
       "c1 2"
@@ -151,7 +153,7 @@ import Testing
     (#"{"src":"c1","dest":"n0","body":{"key":"a\","msg":"b\","msg_id":2}}"#, nil),
     (#"{"src":"c1","dest":"n0","body":{"msg":01,"msg_id":2}}{"src":"c9"}"#, nil),
   ])
-  func onlyWellFormedMembersCount(_ line: String, _ sender: String?) {
+  func onlyWellFormedMembersIdentifyTheSender(_ line: String, _ sender: String?) {
     var node = NodeInProcess.initialized()
     let replies = node.replies(to: line)
     if let sender {
@@ -167,8 +169,7 @@ import Testing
     }
   }
 
-  /// Valid lines with names and numbers in them, at positions where they mean nothing, that must not be
-  /// taken for the sender's.
+  /// Valid lines with decoys: names and IDs that must not be mistaken for those of the sender.
   private static let linesToCorrupt = [
     #"{"id":1,"src":"c1","dest":"n0","body":{"key":"k","msg":5,"type":"send","msg_id":7}}"#,
     #"{"src":"c1","dest":"n0","x":{"src":"c9"},"body":{"msg":{"src":"c9","msg_id":99},"msg_id":7}}"#,
@@ -178,14 +179,14 @@ import Testing
     #"{"src":"c9","src":"c1","dest":"n0","body":{"msg_id":99},"body":{"msg":[1,"c9"],"msg_id":7}}"#,
   ]
 
-  /// Whatever happens to one byte or one token of a valid line: who is answered is named before the
-  /// fault, by a well-formed member, and the number is that of a well-formed member.
+  /// After any corruption of one byte or token, the reply goes to a sender that a well-formed
+  /// member names before the error, and its ID comes from a well-formed member.
   @Test(arguments: linesToCorrupt)
   func theReplyGoesToTheSenderNamedBeforeTheError(_ line: String) throws {
     var random = SeededGenerator()
     let line = Array(line.utf8)
     let corrupted = Corruption.inOneByte(line, sampling: 3, &random) + Corruption.inOneToken(line)
-    let count = try corrupted.count(where: isAnsweredRightly)
+    let count = try corrupted.count(where: isAnsweredCorrectly)
     #expect(count > 100)
   }
 
@@ -200,20 +201,20 @@ import Testing
           Corruption.atRandom(&line, &random)
           continue
         }
-        // A stretch of the line once more, at another position.
+        // Copy a part of the line to another position.
         let index = Int.random(in: 0..<line.count, using: &random)
         let end = Int.random(in: index...min(index + 20, line.count), using: &random)
         line.insert(contentsOf: line[index..<end], at: .random(in: 0..<line.count, using: &random))
       }
-      if try isAnsweredRightly(line) { count += 1 }
+      if try isAnsweredCorrectly(line) { count += 1 }
     }
     #expect(count > Effort.fullRounds(20))
   }
 
-  /// Expects that a line, if it is not JSON and answered, is answered to whom it may be.
+  /// Expects that the reply to a line that is not JSON has the correct recipient and ID.
   ///
-  /// - Returns: whether it is answered so.
-  private func isAnsweredRightly(_ line: [UInt8]) throws -> Bool {
+  /// - Returns: whether there is such a reply.
+  private func isAnsweredCorrectly(_ line: [UInt8]) throws -> Bool {
     guard let request = DecodedRequest.read(line) else { return false }
     let text = request.payload.text
     guard request.kind == "error 12", text.contains("the line is not valid JSON"),
@@ -230,10 +231,11 @@ import Testing
     return true
   }
 
-  /// Half of the traffic is corrupted; whatever is answered is valid and has the right form.
+  /// Half of the lines are corrupted, and every reply must still be well-formed.
   ///
-  /// Payloads are left as they are: corrupted ones can be valid JSON that Foundation does not read.
-  @Test func repliesToCorruptedLinesAreWhatMaelstromAccepts() throws {
+  /// Payloads are not corrupted, because the result could be valid JSON that Foundation cannot
+  /// parse.
+  @Test func repliesToCorruptedLinesAreWellFormed() throws {
     var traffic = Traffic(SeededGenerator())
     var node = NodeInProcess.initialized()
     var count = 0

@@ -4,7 +4,7 @@ import Testing
 
 @testable import MKNode
 
-/// A payload is any value that lies in one line.
+/// A payload is any JSON value that ends within its line.
 @Suite struct PayloadParserTests {
   /// The payload at the start of a text.
   private func value(_ text: String) -> String? {
@@ -26,18 +26,18 @@ import Testing
     }
   }
 
-  /// Whitespace may hold line feeds, a line may not.
+  /// JSON allows line feeds as whitespace, but a line feed ends a message.
   @Test(arguments: ["[7,\n\"b\"]\n", "[\n]\n", "{\"a\":\n[1]}\n", "[7,\"b\n\"]\n", "\"a\nb\"\n"])
   func aPayloadDoesNotReachIntoTheNextLine(_ text: String) {
     #expect(value(text) == nil)
   }
 
   @Test(arguments: ["[01]\n", "[1,]\n", "{\"a\":[1}]\n", "", "\n", "-\n", "[1", "\"\\q\"\n"])
-  func whatIsNoValueIsNoPayload(_ text: String) {
+  func invalidJSONIsRejected(_ text: String) {
     #expect(value(text) == nil)
   }
 
-  /// The message and its body are around a payload.
+  /// The message and its body take two levels of nesting.
   @Test func aPayloadMayBeAsDeepAsALineAllows() {
     for depth in 1021...1023 {
       let text = nestedArrays(depth) + "\n"

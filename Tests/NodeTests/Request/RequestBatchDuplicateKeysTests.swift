@@ -1,10 +1,9 @@
 import TestSupport
 import Testing
 
-/// A key that is named twice counts the last time, and is answered once.
+/// If a request repeats a key, the last value is used and the key is answered once.
 ///
-/// Method: requests with few and with many keys, compared with what a
-/// dictionary makes of them.
+/// Method: requests with few and with many keys are compared with a dictionary.
 @Suite struct RequestBatchDuplicateKeysTests {
   @Test(arguments: [
     (#"{"a":0,"a":1}"#, #""a":1"#), (#"{"a":1,"a":0}"#, #""a":0"#),
@@ -18,7 +17,7 @@ import Testing
     ),
     (#"{"":5,"":6}"#, #""":6"#),
   ])
-  func lastOfEqualKeysCounts(_ offsets: String, _ kept: String) {
+  func theLastOfDuplicateKeysIsUsed(_ offsets: String, _ kept: String) {
     let keys = kept.matches(of: /"([^"]*)":/).map { "\"\($0.1)\"" }.joined(separator: ",")
     expectConversation([
       .commit(offsets),
@@ -27,7 +26,7 @@ import Testing
     ])
   }
 
-  /// Whether a value is of the right kind is decided for the one that counts.
+  /// Only the type of the last value is checked.
   @Test(arguments: [#""0""#, "null", "1.5", "9223372036854775808", "[0]", #"{"k":1}"#])
   func anInvalidValueOfAnEarlierDuplicateIsIgnored(_ wrong: String) {
     let problem = #"the field \"offsets\" must be an object with integers of 64 bits"#
@@ -39,7 +38,7 @@ import Testing
     ])
   }
 
-  @Test func eachPollOfAKeyNamedTwiceAnswersItOnce() {
+  @Test func aPollAnswersADuplicateKeyOnce() {
     expectConversation([
       .send("1", at: 0),
       .send("2", at: 1),
@@ -49,8 +48,9 @@ import Testing
     ])
   }
 
-  /// Counts on both sides of the sizes of the hash table, with and without a repetition, with keys that
-  /// differ in their first bytes, in their last ones, or in their length.
+  /// The key counts lie around the capacities of the hash table.
+  ///
+  /// The keys differ in their first bytes, their last bytes or their length, and some are repeated.
   @Test(arguments: [1, 2, 3, 4, 5, 13, 63, 64, 65, 255, 256, 257, 1_500, 2_049])
   func manyKeysAreDeduplicatedLikeADictionary(_ count: Int) {
     var random = SeededGenerator("manyKeysAreDeduplicatedLikeADictionary \(count)")

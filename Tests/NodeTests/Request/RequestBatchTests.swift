@@ -3,9 +3,9 @@ import Testing
 @testable import MKLinePipeline
 @testable import MKNode
 
-/// A batch is used again and again.
+/// A batch can be reused, and an invalid line leaves nothing in it.
 @Suite struct RequestBatchTests {
-  @Test func emptiedBatchIsAsGoodAsNew() {
+  @Test func removeAllResetsTheBatch() {
     let line = Array(
       #"{"src":"c","dest":"n","body":{"type":"poll","offsets":{"\u0041":0,"b":1}}}"#.utf8)
     var batch = RequestBatch()
@@ -22,7 +22,7 @@ import Testing
   }
 
   /// The entries of an invalid line are removed, and earlier entries remain.
-  @Test func lineThatFailsLeavesTheBatchAsItWas() throws {
+  @Test func anInvalidLineLeavesTheBatchUnchanged() throws {
     let good = #"{"src":"c","dest":"n","body":{"type":"poll","offsets":{"\u0041":0}}}"#
     let bad = #"{"src":"c","dest":"n","body":{"type":"poll","offsets":{"\u0042":0,"c":01}}}"#
     let text = Array("\(good)\n\(bad)".utf8)

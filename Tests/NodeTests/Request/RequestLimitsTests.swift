@@ -9,7 +9,8 @@ import Testing
 @Suite struct RequestLimitsTests {
   // MARK: Long lines
 
-  /// The beginning of a line, and who gets the reply with which `msg_id`; nil if nobody does.
+  /// Each case has the start of a line, and the recipient and `msg_id` of its reply, or nil if
+  /// there is none.
   @Test(
     arguments: [
       (#"{"id":1,"src":"c1","dest":"n0","body":{"key":"k","msg":"xx"#, "c1"),
@@ -17,14 +18,14 @@ import Testing
       (#" { "body" : { "msg_id" : -7 } , "\u0073rc" : "c1" , "x"#, "c1 -7"),
       (#"{"src":"c1","dest":"n0","body":{"msg_id":7}}   "#, "c1 7"),
       (#"{"src":"c9","src":"c1","body":{"msg_id":9,"msg_id":7,"#, "c1 7"),
-      // `msg_id` is incomplete, replaced, of another object, or after an error.
+      // `msg_id` is incomplete, overridden, part of another object, or follows an error.
       (#"{"src":"c1","body":{"msg_id":7"#, "c1"),
       (#"{"src":"c1","body":{"msg_id":7.5,"#, "c1"),
       (#"{"src":"c1","body":{"msg_id":7,"msg_id":"#, "c1"),
       (#"{"src":"c1","body":{"msg_id":7},"body":{"#, "c1"),
       (#"{"src":"c1","msg_id":7,"body":{"msg":{"msg_id":7,"#, "c1"),
       (#"{"src":"c1","body":{"msg":01,"msg_id":7,"#, "c1"),
-      // The same for `src`.
+      // `src` is unusable for one of those reasons.
       (#"{"src":"c1"#, nil), (#"{"src":"c1""#, nil), (#"{"src":"c1" "c9","#, nil),
       (#"{"src":"","#, nil), (#"{"src":5,"#, nil), (#"{"src":"c1","src":"c"#, nil),
       (#"{"body":{"src":"c1","#, nil), (#"{"id":01,"src":"c1","#, nil), (#"["src":"c1","#, nil),
@@ -59,7 +60,8 @@ import Testing
         .poll(offsets, gives: ""), .commit(offsets),
         .list("[\(keys.joined(separator: ","))]", gives: ""),
       ])
-      // The forms of all three parsers; a fast path may give up only after the keys.
+      // The suffixes reach all three parsers, and can make a fast path give up after it has read
+      // the keys.
       let line = turn.requestLine().dropLast(2)
       text += random.pick(["", " "]) + line + random.pick(["}\n", " }\n", ",\"x\":1}\n"])
       counts.append(count)

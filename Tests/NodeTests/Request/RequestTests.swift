@@ -32,7 +32,7 @@ import Testing
     #expect(EntryRange(range).indices == range)
   }
 
-  /// The first eight bytes of a key are stored as a word, the first of them lowest.
+  /// The first eight bytes of a key are stored as a little-endian word.
   @Test(arguments: ["", "k", "seven b", "eight by", "nine byte", "é", #"\u0000"#, #"k\u0031"#])
   func wordOfAKeyIsItsFirstEightBytes(_ key: String) throws {
     let line = #"{"src":"c","dest":"n","body":{"type":"poll","offsets":{"\#(key)":0}}}"#

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// Expects that Maelstrom accepts a line of the node's output as a reply (`doc/protocol.md`,
-/// § Messages): an object with no other members than it knows.
+/// Expects that a line is a reply that Maelstrom accepts: an object with only the known members
+/// (Maelstrom's `doc/protocol.md`, § Messages).
 func expectAcceptable(_ line: String) throws {
   let shown: Comment = "\(line.prefix(300))"
   // Foundation reads neither numbers beyond a double nor lone surrogates, though they are valid JSON.

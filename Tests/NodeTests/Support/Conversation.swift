@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// A request and its expected reply, both as the members of a `body` without the number of the message.
+/// A request and its expected reply, each as the members of a `body` without the message ID.
 struct Turn {
   let request: String
   let reply: String
@@ -52,7 +52,7 @@ struct Turn {
   }
 }
 
-/// A conversation; its messages are numbered from 2 on, since `init` has number 1.
+/// A conversation, whose message IDs start at 2 because `init` has ID 1.
 extension [Turn] {
   var requests: String { enumerated().map { $1.requestLine($0 + 2) }.joined() }
   var replies: [String] { enumerated().map { $1.replyLine($0 + 2) } }
@@ -61,7 +61,7 @@ extension [Turn] {
 
   static func emptyPolls(_ count: Int) -> [Turn] { Array(repeating: .emptyPoll, count: count) }
 
-  /// Sends the first record of a log, and polls it so many times.
+  /// Sends the first record of a log, and polls it `count` times.
   static func sendAndPoll(_ payload: String, times count: Int = 1) -> [Turn] {
     [.send(payload, at: 0)] + Array(repeating: .poll(records: "[0,\(payload)]"), count: count)
   }
@@ -74,7 +74,7 @@ func initLine(_ name: String = "n0", peers: [String] = []) -> String {
 
 let initReply = #"{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}"#
 
-/// A JSON string of so many letters.
+/// Returns a JSON string of `count` letters.
 ///
 /// `String(repeating:count:)` appends one letter at a time, which takes seconds for the megabytes of some tests.
 func letters(_ count: Int) -> String {

@@ -2,7 +2,7 @@ import TestSupport
 
 /// Ways to corrupt a line.
 enum Corruption {
-  /// One byte of each kind that JSON or UTF-8 tells apart.
+  /// One byte from each class that JSON or UTF-8 distinguishes.
   static let bytes =
     Array(" \t\r\n\"\\,:{}[]09-.eEtnux/".utf8) + [0x00, 0x1F, 0x7F, 0x80, 0xC3, 0xFF]
 
@@ -18,9 +18,9 @@ enum Corruption {
     }
   }
 
-  /// The line with each corruption at each byte.
+  /// Returns copies of the line with each kind of corruption at each byte.
   ///
-  /// - Parameter sampling: one in so many of `bytes` is tried at each position; `EFFORT=10` tries all 256 values.
+  /// - Parameter sampling: the fraction 1/`sampling` of `bytes` is tried; `EFFORT=10` tries all.
   static func inOneByte(_ line: [UInt8], sampling: Int, _ random: inout SeededGenerator)
     -> [[UInt8]]
   {
@@ -29,22 +29,26 @@ enum Corruption {
     }
   }
 
-  /// The line with each corruption at each token; the inserted tokens look like another sender's.
+  /// Returns copies of the line with each kind of corruption at each token.
+  ///
+  /// The inserted tokens imitate those of another sender.
   static func inOneToken(_ line: [UInt8]) -> [[UInt8]] {
     let words = [#""c9""#, #""src""#, #""sr\u0063""#, #""src":"c9""#, #""msg_id":99"#, "99", ","]
-    let strangers = (words + words.map { " " + $0 }).map { Array($0.utf8) }
-    return atOnePosition(tokens(of: line)) { strangers }.map { $0.reduce([], +) }
+    let insertions = (words + words.map { " " + $0 }).map { Array($0.utf8) }
+    return atOnePosition(tokens(of: line)) { insertions }.map { $0.reduce([], +) }
   }
 
-  /// Cuts the line at each piece; deletes, doubles, swaps and replaces the piece; and inserts others.
-  private static func atOnePosition<Piece>(_ line: [Piece], strangers: () -> [Piece]) -> [[Piece]] {
-    var corrupted = strangers().map { line + [$0] }
+  /// Returns the variants in which one piece is cut off, deleted, doubled, swapped, replaced or
+  /// preceded by another.
+  private static func atOnePosition<Piece>(_ line: [Piece], insertions: () -> [Piece]) -> [[Piece]]
+  {
+    var corrupted = insertions().map { line + [$0] }
     for (position, piece) in line.enumerated() {
       let (before, rest) = (Array(line[..<position]), Array(line[(position + 1)...]))
       corrupted.append(before)
       if let next = rest.first { corrupted.append(before + [next, piece] + rest.dropFirst()) }
       var replacements: [[Piece]] = [[], [piece, piece]]
-      for stranger in strangers() { replacements += [[stranger], [stranger, piece]] }
+      for insertion in insertions() { replacements += [[insertion], [insertion, piece]] }
       for replacement in replacements { corrupted.append(before + replacement + rest) }
     }
     return corrupted

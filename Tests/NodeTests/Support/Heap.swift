@@ -1,24 +1,24 @@
 import Foundation
 
-/// What the C library's heap holds, by its own account.
+/// The C library's heap statistics.
 enum Heap {
-  /// `allocatedByteCount` after measuring has taken what it takes once and for all.
+  /// Returns `allocatedByteCount` after the measurement has made its own one-time allocations.
   static func settledByteCount() throws -> Int {
     for _ in 0..<3 { _ = try allocatedByteCount() }
     return try allocatedByteCount()
   }
 
-  /// Bytes that are allocated and not free.
+  /// Returns the number of bytes in use.
   ///
-  /// `malloc_info(3)` tells it in XML, last of all the totals over all arenas: what it has of the
-  /// system, and what of that is free.
+  /// The XML of `malloc_info(3)` ends with the totals over all arenas: the memory obtained from the
+  /// system, and the free part of it.
   static func allocatedByteCount() throws -> Int {
-    // Not in the Swift overlay of the C library, therefore by its name.
+    // Swift's overlay of the C library lacks this function, so it is looked up by name.
     typealias MallocInfo = @convention(c) (Int32, UnsafeMutablePointer<FILE>) -> Int32
     guard let symbol = dlsym(nil, "malloc_info") else { throw CocoaError(.featureUnsupported) }
     let mallocInfo = unsafeBitCast(symbol, to: MallocInfo.self)
 
-    // A buffer of our own, so that measuring does not allocate.
+    // The stream writes to a buffer of fixed size, so it does not grow the heap.
     var text = [UInt8](repeating: 0, count: 1 << 16)
     let count = try text.withUnsafeMutableBytes { buffer -> Int in
       guard let stream = fmemopen(buffer.baseAddress, buffer.count, "w") else {

@@ -1,16 +1,16 @@
 import Foundation
 
-/// Who may be answered for a line that is not JSON: the rules of `InvalidLineSender`, each looked up in the
-/// bytes by itself and as slowly as it likes.
+/// The naive twin of `InvalidLineSender`, which checks each rule separately on the bytes of an
+/// invalid line.
 struct NaiveInvalidLine {
   let line: [UInt8]
-  /// The first byte that cannot be right.
+  /// The position of the first invalid byte.
   let errorPosition: Int
 
-  /// The sender that the line names before its error; nil if it names none.
+  /// The sender that the line names before its error, if any.
   ///
-  /// What ends at a comma between two members of the message is, with a brace, a valid object; Foundation
-  /// says what is in it.
+  /// A prefix that ends at a top-level comma becomes a valid object if a brace is appended.
+  /// Foundation parses that object.
   var source: String? {
     for comma in (0..<errorPosition).reversed() where line[comma] == UInt8(ascii: ",") {
       let message = try? JSONSerialization.jsonObject(with: Data(line[..<comma]) + Data("}".utf8))
@@ -19,10 +19,9 @@ struct NaiveInvalidLine {
     return nil
   }
 
-  /// Whether a member `msg_id` with these digits occurs somewhere, well-formed: with what must be before it
-  /// and after it.
+  /// Returns whether the line has a `msg_id` member with these digits between valid delimiters.
   func hasWellFormedMessageID(_ digits: String) -> Bool {
-    // A name may be written with escapes; here one of its letters is.
+    // The test lines spell the name either plainly or with this one escape.
     let names = [#""msg_id""#, #""msg\u005fid""#]
     let text = String(decoding: line.filter { !" \t\r\n".utf8.contains($0) }, as: UTF8.self)
     return names.contains { name in

@@ -1,9 +1,9 @@
 import Foundation
 
-/// The twin that the node is compared with: a dictionary of arrays, and Foundation to read JSON.
+/// The naive twin of the node: a dictionary of arrays that parses JSON with Foundation.
 ///
-/// It knows the protocol and nothing of how the node goes about it. Keys are compared as bytes, and
-/// sent back as the request wrote them.
+/// It implements the protocol independently of the node. Keys are compared as bytes, and replies
+/// spell them as the request did.
 struct NaiveNode {
   private var records: [[UInt8]: [String]] = [:]
   private var committed: [[UInt8]: Int64] = [:]
@@ -76,8 +76,9 @@ struct NaiveNode {
     }
   }
 
-  /// The members of `msgs`: of each key the records that the limit has room for; the first record of
-  /// all has room always.
+  /// Returns the members of `msgs`: the records of each key that fit within the limit.
+  ///
+  /// The first record of the reply is always included.
   private func messages(
     _ keys: [(key: String, name: String)], _ offsets: [[UInt8]: Int64]
   ) -> String {
@@ -125,7 +126,8 @@ struct NaiveNode {
     return value
   }
 
-  /// An integer of 64 bits, written without fraction and exponent; nil for everything else.
+  /// Returns a 64-bit integer that was written without a fraction or exponent, and nil for anything
+  /// else.
   ///
   /// Foundation reads `1.0` as a double and the lowest integer as a decimal number.
   private static func integer(_ value: Any?) -> Int64? {
@@ -137,12 +139,12 @@ struct NaiveNode {
     }
   }
 
-  /// A string of JSON with the escapes that RFC 8259 §7 demands.
+  /// Returns a JSON string with the escapes that RFC 8259 §7 requires.
   static func quoted(_ text: String) -> String {
     "\"" + text.unicodeScalars.map { escaped($0) }.joined() + "\""
   }
 
-  /// A character in the form that it has in a string of JSON.
+  /// Returns a character as it appears in a JSON string.
   static func escaped(_ scalar: Unicode.Scalar) -> String {
     switch scalar {
     case "\"": "\\\""

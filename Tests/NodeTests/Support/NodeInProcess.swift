@@ -5,19 +5,19 @@ import TestSupport
 
 @testable import MKNode
 
-/// A node in this process: bytes in, bytes out.
+/// A node that runs in the test process and works on byte arrays.
 ///
-/// It joins decoder, node and outbox as the pipeline does, without descriptors.
+/// It connects the parser, the node and the outbox as the pipeline does, without file descriptors.
 struct NodeInProcess: ~Copyable {
   /// How lines are decoded.
   enum Reading {
-    /// As the server does, by `RequestParser`.
+    /// Lines are parsed by `RequestParser`, as in the server.
     case fast
-    /// All lines by `GeneralRequestParser`.
+    /// All lines are parsed by `GeneralRequestParser`.
     case general
   }
 
-  /// The lines that were answered by nobody, and why.
+  /// The reason for each line that got no reply.
   private(set) var dropped: [LineProblem] = []
 
   private let reading: Reading
@@ -26,7 +26,7 @@ struct NodeInProcess: ~Copyable {
   private var batch = RequestBatch()
   private var outbox = Outbox()
 
-  /// A node that has seen nothing yet.
+  /// Creates a node that has not received `init`.
   init(
     _ reading: Reading = .fast, logs: Logs = Logs(),
     pollByteCountMax: Int = Options().pollByteCountMax
@@ -46,7 +46,7 @@ struct NodeInProcess: ~Copyable {
 
   /// How many requests were served, by kind.
   var counts: RequestCounts { node.counts }
-  /// How much the logs hold.
+  /// The size of the logs.
   var statistics: Statistics { node.logs.statistics }
 
   /// Serves lines; the last one needs no line feed.
@@ -56,7 +56,7 @@ struct NodeInProcess: ~Copyable {
     return replies
   }
 
-  /// Serves lines and hands out the replies piece by piece, without keeping them.
+  /// Serves lines and passes the replies to `deliver` in pieces, without retaining them.
   mutating func serve(_ text: [UInt8], _ deliver: (RawSpan) -> Void) {
     guard text.last == LineFeed.byte else {
       return serve(text + [LineFeed.byte], deliver)
@@ -78,7 +78,7 @@ struct NodeInProcess: ~Copyable {
     }
   }
 
-  /// Serves lines and gives the replies as texts, without their line feeds.
+  /// Serves lines and returns the replies as strings, without their line feeds.
   mutating func replies(to text: String) -> [String] {
     serve(Array(text.utf8)).lines
   }
@@ -99,10 +99,12 @@ struct NodeInProcess: ~Copyable {
   }
 }
 
-/// The bytes after the lines that a pipeline hands over; a careless reader would take them for digits.
+/// The padding that a pipeline guarantees after its lines.
+///
+/// It consists of digits, so a parser that reads too far gets a wrong number.
 let slack = [UInt8](repeating: UInt8(ascii: "1"), count: LineFeed.slackByteCount)
 
-/// What a line was decoded into, in a form that can be compared.
+/// A parsed request in a form that can be compared.
 struct DecodedRequest: Equatable {
   var kind: String
   var source: [UInt8]
@@ -116,7 +118,7 @@ struct DecodedRequest: Equatable {
   var offsets: [Int64] = []
   var payload: [UInt8] = []
 
-  /// What the general parser makes of `line`, which has no line feed; nil if nobody can be answered.
+  /// Parses a line without a line feed with the general parser, and returns nil if it is dropped.
   static func read(_ line: [UInt8]) -> DecodedRequest? {
     var batch = RequestBatch()
     let bytes = line.span.bytes

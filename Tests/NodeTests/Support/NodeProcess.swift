@@ -6,43 +6,43 @@ import Testing
 
 /// The real binary, driven through pipes as Maelstrom drives it.
 ///
-/// Everything that waits gives up after `timeLimit`, so that a node that hangs fails a test instead
-/// of stopping all of them. The limit is wide: the machine may be busy.
+/// Every wait gives up after `timeLimit`, so a node that hangs fails one test instead of blocking
+/// all. The limit is generous because the machine may be busy.
 final class NodeProcess {
-  /// What went wrong with driving it.
+  /// A failure to start the node or to communicate with it.
   enum Failure: Error {
     case notStarted(Int32)
     case timedOut(String)
     case systemCall(String, Int32)
   }
 
-  /// Seconds after which waiting is given up.
+  /// The timeout of every wait, in seconds.
   static let timeLimit = 30.0
 
-  /// What is at the other end of standard input or output.
+  /// What a standard stream of the node is connected to.
   enum End {
-    /// A pipe whose other end is here.
+    /// A pipe to the test process.
     case pipe
     /// A pipe whose end in the node is non-blocking.
     case nonblockingPipe
     /// One end of a socket pair.
     case socket
-    /// A file, by its path; it is read, or written from its start.
+    /// The path of a file, which is read or overwritten.
     case file(String)
     /// None: the descriptor is closed.
     case closed
   }
 
-  /// What the node inherits of signals, apart from their usual actions.
+  /// The signals that the node inherits as blocked or ignored.
   struct Inheritance: Sendable {
     var blocked: [Int32] = []
     var ignored: [Int32] = []
   }
 
   let id: pid_t
-  /// Where requests are written; -1 when it is closed.
+  /// The descriptor to which requests are written, or -1 if it is closed.
   private(set) var input: Int32 = -1
-  /// Where replies are read; -1 when it is closed.
+  /// The descriptor from which replies are read, or -1 if it is closed.
   private(set) var output: Int32 = -1
   private var errors: Int32 = -1
   private var hasExited = false
@@ -50,7 +50,7 @@ final class NodeProcess {
 
   /// Starts the node.
   ///
-  /// - Parameter limit: the arguments of the shell's `ulimit`, such as `-f 50`; nil: none.
+  /// - Parameter limit: the arguments of the shell's `ulimit`, such as `-f 50`, if any.
   /// - Parameter isAsOnMacOS: whether the node runs under `MacOSImitation`.
   init(
     _ arguments: [String] = [], input: End = .pipe, output: End = .pipe, errors: End = .pipe,
@@ -63,7 +63,7 @@ final class NodeProcess {
       + (limit.map {
         ["/bin/sh", "-c", "ulimit \($0) && exec \"$0\" \"$@\"", Self.path]
       } ?? [Self.path])
-    // A node that has gone must not end the tests; in the node itself the default is restored.
+    // Writing to a node that has exited must not kill the tests. The node gets the default action.
     signal(SIGPIPE, SIG_IGN)
     (id, self.input, self.output, self.errors) = try Self.starting.withLock { _ in
       let (nodeInput, ownInput) = try Self.open(input, isInput: true)
@@ -80,8 +80,9 @@ final class NodeProcess {
     }
   }
 
-  /// Held while a node is started: another one started meanwhile would inherit our ends of the pipes
-  /// before they are marked as not to be inherited, and keep them open.
+  /// Serialises the starting of nodes.
+  ///
+  /// Otherwise, another node could inherit our pipe ends before they are marked close-on-exec.
   private static let starting = Mutex(())
 
   deinit {
@@ -94,7 +95,7 @@ final class NodeProcess {
     }
   }
 
-  /// The product, beside the bundle of the tests.
+  /// The path of the node's executable, which is next to the test bundle.
   private static var path: String {
     let executable = (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe"))
     return URL(fileURLWithPath: executable ?? "").deletingLastPathComponent()
@@ -103,15 +104,15 @@ final class NodeProcess {
 
   // MARK: Writing
 
-  /// Writes all of a text, for which the node must read.
+  /// Writes the whole string, which may require the node to read.
   func write(_ text: String) throws {
     let written = try write(Array(text.utf8), until: .now + Self.timeLimit)
     guard written == text.utf8.count else { throw Failure.timedOut("writing") }
   }
 
-  /// Writes what the node takes until a moment.
+  /// Writes as many bytes as the node accepts before a deadline.
   ///
-  /// - Returns: how many bytes that was.
+  /// - Returns: the number of bytes written.
   func write(_ bytes: [UInt8], until end: Date) throws -> Int {
     var written = 0
     while written < bytes.count, wait(for: input, POLLOUT, until: end) {
@@ -125,7 +126,7 @@ final class NodeProcess {
     return written
   }
 
-  /// Writes a text, and waits until the node has read all of it.
+  /// Writes a string, and waits until the node has read all of it.
   func feed(_ text: some StringProtocol) throws {
     try write(String(text))
     let end = Date.now + Self.timeLimit
@@ -146,7 +147,7 @@ final class NodeProcess {
     input = -1
   }
 
-  /// Stops reading replies, for good.
+  /// Closes the reading end of the node's output.
   func closeOutput() {
     guard output >= 0 else { return }
     let writer = Foundation.open("/proc/self/fd/\(output)", O_WRONLY | O_CLOEXEC)
@@ -175,7 +176,7 @@ final class NodeProcess {
     }
   }
 
-  /// Whether there is something to read, now or soon.
+  /// Returns whether output is available within the timeout.
   func isReadable(within seconds: Double) -> Bool {
     if !unread.isEmpty { return true }
     return wait(for: output, POLLIN, until: .now + seconds)
@@ -193,9 +194,9 @@ final class NodeProcess {
     throw Failure.timedOut("reading to the end")
   }
 
-  /// Reads so many bytes at a time, each after a pause, until a moment or the end of the output.
+  /// Reads `byteCount` bytes at a time, with pauses, until a deadline or the end of the output.
   ///
-  /// - Parameter didRead: is called after each read.
+  /// - Parameter didRead: called after each read.
   func readSlowly(
     byteCount: Int, pauseMicroseconds: UInt32, until end: Date, didRead: () -> Void = {}
   ) {
@@ -211,7 +212,7 @@ final class NodeProcess {
 
   func readLines() throws -> [String] { try readToEnd().lines }
 
-  /// Writes all bytes and reads all output at the same time, and ends the input.
+  /// Writes all bytes while reading the output, closes the input, and returns all output lines.
   @discardableResult
   func exchange(_ bytes: some Sequence<UInt8>) throws -> [String] {
     try write(Array(bytes), readingLines: 0)
@@ -221,7 +222,7 @@ final class NodeProcess {
     return output.lines
   }
 
-  /// Writes a text and reads as many lines as are expected, at the same time.
+  /// Writes requests while reading the output, and expects the given replies.
   func expect(_ text: String, _ replies: [String], at location: SourceLocation = #_sourceLocation)
     throws
   {
@@ -235,7 +236,7 @@ final class NodeProcess {
     try expect(turns.requests, turns.replies, at: location)
   }
 
-  /// Writes all bytes, and reads what comes meanwhile until there are so many lines.
+  /// Writes all bytes while reading the output, until `lineCount` lines have arrived.
   private func write(_ bytes: [UInt8], readingLines lineCount: Int) throws {
     var written = 0
     let end = Date.now + Self.timeLimit
@@ -258,14 +259,14 @@ final class NodeProcess {
     }
   }
 
-  /// Takes what the node has written to stderr so far.
+  /// Reads what the node has written to stderr so far.
   func readErrors() -> String {
     var bytes: [UInt8] = []
     while let block = readBlock(errors, until: .now), !block.isEmpty { bytes += block }
     return bytes.text
   }
 
-  /// Fills the node's stderr, as somebody does who shares it, so that nothing more can be written.
+  /// Fills the node's stderr pipe, as another writer could, so that further writes would block.
   func fillErrors() {
     let shared = Foundation.open("/proc/\(id)/fd/2", O_WRONLY | O_NONBLOCK | O_CLOEXEC)
     defer { close(shared) }
@@ -273,7 +274,8 @@ final class NodeProcess {
     while Foundation.write(shared, page, page.count) > 0 {}
   }
 
-  /// What can be read at once; empty at the end, nil if nothing comes in time.
+  /// Returns the result of one read, which is empty at the end of the stream, or nil after a
+  /// timeout.
   private func readBlock(_ descriptor: Int32, until end: Date) -> [UInt8]? {
     guard wait(for: descriptor, POLLIN, until: end) else { return nil }
     return [UInt8](unsafeUninitializedCapacity: 65_536) { buffer, count in
@@ -291,13 +293,13 @@ final class NodeProcess {
     return result > 0
   }
 
-  // MARK: Life
+  // MARK: Lifecycle
 
   func send(_ signal: Int32) {
     kill(id, signal)
   }
 
-  /// Waits for the node's end, and expects its exit status, or 128 plus the signal that ended it.
+  /// Waits for the node to exit, and expects its status, or 128 plus the signal that killed it.
   ///
   /// - Returns: what it wrote to stderr.
   @discardableResult
@@ -342,12 +344,12 @@ final class NodeProcess {
     return try expectExit(1)
   }
 
-  /// The most memory that the node has had, in bytes.
+  /// Returns the node's peak resident memory, in bytes.
   func peakMemory() throws -> Int { try statusField("VmHWM") * 1_024 }
 
   func threadCount() throws -> Int { try statusField("Threads") }
 
-  /// A number that the system gives of the process (proc(5)).
+  /// Returns a numeric field of the process's status file (proc(5)).
   private func statusField(_ name: String) throws -> Int {
     let text = try String(contentsOfFile: "/proc/\(id)/status", encoding: .utf8)
     let line = try #require(text.split(separator: "\n").first { $0.hasPrefix("\(name):") })
@@ -366,7 +368,7 @@ final class NodeProcess {
 
   // MARK: Starting
 
-  /// The node's end of a channel and ours, which is -1 for a file.
+  /// Opens a channel, and returns the node's descriptor and ours, which is -1 for a file.
   private static func open(_ end: End, isInput: Bool) throws -> (node: Int32, own: Int32) {
     if case .closed = end { return (-1, -1) }
     if case .file(let path) = end {
@@ -399,7 +401,7 @@ final class NodeProcess {
     _ = fcntl(descriptor, F_SETFL, fcntl(descriptor, F_GETFL) | O_NONBLOCK)
   }
 
-  /// - Parameter descriptors: what is to be the descriptors 0, 1 and 2; -1: closed.
+  /// - Parameter descriptors: the child's descriptors 0, 1 and 2; -1 leaves one closed.
   private static func spawn(
     _ arguments: [String], _ descriptors: [Int32], _ inheritance: Inheritance
   ) throws -> pid_t {
@@ -422,7 +424,7 @@ final class NodeProcess {
     for signal in inheritance.blocked { sigaddset(&signals, signal) }
     posix_spawnattr_setsigmask(&attributes, &signals)
     sigfillset(&signals)
-    // What is ignored here and not set back is ignored there.
+    // The child inherits ignored signals, unless they are reset to their default action.
     let handlers = inheritance.ignored.map { ($0, signal($0, SIG_IGN)) }
     defer { for (number, handler) in handlers { signal(number, handler) } }
     for signal in inheritance.ignored { sigdelset(&signals, signal) }

@@ -1,7 +1,9 @@
 import TestSupport
 
-/// One line of random traffic, in pieces: the payload is separate, because it must come back byte
-/// for byte, which no reader of JSON promises.
+/// One line of random traffic.
+///
+/// The payload is kept separately, because it must be returned verbatim, which JSON parsers do not
+/// guarantee.
 struct TrafficLine {
   var head: String
   var payload: String
@@ -9,16 +11,17 @@ struct TrafficLine {
   /// The keys that the line names, in their order: decoded, and as they are written.
   var keys: [(key: String, name: String)] = []
 
-  /// What the node reads.
+  /// The complete line.
   var text: String { head + payload + tail }
-  /// This line with another payload, for a reader that would change it.
+  /// The line with `null` as its payload, for parsers that would alter or reject the real one.
   var readable: String { payload.isEmpty ? head + tail : head + "null" + tail }
 }
 
-/// Random requests: most in Maelstrom's form, others in every form that is allowed, some faulty.
+/// Generates random requests: in Maelstrom's form, or in "wild" forms, which vary the syntax and
+/// may be invalid.
 struct Traffic {
   var random: SeededGenerator
-  /// How many of a hundred lines are not in Maelstrom's form.
+  /// The percentage of wild lines.
   private let wildPercentage: Int
 
   private var number: Int64 = 1
@@ -28,8 +31,8 @@ struct Traffic {
     self.wildPercentage = wildPercentage
   }
 
-  /// Keys of all sorts: short, long, of exactly a word, not ASCII, in need of escapes, equivalent in
-  /// Unicode, empty.
+  /// Keys that are empty, short, long, exactly one word long, non-ASCII, escaped or canonically
+  /// equivalent.
   static let keys =
     (0..<12).map { "\($0)" } + [
       "", "k", "seven b", "eight by", "nine byte", "a key of sixteen", "rather a long key indeed",
@@ -106,7 +109,7 @@ struct Traffic {
       tail: String(line[line.index(after: position)...]), keys: keys)
   }
 
-  /// Turns the members of a body around, adds some, and corrupts some.
+  /// Shuffles the members of a body, and adds, removes or corrupts some.
   private mutating func disturb(_ body: inout [(name: String, value: String)]) {
     body.shuffle(using: &random)
     if chance(20) { body.insert(("x", random.pick(Self.wrongValues)), at: 0) }
@@ -159,7 +162,7 @@ struct Traffic {
     isWild && chance(10) ? random.pick([" ", "  ", "\t", "\r", "                    "]) : ""
   }
 
-  /// A string of JSON, in wild lines with an escape that is not needed now and then.
+  /// Returns a JSON string, which in wild lines may contain unnecessary escapes.
   private mutating func quoted(_ text: String, _ isWild: Bool) -> String {
     var result = "\""
     for scalar in text.unicodeScalars {
@@ -183,7 +186,7 @@ struct Traffic {
     var keys: [String] = []
     for _ in 0..<Int.random(in: 0...(chance(5) ? 30 : 4), using: &random) {
       let key = random.pick(Self.keys)
-      // By Unicode's equivalence: Foundation's dictionary would hold only one of them.
+      // Canonically equivalent keys count as duplicates, since Foundation's dictionary merges them.
       if !keys.contains(key) { keys.append(key) }
     }
     return keys

@@ -6,13 +6,13 @@ import TestSupport
 ///
 /// At each moment the process may be killed, which loses nothing, or the power may fail, which
 /// leaves any mixture of old and new sectors. A second process then opens the journal, appends to
-/// it, and crashes in the same versions. Recovery must always find a prefix of the sent batches that
+/// it, and suffers power failures too. Recovery must always find a prefix of the sent batches that
 /// includes all acknowledged ones.
 struct CrashProof {
   struct Scenario {
     var name: String
     var policy = Journal.SyncPolicy.always
-    /// How many syncs succeed before one fails; nil: all.
+    /// The number of syncs that succeed before one fails, or nil if none fails.
     var failingSync: Int?
     var capacity = Int.max
     var pieceByteCount = Int.max
@@ -20,7 +20,7 @@ struct CrashProof {
 
   /// The first violation; the check stops there.
   private(set) var violation: String?
-  /// How many states were recovered from.
+  /// The number of crash states that were checked.
   private(set) var stateCount = 0
 
   private let scenario: Scenario
@@ -40,7 +40,7 @@ struct CrashProof {
       check(moment.disk, sent, moment.progress, isKilled: true)
       let disks = moment.disk.powerCuts(limit: Effort.fullRounds(16), &self.random)
       for disk in disks { check(disk, sent, moment.progress, isKilled: false) }
-      // Second processes take most of the time.
+      // Running a second process takes most of the time, so only a sample of moments gets one.
       guard Effort.isExhaustive || mutation != nil || self.random.oneIn(3) else { continue }
       runAgain(on: moment.disk, after: sent, moment.progress, isKilled: true)
       runAgain(on: self.random.pick(disks), after: sent, moment.progress, isKilled: false)
@@ -111,7 +111,7 @@ struct CrashProof {
     }
   }
 
-  /// Runs a second process on the disk that the first one left, and checks it in the same contents.
+  /// Runs a second process on the disk that the first one left, and checks its crash states too.
   private mutating func runAgain(
     on disk: SimulatedDisk, after sent: [[JournalEntry]],
     _ progress: SimulatedFiles.Progress, isKilled: Bool

@@ -12,7 +12,7 @@ enum JournalEntry: Hashable {
 /// Collects the entries that a journal replays.
 struct JournalCollector: JournalVisitor {
   var entries: [JournalEntry] = []
-  /// The index of the first entry that is refused; nil: none is.
+  /// The index of the first entry to refuse, or nil to accept all.
   var refusedIndex: Int?
 
   private mutating func take(_ entry: JournalEntry) -> Bool {
@@ -76,7 +76,7 @@ extension Journal {
 }
 
 extension JournalBatch {
-  /// Adds an entry, using each of the methods for its kind in some cases.
+  /// Adds an entry, and varies the method by its sizes so that all methods are used.
   mutating func add(_ entry: JournalEntry) {
     switch entry {
     case .record(let key, let payload, let offset):

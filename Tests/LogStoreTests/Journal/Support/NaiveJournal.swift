@@ -10,7 +10,7 @@ struct NaiveJournal: Equatable {
   enum End: Equatable {
     case whole
     case tornTail(position: Int, intactFrameCount: Int)
-    /// Refused, at this byte; nil if the version is unknown.
+    /// The file is refused at this position, which is nil if the version is unknown.
     case refused(position: Int?)
   }
 

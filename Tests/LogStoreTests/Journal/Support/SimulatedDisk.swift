@@ -9,7 +9,7 @@ struct SimulatedDisk {
   struct File {
     /// The content on the disk.
     var durable: [UInt8]
-    /// The content after each change since.
+    /// The content after each change since the last sync.
     var pending: [[UInt8]] = []
     /// The content that reads return.
     var cached: [UInt8]

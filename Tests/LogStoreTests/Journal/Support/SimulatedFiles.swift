@@ -17,7 +17,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
   let mutation: Mutation?
   /// The next fault: the call that fails, and the number of such calls that succeed first.
   var fault: (call: Call, after: Int, code: Int32)?
-  /// How many bytes all files together may have.
+  /// The maximum total size of all files.
   var capacity = Int.max
   /// The maximum number of bytes that one write accepts.
   var pieceByteCount = Int.max
@@ -36,11 +36,11 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
 
   /// The progress of a run, in batches.
   struct Progress: Equatable {
-    /// What may be found after a crash.
+    /// The number of batches that recovery may find after a crash.
     var sentCount = 0
-    /// What must be found when the process was killed.
+    /// The number that it must find after the process was killed.
     var acknowledgedCount = 0
-    /// What must be found after a power cut.
+    /// The number that it must find after a power failure.
     var durableCount = 0
   }
 
@@ -51,7 +51,7 @@ final class SimulatedFiles: FileLayer, @unchecked Sendable {
 
   /// Bugs that the crash test must detect.
   enum Mutation: CaseIterable {
-    /// A frame is acknowledged without a sync; a full file is left without one.
+    /// Frames are acknowledged, and full files are closed, without a sync.
     case noSyncOfFrames
     /// A file gets its name before its header is durable.
     case noSyncOfHeader
