@@ -5,6 +5,8 @@ import XCTest
 final class AppendBenchmarks: LogStoreBenchmark {
   func testByNumberOfLogs() throws {
     var jobs: [Job] = []
+    // Among many logs, each append misses the cache and takes about a microsecond.
+    let appendCount: Int = Self.operationCount / 8
     for count in Self.sizes(10, 100, 1_000, 10_000, 100_000, 1_000_000) {
       let keys = Self.keys(count)
       let payload: [UInt8] = Array("17".utf8)
@@ -13,23 +15,23 @@ final class AppendBenchmarks: LogStoreBenchmark {
       for key in keys { naive.records[key] = [] }
       jobs.append(
         job(
-          "append  logs \(count)", Self.operationCount,
+          "append  logs \(count)", appendCount,
           ours: {
             var walk = Walk(count)
-            for _ in 0..<Self.operationCount {
+            for _ in 0..<appendCount {
               let key = keys[walk.next()]
               if let log = boxed.table.logIndex(of: key.span.bytes) {
                 _ = boxed.table.append(payload.span.bytes, to: log)
               }
             }
-            return Self.operationCount
+            return appendCount
           },
           naive: {
             var walk = Walk(count)
-            for _ in 0..<Self.operationCount {
+            for _ in 0..<appendCount {
               _ = naive.append(payload, to: keys[walk.next()])
             }
-            return Self.operationCount
+            return appendCount
           }))
     }
     try measure(jobs)
@@ -45,7 +47,7 @@ final class AppendBenchmarks: LogStoreBenchmark {
   func testBySizeOfPayload() throws {
     try measure(
       Self.sizes(1, 10, 100, 1_000, 10_000, 100_000, 1 << 20).map { byteCount in
-        let count = max(10, min(Self.operationCount, 200_000_000 / (byteCount + 10)))
+        let count = max(10, min(Self.operationCount, 50_000_000 / (byteCount + 10)))
         let payload = Array(repeating: UInt8(0x61), count: byteCount)
         return appendingToOneLog("append  payload \(byteCount) B", count, of: payload)
       })
@@ -67,16 +69,20 @@ final class AppendBenchmarks: LogStoreBenchmark {
       })
   }
 
-  /// The longest of all appends to one log: what a client waits when something has to grow.
+  /// The longest pause among the appends to one log, which occurs when a structure grows.
+  ///
+  /// Reading the clock costs far more than an append, so appends are timed in groups. That adds
+  /// about a microsecond to the result.
   func testLongestAppend() throws {
     let count = Self.isFull ? 10_000_000 : 1_000
+    let groupSize: Int = 100
     let payload: [UInt8] = Array("12345".utf8)
     let longest: Contender = .sampling("LogStore") {
       let (boxed, logs) = LogTable.withLogs([[0x6B]])
       defer { XCTAssertEqual(boxed.table.endOffset(of: logs[0]).rawValue, Int64(count)) }
-      return Sample(longestOf: count) { _ in
-        _ = boxed.table.append(payload.span.bytes, to: logs[0])
-        return 1
+      return Sample(longestOf: count / groupSize) { _ in
+        for _ in 0..<groupSize { _ = boxed.table.append(payload.span.bytes, to: logs[0]) }
+        return groupSize
       }
     }
     try measure(Job("append  longest of \(count) to one log", itemCount: 1, [longest]))
@@ -86,7 +92,7 @@ final class AppendBenchmarks: LogStoreBenchmark {
   func testSixteenWritesToEachKey() throws {
     var jobs: [Job] = []
     let payload: [UInt8] = Array("16".utf8)
-    for count in Self.sizes(100, 1_000, 10_000, 60_000, 1_000_000) {
+    for count in Self.sizes(100, 1_000, 10_000, 60_000, 200_000) {
       let keys = Self.keys(count)
       let rounds = max(1, Self.operationCount / (count * 16))
       jobs.append(

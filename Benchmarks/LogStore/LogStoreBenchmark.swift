@@ -1,15 +1,15 @@
 import LogStore
 
-/// What the benchmarks of LogStore share: sizes, keys and the comparison with the naive twin.
+/// The base of LogStore's benchmarks: sizes, keys and the comparison with the naive twin.
 class LogStoreBenchmark: Benchmark {
-  /// How many operations a figure is taken over.
+  /// The number of operations in one measurement.
   static var operationCount: Int { isFull ? 1_000_000 : 1_000 }
 
   static func keys(_ count: Int) -> [[UInt8]] {
     (0..<count).map { Array(String($0).utf8) }
   }
 
-  /// A walk over 0..<count that jumps about, the same in every run.
+  /// A pseudorandom sequence in `0..<count`, which is the same in every run.
   struct Walk {
     private var state: UInt64 = 1
     let count: Int
@@ -32,7 +32,7 @@ class LogStoreBenchmark: Benchmark {
   }
 }
 
-/// The twin: a dictionary of arrays, each record an array of its own, rendered when it is polled.
+/// The naive twin: a dictionary of arrays of records, which are formatted when they are polled.
 struct NaiveLogs {
   var records: [[UInt8]: [[UInt8]]] = [:]
   var committed: [[UInt8]: Int64] = [:]
