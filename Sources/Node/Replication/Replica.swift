@@ -164,7 +164,8 @@ extension Replica {
   /// Handles the timeouts and emits the messages that are due at `now`.
   mutating func tick(at now: Instant, of table: borrowing LogTable, into lines: inout JSONEmitter) {
     needsTick = false
-    let end: Instant = startupEnd ?? now.advanced(byNanoseconds: ReplicationOptions.startupDelay)
+    let delay: Int64 = ReplicationOptions.startupDelay(nodeCount: state.own.nodeCount)
+    let end: Instant = startupEnd ?? now.advanced(byNanoseconds: delay)
     startupEnd = end
     if end <= now { isStarted = true }
     guard isStarted else { return }

@@ -31,12 +31,6 @@ struct ReplicationOptions: Equatable, Sendable {
   static let quickIntervalDivisor: Int64 = 45
   /// The longest time between two messages to one peer, unless `interval` is longer.
   static let longestInterval: Int64 = 2_000_000_000
-  /// How long after `init` a node waits before it sends the first message, unless it receives one.
-  ///
-  /// Maelstrom stops reading a node that writes to a peer that has not started yet. It starts all nodes
-  /// within milliseconds; the rest is a margin for an overloaded machine, on which `stress` would
-  /// report `early-message`. A longer delay would leave more time for conflicts.
-  static let startupDelay: Int64 = 400_000_000
   /// The first and the longest time between two probes of a peer that does not answer.
   static let shortestProbeInterval: Int64 = 250_000_000
   static let longestProbeInterval: Int64 = 500_000_000
@@ -46,6 +40,12 @@ struct ReplicationOptions: Equatable, Sendable {
   static let idleTime: Int64 = 200_000_000
   /// How long a message that counts as lost is remembered at least, in case it is acknowledged late.
   static let lostMessageLifetime: Int64 = 10_000_000_000
+
+  /// Returns how long after `init` a node waits before its first message, unless it receives one.
+  ///
+  /// Maelstrom stops reading a node that writes to a peer that has not started yet. On an overloaded
+  /// machine it takes about 25 ms to start each node. A longer delay would leave more time for conflicts.
+  static func startupDelay(nodeCount: Int) -> Int64 { nodeCount <= 5 ? 400_000_000 : 1_000_000_000 }
 
   /// Returns the time between two messages to one peer, given the requests served since the last one.
   ///

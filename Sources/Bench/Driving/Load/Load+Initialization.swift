@@ -31,10 +31,9 @@ struct Initialization: Equatable {
 extension Load {
   /// How long Maelstrom waits for `init_ok`.
   static let initTimeoutNanoseconds: UInt64 = 10_000_000_000
-  /// A node that waits a second after `init` before it writes to peers is safe in Maelstrom.
-  ///
-  /// Half of that is allowed here, because the bench may have read `init_ok` late.
-  private static let earlyNanoseconds: UInt64 = 500_000_000
+  /// In Maelstrom, a node may write to its peers 0.4 s after `init`, or after a second if there are more than
+  /// five nodes. Half of that is allowed here, because the bench may have read `init_ok` late.
+  private var earlyNanoseconds: UInt64 { nodes.count <= 5 ? 200_000_000 : 500_000_000 }
 
   /// Appends the `init` request for a node.
   ///
@@ -99,7 +98,7 @@ extension Load {
     initializations[sender].hasPeerTraffic = true
     initializations[receiver].hasPeerTraffic = true
     return !state.isSetup && !state.hasPeerTraffic
-      && now.since(state.answeredAt ?? now) < Self.earlyNanoseconds
+      && now.since(state.answeredAt ?? now) < earlyNanoseconds
   }
 
   /// Fails the initialisation if a node sends its reply to a node instead of the waiting client.

@@ -39,7 +39,7 @@ import Testing
   @Test(
     arguments: [
       (0, ["n0 n2", "n0 n1"], ["n0"]), (0, ["n2 n0"], ["n2"]), (0, ["n0 n1", "n1 n2"], ["n0"]),
-      (1000, ["n0 n2", "n2 n1"], []), (0, ["n0 n0", "n0 lin-kv"], []),
+      (150, ["n0 n2"], ["n0"]), (400, ["n0 n2", "n2 n1"], []), (0, ["n0 n0", "n0 lin-kv"], []),
     ] as [(UInt64, [String], [String])])
   func aMessageToAPeerRightAfterInitIsReported(
     milliseconds: UInt64, messages: [String], reported: [String]
