@@ -1,4 +1,5 @@
 import MKPlatform
+import Synchronization
 
 /// Hints for a line that is not a message; most recognise how a language prints a value.
 package enum LineHint {
@@ -10,11 +11,14 @@ package enum LineHint {
       return "the line is not UTF-8: every second byte is zero, as in UTF-16"
     }
     let text = String(decoding: line, as: UTF8.self)
-    return forms.first { form in
-      guard let regex = try? Regex(form.pattern) else { return false }
-      return text.contains(regex)
-    }?.hint
+    return regexes.withLock { regexes in
+      zip(regexes, forms).first { regex, _ in regex.map(text.contains) == true }?.1.hint
+    }
   }
+
+  /// The compiled patterns of `forms`, because compiling takes far longer than matching.
+  private static let regexes: Mutex<[Regex<AnyRegexOutput>?]> = Mutex(
+    forms.map { try? Regex($0.pattern) })
 
   /// The line patterns, the most reliable first.
   private static let forms: [(pattern: String, hint: String)] = [
