@@ -37,7 +37,7 @@ struct UniqueIDs {
     self.nodeIndex = nodeIndex
     self.time = time
     // Start at the next millisecond, because a former incarnation may have used this one.
-    count = 1 << countBitCount - 1
+    count = (1 << countBitCount) - 1
   }
 
   /// Returns the next identifier, given the current time in milliseconds since 1970.

@@ -35,6 +35,6 @@ package struct SetChange: Equatable, Sendable {
     countAndSide = UInt32(elements.count) << 1 | (hasVanished ? 1 : 0)
   }
 
-  package var elements: Range<SetElement> { start..<start + countAndSide >> 1 }
+  package var elements: Range<SetElement> { start..<start + (countAndSide >> 1) }
   package var hasVanished: Bool { countAndSide & 1 == 1 }
 }

@@ -34,7 +34,7 @@ package struct CrossCheck: Sendable {
     lineCount &+= 1
     self.byteCount &+= byteCount
     guard lineCount <= Self.firstLineCount || lineCount & Self.sampleMask == 0 else { return false }
-    let allowance = Self.firstByteCount + self.byteCount >> Self.byteSampleShift
+    let allowance = Self.firstByteCount + (self.byteCount >> Self.byteSampleShift)
     return comparedByteCount + byteCount <= allowance
   }
 

@@ -15,7 +15,7 @@ enum SurrogatePairs {
         index += 1
         continue
       }
-      let character = 0x10000 + high << 10 + low
+      let character = 0x10000 + (high << 10) + low
       joined.append(0xF0 | UInt8(character >> 18))
       for shift in [12, 6, 0] as [UInt32] {
         joined.append(0x80 | UInt8(truncatingIfNeeded: character >> shift & 0x3F))

@@ -295,6 +295,6 @@ extension NetJournal {
   private func location(_ position: Int64) -> (file: JournalFile, offset: Int)? {
     let file = Int(position >> Self.offsetBitCount)
     guard position >= 0, files.indices.contains(file) else { return nil }
-    return (files[file], Int(position & (1 << Self.offsetBitCount - 1)))
+    return (files[file], Int(position & ((1 << Self.offsetBitCount) - 1)))
   }
 }

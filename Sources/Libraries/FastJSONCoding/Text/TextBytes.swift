@@ -135,7 +135,7 @@ extension RawSpan {
     while position < slice.end {
       let word: UInt64 = word(at: position, count: Swift.min(8, slice.end &- position))
       let mask: UInt64 = Word.equal(to: byte, in: word)
-      if mask != 0 { return position &+ mask.trailingZeroBitCount &>> 3 }
+      if mask != 0 { return position &+ (mask.trailingZeroBitCount &>> 3) }
       position &+= 8
     }
     return nil

@@ -115,7 +115,7 @@ import Testing
     for _ in 0..<lineCount where reading.isDue(byteCount: byteCount) {
       reading.compare(line.bytes, from: NodeNames(count: 1), with: reply) { _, _, _ in false }
     }
-    #expect(reading.comparedCount * byteCount <= 1 << 18 + lineCount * byteCount >> 9)
+    #expect(reading.comparedCount * byteCount <= (1 << 18) + lineCount * (byteCount >> 9))
     #expect(byteCount > 1000 || reading.comparedCount == 200)
   }
 }

@@ -78,7 +78,7 @@ struct FressianWriter {
     for (index, code) in codes.enumerated() {
       let bits = Int64(8 * (index + 1))
       guard code.range.contains(value >> bits) else { continue }
-      bytes.append(UInt8(code.zero + value >> bits))
+      bytes.append(UInt8(code.zero + (value >> bits)))
       return append(value, byteCount: index + 1)
     }
     bytes.append(0xF8)
