@@ -113,10 +113,13 @@ extension ClusterChecker {
     if previous == .recovering, losses.unnoticedRestore == node { losses.unnoticedRestore = nil }
     guard isImpaired(node), let required = losses.last[node]?.required else { return }
     losses.last[node]?.recoveryTime = now
-    guard let lost = holdings.missing(from: required) else { return }
-    failUnlessRestored(
-      previous == .joining ? .lossIsNoticed : .recoveryIsComplete,
-      "n\(node) has become a member without \(lost)")
+    // A peer that has anything of this node knew it before.
+    let nothing = Holdings(keyCount: logs.count, nodeCount: nodeCount)
+    if previous == .joining, let known = nothing.missing(from: required, by: node) {
+      failUnlessRestored(.lossIsNoticed, "n\(node) has joined although a peer had \(known)")
+    } else if let lost = holdings.missing(from: required) {
+      failUnlessRestored(.recoveryIsComplete, "n\(node) has become a member without \(lost)")
+    }
   }
 
   /// Records that a node was restored from a backup.
