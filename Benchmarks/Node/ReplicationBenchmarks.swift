@@ -11,7 +11,7 @@ final class ReplicationBenchmarks: Benchmark {
     func report(nodes: Int, rate: Int, interval: Int64 = 45, latency: Int = 0) throws {
       let figures = try ClusterFiguresTests.measure(
         nodeCount: nodes, rate: rate, interval: interval, latency: Self.latency(latency),
-        seconds: Self.isFull ? 20 : 1)
+        seconds: Self.isFull ? 20 : 1 + 50 / rate)
       print(
         "nodes=\(nodes) rate=\(rate) interval=\(interval) latency=\(latency)  "
           + String(
