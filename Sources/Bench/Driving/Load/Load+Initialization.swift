@@ -31,8 +31,9 @@ struct Initialization: Equatable {
 extension Load {
   /// How long Maelstrom waits for `init_ok`.
   static let initTimeoutNanoseconds: UInt64 = 10_000_000_000
-  /// In Maelstrom, a node may write to its peers 0.4 s after `init`, or after a second if there are more than
-  /// five nodes. Half of that is allowed here, because the bench may have read `init_ok` late.
+  /// Half of the wait after `init` that is safe in Maelstrom, because the bench may have read `init_ok` late.
+  ///
+  /// Maelstrom takes longer to start more nodes, so that wait is 0.4 s for up to five, and otherwise a second.
   private var earlyNanoseconds: UInt64 { nodes.count <= 5 ? 200_000_000 : 500_000_000 }
 
   /// Appends the `init` request for a node.

@@ -11,13 +11,12 @@ package enum LineHint {
       return "the line is not UTF-8: every second byte is zero, as in UTF-16"
     }
     let text = String(decoding: line, as: UTF8.self)
-    return regexes.withLock { $0.firstIndex { $0.map(text.contains) == true } }
-      .map { forms[$0].hint }
+    let index: Int? = regexes.withLock { $0.firstIndex { $0.map(text.contains) == true } }
+    return index.map { forms[$0].hint }
   }
 
   /// The compiled patterns of `forms`, because compiling takes far longer than matching.
   private static let regexes = Mutex<[Regex<AnyRegexOutput>?]>(forms.map { try? Regex($0.pattern) })
-
   /// The line patterns, the most reliable first.
   private static let forms: [(pattern: String, hint: String)] = [
     (#""src".*[^\\]"src""#, "two messages are on one line: \(oneAtATime)"),
