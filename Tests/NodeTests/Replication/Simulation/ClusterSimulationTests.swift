@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import MKNode
+@testable import Maelstrom
 
 /// Clusters uphold their guarantees under every fault.
 ///
@@ -69,6 +70,31 @@ import Testing
       if simulation.checker.losses.exemptions.contains(exemption) { return }
     }
     Issue.record("no run has needed the exemption")
+  }
+
+  /// The first message of a peer names no incarnation, so it looks as if the peer knew none.
+  @Test func aGreetingFromBeforeAWipeDoesNotHideTheLoss() throws {
+    let simulation = try ClusterSimulation(
+      ClusterPlan(outages: [.wipe], duration: .seconds(12)), seed: 1)
+    var greetings: [String: [UInt8]] = [:]
+    simulation.network.alter = { line in
+      let text = String(decoding: line, as: UTF8.self)
+      if !text.contains(#""to""#), let sender = text.firstMatch(of: /"src":"(n\d)"/) {
+        greetings[String(sender.1)] = line
+      }
+      return line
+    }
+    var (startCounts, repeatCount) = ([1, 1], 0)
+    simulation.watch = { simulation in
+      for node in 0...1 where startCounts[node] < simulation.states[node].startCount {
+        startCounts[node] += 1
+        guard let line = greetings["n\(1 - node)"] else { continue }
+        simulation.network.route(line, of: "n\(1 - node)")
+        repeatCount += 1
+      }
+    }
+    try simulation.run()
+    #expect(simulation.failures.isEmpty && repeatCount > 1)
   }
 
   /// The restored node may lack an old record without noticing it, but must receive new ones.
