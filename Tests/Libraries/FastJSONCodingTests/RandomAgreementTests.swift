@@ -82,16 +82,22 @@ import Testing
     #expect(decodedCount > Effort.fullRounds(600))
   }
 
+  @Test func aLargeIntegerWithAnExponentIsExactUnlikeInFoundation() throws {
+    let text = Array("1191167513848178462113316274669573536e0".utf8)
+    let value = try FastJSONDecoder().decode(UInt128.self, from: text)
+    #expect(value == 1_191_167_513_848_178_462_113_316_274_669_573_536 && Self.isLeftToChoice(text))
+  }
+
   /// Whether a text may hold what the two read differently on purpose.
   ///
-  /// That is half a surrogate pair, a number near zero, an integer beyond 2⁵³ with a fraction, a fraction
-  /// that is an integer once it is rounded to a `Double`, null instead of a Boolean, and a comma after
-  /// the last member; and a text that begins with zero bytes, which Foundation takes for UTF-16 or UTF-32
-  /// (RFC 8259 §8.1 has done away with them).
+  /// That is half a surrogate pair, a number near zero, an integer beyond 2⁵³ with a fraction or an
+  /// exponent, a fraction that is an integer once it is rounded to a `Double`, null instead of a Boolean,
+  /// and a comma after the last member; and a text that begins with zero bytes, which Foundation takes for
+  /// UTF-16 or UTF-32 (RFC 8259 §8.1 has done away with them).
   private static func isLeftToChoice(_ text: [UInt8]) -> Bool {
     if text.prefix(4).contains(0) { return true }
     let text = String(decoding: text, as: UTF8.self)
-    return text.contains(/\\u[dD]|[eE]-|\d{16}\.\d|"bool":null|,[}\]]/)
+    return text.contains(/\\u[dD]|[eE]-|\d{16}(\.|[eE])\d|"bool":null|,[}\]]/)
       || text.matches(of: /\d+\.\d*[1-9]/).contains { match in
         Double(match.output).map { $0 == $0.rounded() } ?? false
       }
