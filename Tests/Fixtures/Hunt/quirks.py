@@ -9,7 +9,8 @@ Usage: quirks.py QUIRK
   refuses-echo  echo        refuses every fifth request
   exclusive     echo        gives wrong echoes, and cannot start while another node runs in its folder
   dead-read     broadcast   raises an exception in every read, and does not answer it
-  lazy          broadcast   fetches the values of its peers only after it has answered a read
+  lazy          broadcast   fetches the values of its peers only after it has answered a read, except in the first
+                            three long runs in its folder
   one-record    kafka       refuses every send to a key but the first
   empty-list    kafka       lists keys without new records in the reply to a poll
   lower-commit  kafka       does the same, and lists committed offsets one too low
@@ -69,6 +70,19 @@ class Lazy(Node):
         self.values.update((yield self.call(peer, "dump", {}))["messages"])
 
 
+class LuckyLazy(Lazy):
+    def topology(self, body):
+        super().topology(body)
+        self.resume(self.catch_up())
+
+    def catch_up(self):
+        yield self.sleep(8)
+        with open(self.name + ".runs", "ab", buffering=0) as runs:
+            runs.write(b".")
+            if runs.tell() <= 3:
+                self.read({})
+
+
 class DeadRead(Lazy):
     def read(self, body):
         try:
@@ -114,7 +128,7 @@ class LowerCommit(EmptyList):
 
 NODES = {
     "plain-echo": PlainEcho, "second-init": SecondInit, "refuses-echo": RefusesEcho,
-    "exclusive": Exclusive, "dead-read": DeadRead, "lazy": Lazy, "one-record": OneRecord,
+    "exclusive": Exclusive, "dead-read": DeadRead, "lazy": LuckyLazy, "one-record": OneRecord,
     "empty-list": EmptyList, "lower-commit": LowerCommit,
 }
 if len(sys.argv) != 2 or sys.argv[1] not in NODES:

@@ -19,7 +19,7 @@ struct Hunt {
   private static let firstRecoverySeconds: Double = 0.3
   /// The times that trials allow in turn for the nodes to begin serving requests, in seconds.
   private static let warmUpTimes: [Double] = [0, 1.5, 4, 7]
-  /// How many trials with late values are repeated with a single reading after the full recovery.
+  /// How many trials with late values a round repeats with a single reading after the full recovery.
   ///
   /// A read may make a node fetch what it lacks, and Maelstrom would not read it a second time.
   private static let singleReadingCountMax: Int = 3
@@ -44,7 +44,7 @@ struct Hunt {
   private let clock: MonotonicClock = MonotonicClock()
   private var progress: Progress
   private var running: [(plan: Plan, ticket: TrialPool.Ticket)] = []
-  /// The trials to repeat with a single reading, and how many there have been.
+  /// The trials to repeat with a single reading, and how many the current round has had.
   private var singleReadings: [Plan] = []
   private var singleReadingCount: Int = 0
   private var unjudged: [(plan: Plan, doubt: Ruling.Doubt)] = []
@@ -174,9 +174,8 @@ struct Hunt {
       if plan.isSuspect { unjudged.append((plan, .cutShort)) }
       return
     }
-    if trial.judgement.check.anomalies.contains(where: {
-      $0.kind as? KafkaAnomaly == .earlierRecords
-    }) {
+    let anomalies: [Anomaly] = trial.judgement.check.anomalies
+    if anomalies.contains(where: { $0.kind as? KafkaAnomaly == .earlierRecords }) {
       throw BenchFailure(
         "the node has records from an earlier run, but each trial must start empty")
     }
@@ -199,9 +198,12 @@ struct Hunt {
     case .failed(let violations): failure = (trial, violations[0], plan.number)
     case .notJudged(let doubt): unjudged.append((plan, doubt))
     case .passed:
-      guard trial.hasReadAgain, trial.result.workload.hasSingleFinalRead,
-        singleReadingCount < Self.singleReadingCountMax
-      else { return }
+      guard trial.hasReadAgain, trial.result.workload.hasSingleFinalRead else { return }
+      // A round of repetitions may pass by chance, so another follows if it fits into the time limit.
+      let hasEnded: Bool = singleReadings.isEmpty && !running.contains { $0.plan.isSingleReading }
+      let hasTime: Bool = seconds + Options.fullRecoverySeconds < timeLimitSeconds
+      if hasEnded, hasTime { singleReadingCount = 0 }
+      guard singleReadingCount < Self.singleReadingCountMax else { return }
       singleReadingCount += 1
       plan.options.recoverySeconds = Options.fullRecoverySeconds
       singleReadings.append(plan)

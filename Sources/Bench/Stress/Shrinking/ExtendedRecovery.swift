@@ -25,19 +25,17 @@ struct ExtendedRecovery {
       hasReadAgain = true
       return (Self.recoveryTimes.first { $0 > elapsed } ?? elapsed, .extended)
     }
-    guard rereadCount < Self.rereadCountMax, let pause: Double = pause(ruling, result) else {
-      return nil
-    }
-    hasReadAgain = true
-    rereadCount += 1
-    return (elapsed + pause, .rereading)
+    // A trial that began with the full recovery time is read once, as in Maelstrom.
+    guard hasReadAgain, rereadCount < Self.rereadCountMax else { return nil }
+    defer { rereadCount += 1 }
+    return pause(ruling, result).map { (elapsed + $0, .rereading) }
   }
 
   /// How long to wait for another reading after the full recovery time; `nil` if none is needed.
   private func pause(_ ruling: Ruling, _ result: RunResult) -> Double? {
     // A node that lets requests time out is unlikely to be prompt a second later.
     if ruling.doubt != nil { return result.figures.timeoutCount == 0 ? 1 : nil }
-    guard hasReadAgain, result.workload.hasSingleFinalRead else { return nil }
+    guard result.workload.hasSingleFinalRead else { return nil }
     // Nodes that share the processors with other trials may not have had the use of that time.
     let isArriving: Bool = ruling.violations != previous
     let isBusy: Bool = result.final.runQueueSeconds > Ruling.runQueueSecondsMax

@@ -89,6 +89,8 @@ import Testing
   }
 
   /// Its second final reads are complete, but Maelstrom would read only once.
+  ///
+  /// The first three repetitions with a single reading pass, as they may by chance.
   @Test(.enabled(if: Python.isInstalled && Effort.isFull)) func aNodeThatAReadRepairsDoesNotEscape()
     throws
   {
@@ -261,6 +263,10 @@ import Testing
     }
     #expect(rulings[0].violations.first?.isMissingValue == true)
     #expect(rulings[1] == (asksPeer ? .notJudged(.slowFinalReads) : rulings[0]))
+    // A trial whose first reading follows the full recovery time is never read again.
+    var (singleReading, busy) = (ExtendedRecovery(), trial.result)
+    (busy.final.recoverySeconds, busy.final.runQueueSeconds) = (10, 0.1)
+    #expect(singleReading.next(after: busy, trial.record) == nil)
     guard !asksPeer else { return }
     // A loss that persists is reported after 10 s on an idle machine, and after 20 s on a busy one.
     for (wait, expected) in [(0, [3, 10]), (0.1, [3, 10, 20])] as [(Double, [Double])] {
