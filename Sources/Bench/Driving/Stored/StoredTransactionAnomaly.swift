@@ -12,7 +12,6 @@ enum StoredTransactionAnomaly: String, AnomalyKind {
       endsAnalysis: true)
   }
 
-  var needsFinalRead: Bool { false }
   var rule: String { "A reply to a transaction names each key as its request does." }
   var causes: [Cause] {
     [Cause("the names in an object, and so the keys of most maps, are strings in JSON")]
