@@ -11,29 +11,29 @@ package struct RequestOutcomes: Sendable {
   package struct Tally: Sendable {
     /// The maximum number of distinct failures; further ones count as errors without a code.
     private static let kindCountMax: Int = 50
-    /// The minimum distance between two of `failureTimes`.
+    /// The minimum distance between the beginnings of two `failurePeriods`.
     private static let sampleNanoseconds: Int64 = 250_000_000
 
     package var okCount: Int = 0
     package var failures: [Failure: Int] = [:]
-    /// When a sample of the failed requests began, in nanoseconds.
-    package var failureTimes: [Int64] = []
+    /// When a sample of the failed requests began and ended, in nanoseconds.
+    package var failurePeriods: [ClosedRange<Int64>] = []
 
     package init() {}
 
     package var failureCount: Int { failures.values.reduce(0, +) }
 
-    package mutating func record(_ failure: Failure, begun: Int64) {
+    package mutating func record(_ failure: Failure, begun: Int64, ended: Int64) {
       let hasRoom: Bool = failures.count < Self.kindCountMax || failures[failure] != nil
       failures[hasRoom || failure == .timeout ? failure : .error(nil), default: 0] += 1
-      let earliest: Int64 = failureTimes.last.map { $0 &+ Self.sampleNanoseconds } ?? .min
-      if begun >= earliest { failureTimes.append(begun) }
+      let earliest: Int64 = failurePeriods.last.map { $0.lowerBound &+ Self.sampleNanoseconds } ?? .min
+      if begun >= earliest { failurePeriods.append(begun...max(begun, ended)) }
     }
 
     package mutating func add(_ other: Tally) {
       okCount += other.okCount
       failures.merge(other.failures, uniquingKeysWith: +)
-      failureTimes += other.failureTimes
+      failurePeriods += other.failurePeriods
     }
   }
 

@@ -311,7 +311,8 @@ package struct Load: ~Copyable {
   /// Counts the failure of a client's current request.
   mutating func count(_ failure: RequestOutcomes.Failure, of slot: Int) {
     guard let rpc: Int = clients[slot].request?.rpc else { return }
-    requests[rpc, clients[slot].node].record(failure, begun: clients[slot].invokedAt)
+    requests[rpc, clients[slot].node].record(
+      failure, begun: clients[slot].invokedAt, ended: Int64(clamping: now.nanoseconds))
   }
 
   /// Describes a client's current request, which has just failed.

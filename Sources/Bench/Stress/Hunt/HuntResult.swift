@@ -78,7 +78,7 @@ struct HuntResult {
   /// The requests that never succeeded on some node, except those that were hardly tried there.
   private var unserved: [UnservedRequests] {
     (requests.map(UnservedRequests.find) ?? []).filter {
-      $0.isCertain || $0.tally.failureCount >= UnservedRequests.failureCountMin
+      $0.evidence != .explained || $0.tally.failureCount >= UnservedRequests.failureCountMin
     }
   }
 
@@ -139,7 +139,7 @@ struct HuntResult {
   }
 
   /// The sentences that accompany a finding.
-  private var notes: [String] { unserved.filter(\.isCertain).map(\.sentence) }
+  private var notes: [String] { unserved.filter { $0.evidence != .explained }.map(\.sentence) }
 
   /// What qualifies a hunt without a finding.
   private var remarks: [String] {

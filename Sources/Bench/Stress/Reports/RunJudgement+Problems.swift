@@ -55,25 +55,6 @@ extension RunJudgement {
   }
 }
 
-extension RunResult {
-  /// With a higher `--latency`, in milliseconds, a correct node's own timeouts may always fire.
-  private static let latencyMax: Double = 100
-
-  /// The outcomes of the requests, without the times of the failures that the run's conditions explain.
-  var excusedRequests: RequestOutcomes {
-    var isSlow: Bool = options.network.loss > 0 || options.network.latency > Self.latencyMax
-    if case .delayed(let delays)? = options.held, delays != RandomDelays(seed: delays.seed) {
-      isSlow = true
-    }
-    let isLate: Bool = violations.count(of: .lateReply) + violations.count(of: .clientGone) > 0
-    var outcomes: RequestOutcomes = requests
-    outcomes.excuse(
-      by: injectedFaults, in: workload, hasLosses: network.servers.hasLosses,
-      isDisturbed: isSlow && network.servers.sent > 0 || isLate || options.replay != nil)
-    return outcomes
-  }
-}
-
 extension NodeOutcome {
   fileprivate var stderr: StderrExcerpt { StderrExcerpt(node: name, lines: stderrTail) }
 }

@@ -25,8 +25,6 @@ extension RunJudgement {
   private static let skippedShareMin: Double = 0.1
   /// Fewer skipped operations than this are the noise of a short run.
   private static let skippedCountMin: Int = 20
-  /// The machine is overloaded if a thread waited for a processor for this share of the load.
-  private static let runQueueShareMin: Double = 0.2
   /// The bench is the bottleneck if it was busy for this share of the load.
   private static let benchBusyShareMin: Double = 0.9
   /// With a median latency of this many nanoseconds, timeouts are the tail of a queue.
@@ -38,10 +36,10 @@ extension RunJudgement {
     guard !result.isStoppedEarly, !result.violations.contains(.failsTest) else { return nil }
     guard figures.operationCount > 0, result.violations.count(of: .flood) == 0 else { return nil }
     let shortfall: String? = shortfall
-    let waitShare: Double = min(figures.runQueueSeconds / figures.seconds, 1)
-    if waitShare >= Self.runQueueShareMin, shortfall != nil || hasMissedDeadline {
+    if result.isMachineOverloaded, shortfall != nil || hasMissedDeadline {
       return "The machine could not keep up: a node or the bench waited for a processor "
-        + "\(Quantity.clamped(waitShare * 100)) % of the time\(shortfall.map { ", and \($0)" } ?? ""). "
+        + "\(Quantity.clamped(result.runQueueShare * 100)) % of the time"
+        + "\(shortfall.map { ", and \($0)" } ?? ""). "
         + "Latencies and timeouts may not be caused by the node."
     }
     if let shortfall, figures.benchBusyShare >= Self.benchBusyShareMin {

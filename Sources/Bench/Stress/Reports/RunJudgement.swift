@@ -11,7 +11,7 @@ struct RunJudgement: Sendable {
   /// The number of operations checked, including those of the final phase.
   let operationCount: Int
   let outcome: RunVerdict
-  /// The outcomes of the requests, without the times of the failures that the run's conditions explain.
+  /// The outcomes of the requests, without the periods of the failures that the run's conditions explain.
   let requests: RequestOutcomes
   /// How the two JSON parsers differed on a reply, if they did.
   var disagreement: String?

@@ -10,24 +10,41 @@ import MKNodeServices
 // 1. Error 10, error 12 and a malformed reply are certain, because no fault makes a correct node send them.
 // 2. A refusal, such as a follower's error 11, shows that the handler exists. It counts only if every node
 //    refuses a type many times, and no other type is broken: without a write, every read gets error 20.
-// 3. A timeout or another error is certain only if no fault or delay can explain it, and if it is not one of
-//    the occasional failures that the working handlers have too.
+// 3. A timeout or another error does not count if a fault or a delay can explain it, or if it may be one of the
+//    occasional failures that the working handlers have too.
+// 4. The remaining failures are certain if there are several, and they are more than one stall, such as a slow
+//    start: either the node failed at once, or new requests still failed five seconds after the first.
 
 /// Types of request that never succeeded on the same nodes.
 struct UnservedRequests: Sendable {
+  /// What the failures of a type of request on a node show.
+  enum Evidence: Comparable {
+    /// Faults, delays or chance may explain them.
+    case explained
+    /// Nothing in the run explains them, but they may be a single stall.
+    case brief
+    /// A correct node cannot have failed like this.
+    case certain
+  }
+
   /// The name in reports.
   static let name: String = "unserved-request"
   /// Fewer failures than this may be chance if the working handlers sometimes fail too.
   static let failureCountMin: Int = 5
   /// How often each node must have refused a type that no node has served.
   private static let refusalCountMin: Int = 10
+  /// A request that failed sooner than this has not waited for a timeout, not even for one of the node's own.
+  private static let promptNanoseconds: Int64 = 100_000_000
+  /// The longest stall of a correct node that no fault has caused: Maelstrom's usual reply timeout.
+  private static let stallNanosecondsMax: Int64 = 5_000_000_000
 
   private(set) var rpcs: [RPC] = []
   /// The affected nodes; empty if they are all nodes, or several and no node has served the type.
   let nodes: [Int]
-  /// Whether a correct node cannot have failed like this.
-  let isCertain: Bool
+  let evidence: Evidence
   private(set) var tally: RequestOutcomes.Tally = RequestOutcomes.Tally()
+
+  var isCertain: Bool { evidence == .certain }
 
   /// Finds the unserved requests in outcomes from which `excuse` has removed the explained failures.
   static func find(in outcomes: RequestOutcomes) -> [UnservedRequests] {
@@ -35,37 +52,49 @@ struct UnservedRequests: Sendable {
       (0..<outcomes.nodeCount).map { outcomes[rpc, $0] }
     }
     let isFlaky: Bool = table.joined().contains {
-      $0.okCount > 0 && !$0.failureTimes.isEmpty && !$0.failures.keys.allSatisfy(\.isRefusal)
-    }
-    func isCertain(_ tally: RequestOutcomes.Tally) -> Bool {
-      tally.failures.keys.contains(where: \.isDefect)
-        || !tally.failureTimes.isEmpty && (!isFlaky || tally.failureCount >= failureCountMin)
+      $0.okCount > 0 && !$0.failurePeriods.isEmpty && !$0.failures.keys.allSatisfy(\.isRefusal)
     }
     var found: [UnservedRequests] = []
-    func add(_ rpc: Int, on nodes: [Int], isCertain: Bool) {
+    func add(_ rpc: Int, on nodes: [Int], _ evidence: Evidence) {
       let isGeneral: Bool =
         table[rpc].allSatisfy { $0.okCount == 0 } && nodes.count >= min(outcomes.nodeCount, 2)
       let named: [Int] = isGeneral ? [] : nodes
       let index: Int =
-        found.firstIndex { $0.nodes == named && $0.isCertain == isCertain } ?? found.count
-      if index == found.count { found.append(UnservedRequests(nodes: named, isCertain: isCertain)) }
+        found.firstIndex { $0.nodes == named && $0.evidence == evidence } ?? found.count
+      if index == found.count { found.append(UnservedRequests(nodes: named, evidence: evidence)) }
       found[index].rpcs.append(outcomes.rpcs[rpc])
       for node in nodes { found[index].tally.add(table[rpc][node]) }
     }
     for (rpc, tallies) in table.enumerated() {
       let nodes: [Int] = tallies.indices.filter { tallies[$0].seemsBroken }
-      let certain: [Int] = nodes.filter { isCertain(tallies[$0]) }
-      guard !nodes.isEmpty else { continue }
+      let byNode: [Evidence] = tallies.map { evidence(in: $0, isFlaky: isFlaky) }
+      guard let strongest: Evidence = nodes.map({ byNode[$0] }).max() else { continue }
       // A node that a partition isolates is not named beside one that is certainly broken.
       let isServed: Bool = tallies.contains { $0.okCount > 0 }
-      add(rpc, on: isServed && !certain.isEmpty ? certain : nodes, isCertain: !certain.isEmpty)
+      add(rpc, on: isServed ? nodes.filter { byNode[$0] == strongest } : nodes, strongest)
     }
     guard found.isEmpty else { return found }
     for (rpc, tallies) in table.enumerated()
     where tallies.allSatisfy({ $0.okCount == 0 && $0.failureCount >= refusalCountMin }) {
-      add(rpc, on: Array(tallies.indices), isCertain: tallies.allSatisfy(isCertain))
+      let weakest: Evidence? = tallies.map { evidence(in: $0, isFlaky: isFlaky) }.min()
+      add(rpc, on: Array(tallies.indices), weakest ?? .explained)
     }
     return found
+  }
+
+  /// Applies the rules above to one node; `isFlaky` tells whether the working handlers sometimes fail too.
+  private static func evidence(in tally: RequestOutcomes.Tally, isFlaky: Bool) -> Evidence {
+    if tally.failures.keys.contains(where: \.isDefect) { return .certain }
+    if isFlaky, tally.failureCount < failureCountMin { return .explained }
+    let beginnings: [Int64] = tally.failurePeriods.map(\.lowerBound)
+    guard let first: Int64 = beginnings.min(), let last: Int64 = beginnings.max() else {
+      return .explained
+    }
+    if last - first >= stallNanosecondsMax { return .certain }
+    let isPrompt: Bool = tally.failurePeriods.contains {
+      $0.upperBound - $0.lowerBound < promptNanoseconds
+    }
+    return isPrompt && tally.failureCount > 1 ? .certain : .brief
   }
 
   /// `send or poll request on n1`.
@@ -78,57 +107,43 @@ struct UnservedRequests: Sendable {
 
   var sentence: String {
     let failures: String = tally.sortedFailures.listed { "\(Quantity.grouped($1)) \($0.text)" }
-    return "Every \(subject) failed: \(failures)." + (isCertain ? "" : " This may not be a bug.")
+    let doubt: String =
+      switch evidence {
+      case .explained: " This may not be a bug."
+      case .brief: " A longer run would show whether this is a bug."
+      case .certain: ""
+      }
+    return "Every \(subject) failed: \(failures).\(doubt)"
   }
 }
 
 extension RequestOutcomes {
-  /// A correct node that the faults leave alone answers within this time.
-  private static let answerNanoseconds: Int64 = 1_000_000_000
-  /// How many nodes without a failure are compared with one that has failed.
-  private static let witnessCountMax: Int = 10
+  /// After a fault, nodes that only converge serve again within this time.
+  private static let convergingRecoveryNanoseconds: Int64 = 1_000_000_000
+  /// Other nodes may have to elect a leader first.
+  private static let electingRecoveryNanoseconds: Int64 = 5_000_000_000
 
-  /// Removes the times of the failures that faults or delays may explain.
+  /// Removes the periods of the failures that faults or delays may explain.
+  ///
+  /// Any fault may affect any node, because the bench does not know which nodes a request needs.
   ///
   /// - Parameters:
   ///   - faults: the injected faults.
-  ///   - hasLosses: whether any message was lost; otherwise no partition has had an effect.
+  ///   - workload: the workload, which determines how long the nodes may need to recover.
   ///   - isDisturbed: whether messages or replies may have been slow or lost throughout the run.
   mutating func excuse(
-    by faults: [InjectedFault], in workload: WorkloadDescription, hasLosses: Bool, isDisturbed: Bool
+    by faults: [InjectedFault], in workload: WorkloadDescription, isDisturbed: Bool
   ) {
-    // Nodes that only converge serve again at once. Others may have to elect a leader first.
-    let recovery: Int64 = Self.answerNanoseconds * (workload.hasSingleFinalRead ? 1 : 5)
-    let faults: [InjectedFault] = faults.filter {
-      !$0.event.isWithoutEffect && (hasLosses || !$0.event.kind.blocksLinks)
-    }
+    let recovery: Int64 =
+      workload.hasSingleFinalRead
+      ? Self.convergingRecoveryNanoseconds : Self.electingRecoveryNanoseconds
     for rpc in rpcs.indices {
-      let witnesses: ArraySlice<Int> = (0..<nodeCount)
-        .filter { self[rpc, $0].okCount > 0 && self[rpc, $0].failures.isEmpty }
-        .prefix(Self.witnessCountMax)
-      for node in 0..<nodeCount where !self[rpc, node].failureTimes.isEmpty {
-        let periods: [ClosedRange<Int64>] = faults.filter { fault in
-          !witnesses.contains { fault.event.treatsAlike(node, $0) }
-        }.map(\.period)
-        self[rpc, node].failureTimes.removeAll { time in
-          isDisturbed
-            || periods.contains { $0.overlaps(time - recovery...time + Self.answerNanoseconds) }
+      for node in 0..<nodeCount {
+        self[rpc, node].failurePeriods.removeAll { failure in
+          let period: ClosedRange<Int64> = (failure.lowerBound - recovery)...failure.upperBound
+          return isDisturbed || faults.contains { $0.period.overlaps(period) }
         }
       }
-    }
-  }
-}
-
-extension FaultEvent {
-  /// Whether this is a partition that has two nodes on the same side.
-  fileprivate func treatsAlike(_ one: Int, _ other: Int) -> Bool {
-    guard case .partition(let grudge) = self, max(one, other) < grudge.links.endpointCount else {
-      return false
-    }
-    return (0..<grudge.links.endpointCount).allSatisfy { peer in
-      grudge.links.contains(from: one, to: peer) == grudge.links.contains(from: other, to: peer)
-        && grudge.links.contains(from: peer, to: one)
-          == grudge.links.contains(from: peer, to: other)
     }
   }
 }

@@ -89,9 +89,20 @@ struct HalfFinishedNodeTests {
   /// Echo is left out, because Maelstrom does not let a node refuse it.
   @Test(arguments: WorkloadName.allCases.filter { $0 != .echo }, [nil, 11, 1001])
   func neitherACorrectNodeNorARefusingFollowerIsAccused(workload: WorkloadName, code: Int?) throws {
-    let (lenient, strict) = try SimulatedRun(workload) { $1 == 1 ? code.map { .error($0) } : nil }
-      .trials()
+    var run = SimulatedRun(workload) { $1 == 1 ? code.map { .error($0) } : nil }
+    // Few compare-and-sets find the value that they expect, and one of them must succeed.
+    if workload == .linKV { run.options.operationCount = 400 }
+    let (lenient, strict) = try run.trials()
     #expect(lastLines(strict) == "valid" && hunt(lenient).exitStatus == 0, "\(lastLines(strict))")
+  }
+
+  /// Each client sends one request, so a broken handler looks like a slow start.
+  @Test func requestsThatStallTogetherGetAWarningAndLeaveAHuntUntested() throws {
+    var run = SimulatedRun(.uniqueIDs) { $1 == 1 ? .noReply : nil }
+    run.options.ratePerSecond = nil
+    let (lenient, strict) = try run.trials()
+    #expect(strict.judgement.isSuccess && hunt(lenient).exitStatus == 2)
+    #expect(lastLines(strict).contains("Every generate request on n1 failed: 2 timed out."))
   }
 
   @Test func aRequestThatEveryNodeAlwaysRefusesIsNamed() throws {
@@ -120,7 +131,7 @@ struct HalfFinishedNodeTests {
       (partition(isolating: 1), nil, .error(13), false),
       (.pause([0]), nil, .noReply, false), (.kill([0]), nil, .error(0), false),
       (partition(isolating: 1), nil, .error(10), true),
-      (partition(isolating: 2), nil, .noReply, true),
+      (partition(isolating: 2), nil, .noReply, false),
       (partition(isolating: 1), 1_000_000_000, .noReply, true),
     ] as [(FaultEvent, UInt64?, SimulatedRun.Mistake, Bool)])
   func failuresCountOnlyIfNoFaultExplainsThem(
@@ -128,7 +139,7 @@ struct HalfFinishedNodeTests {
   ) throws {
     var run = SimulatedRun(.gCounter) { $0 == "read" && $1 == 1 ? mistake : nil }
     (run.options.nodeCount, run.options.clientCount) = (3, 3)
-    (run.faults, run.hasLosses) = ([InjectedFault(event, start: 0, end: end)], true)
+    run.faults = [InjectedFault(event, start: 0, end: end)]
     let strict = try run.trials().strict
     #expect(strict.judgement.isSuccess != isAccused, "\(lastLines(strict))")
     #expect(lastLines(strict).contains("Every read request on n1 failed"))

@@ -13,88 +13,115 @@ struct SimulatedRun {
   enum Mistake: Equatable, Sendable {
     case noReply
     case error(Int)
+    /// An error after half a second, as when the node's own timeout fires.
+    case lateError(Int)
     /// The request takes effect, and a successful reply has a wrong type.
     case misspeltReply
   }
 
+  /// A request that has no reply yet.
+  private struct Pending {
+    let mistake: Mistake?
+    let repliesAt: Instant
+  }
+
+  private static let tickNanoseconds: UInt64 = 100_000_000
+
   var options = Options()
-  /// Faults that the result lists; they have no effect on the run.
+  var seed: UInt64 = 1
+  /// Faults that the result lists; only `mistake` gives them an effect.
   var faults: [InjectedFault] = []
-  var hasLosses = false
-  /// Decides the mistake, if any, for a type of request on a node.
-  let mistake: (_ type: String, _ node: Int) -> Mistake?
+  /// The share of the load's time for which a node waited for a processor.
+  var runQueueShare = 0.0
+  /// Decides the mistake, if any, for a type of request that reaches a node at some time.
+  var mistake: (_ type: String, _ node: Int, _ time: Instant) -> Mistake?
 
   init(_ workload: WorkloadName, _ mistake: @escaping (String, Int) -> Mistake?) {
     options.workload = workload
     options.nodeCount = 2
     options.clientCount = 4
+    options.ratePerSecond = 5
     options.operationCount = workload == .linKV ? 120 : 40
     options.timeLimitSeconds = 80_000
     options.keys.count = 2
     options.kafka.assignRatio = 0.25
     options.kafka.crashSeconds = 0
-    self.mistake = mistake
+    self.mistake = { type, node, _ in mistake(type, node) }
   }
 
   /// Plays the run, and judges it without and with `--strict`.
   func trials() throws -> (lenient: Trial, strict: Trial) {
     var load = try Load(
-      options, options.makeWorkload(seed: 1), seed: 1, requestSpool: Spool(), replySpool: Spool())
+      options, options.makeWorkload(seed: seed), seed: seed, requestSpool: Spool(),
+      replySpool: Spool())
     var node = FaultyNode(fault: .correct, workload: options.workload.rawValue)
     load.beginMainPhase(at: 0)
-    load.beginDue()
-    var unanswered: Set<Int64> = []
-    serve(&load, by: &node, &unanswered)
+    serve(&load, by: &node)
     load.stopBeginning()
     load.endMainPhase()
+    load.figures.runQueueSeconds = runQueueShare * load.figures.seconds
     let count = load.workload.operationCount()
+    advance(&load, by: .nanoseconds(inSeconds: options.recoverySeconds ?? 0))
     load.beginFinalPhase()
     for _ in 0..<3 {
-      serve(&load, by: &node, &unanswered)
+      serve(&load, by: &node)
       advance(&load, by: 1_000_000_000)
       load.resumeFinal()
     }
     load.stopBeginning()
-    serve(&load, by: &node, &unanswered)
+    serve(&load, by: &node)
     var final = FinalPhaseFigures()
     final.operations = count..<load.workload.operationCount()
     return (trial(load, final, isStrict: false), trial(load, final, isStrict: true))
   }
 
-  /// Answers requests, or lets them time out, until none is outstanding.
-  private func serve(_ load: inout Load, by node: inout FaultyNode, _ unanswered: inout Set<Int64>)
-  {
-    while load.clients.outstandingCount > 0 {
-      var isIdle = true
-      for slot in 0..<load.clients.count {
-        let client = load.clients[slot]
-        let position = (client.laterLines ?? client.lines).request
-        guard let request = client.request, !unanswered.contains(position) else { continue }
-        isIdle = false
-        advance(&load, by: 1000)
-        let line = String(
-          decoding: load.router.requestSpool.line(at: position) ?? [], as: UTF8.self)
-        guard let reply = reply(to: line, "\(request.type)", of: client, by: &node) else {
-          unanswered.insert(position)
-          continue
-        }
-        let bytes = Array(reply.utf8)
-        let start = Int64(load.replySpool.appendLine(bytes.bytes))
-        _ = load.receive(InputBuffer.Line(bytes: bytes.bytes, position: start), of: client.node)
-      }
-      guard isIdle else { continue }
-      advance(&load, by: load.workload.description.replyTimeoutNanoseconds + 1)
+  /// Answers requests, or lets them time out, until none is outstanding and none may begin.
+  private func serve(_ load: inout Load, by node: inout FaultyNode) {
+    var pending: [Int64: Pending] = [:]
+    while load.mayBegin || load.clients.outstandingCount > 0 {
+      load.beginDue()
+      if answerDue(&load, by: &node, &pending) { continue }
+      advance(&load, by: Self.tickNanoseconds)
       for index in 0..<options.nodeCount {
         load.timeOutOverdueRequests(of: index, drainedAt: load.now)
       }
     }
   }
 
-  private func reply(to line: String, _ type: String, of client: Client, by node: inout FaultyNode)
-    -> String?
-  {
-    let mistake = mistake(type, client.node)
-    if mistake == .noReply { return nil }
+  /// Sends the replies that are due, and returns whether there were any.
+  private func answerDue(
+    _ load: inout Load, by node: inout FaultyNode, _ pending: inout [Int64: Pending]
+  ) -> Bool {
+    var hasAnswered = false
+    for slot in 0..<load.clients.count {
+      let client = load.clients[slot]
+      guard let request = client.request else { continue }
+      let position = (client.laterLines ?? client.lines).request
+      let plan = pending[position] ?? plan(for: "\(request.type)", on: client.node, at: load.now)
+      pending[position] = plan
+      guard plan.repliesAt <= load.now else { continue }
+      hasAnswered = true
+      advance(&load, by: 1000)
+      let line = String(decoding: load.router.requestSpool.line(at: position) ?? [], as: UTF8.self)
+      let bytes = Array(reply(to: line, of: client, plan.mistake, by: &node).utf8)
+      let start = Int64(load.replySpool.appendLine(bytes.bytes))
+      _ = load.receive(InputBuffer.Line(bytes: bytes.bytes, position: start), of: client.node)
+    }
+    return hasAnswered
+  }
+
+  private func plan(for type: String, on node: Int, at now: Instant) -> Pending {
+    let mistake = mistake(type, node, now)
+    return switch mistake {
+    case .noReply: Pending(mistake: mistake, repliesAt: .distantFuture)
+    case .lateError(let code): Pending(mistake: .error(code), repliesAt: now + 500_000_000)
+    default: Pending(mistake: mistake, repliesAt: now)
+    }
+  }
+
+  private func reply(
+    to line: String, of client: Client, _ mistake: Mistake?, by node: inout FaultyNode
+  ) -> String {
     var body: [String: Any] = [:]
     if case .error(let code) = mistake {
       body = ["type": "error", "code": code, "in_reply_to": client.messageID]
@@ -102,7 +129,7 @@ struct SimulatedRun {
       node.intercept = { body = $0["body"] as? [String: Any] ?? [:] }
       node.handle(line)
     }
-    if mistake == .misspeltReply, body["code"] == nil { body["type"] = type + "_okay" }
+    if mistake == .misspeltReply, body["code"] == nil { body["type"] = "\(body["type"] ?? "")ay" }
     return JSON.text(of: ["src": "n\(client.node)", "dest": "c\(client.name)", "body": body])
   }
 
@@ -114,17 +141,13 @@ struct SimulatedRun {
   private func trial(_ load: borrowing Load, _ final: FinalPhaseFigures, isStrict: Bool) -> Trial {
     var options = options
     options.isStrict = isStrict
-    var network = ClusterNetwork(NetworkOptions(nodeCount: options.nodeCount, loss: 1), seed: 1)
-    let line = Array("{}".utf8)
-    var kinds = MessageKinds()
-    let kind = kinds.kind(ofType: line.bytes)
-    if hasLosses { network.send(line.bytes, from: .node(0), to: .node(1), at: 0, kind: kind) }
     let result = RunResult(
-      options: options, workload: load.workload.description, program: "node", seed: 1,
+      options: options, workload: load.workload.description, program: "node", seed: seed,
       figures: load.figures, timeline: load.timeline.intervals, violations: load.violations,
       failures: load.failures, requests: load.requests,
       loadRequests: load.loadRequests ?? load.requests, crossCheck: load.crossCheck, final: final,
-      network: network.counts, injectedFaults: faults, nodes: [], isInterrupted: false)
+      network: NetworkCounts(nodeCount: options.nodeCount), injectedFaults: faults, nodes: [],
+      isInterrupted: false)
     let record = RunRecord(
       workload: load.workload, requests: load.router.requestSpool, replies: load.replySpool,
       messages: load.router.network.log)

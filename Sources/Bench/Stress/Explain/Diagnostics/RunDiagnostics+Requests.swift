@@ -62,7 +62,8 @@ extension RunDiagnostics {
         case .noClient, .other, nil: nil
         }
       guard let failure, let rpc: Int = made.last else { continue }
-      outcomes[rpc, nodes[number]].record(failure, begun: operation.invoked)
+      outcomes[rpc, nodes[number]].record(
+        failure, begun: operation.invoked, ended: operation.completed)
     }
     return outcomes
   }

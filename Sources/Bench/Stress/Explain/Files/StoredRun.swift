@@ -113,9 +113,7 @@ final class StoredRun {
     else { return [] }
     var outcomes: RequestOutcomes = diagnosticsBuilder.outcomes(of: workload.rpcs)
     let isLate: Bool = journal.calls.joined().contains { $0.reply != nil && $0.receivedAt == nil }
-    outcomes.excuse(
-      by: messages.faults, in: workload, hasLosses: !messages.haveAllArrived,
-      isDisturbed: isLate || messages.areSlow)
+    outcomes.excuse(by: messages.faults, in: workload, isDisturbed: isLate || messages.areSlow)
     return UnservedRequests.find(in: outcomes)
   }
 
