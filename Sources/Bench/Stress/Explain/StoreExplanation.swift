@@ -28,14 +28,12 @@ struct StoreExplanation {
     ).review(
       &judgement, faults: faults, hasLosses: !messages.haveAllArrived,
       isSilent: messages.areNone && !run.isUnfinished)
-    let unserved: [UnservedRequests] = run.unservedRequests(messages)
-    comparison = VerdictComparison(judgement, run, unserved: unserved)
+    comparison = VerdictComparison(judgement, run, messages: messages)
+    let isUnserved: Bool = comparison.outcome.unserved.contains(where: \.isCertain)
     // Errors and timeouts are harmless only if the requests succeed at other times.
     diagnostics = run.diagnostics.map { anomaly in
       var anomaly: Anomaly = anomaly
-      if anomaly.consequence == .none, unserved.contains(where: \.isCertain) {
-        anomaly.consequence = .invalid
-      }
+      if anomaly.consequence == .none, isUnserved { anomaly.consequence = .invalid }
       return anomaly
     }
     stderrExcerpts = run.suspectNodes.prefix(Self.stderrNodeCountMax).compactMap { node in

@@ -19,10 +19,14 @@ struct VerdictComparison: Sendable {
   var verdict: Verdict { outcome.verdict }
   var reasons: [String] { outcome.reasons }
 
-  init(_ judgement: Judgement, _ run: StoredRun, unserved: [UnservedRequests] = []) {
+  init(_ judgement: Judgement, _ run: StoredRun, messages: StoredMessages? = nil) {
     var observations: RunVerdict.Observations = RunVerdict.Observations(
       gaps: (run.hasBegun ? [] : ["The test did not begin."]) + run.damage.sentences,
-      doubt: Self.doubt(about: run), unserved: unserved)
+      doubt: Self.doubt(about: run))
+    if let messages {
+      observations.requests = run.excusedRequests(messages)
+      observations.areTimeoutsExpected = !messages.faults.isEmpty || messages.areSlow
+    }
     for (node, _) in run.log?.exits ?? [] {
       observations.violations.add(.exited, of: PrintableText.of(node), time: 0)
     }

@@ -61,7 +61,7 @@ struct Hunt {
     timeLimitSeconds = schedule.base.timeLimitSeconds
     pool = TrialPool(program: program)
     progress = Progress(isQuiet: schedule.base.isQuiet)
-    result = HuntResult(seed: schedule.seed, workload: schedule.base.workload)
+    result = HuntResult(seed: schedule.seed, options: schedule.base)
   }
 
   private var seconds: Double { clock.now().seconds(since: 0) }

@@ -27,7 +27,9 @@ struct HuntResult {
   private var lateCount: Int = 0
   /// The kinds of operation that were tried, by name.
   private var kinds: [String: OperationTotals] = [:]
-  private var requests: RequestOutcomes?
+  /// The outcomes of the requests of all trials, and of the load of the trials without faults or delays.
+  private var requests: RequestOutcomes
+  private var undisturbedRequests: RequestOutcomes
   /// The number of trials, by kind of schedule.
   private var scheduleCounts: [String: Int] = [:]
   /// The violations that count only with `--strict`: for each name, a sentence that explains it.
@@ -35,9 +37,11 @@ struct HuntResult {
   /// What a node wrote to its standard error when requests timed out, preferably an exception.
   private var stderrExcerpt: StderrExcerpt?
 
-  init(seed: UInt64, workload: WorkloadName) {
+  init(seed: UInt64, options: Options) {
     self.seed = seed
-    self.workload = workload
+    workload = options.workload
+    requests = RequestOutcomes(workload.description.rpcs, nodeCount: options.nodeCount)
+    undisturbedRequests = requests
   }
 
   /// Adds a completed trial to the totals.
@@ -51,7 +55,8 @@ struct HuntResult {
       kinds[tally.name, default: OperationTotals(name: tally.name)].add(
         tally.counts, trial.result.loadRequests.sum(of: tally.name))
     }
-    if requests?.add(trial.judgement.requests) == nil { requests = trial.judgement.requests }
+    requests.add(trial.judgement.requests)
+    if !trial.result.areTimeoutsExpected { undisturbedRequests.add(trial.result.loadRequests) }
     for kind in trial.scheduleKinds { scheduleCounts[kind, default: 0] += 1 }
     for anomaly in trial.judgement.check.anomalies
     where anomaly.isTolerated && !anomaly.isMissingValue {
@@ -68,7 +73,8 @@ struct HuntResult {
   /// The excerpt, if it may explain the outcome; a correct node also times out in a partition.
   private var shownExcerpt: StderrExcerpt? {
     let isRelevant: Bool =
-      obstacle != nil || !littleTestedRemarks.isEmpty || stderrExcerpt?.reportsError == true
+      obstacle != nil || !littleTestedRemarks.isEmpty || !timeoutRemarks.isEmpty
+      || stderrExcerpt?.reportsError == true
     return finding == nil && isRelevant ? stderrExcerpt : nil
   }
 
@@ -77,9 +83,15 @@ struct HuntResult {
 
   /// The requests that never succeeded on some node, except those that were hardly tried there.
   private var unserved: [UnservedRequests] {
-    (requests.map(UnservedRequests.find) ?? []).filter {
+    UnservedRequests.find(in: requests).filter {
       $0.evidence != .explained || $0.tally.failureCount >= UnservedRequests.failureCountMin
     }
+  }
+
+  /// A sentence for each other type of request that timed out although nothing kept a node from answering.
+  private var timeoutRemarks: [String] {
+    undisturbedRequests.timeoutWarnings(besides: unserved, areExpected: false)
+      .map { "In the trials without faults or delays, \($0)" }
   }
 
   /// What was tried and never succeeded: `send`, or `send request on n1`.
@@ -139,7 +151,9 @@ struct HuntResult {
   }
 
   /// The sentences that accompany a finding.
-  private var notes: [String] { unserved.filter { $0.evidence != .explained }.map(\.sentence) }
+  private var notes: [String] {
+    timeoutRemarks + unserved.filter { $0.evidence != .explained }.map(\.sentence)
+  }
 
   /// What qualifies a hunt without a finding.
   private var remarks: [String] {
@@ -159,7 +173,7 @@ struct HuntResult {
     if obstacle == nil {
       remarks.append("This does not prove the node correct: another seed tries other schedules.")
     }
-    return remarks + unserved.map(\.sentence)
+    return remarks + timeoutRemarks + unserved.map(\.sentence)
   }
 
   /// The outcomes of each kind of operation, as a table for a terminal.

@@ -45,8 +45,8 @@ struct RunJudgement: Sendable {
     requests = result.excusedRequests
     var observations: RunVerdict.Observations = RunVerdict.Observations(
       violations: result.violations, availability: result.options.availability,
-      unserved: UnservedRequests.find(in: requests), isStrict: result.options.isStrict,
-      ruling: ruling)
+      requests: requests, areTimeoutsExpected: result.areTimeoutsExpected,
+      isStrict: result.options.isStrict, ruling: ruling)
     if let limit: PhaseLimit = result.expiredPhase {
       observations.gaps = [
         "\(limit.name) was stopped at its limit of \(Quantity.duration(limit.nanoseconds))."
@@ -152,7 +152,9 @@ struct RunJudgement: Sendable {
     if let remark { sentences.append((remark, .warning)) }
     sentences += outcome.tolerated.map { ($0.meaning, remark == nil ? .failure : .warning) }
     // A handler that never works is the first thing to fix, so it is the last thing on the screen.
-    sentences = sentences.sorted { outcome.unserved.contains($0.0) ? 1 : 0 }
+    let unserved: [String] = outcome.unserved.map(\.sentence)
+    sentences =
+      sentences.filter { !unserved.contains($0.0) } + sentences.filter { unserved.contains($0.0) }
     if let benchFailure { sentences.append(("The bench itself failed: \(benchFailure)", .failure)) }
     return sentences
   }

@@ -24,6 +24,9 @@ extension RunResult {
     return options.network.loss > 0 || options.network.latency > Self.latencyMax
   }
 
+  /// Whether the bench did something that may keep a correct node from answering.
+  var areTimeoutsExpected: Bool { !injectedFaults.isEmpty || isNetworkDisturbed }
+
   /// The outcomes of the requests, without the periods of the failures that the run's conditions explain.
   var excusedRequests: RequestOutcomes {
     let isLate: Bool = violations.count(of: .lateReply) + violations.count(of: .clientGone) > 0

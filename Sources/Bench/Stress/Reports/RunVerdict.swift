@@ -26,7 +26,10 @@ struct RunVerdict: Sendable {
     var gaps: [String] = []
     /// Why the run cannot be called valid even if no rule is broken.
     var doubt: String?
-    var unserved: [UnservedRequests] = []
+    /// The outcomes of the requests, without the periods of the failures that the run's conditions explain.
+    var requests: RequestOutcomes?
+    /// Whether the run had faults or delays.
+    var areTimeoutsExpected: Bool = false
     /// Whether the violations that Maelstrom tolerates make the run invalid.
     var isStrict: Bool = false
     /// The outcome of a replay; `nil` for any other run.
@@ -49,8 +52,8 @@ struct RunVerdict: Sendable {
   let tolerated: [Tolerated]
   /// A description of those violations; `nil` if there are none, or if they are among the reasons.
   let remark: String?
-  /// The sentences about unserved requests, and those of them that do not count.
-  let unserved: [String]
+  let unserved: [UnservedRequests]
+  /// The sentences about timeouts, and about the unserved requests that do not count.
   let warnings: [String]
 
   init(_ check: Judgement, _ observations: Observations) {
@@ -76,10 +79,14 @@ struct RunVerdict: Sendable {
         Tolerated($0, count: violations.count(of: $0))
       }
     // The requests to a node that is lost fail whatever its handlers do.
-    let found: [UnservedRequests] = losses.isEmpty ? observations.unserved : []
-    let counted: [UnservedRequests] = observations.ruling == nil ? found.filter(\.isCertain) : []
-    unserved = found.map(\.sentence)
-    warnings = unserved.filter { !counted.map(\.sentence).contains($0) }
+    let requests: RequestOutcomes? = losses.isEmpty ? observations.requests : nil
+    let found: [UnservedRequests] = requests.map(UnservedRequests.find) ?? []
+    func counts(_ one: UnservedRequests) -> Bool { one.isCertain && observations.ruling == nil }
+    let counted: [UnservedRequests] = found.filter(counts)
+    let timeouts: [String] =
+      requests?.timeoutWarnings(besides: found, areExpected: observations.areTimeoutsExpected) ?? []
+    unserved = found
+    warnings = timeouts + found.filter { !counts($0) }.map(\.sentence)
     if verdict == .valid, !counted.isEmpty {
       tolerated.append(Tolerated(counted))
     } else if !counted.isEmpty {

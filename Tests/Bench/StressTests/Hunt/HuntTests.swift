@@ -123,9 +123,9 @@ import Testing
     #expect(run.status == 1 && run.output.contains("Found empty-list"), "\(run)")
     #expect(try replay(quirk("empty-list"), options: ["--strict"]) == 1)
     #expect(try replay(quirk("empty-list")) == 0)
-    var result = HuntResult(seed: 1, workload: .kafka)
     let options = try Options.table.parsed(
       ["--replay", folder.path + "/" + SmallRun.replayName, "--quiet"] + quirk("empty-list"))
+    var result = HuntResult(seed: 1, options: options)
     result.count(try Trial(options.readingReplay(), program: Python.path))
     #expect(
       result.text(columnCount: 200).contains("only with --strict. empty-list breaks this rule"))

@@ -40,7 +40,7 @@ struct HalfFinishedNodeTests {
   }
 
   private func hunt(_ trial: Trial) -> HuntResult {
-    var result = HuntResult(seed: 1, workload: trial.options.workload)
+    var result = HuntResult(seed: 1, options: trial.options)
     result.count(trial)
     return result
   }
@@ -103,6 +103,36 @@ struct HalfFinishedNodeTests {
     let (lenient, strict) = try run.trials()
     #expect(strict.judgement.isSuccess && hunt(lenient).exitStatus == 2)
     #expect(lastLines(strict).contains("Every generate request on n1 failed: 2 timed out."))
+  }
+
+  @Test(arguments: cases.filter { $0.mistake == .noReply && $0.node == nil })
+  func aHandlerThatAnswersOnlyOnceIsNamed(one: Case) throws {
+    var count = 0
+    var run = SimulatedRun(one.workload) { type, _ in
+      if type == one.type { count += 1 }
+      return type == one.type && count > 1 ? .noReply : nil
+    }
+    run.options.nodeCount = 1
+    let lenient = try run.trials().lenient
+    #expect(lastLines(lenient).contains(" \(count - 1) "), "\(lastLines(lenient))")
+    for text in [lastLines(lenient), hunt(lenient).text(columnCount: 1000)] {
+      let line = text.split(separator: "\n").last { $0.contains("\(one.type) request") }
+      #expect(line?.contains("timed out") == true, "\(text)")
+    }
+    #expect(lenient.judgement.verdict == lenient.judgement.check.verdict)
+  }
+
+  @Test(arguments: [2, 5]) func underFaultsOnlyMostlyUnansweredRequestsGetAWarning(period: Int)
+    throws
+  {
+    var count = 0
+    var run = SimulatedRun(.uniqueIDs) { _, _ in
+      count += 1
+      return count % period == 0 ? nil : .noReply
+    }
+    (run.options.nodeCount, run.faults) = (1, [InjectedFault(.pause([0]), start: 0)])
+    let warnings = try run.trials().strict.judgement.warnings
+    #expect(warnings == (period == 2 ? [] : ["32 of 40 generate requests timed out."]))
   }
 
   @Test func aRequestThatEveryNodeAlwaysRefusesIsNamed() throws {

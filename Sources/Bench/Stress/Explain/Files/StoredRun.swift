@@ -106,15 +106,17 @@ final class StoredRun {
   /// The problems between the nodes and Maelstrom, which are reported before the workload's anomalies.
   var diagnostics: [Anomaly] { diagnosticsBuilder.anomalies() }
 
-  /// The types of request that never succeeded on some node.
-  func unservedRequests(_ messages: StoredMessages) -> [UnservedRequests] {
+  /// The outcomes of the requests, without the periods of the failures that the run's conditions explain.
+  ///
+  /// - Returns: `nil` if the workload is not known, or if Maelstrom stopped reading a node.
+  func excusedRequests(_ messages: StoredMessages) -> RequestOutcomes? {
     guard let workload: WorkloadDescription = workload?.description,
       log?.rejectedLines.isEmpty ?? true
-    else { return [] }
+    else { return nil }
     var outcomes: RequestOutcomes = diagnosticsBuilder.outcomes(of: workload.rpcs)
     let isLate: Bool = journal.calls.joined().contains { $0.reply != nil && $0.receivedAt == nil }
     outcomes.excuse(by: messages.faults, in: workload, isDisturbed: isLate || messages.areSlow)
-    return UnservedRequests.find(in: outcomes)
+    return outcomes
   }
 
   private var diagnosticsBuilder: RunDiagnostics {
