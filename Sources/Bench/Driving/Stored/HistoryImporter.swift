@@ -12,6 +12,8 @@ package struct ImportedJudgement {
   package let unreadableCount: Int
   /// The number of polls that succeeded with records that no file has.
   package let pollWithoutRecordsCount: Int
+  /// Whether the file no longer had all the operations that the first pass found.
+  package let hasFileChanged: Bool
 }
 
 extension WorkloadName {
@@ -26,12 +28,12 @@ extension WorkloadName {
     options.workload = self
     options.transactions.models = ConsistencyModels(model.rawValue) ?? .default
     var importer: HistoryImporter = HistoryImporter(options.makeWorkload(seed: 0), operations)
-    operations.source?.forEachLine { line, bytes in importer.append(line, bytes) }
+    let isIntact: Bool = operations.readAgain { line, bytes in importer.append(line, bytes) }
     importer.finish()
     return ImportedJudgement(
-      judgement: importer.judge(isCutShort: isCutShort),
+      judgement: importer.judge(isCutShort: isCutShort || !isIntact),
       unreadableCount: importer.unreadableCount,
-      pollWithoutRecordsCount: importer.pollWithoutRecordsCount)
+      pollWithoutRecordsCount: importer.pollWithoutRecordsCount, hasFileChanged: !isIntact)
   }
 }
 

@@ -46,6 +46,9 @@ package struct HistoryIndex {
   /// Whether a poll that succeeded lacks its records; see `PollRecords`.
   private(set) var hasPollsWithoutRecords: Bool = false
 
+  /// The fingerprint of each line, in the order of the file.
+  private(set) var fingerprints: [Int] = []
+
   /// Whether the run may have had more operations than these.
   var isPartial: Bool { isFromLog || openCount > 0 || defects.isLastLineTruncated }
   private var isFromLog: Bool = false
@@ -61,6 +64,7 @@ package struct HistoryIndex {
     var open: [Int32: Int] = [:]
     var failureCounts: [OperationError.Kind: Int] = [:]
     defects = source.forEachLine { line, bytes in
+      fingerprints.append(line.fingerprint(bytes))
       end = line.time
       guard let process: Int32 = line.process else {
         return nemesisLines.append((line, bytes.extracting(line.value).copy))

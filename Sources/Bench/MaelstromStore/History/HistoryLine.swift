@@ -50,6 +50,17 @@ package struct HistoryLine {
 }
 
 extension HistoryLine {
+  /// A hash of the operation on this line, which tells whether a second pass has read the same.
+  func fingerprint(_ bytes: RawSpan) -> Int {
+    var hasher: Hasher = Hasher()
+    hasher.combine(outcome)
+    hasher.combine(process)
+    hasher.combine(name.rawValue)
+    hasher.combine(time)
+    hasher.combine(bytes.extracting(value).copy)
+    return hasher.finalize()
+  }
+
   /// Parses a line of `history.edn`.
   ///
   /// Members may appear in any order, and unknown members are ignored.

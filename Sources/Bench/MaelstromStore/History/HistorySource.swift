@@ -25,6 +25,8 @@ package struct HistorySource {
   let file: TextFile
   let isLog: Bool
 
+  package var path: String { file.path }
+
   package init(file: TextFile, isLog: Bool) {
     self.file = file
     self.isLog = isLog
@@ -34,7 +36,7 @@ package struct HistorySource {
   ///
   /// Times are adjusted to increase strictly, because Maelstrom's checkers use the order of the lines.
   @discardableResult
-  package func forEachLine(_ body: (HistoryLine, RawSpan) -> Void) -> Defects {
+  func forEachLine(_ body: (HistoryLine, RawSpan) -> Void) -> Defects {
     var defects: Defects = Defects()
     var time: Int64 = -1
     func pass(_ line: HistoryLine, _ bytes: RawSpan) {
@@ -88,6 +90,8 @@ package struct HistorySource {
       }
       lineCount += 1
       previousLineNumber = file.lineNumber
+      // If the file is growing, the rest of this line must not be read as another.
+      if !file.isLineTerminated { return }
     }
   }
 }

@@ -3,6 +3,9 @@ import MKPlatform
 // The history is read twice, because only the complete history shows which messages belong to which
 // operation. The first pass builds this index. The second pass reads the values, and retains only what the
 // checker needs, because the lists that broadcast's reads return grow quadratically.
+//
+// The file may change between the passes, for example because the run is still in progress. The second pass
+// therefore passes on only the lines that the first one has seen.
 
 /// The operations of a stored run, linked to their messages in the network journal.
 package struct StoredOperations {
@@ -35,5 +38,20 @@ package struct StoredOperations {
     parties = ProcessParties(index, links, journal, nodeCount: nodeCount)
     pollRecords = PollRecords(for: index, log: log)
     self.index = index
+  }
+
+  /// Reads the lines of the index again, and passes each to `body` with its bytes.
+  ///
+  /// - Returns: whether the file still has them all. Otherwise `body` gets those before the first difference.
+  package func readAgain(_ body: (HistoryLine, RawSpan) -> Void) -> Bool {
+    var remaining: ArraySlice<Int> = index.fingerprints[...]
+    var hasDiverged: Bool = false
+    source?.forEachLine { line, bytes in
+      if remaining.first != line.fingerprint(bytes) { hasDiverged = true }
+      guard !hasDiverged else { return }
+      remaining.removeFirst()
+      body(line, bytes)
+    }
+    return remaining.isEmpty
   }
 }

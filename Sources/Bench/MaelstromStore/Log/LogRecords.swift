@@ -61,6 +61,8 @@ struct LogRecords {
   private let file: TextFile
   /// The first line of the next record.
   private var pending: [UInt8]?
+  /// Whether the end of the file was reached; what a running test appends after that is not read.
+  private var hasEnded: Bool = false
 
   init(_ file: TextFile) {
     self.file = file
@@ -70,10 +72,8 @@ struct LogRecords {
   /// Returns the next record, without its stack trace, or `nil` at the end of the file.
   mutating func next() throws(TextFileError) -> LogRecord? {
     var record: [UInt8]? = pending.take()
-    while let line: ArraySlice<UInt8> = try file.nextLine() {
+    while let line: ArraySlice<UInt8> = try nextWholeLine() {
       if LogRecord.isDated(line) {
-        // An interrupted run may end within a value, and 12 must not be read for 123.
-        if !file.isLineTerminated { break }
         if record != nil {
           pending = Array(line)
           break
@@ -87,5 +87,14 @@ struct LogRecords {
       }
     }
     return record.map { LogRecord(bytes: $0) }
+  }
+
+  /// Ignores a last line without a line ending: it may end within a value, and 12 must not be read for 123.
+  private mutating func nextWholeLine() throws(TextFileError) -> ArraySlice<UInt8>? {
+    if !hasEnded, let line: ArraySlice<UInt8> = try file.nextLine(), file.isLineTerminated {
+      return line
+    }
+    hasEnded = true
+    return nil
   }
 }

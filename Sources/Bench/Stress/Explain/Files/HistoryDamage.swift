@@ -65,6 +65,11 @@ struct HistoryDamage {
     if count + pollWithoutRecordsCount > 0 { hasGaps = true }
   }
 
+  /// Records that a file lost operations after the first pass, so that only its beginning was judged.
+  mutating func recordChange(of path: String) {
+    sentences.append("\(PrintableText.of(path)) changed while it was read.")
+  }
+
   /// Records that the operations come from the log, which has no gaps.
   mutating func recordFallbackToLog() {
     sentences.append("The operations were read from jepsen.log instead.")

@@ -147,9 +147,9 @@ final class StoredRun {
     guard !node.contains("/"),
       let file: StoreFile = try? StoreFile("\(location.path)/node-logs/\(node).log")
     else { return [] }
-    let byteCount: Int = min(file.byteCount, StderrTail.byteCountMax)
+    let start: Int = max(file.byteCount - StderrTail.byteCountMax, 0)
     return StderrTail.lines(
-      of: file.read(at: file.byteCount - byteCount, count: byteCount), countMax: countMax)
+      of: file.read(at: start, count: StderrTail.byteCountMax), countMax: countMax)
   }
 
   /// How many operations were read; without a history or a log, how many the journal has.
@@ -187,6 +187,9 @@ final class StoredRun {
     damage = indexDamage
     damage.addUnreadableValues(
       count: imported.unreadableCount, pollWithoutRecordsCount: imported.pollWithoutRecordsCount)
+    if imported.hasFileChanged, let source: HistorySource = operations.source {
+      damage.recordChange(of: source.path)
+    }
     return imported.judgement
   }
 }
