@@ -36,4 +36,34 @@ extension EchoHistory {
     if !hasWrongReplies { findings.excuse(.noEcho, by: .downtime(requests: unanswered)) }
     return findings
   }
+
+  /// Whether the node of an operation had been asked to echo a value when that operation ended.
+  ///
+  /// - Parameter value: the value, as JSON.
+  /// - Complexity: O(operations).
+  package func wasSent(_ value: String, by operation: EchoOperation) -> Bool {
+    guard let number: UInt32 = UInt32(value.filter(\.isNumber)),
+      value == "\"\(Self.value(number))\""
+    else { return false }
+    return operations.contains {
+      $0.number == number && $0.node == operation.node && $0.invoked <= operation.completed
+    }
+  }
+
+  /// Whether several requests got a wrong reply, and every reply of the run has the same value.
+  ///
+  /// - Parameter value: the value, as JSON.
+  /// - Complexity: O(operations).
+  package func isConstant(_ value: String) -> Bool {
+    var wrongCount: Int = 0
+    for operation in operations {
+      switch received(by: operation) {
+      case .same where value != "\"\(Self.value(operation.number))\"": return false
+      case .other(let other) where !other.elementsEqual(value.utf8): return false
+      case .other: wrongCount += 1
+      case .same, nil: break
+      }
+    }
+    return wrongCount > 1
+  }
 }

@@ -106,4 +106,16 @@ extension UniqueIDsHistory {
         || significantDigits(text) == significantDigits(number.description)
     }
   }
+
+  /// Whether the node of two operations with the same id returned a different one between them.
+  ///
+  /// - Complexity: O(later - earlier).
+  package func hasOtherID(between earlier: Int, and later: Int) -> Bool {
+    let first: UniqueIDsOperation = operations[earlier]
+    let end: Int64 = operations[later].invoked
+    return operations[earlier..<later].contains {
+      $0.outcome == .ok && $0.node == first.node && first.completed < $0.invoked
+        && $0.completed < end && !haveEqualIDs($0, first)
+    }
+  }
 }

@@ -64,6 +64,8 @@ package enum Symptom: Sendable {
 
   /// A request was refused with a definite error.
   case refused
+  /// A request got a reply that is neither the expected one nor a definite error.
+  case wrongReply
   /// A request got no reply.
   case unanswered
   /// The offending read lacks an earlier write of its own transaction.

@@ -48,7 +48,7 @@ struct KafkaCauseTests {
       ),
       CauseCase("duplicate", raced, [], "one lock", "compute offsets"),
       CauseCase("duplicate", moved, [.services, .nodeMessages], "compute offsets"),
-      CauseCase("duplicate", copied, [], "send_ok does not have"),
+      CauseCase("duplicate", copied, [], "its own next offset", "send_ok does not have"),
       CauseCase(
         offsets, conflict(by: 1, overlapping: true), [], "without a lock", "not incremented"),
       CauseCase(offsets, conflict(by: 1, overlapping: false), [.services], "not incremented"),

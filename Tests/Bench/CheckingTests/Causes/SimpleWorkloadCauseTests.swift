@@ -7,13 +7,20 @@ import Testing
 struct SimpleWorkloadCauseTests {
   @Test func echo() {
     let three = #""Please echo 3""#
+    let constant = EchoRun().echo(3).echo(4, other: three).echo(5, other: three)
     CauseCase.check(
       [
         CauseCase(
           "wrong-echo", EchoRun().echo(3).echo(4, other: three).judge(), [], "another request"),
         CauseCase("wrong-echo", EchoRun().echo(4, other: "4").judge(), [], "its own"),
         CauseCase("wrong-echo", EchoRun().echo(4, other: "null").judge(), [], "not copied"),
-        CauseCase("no-echo", EchoRun().echo(4, .info).judge(), [], "handler of echo"),
+        // A constant may look like a request's value.
+        CauseCase("wrong-echo", EchoRun().echo(4, other: three).echo(3).judge(), [], "its own"),
+        CauseCase("wrong-echo", constant.judge(), [], "another request", "its own"),
+        CauseCase("wrong-echo", constant.echo(6).judge(), [], "another request"),
+        CauseCase("no-echo", EchoRun().echo(4, .info).judge(), [], "ends without a reply"),
+        CauseCase("no-echo", EchoRun().echo(4, .fail).judge(), [], "refuses"),
+        CauseCase("no-echo", EchoRun().echo(4, .info, other: "1").judge(), [], "indefinite"),
       ], cover: EchoAnomaly.self)
   }
 
@@ -38,7 +45,9 @@ struct SimpleWorkloadCauseTests {
     let name = "duplicated"
     CauseCase.check(
       [
-        CauseCase(name, ids("1", "1", nodes: [0, 1]), [], "node's name", "clock"),
+        CauseCase(name, ids("1", "1", nodes: [0, 1]), [], "node's name"),
+        CauseCase(name, ids("1", "1", "1"), [], "does not change"),
+        CauseCase(name, ids("1", "2", "1"), [.restarts], "wraps around", "killed"),
         CauseCase(name, ids("1", "1", "2", nodes: [0, 0, 1]), [.restarts], "clock", "killed"),
         CauseCase(name, ids("1", "1", overlapping: true), [], "without a lock", "clock"),
         CauseCase(name, ids(exact, exact), [], "through a float"),
@@ -116,6 +125,7 @@ struct SimpleWorkloadCauseTests {
         CauseCase("lost", remote, [], forwarded, wait),
         CauseCase(
           "lost", slow.judge(), [.lostMessages], forwarded, "not sent again"),
+        CauseCase("lost", remote, [.nodeMessages], forwarded, "acknowledgement also clears", wait),
         CauseCase("lost", remote, [.silence], "sent no messages"),
         CauseCase("lost", dropped.judge(), [.silence, .lostMessages], "does not store"),
         CauseCase("lost", dropped.judge(), [.overlap], "does not store", "overwrite"),
@@ -137,6 +147,9 @@ struct SimpleWorkloadCauseTests {
         CauseCase("invented", first([0, 1, nil]), [], "wraps"),
         CauseCase("duplicated", first([0, 0, 0, 1]), [], "begins with zeros", "without a check"),
         CauseCase("duplicated", first([0, 1, 1]), [], "without a check"),
+        CauseCase("duplicated", first([0, 0]), [], "without a check"),
+        CauseCase("duplicated", first([0, 0, 1]), [], "without a check"),
+        CauseCase("duplicated", first([0, 0, 1, 1]), [], "without a check"),
       ], cover: SetAnomaly.self)
     #expect(remote.followOns == ["not-converged": "lost"])
     #expect(forgotten.followOns == ["read-went-back": "lost"])
@@ -162,11 +175,13 @@ struct SimpleWorkloadCauseTests {
         CauseCase(name, racing.judge(), [], "without a lock", "does not hold", applied),
         CauseCase(name, RegisterRun().write(0, 1).cas(0, 3, 2).judge(), [], "does not hold"),
         CauseCase(
-          name, RegisterRun().write(0, 1).write(0, 2, .fail).read(0, 2).judge(), [], "refused",
-          "another key"),
+          name, RegisterRun().write(0, 1).write(0, 2, .fail).read(0, 2).judge(), [], "refused"),
         CauseCase(
           name, RegisterRun().write(0, 2, key: 1).write(0, 1).read(0, 2).judge(), [], "another key"),
-        CauseCase(name, RegisterRun().read(0, 0).judge(), [], "error 20", "another key"),
+        CauseCase(name, RegisterRun().read(0, 0).judge(), [], "error 20"),
+        CauseCase(name, RegisterRun().write(0, 0, key: 1).read(0, 0).judge(), [], "error 20"),
+        CauseCase(name, RegisterRun().cas(0, 1, 0, .fail).read(0, 0).judge(), [], "error 20"),
+        CauseCase(name, RegisterRun().write(0, 1).read(0, 0).judge(), [], "changes the value"),
         CauseCase(name, RegisterRun().write(0, 1).read(0, 7).judge(), [], "changes the value"),
         CauseCase(
           "null-read", RegisterRun().write(0, 1).read(1, nil).judge(), [], "asking the others",

@@ -22,7 +22,16 @@ extension EchoAnomaly: AnomalyKind {
         Cause("the echo field of the request is not copied to the reply", when: [.placeholder]),
         Cause("the node changes the value, or replaces it with its own", when: [.malformed]),
       ]
-    case .noEcho: [Cause("the handler of echo fails, or its reply is wrong or late")]
+    case .noEcho:
+      [
+        Cause("the handler of echo refuses the request with an error", when: [.refused]),
+        Cause(
+          "the handler of echo replies with an indefinite error, or with a body that is not a valid "
+            + "echo_ok", when: [.wrongReply]),
+        Cause(
+          "the handler of echo fails, blocks or ends without a reply, or its reply is wrong or late",
+          when: [.unanswered]),
+      ]
     }
   }
 }

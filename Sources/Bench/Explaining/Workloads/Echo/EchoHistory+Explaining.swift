@@ -16,16 +16,20 @@ extension EchoHistory: ExplainedHistory {
     case .wrongValue(let number, let value):
       var example: Example = describe(number, "was answered with another value")
       example.evidence.append(Evidence(number, .reply(.member("echo")), "and this came back"))
-      example.symptoms = [symptom(of: String(decoding: value, as: UTF8.self))]
+      example.symptoms = symptoms(of: String(decoding: value, as: UTF8.self), operations[number])
+      return example
+    case .noValue(let number, hasReply: false) where operations[number].outcome != .fail:
+      var example: Example = describe(number, "got no reply")
+      example.symptoms = [.unanswered]
       return example
     case .noValue(let number, let hasReply):
       let isRefused: Bool = operations[number].outcome == .fail
-      var example: Example = describe(
-        number, isRefused ? "was refused" : hasReply ? "got something else" : "got no reply")
+      var example: Example = describe(number, isRefused ? "was refused" : "got something else")
       if hasReply {
         example.evidence.append(
           Evidence(number, .reply(.member("code")), "and this is not an echo"))
       }
+      example.symptoms = [isRefused ? .refused : .wrongReply]
       return example
     }
   }
@@ -38,10 +42,12 @@ extension EchoHistory: ExplainedHistory {
   }
 
   /// Classifies a wrong value by its likely origin.
-  private func symptom(of value: String) -> Symptom {
-    let isSent: Bool = UInt32(value.filter(\.isNumber)).map { "\"\(Self.value($0))\"" } == value
-    return isSent
-      ? .misplaced : Symptom.ofUnwritten(value) == .placeholder ? .placeholder : .malformed
+  private func symptoms(of value: String, _ operation: EchoOperation) -> Set<Symptom> {
+    if wasSent(value, by: operation) {
+      // The clients send few distinct values, so a node's own constant may be one of them.
+      return isConstant(value) ? [.misplaced, .malformed] : [.misplaced]
+    }
+    return Symptom.ofUnwritten(value) == .placeholder ? [.placeholder] : [.malformed]
   }
 
   package func reconstructLine(_ location: LineLocation, of number: Int) -> String {

@@ -90,8 +90,9 @@ extension KafkaAnomaly {
       "a record that arrives twice from another node is stored both times", when: [.storedTwice],
       needs: .nodeMessages),
     Cause(
-      "send_ok does not have the offset that was assigned, or a copy of the record gets another one",
+      "each node stores the record at its own next offset instead of the one that was assigned",
       when: [.moved, .acrossNodes]),
+    Cause("send_ok does not have the offset that was assigned", when: [.moved, .acrossNodes]),
     Cause(
       "the offset is chosen and the record is stored in separate steps, with another send in "
         + "between: do both under one lock", when: [.moved], needs: .overlap),

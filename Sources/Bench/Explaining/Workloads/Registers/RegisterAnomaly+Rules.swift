@@ -39,8 +39,9 @@ extension RegisterAnomaly: AnomalyKind {
           "a cas compares and writes in separate steps, without a lock",
           when: [.compareAndSet, .concurrent]),
         Cause("a cas succeeds although the key does not hold `from`", when: [.compareAndSet]),
-        Cause("a write or cas is refused and applied anyway", needs: .refusals),
-        Cause("the node changes the value, or uses that of another key", when: [.misplaced]),
+        Cause("a write or cas is refused and applied anyway", when: [.refused]),
+        Cause("the node uses the value of another key", when: [.misplaced]),
+        Cause("the node changes the value, or returns a number of its own", when: [.malformed]),
         .restart(when: [.stale]),
       ] + Cause.ofStaleReads(when: [.stale])
     case .undecided:

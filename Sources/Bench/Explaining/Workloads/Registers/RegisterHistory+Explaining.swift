@@ -39,16 +39,36 @@ extension RegisterHistory: ExplainedHistory {
       : "Key \(last.key): \(numbers.count) operations have no valid order, \(before); the last to end "
         + "is the \(what)."
     if shown.count < numbers.count { summary += " The last \(shown.count) are shown." }
-    var symptoms: Set<Symptom> = last.kind == .compareAndSet ? [.compareAndSet] : []
-    if numbers.count > 1 {
-      symptoms.insert(.stale)
-    } else if last.kind == .read {
-      symptoms = [.misplaced, .ofUnwritten(name(last.readValue))]
-    }
     return Example(
-      summary: summary, evidence: shown.flatMap(lines), symptoms: symptoms,
+      summary: summary, evidence: shown.flatMap(lines), 
+      symptoms: symptoms(of: numbers[numbers.count - 1], among: shown),
       cause: last.kind == .read ? ChangedForm.cause(of: inventedValues[last.readValue]) : nil,
       intervals: shown.map { interval(of: operations[$0]) })
+  }
+
+  /// Classifies the likely origin of a value that an operation observed although no order allows it.
+  ///
+  /// - Parameters:
+  ///   - number: the operation.
+  ///   - shown: the operations that have no valid order, including this one, by invocation.
+  private func symptoms(of number: Int, among shown: [Int]) -> Set<Symptom> {
+    let last: RegisterOperation = operations[number]
+    let writes: RegisterWrites = RegisterWrites(seenBy: number, in: self)
+    let isAlone: Bool = shown.count == 1
+    var symptoms: Set<Symptom> = last.kind == .compareAndSet ? [.compareAndSet] : []
+    if last.kind == .read, !writes.isKeyWritten,
+      Symptom.ofUnwritten(name(last.readValue)) == .placeholder
+    {
+      // Clients write 0 too, so some other key or refused write nearly always has it.
+      if isAlone { return [.placeholder] }
+      symptoms.insert(.placeholder)
+    }
+    if writes.isOnOtherKey, isAlone { symptoms.insert(.misplaced) }
+    if writes.isOnKey, !isAlone { symptoms.insert(.stale) }
+    if let time: Int64 = writes.lastRefused, isAlone || time >= operations[shown[0]].invoked {
+      symptoms.insert(.refused)
+    }
+    return symptoms.isEmpty ? [.malformed] : symptoms
   }
 
   private func interval(of operation: RegisterOperation) -> ExplainedInterval {

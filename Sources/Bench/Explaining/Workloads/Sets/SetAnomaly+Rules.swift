@@ -76,7 +76,11 @@ extension SetAnomaly: AnomalyKind {
         when: [.notReceived]),
       Cause(
         "the message that carried the value was lost and not sent again", when: [.notReceived],
-        needs: .lostMessages), .shortRecovery(when: [.notReceived]),
+        needs: .lostMessages),
+      Cause(
+        "an acknowledgement also clears values that were queued after its batch was sent",
+        when: [.notReceived], needs: .nodeMessages),
+      .shortRecovery(when: [.notReceived]),
       Cause("the node removes values, or a read returns only some of them", when: [.vanished]),
       Cause(
         "the node replaces its set with another node's instead of merging them", when: [.vanished],

@@ -67,8 +67,7 @@ extension SetHistory: ExplainedHistory {
       return Example(
         summary: "A read by \(client(read)) on \(node(read)) lists a value more than once.",
         evidence: [Evidence(read, .reply(list, .element(index)), "this is in the list already")],
-        symptoms: entries(of: read, in: replies).starts(with: ["0", "0"].map { Array($0.utf8) })
-          ? [.placeholder] : [])
+        symptoms: Self.isPadded(entries(of: read, in: replies)) ? [.placeholder] : [])
     case .nothingStable:
       let okCount: Int = summary.counts[Int(SetOperationKind.add.rawValue)].ok
       let sent: String = addCount == 1 ? "1 value was" : "\(addCount) values were"
@@ -97,6 +96,16 @@ extension SetHistory: ExplainedHistory {
     return Example(
       summary: summary, evidence: evidence + [lacking(absence.element, absence.read)],
       symptoms: symptoms)
+  }
+
+  /// Whether a list is half zeros, as when it is created with its final length and then appended to.
+  ///
+  /// The first value of every run is 0, so two zeros alone may be an ordinary duplicate.
+  private static func isPadded(_ list: [[UInt8]]) -> Bool {
+    let zeroCount: Int = list.prefix { $0 == [UInt8(ascii: "0")] }.count
+    let values: ArraySlice<[UInt8]> = list.suffix(list.count / 2)
+    return list.count > 2 && list.count % 2 == 0 && zeroCount >= values.count
+      && Set(values).count == values.count
   }
 
   // MARK: Lines

@@ -29,8 +29,11 @@ extension UniqueIDsAnomaly: AnomalyKind {
           when: [.acrossNodes]), .lostUpdate(),
         Cause("a counter is read and incremented without a lock", when: [.oneNode, .concurrent]),
         Cause(
-          "ids come from a clock, from too few random bits, or from a counter that is set back"),
-        .restart(),
+          "the id does not change between requests, for example because it comes from a clock",
+          when: [.repeated]),
+        Cause(
+          "a counter wraps around or is set back, or a random id has too few bits", when: [.stale]),
+        .restart(when: [.oneNode]),
       ]
     case .incomparable:
       [

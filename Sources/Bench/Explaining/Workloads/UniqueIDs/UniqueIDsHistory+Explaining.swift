@@ -31,7 +31,7 @@ extension UniqueIDsHistory: ExplainedHistory {
         evidence: shown.map {
           Evidence(
             $0, .reply(.member("id")), "returned \($0 == shown[0] ? "" : "again ")by \(node($0))")
-        })
+        }, symptoms: symptoms(ofRepeating: shown))
     case .incomparable(let first, let second):
       return Example(
         summary: "The ids \(id(first)) and \(id(second)) cannot be compared.",
@@ -41,6 +41,21 @@ extension UniqueIDsHistory: ExplainedHistory {
         ],
         symptoms: [id(first).hasPrefix("{") && id(second).hasPrefix("{") ? .malformed : .misplaced])
     }
+  }
+
+  /// How the operations that got one id relate to each other.
+  private func symptoms(ofRepeating numbers: [Int]) -> Set<Symptom> {
+    var symptoms: Set<Symptom> = []
+    for (index, number) in numbers.enumerated().dropFirst() {
+      guard let earlier: Int = numbers[..<index].last(where: { node($0) == node(number) }) else {
+        symptoms.insert(.acrossNodes)
+        continue
+      }
+      symptoms.insert(.oneNode)
+      symptoms.insert(operations[earlier].overlaps(operations[number]) ? .concurrent : .sequential)
+      symptoms.insert(hasOtherID(between: earlier, and: number) ? .stale : .repeated)
+    }
+    return symptoms
   }
 
   /// The printable form of an operation's id.
