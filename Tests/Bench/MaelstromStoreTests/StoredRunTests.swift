@@ -26,7 +26,7 @@ import Testing
     #expect(comparison.areEqual)
   }
 
-  @Test(arguments: [true, false]) func aFailedCommitIsTheCauseOfUnseenRecords(hasJournal: Bool)
+  @Test(arguments: [true, false]) func onlyTheJournalShowsThatACommitHasFailed(hasJournal: Bool)
     throws
   {
     var poll = StoreWriter.Operation.poll("9", [(0, 1)])
@@ -38,7 +38,9 @@ import Testing
     var writer = try StoreWriter(.send("9", 1, at: 0), poll, empty)
     if !hasJournal { writer.removeJournal() }
     let text = StoreExplanation(try writer.read(results: Self.invalid)).text(columnCount: nil)
-    #expect(text.contains("cause  No commit_offsets succeeded."), "\(text)")
+    #expect(text.contains("cause  No commit_offsets succeeded.") == hasJournal, "\(text)")
+    #expect(text.contains("cause  Possibly the handler of poll fails") != hasJournal, "\(text)")
+    #expect(text.contains("commit_offsets") && !text.contains("poll request"), "\(text)")
     guard hasJournal else { return }
     #expect(text.hasSuffix("Every commit_offsets request failed: 1 got error 10."), "\(text)")
     #expect(!text.contains("not a violation"))

@@ -79,4 +79,6 @@ package enum KafkaBug: Equatable {
   case lateStarts
   /// Polls went on to commit their records, and none of those commits succeeded.
   case failedCommits
+  /// Only polls without records succeeded, and no recorded lines show which request of the others failed.
+  case failedPollsOrCommits
 }

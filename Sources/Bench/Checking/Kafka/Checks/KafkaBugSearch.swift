@@ -15,20 +15,22 @@ struct KafkaBugSearch {
     if keysShareALog() { bugs.append(.sharedLog) }
     if repliesCountFromZero() { bugs.append(.repliesCountFromZero) }
     if let shift: Int64 = constantShift() { bugs.append(.shiftedOffsets(shift)) }
-    if commitsFail() { bugs.append(.failedCommits) }
+    if let bug: KafkaBug = failureOfPolls() { bugs.append(bug) }
     return bugs
   }
 
-  /// Whether no poll with records succeeded, and some failed in their commit.
-  ///
-  /// Without recorded lines, that is assumed if the polls without records succeed.
-  private func commitsFail() -> Bool {
-    func hasPoll(ok: Bool, _ test: (KafkaOperation) -> Bool) -> Bool {
+  /// The request that is to blame if no poll with records succeeded.
+  private func failureOfPolls() -> KafkaBug? {
+    func hasPoll(ok: Bool, _ test: (KafkaOperation) -> Bool = { _ in true }) -> Bool {
       history.operations.contains { $0.kind == .poll && ($0.outcome == .ok) == ok && test($0) }
     }
-    return !hasPoll(ok: true) { history.runs[$0.polled.range].contains { $0.count > 0 } }
-      && (hasPoll(ok: false, \.isPollWithCommit)
-        || hasPoll(ok: false) { $0.exchangeCount == 0 } && hasPoll(ok: true) { _ in true })
+    func hasRecords(_ poll: KafkaOperation) -> Bool {
+      history.runs[poll.polled.range].contains { $0.count > 0 }
+    }
+    if hasPoll(ok: true, hasRecords) { return nil }
+    if hasPoll(ok: false, \.isPollWithCommit) { return .failedCommits }
+    let hasUnrecordedFailure: Bool = hasPoll(ok: false) { $0.exchangeCount == 0 }
+    return hasUnrecordedFailure && hasPoll(ok: true) ? .failedPollsOrCommits : nil
   }
 
   // MARK: Misplaced records

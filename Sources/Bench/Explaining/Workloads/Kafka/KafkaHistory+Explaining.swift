@@ -62,6 +62,9 @@ extension KafkaBug {
       "Polls start one record after the requested offset. The record at that offset belongs in the "
         + "reply too."
     case .failedCommits: "No commit_offsets succeeded. " + KafkaExplainer.failedCommitRule
+    case .failedPollsOrCommits:
+      "Possibly the handler of poll fails when it has records to return; or the handler of "
+        + "commit_offsets fails. " + KafkaExplainer.failedCommitRule
     }
   }
 
@@ -75,7 +78,7 @@ extension KafkaBug {
     case .swappedPairs, .sharedLog: [.noWriter, .realtimeCycle] + ofOffsets
     case .repliesCountFromZero, .shiftedOffsets: ofOffsets
     case .lateStarts: [.lostWrite, .pollSkip, .unseen]
-    case .failedCommits: [.unseen, .emptyList]
+    case .failedCommits, .failedPollsOrCommits: [.unseen, .emptyList]
     }
   }
 }

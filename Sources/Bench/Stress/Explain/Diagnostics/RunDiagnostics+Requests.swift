@@ -50,9 +50,12 @@ extension RunDiagnostics {
     var outcomes: RequestOutcomes = RequestOutcomes(rpcs, nodeCount: (nodes.max() ?? 0) + 1)
     for (number, operation) in index.operations.enumerated() where operation.sendsRequest {
       // An operation makes its requests in the order of `rpcs`, each after the success of the one before.
-      let made: ArraySlice<Int> = rpcs.indices
-        .filter { rpcs[$0].operationName == operation.name.rawValue }
-        .prefix(max(operation.calls.count, 1))
+      let possible: [Int] = rpcs.indices.filter {
+        rpcs[$0].operationName == operation.name.rawValue
+      }
+      // Only the journal shows whether a poll or its commit has failed.
+      if possible.count > 1, operation.calls.isEmpty, !operation.isOK { continue }
+      let made: ArraySlice<Int> = possible.prefix(max(operation.calls.count, 1))
       for rpc in made.dropLast(operation.isOK ? 0 : 1) { outcomes[rpc, nodes[number]].okCount += 1 }
       let failure: RequestOutcomes.Failure? =
         switch operation.error {
