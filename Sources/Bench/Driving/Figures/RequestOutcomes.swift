@@ -26,7 +26,8 @@ package struct RequestOutcomes: Sendable {
     package mutating func record(_ failure: Failure, begun: Int64, ended: Int64) {
       let hasRoom: Bool = failures.count < Self.kindCountMax || failures[failure] != nil
       failures[hasRoom || failure == .timeout ? failure : .error(nil), default: 0] += 1
-      let earliest: Int64 = failurePeriods.last.map { $0.lowerBound &+ Self.sampleNanoseconds } ?? .min
+      let earliest: Int64 =
+        failurePeriods.last.map { $0.lowerBound &+ Self.sampleNanoseconds } ?? .min
       if begun >= earliest { failurePeriods.append(begun...max(begun, ended)) }
     }
 

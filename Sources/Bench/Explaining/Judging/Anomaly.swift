@@ -47,9 +47,9 @@ package struct Anomaly: Sendable {
     let known: String? = explanations.lazy.compactMap(\.cause).first
     let causes: [Cause] = possibleCauses
     if causes.isEmpty { return known ?? "The history does not show the cause." }
-    let text: String =
-      (causes.allSatisfy { $0.isProven || $0.isConclusive } ? "" : "possibly ")
-      + causes.map(\.text).joined(separator: "; or ") + "."
+    let isShown: Bool = causes.allSatisfy { $0.isProven || $0.isConclusive }
+    let list: String = causes.map(\.text).joined(separator: "; or ")
+    let text: String = isShown ? "\(list)." : "possibly \(list)."
     if let known { return "\(known) In other examples, \(text)" }
     return text.prefix(1).uppercased() + text.dropFirst()
   }
@@ -72,9 +72,11 @@ package struct Anomaly: Sendable {
       explanations.isEmpty ? [[]] : explanations.filter { $0.cause == nil }.map(\.symptoms)
     let fitting: [Cause] = examples.flatMap { causes.fitting($0, in: circumstances) }
     let hasProof: Bool = fitting.contains(where: \.isProven)
-    return fitting.filter { $0.isProven == hasProof }.reduce(into: []) { distinct, cause in
+    var distinct: [Cause] = []
+    for cause in fitting where cause.isProven == hasProof {
       if !distinct.contains(where: { $0.text == cause.text }) { distinct.append(cause) }
     }
+    return distinct
   }
 
   private var originNames: String {

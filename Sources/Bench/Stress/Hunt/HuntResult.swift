@@ -144,10 +144,10 @@ struct HuntResult {
 
   /// A sentence for each kind of operation that mostly failed or timed out, unless a request is to blame.
   private var littleTestedRemarks: [String] {
+    guard unserved.isEmpty else { return [] }
     let ordinaryErrors: [StandardErrorCode] =
       workload == .linKV ? [.keyDoesNotExist, .preconditionFailed] : []
-    return !unserved.isEmpty
-      ? [] : sortedKinds.compactMap { $0.remark(ordinaryErrors: ordinaryErrors) }
+    return sortedKinds.compactMap { $0.remark(ordinaryErrors: ordinaryErrors) }
   }
 
   /// The sentences that accompany a finding.

@@ -80,14 +80,16 @@ enum Ruling: Equatable {
       + proven.map { anomaly in
         Violation(
           name: anomaly.kind.rawValue, isMissingValue: anomaly.isMissingValue,
-          severity: anomaly.kind as? KafkaAnomaly == .emptyList
-            ? .harmless : anomaly.isTolerated ? .tolerated : .serious, count: anomaly.count,
+          severity: Self.severity(of: anomaly), count: anomaly.count,
           isBeyondMaelstrom: anomaly.consequence == .tolerated)
       }
-    self =
-      violations.isEmpty
-      ? doubt.map(Self.notJudged) ?? .passed
-      : .failed(violations.sorted { $0.severity > $1.severity })
+    if !violations.isEmpty {
+      self = .failed(violations.sorted { $0.severity > $1.severity })
+    } else if let doubt {
+      self = .notJudged(doubt)
+    } else {
+      self = .passed
+    }
   }
 
   var violations: [Violation] { if case .failed(let violations) = self { violations } else { [] } }
@@ -111,6 +113,11 @@ enum Ruling: Equatable {
     }
     verdict = broken.isEmpty ? .valid : .invalid
     reasons = broken.isEmpty ? [] : ["Rules were broken: \(broken.joined(separator: ", "))."]
+  }
+
+  private static func severity(of anomaly: Anomaly) -> Severity {
+    if anomaly.kind as? KafkaAnomaly == .emptyList { return .harmless }
+    return anomaly.isTolerated ? .tolerated : .serious
   }
 
   private static func counts(_ kind: ProtocolViolationKind, in result: RunResult) -> Bool {
@@ -152,10 +159,9 @@ enum Ruling: Equatable {
     // Kafka's final phase also has operations without a request. A follower may refuse to be read.
     let requests: [RecordedOperation] = reads.filter { $0.lines != nil }
     let answering: Set<UInt16> = Set(requests.filter { $0.outcome == .ok }.map(\.node))
-    if Set(requests.map(\.node)).subtracting(answering).contains(where: {
-      answering.isEmpty || !result.requests.sum(on: Int($0)).hasRefusals
-    }) {
-      return .failedFinalReads
+    for node in Set(requests.map(\.node)).subtracting(answering) {
+      let isFollower: Bool = !answering.isEmpty && result.requests.sum(on: Int(node)).hasRefusals
+      if !isFollower { return .failedFinalReads }
     }
     let figures: LoadFigures = result.figures
     if figures.operationCount > 0, figures.timeoutCount >= figures.operationCount,

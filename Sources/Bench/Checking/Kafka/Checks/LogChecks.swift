@@ -205,13 +205,12 @@ extension LogChecks {
   private func unseen(_ id: ValueID) -> KafkaFinding {
     let node: UInt16? = table.send(of: id).map { history.operations[$0].node }
     let polls: [Int] = history.operations.indices.filter { history.operations[$0].kind == .poll }
-    let last: RecordLocation? = polls.reversed().lazy.filter {
-      history.operations[$0].outcome == .ok
-    }
-    .compactMap { history.lastRecord(of: order.key, in: $0) }.first
+    let successes: [Int] = polls.filter { history.operations[$0].outcome == .ok }
+    let last: RecordLocation? =
+      successes.reversed().lazy.compactMap { history.lastRecord(of: order.key, in: $0) }.first
     // One failure proves nothing: the end of the run may have interrupted it.
-    let failureCount: Int = polls.filter { history.operations[$0].node == node }.suffix(2)
-      .count { history.operations[$0].outcome != .ok }
+    let lastOnNode: ArraySlice<Int> = polls.filter { history.operations[$0].node == node }.suffix(2)
+    let failureCount: Int = lastOnNode.count { history.operations[$0].outcome != .ok }
     return .unseen(id, lastPolled: last, hasNodeStopped: failureCount == 2)
   }
 }

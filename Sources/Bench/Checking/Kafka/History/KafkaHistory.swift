@@ -185,7 +185,7 @@ package struct KafkaHistory {
     -> Int?
   {
     operations.firstIndex { poll in
-      poll.isPollWithCommit && poll.outcome != .ok && poll.client == client ?? poll.client
+      poll.isPollWithCommit && poll.outcome != .ok && (client == nil || poll.client == client)
         && records(of: key, in: poll).contains { $0.value == value }
     }
   }

@@ -36,11 +36,16 @@ extension CounterAnomaly: AnomalyKind {
           needs: .nodeMessages),
         Cause(
           "a read leaves out the counts of nodes that it cannot reach",
-          needs: [.nodeMessages, .lostMessages]), .restart(), .lostUpdate(), .lateWrite(),
+          needs: [.nodeMessages, .lostMessages]),
+        .restart(),
+        .lostUpdate(),
+        .lateWrite(),
       ] + Cause.ofStaleReads()
     case .notConverged:
-      [.silence(when: []), Cause("an add reached only some of the nodes")]
-        + Cause.ofStaleReads(when: [.tooLow])
+      [
+        .silence(when: []),
+        Cause("an add reached only some of the nodes"),
+      ] + Cause.ofStaleReads(when: [.tooLow])
     }
   }
 
@@ -51,7 +56,9 @@ extension CounterAnomaly: AnomalyKind {
       .silence(when: [.ownUpdatesOnly]),
       Cause(
         "the node counts only the adds of its own clients", when: [.ownUpdatesOnly],
-        isConclusive: true), .lostUpdate(when: [.tooLow, .notStored]), .lateWrite(when: [.tooLow]),
+        isConclusive: true),
+      .lostUpdate(when: [.tooLow, .notStored]),
+      .lateWrite(when: [.tooLow]),
       Cause(
         "concurrent adds update the counter without a lock", when: [.tooLow, .notStored],
         needs: .overlap),
@@ -61,7 +68,8 @@ extension CounterAnomaly: AnomalyKind {
         needs: .lostMessages),
       Cause(
         "some adds never reach this node, or its reads ignore them", when: [.tooLow, .notReceived]),
-      .shortRecovery(when: [.tooLow]), .restart(when: [.tooLow]),
+      .shortRecovery(when: [.tooLow]),
+      .restart(when: [.tooLow]),
     ] + Cause.ofStaleReads(when: [.tooLow])
 
   /// The causes of a sum that has some adds more than once.

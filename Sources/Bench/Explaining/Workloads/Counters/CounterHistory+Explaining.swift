@@ -19,8 +19,15 @@ extension CounterHistory: ExplainedHistory {
     case .outOfBounds(let read, let bounds):
       let isAbove: Bool = value(read) > bounds.upperBound
       let bound: Int64 = isAbove ? bounds.upperBound : bounds.lowerBound
-      // Repeating an add moves the sum in the direction of that add, so there must have been one.
-      var symptoms: Set<Symptom> = bound != 0 ? [.tooHigh] : isAbove ? [.first] : [.malformed]
+      var symptoms: Set<Symptom> = []
+      if bound != 0 {
+        // Repeating an add moves the sum in the direction of that add, so there must have been one.
+        symptoms.insert(.tooHigh)
+      } else if isAbove {
+        symptoms.insert(.first)
+      } else {
+        symptoms.insert(.malformed)
+      }
       if readCount(during: read) > 1 { symptoms.insert(.concurrent) }
       return Example(
         summary:

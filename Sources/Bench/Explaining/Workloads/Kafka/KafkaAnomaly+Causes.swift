@@ -10,7 +10,8 @@ extension KafkaAnomaly {
       [
         Cause("the last polls on the node failed", when: [.unanswered], isConclusive: true),
         Cause("the record is acknowledged but not stored", unless: [.stored]),
-        Cause("polls stop before the end of the log"), .restart(),
+        Cause("polls stop before the end of the log"),
+        .restart(),
         .lostUpdate(when: [.neverReturned]),
       ] + Cause.ofLostWrites + Cause.ofStaleReads()
     case .pollSkip:
@@ -29,7 +30,8 @@ extension KafkaAnomaly {
           when: [.repeated], isConclusive: true),
         Cause(
           "a poll starts at the beginning of the log instead of at the requested offset",
-          when: [.first], isConclusive: true), Cause("a poll starts below the requested offset"),
+          when: [.first], isConclusive: true),
+        Cause("a poll starts below the requested offset"),
       ]
     case .intNonmonotonicPoll:
       [
@@ -42,7 +44,8 @@ extension KafkaAnomaly {
       [
         Cause("the offsets of a key do not come from one counter that only increases"),
         Cause("concurrent sends write an older value back to the counter", needs: .overlap),
-        .restart(), .lostUpdate(),
+        .restart(),
+        .lostUpdate(),
       ]
     case .abortedRead:
       [
@@ -106,14 +109,16 @@ extension KafkaAnomaly {
       .silence(when: [.acrossNodes]),
       Cause(
         "concurrent sends take the same next offset, because it is read and incremented without a "
-          + "lock", when: [.acknowledged, .concurrent, .oneNode]), .lostUpdate(),
+          + "lock", when: [.acknowledged, .concurrent, .oneNode]),
+      .lostUpdate(),
       Cause(
         "each node assigns offsets on its own, or does not update the offset that they share",
         when: [.acrossNodes]),
       Cause(
         "the next offset is not incremented after a send, or is set back",
         when: [.acknowledged, .oneNode]),
-      Cause("a stored record is overwritten", when: [.replaced]), .restart(),
+      Cause("a stored record is overwritten", when: [.replaced]),
+      .restart(),
     ] + Cause.ofLostWrites + Cause.ofStaleReads(when: [.acknowledged])
 
   private static let lossCauses: [Cause] =
@@ -125,13 +130,15 @@ extension KafkaAnomaly {
       Cause("polls leave the record out"),
       Cause(
         "the message that carried the record was lost and not sent again", needs: .lostMessages),
-      .restart(), .lostUpdate(),
+      .restart(),
+      .lostUpdate(),
     ] + Cause.ofLostWrites
 
   private static let lateCommitCauses: [Cause] = [
     Cause(
       "the commit is acknowledged before it reaches the node that answers the list",
-      needs: .nodeMessages), Cause("commits overwrite each other in the service", needs: .services),
+      needs: .nodeMessages),
+    Cause("commits overwrite each other in the service", needs: .services),
     .restart(),
   ]
 

@@ -79,13 +79,13 @@ struct KafkaExplainer {
       return uncommitted(lost.id) ?? example
     case .unseen(let id, let last, let hasNodeStopped):
       let note: String = "the last record of \(key(id)) that was polled"
-      return uncommitted(id)
-        ?? Example(
-          summary:
-            "In \(key(id)), \(name(id)) was acknowledged at \(offset(id)), and no successful "
-            + "poll had returned it when the run ended.",
-          evidence: sending(id, "acknowledged") + (last.map { [reading($0, note)] } ?? []),
-          symptoms: hasNodeStopped ? [.unanswered] : [.neverReturned])
+      if let example: Example = uncommitted(id) { return example }
+      return Example(
+        summary:
+          "In \(key(id)), \(name(id)) was acknowledged at \(offset(id)), and no successful "
+          + "poll had returned it when the run ended.",
+        evidence: sending(id, "acknowledged") + (last.map { [reading($0, note)] } ?? []),
+        symptoms: hasNodeStopped ? [.unanswered] : [.neverReturned])
     case .sentLaterBelow(let low, let high):
       return Example(
         summary:
@@ -138,8 +138,10 @@ struct KafkaExplainer {
       history.keyNames[Int(wrong.key)], history.name(ofKey: wrong.key)
     )
     let offset: Int64 = history.commits(of: wrong.commit).last { $0.key == wrong.key }?.offset ?? 0
-    let isReplaced: Bool =
-      (wrong.commit..<wrong.list).count { !history.commits(of: $0).isEmpty } > 1
+    let commitCount: Int = (wrong.commit..<wrong.list).count { !history.commits(of: $0).isEmpty }
+    var symptoms: Set<Symptom> = []
+    if offset == 0 { symptoms.insert(.first) }
+    if commitCount > 1 { symptoms.insert(.replaced) }
     return Example(
       summary: "\(history.client(wrong.commit)) committed offset \(offset) of \(key) on "
         + "\(history.node(wrong.commit)); a later list_committed_offsets on that node "
@@ -152,7 +154,7 @@ struct KafkaExplainer {
         wrong.listed == nil
           ? Evidence(wrong.list, .reply(.member("offsets")), "\(key) is missing")
           : Evidence(wrong.list, .reply(.member("offsets"), .member(name)), "too low"),
-      ], symptoms: Set((offset == 0 ? [.first] : []) + (isReplaced ? [.replaced] : [])))
+      ], symptoms: symptoms)
   }
 
   // MARK: The steps of a client

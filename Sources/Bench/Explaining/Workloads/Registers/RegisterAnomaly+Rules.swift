@@ -56,7 +56,9 @@ extension RegisterAnomaly: AnomalyKind {
         .silence(when: [.acrossNodes]),
         Cause(
           "a node that has not received the key answers null instead of asking the others",
-          when: [.acrossNodes]), Cause("a write is acknowledged but not applied"), .restart(),
+          when: [.acrossNodes]),
+        Cause("a write is acknowledged but not applied"),
+        .restart(),
       ]
     }
   }

@@ -40,7 +40,7 @@ extension RegisterHistory: ExplainedHistory {
         + "is the \(what)."
     if shown.count < numbers.count { summary += " The last \(shown.count) are shown." }
     return Example(
-      summary: summary, evidence: shown.flatMap(lines), 
+      summary: summary, evidence: shown.flatMap(lines),
       symptoms: symptoms(of: numbers[numbers.count - 1], among: shown),
       cause: last.kind == .read ? ChangedForm.cause(of: inventedValues[last.readValue]) : nil,
       intervals: shown.map { interval(of: operations[$0]) })

@@ -55,7 +55,8 @@ extension SetAnomaly: AnomalyKind {
       [
         Cause(
           "the list is created with a length and then appended to, so it begins with zeros",
-          when: [.placeholder]), Cause("values are kept in a list, without a check for duplicates"),
+          when: [.placeholder]),
+        Cause("values are kept in a list, without a check for duplicates"),
       ]
     }
   }
@@ -84,6 +85,7 @@ extension SetAnomaly: AnomalyKind {
       Cause("the node removes values, or a read returns only some of them", when: [.vanished]),
       Cause(
         "the node replaces its set with another node's instead of merging them", when: [.vanished],
-        needs: .nodeMessages), .restart(),
+        needs: .nodeMessages),
+      .restart(),
     ] + Cause.ofLostWrites + Cause.ofStaleReads()
 }

@@ -5,24 +5,28 @@ extension TransactionAnomaly {
     switch self {
     case .dirtyWrite:
       [
-        Self.interleaving, Cause("nodes apply writes in different orders", when: [.acrossNodes]),
+        Self.interleaving,
+        Cause("nodes apply writes in different orders", when: [.acrossNodes]),
         Cause("only some of a transaction's writes are applied", when: [.oneNode]),
       ]
     case .abortedRead, .dirtyUpdate:
       [Cause("writes are applied before the transaction is decided, and are not rolled back")]
     case .intermediateRead:
       [
-        Self.interleaving, Self.piecemealReplication,
+        Self.interleaving,
+        Self.piecemealReplication,
         Cause("a transaction's last write of a key is dropped, or applied after the reply"),
       ]
     case .circularInformation, .cyclicVersions:
       [
-        Self.interleaving, Self.piecemealReplication,
+        Self.interleaving,
+        Self.piecemealReplication,
         Cause("writes are applied out of order", when: [.oneNode]),
       ]
     case .fracturedRead:
       [
-        Self.interleaving, Self.piecemealReplication,
+        Self.interleaving,
+        Self.piecemealReplication,
         Cause("some writes of a transaction are applied late, or not at all"),
       ]
     case .readSkew, .nonadjacentSkew, .antidependencyCycle, .lostUpdate:
@@ -92,7 +96,9 @@ extension TransactionAnomaly {
       Cause("a node reads its own copy, which lags behind another node's", when: [.acrossNodes]),
       Cause(
         "a read returns an old value, or an acknowledged write is applied late or not at all",
-        when: [.oneNode]), .restart(), .lostUpdate(),
+        when: [.oneNode]),
+      .restart(),
+      .lostUpdate(),
     ] + Cause.ofStaleReads()
 
   /// The causes of a read that contradicts its own transaction.

@@ -26,7 +26,8 @@ extension UniqueIDsAnomaly: AnomalyKind {
       [
         Cause(
           "each node generates ids on its own, and the node's name is not part of the id",
-          when: [.acrossNodes]), .lostUpdate(),
+          when: [.acrossNodes]),
+        .lostUpdate(),
         Cause("a counter is read and incremented without a lock", when: [.oneNode, .concurrent]),
         Cause(
           "the id does not change between requests, for example because it comes from a clock",

@@ -62,8 +62,8 @@ struct RejectedLine: Sendable {
     }
     let isArray: Bool = headline.contains("nth not supported on this type")
     if isArray || headline.contains("Don't know how to create ISeq from") {
-      let kind: String =
-        isArray ? "a JSON array" : headline.hasSuffix("Boolean") ? "true or false" : "a number"
+      let scalar: String = headline.hasSuffix("Boolean") ? "true or false" : "a number"
+      let kind: String = isArray ? "a JSON array" : scalar
       return Diagnosis(
         text: "\(name) printed a line that begins with \(kind), or whose body is \(kind).",
         cause: "Each line must be one JSON object, like its body. Other output belongs on stderr.")
