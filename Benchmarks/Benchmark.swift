@@ -52,6 +52,8 @@ class Benchmark: XCTestCase {
   private static func mergeFreedBlocks() { free(malloc(1 << 14)) }
 
   /// Prints a job's line from the samples of each contender, with two spaces between columns.
+  ///
+  /// scripts/bench turns the line into a heading and a row for each contender.
   private func report(_ job: Job, _ samples: [[Sample]]) {
     let ours: [Sample] = samples[0]
     var columns: [String] = [job.name, "items \(job.itemCount)"]

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A piece of work and the implementations that do it: one line of the table.
+/// A piece of work and the implementations that do it: one entry of the table.
 struct Job {
   let name: String
   /// The number of items in the work, by which the table divides its time.
