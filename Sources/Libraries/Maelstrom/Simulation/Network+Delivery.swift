@@ -14,7 +14,7 @@ extension Network {
     }
   }
 
-  /// Schedules the delivery of a line, subject to latency, loss and duplication.
+  /// Schedules the delivery of a line, subject to the link's speed, latency, loss and duplication.
   func send(_ line: [UInt8], from sender: String, to receiver: String) {
     guard clients[sender] == nil, clients[receiver] == nil, receiver != "c0" else {
       // Client messages have no latency and are never lost.
@@ -23,11 +23,24 @@ extension Network {
     }
     serverMessageCount += 1
     let isBetweenNodes = nodeNames.contains(sender) && nodeNames.contains(receiver)
+    guard let departure: Instant = departureTime(of: line, from: sender, to: receiver) else {
+      return
+    }
     if isBetweenNodes, randomEvent(probability: lossRate) { return }
     let copyCount = isBetweenNodes && randomEvent(probability: duplicationRate) ? 2 : 1
     for _ in 0..<copyCount {
-      events.add(.message(line, from: sender, to: receiver), at: clock.now + latency.draw(&random))
+      events.add(.message(line, from: sender, to: receiver), at: departure + latency.draw(&random))
     }
+  }
+
+  /// Returns when a line has passed the queue of its link; nil if that queue is full.
+  private func departureTime(of line: [UInt8], from sender: String, to receiver: String) -> Instant?
+  {
+    guard !limitedLinks.isEmpty, var link: LimitedLink = limitedLinks[[receiver, sender]] else {
+      return clock.now
+    }
+    defer { limitedLinks[[receiver, sender]] = link }
+    return link.enqueue(byteCount: line.count, at: clock.now)
   }
 
   /// Delivers a line to a service, a client or a node, unless the link to the node is blocked.
