@@ -112,8 +112,9 @@ extension Options {
     conclusion: """
       A value follows its option as the next argument or after an equals sign.
 
-      SIGTERM and SIGINT end the input. If SIGINT is ignored at startup, it stays
-      ignored.
+      SIGTERM and SIGINT end the input. A node in a cluster then sends its last
+      updates for up to two seconds, or until a second signal. If SIGINT is ignored at
+      startup, it stays ignored.
 
       Exit status:
         0   the input ended, or the reader closed stdout

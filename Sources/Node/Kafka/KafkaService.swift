@@ -65,6 +65,7 @@ struct KafkaService: Service, ~Copyable {
       if outbox.byteCount > before {
         statistics.outputByteCount += outbox.byteCount - before
         backlog.add(endingAt: statistics.outputByteCount)
+        outbox.isExpendable = true
       }
     }
     guard let due = schedule?.due, due <= now else { return }

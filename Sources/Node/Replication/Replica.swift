@@ -46,6 +46,8 @@ struct Replica: ~Copyable {
   private var startupEnd: Instant?
   /// Whether the other nodes are known to have started.
   var isStarted: Bool = false
+  /// Whether the node has begun to emit its last messages.
+  var isStopping: Bool = false
   /// Whether something has happened that needs the current time.
   var needsTick: Bool = true
 

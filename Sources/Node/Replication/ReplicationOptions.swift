@@ -23,6 +23,11 @@ struct ReplicationOptions: Equatable, Sendable {
   /// This many received bytes are acknowledged at once, because the sender's window may be full.
   var promptByteCount: Int = 250_000
 
+  /// The size up to which a stopping node combines updates.
+  ///
+  /// It is small, so that one peer's backlog does not use up the time of the others.
+  static let lastMessageByteCountMax: Int = 100_000
+
   /// This many requests of clients justify one message to a peer.
   static let requestCountPerMessage: Int = 12
   /// After this many requests, the cost of one more message is negligible.

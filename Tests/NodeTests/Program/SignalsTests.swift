@@ -199,7 +199,7 @@ import Testing
     }
   }
 
-  @Test func secondSignalChangesNothing() throws {
+  @Test func furtherSignalsDoNotChangeTheExitStatus() throws {
     let node = try NodeProcess().initialized()
     node.send(SIGTERM)
     node.send(SIGINT)

@@ -1,4 +1,5 @@
 import Foundation
+import MKPlatform
 import TestSupport
 import Testing
 
@@ -30,16 +31,20 @@ import Testing
     cluster.expect(0, .list(#"["other"]"#, gives: #"{"other":7}"#))
   }
 
-  @Test(arguments: [2_000, 7_000] as [Int64])
-  func onlyAPeerThatHasLongBeenSilentIsNotSentItsWholeBacklog(silence: Int64) {
-    let cluster = ManualCluster(nodeCount: 3) { $0.replication.messageByteCountMax = 400 }
+  @Test func theBacklogOfASilentPeerDoesNotDelayTheUpdatesForAnother() {
+    let cluster = ManualCluster(nodeCount: 3)
     cluster.deliver()
-    for value in 0..<100 { cluster.expect(0, .send("\(value)", at: 3 * value)) }
-    cluster.deliver(milliseconds: silence) { $0.contains("n2") ? nil : $0 }
+    cluster.expect(0, .send("0", at: 0))
+    cluster.deliver { $0.contains("n1") ? nil : $0 }
+    for index in 1...30 { cluster.expect(0, .send(letters(30_000), at: 3 * index)) }
+    cluster.deliver(milliseconds: 7_000) { $0.contains("n1") ? nil : $0 }
+    cluster.expect(0, .send("1", at: 93))
     cluster.inFlight = []
     cluster.stop(0)
-    #expect(cluster.inFlight.contains { $0.line.contains("[297,99]") } == (silence < 5_000))
-    #expect(cluster.states[0].exitReport == Self.report("n2"))
+    let before = cluster.inFlight.prefix { $0.to == 1 }
+    #expect(before.reduce(0) { $0 + $1.line.utf8.count } <= 100_000)
+    #expect(cluster.inFlight.filter { $0.line.contains("[93,1]") }.map(\.to) == [2, 1])
+    #expect(cluster.states[0].exitReport == Self.report("n1, n2"))
   }
 
   /// The records of another node keep raising this node's floor.
@@ -59,29 +64,73 @@ import Testing
     #expect(cluster.states[0].exitReport == nil)
   }
 
+  // MARK: The program
+
   /// The second record waits for an interval of a minute.
   @Test(.waiting, arguments: [nil, SIGTERM, SIGINT])
   func theProgramSendsItsLastRecordAndReportsItEvenIfQuiet(signal: Int32?) throws {
     let node = try NodeProcess(["--quiet", "--replication-interval", "60000"])
-    func write(from source: String, _ body: String) throws {
-      try node.write(#"{"src":"\#(source)","dest":"n0","body":{\#(body)}}"# + "\n")
-    }
-    func readLine(with text: String) throws -> String {
-      while true {
-        let line = try node.readLine()
-        if line.contains(text) { return line }
-      }
-    }
-    try write(from: "c1", #""type":"init","node_id":"n0","node_ids":["n0","n1"]"#)
-    try write(from: "c1", #""type":"send","key":"k","msg":"first""#)
-    let session = try #require(readLine(with: "replicate").firstMatch(of: /"session":(\d+)/)).1
-    try write(
-      from: "n1", #""type":"replicate","session":9,"to":\#(session),"floors":0,"acks":[1]"#)
-    _ = try readLine(with: #"[0,"first"]"#)
-    try write(from: "c1", #""type":"send","key":"k","msg":"last""#)
-    _ = try readLine(with: "send_ok")
+    try answer(try greeting(of: node, accepting: [#""first""#]), of: node)
+    _ = try readLine(of: node, with: #"[0,"first"]"#)
+    try write(#""type":"send","key":"k","msg":"last""#, to: node)
+    _ = try readLine(of: node, with: "send_ok")
     if let signal { node.send(signal) } else { node.closeInput() }
     #expect(try node.readLines().contains { $0.contains(#"[2,"last"]"#) })
     #expect(try node.expectExit(0) == "maelstrom-kafka: \(Self.report("n1"))\n")
+  }
+
+  /// The reader would need at least twelve seconds for the backlog.
+  @Test(.waiting) func theProgramDoesNotWaitUntilASlowReaderHasItsWholeBacklog() throws {
+    let node = try nodeThatWritesABacklog()
+    node.closeInput()
+    node.readSlowly(byteCount: 40_000, pauseMicroseconds: 20_000, until: .now + 30)
+    try expectCompleteLines(of: node, fewerBytesThan: 12_000_000)
+  }
+
+  /// The signals arrive while the node writes the first 4 MB, of which its pipe holds one.
+  @Test(.waiting) func aSecondSignalEndsTheSendingAfterTheCurrentMessage() throws {
+    let node = try nodeThatWritesABacklog()
+    node.send(SIGTERM)
+    node.send(SIGINT)
+    try expectCompleteLines(of: node, fewerBytesThan: 3_000_000)
+  }
+
+  /// Returns a node that has begun to send 24 MB to its peer.
+  private func nodeThatWritesABacklog() throws -> NodeProcess {
+    let node = try NodeProcess(["--quiet"])
+    let payloads = Array(repeating: letters(100_000), count: 240)
+    try answer(try greeting(of: node, accepting: payloads), of: node)
+    #expect(eventually { System.unreadByteCount(node.output) ?? 0 > 50_000 })
+    return node
+  }
+
+  private func expectCompleteLines(of node: NodeProcess, fewerBytesThan limit: Int) throws {
+    let output = try node.readToEnd()
+    #expect(output.count < limit)
+    #expect(output.suffix(3) == Array("}}\n".utf8)[...])
+    #expect(try node.expectExit(0) == "maelstrom-kafka: \(Self.report("n1"))\n")
+  }
+
+  /// Starts n0 of two nodes, sends it records, and returns the incarnation with which it greets n1.
+  private func greeting(of node: NodeProcess, accepting payloads: [String]) throws -> Substring {
+    try write(#""type":"init","node_id":"n0","node_ids":["n0","n1"]"#, to: node)
+    for payload in payloads { try write(#""type":"send","key":"k","msg":\#(payload)"#, to: node) }
+    return try #require(readLine(of: node, with: "replicate").firstMatch(of: /"session":(\d+)/)).1
+  }
+
+  private func answer(_ incarnation: Substring, of node: NodeProcess) throws {
+    let body = #""type":"replicate","session":9,"to":\#(incarnation),"floors":0,"acks":[1]"#
+    try write(body, from: "n1", to: node)
+  }
+
+  private func write(_ body: String, from source: String = "c1", to node: NodeProcess) throws {
+    try node.write(#"{"src":"\#(source)","dest":"n0","body":{\#(body)}}"# + "\n")
+  }
+
+  private func readLine(of node: NodeProcess, with text: String) throws -> String {
+    while true {
+      let line = try node.readLine()
+      if line.contains(text) { return line }
+    }
   }
 }

@@ -83,6 +83,9 @@ package final class SimulatedHost: Host, @unchecked Sendable {
     isEnded = true
   }
 
+  /// A simulated node receives no signals.
+  package var stopSignals: StopSignals? { nil }
+
   /// Declines to start a thread, so that the simulation stays deterministic.
   package func startThread(_ body: @escaping @Sendable () -> Void) -> Bool { false }
 

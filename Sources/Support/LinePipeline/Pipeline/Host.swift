@@ -26,6 +26,9 @@ package protocol Host: AnyObject, Sendable {
   /// Any thread may call it.
   func endInput()
 
+  /// The signals that have ended the input; nil if there has been none.
+  var stopSignals: StopSignals? { get }
+
   /// Starts a second thread.
   ///
   /// - Returns: whether the thread was started.
@@ -45,6 +48,15 @@ extension Host {
   ) -> OutputOutcome {
     write(borrowed.joined(with: bytes).bytes, before: deadline)
   }
+}
+
+/// The signals with which the operator has asked a node to stop.
+@usableFromInline
+package struct StopSignals: Sendable {
+  /// When the first one arrived.
+  let firstTime: Instant
+  /// Whether there has been more than one.
+  let isRepeated: Bool
 }
 
 @usableFromInline

@@ -34,9 +34,10 @@ package protocol Service: ~Copyable, SendableMetatype {
   /// Fires the timers that are due at `now`.
   mutating func fireTimers(at now: Instant, into outbox: inout Outbox)
 
-  /// Emits what must leave before the process exits; called after the last message is executed.
+  /// Emits what should leave before the process exits; called after the last message is executed.
   ///
-  /// - Returns: whether that was all. Otherwise the outbox is written, and the call is repeated.
+  /// - Returns: whether that was all. Otherwise the outbox is written, and the call is repeated until the
+  ///   `StopDeadline` has passed.
   mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool
 
   /// Releases the service's resources; called once, after the last reply is written.

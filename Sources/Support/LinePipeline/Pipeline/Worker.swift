@@ -25,6 +25,9 @@ package struct Worker: ~Copyable {
   /// A block of this size is worth waking another worker for: about 300 requests.
   private static var sharedByteCountMin: Int { 32 * 1024 }
 
+  /// Expendable lines are written in pieces of at least this size.
+  private static var pieceByteCountMin: Int { 64 * 1024 }
+
   private let stages: Stages
   private let host: any Host
   let service: AnyService
@@ -40,6 +43,7 @@ package struct Worker: ~Copyable {
   private var setsTimers: Bool = true
   /// The time after which replies that the reader has not accepted are dropped; nil if there is no limit.
   private var replyDeadline: Instant?
+  private var stopDeadline: StopDeadline = StopDeadline()
   /// Whether anything was executed since the last call of `persist`.
   private var needsPersisting: Bool = false
   /// The failure that forbids writing the outbox.
@@ -193,15 +197,42 @@ package struct Worker: ~Copyable {
     outbox.errors.removeAll()
   }
 
-  /// Writes what the service emits at the end of the input.
+  /// Writes what the service emits at the end of the input; the first part is written however late it is.
   private mutating func writeLastLines() {
-    var isDone: Bool = false
-    while !isDone {
+    stopDeadline.start(at: host.now)
+    var isDone: Bool
+    repeat {
       startReplyDeadline()
       isDone = service.emitLastLines(host.now, &outbox)
       if outbox.lines.count > 0 { needsPersisting = true }
       flush()
+    } while !isDone && mayWriteToOtherNodes
+  }
+
+  /// Persists the pending writes and writes the lines, but drops those that remain at the stop deadline.
+  private mutating func writeExpendableLines() {
+    outbox.isExpendable = false
+    persist()
+    guard failure == nil else { return }
+    let count: Int = outbox.lines.count
+    var start: Int = 0
+    while start < count, mayWriteToOtherNodes {
+      let leastEnd: Int = min(start + Self.pieceByteCountMin, count - 1)
+      let end: Int =
+        (LineFeed.firstPosition(in: outbox.lines.bytes, from: leastEnd) ?? leastEnd) + 1
+      let outcome: OutputOutcome = stages.writing.use(with: ticket) { _ in
+        host.write(outbox.lines.bytes.extracting(start..<end), before: replyDeadline)
+      }
+      handleIncompleteWrite(outcome)
+      if let signals: StopSignals = host.stopSignals { stopDeadline.start(at: signals.firstTime) }
+      start = end
     }
+    outbox.removeLines()
+  }
+
+  /// Whether the output works and the stop deadline has not passed.
+  private var mayWriteToOtherNodes: Bool {
+    !stopDeadline.hasPassed(on: host) && stages.writing.use(with: ticket) { $0.end == nil }
   }
 
   /// Persists the pending writes and writes the replies; after a failure it ends the pipeline instead.
@@ -287,6 +318,7 @@ package struct Worker: ~Copyable {
     service.fireTimers(now, &outbox)
     timerDeadline = service.nextDeadline()
     needsPersisting = true
+    if outbox.isExpendable { writeExpendableLines() }
     flush()
     return true
   }

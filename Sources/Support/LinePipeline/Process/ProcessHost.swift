@@ -92,6 +92,8 @@ package final class ProcessHost: Host {
       guard count < 0 else { return .ended }
       switch errno {
       case EINTR: break
+      // The same socket may be the output, which its reader has closed with unread replies.
+      case ECONNRESET: return .ended
       case EAGAIN: if deadline == nil { Descriptor.wait(STDIN_FILENO, for: POLLIN, timeout: -1) }
       default: return .failed(errno)
       }
@@ -131,6 +133,8 @@ package final class ProcessHost: Host {
   package func endInput() {
     Signals.endInput()
   }
+
+  package var stopSignals: StopSignals? { Signals.received }
 
   package func startThread(_ body: @escaping @Sendable () -> Void) -> Bool {
     System.availableProcessorCount > 1 && SecondThread.start(body)

@@ -26,18 +26,30 @@ enum Signals {
   /// Whether a signal has ended the input, so that the node exits once its pending replies are written.
   static var hasEndedInput: Bool { isEnding.load(ordering: .acquiring) }
 
+  /// The monotonic time of the first SIGTERM or SIGINT, in nanoseconds, and the number of these signals.
+  private static let firstTime: Atomic<UInt64> = Atomic(0)
+  private static let count: Atomic<Int> = Atomic(0)
+
+  /// The signals that have asked the node to stop; nil if there has been none.
+  static var received: StopSignals? {
+    let count: Int = count.load(ordering: .acquiring)
+    guard count > 0 else { return nil }
+    return StopSignals(
+      firstTime: Instant(nanoseconds: firstTime.load(ordering: .relaxed)), isRepeated: count > 1)
+  }
+
   /// Installs the handlers; called once, before anything is read.
   static func install() {
     // Force lazy initialisation now, because it is not safe inside a signal handler.
-    _ = hasEndedInput
+    _ = (hasEndedInput, firstTime.load(ordering: .relaxed), received)
     Ticker.prepare()
     SecondThread.interrupt()
     // A closed output is detected by the write that fails with EPIPE.
     signal(SIGPIPE, SIG_IGN)
     handle(SIGALRM) { _ in Signals.tick() }
     handle(SIGUSR1) { _ in }
-    handle(SIGTERM) { _ in Signals.endInput() }
-    if !isIgnored(SIGINT) { handle(SIGINT) { _ in Signals.endInput() } }
+    handle(SIGTERM) { _ in Signals.stop() }
+    if !isIgnored(SIGINT) { handle(SIGINT) { _ in Signals.stop() } }
     // The signal mask is inherited, and the parent process may have blocked these signals.
     SignalMask.change(SIG_UNBLOCK, ending + [SIGUSR1])
   }
@@ -45,13 +57,21 @@ enum Signals {
   /// The signals that the first thread handles; the second one is interrupted by SIGUSR1.
   static let ending = [SIGTERM, SIGINT, SIGALRM]
 
+  /// Runs in the handler of SIGTERM and SIGINT.
+  private static func stop() {
+    if count.load(ordering: .relaxed) == 0 {
+      firstTime.store(MonotonicClock.now.nanoseconds, ordering: .relaxed)
+    }
+    count.add(1, ordering: .releasing)
+    endInput()
+  }
+
   /// Ends the input after a signal or a closed output, using only calls that are allowed in a signal handler
   /// (signal-safety(7); POSIX.1-2024, § 2.4.3).
   static func endInput() {
     // Preserve `errno`, which the interrupted code may be about to read.
     let error = errno
     defer { errno = error }
-    // A second signal changes nothing.
     guard !isEnding.exchange(true, ordering: .acquiringAndReleasing) else { return }
     // Replace the input before interrupting the second thread, so that its read is either interrupted or sees
     // end of file.

@@ -66,8 +66,8 @@ enum ClusterRule: String, CaseIterable {
     case .journalsReplay: ["A node can always restart from its own journal"]
     case .stopsAreReported:
       [
-        "A peer that has been silent", "If a peer has not acknowledged",
-        "Without one, those that reach no peer",
+        "It stops sending after about two seconds", "If a peer has not acknowledged",
+        "Without one, data that reaches no peer",
         "To replace a disk", "Wait until all nodes show", "Move the clients away", "Stop the node",
       ]
     case .recoveryEnds:

@@ -65,9 +65,10 @@ private struct JournaledService: Service, ~Copyable {
   }
 
   mutating func emitLastLines(at now: Instant, into outbox: inout Outbox) -> Bool {
+    let isFirst = service.node.replica?.isStopping != true
     let isDone = service.emitLastLines(at: now, into: &outbox)
     state?.record(messages: outbox.lines.bytes)
-    state?.exitReport = outbox.errors.first
+    if isFirst { state?.exitReport = outbox.errors.first }
     state?.statisticsAtExit = service.node.replicaReport
     finishStep(outbox, logLinesFrom: 0, errorsFrom: outbox.errors.count)
     return isDone
