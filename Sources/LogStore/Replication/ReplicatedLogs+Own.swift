@@ -24,6 +24,21 @@ extension ReplicatedLogs {
     forEachRange(of: log, writtenBy: own.node, from: offset, byteLimit: byteLimit, of: table, body)
   }
 
+  /// Returns whether this node has a record in a log at or above `offset`.
+  ///
+  /// - Complexity: O(1) if `offset` is at or above the high watermark, and otherwise that of
+  ///   `forEachOwnRange`.
+  package func hasOwnRecords(
+    in log: LogIndex, from offset: Offset, of table: borrowing LogTable
+  ) -> Bool {
+    guard log.index < states.count else { return false }
+    let index: Int = progressIndex(log, own.node)
+    guard offset < progress[index].floor else { return false }
+    if let last: Offset = progress[index].waiting.lastOffset { return last >= offset }
+    return offset < states[log.index].highWatermark
+      && forEachOwnRange(of: log, from: offset, byteLimit: 0, of: table) { _ in }.recordCount > 0
+  }
+
   /// Passes the records that `node` wrote, starting at `offset`, to `body` in contiguous ranges, up
   /// to `byteLimit` bytes.
   package func forEachRange(

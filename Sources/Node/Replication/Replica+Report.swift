@@ -6,40 +6,32 @@ extension Replica {
   /// Returns the statistics of replication: the node's state and memory, and each peer's lag and
   /// traffic.
   ///
-  /// - Complexity: O(logs × nodes), and that of `unreplicatedLogCount` for each peer.
+  /// - Complexity: that of `lag(of:in:)` for each peer.
   func report(of table: borrowing LogTable) -> String {
     var text: String =
       " state=\(membership) waiting_bytes=\(state.waitingByteCount) "
       + "charged_bytes=\(fixedByteCount + charge(with: table))"
     for peer in peers {
       let counts: PeerCounts = peer.counts
+      let lag: PeerLag = lag(of: peer, in: table)
       let reachability: String = peer.nextProbe == nil ? "answers" : "silent"
       text += """
-         \(peer.displayName)=\(reachability) \(lag(behind: peer.node, of: table)) \
+         \(peer.displayName)=\(reachability) \(describe(lag, of: table)) \
         lacks_logs=\(peer.progress.dirtyCount + peer.oversizedLogs.count) \
         unacknowledged_bytes=\(peer.byteCountInFlight) sent_messages=\(counts.sentMessages) \
         sent_bytes=\(counts.sentBytes) heard_messages=\(counts.receivedMessages) \
         heard_bytes=\(counts.receivedBytes) given_up=\(counts.lostMessages) \
-        held_bytes=\(peer.heldByteCount) \
-        unreplicated_logs=\(unreplicatedLogCount(for: peer, of: table))
+        held_bytes=\(peer.heldByteCount) unreplicated_logs=\(lag.unreplicatedLogCount)
         """
     }
     return text
   }
 
   /// Describes how many logs wait for a node's floor before they show more records, and which lags most.
-  private func lag(behind node: Int, of table: borrowing LogTable) -> String {
-    var logCount: Int = 0
-    var worst: (log: LogIndex, offsetCount: Int64)?
-    for number in 0..<state.logCount {
-      let log: LogIndex = LogIndex(number: number)
-      let offsetCount: Int64 = state.lag(behind: node, in: log)
-      if offsetCount > 0 { logCount += 1 }
-      if offsetCount > worst?.offsetCount ?? 0 { worst = (log, offsetCount) }
-    }
-    guard let worst else { return "lag_logs=0 lag_offsets=0" }
+  private func describe(_ lag: PeerLag, of table: borrowing LogTable) -> String {
+    guard let worst = lag.worst else { return "lag_logs=0 lag_offsets=0" }
     let key: String = table.quotedKey(of: worst.log)
-    return "lag_logs=\(logCount) lag_offsets=\(worst.offsetCount) lag_key=\(key)"
+    return "lag_logs=\(lag.logCount) lag_offsets=\(worst.offsetCount) lag_key=\(key)"
   }
 }
 

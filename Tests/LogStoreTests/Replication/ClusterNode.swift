@@ -1,3 +1,5 @@
+import Testing
+
 @testable import LogStore
 
 private let key: [UInt8] = [0x6B]
@@ -35,6 +37,7 @@ struct ClusterNode: ~Copyable {
     ) { range in
       text += range.array
     }
+    #expect(logs.hasOwnRecords(in: log, from: Offset(offset), of: table) == !text.isEmpty)
     return SentSegment(text: text, from: offset, end: own.end.rawValue)
   }
 
