@@ -113,6 +113,7 @@ extension Replica {
     for index in peers.indices {
       // Logs without an update are skipped when the next message is built.
       peers[index].progress.markAllDirty(logCount: state.logCount)
+      peers[index].firstNumber = firstMessageNumber
       peers[index].nextNumber = firstMessageNumber
       peers[index].floorSumAtStart =
         state.floorSum(of: state.own.node) + state.floorSum(of: peers[index].node)

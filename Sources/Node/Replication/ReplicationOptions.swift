@@ -41,7 +41,7 @@ struct ReplicationOptions: Equatable, Sendable {
   static let longestProbeInterval: Int64 = 500_000_000
   /// For how long after a loss messages ask for an immediate acknowledgement.
   static let lossRecoveryTime: Int64 = 2_000_000_000
-  /// After this long without updates, a peer is asked for its outstanding acknowledgements.
+  /// After this long without updates, a peer is probed for its outstanding acknowledgements.
   static let idleTime: Int64 = 200_000_000
   /// How long a message that counts as lost is remembered at least, in case it is acknowledged late.
   static let lostMessageLifetime: Int64 = 10_000_000_000

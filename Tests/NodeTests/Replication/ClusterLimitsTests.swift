@@ -25,7 +25,6 @@ import Testing
     cluster.expect(1, .poll(key: "b", records: "[0,\(letters(99_000))]"))
   }
 
-  /// The record is on its way for longer than a lost message is otherwise remembered.
   @Test func aSilentPeerGetsOnlyShortProbesAndMayAcknowledgeLate() {
     let cluster = ManualCluster(nodeCount: 2)
     cluster.deliver()
@@ -34,6 +33,19 @@ import Testing
     #expect(delayed.count > 20 && delayed.dropFirst().allSatisfy { $0.utf8.count < 200 })
     for line in delayed { _ = cluster.receive(line, to: 1) }
     #expect(cluster.deliver().allSatisfy { $0.utf8.count < 50_000 })
+  }
+
+  /// The peer is dead, or it answers probes but has no room for the record.
+  @Test(arguments: [true, false])
+  func theMessagesThatAPeerNeverAcknowledgesAreNotAllRemembered(isDead: Bool) {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
+    cluster.expect(0, .send("\"record\"", at: 0))
+    let counts = (0..<2).map { _ in
+      cluster.deliver(milliseconds: 20_000) { isDead || $0.contains("[0,") ? nil : $0 }
+      return cluster.states[0].rememberedMessageCount
+    }
+    #expect(isDead ? counts == [1, 1] : counts[1] <= counts[0] + 1)
   }
 
   /// The probes of n1 arrive, but nothing that n0 sends does, as on a congested link.

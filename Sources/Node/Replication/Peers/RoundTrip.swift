@@ -15,7 +15,7 @@ struct RoundTrip: Equatable, Sendable {
   private static let longest: Int64 = 5_000_000_000
   private static let reserve: Int64 = 50_000_000
 
-  /// After how many nanoseconds a message that is not acknowledged counts as lost.
+  /// After how many nanoseconds a message that is not acknowledged is overdue.
   private(set) var timeout: Int64
 
   init(acknowledgementDelay: Int64) {

@@ -32,6 +32,8 @@ struct ClusterPlan {
   /// The fractions of the messages between nodes that are lost and duplicated.
   var lossRate = 0.0
   var duplicationRate = 0.0
+  /// The speed and the queue of each link, which stay limited after the other faults have ended.
+  var link: LimitedLink?
   /// The mean time between two changes of the partitions; nil disables partitions.
   var partitionInterval: Duration?
   /// The duration of a node's occasional pauses; nil disables pauses.
@@ -93,7 +95,16 @@ struct ClusterPlan {
     }
     if random.oneIn(3) { plan.drawMemoryLimit(&random) }
     if !random.oneIn(3) { plan.drawOutages(&random) }
+    if random.oneIn(4) { plan.drawLink(&random) }
     return plan
+  }
+
+  /// Draws a speed below or above the load, and a queue that may overflow.
+  private mutating func drawLink(_ random: inout SeededGenerator) {
+    let load = max(rate * (paddingMax / 4 + 200), 10_000)
+    let speed = load * random.pick([1, 4, 20]) / 2
+    link = LimitedLink(
+      bytesPerSecond: speed, queueByteCountMax: random.pick([speed / 10, speed, .max]))
   }
 
   /// Draws a few kinds of outages, so that each kind is frequent in some plans.

@@ -56,6 +56,7 @@ final class ClusterSimulation {
     network.latency = plan.latency
     network.lossRate = plan.lossRate
     network.duplicationRate = plan.duplicationRate
+    if let link = plan.link { network.limitLinks(to: link) }
   }
 
   /// The broken rules; the first is the most likely cause of the others.

@@ -43,6 +43,8 @@ final class NodeState {
   private(set) var hasSentMessage = false
   /// The nodes to which the node has something to send, now or after a timeout, as a bit mask.
   private(set) var busyLinks = 0
+  /// The highest number of messages that the node remembers for one peer.
+  private(set) var rememberedMessageCount = 0
   /// The sum of the floors that peers have acknowledged, which changes while replication advances.
   private(set) var acknowledgedFloorSum: Int64 = 0
 
@@ -161,8 +163,9 @@ final class NodeState {
 
   private func inspect(_ replica: borrowing Replica, _ table: borrowing LogTable) {
     membership = replica.membership
-    (busyLinks, acknowledgedFloorSum) = (0, 0)
+    (busyLinks, acknowledgedFloorSum, rememberedMessageCount) = (0, 0, 0)
     for index in replica.peers.indices {
+      rememberedMessageCount = max(rememberedMessageCount, replica.peers[index].sent.count)
       acknowledgedFloorSum += replica.peers[index].progress.acknowledgedFloorSum
       if replica.needsTick || replica.peers[index].nextDeadline(for: replica.local) != nil {
         busyLinks |= 1 << replica.peers[index].node

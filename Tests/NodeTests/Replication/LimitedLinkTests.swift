@@ -1,0 +1,91 @@
+import TestSupport
+import Testing
+
+@testable import MKNode
+@testable import Maelstrom
+
+/// Replication uses a link of limited speed for new records, and not for repeated ones.
+@Suite struct LimitedLinkTests {
+  /// Two nodes whose clients send records of a fixed size.
+  final class Pair {
+    let network: Network
+    private let states = [NodeState(), NodeState()]
+    private let bytesPerSecond: Int
+    private let senders: [Int]
+    private let payload: String
+    /// The number of records that each sender has accepted.
+    private var recordCount = 0
+
+    /// - Parameter senders: the nodes that accept sends, each for a key of its own.
+    init(bytesPerSecond: Int, senders: [Int], latency: Duration = .milliseconds(10)) throws {
+      self.bytesPerSecond = bytesPerSecond
+      self.senders = senders
+      // Twenty records per second use half of the link.
+      payload = String(repeating: "x", count: bytesPerSecond / 40)
+      network = try Network(seed: 1, nodes: 2) { [states] name, clock, seed in
+        SimulatedNode(
+          on: clock, ClusterOptions(incarnation: Int64(seed >> 12)), states[name == "n0" ? 0 : 1])
+      }
+      network.latency = .constant(latency)
+      network.limitLinks(to: LimitedLink(bytesPerSecond: bytesPerSecond))
+      network.run(for: .seconds(3))
+    }
+
+    /// The bytes that the link from n0 has carried, divided by the payloads that n0 has accepted.
+    var overhead: Double {
+      Double(network.limitedLinks[["n1", "n0"]]?.carriedByteCount ?? 0)
+        / Double(recordCount * payload.utf8.count)
+    }
+
+    /// The number of records that the node with the fewest visible ones lacks from each sender.
+    var missingCount: Int {
+      recordCount - states.map { $0.logs.statistics.recordCount / senders.count }.min()!
+    }
+
+    func send() {
+      recordCount += 1
+      for node in senders {
+        let body = #"{"type":"send","key":"k\#(node)","msg":"\#(payload)"}"#
+        let line = #"{"src":"c0","dest":"n\#(node)","body":\#(body)}\#n"#
+        network.runNode("n\(node)", input: Array(line.utf8))
+      }
+    }
+
+    /// Uses half of the link's speed.
+    func load(seconds: Int) {
+      for _ in 0..<20 * seconds {
+        send()
+        network.run(for: .milliseconds(50))
+      }
+    }
+  }
+
+  static let speeds =
+    [100_000, 1_000_000] + (Effort.isFull ? [300_000, 3_000_000, 10_000_000] : [])
+
+  /// The burst is three times as large as the window.
+  @Test(arguments: speeds, [[0], [0, 1]])
+  func aLinkWithoutLossCarriesLittleMoreThanTheData(bytesPerSecond: Int, senders: [Int]) throws {
+    let pair = try Pair(bytesPerSecond: bytesPerSecond, senders: senders)
+    pair.load(seconds: 1)
+    let seconds = 12e6 / Double(bytesPerSecond)
+    for _ in 0..<Int(40 * seconds) { pair.send() }
+    pair.network.run(for: .seconds(1.5 * seconds + 1))
+    #expect(pair.missingCount == 0)
+    #expect(pair.overhead <= 1.2)
+  }
+
+  @Test(arguments: speeds, [[0], [0, 1]])
+  func aPeerCatchesUpAfterAnOutageAtHalfLoad(bytesPerSecond: Int, senders: [Int]) throws {
+    for outage in [1, 5] + (bytesPerSecond == 100_000 ? [30] : []) {
+      let pair = try Pair(bytesPerSecond: bytesPerSecond, senders: senders)
+      pair.load(seconds: 1)
+      pair.network.partition(["n0"], ["n1"])
+      pair.load(seconds: outage)
+      pair.network.heal()
+      pair.load(seconds: 3 * outage + 2)
+      // A record is on its way for up to two intervals and two latencies.
+      #expect(pair.missingCount <= 4, "after an outage of \(outage) s")
+    }
+  }
+}
