@@ -20,8 +20,13 @@ struct StatisticsReport {
     commit=\(counts.commits) list=\(counts.lists) error=\(counts.errors) \
     bytes_in=\(inputByteCount) bytes_out=\(outputByteCount) logs=\(logs.logCount) \
     records=\(logs.recordCount) record_bytes=\(logs.recordByteCount) \
-    log_memory=\(logs.allocatedByteCount) peak_memory=\(System.peakMemoryByteCount) \
+    log_memory=\(logs.allocatedByteCount) peak_memory=\(peakMemoryByteCount) \
     longest_batch=\(longestBatch) log_memory_limit=\(logByteCountMax)
     """
+  }
+
+  /// The figure in /proc comes first, because that of getrusage(2) includes the parent's peak on Linux.
+  private var peakMemoryByteCount: Int {
+    ProcFile.byteCount("VmHWM:", in: "/proc/self/status") ?? System.peakMemoryByteCount
   }
 }

@@ -36,6 +36,18 @@ import Testing
     #expect(rest.dropFirst() == ["longest_batch=17", "log_memory_limit=5000"])
   }
 
+  /// The test process is much larger than the node that it starts.
+  @Test func thePeakMemoryIsNotThatOfTheParentProcess() throws {
+    let node = try NodeProcess(["--stats", "1"])
+    var reported = ""
+    _ = eventually {
+      reported += node.readErrors()
+      return reported.contains("longest_batch")
+    }
+    let peak = try #require(reported.firstMatch(of: /peak_memory=(\d+)/).flatMap { Int($0.1) })
+    #expect(try peak <= node.peakMemory() + (1 << 20))
+  }
+
   @Test func statisticsArePrintedAtTheGivenInterval() throws {
     let start = Date.now
     let node = try NodeProcess(["--stats", "1"]).initialized()

@@ -62,18 +62,7 @@ package struct ProcessStatus: Sendable {
   /// The figure of wait4(2) is no substitute. It is at least the memory of the parent, which a child shares
   /// until it executes its own program.
   package static func peakMemoryByteCount(of process: pid_t) -> Int? {
-    byteCount("VmHWM:", inFile: "/proc/\(process)/status")
-  }
-
-  /// The value of a line such as `VmRSS:  1024 kB` in a file of /proc, in bytes.
-  package static func byteCount(_ label: String, inFile path: String) -> Int? {
-    guard let bytes: ArraySlice<UInt8> = Paths.firstBytes(4096, of: path),
-      let line: ArraySlice<UInt8> = bytes.split(separator: 0x0A).first(where: {
-        $0.starts(with: label.utf8)
-      })
-    else { return nil }
-    return Int(String(decoding: line.filter { (0x30...0x39).contains($0) }, as: UTF8.self))
-      .map { $0 * 1024 }
+    ProcFile.byteCount("VmHWM:", in: "/proc/\(process)/status")
   }
 
   /// The ids of the processes or threads that are listed in a folder of /proc.

@@ -74,7 +74,7 @@ package enum OutOfMemory {
 
   /// The memory that the machine can still provide, in bytes; `nil` if the system does not report it.
   static var availableByteCount: Int? {
-    ProcessStatus.byteCount("MemAvailable:", inFile: "/proc/meminfo")
+    ProcFile.byteCount("MemAvailable:", in: "/proc/meminfo")
   }
 
   private static let handle: @convention(c) (Int32) -> Void = { number in
@@ -101,7 +101,7 @@ package enum OutOfMemory {
   private static func watchResidentMemory() {
     guard let available: Int = availableByteCount else { return }
     let limit: Int = Int(Double(min(available, MemoryLimit.byteCount)) * residentShareMax)
-    while let resident: Int = ProcessStatus.byteCount("RssAnon:", inFile: "/proc/self/status") {
+    while let resident: Int = ProcFile.byteCount("RssAnon:", in: "/proc/self/status") {
       if resident > limit { exit() }
       usleep(checkMicroseconds)
     }
