@@ -98,9 +98,10 @@ import Testing
     #expect(try !node.expectExit(0).contains("failed"))
   }
 
-  @Test func closedOutputEndsTheNodeWhileItWaitsForItsReader() throws {
-    let node = try NodeProcess(output: .nonblockingPipe).initialized()
-    _ = try node.write(Array([Turn].sends(at: 0..<3_000).requests.utf8), until: .now + 0.5)
+  @Test(arguments: [NodeProcess.End.nonblockingPipe, .socket])
+  func closedOutputEndsTheNodeWhileItWaitsForItsReader(_ output: NodeProcess.End) throws {
+    let node = try NodeProcess(output: output).initialized()
+    _ = try node.write(Array([Turn].sends(at: 0..<20_000).requests.utf8), until: .now + 0.5)
     node.closeOutput()
     try node.expectExit(0)
   }

@@ -40,6 +40,15 @@ import Testing
     #expect(FileManager.default.isExecutableFile(atPath: path))
   }
 
+  #if os(Linux)
+    @Test func theUnreadBytesOfAPseudoTerminalAreUnknown() throws {
+      let terminal = open("/dev/ptmx", O_RDWR | O_NOCTTY | O_CLOEXEC)
+      try #require(terminal >= 0)
+      defer { close(terminal) }
+      #expect(System.unreadByteCount(terminal) == nil)
+    }
+  #endif
+
   @Test func aPipeReportsItsUnreadBytes() throws {
     let pipe = Pipe()
     pipe.fileHandleForWriting.write(Data(count: 7))

@@ -108,7 +108,8 @@ package final class StandardOutput {
     switch error.number {
     case EINTR: break
     case EAGAIN: Descriptor.wait(descriptor, for: POLLOUT, timeout: -1)
-    case EPIPE: return .closed
+    // A socket that is closed with unread data reports a reset.
+    case EPIPE, ECONNRESET: return .closed
     default: return .failed(error.number)
     }
     return hasStalled() ? .stalled : nil

@@ -13,6 +13,8 @@
     /// Returns the number of bytes that were written to a descriptor and not read yet, or nil if
     /// that is unknown.
     package static func unreadByteCount(_ descriptor: Int32) -> Int32? {
+      // A pseudo-terminal always reports an empty queue.
+      guard isatty(descriptor) == 0 else { return nil }
       var count: Int32 = 0
       // SAFETY: both requests store one `int` (ioctl_tty(2), unix(7), tcp(7), pipe(7)), which lives
       // through the calls. A pipe supports only FIONREAD, which on a socket would report the other
@@ -111,7 +113,7 @@
       [Int32(RLIMIT_AS.rawValue), Int32(RLIMIT_DATA.rawValue)]
     }
 
-    /// The peak resident memory of this process, in bytes.
+    /// The peak resident memory of this process in bytes, or that of its parent before exec if it is higher.
     package static var peakMemoryByteCount: Int {
       var usage = rusage()
       // SAFETY: `usage` lives through the call.
