@@ -29,7 +29,7 @@ struct SystemFiles: FileLayer {
 
   func makeDirectory(_ path: String) throws(FileFailure) {
     // SAFETY: the path lives through the call; see the head of this file.
-    if unsafe mkdir(absolute(path), 0o777) == 0 { return }
+    if retryingOnInterrupt({ unsafe mkdir(absolute(path), 0o777) }) == 0 { return }
     let code = errno
     if code == ENOENT || code == ENOTDIR {
       // The error concerns the parent directory, so report that one.
@@ -46,6 +46,7 @@ struct SystemFiles: FileLayer {
     do {
       return try Paths.names(in: absolute(directory))
     } catch {
+      guard error.number != EINTR else { return try names(in: directory) }
       throw FileFailure("read the directory", directory, code: error.number)
     }
   }
@@ -101,6 +102,7 @@ struct SystemFiles: FileLayer {
   func isAtItsPath(_ file: OpenFile, byteCount: Int) throws(FileFailure) -> Bool {
     let open: stat = try status(of: file)
     guard let named: stat = Paths.status(absolute(file.path)) else {
+      if errno == EINTR { return try isAtItsPath(file, byteCount: byteCount) }
       if errno == ENOENT || errno == ENOTDIR { return false }
       throw FileFailure("find", file.path, code: errno)
     }
@@ -110,7 +112,7 @@ struct SystemFiles: FileLayer {
   private func status(of file: OpenFile) throws(FileFailure) -> stat {
     var status = stat()
     // SAFETY: `status` lives through the call.
-    guard unsafe fstat(file.descriptor, &status) == 0 else {
+    guard retryingOnInterrupt({ unsafe fstat(file.descriptor, &status) }) == 0 else {
       throw FileFailure("get the size of", file.path, code: errno)
     }
     return status
@@ -150,13 +152,16 @@ struct SystemFiles: FileLayer {
   }
 
   func rename(_ path: String, to newPath: String) throws(FileFailure) {
-    let isDone = Paths.renameFile(absolute(path), to: absolute(newPath))
-    guard isDone else { throw FileFailure("rename", path, code: errno) }
+    while !Paths.renameFile(absolute(path), to: absolute(newPath)) {
+      guard errno == EINTR else { throw FileFailure("rename", path, code: errno) }
+    }
   }
 
   func remove(_ path: String) throws(FileFailure) {
     // SAFETY: the path lives through the call; see the head of this file.
-    guard unsafe unlink(absolute(path)) == 0 else { throw FileFailure("remove", path, code: errno) }
+    guard retryingOnInterrupt({ unsafe unlink(absolute(path)) }) == 0 else {
+      throw FileFailure("remove", path, code: errno)
+    }
   }
 }
 
