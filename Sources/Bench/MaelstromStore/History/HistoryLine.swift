@@ -57,7 +57,8 @@ extension HistoryLine {
     hasher.combine(process)
     hasher.combine(name.rawValue)
     hasher.combine(time)
-    hasher.combine(bytes.extracting(value).copy)
+    // SAFETY: the buffer is the span's, and is used only within the closure.
+    unsafe bytes.extracting(value).withUnsafeBytes { unsafe hasher.combine(bytes: $0) }
     return hasher.finalize()
   }
 
