@@ -1,6 +1,6 @@
 import Foundation
-import MKLibc
 import LogStore
+import MKLibc
 import Synchronization
 import XCTest
 

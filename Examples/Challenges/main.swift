@@ -1,8 +1,8 @@
-import MKLinePipeline
-import MKLibc
 import MKCommandOptions
-import Maelstrom
+import MKLibc
+import MKLinePipeline
 import MKPlatform
+import Maelstrom
 
 StandardStreams.reserveStandardDescriptors()
 do {

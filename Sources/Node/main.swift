@@ -1,6 +1,6 @@
-import MKLibc
-import MKCommandOptions
 import LogStore
+import MKCommandOptions
+import MKLibc
 import MKLinePipeline
 import MKPlatform
 

@@ -1,5 +1,5 @@
-import MKCommandOptions
 import LogStore
+import MKCommandOptions
 
 extension Options {
   /// The definition of every option, from which the parser and the help are generated.

@@ -1,6 +1,6 @@
 import FastJSON
-import MKLinePipeline
 import LogStore
+import MKLinePipeline
 import MKPlatform
 
 // Polls and lists, which run under the shared lock. Errors and a repeated `init` need no lock, and are

@@ -1,6 +1,6 @@
 import FastJSON
-import MKLinePipeline
 import LogStore
+import MKLinePipeline
 
 // Sends and commits, which run under the exclusive lock.
 

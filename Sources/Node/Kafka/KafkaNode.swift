@@ -1,6 +1,6 @@
 import FastJSON
-import MKLinePipeline
 import LogStore
+import MKLinePipeline
 import MKPlatform
 
 // The plain algorithm of the node:

@@ -1,5 +1,5 @@
-import MKNodeServices
 import FastJSON
+import MKNodeServices
 
 /// The reason for an error reply.
 ///

@@ -1,6 +1,6 @@
 import FastJSON
-import MKLinePipeline
 import LogStore
+import MKLinePipeline
 import MKPlatform
 
 // Connects `KafkaNode` to its `Replica`. Polls and lists work as on a single node, because the logs hold

@@ -1,6 +1,6 @@
 import FastJSON
-import MKLinePipeline
 import LogStore
+import MKLinePipeline
 import MKPlatform
 
 /// Parsed requests that wait to be executed, and the keys that they name.

@@ -1,6 +1,6 @@
-import MKExplaining
-import MKChecking
 import Foundation
+import MKChecking
+import MKExplaining
 import Testing
 
 @testable import MKMaelstromStore

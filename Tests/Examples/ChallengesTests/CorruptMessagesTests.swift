@@ -1,6 +1,6 @@
 import FastJSONCoding
-import Maelstrom
 import MKPlatform
+import Maelstrom
 import TestSupport
 import Testing
 

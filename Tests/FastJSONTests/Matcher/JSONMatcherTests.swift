@@ -1,6 +1,7 @@
-@testable import FastJSON
 import TestSupport
 import Testing
+
+@testable import FastJSON
 
 /// A matcher advances over exactly the expected bytes, and stays at its position after a mismatch.
 @Suite struct JSONMatcherTests {

@@ -1,6 +1,6 @@
 import LogStore
-import Maelstrom
 import MKPlatform
+import Maelstrom
 import TestSupport
 import Testing
 

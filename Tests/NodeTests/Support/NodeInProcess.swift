@@ -1,6 +1,6 @@
 import FastJSON
-import MKLinePipeline
 import LogStore
+import MKLinePipeline
 import TestSupport
 
 @testable import MKNode

@@ -1,6 +1,6 @@
 import MKLibc
-import Synchronization
 import MKPlatform
+import Synchronization
 
 /// A node under test: a child process with pipes on its standard streams.
 ///

@@ -1,6 +1,6 @@
-import MKCluster
 import FastJSON
 import Foundation
+import MKCluster
 import MKNodeServices
 import MKPlatform
 

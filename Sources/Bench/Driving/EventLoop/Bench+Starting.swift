@@ -1,6 +1,6 @@
 import FastJSON
-import MKExplaining
 import MKCluster
+import MKExplaining
 import MKLibc
 import MKPlatform
 

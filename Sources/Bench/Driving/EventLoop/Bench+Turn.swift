@@ -1,5 +1,5 @@
-import MKLibc
 import MKCluster
+import MKLibc
 import MKPlatform
 
 // One iteration, or turn, of the event loop, and the periodic checks between turns.

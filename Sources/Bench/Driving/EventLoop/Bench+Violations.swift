@@ -1,6 +1,6 @@
-import MKExplaining
 import MKChecking
 import MKCluster
+import MKExplaining
 import MKPlatform
 
 // Protocol violations that no single line shows, and that the event loop detects by watching the nodes.

@@ -1,5 +1,5 @@
-import MKExplaining
 import MKCluster
+import MKExplaining
 import MKPlatform
 
 // Initialisation of a node: a dedicated client sends `init`, with the node's name and the names of all nodes,

@@ -1,7 +1,7 @@
-import MKExplaining
+import FastJSON
 import MKChecking
 import MKCluster
-import FastJSON
+import MKExplaining
 import MKNodeServices
 import MKPlatform
 

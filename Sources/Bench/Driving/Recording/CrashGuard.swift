@@ -1,6 +1,6 @@
 import MKLibc
-import Synchronization
 import MKPlatform
+import Synchronization
 
 // A crash of the bench must not lose the history, which may hold an hour of load and a rare anomaly.
 //

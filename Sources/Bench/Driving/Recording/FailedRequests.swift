@@ -1,5 +1,5 @@
-import MKChecking
 import FastJSON
+import MKChecking
 import MKPlatform
 
 // Requests that got an error reply or timed out. Node libraries turn an exception in a handler into an error

@@ -1,6 +1,6 @@
-import MKExplaining
 import MKChecking
 import MKCluster
+import MKExplaining
 
 extension MessageExplainer {
   /// Completes a judgement with what only the network knows.

@@ -1,6 +1,6 @@
-import MKExplaining
 import MKChecking
 import MKCluster
+import MKExplaining
 import MKPlatform
 
 // An explanation starts with the lines between clients and nodes: a value is sent to n1, and n2 answers

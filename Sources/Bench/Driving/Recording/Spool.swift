@@ -1,5 +1,5 @@
-import MKChecking
 import Dispatch
+import MKChecking
 import MKPlatform
 
 /// The lines of one direction of the nodes' pipes, stored on disk until the run has been explained.

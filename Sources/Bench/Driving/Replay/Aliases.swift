@@ -1,7 +1,7 @@
-import MKExplaining
-import MKChecking
-import MKNodeServices
 import FastJSON
+import MKChecking
+import MKExplaining
+import MKNodeServices
 import MKPlatform
 
 // Workloads and checkers know keys and values as small integers, which index their tables. A replay file

@@ -1,7 +1,7 @@
+import FastJSON
 import MKChecking
 import MKCluster
 import MKExplaining
-import FastJSON
 import MKMaelstromStore
 import MKPlatform
 

@@ -1,6 +1,6 @@
+import Dispatch
 import MKExplaining
 import MKLibc
-import Dispatch
 import MKPlatform
 import Synchronization
 

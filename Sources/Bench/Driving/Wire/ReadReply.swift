@@ -1,5 +1,5 @@
-import MKCluster
 import FastJSON
+import MKCluster
 import MKNodeServices
 
 /// The fields of one line from a node, whether or not they match the request.

@@ -1,6 +1,6 @@
-import MKExplaining
-import MKCluster
 import FastJSON
+import MKCluster
+import MKExplaining
 import MKNodeServices
 import MKPlatform
 

@@ -1,7 +1,7 @@
+import FastJSON
 import MKChecking
 import MKCluster
 import MKExplaining
-import FastJSON
 
 /// The workload of a run, whichever it is.
 package typealias AnyWorkload = any RunningWorkload

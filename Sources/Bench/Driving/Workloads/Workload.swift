@@ -1,7 +1,7 @@
+import FastJSON
 import MKChecking
 import MKCluster
 import MKExplaining
-import FastJSON
 
 /// One operation of a workload: its arguments and, once a reply has arrived, its result.
 ///

@@ -1,6 +1,6 @@
+import FastJSON
 import MKChecking
 import MKCluster
-import FastJSON
 import MKMaelstromStore
 import MKPlatform
 

@@ -1,7 +1,7 @@
+import FastJSON
 import MKChecking
 import MKCluster
 import MKExplaining
-import FastJSON
 import MKPlatform
 
 /// A workload during a run, with the operations of its clients.

@@ -1,9 +1,9 @@
-import MKExplaining
+import FastJSON
+import Foundation
 import MKCluster
 import MKCommandOptions
 import MKDriving
-import FastJSON
-import Foundation
+import MKExplaining
 import MKPlatform
 
 // The workloads run in sequence, each in its own process of this program with `-w NAME`. A run is thus

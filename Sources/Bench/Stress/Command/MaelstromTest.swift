@@ -1,6 +1,6 @@
+import Foundation
 import MKCommandOptions
 import MKDriving
-import Foundation
 import MKPlatform
 
 // Command lines from Maelstrom's documentation and Fly.io's pages run unchanged, with `maelstrom`

@@ -1,5 +1,5 @@
-import MKDriving
 import Foundation
+import MKDriving
 import MKPlatform
 
 /// Locates the package's own nodes, whose executables are next to the bench's.

@@ -1,8 +1,8 @@
-import MKExplaining
+import Foundation
 import MKCluster
 import MKCommandOptions
 import MKDriving
-import Foundation
+import MKExplaining
 import MKPlatform
 
 /// The `stress` command, which dispatches a command line and returns its exit status.

@@ -1,5 +1,5 @@
-import MKDriving
 import FastJSON
+import MKDriving
 import MKPlatform
 
 /// The parts of a `--json` result that a comparison needs.

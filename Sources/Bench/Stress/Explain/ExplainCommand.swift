@@ -1,7 +1,7 @@
-import MKExplaining
 import MKChecking
 import MKCommandOptions
 import MKDriving
+import MKExplaining
 import MKPlatform
 
 /// `stress explain [PATH]`: explains a Maelstrom run from its files.

@@ -1,6 +1,6 @@
-import MKExplaining
 import MKCommandOptions
 import MKDriving
+import MKExplaining
 
 /// The options of `stress explain`.
 struct ExplainOptions: Equatable, Sendable {

@@ -1,6 +1,6 @@
+import FastJSON
 import MKDriving
 import MKExplaining
-import FastJSON
 import MKNodeServices
 import MKPlatform
 

@@ -1,7 +1,7 @@
+import FastJSON
 import MKChecking
 import MKDriving
 import MKExplaining
-import FastJSON
 import MKNodeServices
 
 /// The outcomes of one kind of operation in all trials of a hunt.

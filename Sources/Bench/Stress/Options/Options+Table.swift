@@ -1,6 +1,6 @@
-import MKExplaining
 import MKCommandOptions
 import MKDriving
+import MKExplaining
 
 extension Options {
   /// The table from which the parser, the help, the command that repeats a run and the JSON result

@@ -1,7 +1,7 @@
-import MKExplaining
 import MKChecking
 import MKCommandOptions
 import MKDriving
+import MKExplaining
 
 // The options that only some workloads have.
 

@@ -1,5 +1,5 @@
-import MKExplaining
 import Foundation
+import MKExplaining
 
 /// A chart as inline SVG, drawn in the page's own colours so that it follows light and dark.
 ///

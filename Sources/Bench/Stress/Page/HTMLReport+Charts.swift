@@ -1,8 +1,8 @@
+import Foundation
 import MKChecking
 import MKCluster
 import MKDriving
 import MKExplaining
-import Foundation
 import MKPlatform
 
 // The three charts of a report: throughput over time by kind, latency percentiles over time, and

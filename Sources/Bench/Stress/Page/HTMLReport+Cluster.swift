@@ -1,6 +1,6 @@
-import MKExplaining
 import MKCluster
 import MKDriving
+import MKExplaining
 
 // The tables of a cluster: resources, messages and injected faults.
 

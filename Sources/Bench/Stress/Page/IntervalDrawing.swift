@@ -1,6 +1,6 @@
-import MKExplaining
 import MKChecking
 import MKDriving
+import MKExplaining
 
 /// Operations as bars, one below the other, drawn as inline SVG in the page's own colours.
 ///

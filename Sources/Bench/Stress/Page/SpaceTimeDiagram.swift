@@ -1,5 +1,5 @@
-import MKExplaining
 import MKCluster
+import MKExplaining
 import MKPlatform
 
 // Time runs downwards, and each client, node and service is a vertical line. A race of microseconds may

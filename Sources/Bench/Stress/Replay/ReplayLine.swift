@@ -1,5 +1,5 @@
-import MKDriving
 import FastJSON
+import MKDriving
 import MKPlatform
 
 /// The reason why a line of a replay file is refused.

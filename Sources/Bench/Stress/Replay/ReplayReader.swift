@@ -1,8 +1,8 @@
+import FastJSON
 import MKChecking
 import MKCluster
 import MKDriving
 import MKExplaining
-import FastJSON
 import MKPlatform
 
 /// Reads the requests and faults of a replay file, and refuses whatever would not be played as written.

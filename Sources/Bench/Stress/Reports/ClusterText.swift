@@ -1,6 +1,6 @@
-import MKExplaining
 import MKCluster
 import MKDriving
+import MKExplaining
 
 // Descriptions of injected faults and of the traffic between nodes.
 

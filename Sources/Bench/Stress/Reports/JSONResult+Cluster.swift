@@ -1,6 +1,6 @@
+import FastJSON
 import MKCluster
 import MKDriving
-import FastJSON
 
 // The traffic between nodes, and the injected faults.
 

@@ -1,9 +1,9 @@
-import MKExplaining
+import FastJSON
 import MKChecking
 import MKCluster
 import MKCommandOptions
 import MKDriving
-import FastJSON
+import MKExplaining
 
 /// The complete result of a run as one JSON document.
 ///

@@ -1,6 +1,6 @@
+import FastJSON
 import MKChecking
 import MKDriving
-import FastJSON
 
 /// All operations of a run as NDJSON, one line each, in the order in which they ended.
 ///

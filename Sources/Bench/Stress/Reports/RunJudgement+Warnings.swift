@@ -1,7 +1,7 @@
-import MKExplaining
 import MKChecking
 import MKCluster
 import MKDriving
+import MKExplaining
 
 extension RunJudgement {
   /// Warnings about circumstances that distorted the run.

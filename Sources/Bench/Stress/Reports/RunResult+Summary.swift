@@ -1,7 +1,7 @@
-import MKExplaining
 import MKChecking
 import MKCluster
 import MKDriving
+import MKExplaining
 
 extension RunResult {
   /// The total processor time of the nodes, and the peak memory of the largest.

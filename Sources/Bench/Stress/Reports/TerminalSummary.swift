@@ -1,7 +1,7 @@
-import MKExplaining
 import MKChecking
 import MKCluster
 import MKDriving
+import MKExplaining
 import MKPlatform
 
 /// A one-screen summary of a run.

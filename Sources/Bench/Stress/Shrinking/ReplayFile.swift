@@ -1,9 +1,9 @@
-import MKExplaining
+import FastJSON
 import MKChecking
 import MKCluster
 import MKCommandOptions
 import MKDriving
-import FastJSON
+import MKExplaining
 import MKPlatform
 
 // A replay file has one JSON object on each line. The first has the options that the run needs. The others

@@ -1,6 +1,6 @@
-import MKExplaining
 import MKChecking
 import MKDriving
+import MKExplaining
 import MKPlatform
 
 // The search follows QuickCheck and delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating

@@ -1,7 +1,7 @@
-import MKExplaining
 import MKChecking
 import MKCluster
 import MKDriving
+import MKExplaining
 import MKPlatform
 
 /// The smallest failing run that was found.

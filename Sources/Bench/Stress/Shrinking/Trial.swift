@@ -1,6 +1,6 @@
-import MKExplaining
 import MKCluster
 import MKDriving
+import MKExplaining
 import MKNodeServices
 
 /// A run that the shrinker or a hunt has played, with its outcome.

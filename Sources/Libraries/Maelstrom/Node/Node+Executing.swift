@@ -1,6 +1,6 @@
-import MKLinePipeline
 import FastJSON
 import FastJSONCoding
+import MKLinePipeline
 import MKPlatform
 
 extension Node {

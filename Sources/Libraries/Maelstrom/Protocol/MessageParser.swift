@@ -1,5 +1,5 @@
-import MKLinePipeline
 import FastJSON
+import MKLinePipeline
 import MKPlatform
 
 /// The positions of a message's parts in the input that it was parsed from.

@@ -1,5 +1,5 @@
-import MKLinePipeline
 import FastJSON
+import MKLinePipeline
 import MKNodeServices
 import MKPlatform
 

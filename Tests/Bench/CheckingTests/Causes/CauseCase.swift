@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// A history with one bug, and exactly the causes that are to be printed for one of its anomalies.
 struct CauseCase {

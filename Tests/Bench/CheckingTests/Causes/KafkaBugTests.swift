@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// Systematic bugs that the records of a whole run show, which replace the generic causes.
 struct KafkaBugTests {

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The causes of the kafka workload, and the anomalies that only follow from others.
 struct KafkaCauseTests {

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// A correct node is not blamed for the effects of the network or of an injected fault.
 struct RunConditionsTests {

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The causes of echo, unique-ids, the counters, the sets and lin-kv.
 struct SimpleWorkloadCauseTests {

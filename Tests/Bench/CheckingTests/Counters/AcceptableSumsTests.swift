@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The acceptable sums, compared with Maelstrom's own example and with every subset of the unknown adds.
 struct AcceptableSumsTests {

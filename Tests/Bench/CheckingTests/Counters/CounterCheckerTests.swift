@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The checker of g-counter and pn-counter: each rule and its nearest legal neighbour, explanations,
 /// and a naive twin.

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import TestSupport
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// A small counter history, and a naive checker that follows the definitions literally.
 final class CounterRun: SyntheticRun {

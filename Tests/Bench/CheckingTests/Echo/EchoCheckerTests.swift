@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// Small histories: each anomaly beside the nearest history that is legal, and its explanation.
 @Suite struct EchoCheckerTests {

@@ -1,5 +1,5 @@
-@testable import MKExplaining
 @testable import MKChecking
+@testable import MKExplaining
 
 /// A small history of the echo workload, on n1.
 final class EchoRun: SyntheticRun {

@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// Explanations on terminals of any width: every line fits, and each caret is below its mark.
 struct FittedLineTests {

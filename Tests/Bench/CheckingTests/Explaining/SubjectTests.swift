@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// Whether a node's message, in any format, carries a value that a client wrote.
 @Suite struct SubjectTests {

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The time and memory that the analysis of a long run needs for echo, ids, sets and counters, on simulated
 /// nodes that are correct and on very faulty ones.

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 struct ChunksTests {
   /// Counts around the boundaries of the first chunks, of 16,384 elements each.

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The storage that all histories share, tested with a synthetic workload.
 struct OperationsTests {

@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// How long the analysis of a long run takes, and how much memory it needs, on a simulated log
 /// without bugs: 100 clients, half sends and half polls of about 70 records, 16 writes a key.

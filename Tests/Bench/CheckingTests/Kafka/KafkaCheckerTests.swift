@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// Small histories of a few operations: each anomaly beside the nearest history that is legal.
 ///

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// Explanations from recorded lines: their excerpts, and the bytes that are marked.
 struct KafkaExplanationTests {

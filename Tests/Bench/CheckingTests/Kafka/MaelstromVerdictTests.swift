@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The checker reproduces Maelstrom's verdicts on nodes with one bug each.
 ///

@@ -1,5 +1,5 @@
-@testable import MKExplaining
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The checker's twin: the definitions of jepsen.tests.kafka taken literally, with sets and
 /// dictionaries, many passes over the history, and with a real graph for the cycles.

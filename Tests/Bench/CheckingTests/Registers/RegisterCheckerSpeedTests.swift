@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// How long the analysis of a long run of lin-kv takes, and how much memory it needs: 100 clients in groups
 /// of two or of ten, each group on one key for the whole run, as it is when every request is answered.

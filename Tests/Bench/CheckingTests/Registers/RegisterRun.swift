@@ -1,5 +1,5 @@
-@testable import MKExplaining
 @testable import MKChecking
+@testable import MKExplaining
 
 /// A small history of the lin-kv workload.
 ///

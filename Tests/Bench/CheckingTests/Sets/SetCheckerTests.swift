@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The checker of broadcast and g-set: each rule and its nearest legal neighbour, and explanations.
 struct SetCheckerTests {

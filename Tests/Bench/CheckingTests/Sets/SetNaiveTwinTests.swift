@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The checker against set-full as Jepsen writes it, on random small histories: at each read, each
 /// element.

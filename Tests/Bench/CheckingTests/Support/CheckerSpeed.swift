@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Foundation
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// Measures the analysis of a long run, if `BENCH=full` asks for it.
 ///

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import TestSupport
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The times of a small random run: clients that do one thing at a time, operations in the order of
 /// their ends, with many equal times.

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// A small synthetic run, whose operations return the run so that a test can chain them.
 protocol SyntheticRun {

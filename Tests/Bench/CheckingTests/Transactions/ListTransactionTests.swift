@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The checker of txn-list-append: each rule and its nearest legal neighbour.
 struct ListTransactionTests {

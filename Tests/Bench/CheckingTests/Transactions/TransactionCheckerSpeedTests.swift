@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// How long the analysis of a long run takes, and how much memory it needs, on a simulated store: 100
 /// clients, transactions of one to four steps on ten live keys, 16 writes a key.

@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The checker against Elle's definitions, taken literally, on random small histories: every two
 /// transactions, every two steps, and the closure of all dependencies.

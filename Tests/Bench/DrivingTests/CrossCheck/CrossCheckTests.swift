@@ -1,7 +1,7 @@
 import Testing
 
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 @Suite struct CrossCheckTests {
   private func disagreement(

@@ -1,7 +1,7 @@
 import Testing
 
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 @Suite struct TimeoutClockTests {
   private static let millisecond: UInt64 = 1_000_000

@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 /// The timeline, the figures and the recorder stay finite and consistent at boundary times.
 ///

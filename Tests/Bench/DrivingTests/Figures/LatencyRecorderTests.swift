@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 @Suite struct LatencyRecorderTests {
   @Test func anEmptyRecorderReportsZero() {

@@ -1,7 +1,7 @@
 import Testing
 
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 @Suite struct TimelineTests {
   private static let second: UInt64 = 1_000_000_000

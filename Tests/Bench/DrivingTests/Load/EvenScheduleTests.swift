@@ -1,8 +1,8 @@
 import Testing
 
 @testable import MKCluster
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 /// A load at a rate, without pipes: each client's operations depend on the seed, not on the node.
 @Suite struct EvenScheduleTests {

@@ -1,10 +1,10 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
 @testable import MKCluster
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKExplaining
+@testable import MKPlatform
 
 /// The load without pipes: a test passes it lines, and checks its requests and its history.
 @Suite struct LoadTests {

@@ -1,8 +1,8 @@
 import Testing
 
 @testable import MKCluster
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 /// Messages between nodes and to services, without processes.
 @Suite struct RouterTests {

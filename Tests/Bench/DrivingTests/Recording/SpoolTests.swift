@@ -3,8 +3,8 @@ import TestSupport
 import Testing
 
 @testable import MKChecking
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 /// A spool returns the bytes that were appended, wherever blocks and lines begin and end.
 struct SpoolTests {

@@ -1,10 +1,10 @@
-@testable import MKExplaining
 import FastJSON
 import MKPlatform
 
 @testable import MKChecking
 @testable import MKCluster
 @testable import MKDriving
+@testable import MKExplaining
 
 /// A run of any workload with synthetic replies instead of nodes; it must always get a verdict with reasons.
 ///

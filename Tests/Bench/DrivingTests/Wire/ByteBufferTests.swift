@@ -2,8 +2,8 @@ import MKLibc
 import TestSupport
 import Testing
 
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 @Suite struct ByteBufferTests {
   @Test func numbersOfEachLengthAreAppendedInDecimal() {

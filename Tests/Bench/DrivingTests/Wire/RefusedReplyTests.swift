@@ -1,5 +1,5 @@
-import MKExplaining
 import MKChecking
+import MKExplaining
 import Testing
 
 @testable import MKCluster

@@ -1,9 +1,9 @@
 import Testing
 
+@testable import FastJSON
 @testable import MKChecking
 @testable import MKCluster
 @testable import MKDriving
-@testable import FastJSON
 @testable import MKPlatform
 
 /// The result of one operation of a workload without a load.

@@ -3,8 +3,8 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 @testable import MKStress
 
 @Suite(.waiting) struct AllWorkloadsTests {

@@ -1,10 +1,10 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
 @testable import MKCluster
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 /// Short but complete runs with several nodes.

@@ -1,10 +1,10 @@
-@testable import MKExplaining
 import Foundation
 import TestSupport
 import Testing
 
 @testable import MKChecking
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 /// Python nodes that coordinate through lin-kv: each bug must get Maelstrom's verdict and anomaly.

@@ -1,12 +1,12 @@
-import MKCommandOptions
 import Foundation
-import TestSupport
+import MKCommandOptions
 import MKExplaining
+import TestSupport
 import Testing
 
 @testable import MKCluster
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 @testable import MKStress
 
 /// Checks against the parser that the command that repeats a run omits no option.

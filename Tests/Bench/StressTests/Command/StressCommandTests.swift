@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 @testable import MKStress
 
 /// The command as a user runs it: its exit statuses, output and files.

@@ -1,6 +1,6 @@
-import MKExplaining
 import MKChecking
 import MKCommandOptions
+import MKExplaining
 import Testing
 
 @testable import MKStress

@@ -1,10 +1,10 @@
-@testable import MKExplaining
 import Testing
 
+@testable import FastJSON
 @testable import MKChecking
 @testable import MKCluster
-@testable import FastJSON
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 struct FailedRequestsTests {

@@ -1,5 +1,5 @@
-import MKCommandOptions
 import Foundation
+import MKCommandOptions
 import TestSupport
 import Testing
 

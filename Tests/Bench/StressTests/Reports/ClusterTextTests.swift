@@ -1,8 +1,8 @@
 import Testing
 
 @testable import MKCluster
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 @testable import MKStress
 
 @Suite struct ClusterTextTests {

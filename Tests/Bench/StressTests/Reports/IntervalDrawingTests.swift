@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 @Suite struct IntervalDrawingTests {

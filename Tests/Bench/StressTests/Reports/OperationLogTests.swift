@@ -1,10 +1,10 @@
-@testable import MKExplaining
 import Foundation
 import TestSupport
 import Testing
 
 @testable import MKChecking
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 /// The reply at position 5 is an error.

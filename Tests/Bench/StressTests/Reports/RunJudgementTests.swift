@@ -1,9 +1,9 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
 @testable import MKCluster
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 @Suite struct RunJudgementTests {

@@ -1,8 +1,8 @@
-@testable import MKExplaining
 @testable import MKChecking
 @testable import MKCluster
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKExplaining
+@testable import MKPlatform
 @testable import MKStress
 
 /// A synthetic run for the tests of reports; by default nothing has happened in it.

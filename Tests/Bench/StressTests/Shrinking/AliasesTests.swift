@@ -1,10 +1,10 @@
-@testable import MKExplaining
 import MKPlatform
 import Testing
 
 @testable import MKChecking
 @testable import MKCluster
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 /// Replays whose keys and values are not small integers.

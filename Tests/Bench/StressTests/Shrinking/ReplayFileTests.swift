@@ -1,9 +1,9 @@
-@testable import MKExplaining
 import Foundation
 import Testing
 
 @testable import MKChecking
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 /// Replays, their simplifications and their files.

@@ -1,4 +1,3 @@
-@testable import MKExplaining
 import Foundation
 import TestSupport
 import Testing
@@ -6,6 +5,7 @@ import Testing
 @testable import MKChecking
 @testable import MKCluster
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKPlatform
 @testable import MKStress
 

@@ -1,10 +1,10 @@
-@testable import MKExplaining
 import Foundation
 import Testing
 
 @testable import MKChecking
 @testable import MKCluster
 @testable import MKDriving
+@testable import MKExplaining
 
 /// A complete run of a workload on faulty nodes, so that its history can be judged in more than one way.
 struct WorkloadRun<History: ExplainedHistory> {

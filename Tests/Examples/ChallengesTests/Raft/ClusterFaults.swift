@@ -1,5 +1,5 @@
-import Maelstrom
 import MKPlatform
+import Maelstrom
 
 /// Injects a sequence of faults, drawn from the network's seed, into a simulated Raft cluster.
 struct ClusterFaults {

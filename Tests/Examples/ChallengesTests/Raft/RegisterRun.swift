@@ -1,8 +1,8 @@
-import MKExplaining
-import MKChecking
 import FastJSONCoding
-import Maelstrom
+import MKChecking
+import MKExplaining
 import MKPlatform
+import Maelstrom
 
 /// Clients of the `lin-kv` workload on a simulated network, each with one outstanding request, and
 /// their history.

@@ -1,6 +1,6 @@
-import MKExplaining
-import MKChecking
 import FastJSONCoding
+import MKChecking
+import MKExplaining
 import Maelstrom
 import TestSupport
 import Testing

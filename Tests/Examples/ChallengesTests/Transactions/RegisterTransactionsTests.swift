@@ -1,8 +1,8 @@
-import MKExplaining
-import MKChecking
 import FastJSONCoding
-import Maelstrom
+import MKChecking
+import MKExplaining
 import MKPlatform
+import Maelstrom
 import TestSupport
 import Testing
 

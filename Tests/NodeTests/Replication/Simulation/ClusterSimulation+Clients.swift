@@ -2,8 +2,8 @@ import MKLinePipeline
 import MKPlatform
 import TestSupport
 
-@testable import Maelstrom
 @testable import MKNode
+@testable import Maelstrom
 
 /// A key of the simulated clients.
 struct ClusterKey {

@@ -2,8 +2,8 @@ import LogStore
 import MKPlatform
 import TestSupport
 
-@testable import Maelstrom
 @testable import MKNode
+@testable import Maelstrom
 
 /// A whole kafka cluster in a simulated network, with clients and faults.
 ///

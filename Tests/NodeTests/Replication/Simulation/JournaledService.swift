@@ -1,7 +1,7 @@
 import FastJSON
 import MKLinePipeline
-import Maelstrom
 import MKPlatform
+import Maelstrom
 
 @testable import LogStore
 @testable import MKNode

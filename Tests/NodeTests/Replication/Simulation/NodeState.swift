@@ -1,7 +1,7 @@
 import FastJSON
 import MKLinePipeline
-import Maelstrom
 import MKPlatform
+import Maelstrom
 import TestSupport
 
 @testable import LogStore

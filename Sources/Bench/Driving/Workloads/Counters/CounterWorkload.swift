@@ -1,5 +1,5 @@
-import MKChecking
 import FastJSON
+import MKChecking
 import MKPlatform
 
 /// Maelstrom's g-counter and pn-counter workloads: `doc/workloads.md` § G-counter and § PN-counter,

@@ -1,6 +1,6 @@
+import FastJSON
 import MKChecking
 import MKExplaining
-import FastJSON
 import MKPlatform
 
 // The smallest workload: one kind of operation with one request, no options and no final phase. It shows the

@@ -1,5 +1,5 @@
-import MKChecking
 import FastJSON
+import MKChecking
 import MKPlatform
 
 /// The types of kafka's requests.

@@ -1,5 +1,5 @@
-import MKChecking
 import FastJSON
+import MKChecking
 import MKPlatform
 
 /// Writes the details of a kafka operation to the operation log.

@@ -1,6 +1,6 @@
+import FastJSON
 import MKChecking
 import MKCluster
-import FastJSON
 import MKPlatform
 
 // A client's handling of replies. A poll's records are added to the history and advance the client's offsets;

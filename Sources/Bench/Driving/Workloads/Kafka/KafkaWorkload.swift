@@ -1,6 +1,6 @@
+import FastJSON
 import MKChecking
 import MKExplaining
-import FastJSON
 import MKPlatform
 
 /// Maelstrom's kafka workload: `doc/workloads.md` § Kafka, `maelstrom.workload.kafka` and

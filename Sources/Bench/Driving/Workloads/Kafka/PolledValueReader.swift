@@ -1,5 +1,5 @@
-import MKChecking
 import FastJSON
+import MKChecking
 import MKNodeServices
 import MKPlatform
 

@@ -1,6 +1,6 @@
+import FastJSON
 import MKChecking
 import MKExplaining
-import FastJSON
 import MKPlatform
 
 /// Maelstrom's lin-kv workload: `maelstrom.workload.lin-kv` and `jepsen.tests.linearizable-register`.

@@ -1,6 +1,6 @@
+import FastJSON
 import MKChecking
 import MKExplaining
-import FastJSON
 import MKPlatform
 
 // Two of Maelstrom's workloads make the same requests under different names: clients add values, and every

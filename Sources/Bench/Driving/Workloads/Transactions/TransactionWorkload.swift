@@ -1,6 +1,6 @@
+import FastJSON
 import MKChecking
 import MKCluster
-import FastJSON
 import MKPlatform
 
 /// Maelstrom's workloads txn-rw-register and txn-list-append: `maelstrom.workload.txn-rw-register`,

@@ -1,5 +1,5 @@
-import MKChecking
 import FastJSON
+import MKChecking
 import MKPlatform
 
 /// Maelstrom's unique-ids workload: `doc/workloads.md` § Unique-ids and `maelstrom.workload.unique-ids`.

@@ -1,5 +1,5 @@
-import MKCluster
 import FastJSON
+import MKCluster
 import MKMaelstromStore
 import MKNodeServices
 import MKPlatform

@@ -1,7 +1,7 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// A kafka history returns what was recorded, and has the documented sizes.
 struct KafkaHistoryTests {

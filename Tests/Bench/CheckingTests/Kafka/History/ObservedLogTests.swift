@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
+@testable import MKExplaining
 
 /// The lists of replies are read back unchanged, and repeated records use no more memory.
 struct ShownLogTests {

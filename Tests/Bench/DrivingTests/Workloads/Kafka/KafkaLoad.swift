@@ -1,7 +1,7 @@
 @testable import MKChecking
 @testable import MKCluster
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 extension Load {
   /// A load of the kafka workload, with one client for each node, whose main phase has begun.

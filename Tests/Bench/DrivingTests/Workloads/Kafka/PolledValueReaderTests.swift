@@ -2,8 +2,8 @@ import Foundation
 import Testing
 
 @testable import MKChecking
-@testable import MKPlatform
 @testable import MKDriving
+@testable import MKPlatform
 
 @Suite struct PolledValueReaderTests {
   private func payload(_ shape: PayloadShape, _ value: Int, byteCount: Int = 64) -> [UInt8] {

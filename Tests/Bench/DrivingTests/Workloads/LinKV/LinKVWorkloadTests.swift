@@ -1,8 +1,8 @@
-@testable import MKExplaining
 import Testing
 
 @testable import MKChecking
 @testable import MKDriving
+@testable import MKExplaining
 
 /// The client groups, requests and replies of the lin-kv workload, without a load.
 @Suite struct LinKVWorkloadTests {

@@ -1,9 +1,9 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 /// Nodes of lin-kv with known faults, end to end.

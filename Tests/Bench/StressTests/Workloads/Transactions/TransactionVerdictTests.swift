@@ -1,9 +1,9 @@
-@testable import MKExplaining
 import TestSupport
 import Testing
 
 @testable import MKChecking
 @testable import MKDriving
+@testable import MKExplaining
 @testable import MKStress
 
 /// Nodes with known faults, end to end: Maelstrom's verdict on each, and the anomalies that it ignores.
