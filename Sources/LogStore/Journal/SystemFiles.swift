@@ -6,14 +6,6 @@
 import MKLibc
 import MKPlatform
 
-/// Retries a system call for as long as it fails with `EINTR`.
-private func retryingOnInterrupt(_ call: () -> Int32) -> Int32 {
-  while true {
-    let result = call()
-    if result >= 0 || errno != EINTR { return result }
-  }
-}
-
 /// The real file system.
 struct SystemFiles: FileLayer {
   /// The directory in which relative paths begin, so that a later change of the working directory has no effect.
@@ -46,7 +38,6 @@ struct SystemFiles: FileLayer {
     do {
       return try Paths.names(in: absolute(directory))
     } catch {
-      guard error.number != EINTR else { return try names(in: directory) }
       throw FileFailure("read the directory", directory, code: error.number)
     }
   }
@@ -102,7 +93,6 @@ struct SystemFiles: FileLayer {
   func isAtItsPath(_ file: OpenFile, byteCount: Int) throws(FileFailure) -> Bool {
     let open: stat = try status(of: file)
     guard let named: stat = Paths.status(absolute(file.path)) else {
-      if errno == EINTR { return try isAtItsPath(file, byteCount: byteCount) }
       if errno == ENOENT || errno == ENOTDIR { return false }
       throw FileFailure("find", file.path, code: errno)
     }
@@ -152,9 +142,8 @@ struct SystemFiles: FileLayer {
   }
 
   func rename(_ path: String, to newPath: String) throws(FileFailure) {
-    while !Paths.renameFile(absolute(path), to: absolute(newPath)) {
-      guard errno == EINTR else { throw FileFailure("rename", path, code: errno) }
-    }
+    let isDone = Paths.renameFile(absolute(path), to: absolute(newPath))
+    guard isDone else { throw FileFailure("rename", path, code: errno) }
   }
 
   func remove(_ path: String) throws(FileFailure) {

@@ -18,3 +18,11 @@ package struct SystemError: Error, Equatable, CustomStringConvertible {
     unsafe String(cString: strerror(number))
   }
 }
+
+/// Retries a system call for as long as it fails with `EINTR`.
+package func retryingOnInterrupt(_ call: () -> Int32) -> Int32 {
+  while true {
+    let result = call()
+    if result >= 0 || errno != EINTR { return result }
+  }
+}

@@ -18,6 +18,32 @@
     return -1
   }
 
+  /// The paths on which the next of the calls below fails with `EINTR`.
+  private let interruptedPaths = Mutex<Set<String>>([])
+
+  private func interrupting(_ path: UnsafePointer<CChar>, _ call: () -> Int32) -> Int32 {
+    guard interruptedPaths.withLock({ $0.remove(String(cString: path)) }) != nil else {
+      return call()
+    }
+    errno = EINTR
+    return -1
+  }
+
+  @_cdecl("mkdir")
+  func interruptibleMkdir(_ path: UnsafePointer<CChar>, _ mode: mode_t) -> Int32 {
+    interrupting(path) { mkdirat(AT_FDCWD, path, mode) }
+  }
+
+  @_cdecl("rename")
+  func interruptibleRename(_ path: UnsafePointer<CChar>, _ new: UnsafePointer<CChar>) -> Int32 {
+    interrupting(path) { renameat(AT_FDCWD, path, AT_FDCWD, new) }
+  }
+
+  @_cdecl("unlink")
+  func interruptibleUnlink(_ path: UnsafePointer<CChar>) -> Int32 {
+    interrupting(path) { unlinkat(AT_FDCWD, path, 0) }
+  }
+
   @Suite struct SystemFilesTests {
     @Test func aSyncThatASignalInterruptsIsRepeated() throws {
       let directory = try TemporaryFolder()
@@ -27,6 +53,19 @@
       interruptionCount.store(3, ordering: .relaxed)
       try files.sync(file)
       #expect(interruptionCount.load(ordering: .relaxed) == 0)
+    }
+
+    @Test func directoryCallsThatASignalInterruptsAreRepeated() throws {
+      let directory = try TemporaryFolder()
+      let paths = ["/data", "/data/old", "/data/new"].map { directory.path + $0 }
+      interruptedPaths.withLock { $0.formUnion(paths) }
+      let files = SystemFiles()
+      try files.makeDirectory(paths[0])
+      try files.close(files.open(paths[1], .creating))
+      try files.rename(paths[1], to: paths[2])
+      try files.remove(paths[2])
+      #expect(try files.names(in: paths[0]).isEmpty)
+      #expect(interruptedPaths.withLock { $0.isEmpty })
     }
 
     /// The base directory differs from the test's working directory.

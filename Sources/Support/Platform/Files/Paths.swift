@@ -14,7 +14,7 @@ package enum Paths {
   package static func status(_ path: String) -> stat? {
     var status = stat()
     // SAFETY: the path is null-terminated, and both live through the call.
-    return unsafe stat(path, &status) == 0 ? status : nil
+    return retryingOnInterrupt({ unsafe stat(path, &status) }) == 0 ? status : nil
   }
 
   /// The status of a file, without following a symbolic link: lstat(2).
@@ -35,7 +35,7 @@ package enum Paths {
   /// - Returns: whether the call succeeded.
   package static func renameFile(_ old: String, to new: String) -> Bool {
     // SAFETY: both paths are null-terminated and live through the call.
-    unsafe rename(old, new) == 0
+    retryingOnInterrupt { unsafe rename(old, new) } == 0
   }
 
   /// Removes a file's name: unlink(2).
@@ -57,14 +57,15 @@ package enum Paths {
   package static func names(in directory: String) throws(SystemError) -> [String] {
     // SAFETY: the path lives through the call, and the stream is closed once. An entry is valid
     // until the next is read, and its name is a null-terminated array within it.
-    guard let stream = unsafe opendir(directory) else {
-      throw SystemError(call: "opendir", number: errno)
-    }
+    var opened = unsafe opendir(directory)
+    while unsafe opened == nil, errno == EINTR { unsafe opened = opendir(directory) }
+    guard let stream = unsafe opened else { throw SystemError(call: "opendir", number: errno) }
     defer { unsafe closedir(stream) }
     var names: [String] = []
     while true {
       errno = 0
       guard let entry = unsafe readdir(stream) else {
+        if errno == EINTR { continue }
         guard errno == 0 else { throw SystemError(call: "readdir", number: errno) }
         return names
       }
