@@ -28,6 +28,8 @@ struct CrashProof {
   private var random: SeededGenerator
   private var batches = RandomBatches()
   private let batchCount = 10
+  /// The number of moments of the latest process that precede the end of its recovery.
+  private var recoveryMomentCount = 0
 
   /// Runs the proof.
   init(_ scenario: Scenario, mutation: SimulatedFiles.Mutation? = nil, _ random: SeededGenerator) {
@@ -69,6 +71,7 @@ struct CrashProof {
       report("a second process finds other entries than were sent")
       return files
     }
+    recoveryMomentCount = files.moments.count
     // The replayed entries may be polled from now on, so they must never be lost.
     sent.removeLast(sent.count - count)
     files.progress = .init(sentCount: count, acknowledgedCount: count, durableCount: count)
@@ -116,14 +119,18 @@ struct CrashProof {
     on disk: SimulatedDisk, after sent: [[JournalEntry]],
     _ progress: SimulatedFiles.Progress, isKilled: Bool
   ) {
-    var sent = Array(sent.prefix(progress.sentCount))
+    let sentByFirst = Array(sent.prefix(progress.sentCount))
+    var sent = sentByFirst
     let promised = isKilled ? progress.acknowledgedCount : progress.durableCount
     let second = run(on: disk, sent: &sent, progress, promised: promised, isFirst: false)
-    for moment in second.moments where violation == nil {
+    for (index, moment) in second.moments.enumerated() where violation == nil {
       // Only this process exercises recovery, so that phase gets more power failures than
       // appending.
       let disks = moment.disk.powerCuts(limit: moment.progress == progress ? 48 : 4, &random)
-      for disk in disks { check(disk, sent, moment.progress, isKilled: false) }
+      // A batch that recovery drops may reappear until the truncation is durable: a torn frame
+      // becomes intact if the sectors that it lacked held only zeros.
+      let possible = index < recoveryMomentCount ? sentByFirst : sent
+      for disk in disks { check(disk, possible, moment.progress, isKilled: false) }
     }
   }
 
