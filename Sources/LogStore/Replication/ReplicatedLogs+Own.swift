@@ -33,8 +33,10 @@ extension ReplicatedLogs {
   ) -> Bool {
     guard log.index < states.count else { return false }
     let index: Int = progressIndex(log, own.node)
-    guard offset < progress[index].floor else { return false }
-    if let last: Offset = progress[index].waiting.lastOffset { return last >= offset }
+    guard offset <= states[log.index].highWatermark else {
+      return progress[index].waiting.lastOffset.map { $0 >= offset } ?? false
+    }
+    if progress[index].waiting.footprint > 0 { return true }
     return offset < states[log.index].highWatermark
       && forEachOwnRange(of: log, from: offset, byteLimit: 0, of: table) { _ in }.recordCount > 0
   }

@@ -17,13 +17,18 @@ extension Replica {
   ///
   /// - Complexity: O(logs × nodes), and O(n) in the visible records above the acknowledged floors.
   func lag(of peer: Peer, in table: borrowing LogTable) -> PeerLag {
+    let hasWaitingRecords: Bool = state.waitingByteCount > 0
+    let isReplicating: Bool = peer.mode == .replicating
+    // Whatever the peer lacks is then dirty or in flight.
+    let isEverythingQueued: Bool = isReplicating && peer.oversizedLogs.isEmpty
     var lag: PeerLag = PeerLag()
     for number in 0..<state.logCount {
       let log: LogIndex = LogIndex(number: number)
-      let offsetCount: Int64 = state.lag(behind: peer.node, in: log)
+      let offsetCount: Int64 = hasWaitingRecords ? state.lag(behind: peer.node, in: log) : 0
       if offsetCount > 0 { lag.logCount += 1 }
       if offsetCount > lag.worst?.offsetCount ?? 0 { lag.worst = (log, offsetCount) }
-      let known: LogProgress = peer.mode == .replicating ? peer.progress[log] : LogProgress()
+      let known: LogProgress = isReplicating ? peer.progress[log] : LogProgress()
+      if isEverythingQueued, known.isIdle { continue }
       if hasUnreplicatedData(in: log, beyond: known, of: table) { lag.unreplicatedLogCount += 1 }
     }
     return lag

@@ -127,6 +127,11 @@ struct LogProgress: Equatable {
     }
   }
 
+  /// Whether the log is neither dirty nor in flight.
+  var isIdle: Bool {
+    !isDirty && sentFloor == acknowledgedFloor && sentCommit == acknowledgedCommit
+  }
+
   /// Records that the message with this number carries the part.
   mutating func markSent(_ part: SentMessage.Part, in number: Int64) {
     if sentFloor == acknowledgedFloor { chainStart = number }
