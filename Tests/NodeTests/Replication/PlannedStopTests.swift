@@ -1,5 +1,4 @@
 import Foundation
-import MKPlatform
 import TestSupport
 import Testing
 
@@ -38,12 +37,14 @@ import Testing
     cluster.deliver { $0.contains("n1") ? nil : $0 }
     for index in 1...30 { cluster.expect(0, .send(letters(30_000), at: 3 * index)) }
     cluster.deliver(milliseconds: 7_000) { $0.contains("n1") ? nil : $0 }
+    // The second record waits for the interval.
     cluster.expect(0, .send("1", at: 93))
+    cluster.expect(0, .send("2", at: 96))
     cluster.inFlight = []
     cluster.stop(0)
     let before = cluster.inFlight.prefix { $0.to == 1 }
     #expect(before.reduce(0) { $0 + $1.line.utf8.count } <= 100_000)
-    #expect(cluster.inFlight.filter { $0.line.contains("[93,1]") }.map(\.to) == [2, 1])
+    #expect(cluster.inFlight.filter { $0.line.contains("[96,2]") }.map(\.to) == [2, 1])
     #expect(cluster.states[0].exitReport == Self.report("n1, n2"))
   }
 
@@ -87,12 +88,12 @@ import Testing
     try expectCompleteLines(of: node, fewerBytesThan: 12_000_000)
   }
 
-  /// The signals arrive while the node writes the first 4 MB, of which its pipe holds one.
+  /// The signals arrive while the node writes the first 4 MB: one is read, and one is in the pipe.
   @Test(.waiting) func aSecondSignalEndsTheSendingAfterTheCurrentMessage() throws {
     let node = try nodeThatWritesABacklog()
     node.send(SIGTERM)
     node.send(SIGINT)
-    try expectCompleteLines(of: node, fewerBytesThan: 3_000_000)
+    try expectCompleteLines(of: node, fewerBytesThan: 2_500_000)
   }
 
   /// Returns a node that has begun to send 24 MB to its peer.
@@ -100,7 +101,7 @@ import Testing
     let node = try NodeProcess(["--quiet"])
     let payloads = Array(repeating: letters(100_000), count: 240)
     try answer(try greeting(of: node, accepting: payloads), of: node)
-    #expect(eventually { System.unreadByteCount(node.output) ?? 0 > 50_000 })
+    _ = try readLine(of: node, with: #""records":[[0,"#)
     return node
   }
 
