@@ -18,7 +18,7 @@ import MKPlatform
 //
 // The optimisations, and why each leaves the replies unchanged:
 //
-// 1. Batches. Each step handles all lines of one read, up to 256 at a time, before the next step begins.
+// 1. Batches. Each step handles many lines of one read before the next step begins.
 //    Requests still execute one by one in their order of arrival, and no reply waits for further input.
 // 2. No copies. A `Request` holds positions in the input buffer, which stays unchanged until its replies
 //    are emitted. Payloads, client names and message IDs are validated once and then copied verbatim.
