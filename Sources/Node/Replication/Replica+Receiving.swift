@@ -31,7 +31,7 @@ extension Replica {
       let number: Int64 = message.number
     {
       // A greeting of a peer that has not received anything from this node yet.
-      peers[index].acknowledge(number, byteCount: body.byteCount)
+      peers[index].acknowledge(number, byteCount: body.byteCount, hasUpdates: false)
     } else {
       // The message may be older than this incarnation, and its sender may have lost its updates
       // since. If the sender is current, it learns the incarnation from the answer and sends them
@@ -92,6 +92,7 @@ extension Replica {
   private mutating func apply(
     _ message: inout ReplicateMessage, in body: RawSpan, from index: Int, of table: inout LogTable
   ) -> Bool {
+    let hasUpdates: Bool = !message.parts.isEmpty
     var remaining: [ReplicateMessage.Part] = []
     for part in message.parts {
       let isApplied: Bool =
@@ -101,7 +102,7 @@ extension Replica {
     }
     message.parts = remaining
     guard remaining.isEmpty, let number: Int64 = message.number else { return false }
-    peers[index].acknowledge(number, byteCount: body.byteCount)
+    peers[index].acknowledge(number, byteCount: body.byteCount, hasUpdates: hasUpdates)
     return true
   }
 

@@ -28,6 +28,9 @@ struct ReplicationOptions: Equatable, Sendable {
   /// It is small, so that one peer's backlog does not use up the time of the others.
   static let lastMessageByteCountMax: Int = 100_000
 
+  /// A shorter message is cheap to repeat if its acknowledgement is lost.
+  static let largeMessageByteCountMin: Int = 4_000
+
   /// This many requests of clients justify one message to a peer.
   static let requestCountPerMessage: Int = 12
   /// After this many requests, the cost of one more message is negligible.

@@ -48,6 +48,15 @@ import Testing
     #expect(isDead ? counts == [1, 1] : counts[1] <= counts[0] + 1)
   }
 
+  @Test func aLostAcknowledgementDoesNotMakeANodeRepeatItsRecords() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
+    cluster.expect(0, .send(letters(50_000), at: 0))
+    cluster.deliver { $0.contains(#""src":"n1""#) ? nil : $0 }
+    #expect(cluster.deliver().allSatisfy { $0.utf8.count < 50_000 })
+    cluster.expect(0, .poll(records: "[0,\(letters(50_000))]"))
+  }
+
   /// The probes of n1 arrive, but nothing that n0 sends does, as on a congested link.
   @Test func theProbesOfAPeerDoNotMakeANodeRepeatItsRecords() {
     let cluster = ManualCluster(nodeCount: 2)
