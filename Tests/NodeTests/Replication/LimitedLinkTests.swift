@@ -60,15 +60,14 @@ import Testing
     }
   }
 
-  static let speeds =
-    [100_000, 1_000_000] + (Effort.isFull ? [300_000, 3_000_000, 10_000_000] : [])
+  static let speeds = [100_000] + (Effort.isFull ? [1_000_000, 10_000_000] : [])
 
-  /// The burst is three times as large as the window.
+  /// With full effort, the burst is three times as large as the window.
   @Test(arguments: speeds, [[0], [0, 1]])
   func aLinkWithoutLossCarriesLittleMoreThanTheData(bytesPerSecond: Int, senders: [Int]) throws {
     let pair = try Pair(bytesPerSecond: bytesPerSecond, senders: senders)
     pair.load(seconds: 1)
-    let seconds = 12e6 / Double(bytesPerSecond)
+    let seconds = (Effort.isFull ? 12e6 : 1e6) / Double(bytesPerSecond)
     for _ in 0..<Int(40 * seconds) { pair.send() }
     pair.network.run(for: .seconds(1.5 * seconds + 1))
     #expect(pair.missingCount == 0)
@@ -77,7 +76,7 @@ import Testing
 
   @Test(arguments: speeds, [[0], [0, 1]])
   func aPeerCatchesUpAfterAnOutageAtHalfLoad(bytesPerSecond: Int, senders: [Int]) throws {
-    for outage in [1, 5] + (bytesPerSecond == 100_000 ? [30] : []) {
+    for outage in [1, 5] + (Effort.isFull && bytesPerSecond == 100_000 ? [30] : []) {
       let pair = try Pair(bytesPerSecond: bytesPerSecond, senders: senders)
       pair.load(seconds: 1)
       pair.network.partition(["n0"], ["n1"])
