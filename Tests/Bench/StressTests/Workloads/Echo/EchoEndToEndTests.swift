@@ -62,7 +62,9 @@ import Testing
 
   @Test func theDefaultNodeRunsWithoutBin() throws {
     let result = try StressProcess.run(["--workload", "echo", "--count", "500"])
-    #expect(result.status == 0 && result.errors == "")
+    // A run of more than a second reports its progress.
+    let errors = result.errors.split(separator: "\n").filter { !$0.contains(" ops/s ") }
+    #expect(result.status == 0 && errors == [])
     #expect(result.output.hasPrefix("maelstrom-challenges   100 clients"))
   }
 }
