@@ -39,7 +39,7 @@ import Testing
 
     /// The number of records that the node with the fewest visible ones lacks from each sender.
     var missingCount: Int {
-      recordCount - states.map { $0.logs.statistics.recordCount / senders.count }.min()!
+      recordCount - (states.map { $0.logs.statistics.recordCount / senders.count }.min() ?? 0)
     }
 
     func send() {
