@@ -67,7 +67,7 @@ struct ChangingRunTests {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
     let path = folder.path + "/run"
-    try FileManager.default.copyItem(atPath: Self.stores.appending(path: store).path, toPath: path)
+    try folder.copy(Self.stores.appending(path: store), to: "run")
     let other = Self.stores.appending(path: store == "two-nodes" ? "duplicate-offset" : "two-nodes")
     let contents = try names.map { ($0, try Data(contentsOf: other.appending(path: $0))) }
     return try explanations(of: path, change, Dictionary(uniqueKeysWithValues: contents))

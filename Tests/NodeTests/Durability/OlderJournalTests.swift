@@ -14,12 +14,7 @@ import Testing
     let written = URL(filePath: #filePath).deletingLastPathComponent()
       .appending(path: "../../Fixtures/Journals/\(folder)").standardizedFileURL
     let directory = try TemporaryFolder()
-    // `copyItem` also copies the owner, which fails in a checkout that belongs to another user.
-    let (source, copy) = (written.path + "/n0/", directory.path + "/n0/")
-    try FileManager.default.createDirectory(atPath: copy, withIntermediateDirectories: false)
-    for name in try FileManager.default.contentsOfDirectory(atPath: source) {
-      try Data(contentsOf: URL(filePath: source + name)).write(to: URL(filePath: copy + name))
-    }
+    try directory.copy(written.appending(path: "n0"), to: "n0")
 
     let node = try NodeProcess(["--quiet", "--data-dir", directory.path])
     let questions = try Data(contentsOf: written.appending(path: "questions.ndjson"))
