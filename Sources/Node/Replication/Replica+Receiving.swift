@@ -102,7 +102,8 @@ extension Replica {
     }
     message.parts = remaining
     guard remaining.isEmpty, let number: Int64 = message.number else { return false }
-    peers[index].acknowledge(number, byteCount: body.byteCount, hasUpdates: hasUpdates)
+    peers[index].acknowledge(
+      number, byteCount: body.byteCount, hasUpdates: hasUpdates, isReturning: message.isReturning)
     return true
   }
 

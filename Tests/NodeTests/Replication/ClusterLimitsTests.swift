@@ -57,6 +57,23 @@ import Testing
     cluster.expect(0, .poll(records: "[0,\(letters(50_000))]"))
   }
 
+  @Test func aLostAcknowledgementDoesNotMakeANodeReturnRecordsAgain() {
+    let cluster = ManualCluster(nodeCount: 2)
+    cluster.deliver()
+    cluster.expect(1, .send("7", at: 1))
+    cluster.deliver()
+    cluster.states[1].wipe()
+    cluster.restart(1)
+    var isReturned = false
+    cluster.deliver { line in
+      if line.contains("[[1,7]]") { isReturned = true }
+      return isReturned && line.contains(#""src":"n1""#) ? nil : line
+    }
+    let repeated = cluster.deliver().filter { $0.contains("[[1,7]]") }
+    #expect(isReturned && !repeated.contains { $0.contains(#""returning":true"#) })
+    #expect(cluster.states[1].membership == .member)
+  }
+
   /// The probes of n1 arrive, but nothing that n0 sends does, as on a congested link.
   @Test func theProbesOfAPeerDoNotMakeANodeRepeatItsRecords() {
     let cluster = ManualCluster(nodeCount: 2)
