@@ -10,6 +10,7 @@ import MKNodeServices
 // 1. Error 10, error 12 and a malformed reply are certain, because no fault makes a correct node send them.
 // 2. A refusal, such as a follower's error 11, shows that the handler exists. It counts only if every node
 //    refuses a type many times, and no other type is broken: without a write, every read gets error 20.
+//    Errors 20 and 22 must be far more numerous, because most compare-and-sets of a correct node get them.
 // 3. A timeout or another error does not count if a fault or a delay can explain it, or if it may be one of the
 //    occasional failures that the working handlers have too.
 // 4. The remaining failures are certain if there are several, and they are more than one stall, such as a slow
@@ -21,7 +22,7 @@ struct UnservedRequests: Sendable {
   enum Evidence: Comparable {
     /// Faults, delays or chance may explain them.
     case explained
-    /// Nothing in the run explains them, but they may be a single stall.
+    /// Nothing in the run explains them, but they may be a single stall, or chance.
     case brief
     /// A correct node cannot have failed like this.
     case certain
@@ -33,6 +34,8 @@ struct UnservedRequests: Sendable {
   static let failureCountMin: Int = 5
   /// How often each node must have refused a type that no node has served.
   private static let refusalCountMin: Int = 10
+  /// A correct node refuses about six of seven compare-and-sets, but hardly ever this many in a row.
+  private static let mismatchCountMin: Int = 100
   /// A request that failed sooner than this has not waited for a timeout, not even for one of the node's own.
   private static let promptNanoseconds: Int64 = 100_000_000
   /// The longest stall of a correct node that no fault has caused: Maelstrom's usual reply timeout.
@@ -76,7 +79,9 @@ struct UnservedRequests: Sendable {
     guard found.isEmpty else { return found }
     for (rpc, tallies) in table.enumerated()
     where tallies.allSatisfy({ $0.okCount == 0 && $0.failureCount >= refusalCountMin }) {
-      let weakest: Evidence? = tallies.map { evidence(in: $0, isFlaky: isFlaky) }.min()
+      var weakest: Evidence? = tallies.map { evidence(in: $0, isFlaky: isFlaky) }.min()
+      let mismatchCount: Int = tallies.reduce(0) { $0 + $1.mismatchCount }
+      if weakest == .certain, (1..<mismatchCountMin).contains(mismatchCount) { weakest = .brief }
       add(rpc, on: Array(tallies.indices), weakest ?? .explained)
     }
     return found
@@ -156,6 +161,11 @@ extension RequestOutcomes.Tally {
 
   var hasRefusals: Bool { failures.keys.contains(where: \.isRefusal) }
 
+  /// The number of requests that were refused because a key was absent or had another value.
+  fileprivate var mismatchCount: Int {
+    failures.filter(\.key.isMismatch).values.reduce(0, +)
+  }
+
   fileprivate var seemsBroken: Bool {
     okCount == 0 && !failures.isEmpty && (!hasRefusals || failures.keys.contains(where: \.isDefect))
   }
@@ -168,6 +178,11 @@ extension RequestOutcomes.Failure {
   fileprivate var isRefusal: Bool {
     guard case .error(let code?) = self else { return false }
     return StandardErrorCode(code)?.isOrdinary ?? (code >= Self.customCodeMin)
+  }
+
+  fileprivate var isMismatch: Bool {
+    guard case .error(let code?) = self else { return false }
+    return [.keyDoesNotExist, .preconditionFailed].contains(StandardErrorCode(code))
   }
 
   fileprivate var isDefect: Bool {

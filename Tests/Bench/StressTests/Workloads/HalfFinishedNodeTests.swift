@@ -143,6 +143,15 @@ struct HalfFinishedNodeTests {
       lastLines(try run.trials().strict).contains("Every list_committed_offsets request failed"))
   }
 
+  @Test(arguments: [(120, false), (600, true)])
+  func refusedCompareAndSetsCountOnlyInALongRun(operationCount: Int, isAccused: Bool) throws {
+    var run = SimulatedRun(.linKV) { type, _ in type == "cas" ? .error(22) : nil }
+    run.options.operationCount = operationCount
+    let (lenient, strict) = try run.trials()
+    #expect(strict.judgement.reasons.contains { $0.hasPrefix("Every cas") } == isAccused)
+    #expect(lastLines(strict).contains("Every cas request failed") && hunt(lenient).exitStatus != 0)
+  }
+
   @Test func aFewFailuresOfAFlakyClusterProveNothing() throws {
     var failureCounts = [0, 0]
     var run = SimulatedRun(.uniqueIDs) { _, node in
