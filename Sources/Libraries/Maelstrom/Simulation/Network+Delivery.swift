@@ -22,10 +22,20 @@ extension Network {
       return
     }
     serverMessageCount += 1
-    let isBetweenNodes = nodeNames.contains(sender) && nodeNames.contains(receiver)
-    guard let departure: Instant = departureTime(of: line, from: sender, to: receiver) else {
-      return
+    if !sharedLinks.isEmpty, let link: SharedLink = sharedLinks[[receiver, sender]] {
+      link.carry(byteCount: line.count) { [unowned self] in
+        transmit(line, from: sender, to: receiver, at: clock.now)
+      }
+    } else if let departure: Instant = departureTime(of: line, from: sender, to: receiver) {
+      transmit(line, from: sender, to: receiver, at: departure)
     }
+  }
+
+  /// Applies loss, duplication and latency to a line that leaves its link at `departure`.
+  private func transmit(
+    _ line: [UInt8], from sender: String, to receiver: String, at departure: Instant
+  ) {
+    let isBetweenNodes = nodeNames.contains(sender) && nodeNames.contains(receiver)
     if isBetweenNodes, randomEvent(probability: lossRate) { return }
     let copyCount = isBetweenNodes && randomEvent(probability: duplicationRate) ? 2 : 1
     for _ in 0..<copyCount {

@@ -64,6 +64,8 @@ public final class Network {
   var blockedLinks: Set<[String]> = []
   /// The links with a limited speed, each under `[receiver, sender]`.
   package internal(set) var limitedLinks: [[String]: LimitedLink] = [:]
+  /// The links whose messages share their speed, each under `[receiver, sender]`.
+  package internal(set) var sharedLinks: [[String]: SharedLink] = [:]
   /// The number of calls to `heal`, which invalidates partition changes scheduled before the latest call.
   var healCount = 0
   /// Nanoseconds between two lines, for each node whose output is read slowly.
